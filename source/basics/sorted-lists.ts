@@ -7,7 +7,7 @@ import { compareTexts } from './text.ts'
  */
 
 /** An item that was added, replaced or removed. */
-export type Change<Item> =
+export type ItemChange<Item> =
   | { readonly before: null; readonly after: Item }
   | { readonly before: Item; readonly after: Item | null }
 
@@ -18,8 +18,8 @@ export function diffLists<Item>(
   before: readonly Item[],
   after: readonly Item[],
   idOf: IdOf<Item>,
-): readonly Change<Item>[] {
-  const changes: Change<Item>[] = []
+): readonly ItemChange<Item>[] {
+  const changes: ItemChange<Item>[] = []
   if (before === after) return changes
   let index = 0
   for (let position = 0; position < after.length; position += 1) {
@@ -51,7 +51,7 @@ function countShared(one: readonly unknown[], start: number, other: readonly unk
 /** The next version of a list. `changes`: in the order of their IDs. */
 export function applyChanges<Item>(
   list: readonly Item[],
-  changes: readonly Change<Item>[],
+  changes: readonly ItemChange<Item>[],
   idOf: IdOf<Item>,
 ): readonly Item[] {
   if (changes.length === 0) return list
@@ -100,7 +100,7 @@ class ListWriter<Item> {
 }
 
 /** The new version of the item, or the last one if it was removed. */
-export const changedItem = <Item>({ before, after }: Change<Item>): Item => (after ?? before) as Item
+export const changedItem = <Item>({ before, after }: ItemChange<Item>): Item => (after ?? before) as Item
 
 /** The index of the first item from `start` on whose ID is not lower than that of `item`. */
 function findPosition<Item>(list: readonly Item[], item: Item, start: number, idOf: IdOf<Item>): number {
@@ -121,13 +121,13 @@ export type Groups<Item> = ReadonlyMap<string, readonly Item[]>
 /** The groups after the changes, and the keys of those that changed. All other groups stay the same objects. */
 export function updateGroups<Item>(
   before: Groups<Item>,
-  changes: readonly Change<Item>[],
+  changes: readonly ItemChange<Item>[],
   keyOf: (item: Item) => string,
   idOf: IdOf<Item>,
 ): { readonly groups: Groups<Item>; readonly changedKeys: readonly string[] } {
   if (changes.length === 0) return { groups: before, changedKeys: [] }
-  const changesByKey = new Map<string, Change<Item>[]>()
-  const add = (change: Change<Item>) => {
+  const changesByKey = new Map<string, ItemChange<Item>[]>()
+  const add = (change: ItemChange<Item>) => {
     const key = keyOf(changedItem(change))
     const others = changesByKey.get(key)
     if (others === undefined) changesByKey.set(key, [change])

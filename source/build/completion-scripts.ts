@@ -1,11 +1,11 @@
 import { quoteForShell } from '../basics/shell-command.ts'
-import { ACTION_LINES, ACTIONS, COMMAND_NAMES, type Shell } from '../cli/commands.ts'
+import { ACTION_LINES, ACTIONS, COMMAND_NAMES, type CompletionShell } from '../cli/commands.ts'
 import { listCommands, listFlags, listSpellings, summarizeCommand } from '../cli/help.ts'
 import { ENGINE_SCHEMES, type Files, SCENARIO_FILES, type Suggestions } from '../cli/suggestions.ts'
 import { SCENARIO_NAMES, SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
 
 /** Fills in the commands and flags where the template `completion/swarmtop.SHELL` names a part, as in `@COMMANDS@`. */
-export function fillTemplate(shell: Shell, template: string): string {
+export function fillTemplate(shell: CompletionShell, template: string): string {
   const parts: Parts = { COMMANDS: COMMAND_NAMES.join(' '), SCHEMES: ENGINE_SCHEMES.join(' '), ...PARTS[shell]() }
   return template.replace(/^( *)@([A-Z_]+)@$|@([A-Z_]+)@/gm, (_, indent = '', lines: string, word: string) => {
     const part = parts[lines ?? word]
@@ -19,7 +19,7 @@ export function fillTemplate(shell: Shell, template: string): string {
 
 type Parts = Readonly<Record<string, string | readonly string[]>>
 
-const PARTS: Readonly<Record<Shell, () => Parts>> = { bash: fillBash, zsh: fillZsh, fish: fillFish }
+const PARTS: Readonly<Record<CompletionShell, () => Parts>> = { bash: fillBash, zsh: fillZsh, fish: fillFish }
 
 type Lines = Readonly<Record<string, string>>
 

@@ -4,7 +4,7 @@ import type { OutputOptions, Plugin } from 'rolldown'
 import { minifySync, transformSync } from 'rolldown/utils'
 import packageJson from '../../package.json' with { type: 'json' }
 import { SECOND_MS } from '../basics/time-units.ts'
-import { SHELLS } from '../cli/commands.ts'
+import { COMPLETION_SHELLS } from '../cli/commands.ts'
 import { DASHBOARD_NAMES } from '../cli/configuration/dashboard-names.ts'
 import { readScenarioText } from '../simulator/scenarios/built-in/read-text.ts'
 import { SCENARIO_NAMES } from '../simulator/scenarios/names.ts'
@@ -89,7 +89,7 @@ export const addFiles: Plugin = {
       'swarmtop.1',
       formatManPage(packageJson, epoch === undefined ? new Date() : new Date(Number(epoch) * SECOND_MS)),
     )
-    for (const shell of SHELLS) {
+    for (const shell of COMPLETION_SHELLS) {
       const file = `completion/swarmtop.${shell}`
       add(file, fillTemplate(shell, readFileSync(join(import.meta.dirname, file), 'utf8')))
     }

@@ -10,12 +10,12 @@ import {
   ACTIONS,
   COMMAND_NAMES,
   COMMANDS,
+  COMPLETION_SHELLS,
   type CommandName,
   type CommandRow,
   isCommand,
   MANUAL_PAGE_NAMES,
   type ManualPage,
-  SHELLS,
 } from './commands.ts'
 import { spellFlag } from './flags.ts'
 import {
@@ -233,9 +233,9 @@ function readDirectory({ listen }: Flags, missing: string): string {
 function readCompletion([shell = '']: readonly string[]): ParsedCommand {
   // For the completion scripts.
   if (shell === 'contexts') return { kind: 'context-names' }
-  const known = SHELLS.find(name => name === shell)
+  const known = COMPLETION_SHELLS.find(name => name === shell)
   if (known !== undefined) return { kind: 'completion', shell: known }
-  throw new UsageError(`There are no completions for "${shell}": use ${SHELLS.join(', ')}`)
+  throw new UsageError(`There are no completions for "${shell}": use ${COMPLETION_SHELLS.join(', ')}`)
 }
 
 function readOptions(flags: Flags, environment: NodeJS.ProcessEnv): GivenOptions {

@@ -47,8 +47,8 @@ export const ACTION_LINES: Readonly<Record<(typeof ACTIONS)[number], string>> = 
   heal: 'connect the network of the machine again',
 }
 
-export const SHELLS = ['bash', 'zsh', 'fish'] as const
-export type Shell = (typeof SHELLS)[number]
+export const COMPLETION_SHELLS = ['bash', 'zsh', 'fish'] as const
+export type CompletionShell = (typeof COMPLETION_SHELLS)[number]
 
 /** The files of media/docs/, in the order of reading. */
 export const MANUAL_PAGES = {
@@ -221,8 +221,13 @@ export const COMMANDS = {
     page: 'simulator',
   },
   completion: {
-    forms: [{ usage: SHELLS.join('|'), help: 'print the completions for your shell' }],
-    operands: [{ suggestions: { words: SHELLS }, valueHint: `the name of your shell: ${SHELLS.join(', ')}` }],
+    forms: [{ usage: COMPLETION_SHELLS.join('|'), help: 'print the completions for your shell' }],
+    operands: [
+      {
+        suggestions: { words: COMPLETION_SHELLS },
+        valueHint: `the name of your shell: ${COMPLETION_SHELLS.join(', ')}`,
+      },
+    ],
     example: 'swarmtop completion fish > ~/.config/fish/completions/swarmtop.fish',
     page: 'install',
   },

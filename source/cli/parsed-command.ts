@@ -1,6 +1,6 @@
 import type { GivenOptions, SimulationOptions, SourceOptions } from '../dashboard/runtime/options.ts'
 import type { MachineAction } from '../swarm/api/simulation.ts'
-import type { ManualPage, Shell } from './commands.ts'
+import type { CompletionShell, ManualPage } from './commands.ts'
 import type { FlagCommand } from './flags.ts'
 
 /** The result of reading a command line. `usage`: one sentence about an error in it (exit code 64). */
@@ -49,7 +49,7 @@ export type ParsedCommand =
   /** `page`: null for the list of pages. */
   | { readonly kind: 'manual'; readonly page: ManualPage | null }
   | { readonly kind: 'version' }
-  | { readonly kind: 'completion'; readonly shell: Shell }
+  | { readonly kind: 'completion'; readonly shell: CompletionShell }
   /** Prints the names of the docker contexts, for the completion scripts. */
   | { readonly kind: 'context-names' }
   | { readonly kind: 'usage'; readonly text: string }

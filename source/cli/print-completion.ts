@@ -2,10 +2,10 @@ import { readFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { readStoredContexts } from '../engine/docker-context.ts'
 import { getDockerConfigDirectory } from '../engine/find-endpoints.ts'
-import type { Shell } from './commands.ts'
+import type { CompletionShell } from './commands.ts'
 
 /** The build writes the scripts beside the program: build/output.ts. */
-export async function printCompletion(shell: Shell): Promise<void> {
+export async function printCompletion(shell: CompletionShell): Promise<void> {
   process.stdout.write(await readFile(new URL(`./completion/swarmtop.${shell}`, import.meta.url)))
 }
 

@@ -11,7 +11,7 @@ import { DEFAULT_PIXEL_SETTINGS } from '../demo/pixels/picture-layout.ts'
 import { RenderFailed } from '../demo/render-failed.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import type { RenderInput, RenderPlan } from './render-plan.ts'
-import { formatProgress, type ShowProgress } from './render-progress.ts'
+import { formatRenderProgress, type ShowProgress } from './render-progress.ts'
 
 /** Reads the chosen part of a cast. Throws `RenderFailed` if the cast is damaged or too long. */
 export async function renderCast(
@@ -59,7 +59,7 @@ export async function renderCast(
 
 async function* reportProgress(events: AsyncIterable<CastEvent>, showProgress: ShowProgress): AsyncIterable<CastEvent> {
   for await (const event of events) {
-    showProgress(formatProgress('Reading the cast', event.at))
+    showProgress(formatRenderProgress('Reading the cast', event.at))
     yield event
   }
 }

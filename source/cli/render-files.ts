@@ -20,7 +20,7 @@ import { isNameTaken } from '../files/write-file.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import { renderCast } from './render-cast.ts'
 import type { OutputName, PlannedFile, RenderError, RenderInput, RenderPlan } from './render-plan.ts'
-import { formatProgress, type ShowProgress } from './render-progress.ts'
+import { formatRenderProgress, type ShowProgress } from './render-progress.ts'
 import { renderTape } from './render-tape.ts'
 
 /** `checkFile` and `saveFile` resolve with null, or with a clause that says why the file can't be written. */
@@ -121,7 +121,8 @@ async function saveFiles(
   const save = async (output: PlannedFile): Promise<PlannedFile> => {
     const { file, kind, demo } = output
     const { durationMs } = await measureCast(demo.cast)
-    const onPlayed = (at: number): void => showProgress(formatProgress(`Writing ${basename(file)}`, at, durationMs))
+    const onPlayed = (at: number): void =>
+      showProgress(formatRenderProgress(`Writing ${basename(file)}`, at, durationMs))
     const content = formatOutput(kind, { ...demo, cast: { ...demo.cast, onPlayed } }, onMissingCharacter)
     throwIfUnwritable(output, await saveFile(output, content))
     return output

@@ -21,7 +21,7 @@ export function createProgressLine(stream: NodeJS.WriteStream): ShowProgress {
 }
 
 /** `Writing demo.gif: 14 s of 3 min 20 s`. The times are those of the demo. */
-export function formatProgress(step: string, doneMs: number, totalMs?: number): string {
+export function formatRenderProgress(step: string, doneMs: number, totalMs?: number): string {
   const total = totalMs === undefined ? '' : ` of ${formatRoundedDuration(totalMs)}`
   return `${step}: ${formatRoundedDuration(doneMs)}${total}`
 }

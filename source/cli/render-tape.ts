@@ -14,7 +14,7 @@ import { readTextFile } from '../files/read-text-file.ts'
 import { isNameTaken } from '../files/write-file.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import type { OutputName, PlannedFile, RenderError, RenderInput, RenderPlan } from './render-plan.ts'
-import { formatProgress } from './render-progress.ts'
+import { formatRenderProgress } from './render-progress.ts'
 import { readTapeStart } from './typed-command.ts'
 
 /** Runs a tape. The outputs of the command line replace its `Output` commands, but not its screenshots. */
@@ -100,7 +100,7 @@ async function runTape(
   const started = await startProgramFor(tape, typedCommand, size)
   if (!started.ok) return refuse(started.text)
   const played = await playTape(tape, started.program, typedCommand, createSpool(), (doneMs, totalMs) =>
-    showProgress(formatProgress('Running the tape', doneMs, totalMs)),
+    showProgress(formatRenderProgress('Running the tape', doneMs, totalMs)),
   )
   showProgress(null)
   if (!played.ok) return { ok: false, errorKind: 'failed', text: played.text }

@@ -11,7 +11,7 @@ import { createExternalPrograms } from '../dashboard/terminal/external-program.t
 import { type DashboardHooks, runDashboard } from '../dashboard/terminal/run-dashboard.ts'
 import { createTerminalPort } from '../dashboard/terminal/terminal-port.ts'
 import { DASHBOARD_LOGIC } from '../dashboard/update.ts'
-import type { openCast as createCast } from '../demo/cast-recorder.ts'
+import type { openCast } from '../demo/cast-recorder.ts'
 import type { Bundle, Start } from './bundle.ts'
 import { failCommand } from './exit-process.ts'
 import { openSource } from './open-source.ts'
@@ -22,7 +22,7 @@ export function startDashboard(
   { bundle, saveCompileCache }: Start,
   onListening: () => void,
 ): Promise<void> {
-  const hooks = { openCast, onListening, onStarted: saveCompileCache }
+  const hooks = { openCast: loadAndOpenCast, onListening, onStarted: saveCompileCache }
   const { source } = options
   return source.kind === 'recording' ? showRecording(options, source.file, hooks) : showSwarm(options, bundle, hooks)
 }
@@ -56,7 +56,7 @@ async function showRecording(options: Options, file: string, hooks: DashboardHoo
   process.exitCode = await runDashboard(options, connection, externalPrograms, hooks)
 }
 
-async function openCast(options: Parameters<typeof createCast>[0]): ReturnType<typeof createCast> {
+async function loadAndOpenCast(options: Parameters<typeof openCast>[0]): ReturnType<typeof openCast> {
   const { openCast: create } = await import('../demo/cast-recorder.ts')
   return create(options)
 }

@@ -1,4 +1,4 @@
-import type { NodeRole } from '../swarm/snapshot/node.ts'
+import type { NodeRole } from '../swarm/rules/node-spec.ts'
 import { readSwarmSettings } from '../swarm/snapshot/swarm-settings.ts'
 import type { EngineClient } from './client.ts'
 import type { EngineResult } from './engine.ts'
@@ -9,13 +9,13 @@ import { requestObject, requestText } from './request.ts'
 const LISTEN_ADDRESS = '0.0.0.0:2377'
 
 /** `address`: `''` lets the engine choose, which it refuses if it has several addresses. */
-export function initSwarm(client: EngineClient, address: string, signal: AbortSignal): Promise<EngineResult<string>> {
+export function requestInit(client: EngineClient, address: string, signal: AbortSignal): Promise<EngineResult<string>> {
   const body = { ListenAddr: LISTEN_ADDRESS, AdvertiseAddr: address }
   return requestText(client, { method: 'POST', path: '/swarm/init', body, signal })
 }
 
 /** Passes the token from the manager to the engine, so that it is stored nowhere. */
-export async function joinSwarm(
+export async function requestJoin(
   client: EngineClient,
   manager: { readonly client: EngineClient; readonly address: string },
   role: NodeRole,
@@ -28,7 +28,7 @@ export async function joinSwarm(
   return requestText(client, { method: 'POST', path: '/swarm/join', body, signal })
 }
 
-export function leaveSwarm(
+export function requestLeave(
   client: EngineClient,
   isForced: boolean,
   signal: AbortSignal,

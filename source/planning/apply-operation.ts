@@ -5,7 +5,7 @@ import type { EditService } from '../operations/edit-service.ts'
 import { createCalls, type Operation } from '../operations/operation.ts'
 import { nextAdvanceAt, type Simulator } from '../simulator/simulator.ts'
 import { isVersionBelow } from '../simulator/state/engine-version.ts'
-import type { Service, Task } from '../simulator/state/objects.ts'
+import type { StoredService, StoredTask } from '../simulator/state/objects.ts'
 import { removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
 import { hasEndedByItself } from '../swarm/life/outcome.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
@@ -100,13 +100,13 @@ function adaptEdit(operation: EditService, swarm: SwarmCopy['swarm']): EditServi
 function findServiceWithUntriedSpec(
   { services, tasks }: SwarmCopy['swarm'],
   operation: Operation,
-): Service | undefined {
+): StoredService | undefined {
   if (operation.kind === 'edit-service' || operation.kind === 'replace-secret' || operation.kind === 'replace-config')
     return services[operation.serviceId]
   if (operation.kind === 'roll-back') {
     const service = services[operation.serviceId]
     const { ContainerSpec, Resources } = service?.previous?.spec.TaskTemplate ?? {}
-    const hasFailed = ({ serviceId, spec, status }: Task): boolean =>
+    const hasFailed = ({ serviceId, spec, status }: StoredTask): boolean =>
       serviceId === operation.serviceId &&
       hasEndedByItself(status) &&
       isSameSpec([spec.ContainerSpec, spec.Resources], [ContainerSpec, Resources])
@@ -114,7 +114,7 @@ function findServiceWithUntriedSpec(
   }
   if (operation.kind !== 'change-image') return undefined
   const image = resolvedImageOf(operation)
-  const hasImage = ({ serviceId, spec }: Task): boolean =>
+  const hasImage = ({ serviceId, spec }: StoredTask): boolean =>
     serviceId === operation.serviceId && spec.ContainerSpec?.Image === image
   return image.includes('@') && !Object.values(tasks).some(hasImage) ? services[operation.serviceId] : undefined
 }

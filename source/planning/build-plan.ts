@@ -2,7 +2,7 @@ import { compareNaturally } from '../basics/text.ts'
 import type { Operation } from '../operations/operation.ts'
 import type { Plan, PlannedLeaderChange, PlannedShortage, PlannedUpdate } from '../operations/plan/plan.ts'
 import { withTag } from '../simulator/state/images.ts'
-import { isLiveTask, isTaskBefore, slotKey, type Task, type UpdateStatus } from '../simulator/state/objects.ts'
+import { isLiveTask, isTaskBefore, type StoredTask, slotKey, type UpdateStatus } from '../simulator/state/objects.ts'
 import { tasksOfService } from '../simulator/state/store.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
@@ -162,7 +162,7 @@ function formatUpdateMessage(runs: SimulationRuns, serviceId: string): string {
 }
 
 /** The ID belongs to a simulated task, so it means nothing in the real swarm. */
-function replaceTaskId(message: string, tasks: ReadonlyMap<string, Task>): string {
+function replaceTaskId(message: string, tasks: ReadonlyMap<string, StoredTask>): string {
   return message.replace(/\b[0-9a-z]{25}\b/, id => {
     const task = tasks.get(id)
     return task === undefined ? id : `${task.serviceName}.${task.slot}`
@@ -243,7 +243,7 @@ function findShortages(
 
 /** Whether a task that the operations have started fails and is not replaced. Its slot may have been empty before, too. */
 function hasLostNewTask({ copy, changedServiceIds, failedTasks }: SimulationRun, serviceId: string): boolean {
-  const isLost = (task: Task): boolean =>
+  const isLost = (task: StoredTask): boolean =>
     failedTasks.has(task.id) && !Object.hasOwn(copy.initial.tasks, task.id) && !isLiveTask(task)
   return changedServiceIds.has(serviceId) && findLastTasks(copy.swarm, serviceId).some(isLost)
 }

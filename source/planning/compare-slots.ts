@@ -7,9 +7,9 @@ import {
   isTaskBefore,
   isTerminalTask,
   replicasOf,
-  type Service,
+  type StoredService,
+  type StoredTask,
   slotKey,
-  type Task,
 } from '../simulator/state/objects.ts'
 import { tasksOfSlot } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
@@ -27,13 +27,13 @@ import { isCrashLooping, type SlotFailures } from './track-services.ts'
  */
 export type ComparedSlot = {
   readonly serviceId: string
-  readonly sample: Task
-  readonly before: readonly Task[]
-  readonly after: readonly Task[]
-  readonly baseline: readonly Task[]
+  readonly sample: StoredTask
+  readonly before: readonly StoredTask[]
+  readonly after: readonly StoredTask[]
+  readonly baseline: readonly StoredTask[]
 }
 
-type TasksById = Readonly<Record<string, Task>>
+type TasksById = Readonly<Record<string, StoredTask>>
 
 /**
  * Returns the slots that have other tasks after the operations. Compares references first, because a changed object is
@@ -70,8 +70,8 @@ function groupLiveTasks(
   tasks: TasksById,
   keys: ReadonlySet<string>,
   swarm: Swarm,
-): ReadonlyMap<string, readonly Task[]> {
-  const slots = new Map<string, Task[]>()
+): ReadonlyMap<string, readonly StoredTask[]> {
+  const slots = new Map<string, StoredTask[]>()
   if (keys.size === 0) return slots
   for (const id in tasks) {
     const task = tasks[id]
@@ -83,21 +83,21 @@ function groupLiveTasks(
 }
 
 /** The last task of a slot, if it got its node during the simulation and has completed as it should. Otherwise empty. */
-export function findCompletedRun({ swarm, initial }: SwarmCopy, key: string): readonly Task[] {
+export function findCompletedRun({ swarm, initial }: SwarmCopy, key: string): readonly StoredTask[] {
   const last = tasksOfSlot(swarm, key).at(-1)
   if (last?.status.state !== 'complete' || initial.tasks[last.id]?.nodeId === last.nodeId) return []
   return endsByItself(findKindInCopy(swarm, last.serviceId)) ? [last] : []
 }
 
-const hasSameTasks = (some: readonly Task[], others: readonly Task[]): boolean =>
+const hasSameTasks = (some: readonly StoredTask[], others: readonly StoredTask[]): boolean =>
   some.length === others.length && some.every(task => others.some(other => isSameTask(task, other)))
 
 /** A pending task and the same task on a node count as different. */
-const isSameTask = (one: Task, other: Task): boolean =>
+const isSameTask = (one: StoredTask, other: StoredTask): boolean =>
   one.id === other.id && one.nodeId === other.nodeId && isAssigned(one) === isAssigned(other)
 
 /** A task of a global service already has its node while it is pending. */
-const isAssigned = (task: Task): boolean => task.nodeId !== '' && !isTaskBefore(task, 'assigned')
+const isAssigned = (task: StoredTask): boolean => task.nodeId !== '' && !isTaskBefore(task, 'assigned')
 
 /** Returns the effect of the operations on a slot. Null if its task stays, or would also go without the operations. */
 export function findEffect(
@@ -114,10 +114,10 @@ export function findEffect(
   return needsTask(slot, run.copy.initial.services, run.copy.swarm) ? 'lost' : 'ends'
 }
 
-export const findPreviousTask = ({ before }: ComparedSlot): Task | undefined => before.find(isAssigned)
+export const findPreviousTask = ({ before }: ComparedSlot): StoredTask | undefined => before.find(isAssigned)
 
 /** Returns the new task on a node. A task that keeps failing counts even while it waits for another node. */
-export function findNewTask({ before, after }: ComparedSlot, { failures }: SimulationRun): Task | undefined {
+export function findNewTask({ before, after }: ComparedSlot, { failures }: SimulationRun): StoredTask | undefined {
   return after.find(
     task => (isAssigned(task) || isCrashLooping(failures, task)) && !before.some(other => isSameTask(task, other)),
   )
@@ -141,11 +141,11 @@ function isCausedByOperations(slot: ComparedSlot, run: SimulationRun, baseline: 
   return !isSameSpec(lastTask.spec, lastBaselineTask.spec)
 }
 
-const isUpdating = (service: Service | undefined): boolean =>
+const isUpdating = (service: StoredService | undefined): boolean =>
   service?.updateStatus?.state === 'updating' || service?.updateStatus?.state === 'rollback_started'
 
 /** Returns whether a task may stay on its node. */
-function canStayOnNode({ nodeId, spec }: Task, { nodes }: Pick<Swarm, 'nodes'>): boolean {
+function canStayOnNode({ nodeId, spec }: StoredTask, { nodes }: Pick<Swarm, 'nodes'>): boolean {
   const node = nodes[nodeId]
   return node !== undefined && !isInvalidNode(node) && matchesConstraints(spec, node)
 }
@@ -165,12 +165,12 @@ export function findFailure(slot: ComparedSlot, run: SimulationRun, baseline: Si
   if (isFailingBefore) return isFailingAfter ? 'always' : 'before'
   return isFailingAfter ? 'after' : 'never'
 
-  function hasFailedInBaseline(task: Task): boolean {
+  function hasFailedInBaseline(task: StoredTask): boolean {
     return baseline?.failures.get(slotKey(task))?.specVersion === task.specVersion
   }
 }
 
-const isFailing = (task: Task, failures: SlotFailures): boolean =>
+const isFailing = (task: StoredTask, failures: SlotFailures): boolean =>
   task.status.state !== 'running' && isCrashLooping(failures, task)
 
 /** Returns whether the slot should have a task after the operations. */
@@ -186,11 +186,11 @@ function needsTask({ sample, serviceId }: ComparedSlot, before: Swarm['services'
  * Returns the pending task of the slot. Null if a task was already pending, or would also be pending without the
  * operations.
  */
-export function findNewlyPendingTask({ before, after, baseline }: ComparedSlot): Task | null {
+export function findNewlyPendingTask({ before, after, baseline }: ComparedSlot): StoredTask | null {
   const pendingTask = after.find(isUnschedulable)
   return pendingTask === undefined || before.some(isPending) || baseline.some(isPending) ? null : pendingTask
 }
 
-export const isUnschedulable = (task: Task): boolean => isPending(task) && task.status.error !== ''
+export const isUnschedulable = (task: StoredTask): boolean => isPending(task) && task.status.error !== ''
 
-const isPending = ({ status }: Task): boolean => status.state === 'pending'
+const isPending = ({ status }: StoredTask): boolean => status.state === 'pending'

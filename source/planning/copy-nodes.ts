@@ -1,7 +1,7 @@
 import { isId, newRecord } from '../basics/objects.ts'
 import { describeEngine, type EngineVersion, isVersionBelow } from '../simulator/state/engine-version.ts'
 import { type Machine, newManagerState } from '../simulator/state/machine.ts'
-import type { Node, NodeDescription, NodePlugin } from '../simulator/state/objects.ts'
+import type { NodeDescription, NodePlugin, StoredNode } from '../simulator/state/objects.ts'
 import type { Raft } from '../simulator/state/swarm.ts'
 import type { ApiReading, ApiVersion } from '../swarm/api/info.ts'
 import type { ApiGenericResource, ApiNode } from '../swarm/api/node.ts'
@@ -11,7 +11,7 @@ import { asCount, asLabels, asList, asObject, asOneOf, asText } from '../swarm/s
 import type { ReadingClock } from './initial-swarm.ts'
 
 type CopiedNodes = {
-  readonly nodes: Record<string, Node>
+  readonly nodes: Record<string, StoredNode>
   /** By name. */
   readonly machines: Record<string, Machine>
   /** By node ID, for machines whose name differs from the hostname of their node. */
@@ -91,13 +91,13 @@ function copyNode(
 }
 
 /** Returns a unique name for the machine of a node. */
-export type NameMachine = (node: Node, isTaken: (name: string) => boolean) => string
+export type NameMachine = (node: StoredNode, isTaken: (name: string) => boolean) => string
 
 /** A node that replaced a dead one may have the same hostname. */
 export const nameAsHost: NameMachine = ({ id, description: { hostname } }, isTaken) =>
   hostname === '' || isTaken(hostname) ? `${hostname}#${id}` : hostname
 
-function toSimulatedNode(apiNode: ApiNode, clock: ReadingClock): Node {
+function toSimulatedNode(apiNode: ApiNode, clock: ReadingClock): StoredNode {
   const spec = asObject(apiNode.Spec)
   const status = asObject(apiNode.Status)
   return {
@@ -166,7 +166,7 @@ function copyEngine(nodeVersion: string, reported: ApiVersion, isAnswering: bool
 const asApiVersion = (value: unknown): string | undefined => /^\d+\.\d+$/.exec(asText(value))?.[0]
 
 function createMachine(
-  { id, description, status }: Node,
+  { id, description, status }: StoredNode,
   name: string,
   engine: EngineVersion,
   isOff: boolean,

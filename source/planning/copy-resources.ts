@@ -1,7 +1,14 @@
 import { isId, newRecord } from '../basics/objects.ts'
 import type { SpecEdit } from '../operations/service-edit/merge-specs.ts'
 import { DEFAULT_NETWORK_SETTINGS } from '../simulator/state/new-swarm.ts'
-import type { LocalNetwork, Network, Pool, Secret, Service, StoredVolume } from '../simulator/state/objects.ts'
+import type {
+  LocalNetwork,
+  Pool,
+  StoredNetwork,
+  StoredSecret,
+  StoredService,
+  StoredVolume,
+} from '../simulator/state/objects.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiNetwork } from '../swarm/api/network.ts'
@@ -14,8 +21,8 @@ import { readClusterVolume } from '../swarm/snapshot/volume.ts'
 import type { ExistingIds, ReadingClock } from './initial-swarm.ts'
 
 /** Returns the networks of the swarm by ID, without the local networks of the engine. */
-export function copyNetworks(apiNetworks: readonly ApiNetwork[], clock: ReadingClock): Record<string, Network> {
-  const networks = newRecord<Network>()
+export function copyNetworks(apiNetworks: readonly ApiNetwork[], clock: ReadingClock): Record<string, StoredNetwork> {
+  const networks = newRecord<StoredNetwork>()
   for (const entry of apiNetworks) {
     const network = asObject(entry)
     if (isId(network.Id) && network.Scope === 'swarm') networks[network.Id] = readNetwork(network.Id, network, clock)
@@ -39,7 +46,7 @@ export function copyLocalNetworks(
   return networks
 }
 
-function readNetwork(id: string, apiNetwork: Partial<ApiNetwork>, clock: ReadingClock): Network {
+function readNetwork(id: string, apiNetwork: Partial<ApiNetwork>, clock: ReadingClock): StoredNetwork {
   const pools = asList(asObject(apiNetwork.IPAM).Config).map(readPool)
   const options = asLabels(apiNetwork.Options)
   return {
@@ -70,8 +77,8 @@ function readPool(apiPool: object): Pool {
 }
 
 /** Returns secrets or configs by ID. The API returns no data of secrets, and a recording has none of configs either. */
-export function copySecrets(apiSecrets: readonly ApiSecret[], clock: ReadingClock): Record<string, Secret> {
-  const secrets = newRecord<Secret>()
+export function copySecrets(apiSecrets: readonly ApiSecret[], clock: ReadingClock): Record<string, StoredSecret> {
+  const secrets = newRecord<StoredSecret>()
   for (const entry of apiSecrets) {
     const secret = asObject(entry)
     const spec = asObject(secret.Spec)
@@ -107,7 +114,7 @@ type ReferencedObjects = Pick<Swarm, 'networks' | 'secrets' | 'configs'>
  * networks never run out of addresses.
  */
 export function copyReferencedObjects(
-  services: Readonly<Record<string, Service>>,
+  services: Readonly<Record<string, StoredService>>,
   tasks: readonly ApiTask[],
   existingIds: ExistingIds | null,
 ): ReferencedObjects {
@@ -143,7 +150,7 @@ export function addReferencedObjects(objects: ReferencedObjects, { before, after
 }
 
 /** Adds a secret or config that exists, although no spec refers to it. */
-export function addSecretIfMissing(secrets: Record<string, Secret>, name: string): void {
+export function addSecretIfMissing(secrets: Record<string, StoredSecret>, name: string): void {
   if (!Object.values(secrets).some(secret => secret.name === name)) secrets[name] = newSecret(name, name)
 }
 
@@ -154,7 +161,7 @@ export function addSecretIfMissing(secrets: Record<string, Secret>, name: string
  * missing network counts only if it was an overlay.
  */
 function findRemovedIds(
-  services: Readonly<Record<string, Service>>,
+  services: Readonly<Record<string, StoredService>>,
   tasks: readonly ApiTask[],
   drivers: ReadonlyMap<string, string>,
   existingIds: ExistingIds | null,
@@ -185,7 +192,7 @@ export function findMissingObjectId(error: string): string | null {
   return /unable to get (?:secret|config) from \w+ store: \w+ (\S+) not found$/.exec(error)?.[1] ?? null
 }
 
-const isRolledBack = ({ updateStatus }: Service): boolean => updateStatus?.state.startsWith('rollback') === true
+const isRolledBack = ({ updateStatus }: StoredService): boolean => updateStatus?.state.startsWith('rollback') === true
 
 type Reference = { readonly kind: keyof ExistingIds; readonly id: string; readonly name: string }
 
@@ -230,7 +237,7 @@ type ApiTaskWithNetworks = {
 const NEW_OBJECT = { version: 1, createdAt: 0, updatedAt: 0 }
 
 /** Without an address pool, so that a task always gets an address. */
-function newNetwork(id: string, driver: string): Network {
+function newNetwork(id: string, driver: string): StoredNetwork {
   return {
     ...NEW_OBJECT,
     ...DEFAULT_NETWORK_SETTINGS,
@@ -242,6 +249,6 @@ function newNetwork(id: string, driver: string): Network {
   }
 }
 
-function newSecret(id: string, name: string): Secret {
+function newSecret(id: string, name: string): StoredSecret {
   return { ...NEW_OBJECT, id, name, labels: {}, data: '', driver: null, templating: null }
 }

@@ -2,11 +2,11 @@ import { isId, newRecord } from '../basics/objects.ts'
 import { convertServiceSpec } from '../simulator/control-api/convert-service.ts'
 import { readShape } from '../simulator/engine-api/json-shape.ts'
 import { serviceSpecShape } from '../simulator/engine-api/request-shapes.ts'
-import { isJob, type Service, type UpdateStatus } from '../simulator/state/objects.ts'
+import { hasJobMode, type StoredService, type UpdateStatus } from '../simulator/state/objects.ts'
 import type { ApiService, ApiServiceSpec } from '../swarm/api/service.ts'
 import { findLeftOut } from '../swarm/rules/left-out.ts'
+import { UPDATE_STATES } from '../swarm/rules/update-states.ts'
 import { asCount, asLabels, asList, asObject, asText, asUint64 } from '../swarm/snapshot/read-field.ts'
-import { UPDATE_STATES } from '../swarm/snapshot/service.ts'
 import type { ReadingClock } from './initial-swarm.ts'
 
 /**
@@ -15,8 +15,8 @@ import type { ReadingClock } from './initial-swarm.ts'
  */
 export const SPEC_VERSION = { current: 3, previous: 2, other: 1 } as const
 
-export function copyServices(apiServices: readonly ApiService[], clock: ReadingClock): Record<string, Service> {
-  const services = newRecord<Service>()
+export function copyServices(apiServices: readonly ApiService[], clock: ReadingClock): Record<string, StoredService> {
+  const services = newRecord<StoredService>()
   for (const entry of apiServices) {
     if (isId(asObject(entry).ID) && services[entry.ID] === undefined) services[entry.ID] = readService(entry, clock)
   }
@@ -24,7 +24,7 @@ export function copyServices(apiServices: readonly ApiService[], clock: ReadingC
 }
 
 /** Leaves out the virtual addresses. A plan assumes that there are enough of them. */
-function readService(apiService: ApiService, clock: ReadingClock): Service {
+function readService(apiService: ApiService, clock: ReadingClock): StoredService {
   const spec = normaliseSpec(apiService.Spec)
   const previous = apiService.PreviousSpec == null ? null : normaliseSpec(apiService.PreviousSpec)
   const { JobIteration, LastExecution } = asObject(apiService.JobStatus)
@@ -37,7 +37,7 @@ function readService(apiService: ApiService, clock: ReadingClock): Service {
     specVersion: SPEC_VERSION.current,
     previous: previous === null ? null : { spec: previous, specVersion: SPEC_VERSION.previous },
     updateStatus: readUpdateStatus(apiService.UpdateStatus, clock),
-    job: isJob({ spec })
+    job: hasJobMode({ spec })
       ? { iteration: asCount(asObject(JobIteration).Index), lastExecution: clock.at(LastExecution) }
       : null,
     ports: copyPorts(apiService, spec),
@@ -98,7 +98,7 @@ function readUpdateStatus(apiStatus: ApiService['UpdateStatus'], clock: ReadingC
 }
 
 /** Returns the published ports that Swarm has chosen, or the requested ones if the reading does not show them. */
-function copyPorts({ Endpoint }: ApiService, spec: ApiServiceSpec): Service['ports'] {
+function copyPorts({ Endpoint }: ApiService, spec: ApiServiceSpec): StoredService['ports'] {
   const requestedPorts = spec.EndpointSpec?.Ports ?? []
   const publishedPorts = asList(asObject(Endpoint).Ports).map(asObject)
   return requestedPorts.map((port, index) => {

@@ -11,7 +11,7 @@ import {
   withTag,
 } from '../simulator/state/images.ts'
 import { DEFAULT_CLUSTER_SPEC, newSwarm } from '../simulator/state/new-swarm.ts'
-import { isTerminalTask, type Task } from '../simulator/state/objects.ts'
+import { isTerminalTask, type StoredTask } from '../simulator/state/objects.ts'
 import { seedRandom } from '../simulator/state/random.ts'
 import { indexTask, tasksOfNode } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
@@ -138,7 +138,7 @@ function copyClusterSpec({ info }: ApiReading): Swarm['cluster']['spec'] {
 }
 
 /** Stores the tasks in the order of their creation. */
-function storeTasks(swarm: Swarm, tasks: readonly Task[]): void {
+function storeTasks(swarm: Swarm, tasks: readonly StoredTask[]): void {
   for (const task of tasks.toSorted((one, other) => one.createdAt - other.createdAt)) {
     swarm.tasks[task.id] = task
     indexTask(swarm, task)
@@ -165,10 +165,10 @@ export function resumeAgents(world: World, swarm: Swarm, { keepIdle }: { readonl
   }
 }
 
-const isAssigned = ({ status }: Task): boolean => status.state !== 'new' && status.state !== 'pending'
+const isAssigned = ({ status }: StoredTask): boolean => status.state !== 'new' && status.state !== 'pending'
 
 /** Returns a check for running tasks: does the task stay as it is until its desired state changes? */
-function createIdleCheck({ estimatedBehaviours = {} }: World): (task: Task) => boolean {
+function createIdleCheck({ estimatedBehaviours = {} }: World): (task: StoredTask) => boolean {
   const canIdleByKey = new Map<string, boolean>()
   return task => {
     const key = behaviourKey(task)
@@ -204,7 +204,7 @@ export function resumeLeader(world: World, swarm: Swarm): void {
 }
 
 /** Returns the images that are on a node: those of all tasks that had a container there. */
-function findImages(tasks: readonly Task[]): ReadonlySet<string> {
+function findImages(tasks: readonly StoredTask[]): ReadonlySet<string> {
   const specs = new Set(tasks.filter(({ status }) => status.container !== null).map(({ spec }) => spec))
   return new Set([...specs].map(spec => withTag(spec.ContainerSpec?.Image ?? '')))
 }

@@ -3,11 +3,11 @@ import { isId, newRecord } from '../basics/objects.ts'
 import { withoutRuntime } from '../simulator/orchestrator/task.ts'
 import {
   type DesiredState,
+  hasJobMode,
   isGlobal,
   isGlobalJob,
-  isJob,
-  type Service,
-  type Task,
+  type StoredService,
+  type StoredTask,
   type TaskStatus,
 } from '../simulator/state/objects.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
@@ -23,10 +23,10 @@ import type { ReadingClock } from './initial-swarm.ts'
 /** Leaves out tasks without a service in the reading, because nothing replaces them. */
 export function copyTasks(
   reading: ApiReading,
-  services: Readonly<Record<string, Service>>,
+  services: Readonly<Record<string, StoredService>>,
   clock: ReadingClock,
-): Record<string, Task> {
-  const tasks = newRecord<Task>()
+): Record<string, StoredTask> {
+  const tasks = newRecord<StoredTask>()
   const originFinderOf = memoize(createOriginFinder)
   for (const entry of reading.tasks) {
     const { ID, ServiceID } = asObject(entry)
@@ -50,7 +50,7 @@ const findCorrectedTimes = memoize((reading: ApiReading): ReadonlyMap<string, nu
   )
 })
 
-function readTask(apiTask: ApiTask, service: Service, origin: TaskOrigin, clock: ReadingClock): Task {
+function readTask(apiTask: ApiTask, service: StoredService, origin: TaskOrigin, clock: ReadingClock): StoredTask {
   const { spec, specVersion, serviceSpec } = origin
   const createdAt = clock.at(apiTask.CreatedAt)
   const genericResources = asList(apiTask.GenericResources)
@@ -77,7 +77,7 @@ function readTask(apiTask: ApiTask, service: Service, origin: TaskOrigin, clock:
     status: readStatus(apiTask, clock),
     ...(genericResources.length > 0 && { assignedGenericResources: genericResources }),
     ...(volumes.length > 0 && { volumes }),
-    jobIteration: isJob(service) ? asCount(asObject(apiTask.JobIteration).Index) : null,
+    jobIteration: hasJobMode(service) ? asCount(asObject(apiTask.JobIteration).Index) : null,
     appliedAt: null,
   }
 }
@@ -85,7 +85,7 @@ function readTask(apiTask: ApiTask, service: Service, origin: TaskOrigin, clock:
 type TaskOrigin = {
   readonly spec: ApiTaskSpec
   readonly specVersion: number
-  readonly serviceSpec: Service['spec']
+  readonly serviceSpec: StoredService['spec']
 }
 
 /**
@@ -93,7 +93,7 @@ type TaskOrigin = {
  * may have changed only the ports. The tasks created before it then have the same template, and count as created with
  * the current spec.
  */
-function createOriginFinder(service: Service): (task: ApiTask) => TaskOrigin {
+function createOriginFinder(service: StoredService): (task: ApiTask) => TaskOrigin {
   const current = originOf(service.spec, SPEC_VERSION.current)
   const previous = service.previous === null ? null : originOf(service.previous.spec, SPEC_VERSION.previous)
   const { state } = service.updateStatus ?? {}
@@ -120,7 +120,7 @@ function createOriginFinder(service: Service): (task: ApiTask) => TaskOrigin {
   }
 }
 
-function originOf(spec: Service['spec'], specVersion: number): TaskOrigin {
+function originOf(spec: StoredService['spec'], specVersion: number): TaskOrigin {
   return { spec: withoutRuntime(spec.TaskTemplate), specVersion, serviceSpec: spec }
 }
 

@@ -3,10 +3,10 @@ import { allocateNodeAttachments, allocateTaskAttachments } from '../simulator/a
 import { allocateEndpoint } from '../simulator/allocator/endpoints.ts'
 import { allocateNetwork, rebuildAllocatorMemory } from '../simulator/allocator/ipam.ts'
 import { newDefaultNetworks, newJoinToken } from '../simulator/state/new-swarm.ts'
-import { isTerminalTask, type Network } from '../simulator/state/objects.ts'
+import { isTerminalTask, type StoredNetwork } from '../simulator/state/objects.ts'
 import type { RandomState } from '../simulator/state/random.ts'
 import { newTrustRootExpiringAt } from '../simulator/state/root-certificate.ts'
-import type { Cluster, Swarm } from '../simulator/state/swarm.ts'
+import type { StoredCluster, Swarm } from '../simulator/state/swarm.ts'
 import { machineOfNode, type World } from '../simulator/state/world.ts'
 import type { ApiCluster } from '../swarm/api/info.ts'
 import type { ApiService } from '../swarm/api/service.ts'
@@ -55,7 +55,10 @@ function copyObjects(world: World, swarm: Swarm, initial: InitialSwarm, clock: R
  * No list has the IDs of the networks `host` and `bridge`, but services refer to them. Their tasks name the driver. A
  * network of a service without tasks is presumed to be `host`.
  */
-function findPredefinedId({ isPredefined, driver }: Network, unlisted: readonly Network[]): string | undefined {
+function findPredefinedId(
+  { isPredefined, driver }: StoredNetwork,
+  unlisted: readonly StoredNetwork[],
+): string | undefined {
   const find = (wanted: string) => unlisted.find(network => network.driver === wanted)?.id
   return isPredefined ? (find(driver) ?? (driver === 'host' ? find('') : undefined)) : undefined
 }
@@ -64,7 +67,12 @@ function findPredefinedId({ isPredefined, driver }: Network, unlisted: readonly 
  * Copies the recorded settings over those of a new swarm. The simulation has a root certificate of its own, which
  * expires at the same time as the real one. The join tokens are new.
  */
-function copyCluster(newCluster: Cluster, apiCluster: ApiCluster, random: RandomState, clock: ReadingClock): Cluster {
+function copyCluster(
+  newCluster: StoredCluster,
+  apiCluster: ApiCluster,
+  random: RandomState,
+  clock: ReadingClock,
+): StoredCluster {
   const { ID, Version, CreatedAt, UpdatedAt, TLSInfo, DefaultAddrPool, SubnetSize, DataPathPort } = asObject(apiCluster)
   const expiryTimes = readRootCertificates(asText(asObject(TLSInfo).TrustRoot)).flatMap(root => root?.validUntil ?? [])
   const trustRoot =
@@ -87,7 +95,7 @@ function copyCluster(newCluster: Cluster, apiCluster: ApiCluster, random: Random
 }
 
 /** Leaves autolock off, because the recording does not contain the unlock key. */
-function readClusterSpec(defaults: Cluster['spec'], apiCluster: ApiCluster): Cluster['spec'] {
+function readClusterSpec(defaults: StoredCluster['spec'], apiCluster: ApiCluster): StoredCluster['spec'] {
   const { Name, Labels, Orchestration, Raft, Dispatcher, CAConfig } = asObject(apiCluster.Spec)
   const period = asCount(asObject(Dispatcher).HeartbeatPeriod)
   const validity = asUint64(asObject(CAConfig).NodeCertExpiry)

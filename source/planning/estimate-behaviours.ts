@@ -9,7 +9,7 @@ import {
   nodeBehaviourKey,
   type Range,
 } from '../simulator/state/images.ts'
-import type { Service, Task } from '../simulator/state/objects.ts'
+import type { StoredService, StoredTask } from '../simulator/state/objects.ts'
 import { tasksOfService } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import type { World } from '../simulator/state/world.ts'
@@ -22,7 +22,7 @@ import { decideKind } from './service-kinds.ts'
 import { measureTaskTimes, PREPARE_DELAY_MS, type TaskTimes } from './task-times.ts'
 
 type EstimateInput = {
-  readonly services: Readonly<Record<string, Service>>
+  readonly services: Readonly<Record<string, StoredService>>
   readonly images: Readonly<Record<string, ImageBehaviour>>
 }
 
@@ -31,7 +31,7 @@ type EstimateInput = {
  * stop, and how they fail if none of them stays up. Where the tasks do not show it, the behaviour of the image is used.
  */
 export function estimateBehaviours(
-  tasks: readonly Task[],
+  tasks: readonly StoredTask[],
   input: EstimateInput,
 ): Readonly<Record<string, ImageBehaviour>> {
   const times = measureTaskTimes(tasks)
@@ -44,7 +44,7 @@ export function estimateBehaviours(
       const startMs = times.startMs(group) ?? times.startMs(ofService)
       const kind = decideKind(input.services[serviceId], () => ofService)
       const failed = listRepeatedFailures(group, kind)
-      const estimate = (failures: readonly Task[]) =>
+      const estimate = (failures: readonly StoredTask[]) =>
         estimateBehaviour({ tasks: group, failed: failures, kind }, input, times, startMs)
       const last = failed.at(-1)
       const isOnOneNode = failed.every(({ nodeId }) => nodeId === last?.nodeId)
@@ -58,8 +58,8 @@ export function estimateBehaviours(
 }
 
 /** Most tasks of a service share one spec object. Grouping by it first saves computing the key for each task. */
-function groupByBehaviour(tasks: readonly Task[]): ReadonlyMap<string, readonly Task[]> {
-  const groups = new Map<string, Task[]>()
+function groupByBehaviour(tasks: readonly StoredTask[]): ReadonlyMap<string, readonly StoredTask[]> {
+  const groups = new Map<string, StoredTask[]>()
   for (const tasksWithSpec of Map.groupBy(tasks, ({ spec }) => spec).values()) {
     const [first] = tasksWithSpec
     if (first === undefined) continue
@@ -70,7 +70,11 @@ function groupByBehaviour(tasks: readonly Task[]): ReadonlyMap<string, readonly 
 }
 
 /** `failed`: the tasks whose failure is expected again. */
-type ObservedTasks = { readonly tasks: readonly Task[]; readonly failed: readonly Task[]; readonly kind: ServiceKind }
+type ObservedTasks = {
+  readonly tasks: readonly StoredTask[]
+  readonly failed: readonly StoredTask[]
+  readonly kind: ServiceKind
+}
 
 function estimateBehaviour(
   { tasks, failed, kind }: ObservedTasks,
@@ -104,7 +108,7 @@ const exactRange = (ms: number): Range => [Math.round(ms), Math.round(ms)]
 
 /** If the last run has completed as it should, the next one completes after the same time. `null` otherwise. */
 function estimateCompletion(
-  tasks: readonly Task[],
+  tasks: readonly StoredTask[],
   kind: ServiceKind,
   startMs: number,
 ): Partial<ImageBehaviour> | null {
@@ -118,7 +122,7 @@ function estimateCompletion(
  * If several tasks failed recently and none has stayed up, the next ones fail like the last one. A task that has run
  * for longer than the failed ones shows that they did not fail by themselves: their machine was switched off.
  */
-function listRepeatedFailures(tasks: readonly Task[], kind: ServiceKind): readonly Task[] {
+function listRepeatedFailures(tasks: readonly StoredTask[], kind: ServiceKind): readonly StoredTask[] {
   if (kind === 'job') return []
   const failed = tasks.filter(
     ({ status }) => hasEndedUnexpectedly(status, kind) && status.at > -RECENT_MS && !isOneOff(status),
@@ -129,7 +133,7 @@ function listRepeatedFailures(tasks: readonly Task[], kind: ServiceKind): readon
 }
 
 /** `failed`: oldest first. */
-function estimateFailure(failed: readonly Task[], startMs: number): Partial<ImageBehaviour> {
+function estimateFailure(failed: readonly StoredTask[], startMs: number): Partial<ImageBehaviour> {
   const last = failed.at(-1)
   if (last === undefined) return {}
   const { state, error, container } = last.status
@@ -157,22 +161,22 @@ const LIFETIME_TOLERANCE_MS = 2_000
  * These failures do not predict the next one. Another spec may not need the object, another node may have an address,
  * and the managers reject a running task only when its node or volume changes.
  */
-const isOneOff = ({ state, error }: Task['status']): boolean =>
+const isOneOff = ({ state, error }: StoredTask['status']): boolean =>
   findMissingObjectId(error) !== null ||
   error.startsWith('node is missing network attachments') ||
   isEvicted({ state, error })
 
-const hasRunFor = ({ status }: Task, ms: number): boolean => status.state === 'running' && -status.at > ms
+const hasRunFor = ({ status }: StoredTask, ms: number): boolean => status.state === 'running' && -status.at > ms
 
 /** The time from the start to the end, without the restart delay before the start. */
-function lifetimeMs(task: Task): number {
+function lifetimeMs(task: StoredTask): number {
   const delayMs = restartDelayMs(task)
   const taskMs = task.status.at - task.createdAt - PREPARE_DELAY_MS
   return Math.max(0, taskMs > delayMs ? taskMs - delayMs : taskMs)
 }
 
 /** A task that has run for longer than its command should take shows that the command does not end. */
-function hasOutlivedCommand(tasks: readonly Task[], { exit }: ImageBehaviour): boolean {
+function hasOutlivedCommand(tasks: readonly StoredTask[], { exit }: ImageBehaviour): boolean {
   const longest = exit?.afterMs[1] ?? 0
   return exit !== null && tasks.some(task => hasRunFor(task, longest + STABLE_AFTER_MS))
 }
@@ -183,8 +187,8 @@ function hasOutlivedCommand(tasks: readonly Task[], { exit }: ImageBehaviour): b
  */
 export function presumeToStart(
   { world, swarm }: { readonly world: World; readonly swarm: Swarm },
-  old: Service,
-  service: Service,
+  old: StoredService,
+  service: StoredService,
 ): void {
   const { id, spec } = service
   const template = spec.TaskTemplate ?? {}
@@ -203,7 +207,7 @@ export function presumeToStart(
 }
 
 /** Whether new tasks get other container settings, or lack the cause of the last error. */
-export function mayBeFix(swarm: Swarm, old: Service, service: Service): boolean {
+export function mayBeFix(swarm: Swarm, old: StoredService, service: StoredService): boolean {
   if (!isSameSpec(old.spec.TaskTemplate, service.spec.TaskTemplate)) return true
   const tasks = tasksOfService(swarm, old.id)
   const error = tasks.findLast(({ status }) => hasEndedByItself(status))?.status.error ?? ''
@@ -213,6 +217,6 @@ export function mayBeFix(swarm: Swarm, old: Service, service: Service): boolean 
   )
   // The name of the image may be wrong. A login would then resume the update, and stop the last tasks that work.
   if (isMissingImage(error) && runsOlderImage) return false
-  const readConditions = (one: Service) => ({ ...one, endpointSpec: one.spec.EndpointSpec ?? null })
+  const readConditions = (one: StoredService) => ({ ...one, endpointSpec: one.spec.EndpointSpec ?? null })
   return removesCause(error, readConditions(old), readConditions(service))
 }

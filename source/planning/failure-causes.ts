@@ -1,14 +1,14 @@
 import { matchesConstraints } from '../simulator/scheduler/filters.ts'
 import { MIN_RELEVANT_FAILURES } from '../simulator/scheduler/node-info.ts'
-import type { Node, Task } from '../simulator/state/objects.ts'
+import type { StoredNode, StoredTask } from '../simulator/state/objects.ts'
 import { slotKey } from '../simulator/state/objects.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import { containsLogin } from '../swarm/rules/images.ts'
 
 /** `isOnOneNode`: the earlier failures were on the node of the last one. */
-export type FailureSeries = { readonly last: Task; readonly isOnOneNode: boolean }
+export type FailureSeries = { readonly last: StoredTask; readonly isOnOneNode: boolean }
 
-type StartConditions = Pick<Task, 'nodeId' | 'registryAuth' | 'endpointSpec'>
+type StartConditions = Pick<StoredTask, 'nodeId' | 'registryAuth' | 'endpointSpec'>
 
 /** Whether a task with the same container settings lacks the cause that the error names. */
 export function avoidsCause(failure: FailureSeries, next: StartConditions): boolean {
@@ -50,11 +50,11 @@ const NODE_LACKS =
  * Returns a check for failed tasks: will the scheduler move the slot to a node that accepts it? It ignores CPU limits, and
  * avoids a node only after several failures there.
  */
-export function createRetryCheck(swarm: Swarm): (failed: Task) => boolean {
+export function createRetryCheck(swarm: Swarm): (failed: StoredTask) => boolean {
   const attempts = new Map<string, number>()
   return task => {
     const limit = Number(task.spec.Resources?.Limits?.NanoCPUs ?? 0)
-    const isLargeEnough = (node: Node | undefined): boolean => (node?.description.nanoCpus ?? 0) >= limit
+    const isLargeEnough = (node: StoredNode | undefined): boolean => (node?.description.nanoCpus ?? 0) >= limit
     if (task.isBound || isLargeEnough(swarm.nodes[task.nodeId])) return false
     const key = `${slotKey(task)} ${task.nodeId}`
     const count = (attempts.get(key) ?? 0) + 1

@@ -1,6 +1,6 @@
 import { newRecord } from '../basics/objects.ts'
 import { CONTAINER_STAGES, listContainerErrors } from '../simulator/agent/check-container.ts'
-import type { Task } from '../simulator/state/objects.ts'
+import type { StoredTask } from '../simulator/state/objects.ts'
 import { tasksOfService } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import { machineOfNode, type World } from '../simulator/state/world.ts'
@@ -36,5 +36,5 @@ export function findFalseErrors(world: World, swarm: Swarm): Readonly<Record<str
   return errors
 }
 
-const hasStarted = ({ status }: Task): boolean => status.state === 'running' || status.state === 'complete'
+const hasStarted = ({ status }: StoredTask): boolean => status.state === 'running' || status.state === 'complete'
 const isMasked = (error: string): boolean => error.includes(MASK) || error.includes(NOT_RECORDED)

@@ -1,7 +1,7 @@
 import { memoizePair } from '../basics/memoize.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { Plan, PlannedCount, PlannedFailure, PlannedMove } from '../operations/plan/plan.ts'
-import { isInvalidNode, isLiveTask, slotKey, type Task } from '../simulator/state/objects.ts'
+import { isInvalidNode, isLiveTask, type StoredTask, slotKey } from '../simulator/state/objects.ts'
 import { tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
 import type { NodeIdentity } from '../swarm/cluster/cluster.ts'
 import {
@@ -154,7 +154,7 @@ type SlotChange = {
   readonly slot: ComparedSlot
   readonly change: PlannedMove['change'] | null
   readonly fails: PlannedFailure
-  readonly pendingTask: Task | null
+  readonly pendingTask: StoredTask | null
 }
 
 /** By `slotKey`. */
@@ -192,12 +192,12 @@ function findStillPending(
     .toSorted((one, other) => compareNaturally(one.task, other.task))
 }
 
-function describeSlot(task: Task, nodeNames: NodeNames) {
+function describeSlot(task: StoredTask, nodeNames: NodeNames) {
   const { serviceId, serviceName: service, slot, isBound, nodeId } = task
   return { serviceId, service, slot: isBound ? nodeId : String(slot), task: formatTaskName(task, nodeNames) }
 }
 
-function formatTaskName({ serviceId, serviceName, slot, isBound, nodeId }: Task, nodeNames: NodeNames): string {
+function formatTaskName({ serviceId, serviceName, slot, isBound, nodeId }: StoredTask, nodeNames: NodeNames): string {
   return `${serviceName || serviceId}.${isBound ? (nodeNames.get(nodeId) ?? nodeId) : slot}`
 }
 

@@ -1,5 +1,5 @@
 import { memoize } from '../basics/memoize.ts'
-import type { Service, Task } from '../simulator/state/objects.ts'
+import type { StoredService, StoredTask } from '../simulator/state/objects.ts'
 import { tasksOfService } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
@@ -9,7 +9,7 @@ import {
   isAlwaysServer,
   type ServiceKind,
 } from '../swarm/cluster/service-kind.ts'
-import { type Service as ReadService, readService } from '../swarm/snapshot/service.ts'
+import { readService, type Service } from '../swarm/snapshot/service.ts'
 
 /** The kind of a service of the copy, as the dashboard would decide it now. A removed service counts as a server. */
 export function findKindInCopy(swarm: Swarm, serviceId: string): ServiceKind {
@@ -17,7 +17,7 @@ export function findKindInCopy(swarm: Swarm, serviceId: string): ServiceKind {
 }
 
 /** `listTasks` is called only if the spec leaves the kind open. Most services of a large swarm never need it. */
-export function decideKind(service: Service | undefined, listTasks: () => readonly Task[]): ServiceKind {
+export function decideKind(service: StoredService | undefined, listTasks: () => readonly StoredTask[]): ServiceKind {
   if (service === undefined || isServerSpec(service.spec)) return 'server'
   const times = listTasks().map(({ createdAt, status }) => ({ state: status.state, createdAt, stateAt: status.at }))
   // The objects of a copy have no clock. The age of a running task shows as soon as a plan stops it.
@@ -26,14 +26,14 @@ export function decideKind(service: Service | undefined, listTasks: () => readon
 }
 
 export const readSpec = memoize(
-  (spec: ApiServiceSpec): ReadService =>
+  (spec: ApiServiceSpec): Service =>
     readService({ ID: '', Spec: spec, Endpoint: { Ports: spec.EndpointSpec?.Ports ?? [] } }),
 )
 
 const isServerSpec = memoize((spec: ApiServiceSpec): boolean => isAlwaysServer(readSpec(spec)))
 
 /** Whether the task has ended although it should not have. */
-export const hasFailedInCopy = (swarm: Swarm, { status, serviceId, jobIteration }: Task): boolean =>
+export const hasFailedInCopy = (swarm: Swarm, { status, serviceId, jobIteration }: StoredTask): boolean =>
   // The kind matters only for a task that has completed. The service of a job may be removed already.
   hasEndedUnexpectedly(
     status,

@@ -10,7 +10,7 @@ import { tasksOfNode } from '../simulator/state/store.ts'
 import { performOnSimulator } from './apply-operation.ts'
 import { currentTolerance, listVoterIds } from './copied-quorum.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
-import { findStuckSlots } from './track-services.ts'
+import { findUnplacedSlots } from './track-services.ts'
 import { STABLE_MS, startTrial, type TrialResult } from './trial.ts'
 
 export type SimulationLimits = {
@@ -61,13 +61,13 @@ export function simulateOperations(
     if (!isStable || refused.length > 0) break
     const isLast = requested === operations.at(-1)
     const operation = identifyNewService(requested, copy)
-    const stuckBefore = isLast || blocked !== null ? null : findStuckSlots(swarm)
+    const stuckBefore = isLast || blocked !== null ? null : findUnplacedSlots(swarm)
     const outcome = performOnSimulator(simulator, copy, operation)
     isAnswered = outcome !== null
     if (outcome === null) break
     if (outcome.kind === 'refused') refused.push({ operation: requested, detail: outcome.detail })
     else isStable = advanceUntilStable(isLast ? STABLE_MS : NEXT_OPERATION_DELAY_MS)
-    if (stuckBefore !== null) blocked ??= findBlock(operation, stuckBefore, findStuckSlots(swarm))
+    if (stuckBefore !== null) blocked ??= findBlock(operation, stuckBefore, findUnplacedSlots(swarm))
     trial.recordTolerance(toleranceAfter(operation, copy))
   }
   simulator.advance(Math.max(world.now, untilMs))
@@ -118,4 +118,4 @@ function findBlock(operation: Operation, before: StuckSlots, after: StuckSlots):
   return services.length === 0 ? null : { operation, services: [...new Set(services)] }
 }
 
-type StuckSlots = ReturnType<typeof findStuckSlots>
+type StuckSlots = ReturnType<typeof findUnplacedSlots>

@@ -1,7 +1,7 @@
 import { MILLISECOND_NS } from '../basics/time-units.ts'
 import { nextCheckAgeMs, readHealthCheck, unhealthyAgeMs } from '../simulator/agent/behaviour.ts'
 import { restartDelayMs } from '../simulator/orchestrator/restart.ts'
-import { isTerminalTask, slotKey, type Task, usesIngress } from '../simulator/state/objects.ts'
+import { isTerminalTask, type StoredTask, slotKey, usesIngress } from '../simulator/state/objects.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../swarm/rules/service-defaults.ts'
 
 /** From the creation of a task until its agent creates the container. */
@@ -10,11 +10,11 @@ export const PREPARE_DELAY_MS = 150
 /** Measures the tasks of one service and image. Null if the reading does not show the time. */
 export type TaskTimes = {
   /** The start of a container that was already created. */
-  readonly startMs: (tasks: readonly Task[]) => number | null
+  readonly startMs: (tasks: readonly StoredTask[]) => number | null
   /** From the start of the container to the health check that it passed; 0 without a health check. */
-  readonly healthyMs: (tasks: readonly Task[]) => number
+  readonly healthyMs: (tasks: readonly StoredTask[]) => number
   /** From the stop signal to the end. */
-  readonly stopMs: (tasks: readonly Task[], isStartFirst: boolean) => number | null
+  readonly stopMs: (tasks: readonly StoredTask[], isStartFirst: boolean) => number | null
 }
 
 /**
@@ -22,7 +22,7 @@ export type TaskTimes = {
  * All images take about the same time to start, and longer with a network. So if all tasks of a service took much
  * longer than others, they waited for something else.
  */
-export function measureTaskTimes(tasks: readonly Task[]): TaskTimes {
+export function measureTaskTimes(tasks: readonly StoredTask[]): TaskTimes {
   const { before, after } = findSlotNeighbours(tasks)
   const slowdownOf = measureSlowdowns(tasks)
   const starts = new Map(
@@ -49,20 +49,23 @@ export function measureTaskTimes(tasks: readonly Task[]): TaskTimes {
 /** If all tasks of a service took so much longer than others, they waited for something else. */
 const UNUSUALLY_SLOW = { times: 3, moreThanMs: 1_000 } as const
 
-const isRunning = ({ status }: Task): boolean => status.state === 'running'
+const isRunning = ({ status }: StoredTask): boolean => status.state === 'running'
 
 const findShortest = (times: readonly number[]): number | null =>
   times.reduce((first: number | null, ms) => (first === null || ms < first ? ms : first), null)
 
 /** A running task with the exit code −1 was dated again, so its start is not known. */
-const showsStart = (task: Task): boolean => isRunning(task) && task.status.container?.exitCode !== -1
+const showsStart = (task: StoredTask): boolean => isRunning(task) && task.status.container?.exitCode !== -1
 
 /**
  * A replacement may have waited for the end of the previous task, and after a failure for the restart delay. Its
  * container was created during that time, so the rest is the start alone. For other tasks, half of the time is the
  * start, because creating a container takes about as long.
  */
-function measureStart(task: Task, previous: Task | undefined): { readonly ms: number; readonly healthyMs: number } {
+function measureStart(
+  task: StoredTask,
+  previous: StoredTask | undefined,
+): { readonly ms: number; readonly healthyMs: number } {
   const { status, createdAt } = task
   const hasEnded = previous !== undefined && isTerminalTask(previous)
   const delayMs = hasEnded && previous.status.state !== 'shutdown' ? restartDelayMs(task) : 0
@@ -77,7 +80,7 @@ function measureStart(task: Task, previous: Task | undefined): { readonly ms: nu
 const START_DELAY_MS = 200
 
 /** The age of the container at its last health check within this time. */
-function lastCheckAgeMs({ spec }: Task, withinMs: number): number {
+function lastCheckAgeMs({ spec }: StoredTask, withinMs: number): number {
   const check = readHealthCheck(spec.ContainerSpec?.Healthcheck)
   if (check === null) return 0
   const first = nextCheckAgeMs(check, 0)
@@ -92,7 +95,7 @@ function lastCheckAgeMs({ spec }: Task, withinMs: number): number {
  * Swarm stops a task when its replacement is created, or with `start-first` when the replacement runs. Tasks that ended
  * in another way do not show how long a stop takes.
  */
-function measureStop(task: Task, replacement: Task | undefined, isStartFirst: boolean): readonly number[] {
+function measureStop(task: StoredTask, replacement: StoredTask | undefined, isStartFirst: boolean): readonly number[] {
   if (replacement === undefined || task.status.state !== 'shutdown') return []
   const stoppedAt = isStartFirst && isRunning(replacement) ? replacement.status.at : replacement.createdAt
   const ms = task.status.at - stoppedAt - STOP_SIGNAL_DELAY_MS - (hasNetwork(task) ? NETWORK_DRAIN_MS : 0)
@@ -109,19 +112,19 @@ const KILL_MS = 3_000
 const STOP_SIGNAL_DELAY_MS = 1_100
 const NETWORK_DRAIN_MS = 2_000
 
-const hasNetwork = ({ spec, endpointSpec }: Task): boolean =>
+const hasNetwork = ({ spec, endpointSpec }: StoredTask): boolean =>
   (spec.Networks ?? []).length > 0 || usesIngress(endpointSpec)
 
-const stopGraceMs = ({ spec }: Task): number =>
+const stopGraceMs = ({ spec }: StoredTask): number =>
   Number(spec.ContainerSpec?.StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / MILLISECOND_NS
 
 /**
  * Containers that are created on a node at the same time slow each other down. An engine starts a few of them as fast
  * as one.
  */
-function measureSlowdowns(tasks: readonly Task[]): (task: Task) => number {
+function measureSlowdowns(tasks: readonly StoredTask[]): (task: StoredTask) => number {
   const batchSizes = new Map<string, Map<number, number>>()
-  const batchOf = ({ createdAt }: Task) => Math.round(createdAt / BATCH_MS)
+  const batchOf = ({ createdAt }: StoredTask) => Math.round(createdAt / BATCH_MS)
   for (const task of tasks) {
     const sizesOnNode = batchSizes.get(task.nodeId) ?? new Map<number, number>()
     batchSizes.set(task.nodeId, sizesOnNode)
@@ -133,14 +136,17 @@ function measureSlowdowns(tasks: readonly Task[]): (task: Task) => number {
 const BATCH_MS = 2_000
 const PARALLEL_STARTS = 3
 
-type SlotNeighbours = { readonly before: ReadonlyMap<string, Task>; readonly after: ReadonlyMap<string, Task> }
+type SlotNeighbours = {
+  readonly before: ReadonlyMap<string, StoredTask>
+  readonly after: ReadonlyMap<string, StoredTask>
+}
 
 /**
  * Returns the previous and the next task in the same slot, by task ID. Slots in which no task has ended are left out.
  */
-function findSlotNeighbours(tasks: readonly Task[]): SlotNeighbours {
-  const [before, after] = [new Map<string, Task>(), new Map<string, Task>()]
-  const slots = new Map<string, Task[]>()
+function findSlotNeighbours(tasks: readonly StoredTask[]): SlotNeighbours {
+  const [before, after] = [new Map<string, StoredTask>(), new Map<string, StoredTask>()]
+  const slots = new Map<string, StoredTask[]>()
   for (const task of tasks) if (isTerminalTask(task)) slots.set(slotKey(task), [])
   for (const task of slots.size === 0 ? [] : tasks) slots.get(slotKey(task))?.push(task)
   for (const slot of slots.values()) {

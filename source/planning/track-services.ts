@@ -6,12 +6,12 @@ import {
   isTaskBefore,
   isTerminalTask,
   replicasOf,
-  type Service,
+  type StoredService,
+  type StoredTask,
   slotKey,
-  type Task,
 } from '../simulator/state/objects.ts'
 import { tasksOfNode, tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
-import type { Change, Swarm } from '../simulator/state/swarm.ts'
+import type { StoreChange, Swarm } from '../simulator/state/swarm.ts'
 import { hasEndedByItself, isEvicted } from '../swarm/life/outcome.ts'
 import { decideActivity } from '../swarm/rules/task-activity.ts'
 import { avoidsCause, type FailureSeries } from './failure-causes.ts'
@@ -20,7 +20,7 @@ import { findKindInCopy, hasFailedInCopy } from './service-kinds.ts'
 /** The number of failures of tasks with the same spec version, by `slotKey`. */
 export type SlotFailures = Map<string, FailureSeries & { readonly specVersion: number; readonly count: number }>
 
-export function countFailure(failures: SlotFailures, task: Task): void {
+export function countFailure(failures: SlotFailures, task: StoredTask): void {
   const key = slotKey(task)
   const previous = failures.get(key)
   const { specVersion } = task
@@ -32,7 +32,7 @@ export function countFailure(failures: SlotFailures, task: Task): void {
   }
 }
 
-export function isCrashLooping(failures: SlotFailures, task: Task): boolean {
+export function isCrashLooping(failures: SlotFailures, task: StoredTask): boolean {
   const entry = failures.get(slotKey(task))
   return (
     entry !== undefined &&
@@ -48,7 +48,7 @@ const MIN_LOOP_FAILURES = 2
 /** Includes failures before the simulation, unless the task had already run for a minute. */
 export function keepsFailing(
   { failures, failuresBefore }: { readonly failures: SlotFailures; readonly failuresBefore: SlotFailures },
-  task: Task,
+  task: StoredTask,
 ): boolean {
   const hasRunLong = task.status.state === 'running' && task.status.at < -STABLE_AFTER_MS
   return isCrashLooping(failures, task) || (isCrashLooping(failuresBefore, task) && !hasRunLong)
@@ -73,22 +73,23 @@ export function isServiceSettled(swarm: Swarm, serviceId: string, failures: Slot
 }
 
 /** The task follows one that has ended by itself, so it starts after the restart delay, whatever the operations do. */
-function isLaterRun(swarm: Swarm, task: Task): boolean {
+function isLaterRun(swarm: Swarm, task: StoredTask): boolean {
   const previous = tasksOfSlot(swarm, slotKey(task)).findLast(
     other => other.id !== task.id && other.createdAt <= task.createdAt,
   )
   return isLiveTask(task) && previous !== undefined && hasEndedByItself(previous.status)
 }
 
-function isTaskSettled(swarm: Swarm, task: Task, failures: SlotFailures): boolean {
+function isTaskSettled(swarm: Swarm, task: StoredTask, failures: SlotFailures): boolean {
   if (!isLiveTask(task)) return isTerminalTask(task) || isTaskBefore(task, 'assigned') || isNodeUnavailable(swarm, task)
   if (isCrashLooping(failures, task)) return true
   return task.status.state === 'running' || task.status.state === 'complete' || isStuck(swarm, task)
 }
 
-const isNodeUnavailable = (swarm: Swarm, task: Task): boolean => swarm.nodes[task.nodeId]?.status.state !== 'ready'
+const isNodeUnavailable = (swarm: Swarm, task: StoredTask): boolean =>
+  swarm.nodes[task.nodeId]?.status.state !== 'ready'
 
-function isStuck(swarm: Swarm, task: Task): boolean {
+function isStuck(swarm: Swarm, task: StoredTask): boolean {
   const { status, spec } = task
   if (status.state !== 'new') return status.state === 'pending' && status.error !== ''
   const hasRemovedNetwork = (spec.Networks ?? []).some(({ Target = '' }) => !Object.hasOwn(swarm.networks, Target))
@@ -96,7 +97,7 @@ function isStuck(swarm: Swarm, task: Task): boolean {
 }
 
 /** The slots that have to wait for a node or a network, by `slotKey`, with the names of their services. */
-export const findStuckSlots = (swarm: Swarm): ReadonlyMap<string, string> =>
+export const findUnplacedSlots = (swarm: Swarm): ReadonlyMap<string, string> =>
   new Map(
     Object.values(swarm.tasks)
       .filter(task => isLiveTask(task) && isStuck(swarm, task))
@@ -110,13 +111,13 @@ export const findStuckSlots = (swarm: Swarm): ReadonlyMap<string, string> =>
 export type ReplicaHistory = {
   readonly serviceId: string
   /** The last version of the service, also after it was removed. */
-  service: Service
+  service: StoredService
   readonly counts: [ReplicaCount, ...ReplicaCount[]]
 }
 
 type ReplicaCount = { readonly at: number; readonly running: number; readonly desired: number }
 
-export function startReplicaHistory(swarm: Swarm, service: Service): ReplicaHistory {
+export function startReplicaHistory(swarm: Swarm, service: StoredService): ReplicaHistory {
   return { serviceId: service.id, service, counts: [countReplicas(swarm, service.id, 0)] }
 }
 
@@ -151,7 +152,7 @@ export function measureShortage(
 }
 
 /** Returns the services whose numbers may have changed. */
-export function findAffectedServices(swarm: Swarm, changes: readonly Change[]): ReadonlySet<string> {
+export function findAffectedServices(swarm: Swarm, changes: readonly StoreChange[]): ReadonlySet<string> {
   const ids = new Set<string>()
   for (const { kind, before, after } of changes) {
     if (kind === 'task') ids.add((after ?? before)?.serviceId ?? '')
@@ -174,7 +175,7 @@ export function countReplicas(swarm: Swarm, serviceId: string, at: number): Repl
 }
 
 /** After a change of the leader all nodes are `unknown` for a moment, so only a node that is down counts as absent. */
-function isServing(swarm: Swarm, { status, desiredState, nodeId }: Task): boolean {
+function isServing(swarm: Swarm, { status, desiredState, nodeId }: StoredTask): boolean {
   const isAbsent = swarm.nodes[nodeId]?.status.state === 'down'
   return decideActivity({ state: status.state, desired: desiredState }, isAbsent) === 'running'
 }
@@ -183,7 +184,7 @@ function isServing(swarm: Swarm, { status, desiredState, nodeId }: Task): boolea
  * For a global service, the number of nodes with a live task. Tasks that are meant to end are not missed when they do not
  * run, unless the last one of a slot has failed and is not replaced.
  */
-function countDesired(swarm: Swarm, service: Service): number {
+function countDesired(swarm: Swarm, service: StoredService): number {
   const kind = findKindInCopy(swarm, service.id)
   if (kind === 'job') return 0
   if (kind !== 'server')
@@ -199,7 +200,7 @@ function countDesired(swarm: Swarm, service: Service): number {
 }
 
 /** The newest task of each slot of a service. */
-export function findLastTasks(swarm: Swarm, serviceId: string): readonly Task[] {
+export function findLastTasks(swarm: Swarm, serviceId: string): readonly StoredTask[] {
   const oldestFirst = tasksOfService(swarm, serviceId).toSorted((one, other) => one.createdAt - other.createdAt)
   return [...new Map(oldestFirst.map(task => [slotKey(task), task])).values()]
 }

@@ -1,8 +1,8 @@
 import { MINUTE_MS } from '../basics/time-units.ts'
 import type { Tolerance } from '../operations/consequences/tolerance.ts'
 import { createSimulator, nextAdvanceAt, type OnChanges, type Simulator, settle } from '../simulator/simulator.ts'
-import { isLiveTask, isTerminalTask, type Node, slotKey, type Task } from '../simulator/state/objects.ts'
-import type { Change, Swarm } from '../simulator/state/swarm.ts'
+import { isLiveTask, isTerminalTask, type StoredNode, type StoredTask, slotKey } from '../simulator/state/objects.ts'
+import type { StoreChange, Swarm } from '../simulator/state/swarm.ts'
 import { currentTolerance } from './copied-quorum.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 import { createRetryCheck } from './failure-causes.ts'
@@ -44,7 +44,7 @@ export type TrialResult = {
   /** The time of the last change of each service that had to converge, by service ID. */
   readonly lastChanges: ReadonlyMap<string, number>
   /** The tasks that failed during the simulation, by ID. */
-  readonly failedTasks: ReadonlyMap<string, Task>
+  readonly failedTasks: ReadonlyMap<string, StoredTask>
   readonly failures: SlotFailures
   /** The failures of the last minutes before the reading. */
   readonly failuresBefore: SlotFailures
@@ -69,7 +69,7 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
   const newFailures: SlotFailures = new Map()
   const isRetriedElsewhere = createRetryCheck(swarm)
   const stoppedSlots = new Set<string>()
-  const failedTasks = new Map<string, Task>()
+  const failedTasks = new Map<string, StoredTask>()
   const rollbackStarts = new Map<string, number | null>()
   const lastChanges = new Map<string, number>()
   const changingIds = services.map(({ id }) => id).filter(id => !isServiceSettled(swarm, id, failures))
@@ -118,7 +118,7 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
     }),
   }
 
-  function observeTasks(changes: readonly Change[]): void {
+  function observeTasks(changes: readonly StoreChange[]): void {
     for (const { kind, before, after } of changes) {
       if (kind !== 'task' || before === null || isTerminalTask(before)) continue
       if (isLiveTask(before) && (after === null || (!isLiveTask(after) && !isTerminalTask(after))))
@@ -131,7 +131,7 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
     }
   }
 
-  function observeServices(changes: readonly Change[]): void {
+  function observeServices(changes: readonly StoreChange[]): void {
     for (const { kind, after } of changes) {
       if (kind !== 'service' || after === null) continue
       if (!replicaHistories.has(after.id)) replicaHistories.set(after.id, startReplicaHistory(swarm, after))
@@ -154,7 +154,7 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
     else unsettledServices.add(id)
   }
 
-  function observeNodes(changes: readonly Change[]): void {
+  function observeNodes(changes: readonly StoreChange[]): void {
     for (const { kind, before, after } of changes) {
       if (kind !== 'node' || hasOnlyOtherAddresses(before, after)) continue
       lastChangeAt = world.now
@@ -187,7 +187,7 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
 }
 
 /** A node gets and returns its address in a network with each task, so a crash loop changes it for ever. */
-const hasOnlyOtherAddresses = (before: Node | null, after: Node | null): boolean =>
+const hasOnlyOtherAddresses = (before: StoredNode | null, after: StoredNode | null): boolean =>
   before !== null &&
   after !== null &&
   before.attachments !== after.attachments &&
@@ -196,7 +196,7 @@ const hasOnlyOtherAddresses = (before: Node | null, after: Node | null): boolean
   before.role === after.role
 
 /** The node has registered with the leader, and has its desired role. */
-function isNodeSettled({ role, spec, status }: Node): boolean {
+function isNodeSettled({ role, spec, status }: StoredNode): boolean {
   return role === spec.role && status.state !== 'unknown'
 }
 

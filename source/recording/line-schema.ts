@@ -14,9 +14,10 @@ import type { SequenceStop, SequenceTitle } from '../operations/sequence.ts'
 import type { MachineAction } from '../swarm/api/simulation.ts'
 import type { StartupState, SwarmEvent, UpdateStop } from '../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
+import type { NodeAvailability, NodeRole } from '../swarm/rules/node-spec.ts'
 import { TASK_STATES } from '../swarm/rules/task-states.ts'
-import type { NodeAvailability, NodeRole, NodeState } from '../swarm/snapshot/node.ts'
-import type { UpdateState } from '../swarm/snapshot/service.ts'
+import type { UpdateState } from '../swarm/rules/update-states.ts'
+import type { NodeState } from '../swarm/snapshot/node.ts'
 import type {
   ConnectionStatus,
   MaintenanceEvent,

@@ -1,7 +1,7 @@
 import { memoize } from '../basics/memoize.ts'
 import { isJsonObject } from '../basics/objects.ts'
 import type { Groups } from '../basics/sorted-lists.ts'
-import { type Change, changedItem, updateGroups } from '../basics/sorted-lists.ts'
+import { changedItem, type ItemChange, updateGroups } from '../basics/sorted-lists.ts'
 import { runToEnd } from '../basics/steps.ts'
 import { compareTexts } from '../basics/text.ts'
 import { RecordedCollection } from '../dashboard/features/history/replay/recorded-collection.ts'
@@ -151,7 +151,7 @@ export class IncrementalCluster {
     affectedServiceIds.add(key)
   }
 
-  #readTask(key: string, lastReadAt: number): Change<Task> | null {
+  #readTask(key: string, lastReadAt: number): ItemChange<Task> | null {
     const before = this.#tasks.get(key) ?? null
     const recorded = this.#recorded.tasks.get(key)
     const task = isJsonObject(recorded) ? readRecordedTask(recorded, this.#findSpec) : null
@@ -161,7 +161,7 @@ export class IncrementalCluster {
   }
 
   /** Returns the IDs of the affected services. `changes`: in the order of their IDs. */
-  #changeTasks(changes: readonly Change<Task>[]): readonly string[] {
+  #changeTasks(changes: readonly ItemChange<Task>[]): readonly string[] {
     for (const change of changes) {
       if (change.after === null) this.#tasks.delete(changedItem(change).id)
       else this.#tasks.set(change.after.id, change.after)
@@ -177,7 +177,7 @@ export class IncrementalCluster {
   }
 
   /** Dates the slots of these tasks. The other tasks of their nodes are not used: a report has seen each change. */
-  #dateTasks(changed: readonly Task[]): readonly Change<Task>[] {
+  #dateTasks(changed: readonly Task[]): readonly ItemChange<Task>[] {
     const grouped = { tasksByService: this.#tasksByService, tasksByNode: new Map() }
     return runToEnd(dateSlotsOf(changed, id => this.#services.get(id), grouped))
   }

@@ -1,9 +1,9 @@
 import { getField } from '../basics/objects.ts'
 import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiLoad } from '../swarm/api/simulation.ts'
-import type { Task } from './state/objects.ts'
+import type { StoredTask } from './state/objects.ts'
 import { tasksOfNode, tasksOfService } from './state/store.ts'
-import type { Change, Swarm } from './state/swarm.ts'
+import type { StoreChange, Swarm } from './state/swarm.ts'
 import { machineOfNode, type ServiceLoad, type World } from './state/world.ts'
 
 /**
@@ -52,7 +52,7 @@ export function updateAllLoads(world: World): void {
 }
 
 /** Load balancers drop the tasks of down nodes and of removed services. A new service starts its counts at 0. */
-export function updateLoads(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function updateLoads(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   for (const { kind, before, after } of changes) {
     if (kind === 'task') {
       const task = after ?? before
@@ -123,7 +123,7 @@ function setBackend(load: ServiceLoad, taskId: string, answers: boolean | null):
  * Source: moby/libnetwork service_linux.go; moby/moby daemon/cluster/executor/container/controller.go
  * (activateServiceBinding, deactivateServiceBinding)
  */
-function checkTask(world: World, swarm: Swarm, task: Task): boolean | null {
+function checkTask(world: World, swarm: Swarm, task: StoredTask): boolean | null {
   const machine = machineOfNode(world, swarm, task.nodeId)
   if (machine === undefined || swarm.services[task.serviceId] === undefined) return null
   if (machine.power !== 'on' || machine.isNetworkCut) {

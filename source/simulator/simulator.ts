@@ -26,7 +26,7 @@ import { canCommit } from './raft.ts'
 import { playStep } from './scenarios/play.ts'
 import { notifyScheduler, scheduleTasks } from './scheduler/scheduler.ts'
 import type { Reply, Request } from './state/call.ts'
-import type { Change, Swarm } from './state/swarm.ts'
+import type { StoreChange, Swarm } from './state/swarm.ts'
 import {
   type LeaderTimerEvent,
   type MachineTimerEvent,
@@ -97,7 +97,7 @@ export function nextAdvanceAt(world: World): number | null {
  * order is not fixed.
  * Source: moby/swarmkit manager/manager.go (becomeLeader)
  */
-const CONTROLLERS: readonly ((world: World, swarm: Swarm, changes: readonly Change[]) => void)[] = [
+const CONTROLLERS: readonly ((world: World, swarm: Swarm, changes: readonly StoreChange[]) => void)[] = [
   publishEvents,
   manageRoles,
   markTasksOfDeletedServices,
@@ -124,7 +124,7 @@ export function settle(world: World, onChanges?: OnChanges): void {
 }
 
 /** Receives committed changes after all controllers have reacted to them. It must not change the world. */
-export type OnChanges = (swarm: Swarm, changes: readonly Change[]) => void
+export type OnChanges = (swarm: Swarm, changes: readonly StoreChange[]) => void
 
 const MAX_ROUNDS = 1_000
 

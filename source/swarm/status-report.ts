@@ -6,7 +6,7 @@ import type { SwarmProblem, SwarmProblemObject, Verdict } from './doctor/verdict
 import { determineVerdict } from './doctor/verdict.ts'
 import { majorityOf } from './rules/quorum.ts'
 import { decideActivity } from './rules/task-activity.ts'
-import type { UpdateState } from './snapshot/service.ts'
+import type { UpdateState } from './rules/update-states.ts'
 
 /**
  * The output of `swarmtop status --json`. Scripts depend on it, so keys never change. The values are words of the

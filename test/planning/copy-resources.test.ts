@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { copyReferencedObjects } from '../../source/planning/copy-resources.ts'
-import type { Service, UpdateState } from '../../source/simulator/state/objects.ts'
+import type { StoredService } from '../../source/simulator/state/objects.ts'
 import type { ApiServiceSpec } from '../../source/swarm/api/service.ts'
+import type { UpdateState } from '../../source/swarm/rules/update-states.ts'
 
 const withSecret = (SecretID: string): ApiServiceSpec =>
   ({ TaskTemplate: { ContainerSpec: { Secrets: [{ SecretID, SecretName: SecretID }] } } }) as ApiServiceSpec
@@ -12,9 +13,9 @@ const service = (current: string, previous: string, state: UpdateState = 'comple
     spec: withSecret(current),
     previous: { spec: withSecret(previous), specVersion: 1 },
     updateStatus: { state, startedAt: 0, completedAt: 0, message: '' },
-  }) as Service
+  }) as StoredService
 
-const secretsOf = (services: Readonly<Record<string, Service>>, secrets: readonly string[]): readonly string[] =>
+const secretsOf = (services: Readonly<Record<string, StoredService>>, secrets: readonly string[]): readonly string[] =>
   Object.keys(copyReferencedObjects(services, [], { networks: null, secrets, configs: null }).secrets).toSorted()
 
 test('only a previous spec, or the spec of a service that was rolled back, can name a removed secret', () => {

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { canCommit } from '../../source/simulator/raft.ts'
 import { updateNodeUsage } from '../../source/simulator/scheduler/node-info.ts'
 import { createSimulator, nextAdvanceAt } from '../../source/simulator/simulator.ts'
-import { hasReservations, isLiveTask, slotKey, type Task } from '../../source/simulator/state/objects.ts'
+import { hasReservations, isLiveTask, type StoredTask, slotKey } from '../../source/simulator/state/objects.ts'
 import type { SchedulerMemory, Swarm } from '../../source/simulator/state/swarm.ts'
 import type { World } from '../../source/simulator/state/world.ts'
 import type { MachineAction } from '../../source/swarm/api/simulation.ts'
@@ -94,7 +94,7 @@ test('the laws of a swarm hold after every step of a random history', () => {
   fc.assert(
     fc.property(seed, history, (seed, steps) => {
       const swarm = simulatedSwarm({ seed, images: IMAGES, memoryBytes: TIGHT_MEMORY_BYTES })
-      let before: Readonly<Record<string, Task>> = {}
+      let before: Readonly<Record<string, StoredTask>> = {}
       for (const step of steps) {
         runStep(swarm, step)
         const { world } = swarm.simulator
@@ -281,7 +281,7 @@ function onlySwarm(world: World): Swarm {
 }
 
 /** A task never returns to an earlier state, and never changes its node or its slot. */
-function checkStates(before: Readonly<Record<string, Task>>, world: World): void {
+function checkStates(before: Readonly<Record<string, StoredTask>>, world: World): void {
   for (const task of Object.values(onlySwarm(world).tasks)) {
     const was = before[task.id]
     if (was === undefined) continue
@@ -294,7 +294,7 @@ function checkStates(before: Readonly<Record<string, Task>>, world: World): void
 
 /** With stop-first updates, a slot never has two tasks that are supposed to run. */
 function checkSlots(world: World): void {
-  const live = new Map<string, Task>()
+  const live = new Map<string, StoredTask>()
   for (const task of Object.values(onlySwarm(world).tasks)) {
     const update = onlySwarm(world).services[task.serviceId]?.spec.UpdateConfig
     if (!isLiveTask(task) || update?.Order === 'start-first') continue

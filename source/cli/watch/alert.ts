@@ -3,11 +3,11 @@ import { formatShortDuration } from '../../basics/durations.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import type { StatusSource } from '../../swarm/status-report.ts'
-import type { AlertSeverity, Change } from './follow-problems.ts'
+import type { AlertSeverity, ProblemChange } from './follow-problems.ts'
 
 /** The input of the user's command. Its names are documented in media/docs/scripts.md and do not change. */
 export type Alert = {
-  readonly event: Change['event']
+  readonly event: ProblemChange['event']
   /** The same in all messages about one problem, also after a restart of swarmtop. */
   readonly id: string
   readonly severity: AlertSeverity
@@ -21,7 +21,7 @@ export type Alert = {
 }
 
 export function describeChange(
-  { event, problem, since, lastedMs }: Change,
+  { event, problem, since, lastedMs }: ProblemChange,
   { source, time }: { readonly source: StatusSource; readonly time: number },
 ): Alert {
   const { key, severity, object, text } = problem

@@ -31,7 +31,7 @@ export type Observation = {
 }
 
 /** Something to report. `worse`: a degraded object has become critical. */
-export type Change = {
+export type ProblemChange = {
   readonly event: 'begin' | 'worse' | 'end'
   /** For `end`: as it was reported before. */
   readonly problem: OpenProblem
@@ -53,7 +53,7 @@ export const MAX_QUIET_MS = HOUR_MS
  * Decides when to report that problems begin and end. A problem begins when it has lasted `forMs`. It ends when it has
  * been gone for `QUIET_MS`, and for twice as long each time it returns.
  */
-export function followProblems(forMs: number): (observation: Observation) => readonly Change[] {
+export function followProblems(forMs: number): (observation: Observation) => readonly ProblemChange[] {
   const followed = new Map<string, Followed>()
 
   return observation => {
@@ -85,7 +85,7 @@ function follow(
   before: Followed,
   problem: OpenProblem | null,
   timing: Timing,
-): { readonly after: Followed; readonly change: Change | null } {
+): { readonly after: Followed; readonly change: ProblemChange | null } {
   const any = followPeriod(before.any, problem, timing)
   const critical = followPeriod(before.critical, problem?.severity === 'critical' ? problem : null, timing)
   const latest = problem === null ? before.latest : { ...before.latest, [problem.severity]: problem }
@@ -108,11 +108,11 @@ function severityToReport({ any, critical }: Followed): AlertSeverity | null {
 }
 
 function changeOf(
-  event: Change['event'],
+  event: ProblemChange['event'],
   problem: OpenProblem | null,
   period: Period | null,
   { now }: Timing,
-): Change | null {
+): ProblemChange | null {
   if (problem === null || period === null) return null
   return { event, problem, since: period.startedAt, lastedMs: (period.goneAt ?? now) - period.since }
 }

@@ -10,7 +10,7 @@ import { Panes } from '../screens/panels/panes.tsx'
 import { isObjectMissing, placePanels } from '../screens/place-panels.ts'
 import { findScreen } from '../screens/registry.ts'
 import { lacksTasks } from '../state/live-state.ts'
-import { currentView, serviceIdOf } from '../state/screen.ts'
+import { currentView, serviceIdOfScreen } from '../state/screen.ts'
 
 type ScreenProps = { readonly body: Area }
 
@@ -34,7 +34,7 @@ export function Screen({ body }: ScreenProps): ReactNode {
 function MissingObject({ body }: ScreenProps): ReactNode {
   const state = useDashboardState()
   const { screen } = currentView(state)
-  const kind = serviceIdOf(screen) === null ? screen.ref?.kind : 'service'
+  const kind = serviceIdOfScreen(screen) === null ? screen.ref?.kind : 'service'
   const [title, text] =
     state.past === null
       ? [`This ${kind} was not found`, 'It was removed, or is missing from the latest data.']

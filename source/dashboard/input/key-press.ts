@@ -25,7 +25,7 @@ import { findHelpPage, findMenuChoice, moveInHelp, switchHelpPage } from './help
 import { actionOf } from './key-actions.ts'
 import { pressPromptKey, typeIntoPrompt } from './prompt.ts'
 import { quit } from './quit.ts'
-import { runCommand } from './run-command.ts'
+import { runTypedCommand } from './run-command.ts'
 import { searchHelp } from './search.ts'
 
 /**
@@ -127,7 +127,7 @@ function runHelpChoice(state: State, choice: HelpChoice = { refusal: 'That is no
   const uncovered = visibleRecoveryCard(state) === null ? state : withRecovery(state, { isCardClosed: true })
   const closed = withNavigation(uncovered, { isHelpOpen: false, prompt: null })
   if ('typed' in choice) return stay(withNavigation(closed, { prompt: { kind: 'command', text: choice.typed } }))
-  return 'key' in choice ? pressBoundKey(closed, choice.key) : runCommand(closed, choice.command)
+  return 'key' in choice ? pressBoundKey(closed, choice.key) : runTypedCommand(closed, choice.command)
 }
 
 const VERTICAL_KEYS: readonly string[] = ['up', 'down', 'pageup', 'pagedown']

@@ -14,7 +14,7 @@ import type { Prompt, State } from '../state/state.ts'
 import { findTypedCommand } from './commands.ts'
 import { findTypedFile } from './complete-file.ts'
 import { commonPrefix, findCompletion } from './complete-prompt.ts'
-import { runCommand } from './run-command.ts'
+import { runTypedCommand } from './run-command.ts'
 import { applyTyped } from './search.ts'
 
 /** Handles a key while a prompt is open. Filters and searches apply while the user types, commands on Enter. */
@@ -185,7 +185,7 @@ function enterPrompt(state: State, prompt: Prompt): Step {
   const closed = withNavigation(state, { prompt: null })
   switch (kind) {
     case 'command':
-      return runCommand(addToCommandHistory(closed, text), text)
+      return runTypedCommand(addToCommandHistory(closed, text), text)
     case 'save':
       return saveLog(closed, text)
     case 'find':

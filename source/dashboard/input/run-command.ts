@@ -12,7 +12,7 @@ import type { State } from '../state/state.ts'
 import { findCommands, findTypedCommand, PROMPT_COMMAND_NAMES, splitCommandLine } from './commands.ts'
 
 /** Runs the text that was entered after `:`, or explains in one sentence why that is not possible. */
-export function runCommand(state: State, text: string): Step {
+export function runTypedCommand(state: State, text: string): Step {
   const { word, argument } = splitCommandLine(text)
   if (word === '') return stay(state)
   const [command, other] = findCommands(word)

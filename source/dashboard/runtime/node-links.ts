@@ -4,7 +4,7 @@ import { compareNaturally } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Endpoint, SshEndpoint } from '../../engine/endpoint.ts'
 import type { EngineResult } from '../../engine/engine.ts'
-import { createApiLink, type NodeIdentity, type NodeLink, openSshLink } from '../../engine/nodes/node-link.ts'
+import { createApiLink, type NodeEngineInfo, type NodeLink, openSshLink } from '../../engine/nodes/node-link.ts'
 import type { SharedLogin } from '../../engine/shared-login.ts'
 import { inheritIdentity } from '../../engine/ssh-configuration.ts'
 import { MIN_NODE_VERSION, type NodeCommandLine, type NodeResult } from '../../swarm/nodes/node-problem.ts'
@@ -82,7 +82,7 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
 
   async function verify(link: NodeLink, { node }: NodeTarget, route: NodeRoute): Promise<NodeResult<null>> {
     if (node.isSelf) return { ok: true, value: null }
-    const identify = async (): Promise<NodeResult<NodeIdentity>> =>
+    const identify = async (): Promise<NodeResult<NodeEngineInfo>> =>
       isClosed ? CLOSED : toNodeResult(await withTimeout(clock, LIMITS.callsMs.nodeLogin, link.identify), route)
     const identity = await (route.endpoint.kind === 'ssh'
       ? loginsOf(route.endpoint).attempt(node, identify)

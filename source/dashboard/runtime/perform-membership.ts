@@ -1,6 +1,6 @@
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
-import { initSwarm, joinSwarm, leaveSwarm } from '../../engine/change-membership.ts'
+import { requestInit, requestJoin, requestLeave } from '../../engine/change-membership.ts'
 import type { EngineClient } from '../../engine/client.ts'
 import type { EngineResult } from '../../engine/engine.ts'
 import type { MembershipChange } from '../../operations/membership/membership-change.ts'
@@ -40,9 +40,9 @@ function send(
   engines: Engines,
   signal: AbortSignal,
 ): Promise<EngineResult<string>> {
-  if (change.action === 'init') return initSwarm(client, change.address, signal)
-  if (change.action === 'leave') return leaveSwarm(client, change.isForced, signal)
-  return joinSwarm(client, { client: engines.at(change.host).client, address: change.address }, change.role, signal)
+  if (change.action === 'init') return requestInit(client, change.address, signal)
+  if (change.action === 'leave') return requestLeave(client, change.isForced, signal)
+  return requestJoin(client, { client: engines.at(change.host).client, address: change.address }, change.role, signal)
 }
 
 /** The engine's own messages say what to do. */

@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import { leaveSwarm } from '../../engine/change-membership.ts'
+import { requestLeave } from '../../engine/change-membership.ts'
 import { okResult } from '../../engine/engine.ts'
 import { listUnusedImages, markPulledImages, readHealth } from '../../engine/nodes/read-health.ts'
 import { performOperation } from '../../engine/perform-operation.ts'
@@ -91,7 +91,7 @@ export function createNodePerformer(
 
   async function leave({ target, change }: EffectOf<'leave-swarm'>): Promise<string | null> {
     const used = await links.use(target, async ({ client }) =>
-      okResult(await within(LIMITS.callsMs.membership, signal => leaveSwarm(client, change.isForced, signal))),
+      okResult(await within(LIMITS.callsMs.membership, signal => requestLeave(client, change.isForced, signal))),
     )
     if (!used.ok) return explainNodeProblem(target.node.name, used.problem).text
     return used.value.ok ? null : explainMembershipProblem(used.value.problem)

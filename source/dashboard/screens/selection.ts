@@ -1,6 +1,6 @@
 import type { ObjectKind, Ref } from '../../swarm/api/references.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import { currentView, type ScreenRef, serviceIdOf } from '../state/screen.ts'
+import { currentView, type ScreenRef, serviceIdOfScreen } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { findSelectedRow } from './panels/rows.ts'
 import { focusedPanel } from './registry.ts'
@@ -26,7 +26,7 @@ export function findInspectedObject(state: State): Ref<ObjectKind> | null {
 function objectOfScreen(screen: ScreenRef): Ref<ObjectKind> | null {
   if (screen.kind === 'swarm') return { kind: 'swarm', id: '' }
   if (screen.kind === 'inspect') return null
-  const serviceId = serviceIdOf(screen)
+  const serviceId = serviceIdOfScreen(screen)
   if (serviceId !== null) return { kind: 'service', id: serviceId }
   const { ref } = screen
   return ref?.kind === 'node' || ref?.kind === 'service' || ref?.kind === 'task' ? ref : null

@@ -1,7 +1,7 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import type { ScreenRef } from '../state/screen.ts'
-import { currentView, serviceIdOf } from '../state/screen.ts'
+import { currentView, serviceIdOfScreen } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { DOCTOR } from './doctor/doctor.tsx'
 import { MAINTENANCE } from './maintenance/maintenance.tsx'
@@ -14,7 +14,7 @@ import { SERVICES } from './services/services.tsx'
 export function findShownService(state: State): ClusterService | null {
   const { screen } = currentView(state)
   if (screen.kind === 'doctor') return findServiceOfSubject(state)
-  const id = serviceIdOf(screen) ?? findSelectedServiceId(state, screen)
+  const id = serviceIdOfScreen(screen) ?? findSelectedServiceId(state, screen)
   return id === null ? null : (state.swarm.reading?.cluster.serviceById.get(id) ?? null)
 }
 
@@ -60,4 +60,4 @@ function findServiceOfSubject(state: State): ClusterService | null {
 
 /** For the screens about a service: its page, its history and its slots. */
 export const hasService = (screen: ScreenRef, cluster: Cluster): boolean =>
-  cluster.serviceById.has(serviceIdOf(screen) ?? '')
+  cluster.serviceById.has(serviceIdOfScreen(screen) ?? '')

@@ -81,7 +81,7 @@ export function screenOf(ref: Ref<Exclude<RefKind, 'context'>>): ScreenRef {
 }
 
 /** The service that a screen is about: its page, its history and its slots. */
-export function serviceIdOf(screen: ScreenRef): string | null {
+export function serviceIdOfScreen(screen: ScreenRef): string | null {
   if (screen.kind === 'slot') return screen.ref?.serviceId ?? null
   return screen.kind === 'service' || screen.kind === 'lanes' ? (screen.ref?.id ?? null) : null
 }

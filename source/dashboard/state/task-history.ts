@@ -1,7 +1,7 @@
 import { sum } from '../../basics/amounts.ts'
 import { CopyOnWrite } from '../../basics/copy-on-write.ts'
 import { memoize } from '../../basics/memoize.ts'
-import { type Change, diffLists } from '../../basics/sorted-lists.ts'
+import { diffLists, type ItemChange } from '../../basics/sorted-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
@@ -146,7 +146,7 @@ export function addTaskDifference(
 }
 
 /** Sorts the changes of tasks by their kind. */
-export function toTaskDifference(changes: readonly Change<Task>[]): TaskDifference {
+export function toTaskDifference(changes: readonly ItemChange<Task>[]): TaskDifference {
   const removed: Task[] = []
   const added: Task[] = []
   const changed: TaskDifference['changed'][number][] = []

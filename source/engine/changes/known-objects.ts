@@ -1,10 +1,10 @@
 import { isSameData } from '../../basics/objects.ts'
 import {
   applyChanges,
-  type Change,
   changedItem,
   diffLists,
   type Groups,
+  type ItemChange,
   sortById,
   updateGroups,
 } from '../../basics/sorted-lists.ts'
@@ -27,16 +27,16 @@ type Identified = { readonly ID: string }
 export function findChanges<Item extends Identified>(
   known: readonly Item[],
   answered: readonly Item[],
-): readonly Change<Item>[] {
+): readonly ItemChange<Item>[] {
   const sorted = sortById(known, idOf)
   const changes = diffLists(sorted, sortById(answered, idOf, sorted), idOf)
   return changes.filter(({ before, after }) => !isSameData(before, after))
 }
 
 export type ObjectChanges = {
-  readonly nodes?: readonly Change<ApiNode>[]
-  readonly services?: readonly Change<ApiService>[]
-  readonly tasks?: readonly Change<ApiTask>[]
+  readonly nodes?: readonly ItemChange<ApiNode>[]
+  readonly services?: readonly ItemChange<ApiService>[]
+  readonly tasks?: readonly ItemChange<ApiTask>[]
 }
 
 export const withChanges = (

@@ -1,7 +1,7 @@
 import { parseTime } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { isSameData } from '../../basics/objects.ts'
-import { type Change, changedItem } from '../../basics/sorted-lists.ts'
+import { changedItem, type ItemChange } from '../../basics/sorted-lists.ts'
 import type { ApiInfo, ApiReading } from '../../swarm/api/info.ts'
 import type { ApiService } from '../../swarm/api/service.ts'
 import type { ApiTask } from '../../swarm/api/task.ts'
@@ -106,7 +106,7 @@ export class SwarmTracker {
   *#compare<Name extends 'nodes' | 'services'>(
     name: Name,
     ids: ReadonlySet<string> | null,
-  ): Queries<readonly Change<ItemOf<Name>>[]> {
+  ): Queries<readonly ItemChange<ItemOf<Name>>[]> {
     const known: readonly ItemOf<Name>[] = this.#known[name]
     if (ids === null) {
       this.#readAt[name] = this.#now

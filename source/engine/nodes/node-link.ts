@@ -21,7 +21,7 @@ import { createStatsReader, type TaskContainer } from './read-stats.ts'
 /** A connection to the engine of one node. */
 export type NodeLink = {
   readonly client: EngineClient
-  readonly identify: (signal: AbortSignal) => Promise<EngineResult<NodeIdentity>>
+  readonly identify: (signal: AbortSignal) => Promise<EngineResult<NodeEngineInfo>>
   /** By task ID. Tasks that the engine does not report are missing. */
   readonly readUsage: (
     tasks: readonly TaskContainer[],
@@ -33,7 +33,7 @@ export type NodeLink = {
 }
 
 /** `time`: by the node's clock, milliseconds since 1970; 0 if it is not reported. */
-export type NodeIdentity = { readonly nodeId: string; readonly time: number; readonly lacksMemoryCgroup: boolean }
+export type NodeEngineInfo = { readonly nodeId: string; readonly time: number; readonly lacksMemoryCgroup: boolean }
 
 /** Runs the node's own docker CLI, which prints a fortieth of the bytes that the API sends for a task. */
 export function openSshLink(
@@ -68,7 +68,7 @@ export function openSshLink(
 }
 
 /** The login shell and the docker CLI may print other lines. */
-function parseIdentity(text: string): NodeIdentity {
+function parseIdentity(text: string): NodeEngineInfo {
   const [, nodeId = '', time = '', OSType = '', limit] =
     /^(\w*) (\d{4}-\d\d-\d\dT\S+)(?: (\w*) (true|false))?$/m.exec(text) ?? []
   return {
@@ -100,7 +100,7 @@ export function createApiLink(
   }
 }
 
-export async function identifyEngine(client: EngineClient, signal: AbortSignal): Promise<EngineResult<NodeIdentity>> {
+export async function identifyEngine(client: EngineClient, signal: AbortSignal): Promise<EngineResult<NodeEngineInfo>> {
   const info = await readInfo(client, signal)
   if (!info.ok) return info
   const { Swarm, SystemTime } = info.value

@@ -1,5 +1,5 @@
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
-import type { NodeAvailability } from '../../swarm/snapshot/node.ts'
+import type { NodeAvailability } from '../../swarm/rules/node-spec.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
 import type { LabelChange } from '../progress/recorded-fields.ts'

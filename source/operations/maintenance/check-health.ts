@@ -16,7 +16,7 @@ import type { NodeCheck } from './maintenance.ts'
 export type CheckedHealth = { readonly byNode: ReadonlyMap<string, NodeHealth>; readonly isAwaited: boolean }
 
 /** A node that cannot be read does not stop a maintenance, and the check says that it was not read. */
-export function checkHealth(entry: ClusterNode, cluster: Cluster, health: CheckedHealth): readonly NodeCheck[] {
+export function checkNodeHealth(entry: ClusterNode, cluster: Cluster, health: CheckedHealth): readonly NodeCheck[] {
   if (health.isAwaited) return [{ kind: 'disk', verdict: 'waits', text: 'Reading disks and clocks…' }]
   const { clock = null } = health.byNode.get(entry.node.id) ?? {}
   const disk = checkDisks(entry, cluster, health)

@@ -14,7 +14,7 @@ import { gracefulDrain } from '../questions/graceful-drain.ts'
 import { findRisks } from '../risks/find-risks.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import { summariseRisks } from '../risks/summarise-risks.ts'
-import { type CheckedHealth, checkHealth } from './check-health.ts'
+import { type CheckedHealth, checkNodeHealth } from './check-health.ts'
 import { findForeignLock, formatLock } from './lock.ts'
 import type { Maintenance, NodeCheck } from './maintenance.ts'
 
@@ -41,7 +41,7 @@ export function checkNode(
 ): readonly NodeCheck[] {
   const plan = nodePlan?.nodeId === entry.node.id ? nodePlan.plan : null
   const checks = listChecks(entry, maintenance, cluster, plan, otherHostCount, apiVersion)
-  return health === undefined ? checks : [...checks, ...checkHealth(entry, cluster, health)]
+  return health === undefined ? checks : [...checks, ...checkNodeHealth(entry, cluster, health)]
 }
 
 /** Cached, because the list of a maintenance shows the checks of each node in each frame. */

@@ -16,7 +16,7 @@ import {
  * untrusted. Files of older versions have no `standing`. Then every node that is down and every service below target is
  * listed.
  */
-export function findChanges(maintenance: Maintenance, cluster: Cluster): readonly string[] {
+export function findChangesMeanwhile(maintenance: Maintenance, cluster: Cluster): readonly string[] {
   const { standing } = maintenance
   const oldNodes = new Map(standing?.nodes.map(node => [node.nodeId, node]))
   const maintainedNodes = new Map(maintenance.nodes.map(node => [node.nodeId, node]))

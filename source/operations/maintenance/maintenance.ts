@@ -1,6 +1,6 @@
 import type { Integer } from '../../basics/exact-json.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import type { NodeAvailability, NodeRole } from '../../swarm/snapshot/node.ts'
+import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
 import type { CommandRemedy } from '../consequences/consequence.ts'
 import { formatResultDetail, type ResultDetail } from '../progress/result-detail.ts'
 

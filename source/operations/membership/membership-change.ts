@@ -1,6 +1,6 @@
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import type { NodeRole } from '../../swarm/snapshot/node.ts'
+import type { NodeRole } from '../../swarm/rules/node-spec.ts'
 
 /**
  * An engine creates a swarm, joins one or leaves one. Unlike an operation, the call goes to that engine itself, and no

@@ -6,7 +6,7 @@ import { type Consequence, compareBySeverity } from '../consequences/consequence
 import type { Risk } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import type { Plan, PlannedFailure, PlannedMove, PlannedPendingTask, PlannedShortage, PlannedUpdate } from './plan.ts'
-import { groupByService, type PlannedService, rateShortage } from './planned-service.ts'
+import { findShortageRisk, groupByService, type PlannedService } from './planned-service.ts'
 
 /**
  * Explains the changes of each service in one line: `api: moves 3 tasks from w1: 2 (each to one of w2 and w3), 1 to m1;
@@ -274,7 +274,7 @@ const ROLLBACKS: Readonly<Partial<typeof UPDATES>> = {
 function formatShortage(shortage: PlannedShortage | undefined): readonly Part[] {
   if (shortage === undefined || shortage.lowestRunning >= shortage.desired) return []
   const { leastRunningAfter, mostRunningAfter, isPermanent, lowestRunning, desired, durationMs } = shortage
-  const kind = rateShortage(shortage)
+  const kind = findShortageRisk(shortage)
   const span = formatRoughDuration(durationMs)
   if (isPermanent) {
     const lowestText = durationMs > 0 && lowestRunning < leastRunningAfter ? `, ${lowestRunning} for ${span}` : ''

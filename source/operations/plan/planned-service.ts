@@ -46,7 +46,7 @@ export function groupByService({
 }
 
 /** `null` for a brief shortage, which is normal during an update. */
-export function rateShortage(shortage: PlannedShortage): RiskKind | null {
+export function findShortageRisk(shortage: PlannedShortage): RiskKind | null {
   const { isPermanent, leastRunningAfter, lowestRunning, desired, durationMs } = shortage
   if (lowestRunning >= desired) return null
   if (isPermanent) return leastRunningAfter === 0 ? 'stays-down' : 'stays-short'

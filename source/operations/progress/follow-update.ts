@@ -5,7 +5,8 @@ import { isAlwaysServer } from '../../swarm/cluster/service-kind.ts'
 import { findTaskThatStoppedUpdate, findUpdateStop } from '../../swarm/cluster/update-progress.ts'
 import { hasEndedByItself, hasFailedOrWasLost } from '../../swarm/life/outcome.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
-import type { Service, ServiceUpdate, UpdateState } from '../../swarm/snapshot/service.ts'
+import type { UpdateState } from '../../swarm/rules/update-states.ts'
+import type { Service, ServiceUpdateStatus } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
@@ -166,7 +167,7 @@ function isSkipped(
  */
 function followCompletedUpdate(
   replacement: Replacement,
-  update: ServiceUpdate,
+  update: ServiceUpdateStatus,
   after: Cluster,
   requested: RequestedUpdate,
 ): Progress {
@@ -183,7 +184,7 @@ function followCompletedUpdate(
 const SETTLES_MS = 10_000
 
 /** The task failed during the update, and Swarm is starting another one. */
-function isRetried({ liveTask, tasks }: Slot, { completedAt }: ServiceUpdate): boolean {
+function isRetried({ liveTask, tasks }: Slot, { completedAt }: ServiceUpdateStatus): boolean {
   const failedAt = Math.max(...tasks.filter(hasFailedOrWasLost).map(({ stateAt }) => stateAt))
   return liveTask !== null && !isTerminal(liveTask.state) && failedAt <= (completedAt ?? 0)
 }

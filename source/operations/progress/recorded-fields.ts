@@ -2,8 +2,8 @@ import type { NameCount } from '../../basics/name-lists.ts'
 import type { DownReason, UpdateStop } from '../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { NodeImage } from '../../swarm/nodes/unused-images.ts'
+import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
 import type { TaskState } from '../../swarm/rules/task-states.ts'
-import type { NodeAvailability, NodeRole } from '../../swarm/snapshot/node.ts'
 import type { ImageResolution } from '../changes/image-resolution.ts'
 
 /**

@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts, formatMountName } from '../../swarm/cluster/local-data.ts'
-import { hasClusterMounts, type Service, type ServiceUpdate } from '../../swarm/snapshot/service.ts'
+import { hasClusterMounts, type Service, type ServiceUpdateStatus } from '../../swarm/snapshot/service.ts'
 import { simulateForceUpdate } from './simulate-force-update.ts'
 import {
   compareUnevenness,
@@ -137,7 +137,7 @@ function explainNever(
 }
 
 /** A new update would replace a running one and resume a paused one. */
-function explainUpdate(update: ServiceUpdate | null): string | null {
+function explainUpdate(update: ServiceUpdateStatus | null): string | null {
   switch (update?.state) {
     case 'updating':
       return 'its update is running'

@@ -7,7 +7,7 @@ import { findDataOfAllServices } from '../data/service-data.ts'
 import { explainLimits, explainObstacles } from '../plan/explain-obstacles.ts'
 import { listHarms } from '../plan/explain-planned-services.ts'
 import type { Plan } from '../plan/plan.ts'
-import { groupByService, type PlannedService, rateShortage } from '../plan/planned-service.ts'
+import { findShortageRisk, groupByService, type PlannedService } from '../plan/planned-service.ts'
 import { createClauseRisk, isRisk, type Risk, type RiskCause } from './risk.ts'
 import {
   describeLastingShortage,
@@ -35,7 +35,7 @@ export function findPlannedRisks(plan: Plan, cluster: Cluster): readonly Risk[] 
 
 function findShortage(service: PlannedService, drained: ReadonlySet<string>, cluster: Cluster): readonly Risk[] {
   const { shortage, moves } = service
-  const kind = shortage && rateShortage(shortage)
+  const kind = shortage && findShortageRisk(shortage)
   if (shortage === undefined || !kind) return []
   const { leastRunningAfter: running, mostRunningAfter: mostRunning, desired, lowestRunning, durationMs } = shortage
   // If all its tasks keep failing, a service is down again and again even without the change.

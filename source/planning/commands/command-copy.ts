@@ -2,7 +2,7 @@ import { decodeUrlPart } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { CommandPlan } from '../../operations/commands/command-plan.ts'
 import { findService } from '../../simulator/control-api/find.ts'
-import type { Service } from '../../simulator/state/objects.ts'
+import type { StoredService } from '../../simulator/state/objects.ts'
 import { seedRandom } from '../../simulator/state/random.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
 import { readUpdateState } from '../read-copy.ts'
@@ -104,7 +104,7 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
     return id !== null && sentServiceIds.has(id) ? id : null
   }
 
-  function findServiceOf(request: CopyRequest): Service | null {
+  function findServiceOf(request: CopyRequest): StoredService | null {
     const [, term] = /^\/services\/([^/]+)(?:\/update)?$/.exec(routeOf(request)) ?? []
     const found = term === undefined ? null : findService(swarm, decodeUrlPart(term))
     return found?.ok ? found.value : null

@@ -2,7 +2,7 @@ import { parseJsonOrNull } from '../../basics/objects.ts'
 import { MAX_SIMULATED_MS } from '../../operations/commands/command-plan.ts'
 import { nextAdvanceAt, type Simulator } from '../../simulator/simulator.ts'
 import type { Headers, Request } from '../../simulator/state/call.ts'
-import { isLiveTask, type LocalNetwork, type Service } from '../../simulator/state/objects.ts'
+import { isLiveTask, type LocalNetwork, type StoredService } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import { collectLocalNetworks, machineOfNode } from '../../simulator/state/world.ts'
@@ -123,9 +123,9 @@ export function startCommandTrial(initial: InitialSwarm, seed: number): CommandT
 }
 
 /** The command is not responsible for the tasks of a service if it only changes a label or the pace of later updates. */
-function mayChangeTasks(swarm: Swarm, old: Service, service: Service): boolean {
+function mayChangeTasks(swarm: Swarm, old: StoredService, service: StoredService): boolean {
   const isUpdateOpen = old.updateStatus !== null && !old.updateStatus.state.endsWith('completed')
-  const select = ({ spec }: Service) => (isUpdateOpen ? spec : [spec.Mode, spec.EndpointSpec])
+  const select = ({ spec }: StoredService) => (isUpdateOpen ? spec : [spec.Mode, spec.EndpointSpec])
   return service.job !== null || mayBeFix(swarm, old, service) || !isSameSpec(select(old), select(service))
 }
 

@@ -5,8 +5,14 @@ import {
   type PlannedKind,
   type PlannedObject,
 } from '../../operations/commands/command-plan.ts'
-import type { LocalNetwork, Network, Node, Secret, Service } from '../../simulator/state/objects.ts'
-import type { Cluster } from '../../simulator/state/swarm.ts'
+import type {
+  LocalNetwork,
+  StoredNetwork,
+  StoredNode,
+  StoredSecret,
+  StoredService,
+} from '../../simulator/state/objects.ts'
+import type { StoredCluster } from '../../simulator/state/swarm.ts'
 import { collectLocalNetworks } from '../../simulator/state/world.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
@@ -131,15 +137,15 @@ const withSettings = (name: string, settings: object): ListedObject => ({
   settings: () => settings,
 })
 
-const readCluster = ({ spec, joinTokens, unlockKey }: Cluster): ListedObject =>
+const readCluster = ({ spec, joinTokens, unlockKey }: StoredCluster): ListedObject =>
   withSettings('swarm', { ...spec, JoinTokens: joinTokens, ...(unlockKey !== '' && { UnlockKey: unlockKey }) })
 
-const readNode = ({ id, description, spec }: Node): ListedObject =>
+const readNode = ({ id, description, spec }: StoredNode): ListedObject =>
   withSettings(description.hostname || id, { Availability: spec.availability, Role: spec.role, Labels: spec.labels })
 
-const readSecret = ({ name, labels }: Secret): ListedObject => withSettings(name, { Labels: labels })
+const readSecret = ({ name, labels }: StoredSecret): ListedObject => withSettings(name, { Labels: labels })
 
-const readNetwork = ({ name, driver, labels, driverOptions, isAttachable, isInternal }: Network): ListedObject =>
+const readNetwork = ({ name, driver, labels, driverOptions, isAttachable, isInternal }: StoredNetwork): ListedObject =>
   withSettings(name, {
     Driver: driver,
     Labels: labels,
@@ -152,7 +158,7 @@ const readLocalNetwork = ({ name, driver, labels, options }: LocalNetwork): List
   withSettings(name, { Driver: driver, Scope: 'local', Labels: labels, Options: options })
 
 /** Settings name networks, secrets and configs by their names alone, because the copy invents the IDs of new ones. */
-function readService({ spec }: Service, networkNames: ReadonlyMap<string, string>): ListedObject {
+function readService({ spec }: StoredService, networkNames: ReadonlyMap<string, string>): ListedObject {
   const settings = () => {
     const { Name: _, TaskTemplate = {}, ...rest } = restoreLeftOut(spec)
     const { ContainerSpec = {}, Networks } = TaskTemplate

@@ -1,7 +1,7 @@
 import type { PlanAdvice } from '../../operations/commands/command-plan.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import { explainMissingSubnet } from '../../simulator/allocator/endpoints.ts'
-import type { Service, Task } from '../../simulator/state/objects.ts'
+import type { StoredService, StoredTask } from '../../simulator/state/objects.ts'
 import { isLiveTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
@@ -11,7 +11,7 @@ import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
-import type { Task as ReadTask } from '../../swarm/snapshot/task.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
 import { isMissingImage } from '../failure-causes.ts'
 import { countReplicas, keepsFailing } from '../track-services.ts'
 import type { CommandRun } from './command-trial.ts'
@@ -54,13 +54,16 @@ export function findExistingProblems(cluster: Cluster, run: CommandRun, { moves 
 }
 
 /** The settings that decide whether a task gets its image. */
-const describePull = (service: Service | undefined): readonly unknown[] => [
+const describePull = (service: StoredService | undefined): readonly unknown[] => [
   service?.spec.TaskTemplate?.ContainerSpec?.Image,
   service?.spec.TaskTemplate?.Placement,
   service?.registryAuth ?? '',
 ]
 
-const listLoopingServices = (tasks: readonly Task[], run: Parameters<typeof keepsFailing>[0]): ReadonlySet<string> =>
+const listLoopingServices = (
+  tasks: readonly StoredTask[],
+  run: Parameters<typeof keepsFailing>[0],
+): ReadonlySet<string> =>
   new Set(tasks.filter(task => isLiveTask(task) && keepsFailing(run, task)).map(({ serviceId }) => serviceId))
 
 /** `reason` is masked. */
@@ -92,7 +95,7 @@ function describeWait({ slots, service }: ClusterService, cluster: Cluster, swar
 }
 
 /** A task without an error has exited with 0: by itself, or because its health check has stopped it. */
-export const explainCleanExit = (task: ReadTask | undefined, service: ClusterService['service'] | null): string =>
+export const explainCleanExit = (task: Task | undefined, service: ClusterService['service'] | null): string =>
   task !== undefined && describeTaskEnd(task, service).isProbablyUnhealthy
     ? 'probably stopped by their health check'
     : 'the command ends'

@@ -4,7 +4,7 @@ import { compareNaturally } from '../../basics/text.ts'
 import type { PlanAdvice } from '../../operations/commands/command-plan.ts'
 import { type EditedService, lowersMemoryLimit, memoryLimitOf } from '../../operations/service-edit/edit-risks.ts'
 import { matchesConstraints } from '../../simulator/scheduler/filters.ts'
-import type { Service } from '../../simulator/state/objects.ts'
+import type { StoredService } from '../../simulator/state/objects.ts'
 import { isInvalidNode, isLiveTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
@@ -67,7 +67,7 @@ export const listLoweredLimits = (services: readonly ServiceEffects[], cluster: 
   services.flatMap(({ after: service }) => (service === undefined ? [] : findLoweredLimit({ service, cluster })))
 
 type Subject = Pick<AdviceInput, 'swarm' | 'cluster'> & {
-  readonly service: Service
+  readonly service: StoredService
   readonly inFiles: readonly StackService[]
 }
 

@@ -1,6 +1,6 @@
 import { MAX_LISTED_NODES } from '../../operations/commands/command-plan.ts'
 import { matchesConstraints } from '../../simulator/scheduler/filters.ts'
-import type { Node, Task } from '../../simulator/state/objects.ts'
+import type { StoredNode, StoredTask } from '../../simulator/state/objects.ts'
 import { isLiveTask, isTerminalTask } from '../../simulator/state/objects.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { NodeChoice } from '../../simulator/state/world.ts'
@@ -45,7 +45,7 @@ function findRaceForRoom(
   const template = swarm.services[serviceId]?.spec.TaskTemplate
   const wanted = loadOf(template)
   if (wanted.nanoCpus + wanted.memoryBytes === 0) return []
-  const hasRoom = ({ id, description }: Node, loads: NodeLoads): boolean => {
+  const hasRoom = ({ id, description }: StoredNode, loads: NodeLoads): boolean => {
     const { nanoCpus, memoryBytes } = addLoads(loads.sumOthers(serviceId, id), wanted)
     return nanoCpus <= description.nanoCpus && memoryBytes <= description.memoryBytes
   }
@@ -77,7 +77,8 @@ function boundLoads({ copy }: CommandRun, choices: readonly NodeChoice[]): LoadB
   return { least, most }
 }
 
-const isActive = (task: Task | undefined): boolean => task !== undefined && isLiveTask(task) && !isTerminalTask(task)
+const isActive = (task: StoredTask | undefined): boolean =>
+  task !== undefined && isLiveTask(task) && !isTerminalTask(task)
 
 type Load = { readonly tasks: number; readonly nanoCpus: number; readonly memoryBytes: number }
 
@@ -95,7 +96,7 @@ const addLoads = (one: Load, other: Load): Load => ({
 })
 
 type NodeLoads = {
-  readonly add: (task: Task, nodeIds: readonly string[]) => void
+  readonly add: (task: StoredTask, nodeIds: readonly string[]) => void
   /** The load of all other services on the node. */
   readonly sumOthers: (serviceId: string, nodeId: string) => Load
 }

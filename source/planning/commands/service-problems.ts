@@ -11,7 +11,7 @@ import type { Plan } from '../../operations/plan/plan.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
 import type { RiskKind } from '../../operations/risks/risk-kinds.ts'
 import { explainMissingSubnet } from '../../simulator/allocator/endpoints.ts'
-import { isLiveTask, type Service, type Task } from '../../simulator/state/objects.ts'
+import { isLiveTask, type StoredService, type StoredTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { endsByItself, hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
@@ -27,8 +27,8 @@ import { explainCleanExit } from './existing-problems.ts'
 export type ServiceEffects = Pick<Plan, 'moves' | 'pendingTasks' | 'shortages' | 'updates' | 'missingObjects'> & {
   readonly id: string
   readonly risks: readonly Risk[]
-  readonly before: Service | undefined
-  readonly after: Service | undefined
+  readonly before: StoredService | undefined
+  readonly after: StoredService | undefined
 }
 
 /** `explainUnplaced`: why no node takes the pending tasks of the service; null if the nodes do not show it. */
@@ -178,7 +178,7 @@ function findStartError(
   { failedTasks, copy }: CommandRun,
 ): readonly PlannedProblem[] {
   const old = before?.spec.TaskTemplate
-  const isNew = (task: Task): boolean =>
+  const isNew = (task: StoredTask): boolean =>
     !Object.hasOwn(copy.initial.tasks, task.id) &&
     !isSameSpec([task.spec.ContainerSpec, task.spec.Resources], [old?.ContainerSpec, old?.Resources])
   const failed = [...failedTasks.values()].findLast(
@@ -280,7 +280,7 @@ function findMisjudgedRun(effects: ServiceEffects, { run, watchedIds }: ProblemC
 
 /** Swarm accepts these ports. As ingress ports, they take the traffic of the program that listens there. */
 function findSystemPorts({ before, after }: ServiceEffects): readonly PlannedProblem[] {
-  const listPorts = (service: Service | undefined) =>
+  const listPorts = (service: StoredService | undefined) =>
     (service?.spec.EndpointSpec?.Ports ?? []).map(({ PublishedPort, Protocol }) => `${PublishedPort}/${Protocol}`)
   return listPorts(after)
     .filter(port => !listPorts(before).includes(port))

@@ -8,9 +8,9 @@ import { updateAllLoads } from '../load.ts'
 import { applyBehaviourLabels } from '../state/behaviour-fields.ts'
 import { behaviourKey, findBehaviour, nodeBehaviourKey } from '../state/images.ts'
 import type { AgentTask, Machine, MissingObject } from '../state/machine.ts'
-import { type Node, type Task, usesIngress } from '../state/objects.ts'
+import { type StoredNode, type StoredTask, usesIngress } from '../state/objects.ts'
 import { tasksOfNode } from '../state/store.ts'
-import type { Change, Swarm } from '../state/swarm.ts'
+import type { StoreChange, Swarm } from '../state/swarm.ts'
 import { setTimer } from '../state/timers.ts'
 import { machineOfNode, swarmOf, type World } from '../state/world.ts'
 import { behaviourOfCommand, NO_OUTPUT } from './behaviour.ts'
@@ -33,7 +33,7 @@ import { applyDesiredState, continueTask, resumeAttachedTasks, waitForMissingCon
  *
  * Source: moby/swarmkit agent/{worker,task}.go
  */
-export function applyAssignment(world: World, machine: Machine, taskId: string, task: Task | null): void {
+export function applyAssignment(world: World, machine: Machine, taskId: string, task: StoredTask | null): void {
   const current = machine.tasks[taskId] ?? activateIdleTask(world, machine, taskId, task)
   if (machine.idleTasks?.[taskId] === true) return
   if (task === null) {
@@ -50,7 +50,7 @@ export function applyAssignment(world: World, machine: Machine, taskId: string, 
 }
 
 /** Applies the complete list of assignments that begins a session. Tasks that are not in the list were deleted. A task with networks differs from the agent's copy of it, which interrupts the wait for its container. */
-export function applyAllAssignments(world: World, machine: Machine, tasks: readonly Task[]): void {
+export function applyAllAssignments(world: World, machine: Machine, tasks: readonly StoredTask[]): void {
   const assigned = new Set(tasks.map(({ id }) => id))
   for (const taskId of Object.keys(machine.tasks)) {
     if (!assigned.has(taskId)) applyAssignment(world, machine, taskId, null)
@@ -66,7 +66,7 @@ export function applyAllAssignments(world: World, machine: Machine, tasks: reado
  * Restores an agent's task and its container from the stored task, for worlds that begin with existing tasks. The
  * restored status is not reported, since the managers have it already.
  */
-export function restoreAgentTask(world: World, machine: Machine, task: Task): void {
+export function restoreAgentTask(world: World, machine: Machine, task: StoredTask): void {
   const agentTask = createAgentTask(world, machine, task)
   machine.tasks[task.id] = agentTask
   const { container, state, at } = task.status
@@ -148,7 +148,7 @@ export function resetAgent(world: World, machine: Machine): void {
  * Source: moby/moby daemon/cluster/executor/container/executor.go (Configure)
  * Leaves out: how long that takes.
  */
-export function applyNodeAttachments(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function applyNodeAttachments(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   for (const change of changes) {
     if (change.kind !== 'node' || change.after === null) continue
     const before = attachmentsOf(change.before)
@@ -171,7 +171,12 @@ export function applyNodeAttachments(world: World, swarm: Swarm, changes: readon
 }
 
 /** An idle task becomes active when its desired state changes. Until then it is running. */
-function activateIdleTask(world: World, machine: Machine, taskId: string, task: Task | null): AgentTask | undefined {
+function activateIdleTask(
+  world: World,
+  machine: Machine,
+  taskId: string,
+  task: StoredTask | null,
+): AgentTask | undefined {
   if (machine.idleTasks?.[taskId] !== true || task?.desiredState === 'running') return undefined
   delete machine.idleTasks[taskId]
   const { swarm = '' } = machine.membership ?? {}
@@ -186,7 +191,7 @@ function handleDeletedTask(world: World, machine: Machine, task: AgentTask): voi
   applyDesiredState(world, machine, task)
 }
 
-function createAgentTask(world: World, machine: Machine, task: Task): AgentTask {
+function createAgentTask(world: World, machine: Machine, task: StoredTask): AgentTask {
   const swarm = swarmOf(world, machine)
   const missingObject = swarm === undefined ? null : findMissingObject(swarm, task)
   const { Image = '', StopGracePeriod, Labels } = task.spec.ContainerSpec ?? {}
@@ -221,7 +226,7 @@ function createAgentTask(world: World, machine: Machine, task: Task): AgentTask 
  * moby/moby daemon/container_operations_unix.go (setupSecretDir)
  * Leaves out: that an agent drops removed objects when it begins a session.
  */
-function findMissingObject(swarm: Swarm, task: Task): MissingObject | null {
+function findMissingObject(swarm: Swarm, task: StoredTask): MissingObject | null {
   const { secrets, configs } = mountedIdsOf(task)
   const secret = secrets.find(id => !Object.hasOwn(swarm.secrets, id) && !isInUse(swarm, task, id))
   if (secret !== undefined) return { kind: 'secret', id: secret }
@@ -229,7 +234,7 @@ function findMissingObject(swarm: Swarm, task: Task): MissingObject | null {
   return config === undefined ? null : { kind: 'config', id: config }
 }
 
-function isInUse(swarm: Swarm, { nodeId }: Task, id: string): boolean {
+function isInUse(swarm: Swarm, { nodeId }: StoredTask, id: string): boolean {
   return tasksOfNode(swarm, nodeId).some(other => {
     const { secrets, configs } = mountedIdsOf(other)
     return other.status.state === 'running' && (secrets.includes(id) || configs.includes(id))
@@ -237,7 +242,10 @@ function isInUse(swarm: Swarm, { nodeId }: Task, id: string): boolean {
 }
 
 /** The IDs of the secrets and configs that are mounted as files into a task's container. */
-function mountedIdsOf({ spec }: Task): { readonly secrets: readonly string[]; readonly configs: readonly string[] } {
+function mountedIdsOf({ spec }: StoredTask): {
+  readonly secrets: readonly string[]
+  readonly configs: readonly string[]
+} {
   const { Secrets, Configs } = spec.ContainerSpec ?? {}
   return {
     secrets: (Secrets ?? []).filter(({ File }) => File !== undefined).map(({ SecretID = '' }) => SecretID),
@@ -246,8 +254,8 @@ function mountedIdsOf({ spec }: Task): { readonly secrets: readonly string[]; re
 }
 
 /** A node without a hostname has never registered, so its engine has not received the attachments yet. */
-function attachmentsOf(node: Node | null): NonNullable<Node['attachments']> {
+function attachmentsOf(node: StoredNode | null): NonNullable<StoredNode['attachments']> {
   return node === null || node.description.hostname === '' ? NO_ATTACHMENTS : (node.attachments ?? NO_ATTACHMENTS)
 }
 
-const NO_ATTACHMENTS: NonNullable<Node['attachments']> = []
+const NO_ATTACHMENTS: NonNullable<StoredNode['attachments']> = []

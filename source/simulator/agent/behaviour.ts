@@ -2,7 +2,14 @@ import { isInteger } from '../../basics/exact-json.ts'
 import { EXIT_SIGKILL, EXIT_SIGTERM } from '../../basics/exit-codes.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
-import type { Container, ContainerLog, ContainerPlan, HealthCheck, LogLoop, TimedLine } from '../state/container.ts'
+import type {
+  Container,
+  ContainerHealthCheck,
+  ContainerLog,
+  ContainerPlan,
+  LogLoop,
+  TimedLine,
+} from '../state/container.ts'
 import { behaviourKey, DEFAULT_BEHAVIOUR, type ImageBehaviour } from '../state/images.ts'
 import type { AgentTask, CommandOutput } from '../state/machine.ts'
 import type { ContainerSpec } from '../state/objects.ts'
@@ -78,7 +85,7 @@ function drawHealth(
  *
  * Source: moby/moby daemon/health.go (defaultProbeInterval …, getProbe)
  */
-export function readHealthCheck(value: unknown): HealthCheck | null {
+export function readHealthCheck(value: unknown): ContainerHealthCheck | null {
   if (typeof value !== 'object' || value === null) return null
   const check = value as Readonly<Record<string, unknown>>
   const test: unknown = Array.isArray(check.Test) ? check.Test[0] : undefined
@@ -96,7 +103,7 @@ export function readHealthCheck(value: unknown): HealthCheck | null {
  * The container's age at its first health check at or after `ageMs`. Checks run at the start interval during the start
  * period, and at the normal interval after it.
  */
-export function nextCheckAgeMs(check: HealthCheck, ageMs: number): number {
+export function nextCheckAgeMs(check: ContainerHealthCheck, ageMs: number): number {
   const { startIntervalMs, intervalMs } = check
   const startChecks = Math.ceil(check.startPeriodMs / startIntervalMs)
   const startCheck = Math.max(1, Math.ceil(ageMs / startIntervalMs))
@@ -109,7 +116,7 @@ export function nextCheckAgeMs(check: HealthCheck, ageMs: number): number {
  * The age at which a container that was never healthy becomes unhealthy, if all checks from `ageMs` on fail. Failures
  * in the start period do not count.
  */
-export function unhealthyAgeMs(check: HealthCheck, ageMs: number): number {
+export function unhealthyAgeMs(check: ContainerHealthCheck, ageMs: number): number {
   const first = nextCheckAgeMs(check, Math.max(ageMs, check.startPeriodMs))
   return first + (check.retries - 1) * check.intervalMs
 }
@@ -118,7 +125,11 @@ export function unhealthyAgeMs(check: HealthCheck, ageMs: number): number {
  * The age at which a healthy container becomes unhealthy, if all checks from `failsFromMs` on fail. The first
  * successful check, at `healthyMs`, ended its start period.
  */
-function unhealthyAgainMs({ intervalMs, retries }: HealthCheck, healthyMs: number, failsFromMs: number): number {
+function unhealthyAgainMs(
+  { intervalMs, retries }: ContainerHealthCheck,
+  healthyMs: number,
+  failsFromMs: number,
+): number {
   const passed = Math.max(0, Math.ceil((failsFromMs - healthyMs) / intervalMs) - 1)
   return healthyMs + (passed + retries) * intervalMs
 }

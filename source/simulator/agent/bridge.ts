@@ -1,7 +1,7 @@
 import type { ApiPort } from '../../swarm/api/service.ts'
 import type { Container } from '../state/container.ts'
 import type { Bridge, Machine } from '../state/machine.ts'
-import { isIngressPort, publishedPortKey, type Task } from '../state/objects.ts'
+import { isIngressPort, publishedPortKey, type StoredTask } from '../state/objects.ts'
 
 /** Linux's range for ephemeral ports, from which the engine chooses. */
 const FIRST_PORT = 32_768
@@ -15,7 +15,7 @@ const LAST_HOST = 65_534
  * only the last published port.
  * Source: moby/moby daemon/cluster/executor/container/container.go (portBindings)
  */
-export function hostPortsOf({ endpointSpec }: Task): readonly ApiPort[] {
+export function hostPortsOf({ endpointSpec }: StoredTask): readonly ApiPort[] {
   const ports = (endpointSpec?.Ports ?? []).filter(port => !isIngressPort(port))
   return ports.length < 2 ? ports : [...new Map(ports.map(port => [formatContainerPort(port), port])).values()]
 }

@@ -3,7 +3,13 @@ import { parseIpv4Address } from '../../swarm/rules/subnets.ts'
 import { expandFields, type TemplateValues } from '../../swarm/rules/templates.ts'
 import { isVersionBelow } from '../state/engine-version.ts'
 import { checkLocalPools, type Machine } from '../state/machine.ts'
-import { type ContainerSpec, formatTaskName, type Network, type Task, usesIngress } from '../state/objects.ts'
+import {
+  type ContainerSpec,
+  formatFullTaskName,
+  type StoredNetwork,
+  type StoredTask,
+  usesIngress,
+} from '../state/objects.ts'
 import { swarmOf, type World } from '../state/world.ts'
 
 /* Checks of the settings that managers accept, and that the node of a task refuses. */
@@ -12,7 +18,7 @@ import { swarmOf, type World } from '../state/world.ts'
 export const CONTAINER_STAGES = ['accept', 'create', 'start'] as const
 type Stage = (typeof CONTAINER_STAGES)[number]
 
-type CheckedTask = Pick<Task, 'id' | 'serviceId' | 'serviceName' | 'slot' | 'nodeId' | 'spec' | 'endpointSpec'>
+type CheckedTask = Pick<StoredTask, 'id' | 'serviceId' | 'serviceName' | 'slot' | 'nodeId' | 'spec' | 'endpointSpec'>
 
 export function checkContainer(world: World, machine: Machine, task: CheckedTask, stage: Stage): string | null {
   const ignored = world.ignoredErrors?.[task.serviceId] ?? []
@@ -55,7 +61,7 @@ function listTemplateValues(world: World, machine: Machine, task: CheckedTask): 
     '.Node.ID': task.nodeId,
     '.Node.Hostname': swarmOf(world, machine)?.nodes[task.nodeId]?.description.hostname ?? machine.name,
     '.Task.ID': task.id,
-    '.Task.Name': formatTaskName(task),
+    '.Task.Name': formatFullTaskName(task),
     '.Task.Slot': String(task.slot || task.nodeId),
   }
 }
@@ -191,7 +197,7 @@ const MIN_CPU_LIMIT = 1e7
 /** The errors are those of Engine 28 with runc. Leaves out: the path of the cgroup in them. */
 function* checkStart(
   { spec, endpointSpec }: CheckedTask,
-  networks: readonly Network[],
+  networks: readonly StoredNetwork[],
   values: TemplateValues,
 ): Iterable<string> {
   const { ContainerSpec, LogDriver, Resources } = spec

@@ -7,7 +7,7 @@ import { scheduleLogReads } from '../logs/follow.ts'
 import { type Container, NO_PLANNED_EVENTS } from '../state/container.ts'
 import { resolveProcess, withTag } from '../state/images.ts'
 import type { AgentTask, Machine } from '../state/machine.ts'
-import { type ContainerSpec, formatTaskName, type Task, usesIngress } from '../state/objects.ts'
+import { type ContainerSpec, formatFullTaskName, type StoredTask, usesIngress } from '../state/objects.ts'
 import { draw, drawContainerId } from '../state/random.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { swarmOf, type World } from '../state/world.ts'
@@ -29,7 +29,7 @@ export function createContainer(
   createdAt: number = world.now,
 ): Container {
   const spec = assigned.spec.ContainerSpec ?? {}
-  const name = formatTaskName(assigned)
+  const name = formatFullTaskName(assigned)
   const container: Container = {
     id,
     name,
@@ -136,7 +136,7 @@ function emitMountEvents(world: World, machine: Machine, container: Container, a
 }
 
 /** A task that publishes ports through the routing mesh is also attached to the ingress network. */
-function networksOf(swarm: Swarm | undefined, task: Task): Container['networks'] {
+function networksOf(swarm: Swarm | undefined, task: StoredTask): Container['networks'] {
   const networks = Object.values(swarm?.networks ?? {})
   const ingress = usesIngress(task.endpointSpec) ? networks.filter(({ isIngress }) => isIngress) : []
   const own = (task.spec.Networks ?? []).flatMap(({ Target }) => {

@@ -2,8 +2,8 @@ import { EXIT_NOT_FOUND } from '../../basics/exit-codes.ts'
 import { getField } from '../../basics/objects.ts'
 import { splitShellCommand } from '../../basics/shell-command.ts'
 import type { Container } from '../state/container.ts'
-import type { Exec } from '../state/exec.ts'
-import { findDefaultShell, SHELLS } from '../state/images.ts'
+import type { SimulatedExec } from '../state/exec.ts'
+import { findDefaultShell, IMAGE_SHELLS } from '../state/images.ts'
 import type { Machine } from '../state/machine.ts'
 import type { World } from '../state/world.ts'
 
@@ -11,7 +11,7 @@ export type ExecContext = {
   readonly world: World
   readonly machine: Machine
   readonly container: Container
-  readonly exec: Exec
+  readonly exec: SimulatedExec
 }
 
 /** `isExit`: the shell ends. */
@@ -31,14 +31,14 @@ export function runLine(context: ExecContext, line: string): CommandResult {
 }
 
 export function runWords(context: ExecContext, [name = '', ...words]: readonly string[]): CommandResult {
-  const program = findProgram(context, name) ?? getField(BUILT_INS, name)
+  const program = findContainerProgram(context, name) ?? getField(BUILT_INS, name)
   return (
     program?.(words, context) ?? fail(`sh: ${name}: not found; this container is simulated, try help`, EXIT_NOT_FOUND)
   )
 }
 
 /** An image without a shell has no other program either. */
-export function findProgram({ machine, container }: ExecContext, path: string): Program | null {
+export function findContainerProgram({ machine, container }: ExecContext, path: string): Program | null {
   const shell = machine.tasks[container.taskId]?.behaviour.shell ?? findDefaultShell(container.image)
   if (shell === 'none') return null
   const name = removeFolder(path)
@@ -46,7 +46,7 @@ export function findProgram({ machine, container }: ExecContext, path: string): 
   return name === shell || name === 'sh' ? runShell : (getField(PROGRAMS, name) ?? null)
 }
 
-export const isShell = (path: string): boolean => [...SHELLS, 'cmd'].includes(removeFolder(path))
+export const isShell = (path: string): boolean => [...IMAGE_SHELLS, 'cmd'].includes(removeFolder(path))
 
 const removeFolder = (path: string): string => path.replace(/^(?:\/usr)?\/bin\//, '')
 

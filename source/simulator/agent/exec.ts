@@ -1,15 +1,15 @@
 import { EXIT_NOT_EXECUTABLE, EXIT_SIGINT, EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import type { Container } from '../state/container.ts'
-import type { Exec } from '../state/exec.ts'
+import type { SimulatedExec } from '../state/exec.ts'
 import type { World } from '../state/world.ts'
-import { type ExecContext, findProgram, isShell, runLine, runWords } from './exec-commands.ts'
+import { type ExecContext, findContainerProgram, isShell, runLine, runWords } from './exec-commands.ts'
 
 /** Starts the process. If the image lacks its program, the error is both returned and written as its output. */
-export function startExec(context: ExecContext): string | null {
+export function startSimulatedExec(context: ExecContext): string | null {
   const { world, exec } = context
   const [program = '', ...words] = exec.command
   exec.state = 'running'
-  if (findProgram(context, program) === null) {
+  if (findContainerProgram(context, program) === null) {
     const cause = `exec: ${JSON.stringify(program)}: executable file not found in $PATH`
     const error = `OCI runtime exec failed: exec failed: unable to start container process: ${cause}: unknown`
     write(world, exec, `${error}\n`)
@@ -74,7 +74,7 @@ export function killExecs(world: World, { id }: Container): void {
   for (const exec of Object.values(world.execs ?? {})) if (exec.containerId === id) endExec(world, exec, EXIT_SIGKILL)
 }
 
-export function endExec(world: World, exec: Exec, exitCode: number): void {
+export function endExec(world: World, exec: SimulatedExec, exitCode: number): void {
   if (exec.state !== 'running') return
   Object.assign(exec, { state: 'ended', exitCode })
   world.deliveries.push({ stream: exec.id, text: '', isLast: true })
@@ -84,7 +84,7 @@ export function endExec(world: World, exec: Exec, exitCode: number): void {
  * Output without a terminal is sent in frames. All of it is standard output.
  * Source: moby/moby pkg/stdcopy/stdcopy.go
  */
-function write(world: World, { id, isTty }: Exec, text: string): void {
+function write(world: World, { id, isTty }: SimulatedExec, text: string): void {
   if (text === '') return
   const payload = Buffer.from(isTty ? text.replaceAll('\n', '\r\n') : text)
   const header = Buffer.from([1, 0, 0, 0, 0, 0, 0, 0])

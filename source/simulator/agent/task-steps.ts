@@ -7,7 +7,7 @@ import type { Container } from '../state/container.ts'
 import { isVersionBelow } from '../state/engine-version.ts'
 import { withTag } from '../state/images.ts'
 import type { AgentTask, Machine, MissingObject } from '../state/machine.ts'
-import { formatTaskName } from '../state/objects.ts'
+import { formatFullTaskName } from '../state/objects.ts'
 import { drawWithin } from '../state/random.ts'
 import { swarmOf, type World } from '../state/world.ts'
 import { checkContainer } from './check-container.ts'
@@ -253,7 +253,7 @@ function startErrorExitCode(problem: string): number {
 
 function failWithoutContainer(world: World, machine: Machine, task: AgentTask): void {
   if (containerOf(machine, task) !== undefined) return
-  const error = `No such container: ${formatTaskName(task.assigned)}`
+  const error = `No such container: ${formatFullTaskName(task.assigned)}`
   reportTaskStatus(world, machine, task, 'failed', task.status.message, { error })
 }
 

@@ -1,7 +1,13 @@
 import { addKey, deleteKey, distinct, listKeys } from '../state/key-set.ts'
-import { isTerminalTask, type Network, type NetworkAttachment, type Node, type Task } from '../state/objects.ts'
+import {
+  isTerminalTask,
+  type NetworkAttachment,
+  type StoredNetwork,
+  type StoredNode,
+  type StoredTask,
+} from '../state/objects.ts'
 import { tasksOfNode, transact } from '../state/store.ts'
-import type { AllocatorMemory, Change, Swarm } from '../state/swarm.ts'
+import type { AllocatorMemory, StoreChange, Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
 import {
   allocateEndpoint,
@@ -25,7 +31,7 @@ import {
  * Source: moby/swarmkit manager/allocator/{allocator,network,portallocator}.go
  * Leaves out: retrying every five minutes; whatever is freed or made is a reason to retry.
  */
-export function runAllocator(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function runAllocator(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   if (swarm.leaderMemory.allocator === null) {
     initialiseAllocator(world, swarm)
     return
@@ -80,7 +86,7 @@ export function initialiseAllocator(world: World, swarm: Swarm): void {
 export function allocateTaskAttachments(
   swarm: Swarm,
   memory: AllocatorMemory,
-  task: Task,
+  task: StoredTask,
   full: Set<string>,
 ): readonly NetworkAttachment[] | null {
   const attachments: NetworkAttachment[] = []
@@ -108,7 +114,7 @@ export function allocateTaskAttachments(
 export function allocateNodeAttachments(
   swarm: Swarm,
   memory: AllocatorMemory,
-  node: Node,
+  node: StoredNode,
 ): readonly NetworkAttachment[] | null {
   const wanted = new Set<string>()
   for (const task of tasksOfNode(swarm, node.id)) {
@@ -160,8 +166,8 @@ function needsCheck(
 function trackTask(
   swarm: Swarm,
   memory: AllocatorMemory,
-  before: Task | null,
-  after: Task | null,
+  before: StoredTask | null,
+  after: StoredTask | null,
   nodes: string[],
 ): boolean {
   if (after !== null && before === null && after.status.state === 'new') {
@@ -237,7 +243,7 @@ function releaseAttachments(swarm: Swarm, memory: AllocatorMemory, attachments: 
   }
 }
 
-function allocateAttachment(memory: AllocatorMemory, network: Network): NetworkAttachment | null {
+function allocateAttachment(memory: AllocatorMemory, network: StoredNetwork): NetworkAttachment | null {
   if (network.isPredefined) return { networkId: network.id, addresses: [] }
   if (network.allocation === null) return null
   const address = allocateAddress(getAllocatedAddresses(memory, network.id), network)

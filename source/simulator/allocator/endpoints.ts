@@ -4,22 +4,22 @@ import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { distinct } from '../state/key-set.ts'
 import {
   isIngressPort,
-  type Network,
   publishedPortKey,
-  type Service,
-  type Task,
+  type StoredNetwork,
+  type StoredService,
+  type StoredTask,
   usesIngress,
 } from '../state/objects.ts'
 import type { AllocatorMemory, Swarm } from '../state/swarm.ts'
 import { allocateAddress, checkRequestedPools, getAllocatedAddresses, releaseAddress } from './ipam.ts'
 
-type Endpoint = Pick<Service, 'ports' | 'virtualIps'>
+type Endpoint = Pick<StoredService, 'ports' | 'virtualIps'>
 
 /**
  * Returns whether a service has numbers for all its ports and a virtual IP in each of its networks. With `dnsrr` it
  * needs no virtual IPs. Its tasks wait until the endpoint is ready.
  */
-export function isEndpointReady(swarm: Swarm, service: Service): boolean {
+export function isEndpointReady(swarm: Swarm, service: StoredService): boolean {
   if (hasRemovedNetwork(swarm, service)) return false
   const ports = service.spec.EndpointSpec?.Ports ?? []
   const wanted = findVirtualIpNetworks(swarm, service)
@@ -39,7 +39,7 @@ export function isEndpointReady(swarm: Swarm, service: Service): boolean {
 /**
  * Returns null if a port or an address is not available. Releases the addresses in networks that the service has left.
  */
-export function allocateEndpoint(swarm: Swarm, memory: AllocatorMemory, service: Service): Endpoint | null {
+export function allocateEndpoint(swarm: Swarm, memory: AllocatorMemory, service: StoredService): Endpoint | null {
   if (hasRemovedNetwork(swarm, service)) return null
   const wanted = findVirtualIpNetworks(swarm, service)
   const ports = allocatePorts(swarm, memory, service)
@@ -64,7 +64,11 @@ export function allocateEndpoint(swarm: Swarm, memory: AllocatorMemory, service:
   return { ports, virtualIps: [...kept, ...added] }
 }
 
-export function releaseVirtualIps(swarm: Swarm, memory: AllocatorMemory, virtualIps: Service['virtualIps']): void {
+export function releaseVirtualIps(
+  swarm: Swarm,
+  memory: AllocatorMemory,
+  virtualIps: StoredService['virtualIps'],
+): void {
   for (const { networkId, address } of virtualIps) {
     const network = swarm.networks[networkId]
     if (network !== undefined) releaseAddress(getAllocatedAddresses(memory, networkId), network, address)
@@ -74,9 +78,9 @@ export function releaseVirtualIps(swarm: Swarm, memory: AllocatorMemory, virtual
 /** Includes the ingress network if the service publishes ports through it. */
 export function findTaskNetworks(
   swarm: Swarm,
-  service: Service | undefined,
+  service: StoredService | undefined,
   template: ApiTaskSpec,
-): readonly Network[] {
+): readonly StoredNetwork[] {
   const ingress = usesIngress(service?.spec.EndpointSpec) ? findIngressNetwork(swarm) : undefined
   const networks = ingress === undefined ? [] : [ingress]
   for (const { Target = '' } of template.Networks ?? []) {
@@ -87,14 +91,14 @@ export function findTaskNetworks(
 }
 
 /** Explains why a network of the task has no subnet, so that the task stays `new`. Returns null if all have one. */
-export function explainMissingSubnet(swarm: Swarm, { serviceId, spec }: Task): string | null {
+export function explainMissingSubnet(swarm: Swarm, { serviceId, spec }: StoredTask): string | null {
   const networks = findTaskNetworks(swarm, swarm.services[serviceId], spec)
   const network = networks.find(({ allocation, isPredefined }) => allocation === null && !isPredefined)
   if (network === undefined) return null
   return checkRequestedPools(swarm, network) ?? `the swarm has no free subnet for the network ${network.name}`
 }
 
-export function findIngressNetwork(swarm: Swarm): Network | undefined {
+export function findIngressNetwork(swarm: Swarm): StoredNetwork | undefined {
   return Object.values(swarm.networks).find(({ isIngress }) => isIngress)
 }
 
@@ -102,12 +106,12 @@ export function findIngressNetwork(swarm: Swarm): Network | undefined {
  * A rollback can refer to a removed network. The service gets no address there, so its tasks stay `new` forever. With
  * `dnsrr` the service needs no address, and its tasks start without that network.
  */
-function hasRemovedNetwork(swarm: Swarm, { spec }: Service): boolean {
+function hasRemovedNetwork(swarm: Swarm, { spec }: StoredService): boolean {
   if (spec.EndpointSpec?.Mode === 'dnsrr') return false
   return (spec.TaskTemplate?.Networks ?? []).some(({ Target = '' }) => swarm.networks[Target] === undefined)
 }
 
-function findVirtualIpNetworks(swarm: Swarm, service: Service): readonly string[] {
+function findVirtualIpNetworks(swarm: Swarm, service: StoredService): readonly string[] {
   if (service.spec.EndpointSpec?.Mode === 'dnsrr') return []
   const networks = findTaskNetworks(swarm, service, service.spec.TaskTemplate ?? {})
   return distinct(networks.filter(({ isPredefined }) => !isPredefined).map(({ id }) => id))
@@ -123,7 +127,7 @@ const MAX_PORT = 65_535
  *
  * Source: moby/swarmkit manager/allocator/portallocator.go
  */
-function allocatePorts(swarm: Swarm, memory: AllocatorMemory, service: Service): readonly ApiPort[] | null {
+function allocatePorts(swarm: Swarm, memory: AllocatorMemory, service: StoredService): readonly ApiPort[] | null {
   const ports: ApiPort[] = []
   const taken = new Set<string>()
   for (const port of service.spec.EndpointSpec?.Ports ?? []) {
@@ -141,7 +145,7 @@ function allocatePorts(swarm: Swarm, memory: AllocatorMemory, service: Service):
 function choosePortNumber(
   swarm: Swarm,
   memory: AllocatorMemory,
-  service: Service,
+  service: StoredService,
   port: ApiPort,
   taken: ReadonlySet<string>,
 ): number | null {
@@ -168,12 +172,12 @@ function choosePortNumber(
 }
 
 /** A port keeps its number unless the service publishes more or fewer ports than before. */
-function findPreviousNumber({ spec, ports }: Service, { TargetPort, Protocol }: ApiPort): number | undefined {
+function findPreviousNumber({ spec, ports }: StoredService, { TargetPort, Protocol }: ApiPort): number | undefined {
   if (ports.length !== spec.EndpointSpec?.Ports?.length) return undefined
   return ports.find(port => isIngressPort(port) && port.TargetPort === TargetPort && port.Protocol === Protocol)
     ?.PublishedPort
 }
 
-function findPublishedPorts(services: readonly Service[]): ReadonlySet<string> {
+function findPublishedPorts(services: readonly StoredService[]): ReadonlySet<string> {
   return new Set(services.flatMap(service => service.ports.filter(isIngressPort).map(publishedPortKey)))
 }

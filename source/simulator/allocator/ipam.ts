@@ -9,7 +9,7 @@ import {
   subnetsOverlap,
 } from '../../swarm/rules/subnets.ts'
 import { addKey, newKeySet } from '../state/key-set.ts'
-import { isPoolTaken, isTerminalTask, type Network, type NetworkAllocation, type Pool } from '../state/objects.ts'
+import { isPoolTaken, isTerminalTask, type NetworkAllocation, type Pool, type StoredNetwork } from '../state/objects.ts'
 import type { AllocatedAddresses, AllocatorMemory, Swarm } from '../state/swarm.ts'
 
 /**
@@ -18,7 +18,7 @@ import type { AllocatedAddresses, AllocatorMemory, Swarm } from '../state/swarm.
  *
  * Source: moby/moby libnetwork/ipams/defaultipam (serial allocation), libnetwork/bitmap
  */
-export function allocateAddress(allocated: AllocatedAddresses, network: Network): string | null {
+export function allocateAddress(allocated: AllocatedAddresses, network: StoredNetwork): string | null {
   const range = findAddressRange(network)
   if (range === null) return null
   const { first, last, base, bits, gateway } = range
@@ -34,7 +34,7 @@ export function allocateAddress(allocated: AllocatedAddresses, network: Network)
   return null
 }
 
-export function releaseAddress(allocated: AllocatedAddresses, network: Network, address: string): void {
+export function releaseAddress(allocated: AllocatedAddresses, network: StoredNetwork, address: string): void {
   const offset = findAddressOffset(network, address)
   if (offset !== null) delete allocated.used[offset]
 }
@@ -46,25 +46,25 @@ export function getAllocatedAddresses(memory: AllocatorMemory, networkId: string
 }
 
 /** The addresses of services, tasks and nodes in a network, as numbers. */
-export function listAllocatedAddresses(swarm: Swarm, network: Network): readonly number[] {
+export function listAllocatedAddresses(swarm: Swarm, network: StoredNetwork): readonly number[] {
   const { allocatedAddresses } = swarm.leaderMemory.allocator ?? rebuildAllocatorMemory(swarm)
   const base = findAddressRange(network)?.base ?? 0
   return Object.keys(allocatedAddresses[network.id]?.used ?? {}).map(offset => base + Number(offset))
 }
 
-function markAddressUsed(allocated: AllocatedAddresses, network: Network, address: string): void {
+function markAddressUsed(allocated: AllocatedAddresses, network: StoredNetwork, address: string): void {
   const offset = findAddressOffset(network, address)
   if (offset !== null) allocated.used[offset] = true
 }
 
-function findAddressOffset(network: Network, text: string): number | null {
+function findAddressOffset(network: StoredNetwork, text: string): number | null {
   const range = findAddressRange(network)
   const address = parseIpv4Address(text.split('/')[0] ?? '')
   return range === null || address === null ? null : address - range.base
 }
 
 /** Excludes the network address and the broadcast address. */
-function findAddressRange({ allocation }: Network) {
+function findAddressRange({ allocation }: StoredNetwork) {
   for (const pool of allocation?.pools ?? []) {
     const subnet = parseSubnet(pool.subnet)
     if (subnet === null) continue
@@ -126,7 +126,7 @@ export const DEFAULT_ADDRESS_POOLS: readonly string[] = ['10.0.0.0/8']
  *
  * Source: moby/moby libnetwork/cnmallocator/networkallocator.go (Allocate, allocateDriverState, allocatePools)
  */
-export function allocateNetwork(swarm: Swarm, network: Network, vxlanId: number): NetworkAllocation | null {
+export function allocateNetwork(swarm: Swarm, network: StoredNetwork, vxlanId: number): NetworkAllocation | null {
   if (checkRequestedPools(swarm, network) !== null) return null
   const wanted = network.ipam?.pools ?? []
   const pools: Pool[] = []
@@ -139,7 +139,7 @@ export function allocateNetwork(swarm: Swarm, network: Network, vxlanId: number)
 }
 
 /** Explains why a network can't get its requested subnets. Swarm accepts such a network, and only logs the failure. */
-export function checkRequestedPools(swarm: Swarm, network: Network): string | null {
+export function checkRequestedPools(swarm: Swarm, network: StoredNetwork): string | null {
   const { name, ipam } = network
   if (network.hasAllocationFailed) return `the network ${name} has no subnet, probably because it overlaps another one`
   if (!usesSwarmPools(network)) return null
@@ -156,7 +156,7 @@ export function checkRequestedPools(swarm: Swarm, network: Network): string | nu
 }
 
 /** Drivers such as bridge and macvlan allocate their addresses on each node. */
-const usesSwarmPools = ({ driver, ipam, isPredefined }: Network): boolean =>
+const usesSwarmPools = ({ driver, ipam, isPredefined }: StoredNetwork): boolean =>
   !isPredefined && (driver || 'overlay') === 'overlay' && (ipam?.driver ?? 'default') === 'default'
 
 function findFreeSubnet(swarm: Swarm): string | null {

@@ -7,7 +7,13 @@ import { isImageReference } from '../../swarm/rules/images.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { checkTemplate } from '../../swarm/rules/templates.ts'
 import { type Answer, granted, refused, refusedBySwarm } from '../state/answer.ts'
-import { type ContainerSpec, isIngressPort, publishedPortKey, type Service, usesIngress } from '../state/objects.ts'
+import {
+  type ContainerSpec,
+  isIngressPort,
+  publishedPortKey,
+  type StoredService,
+  usesIngress,
+} from '../state/objects.ts'
 import type { Swarm } from '../state/swarm.ts'
 
 /*
@@ -115,7 +121,7 @@ export function checkSwap({ TaskTemplate }: ApiServiceSpec): Answer<null> {
   return refused(400, 'memory swap provided, but no memory-limit was set')
 }
 
-export function checkModeAndName(service: Service, spec: ApiServiceSpec): Answer<null> {
+export function checkModeAndName(service: StoredService, spec: ApiServiceSpec): Answer<null> {
   const [before] = Object.keys(service.spec.Mode ?? {})
   const [after] = Object.keys(spec.Mode ?? {})
   if (before !== after) return refusedBySwarm('Unimplemented', 'service mode change is not allowed')

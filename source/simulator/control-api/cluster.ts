@@ -6,10 +6,10 @@ import { newJoinToken, newUnlockKey } from '../state/new-swarm.ts'
 import { drawBase36 } from '../state/random.ts'
 import { newTrustRoot, type TrustRoot } from '../state/root-certificate.ts'
 import { transact } from '../state/store.ts'
-import type { Cluster, Swarm } from '../state/swarm.ts'
+import type { StoredCluster, Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
 
-export type ClusterSpec = Cluster['spec']
+export type ClusterSpec = StoredCluster['spec']
 
 export type KeyRotation = { readonly workerToken: boolean; readonly managerToken: boolean; readonly unlockKey: boolean }
 
@@ -65,7 +65,7 @@ function rotateToken(world: World, root: TrustRoot, token: string, isRotated: bo
   return isRotated ? newJoinToken(world.random, root) : token
 }
 
-function chooseUnlockKey(world: World, { unlockKey }: Cluster, isAutolocked = false, isRotated: boolean): string {
+function chooseUnlockKey(world: World, { unlockKey }: StoredCluster, isAutolocked = false, isRotated: boolean): string {
   if (!isAutolocked) return ''
   return unlockKey === '' || isRotated ? newUnlockKey(world.random) : unlockKey
 }

@@ -2,12 +2,12 @@ import { getField } from '../../basics/objects.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import {
   type Config,
-  formatTaskName,
-  type Network,
-  type Node,
-  type Secret,
-  type Service,
-  type Task,
+  formatFullTaskName,
+  type StoredNetwork,
+  type StoredNode,
+  type StoredSecret,
+  type StoredService,
+  type StoredTask,
 } from '../state/objects.ts'
 import { listObjects } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
@@ -17,19 +17,19 @@ import type { Swarm } from '../state/swarm.ts'
  * Source: moby/moby daemon/cluster/helpers.go (getNode, getService, getTask, getSecret, getConfig, getNetwork)
  */
 
-export function findNode(swarm: Swarm, idOrName: string): Answer<Node> {
+export function findNode(swarm: Swarm, idOrName: string): Answer<StoredNode> {
   return findByIdOrName('node', swarm.nodes, idOrName, node => node.description.hostname)
 }
 
-export function findService(swarm: Swarm, idOrName: string): Answer<Service> {
+export function findService(swarm: Swarm, idOrName: string): Answer<StoredService> {
   return findByIdOrName('service', swarm.services, idOrName, service => service.spec.Name ?? '')
 }
 
-export function findTask(swarm: Swarm, idOrName: string): Answer<Task> {
-  return findByIdOrName<Task>('task', swarm.tasks, idOrName, formatTaskName)
+export function findTask(swarm: Swarm, idOrName: string): Answer<StoredTask> {
+  return findByIdOrName<StoredTask>('task', swarm.tasks, idOrName, formatFullTaskName)
 }
 
-export function findSecret(swarm: Swarm, idOrName: string): Answer<Secret> {
+export function findSecret(swarm: Swarm, idOrName: string): Answer<StoredSecret> {
   return findByIdOrName('secret', swarm.secrets, idOrName, secret => secret.name)
 }
 
@@ -38,7 +38,7 @@ export function findConfig(swarm: Swarm, idOrName: string): Answer<Config> {
 }
 
 /** The engine reports a missing network with status 500, other missing objects with 404. */
-export function findNetwork(swarm: Swarm, idOrName: string): Answer<Network> {
+export function findNetwork(swarm: Swarm, idOrName: string): Answer<StoredNetwork> {
   const found = findByIdOrName('network', swarm.networks, idOrName, network => network.name)
   return !found.ok && found.refusal.status === 404 ? refused(500, found.refusal.message) : found
 }

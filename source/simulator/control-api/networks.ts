@@ -1,6 +1,12 @@
 import { findIngressNetwork } from '../allocator/endpoints.ts'
 import { type Answer, granted, refusedBySwarm } from '../state/answer.ts'
-import { ENGINE_PLUGINS_BY_KIND, isLiveTask, isTerminalTask, type Network, usesIngress } from '../state/objects.ts'
+import {
+  ENGINE_PLUGINS_BY_KIND,
+  isLiveTask,
+  isTerminalTask,
+  type StoredNetwork,
+  usesIngress,
+} from '../state/objects.ts'
 import { transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { takeObjectId, type World } from '../state/world.ts'
@@ -11,7 +17,7 @@ import { checkDnsName } from './check-service.ts'
 const PREDEFINED_LABEL = 'com.docker.swarm.predefined'
 
 type NetworkSpec = Pick<
-  Network,
+  StoredNetwork,
   'name' | 'labels' | 'driver' | 'driverOptions' | 'isIngress' | 'isInternal' | 'isAttachable' | 'isIpv6' | 'ipam'
 >
 
@@ -39,7 +45,7 @@ export function createNetwork(world: World, swarm: Swarm, spec: NetworkSpec): An
 }
 
 /** Refuses to remove a network that a service or a live task uses. */
-export function removeNetwork(world: World, swarm: Swarm, network: Network): Answer<null> {
+export function removeNetwork(world: World, swarm: Swarm, network: StoredNetwork): Answer<null> {
   const problem = network.isIngress ? checkIngressUnused(swarm) : checkNetworkUnused(swarm, network)
   if (network.isPredefined) {
     const text = `network ${network.id} (${network.name}) is a swarm predefined network and cannot be removed`
@@ -55,7 +61,7 @@ export function removeNetwork(world: World, swarm: Swarm, network: Network): Ans
 }
 
 /** The API still shows a removed network on the ended tasks that used it. */
-function keepRemovedNetwork(swarm: Swarm, network: Network): void {
+function keepRemovedNetwork(swarm: Swarm, network: StoredNetwork): void {
   const idsInTasks = new Set(
     Object.values(swarm.tasks).flatMap(({ networks = [] }) => networks.map(one => one.networkId)),
   )
@@ -68,7 +74,7 @@ function checkIngressUnused(swarm: Swarm): string | null {
   return user === undefined ? null : `ingress network cannot be removed because service ${user.id} depends on it`
 }
 
-function checkNetworkUnused(swarm: Swarm, { id }: Network): string | null {
+function checkNetworkUnused(swarm: Swarm, { id }: StoredNetwork): string | null {
   const service = Object.values(swarm.services).find(({ spec }) =>
     (spec.TaskTemplate?.Networks ?? []).some(({ Target }) => Target === id),
   )

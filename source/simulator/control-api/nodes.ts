@@ -1,9 +1,10 @@
 import type { ApiNodeSpec } from '../../swarm/api/node.ts'
+import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
 import { applyAssignment } from '../agent/agent.ts'
 import { checkDemotion } from '../membership/roles.ts'
 import { type Answer, granted, refused, refusedBySwarm } from '../state/answer.ts'
 import type { Machine } from '../state/machine.ts'
-import { isTaskBefore, type NodeAvailability, type NodeRole, type NodeSpec, type TaskStatus } from '../state/objects.ts'
+import { isTaskBefore, type NodeSpec, type TaskStatus } from '../state/objects.ts'
 import { tasksOfNode, transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { machineOfNode, type World } from '../state/world.ts'
@@ -15,7 +16,7 @@ import { findNode } from './find.ts'
  *
  * Source: moby/swarmkit manager/controlapi/node.go (UpdateNode), moby/moby daemon/cluster/{nodes,convert/node}.go
  */
-export function updateNode(
+export function updateStoredNode(
   world: World,
   swarm: Swarm,
   idOrName: string,
@@ -43,7 +44,7 @@ export function updateNode(
  *
  * Source: moby/swarmkit manager/controlapi/node.go (RemoveNode, orphanNodeTasks)
  */
-export function removeNode(world: World, swarm: Swarm, idOrName: string, isForced: boolean): Answer<null> {
+export function removeStoredNode(world: World, swarm: Swarm, idOrName: string, isForced: boolean): Answer<null> {
   const found = findNode(swarm, idOrName)
   if (!found.ok) return found
   const { id, spec, status } = found.value

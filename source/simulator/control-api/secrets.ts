@@ -5,7 +5,7 @@ import {
   type SecretKind,
 } from '../../swarm/rules/secret-rules.ts'
 import { type Answer, granted, refusedBySwarm } from '../state/answer.ts'
-import type { Driver, Secret } from '../state/objects.ts'
+import type { Driver, StoredSecret } from '../state/objects.ts'
 import { transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { takeObjectId, type World } from '../state/world.ts'
@@ -76,11 +76,11 @@ export function removeSecret(world: World, swarm: Swarm, kind: SecretKind, idOrN
   return granted(null)
 }
 
-export function findByKind(swarm: Swarm, kind: SecretKind, idOrName: string): Answer<Secret> {
+export function findByKind(swarm: Swarm, kind: SecretKind, idOrName: string): Answer<StoredSecret> {
   return kind === 'secret' ? findSecret(swarm, idOrName) : findConfig(swarm, idOrName)
 }
 
-export function listByKind(swarm: Swarm, kind: SecretKind): Readonly<Record<string, Secret>> {
+export function listByKind(swarm: Swarm, kind: SecretKind): Readonly<Record<string, StoredSecret>> {
   return kind === 'secret' ? swarm.secrets : swarm.configs
 }
 

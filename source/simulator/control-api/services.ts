@@ -1,7 +1,7 @@
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { LeftOut } from '../../swarm/rules/left-out.ts'
 import { type Answer, granted, refused, refusedBySwarm } from '../state/answer.ts'
-import { isJob, type Service } from '../state/objects.ts'
+import { hasJobMode, type StoredService } from '../state/objects.ts'
 import { drawBelow, type RandomState } from '../state/random.ts'
 import { type ChangedFields, transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
@@ -38,7 +38,7 @@ type UpdateOptions = ServiceOptions & {
 }
 
 /** Returns the ID of the new service. */
-export function createService(
+export function createStoredService(
   world: World,
   swarm: Swarm,
   body: ApiServiceSpec,
@@ -65,7 +65,7 @@ export function createService(
       previous: null,
       updateStatus: null,
       ...(registryAuth !== '' && { registryAuth }),
-      job: isJob({ spec }) ? { iteration: 0, lastExecution: world.now } : null,
+      job: hasJobMode({ spec }) ? { iteration: 0, lastExecution: world.now } : null,
       ports: [],
       virtualIps: [],
     }),
@@ -74,7 +74,7 @@ export function createService(
 }
 
 /** Replaces a service's spec, or restores the previous one. `version` must be the service's current version. */
-export function updateService(
+export function updateStoredService(
   world: World,
   swarm: Swarm,
   idOrName: string,
@@ -112,7 +112,7 @@ export function updateService(
 }
 
 /** Removes the service at once. Its tasks are stopped and removed afterwards. */
-export function removeService(world: World, swarm: Swarm, idOrName: string): Answer<null> {
+export function removeStoredService(world: World, swarm: Swarm, idOrName: string): Answer<null> {
   const found = findService(swarm, idOrName)
   if (!found.ok) return found
   transact(world, swarm, transaction => transaction.deleteService(found.value.id))
@@ -137,7 +137,7 @@ function findFirstRefusal(...checks: readonly Check[]): (Answer<never> & { reado
   return null
 }
 
-function checkOptions(service: Service, options: UpdateOptions): Answer<null> {
+function checkOptions(service: StoredService, options: UpdateOptions): Answer<null> {
   const { rollback = '', registryAuthFrom = '', registryAuth = '' } = options
   const hasRegistryAuth = registryAuth !== ''
   if (!hasRegistryAuth && registryAuthFrom === 'previous-spec' && service.previous === null) {
@@ -155,12 +155,12 @@ function checkNameUnused(swarm: Swarm, name: string): Answer<null> {
   return refusedBySwarm('AlreadyExists', `name conflicts with an existing object: service ${name} already exists`)
 }
 
-function checkPreviousSpec({ id, previous }: Service, isRollback: boolean): Answer<null> {
+function checkPreviousSpec({ id, previous }: StoredService, isRollback: boolean): Answer<null> {
   if (!isRollback || previous !== null) return granted(null)
   return refusedBySwarm('FailedPrecondition', `service ${id} does not have a previous spec`)
 }
 
-function checkVersion(service: Service, version: number): Answer<null> {
+function checkVersion(service: StoredService, version: number): Answer<null> {
   return service.version === version ? granted(null) : refusedBySwarm('Unknown', 'update out of sequence')
 }
 
@@ -176,11 +176,11 @@ function isNameTaken(swarm: Swarm, name: string): boolean {
 }
 
 function replaceSpec(
-  service: Service,
+  service: StoredService,
   spec: ApiServiceSpec,
   version: number,
   leftOut?: LeftOut,
-): ChangedFields<Service> {
+): ChangedFields<StoredService> {
   return {
     spec: withLeftOut(spec, leftOut ?? service.spec.TaskTemplate?.LeftOut),
     specVersion: version,
@@ -194,7 +194,10 @@ function withLeftOut(spec: ApiServiceSpec, LeftOut: LeftOut = {}): ApiServiceSpe
 }
 
 /** The current spec becomes the previous one, so a second rollback restores it. */
-function restorePreviousSpec(world: World, { spec, specVersion, previous }: Service): ChangedFields<Service> {
+function restorePreviousSpec(
+  world: World,
+  { spec, specVersion, previous }: StoredService,
+): ChangedFields<StoredService> {
   return {
     ...previous,
     previous: { spec, specVersion },

@@ -5,10 +5,10 @@ import { scheduleLogReads } from '../logs/follow.ts'
 import { findLeader } from '../raft.ts'
 import { distinct } from '../state/key-set.ts'
 import { describeMachine, type Machine } from '../state/machine.ts'
-import type { Node, TaskStatus } from '../state/objects.ts'
+import type { StoredNode, TaskStatus } from '../state/objects.ts'
 import { drawWithin } from '../state/random.ts'
 import { tasksOfNode, transact } from '../state/store.ts'
-import type { Change, Swarm, TaskReport } from '../state/swarm.ts'
+import type { StoreChange, Swarm, TaskReport } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import { machineOfNode, type World } from '../state/world.ts'
 import { startHeartbeatTimeout } from './node-state.ts'
@@ -38,7 +38,7 @@ export function updateSessions(world: World, swarm: Swarm): void {
     }
   }
 
-  function register(node: Node, machine: Machine): void {
+  function register(node: StoredNode, machine: Machine): void {
     if (dispatcher.registering[node.id] === true) return
     dispatcher.registering[node.id] = true
     const delayMs = drawWithin(world.random, registrationDelayMs(world, swarm, node, machine))
@@ -90,7 +90,12 @@ function markNodeReady(world: World, swarm: Swarm, machine: Machine, nodeId: str
  * The range from which the delay of a registration is drawn. An agent without a leader retries at growing intervals of
  * up to eight seconds.
  */
-function registrationDelayMs(world: World, swarm: Swarm, node: Node, machine: Machine): readonly [number, number] {
+function registrationDelayMs(
+  world: World,
+  swarm: Swarm,
+  node: StoredNode,
+  machine: Machine,
+): readonly [number, number] {
   // The leader's own agent.
   if (machine.name === findLeader(world, swarm)?.name) return [150, 250]
   // The engine is starting, or the node is new.
@@ -111,7 +116,7 @@ const BATCH_SIZE = 100
  * Source: moby/swarmkit manager/dispatcher/{dispatcher,assignments}.go
  * Leaves out: that secrets and configs travel along.
  */
-export function queueAssignments(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function queueAssignments(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   const { assignments } = swarm.leaderMemory.dispatcher
   for (const change of changes) {
     if (change.kind !== 'task' || !changesAssignment(change)) continue
@@ -180,7 +185,7 @@ function sendAllAssignments(world: World, swarm: Swarm, machine: Machine): void 
  * False for a change that comes from the agent's own report. A task that is bound to a node has its node ID before it
  * is assigned, so the step from pending to assigned counts as well.
  */
-function changesAssignment({ before, after }: Change & { readonly kind: 'task' }): boolean {
+function changesAssignment({ before, after }: StoreChange & { readonly kind: 'task' }): boolean {
   if (before === null || after === null) return true
   return (
     before.desiredState !== after.desiredState ||

@@ -1,6 +1,6 @@
 import { DAY_MS, MILLISECOND_NS } from '../../basics/time-units.ts'
 import { DEFAULT_CLUSTER_SPEC } from '../state/new-swarm.ts'
-import { hasReservations, type Node, type NodeStatus } from '../state/objects.ts'
+import { hasReservations, type NodeStatus, type StoredNode } from '../state/objects.ts'
 import { drawWithin } from '../state/random.ts'
 import { tasksOfNode, transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
@@ -63,7 +63,7 @@ export function markTasksOrphaned(world: World, swarm: Swarm, nodeId: string, se
   })
 }
 
-function downStatus({ status }: Node): NodeStatus {
+function downStatus({ status }: StoredNode): NodeStatus {
   const isUnknown = status.state === 'unknown'
   const message = isUnknown ? 'heartbeat failure for node in "unknown" state' : 'heartbeat failure'
   return { ...status, state: 'down', message }

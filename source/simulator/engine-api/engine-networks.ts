@@ -1,7 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { Container } from '../state/container.ts'
 import type { Machine } from '../state/machine.ts'
-import type { LocalNetwork, Network } from '../state/objects.ts'
+import type { LocalNetwork, StoredNetwork } from '../state/objects.ts'
 import { deriveHexId } from '../state/random.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { swarmOf, type World } from '../state/world.ts'
@@ -45,7 +45,10 @@ const builtInNetworksOf = memoize((machine: Pick<Machine, 'engineId'>) => ({
 }))
 
 /** The swarm's networks that a machine's engine uses: those to which its node is attached. */
-export function attachedNetworksOf(world: World, machine: Machine): readonly { swarm: Swarm; network: Network }[] {
+export function attachedNetworksOf(
+  world: World,
+  machine: Machine,
+): readonly { swarm: Swarm; network: StoredNetwork }[] {
   const swarm = swarmOf(world, machine)
   const attachments = swarm?.nodes[machine.membership?.nodeId ?? '']?.attachments ?? []
   if (swarm === undefined) return []

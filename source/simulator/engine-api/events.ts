@@ -1,5 +1,5 @@
 import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
-import { formatEvents, lastEvents } from '../events/events.ts'
+import { formatEventStream, lastEvents } from '../events/events.ts'
 import type { Filters } from '../events/filters.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
@@ -67,7 +67,7 @@ function replayEvents(
   const events = lastEvents(machine.events)
   const first = events.findLastIndex(({ at }) => since !== null && at < since) + 1
   const inRange = events.slice(first).filter(({ at }) => until === null || at <= until)
-  return formatEvents(world, inRange, filters)
+  return formatEventStream(world, inRange, filters)
 }
 
 /** Converts Unix seconds, with or without a fraction, to the world's time; null if `text` is empty. */

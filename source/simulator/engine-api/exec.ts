@@ -1,7 +1,7 @@
 import { getField } from '../../basics/objects.ts'
-import { startExec } from '../agent/exec.ts'
+import { startSimulatedExec } from '../agent/exec.ts'
 import type { RouteResult } from '../state/call.ts'
-import type { Exec } from '../state/exec.ts'
+import type { SimulatedExec } from '../state/exec.ts'
 import { deriveHexId } from '../state/random.ts'
 import { findContainer } from './containers.ts'
 import { goBool, goSlice, goStrings, goStruct, goUint32 } from './json-shape.ts'
@@ -31,7 +31,15 @@ export function postExecCreate(call: Call): RouteResult {
     const id = deriveHexId(`exec ${world.streamSerial++}`)
     const [rows = 0, columns = 0] = ConsoleSize
     const options = { command, isTty, hasInput, rows, columns }
-    const exec: Exec = { id, machine: machine.name, containerId, ...options, state: 'created', exitCode: 0, line: '' }
+    const exec: SimulatedExec = {
+      id,
+      machine: machine.name,
+      containerId,
+      ...options,
+      state: 'created',
+      exitCode: 0,
+      line: '',
+    }
     world.execs = { ...dropOldExecs(world.execs), [id]: exec }
     return jsonResult({ Id: id }, 201)
   })
@@ -39,7 +47,7 @@ export function postExecCreate(call: Call): RouteResult {
 
 const MAX_IDLE_EXECS = 100
 
-function dropOldExecs(execs: Readonly<Record<string, Exec>> = {}): Readonly<Record<string, Exec>> {
+function dropOldExecs(execs: Readonly<Record<string, SimulatedExec>> = {}): Readonly<Record<string, SimulatedExec>> {
   const entries = Object.entries(execs)
   return Object.fromEntries(
     entries.filter(([, { state }], index) => state === 'running' || index >= entries.length - MAX_IDLE_EXECS),
@@ -55,7 +63,7 @@ export function postExecStart(call: Call): RouteResult {
     const container = machine.containers[exec.containerId]
     if (container?.state !== 'running') return refuseStopped(exec.containerId)
     if (exec.state !== 'created') return errorResult(409, `exec command ${exec.id} has already run`)
-    const error = startExec({ world, machine, container, exec })
+    const error = startSimulatedExec({ world, machine, container, exec })
     if (body.value.Detach) return error === null ? EMPTY_RESULT : errorResult(400, error)
     const isUpgrade = request.headers.upgrade !== undefined
     const headers = {
@@ -91,7 +99,7 @@ export function inspectExec(call: Call): RouteResult {
   )
 }
 
-function withExec({ world, machine, id }: Call, answer: (exec: Exec) => RouteResult): RouteResult {
+function withExec({ world, machine, id }: Call, answer: (exec: SimulatedExec) => RouteResult): RouteResult {
   const exec = getField(world.execs ?? {}, id)
   return exec?.machine === machine.name ? answer(exec) : errorResult(404, `No such exec instance: ${id}`)
 }

@@ -1,11 +1,11 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { ApiNode } from '../../swarm/api/node.ts'
 import { findNode } from '../control-api/find.ts'
-import { removeNode, updateNode } from '../control-api/nodes.ts'
+import { removeStoredNode, updateStoredNode } from '../control-api/nodes.ts'
 import { type Filters, matchesFilter } from '../events/filters.ts'
 import { isMemberReachable } from '../raft.ts'
 import type { RouteResult } from '../state/call.ts'
-import { ENGINE_PLUGINS, type Node, type NodeDescription } from '../state/objects.ts'
+import { ENGINE_PLUGINS, type NodeDescription, type StoredNode } from '../state/objects.ts'
 import type { TrustRoot } from '../state/root-certificate.ts'
 import { listSortedById } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
@@ -41,15 +41,18 @@ export function postNodeUpdate(call: ClusterCall): RouteResult {
   if (!body.ok) return toResult(body)
   const version = readVersion(call, 'node')
   if (!version.ok) return toResult(version)
-  return toResult(updateNode(call.world, call.swarm, call.id, version.value, body.value), () => EMPTY_RESULT)
+  return toResult(updateStoredNode(call.world, call.swarm, call.id, version.value, body.value), () => EMPTY_RESULT)
 }
 
 export function deleteNode(call: ClusterCall): RouteResult {
-  return toResult(removeNode(call.world, call.swarm, call.id, readLooseBoolean(call, 'force')), () => EMPTY_RESULT)
+  return toResult(
+    removeStoredNode(call.world, call.swarm, call.id, readLooseBoolean(call, 'force')),
+    () => EMPTY_RESULT,
+  )
 }
 
 /** The `role` filter compares the observed role, not the desired one. */
-function matchesFilters(filters: Filters, node: Node): boolean {
+function matchesFilters(filters: Filters, node: StoredNode): boolean {
   return (
     matchesFilter(filters, 'id', id => node.id.startsWith(id)) &&
     matchesFilter(filters, 'name', name => node.description.hostname.startsWith(name)) &&
@@ -61,7 +64,7 @@ function matchesFilters(filters: Filters, node: Node): boolean {
 }
 
 /** Caches the text of workers: clients request up to 5,000 nodes every second, and most have not changed. */
-function stringifyNode(world: World, swarm: Swarm, node: Node): string {
+function stringifyNode(world: World, swarm: Swarm, node: StoredNode): string {
   if (swarm.raft.members[node.id] !== undefined) return JSON.stringify(renderNode(world, swarm, node))
   const cache = cacheOfTrustRoot(swarm.cluster.trustRoot)
   const cached = cache.get(node)
@@ -72,10 +75,10 @@ function stringifyNode(world: World, swarm: Swarm, node: Node): string {
 }
 
 /** The text of each node contains the root certificate. */
-const cacheOfTrustRoot = memoize((_: TrustRoot) => new WeakMap<Node, string>())
+const cacheOfTrustRoot = memoize((_: TrustRoot) => new WeakMap<StoredNode, string>())
 
 /** `ManagerStatus` is not stored. It is computed from the raft. Source: moby/moby daemon/cluster/convert/node.go */
-function renderNode(world: World, swarm: Swarm, node: Node): ApiNode {
+function renderNode(world: World, swarm: Swarm, node: StoredNode): ApiNode {
   const { spec, description, status } = node
   const member = swarm.raft.members[node.id]
   const isLeader = swarm.raft.leaderId === node.id

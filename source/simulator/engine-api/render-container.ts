@@ -7,7 +7,7 @@ import { formatContainerPort, hostPortsOf } from '../agent/bridge.ts'
 import { mountPointsOf } from '../agent/volumes.ts'
 import type { Container } from '../state/container.ts'
 import { findImageProgram, resolveProcess } from '../state/images.ts'
-import type { ContainerSpec, Task } from '../state/objects.ts'
+import type { ContainerSpec, StoredTask } from '../state/objects.ts'
 import { deriveHexId } from '../state/random.ts'
 import { formatTime, ZERO_TIME } from '../state/time.ts'
 import type { World } from '../state/world.ts'
@@ -196,7 +196,7 @@ const DEFAULT_LOG_DRIVER = 'json-file'
  * Source: moby/moby daemon/cluster/executor/container/container.go (hostConfig), api/types/container/hostconfig.go
  * Leaves out: settings that a service cannot change, apart from those that people look at.
  */
-function renderHostConfig({ machine }: Call, container: Container, task: Task | undefined) {
+function renderHostConfig({ machine }: Call, container: Container, task: StoredTask | undefined) {
   const template = removeNewerTaskSettings(task?.spec ?? {}, machine.engine.apiVersion)
   const { Resources, LogDriver } = template
   const spec: ContainerSpec = template.ContainerSpec ?? {}

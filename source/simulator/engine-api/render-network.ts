@@ -5,7 +5,7 @@ import { listAllocatedAddresses } from '../allocator/ipam.ts'
 import type { Container } from '../state/container.ts'
 import { isVersionBelow } from '../state/engine-version.ts'
 import type { Machine } from '../state/machine.ts'
-import type { LocalNetwork, Network, Pool } from '../state/objects.ts'
+import type { LocalNetwork, Pool, StoredNetwork } from '../state/objects.ts'
 import { deriveHexId, deriveShortHexId } from '../state/random.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { formatTime } from '../state/time.ts'
@@ -17,7 +17,7 @@ import { networksOfContainer } from './engine-networks.ts'
 export type RenderedNetwork = ReturnType<typeof renderLocalNetwork>
 
 /** A swarm network with the leader's data, which does not include containers and peers. */
-export function renderSwarmNetwork(world: World, network: Network): RenderedNetwork {
+export function renderSwarmNetwork(world: World, network: StoredNetwork): RenderedNetwork {
   const { allocation, ipam } = network
   return {
     Name: network.name,
@@ -45,7 +45,12 @@ export function renderSwarmNetwork(world: World, network: Network): RenderedNetw
 }
 
 /** A swarm network with the data of an engine that uses it: the engine's containers, and all nodes as peers. */
-export function renderAttachedNetwork(world: World, machine: Machine, swarm: Swarm, network: Network): RenderedNetwork {
+export function renderAttachedNetwork(
+  world: World,
+  machine: Machine,
+  swarm: Swarm,
+  network: StoredNetwork,
+): RenderedNetwork {
   const peers = Object.values(swarm.nodes).filter(({ attachments = [] }) =>
     attachments.some(({ networkId }) => networkId === network.id),
   )
@@ -146,7 +151,7 @@ export function renderEndpoints(world: World, machine: Machine, container: Conta
 type Member = ReturnType<typeof renderMember>
 
 /** The network's running containers on this machine, and the endpoint of the node's load balancer. */
-function renderMembers(machine: Machine, swarm: Swarm, network: Network): Readonly<Record<string, Member>> {
+function renderMembers(machine: Machine, swarm: Swarm, network: StoredNetwork): Readonly<Record<string, Member>> {
   const members: [string, Member][] = []
   for (const { id, name, taskId, state } of Object.values(machine.containers)) {
     const attachment = swarm.tasks[taskId]?.networks?.find(({ networkId }) => networkId === network.id)

@@ -10,7 +10,7 @@ import {
 import type { Filters } from '../events/filters.ts'
 import { type Answer, granted } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
-import type { Driver, Secret } from '../state/objects.ts'
+import type { Driver, StoredSecret } from '../state/objects.ts'
 import { formatTime } from '../state/time.ts'
 import type { World } from '../state/world.ts'
 import { matchesLabels, readFilters } from './filters.ts'
@@ -78,7 +78,7 @@ function readDriver(
 }
 
 /** Unlike in other lists, one match among all name and ID filters is enough. */
-function matchesFilters(filters: Filters, { id, name, labels }: Secret): boolean {
+function matchesFilters(filters: Filters, { id, name, labels }: StoredSecret): boolean {
   const { names = [], name: prefixes = [], id: ids = [] } = filters
   const isSelected =
     names.length + prefixes.length + ids.length === 0 ||
@@ -89,7 +89,7 @@ function matchesFilters(filters: Filters, { id, name, labels }: Secret): boolean
 }
 
 /** Source: moby/moby daemon/cluster/convert/{secret,config}.go */
-function renderSecret(world: World, kind: SecretKind, secret: Secret) {
+function renderSecret(world: World, kind: SecretKind, secret: StoredSecret) {
   return {
     ID: secret.id,
     Version: { Index: secret.version },

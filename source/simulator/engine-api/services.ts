@@ -1,19 +1,19 @@
 import type { ApiService, ApiServiceSpec } from '../../swarm/api/service.ts'
 import { insertDefaults } from '../control-api/convert-service.ts'
 import { findService } from '../control-api/find.ts'
-import { createService, removeService, updateService } from '../control-api/services.ts'
+import { createStoredService, removeStoredService, updateStoredService } from '../control-api/services.ts'
 import { type Filters, matchesFilter } from '../events/filters.ts'
 import { type Answer, granted } from '../state/answer.ts'
 import { explainIgnoredLabels } from '../state/behaviour-fields.ts'
 import type { RouteResult } from '../state/call.ts'
 import { isVersionBelow } from '../state/engine-version.ts'
 import {
+  hasJobMode,
   isGlobal,
   isGlobalJob,
-  isJob,
   isReplicated,
   replicasOf,
-  type Service,
+  type StoredService,
   type UpdateStatus,
 } from '../state/objects.ts'
 import { listSortedById, tasksOfService } from '../state/store.ts'
@@ -56,7 +56,7 @@ export function inspectService(call: ClusterCall): RouteResult {
 export function postServiceCreate(call: ClusterCall): RouteResult {
   const body = readServiceSpec(call)
   if (!body.ok) return toResult(body)
-  const created = createService(call.world, call.swarm, body.value, {
+  const created = createStoredService(call.world, call.swarm, body.value, {
     localNetworks: listLocalNetworkNames(call),
     registryAuth: call.request.headers['x-registry-auth'] ?? '',
     leftOut: call.request.leftOut,
@@ -69,7 +69,7 @@ export function postServiceUpdate(call: ClusterCall): RouteResult {
   if (!body.ok) return toResult(body)
   const version = readVersion(call, 'service')
   if (!version.ok) return toResult(version)
-  const updated = updateService(call.world, call.swarm, call.id, version.value, body.value, {
+  const updated = updateStoredService(call.world, call.swarm, call.id, version.value, body.value, {
     rollback: call.query.get('rollback') ?? '',
     registryAuthFrom: call.query.get('registryAuthFrom') ?? '',
     registryAuth: call.request.headers['x-registry-auth'] ?? '',
@@ -80,7 +80,7 @@ export function postServiceUpdate(call: ClusterCall): RouteResult {
 }
 
 export function deleteService(call: ClusterCall): RouteResult {
-  return toResult(removeService(call.world, call.swarm, call.id), () => EMPTY_RESULT)
+  return toResult(removeStoredService(call.world, call.swarm, call.id), () => EMPTY_RESULT)
 }
 
 function readServiceSpec(call: Call): Answer<ApiServiceSpec> {
@@ -98,7 +98,7 @@ function listLocalNetworkNames({ machine }: ClusterCall): readonly string[] {
   return localNetworksOf(machine).map(({ name }) => name)
 }
 
-function matchesFilters(filters: Filters, service: Service): boolean {
+function matchesFilters(filters: Filters, service: StoredService): boolean {
   return (
     matchesFilter(filters, 'id', id => service.id.startsWith(id)) &&
     matchesFilter(filters, 'name', name => (service.spec.Name ?? '').startsWith(name)) &&
@@ -108,8 +108,8 @@ function matchesFilters(filters: Filters, service: Service): boolean {
   )
 }
 
-function getMode(service: Service): string {
-  if (isJob(service)) return isGlobalJob(service) ? 'global-job' : 'replicated-job'
+function getMode(service: StoredService): string {
+  if (hasJobMode(service)) return isGlobalJob(service) ? 'global-job' : 'replicated-job'
   return isGlobal(service) ? 'global' : 'replicated'
 }
 
@@ -119,7 +119,7 @@ function getMode(service: Service): string {
  */
 function renderService(
   { world, machine }: Call,
-  service: Service,
+  service: StoredService,
   spec: ApiServiceSpec,
   status?: ApiService['ServiceStatus'],
 ): ApiService {
@@ -165,7 +165,7 @@ function renderUpdateStatus(world: World, { state, startedAt, completedAt, messa
  *
  * Source: moby/swarmkit manager/controlapi/service.go (ListServiceStatuses)
  */
-function countTasks(swarm: Swarm, service: Service): NonNullable<ApiService['ServiceStatus']> {
+function countTasks(swarm: Swarm, service: StoredService): NonNullable<ApiService['ServiceStatus']> {
   if (isReplicated(service)) {
     return {
       RunningTasks: swarm.runningTaskCounts[service.id] ?? 0,
@@ -179,14 +179,14 @@ function countTasks(swarm: Swarm, service: Service): NonNullable<ApiService['Ser
   return {
     RunningTasks: tasks.filter(task => task.status.state === 'running').length,
     DesiredTasks: countDesiredTasks(service, tasks),
-    CompletedTasks: isJob(service) ? completed : 0,
+    CompletedTasks: hasJobMode(service) ? completed : 0,
   }
 }
 
-function countDesiredTasks(service: Service, tasks: ReturnType<typeof tasksOfService>): number {
+function countDesiredTasks(service: StoredService, tasks: ReturnType<typeof tasksOfService>): number {
   if (isGlobalJob(service)) {
     return tasks.filter(({ desiredState, status }) => desiredState === 'complete' && status.state !== 'complete').length
   }
-  if (isJob(service)) return Number(service.spec.Mode?.ReplicatedJob?.MaxConcurrent ?? 1)
+  if (hasJobMode(service)) return Number(service.spec.Mode?.ReplicatedJob?.MaxConcurrent ?? 1)
   return tasks.filter(({ desiredState }) => desiredState === 'running').length
 }

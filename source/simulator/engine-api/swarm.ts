@@ -1,3 +1,4 @@
+import type { NodeAvailability } from '../../swarm/rules/node-spec.ts'
 import { type ClusterSpec, type KeyRotation, mergeClusterSpec, updateCluster } from '../control-api/cluster.ts'
 import { unlockSwarm } from '../machines.ts'
 import {
@@ -20,7 +21,6 @@ import {
   DEFAULT_SUBNET_SIZE,
   readTokenDigest,
 } from '../state/new-swarm.ts'
-import type { NodeAvailability } from '../state/objects.ts'
 import { beginJoin } from './join.ts'
 import { checkManager, isManagerReady, NOT_A_MANAGER } from './leader.ts'
 import { type Call, type ClusterCall, readBody, readBoolean, readLooseBoolean, readVersion } from './request.ts'

@@ -5,7 +5,13 @@ import { type Filters, matchesFilter } from '../events/filters.ts'
 import { isTaskDirty } from '../orchestrator/task.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
-import { formatTaskName, type Network, type NetworkAttachment, type Pool, type Task } from '../state/objects.ts'
+import {
+  formatFullTaskName,
+  type NetworkAttachment,
+  type Pool,
+  type StoredNetwork,
+  type StoredTask,
+} from '../state/objects.ts'
 import { listSortedById } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { formatTime } from '../state/time.ts'
@@ -26,7 +32,7 @@ export function listTasks(call: ClusterCall): RouteResult {
   const candidates = findCandidateIds(swarm, resolved.value)
   const isFiltered = Object.keys(filters.value).length > 0
   const matchesId = createPrefixMatcher(resolved.value.id ?? [])
-  const matches = (id: string) => matchesId(id) && matchesFilters(swarm, resolved.value, swarm.tasks[id] as Task)
+  const matches = (id: string) => matchesId(id) && matchesFilters(swarm, resolved.value, swarm.tasks[id] as StoredTask)
   const tasks = listSortedById(swarm.tasks, isFiltered ? candidates.filter(matches) : candidates)
   return jsonListResult(tasks.map(task => stringifyTask(call, task)))
 }
@@ -68,10 +74,10 @@ function createPrefixMatcher(prefixes: readonly string[]): (id: string) => boole
   return id => wanted.size === 0 || lengths.some(length => wanted.has(id.slice(0, length)))
 }
 
-function matchesFilters(swarm: Swarm, filters: Filters, task: Task): boolean {
+function matchesFilters(swarm: Swarm, filters: Filters, task: StoredTask): boolean {
   return (
     matchesFilter(filters, 'desired-state', state => task.desiredState === state) &&
-    matchesFilter(filters, 'name', name => formatTaskName(task).startsWith(name)) &&
+    matchesFilter(filters, 'name', name => formatFullTaskName(task).startsWith(name)) &&
     matchesFilter(filters, 'service', id => task.serviceId === id) &&
     matchesFilter(filters, 'node', id => task.nodeId === id) &&
     matchesLabels(filters, 'label', task.serviceLabels) &&
@@ -80,13 +86,13 @@ function matchesFilters(swarm: Swarm, filters: Filters, task: Task): boolean {
   )
 }
 
-function isUpToDate(swarm: Swarm, task: Task): boolean {
+function isUpToDate(swarm: Swarm, task: StoredTask): boolean {
   const service = swarm.services[task.serviceId]
   return service !== undefined && !isTaskDirty(service, task, swarm.nodes[task.nodeId])
 }
 
 /** Source: moby/moby daemon/cluster/convert/task.go */
-function renderTask({ world, swarm, machine }: ClusterCall, task: Task): ApiTask & { readonly Volumes: unknown } {
+function renderTask({ world, swarm, machine }: ClusterCall, task: StoredTask): ApiTask & { readonly Volumes: unknown } {
   const attachments = renderAttachments(world, swarm, task.networks ?? [])
   const { status } = task
   return {
@@ -127,7 +133,7 @@ function renderTask({ world, swarm, machine }: ClusterCall, task: Task): ApiTask
  * Returns the task as JSON and caches the text. Clients request up to 100,000 tasks every second, and most have not
  * changed. Tasks with networks are not cached: their JSON contains the networks, which can change separately.
  */
-function stringifyTask(call: ClusterCall, task: Task): string {
+function stringifyTask(call: ClusterCall, task: StoredTask): string {
   const { apiVersion } = call.machine.engine
   const cached = cachedJson.get(task)
   if (cached?.apiVersion === apiVersion) return cached.text
@@ -136,7 +142,7 @@ function stringifyTask(call: ClusterCall, task: Task): string {
   return text
 }
 
-const cachedJson = new WeakMap<Task, { readonly apiVersion: string; readonly text: string }>()
+const cachedJson = new WeakMap<StoredTask, { readonly apiVersion: string; readonly text: string }>()
 
 /**
  * Each entry contains the whole network and the task's addresses in it. Removed networks are included.
@@ -150,7 +156,7 @@ function renderAttachments(world: World, swarm: Swarm, attachments: readonly Net
   })
 }
 
-function renderNetwork(world: World, network: Network) {
+function renderNetwork(world: World, network: StoredNetwork) {
   const { driver, driverOptions, allocation, ipam } = network
   const hasOptions = Object.keys(driverOptions).length > 0
   return {

@@ -3,8 +3,8 @@ import { SECOND_NS } from '../../basics/time-units.ts'
 import type { ApiEvent } from '../../swarm/api/info.ts'
 import type { EngineEvent, EventAttributes } from '../state/event.ts'
 import type { Machine } from '../state/machine.ts'
-import { isReplicated, type Node, replicasOf, type Service, type StoredObject } from '../state/objects.ts'
-import type { Change, Swarm } from '../state/swarm.ts'
+import { isReplicated, replicasOf, type StoredNode, type StoredObject, type StoredService } from '../state/objects.ts'
+import type { StoreChange, Swarm } from '../state/swarm.ts'
 import { unixNanoseconds } from '../state/time.ts'
 import { machineOfNode, type World } from '../state/world.ts'
 import { type Filters, matchesEventFilters } from './filters.ts'
@@ -17,7 +17,7 @@ const MAX_EVENTS = 256
  *
  * Source: moby/moby daemon/events.go, daemon/cluster/noderunner.go (watchClusterEvents)
  */
-export function publishEvents(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function publishEvents(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   const countBefore = swarm.eventCount
   for (const change of changes) {
     const event = describeChange(world, change)
@@ -50,7 +50,7 @@ export function sendEngineEvents(world: World, machine: Machine, events: readonl
   for (const id in world.eventStreams) {
     const stream = world.eventStreams[id]
     if (stream?.machine !== machine.name) continue
-    const text = formatEvents(world, events, stream.filters)
+    const text = formatEventStream(world, events, stream.filters)
     if (text !== '') world.deliveries.push({ stream: stream.id, text, isLast: false })
   }
 }
@@ -61,7 +61,7 @@ export function lastEvents(kept: readonly EngineEvent[], count = MAX_EVENTS): re
 }
 
 /** Returns one line of the response body for each event that matches the filters. */
-export function formatEvents(world: World, events: readonly EngineEvent[], filters: Filters): string {
+export function formatEventStream(world: World, events: readonly EngineEvent[], filters: Filters): string {
   return events
     .map(event => renderEvent(world, event))
     .filter(event => matchesEventFilters(filters, event))
@@ -105,7 +105,7 @@ function isWithoutRegisteredNode({ nodes }: Swarm): boolean {
  *
  * Source: moby/moby daemon/events.go (generateClusterEvent)
  */
-function describeChange(world: World, change: Change): EngineEvent | null {
+function describeChange(world: World, change: StoreChange): EngineEvent | null {
   const subject = readSubject(change)
   if (subject === null) return null
   const isRemoval = change.after === null
@@ -124,7 +124,7 @@ type Subject = { readonly object: StoredObject; readonly name: string; readonly 
 
 type ComparedValue = { readonly name: string; readonly before: string; readonly after: string }
 
-function readSubject(change: Change): Subject | null {
+function readSubject(change: StoreChange): Subject | null {
   switch (change.kind) {
     case 'node': {
       const node = change.after ?? change.before
@@ -148,7 +148,7 @@ function readSubject(change: Change): Subject | null {
   }
 }
 
-function compareNodes(before: Node | null, after: Node | null): readonly ComparedValue[] {
+function compareNodes(before: StoredNode | null, after: StoredNode | null): readonly ComparedValue[] {
   if (before === null || after === null) return []
   return [
     { name: 'availability', before: before.spec.availability, after: after.spec.availability },
@@ -157,7 +157,7 @@ function compareNodes(before: Node | null, after: Node | null): readonly Compare
   ]
 }
 
-function compareServices(before: Service | null, after: Service | null): readonly ComparedValue[] {
+function compareServices(before: StoredService | null, after: StoredService | null): readonly ComparedValue[] {
   if (before === null || after === null) return []
   const values = [{ name: 'image', before: imageOf(before), after: imageOf(after) }]
   if (isReplicated(after)) {
@@ -180,6 +180,6 @@ function listAttributes(subject: Subject): EventAttributes {
   return attributes
 }
 
-function imageOf(service: Service): string {
+function imageOf(service: StoredService): string {
   return service.spec.TaskTemplate?.ContainerSpec?.Image ?? ''
 }

@@ -1,6 +1,6 @@
 import type { Container } from '../state/container.ts'
 import type { Machine } from '../state/machine.ts'
-import type { Task } from '../state/objects.ts'
+import type { StoredTask } from '../state/objects.ts'
 import { tasksOfService } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { setTimer } from '../state/timers.ts'
@@ -112,12 +112,12 @@ function findMinimum(numbers: readonly number[]): number {
   return numbers.reduce((least, number) => Math.min(least, number), Number.POSITIVE_INFINITY)
 }
 
-function findSingleTask(swarm: Swarm, id: string): readonly Task[] {
+function findSingleTask(swarm: Swarm, id: string): readonly StoredTask[] {
   const task = swarm.tasks[id]
   return task === undefined ? [] : [task]
 }
 
-function findContainers(world: World, queried: Machine, swarm: Swarm, task: Task): LogSources['containers'] {
+function findContainers(world: World, queried: Machine, swarm: Swarm, task: StoredTask): LogSources['containers'] {
   const machine = machineOfNode(world, swarm, task.nodeId)
   if (machine === undefined || !canReachMachine(queried, machine)) return []
   const container = machine.containers[machine.tasks[task.id]?.containerId ?? '']
@@ -130,7 +130,7 @@ function findContainers(world: World, queried: Machine, swarm: Swarm, task: Task
   return [{ container, details }]
 }
 
-function explainUnavailable(world: World, queried: Machine, swarm: Swarm, task: Task): readonly string[] {
+function explainUnavailable(world: World, queried: Machine, swarm: Swarm, task: StoredTask): readonly string[] {
   if (task.nodeId === '') return [`task ${task.id} has not been scheduled`]
   const machine = machineOfNode(world, swarm, task.nodeId)
   return machine !== undefined && canReachMachine(queried, machine) ? [] : [`node ${task.nodeId} is not available`]
@@ -140,7 +140,7 @@ function canReachMachine(queried: Machine, machine: Machine): boolean {
   return machine === queried || (linkBetween(queried, machine) === 'open' && machine.membership?.session != null)
 }
 
-function hasContainerExited(world: World, swarm: Swarm, task: Task): boolean {
+function hasContainerExited(world: World, swarm: Swarm, task: StoredTask): boolean {
   const machine = machineOfNode(world, swarm, task.nodeId)
   return machine?.containers[machine.tasks[task.id]?.containerId ?? '']?.state === 'exited'
 }

@@ -1,10 +1,10 @@
+import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
 import { becomeLeader, updateLeadership } from '../leadership.ts'
 import { EMPTY_DESCRIPTION, type Machine, newManagerState } from '../state/machine.ts'
 import { newSwarm, newUnlockKey } from '../state/new-swarm.ts'
-import type { NodeAvailability, NodeRole } from '../state/objects.ts'
 import { drawId } from '../state/random.ts'
 import { transact } from '../state/store.ts'
-import type { Cluster, Swarm } from '../state/swarm.ts'
+import type { StoredCluster, Swarm } from '../state/swarm.ts'
 import { setTimer } from '../state/timers.ts'
 import type { World } from '../state/world.ts'
 import { raftAddress } from './addresses.ts'
@@ -19,7 +19,7 @@ type JoinOptions = {
 
 export type InitSwarmOptions = JoinOptions & {
   readonly isLocked?: boolean
-  readonly cluster?: Partial<Pick<Cluster, 'spec' | 'defaultAddressPool' | 'subnetSize' | 'dataPathPort'>>
+  readonly cluster?: Partial<Pick<StoredCluster, 'spec' | 'defaultAddressPool' | 'subnetSize' | 'dataPathPort'>>
 }
 
 /**

@@ -2,10 +2,10 @@ import { majorityOf } from '../../swarm/rules/quorum.ts'
 import { startLeadershipTransfer, updateLeadership } from '../leadership.ts'
 import { isMemberReachable } from '../raft.ts'
 import { type Answer, granted, refusedBySwarm } from '../state/answer.ts'
-import type { Node } from '../state/objects.ts'
+import type { StoredNode } from '../state/objects.ts'
 import { drawWithin } from '../state/random.ts'
 import { transact } from '../state/store.ts'
-import type { Change, Swarm } from '../state/swarm.ts'
+import type { StoreChange, Swarm } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import type { World } from '../state/world.ts'
 import { scheduleCertificate, touchNode } from './certificates.ts'
@@ -22,7 +22,7 @@ const ROLE_CHANGE_MS = [150, 450] as const
  *
  * Source: moby/swarmkit manager/role_manager.go
  */
-export function manageRoles(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function manageRoles(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   for (const change of changes) {
     if (change.kind !== 'node') continue
     const { before, after } = change
@@ -69,7 +69,7 @@ export function reconcileRole(world: World, swarm: Swarm, nodeId: string): void 
  *
  * Source: moby/swarmkit manager/controlapi/node.go
  */
-export function checkDemotion(world: World, swarm: Swarm, node: Node): Answer<null> {
+export function checkDemotion(world: World, swarm: Swarm, node: StoredNode): Answer<null> {
   const { nodes, raft } = swarm
   const managers = Object.values(nodes).filter(other => other.role === 'manager')
   if (managers.length === 1 && managers[0]?.id === node.id) {

@@ -1,9 +1,9 @@
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import { hasGenericResources, matchesConstraints } from '../scheduler/filters.ts'
 import { distinct } from '../state/key-set.ts'
-import { isLiveTask, isTerminalTask, type Node, type Task } from '../state/objects.ts'
+import { isLiveTask, isTerminalTask, type StoredNode, type StoredTask } from '../state/objects.ts'
 import { type Transaction, tasksOfNode, transact } from '../state/store.ts'
-import type { Change, Swarm } from '../state/swarm.ts'
+import type { StoreChange, Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
 
 /**
@@ -13,7 +13,7 @@ import type { World } from '../state/world.ts'
  *
  * Source: moby/swarmkit manager/orchestrator/constraintenforcer/constraint_enforcer.go
  */
-export function enforceConstraints(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function enforceConstraints(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   const nodes: string[] = []
   for (const change of changes) {
     if (change.kind === 'node' && change.before !== null && change.after !== null) nodes.push(change.after.id)
@@ -29,9 +29,9 @@ function enforceOnNode(world: World, swarm: Swarm, nodeId: string): void {
 }
 
 /** Checks the oldest tasks first: if resources run short, newer tasks are rejected. */
-function findNoncompliantTasks(swarm: Swarm, node: Node): readonly Task[] {
+function findNoncompliantTasks(swarm: Swarm, node: StoredNode): readonly StoredTask[] {
   const available = { nanoCpus: node.description.nanoCpus, memoryBytes: node.description.memoryBytes }
-  const rejected: Task[] = []
+  const rejected: StoredTask[] = []
   for (const task of tasksOfNode(swarm, node.id)) {
     if (!isLiveTask(task) || isTerminalTask(task)) continue
     const { NanoCPUs: nanoCpus = 0, MemoryBytes: memoryBytes = 0 } = task.spec.Resources?.Reservations ?? {}
@@ -46,7 +46,7 @@ function findNoncompliantTasks(swarm: Swarm, node: Node): readonly Task[] {
   return rejected
 }
 
-function rejectTasks(world: World, transaction: Transaction, tasks: readonly Task[]): void {
+function rejectTasks(world: World, transaction: Transaction, tasks: readonly StoredTask[]): void {
   for (const task of tasks) {
     transaction.updateTask(task.id, {
       status: {
@@ -61,7 +61,7 @@ function rejectTasks(world: World, transaction: Transaction, tasks: readonly Tas
 }
 
 /** Returns the current template of the service, or the task's own spec if the service has been removed. */
-function findTemplate(swarm: Swarm, task: Task): ApiTaskSpec | undefined {
+function findTemplate(swarm: Swarm, task: StoredTask): ApiTaskSpec | undefined {
   const service = swarm.services[task.serviceId]
   return service === undefined ? task.spec : service.spec.TaskTemplate
 }

@@ -5,12 +5,12 @@ import {
   isInvalidNode,
   isLiveTask,
   isTerminalTask,
-  type Node,
-  type Service,
-  type Task,
+  type StoredNode,
+  type StoredService,
+  type StoredTask,
 } from '../state/objects.ts'
 import { type Transaction, tasksOfNode, tasksOfService, transact } from '../state/store.ts'
-import type { Change, Swarm } from '../state/swarm.ts'
+import type { StoreChange, Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
 import { restartTask } from './restart.ts'
 import { classifySlots, findUpdatableTasks, type TaskSlot } from './slots.ts'
@@ -22,7 +22,7 @@ import { startUpdate } from './update.ts'
  *
  * Source: moby/swarmkit manager/orchestrator/global/global.go
  */
-export function orchestrateGlobalServices(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function orchestrateGlobalServices(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   const services: string[] = []
   const nodes: string[] = []
   const ended: string[] = []
@@ -38,7 +38,7 @@ export function orchestrateGlobalServices(world: World, swarm: Swarm, changes: r
   if (ended.length > 0) restartGlobalTasks(world, swarm, distinct(ended))
 }
 
-export function reconcileGlobalService(world: World, swarm: Swarm, service: Service | undefined): void {
+export function reconcileGlobalService(world: World, swarm: Swarm, service: StoredService | undefined): void {
   if (service === undefined || !isGlobal(service)) return
   const { runnable } = classifySlots(swarm, service)
   const slotByNode = new Map(runnable.map(slot => [slot.tasks[0]?.nodeId ?? '', slot]))
@@ -82,7 +82,7 @@ export function restartGlobalTasks(world: World, swarm: Swarm, ids: Iterable<str
 }
 
 /** Only tasks of global services that are still meant to run. */
-function hasEnded(task: Task): boolean {
+function hasEnded(task: StoredTask): boolean {
   return task.isBound && task.jobIteration === null && isLiveTask(task) && isTerminalTask(task)
 }
 
@@ -111,9 +111,9 @@ function reconcileServiceOnNode(
   world: World,
   swarm: Swarm,
   transaction: Transaction,
-  service: Service,
-  node: Node,
-  tasksOnNode: readonly Task[],
+  service: StoredService,
+  node: StoredNode,
+  tasksOnNode: readonly StoredTask[],
 ): void {
   const tasks = findUpdatableTasks(swarm, service, tasksOnNode)
   const [, ...duplicates] = tasks.filter(task => !isTaskDirty(service, task, node))
@@ -124,7 +124,7 @@ function reconcileServiceOnNode(
   shutDownTasks(transaction, [...dirty, ...duplicates])
 }
 
-function belongsToGlobalService(swarm: Swarm, task: Task): boolean {
+function belongsToGlobalService(swarm: Swarm, task: StoredTask): boolean {
   const service = swarm.services[task.serviceId]
   return service !== undefined && isGlobal(service)
 }

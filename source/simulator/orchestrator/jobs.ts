@@ -5,11 +5,11 @@ import {
   isInvalidNode,
   isLiveTask,
   isTerminalTask,
-  type Service,
-  type Task,
+  type StoredService,
+  type StoredTask,
 } from '../state/objects.ts'
 import { type Transaction, tasksOfService, transact } from '../state/store.ts'
-import type { Change, Swarm } from '../state/swarm.ts'
+import type { StoreChange, Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
 import { restartTask } from './restart.ts'
 import { createTask } from './task.ts'
@@ -22,7 +22,7 @@ import { createTask } from './task.ts'
  *
  * Source: moby/swarmkit manager/orchestrator/jobs/orchestrator.go
  */
-export function orchestrateJobs(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function orchestrateJobs(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   /** By service ID: the store index at which a run changed nothing, so that another run would not either. */
   let unchangedIndexes: Map<string, number> | undefined
   for (const { kind, before, after } of changes) {
@@ -36,7 +36,7 @@ export function orchestrateJobs(world: World, swarm: Swarm, changes: readonly Ch
   }
 }
 
-export function reconcileJob(world: World, swarm: Swarm, service: Service | undefined): void {
+export function reconcileJob(world: World, swarm: Swarm, service: StoredService | undefined): void {
   if (service === undefined) return
   const mode = readJobMode(service)
   switch (mode) {
@@ -53,12 +53,12 @@ export function reconcileJob(world: World, swarm: Swarm, service: Service | unde
   }
 }
 
-function readJobMode({ spec }: Service): 'none' | 'replicated' | 'global' {
+function readJobMode({ spec }: StoredService): 'none' | 'replicated' | 'global' {
   if (spec.Mode?.ReplicatedJob !== undefined) return 'replicated'
   return spec.Mode?.GlobalJob === undefined ? 'none' : 'global'
 }
 
-function isEndedJobTask(task: Task): boolean {
+function isEndedJobTask(task: StoredTask): boolean {
   return task.jobIteration !== null && isTerminalTask(task) && isLiveTask(task)
 }
 
@@ -68,7 +68,7 @@ function isEndedJobTask(task: Task): boolean {
  *
  * Source: moby/swarmkit manager/orchestrator/jobs/replicated/reconciler.go
  */
-function reconcileReplicatedJob(world: World, swarm: Swarm, service: Service): void {
+function reconcileReplicatedJob(world: World, swarm: Swarm, service: StoredService): void {
   const { MaxConcurrent: concurrent = 0, TotalCompletions: total = 0 } = service.spec.Mode?.ReplicatedJob ?? {}
   const tasks = tasksOfService(swarm, service.id)
   const current = tasks.filter(task => task.jobIteration === service.job?.iteration)
@@ -88,11 +88,11 @@ function reconcileReplicatedJob(world: World, swarm: Swarm, service: Service): v
   })
 }
 
-function isCompleted(task: Task): boolean {
+function isCompleted(task: StoredTask): boolean {
   return task.status.state === 'complete'
 }
 
-function findFreeSlots(tasks: readonly Task[], count: number): readonly number[] {
+function findFreeSlots(tasks: readonly StoredTask[], count: number): readonly number[] {
   const used = new Set(tasks.map(task => task.slot))
   const free: number[] = []
   for (let number = 0; free.length < count; number++) {
@@ -107,7 +107,7 @@ function findFreeSlots(tasks: readonly Task[], count: number): readonly number[]
  *
  * Source: moby/swarmkit manager/orchestrator/jobs/global/reconciler.go
  */
-function reconcileGlobalJob(world: World, swarm: Swarm, service: Service): void {
+function reconcileGlobalJob(world: World, swarm: Swarm, service: StoredService): void {
   const nodes = Object.values(swarm.nodes).filter(node => matchesConstraints(service.spec.TaskTemplate, node))
   const tasks = tasksOfService(swarm, service.id)
   const outdated = tasks.filter(task => task.jobIteration !== service.job?.iteration)
@@ -132,7 +132,7 @@ function reconcileGlobalJob(world: World, swarm: Swarm, service: Service): void 
   })
 }
 
-function markForRemoval(transaction: Transaction, tasks: readonly Task[]): void {
+function markForRemoval(transaction: Transaction, tasks: readonly StoredTask[]): void {
   for (const task of tasks) {
     if (task.desiredState !== 'remove') transaction.updateTask(task.id, { desiredState: 'remove' })
   }

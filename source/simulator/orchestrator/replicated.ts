@@ -1,7 +1,14 @@
 import { distinct } from '../state/key-set.ts'
-import { isInvalidNode, isLiveTask, isReplicated, replicasOf, type Service, type Task } from '../state/objects.ts'
+import {
+  isInvalidNode,
+  isLiveTask,
+  isReplicated,
+  replicasOf,
+  type StoredService,
+  type StoredTask,
+} from '../state/objects.ts'
 import { type Transaction, tasksOfNode, transact } from '../state/store.ts'
-import type { Change, Swarm } from '../state/swarm.ts'
+import type { StoreChange, Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
 import { needsRestart, restartTask } from './restart.ts'
 import { classifySlots, sortSlotsForScaleDown, type TaskSlot } from './slots.ts'
@@ -13,7 +20,7 @@ import { startUpdate } from './update.ts'
  *
  * Source: moby/swarmkit manager/orchestrator/replicated/{replicated,services,slot,tasks}.go
  */
-export function orchestrateReplicatedServices(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function orchestrateReplicatedServices(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   const tasks: string[] = []
   const services: string[] = []
 
@@ -45,7 +52,7 @@ export function restartReplicatedTasks(world: World, swarm: Swarm, ids: Iterable
   })
 }
 
-export function reconcileReplicatedService(world: World, swarm: Swarm, service: Service | undefined): void {
+export function reconcileReplicatedService(world: World, swarm: Swarm, service: StoredService | undefined): void {
   if (service === undefined || !isReplicated(service)) return
   const { runnable, dead } = classifySlots(swarm, service)
   const wanted = replicasOf(service)
@@ -78,7 +85,7 @@ export function reconcileReplicatedService(world: World, swarm: Swarm, service: 
 function fillSlots(
   world: World,
   transaction: Transaction,
-  service: Service,
+  service: StoredService,
   runnable: readonly TaskSlot[],
   wanted: number,
 ): ReadonlySet<number> {
@@ -99,7 +106,7 @@ function deleteDeadSlots(transaction: Transaction, dead: readonly TaskSlot[]): v
   }
 }
 
-function compareBySlot(one: Task, other: Task): number {
+function compareBySlot(one: StoredTask, other: StoredTask): number {
   if (one.serviceId !== other.serviceId) return one.serviceId < other.serviceId ? -1 : 1
   return one.slot - other.slot || one.createdAt - other.createdAt
 }

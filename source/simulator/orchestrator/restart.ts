@@ -1,8 +1,8 @@
 import { MILLISECOND_NS, MINUTE_MS } from '../../basics/time-units.ts'
 import { DEFAULT_RESTART_POLICY } from '../../swarm/rules/service-defaults.ts'
-import { isInvalidNode, isTerminalTask, type Node, slotKey, type Task } from '../state/objects.ts'
+import { isInvalidNode, isTerminalTask, type StoredNode, type StoredTask, slotKey } from '../state/objects.ts'
 import { type Transaction, tasksOfNode, transact } from '../state/store.ts'
-import type { Change, LeaderMemory, Swarm } from '../state/swarm.ts'
+import type { LeaderMemory, StoreChange, Swarm } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import type { World } from '../state/world.ts'
 import { createTask, placeForReplacement } from './task.ts'
@@ -14,7 +14,7 @@ const OLD_TASK_TIMEOUT_MS = MINUTE_MS
  *
  * Source: moby/swarmkit manager/orchestrator/restart/restart.go (Restart)
  */
-export function restartTask(world: World, swarm: Swarm, transaction: Transaction, task: Task): void {
+export function restartTask(world: World, swarm: Swarm, transaction: Transaction, task: StoredTask): void {
   // The task is itself a replacement that failed before its start. It is restarted when its own delay is over.
   if (swarm.leaderMemory.delayedStarts[task.id] !== undefined) return
 
@@ -36,11 +36,11 @@ export function restartTask(world: World, swarm: Swarm, transaction: Transaction
 }
 
 /** The task has ended, or its node is down, drained or removed. */
-export function needsRestart(swarm: Swarm, task: Task): boolean {
+export function needsRestart(swarm: Swarm, task: StoredTask): boolean {
   return isTerminalTask(task) || (task.nodeId !== '' && isInvalidNode(swarm.nodes[task.nodeId]))
 }
 
-export function restartDelayMs({ spec }: Task): number {
+export function restartDelayMs({ spec }: StoredTask): number {
   return Number(spec.RestartPolicy?.Delay ?? DEFAULT_RESTART_POLICY.Delay) / MILLISECOND_NS
 }
 
@@ -50,7 +50,7 @@ export function restartDelayMs({ spec }: Task): number {
  *
  * Source: moby/swarmkit manager/orchestrator/restart/restart.go (shouldRestart)
  */
-export function shouldRestart(swarm: Swarm, task: Task): boolean {
+export function shouldRestart(swarm: Swarm, task: StoredTask): boolean {
   const policy = task.spec.RestartPolicy
   const condition = policy?.Condition || 'any'
   if (condition === 'none') return false
@@ -74,7 +74,7 @@ export function shouldRestart(swarm: Swarm, task: Task): boolean {
  *
  * Source: moby/swarmkit manager/orchestrator/restart/restart.go (RecordRestartHistory)
  */
-export function recordRestart(swarm: Swarm, replacement: Task): void {
+export function recordRestart(swarm: Swarm, replacement: StoredTask): void {
   const policy = replacement.spec.RestartPolicy
   if ((policy?.MaxAttempts ?? 0) === 0) return
   const { restartHistory } = swarm.leaderMemory
@@ -86,7 +86,7 @@ export function recordRestart(swarm: Swarm, replacement: Task): void {
   restartHistory[key] = { specVersion, at: [...relevant, createdAt] }
 }
 
-export function clearRestartHistory(swarm: Swarm, tasks: readonly Task[]): void {
+export function clearRestartHistory(swarm: Swarm, tasks: readonly StoredTask[]): void {
   for (const task of tasks) delete swarm.leaderMemory.restartHistory[slotKey(task)]
 }
 
@@ -134,7 +134,7 @@ export function onStopTimeout(world: World, swarm: Swarm, taskId: string): void 
 }
 
 /** Releases the starts that wait for a task when the task has ended, or when its node is down or removed. */
-export function releaseDelayedStarts(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function releaseDelayedStarts(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   for (const change of changes) {
     if (change.kind === 'task') {
       const { before, after } = change
@@ -187,6 +187,6 @@ function removeFromStartsAfter(memory: LeaderMemory, oldTaskId: string, taskId: 
   else delete memory.delayedStartsByOldTask[oldTaskId]
 }
 
-function isDownOrRemoved(node: Node | null): boolean {
+function isDownOrRemoved(node: StoredNode | null): boolean {
   return node === null || node.status.state === 'down'
 }

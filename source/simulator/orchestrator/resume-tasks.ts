@@ -1,4 +1,4 @@
-import { isInvalidNode, isLiveTask, isTaskBefore, isTerminalTask, slotKey, type Task } from '../state/objects.ts'
+import { isInvalidNode, isLiveTask, isTaskBefore, isTerminalTask, type StoredTask, slotKey } from '../state/objects.ts'
 import { transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
@@ -36,7 +36,7 @@ export function initialiseTasks(world: World, swarm: Swarm): void {
   }
 }
 
-function idsOf(tasks: readonly Task[]): readonly string[] {
+function idsOf(tasks: readonly StoredTask[]): readonly string[] {
   return tasks.map(({ id }) => id)
 }
 
@@ -50,13 +50,13 @@ function deleteTasksWithoutService(world: World, swarm: Swarm): void {
 }
 
 /** Tasks that are bound to a node cannot move when the node is down, drained or removed. */
-function shutDownBoundTasks(world: World, swarm: Swarm, tasks: readonly Task[]): void {
+function shutDownBoundTasks(world: World, swarm: Swarm, tasks: readonly StoredTask[]): void {
   const tasksToStop = tasks.filter(task => task.isBound && isInvalidNode(swarm.nodes[task.nodeId]))
   transact(world, swarm, transaction => shutDownTasks(transaction, tasksToStop))
 }
 
 /** The delay counts from the last report of the task. A new leader does not wait for the old task to stop. */
-function resumeDelayedStarts(world: World, swarm: Swarm, tasks: readonly Task[]): void {
+function resumeDelayedStarts(world: World, swarm: Swarm, tasks: readonly StoredTask[]): void {
   for (const { id } of tasks) {
     const task = swarm.tasks[id]
     if (task?.desiredState !== 'ready' || !isTaskBefore(task, 'shutdown')) continue
@@ -67,10 +67,10 @@ function resumeDelayedStarts(world: World, swarm: Swarm, tasks: readonly Task[])
 }
 
 /** Restarts are counted only for tasks with a limit. */
-const hasRestartLimit = ({ spec }: Task): boolean => (spec.RestartPolicy?.MaxAttempts ?? 0) > 0
+const hasRestartLimit = ({ spec }: StoredTask): boolean => (spec.RestartPolicy?.MaxAttempts ?? 0) > 0
 
 /** In each slot, every task of the latest spec version except the first counts as a restart. */
-function rebuildRestartHistories(swarm: Swarm, tasks: readonly Task[]): void {
+function rebuildRestartHistories(swarm: Swarm, tasks: readonly StoredTask[]): void {
   if (!tasks.some(hasRestartLimit)) return
   for (const slot of Map.groupBy(tasks, slotKey).values()) {
     const latest = Math.max(...slot.map(({ specVersion }) => specVersion))

@@ -1,4 +1,4 @@
-import { compareByTimestamp, isLiveTask, type Service, type Task } from '../state/objects.ts'
+import { compareByTimestamp, isLiveTask, type StoredService, type StoredTask } from '../state/objects.ts'
 import { tasksOfService } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { pickRandomOrder, type World } from '../state/world.ts'
@@ -7,7 +7,7 @@ import { shouldRestart } from './restart.ts'
 /**
  * A slot of a service. `tasks`: all tasks of a dead slot, but only those of a runnable slot that an update must check.
  */
-export type TaskSlot = { readonly number: number; readonly tasks: readonly Task[] }
+export type TaskSlot = { readonly number: number; readonly tasks: readonly StoredTask[] }
 
 /**
  * Groups the tasks of a service into slots. Runnable slots count as replicas, dead slots do not. A slot whose last task
@@ -17,7 +17,7 @@ export type TaskSlot = { readonly number: number; readonly tasks: readonly Task[
  */
 export function classifySlots(
   swarm: Swarm,
-  service: Service,
+  service: StoredService,
 ): { readonly runnable: readonly TaskSlot[]; readonly dead: readonly TaskSlot[] } {
   const bySlot = Map.groupBy(tasksOfService(swarm, service.id), task => (task.isBound ? task.nodeId : task.slot))
   const runnable: TaskSlot[] = []
@@ -32,7 +32,11 @@ export function classifySlots(
 }
 
 /** Returns the live tasks of a slot, or its last task if that must not be restarted. Empty for a dead slot. */
-export function findUpdatableTasks(swarm: Swarm, service: Service, tasks: readonly Task[]): readonly Task[] {
+export function findUpdatableTasks(
+  swarm: Swarm,
+  service: StoredService,
+  tasks: readonly StoredTask[],
+): readonly StoredTask[] {
   const live = tasks.filter(isLiveTask)
   if (live.length > 0 || service.updateStatus?.state === 'rollback_started') return live
   const newest = tasks.toSorted(compareByTimestamp).at(-1)

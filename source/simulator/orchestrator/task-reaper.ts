@@ -1,15 +1,15 @@
 import { addKey, deleteKey, listKeys } from '../state/key-set.ts'
 import {
   compareByTimestamp,
-  isJob,
+  hasJobMode,
   isLiveTask,
   isTaskBefore,
   isTerminalTask,
+  type StoredTask,
   slotKey,
-  type Task,
 } from '../state/objects.ts'
 import { tasksOfService, tasksOfSlot, transact } from '../state/store.ts'
-import type { Change, Swarm } from '../state/swarm.ts'
+import type { StoreChange, Swarm } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import type { World } from '../state/world.ts'
 import { clearRestartHistory } from './restart.ts'
@@ -23,7 +23,7 @@ const BATCH_SIZE = 1_000
  *
  * Source: moby/swarmkit manager/orchestrator/taskreaper/task_reaper.go
  */
-export function notifyReaper(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function notifyReaper(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   const { reaper } = swarm.leaderMemory
   for (const change of changes) {
     if (change.kind !== 'task') continue
@@ -66,7 +66,7 @@ export function onReaperBatchDue(world: World, swarm: Swarm): void {
  *
  * Source: moby/swarmkit manager/orchestrator/service.go (SetServiceTasksRemove)
  */
-export function markTasksOfDeletedServices(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function markTasksOfDeletedServices(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   for (const change of changes) {
     if (change.kind !== 'service' || change.after !== null || change.before === null) continue
     const serviceId = change.before.id
@@ -95,14 +95,14 @@ function deleteQueuedTasks(world: World, swarm: Swarm): void {
   })
 }
 
-type SlotHistory = { readonly excess: readonly Task[]; readonly isStillStopping: boolean }
+type SlotHistory = { readonly excess: readonly StoredTask[]; readonly isStillStopping: boolean }
 
 /** Finds the tasks beyond the history limit, oldest first. The limit includes the current task. */
 function findExcessTasks(swarm: Swarm, slot: string): SlotHistory {
   const history = tasksOfSlot(swarm, slot)
   const limit = readHistoryLimit(swarm, history[0])
   if (history.length <= limit) return { excess: [], isStillStopping: false }
-  const excess: Task[] = []
+  const excess: StoredTask[] = []
   let kept = 0
   for (const task of history.toSorted(compareByTimestamp)) {
     if (history.length - excess.length <= limit) break
@@ -113,15 +113,15 @@ function findExcessTasks(swarm: Swarm, slot: string): SlotHistory {
 }
 
 /** Tasks of jobs and of removed services have no limit. */
-function readHistoryLimit(swarm: Swarm, task: Task | undefined): number {
+function readHistoryLimit(swarm: Swarm, task: StoredTask | undefined): number {
   const service = swarm.services[task?.serviceId ?? '']
-  if (service === undefined || isJob(service)) return Number.POSITIVE_INFINITY
+  if (service === undefined || hasJobMode(service)) return Number.POSITIVE_INFINITY
   const maxAttempts = service.spec.TaskTemplate?.RestartPolicy?.MaxAttempts ?? 0
   if (maxAttempts > 0) return Number(maxAttempts) + 1
   const limit = swarm.cluster.spec.Orchestration?.TaskHistoryRetentionLimit ?? 0
   return limit < 0 ? Number.POSITIVE_INFINITY : Number(limit)
 }
 
-function isRemovable(task: Task): boolean {
+function isRemovable(task: StoredTask): boolean {
   return task.desiredState === 'remove' && (isTaskBefore(task, 'assigned') || isTerminalTask(task))
 }

@@ -8,9 +8,9 @@ import {
   isLiveTask,
   isTaskBefore,
   isTerminalTask,
-  type Node,
-  type Service,
-  type Task,
+  type StoredNode,
+  type StoredService,
+  type StoredTask,
 } from '../state/objects.ts'
 import { drawId } from '../state/random.ts'
 import type { Transaction } from '../state/store.ts'
@@ -28,7 +28,7 @@ type Place = { readonly kind: 'slot'; readonly number: number } | { readonly kin
 export function createTask(
   world: World,
   transaction: Transaction,
-  service: Service,
+  service: StoredService,
   place: Place,
   desired: DesiredState,
 ): string {
@@ -62,7 +62,7 @@ export function placeForReplacement(task: {
 }
 
 /** Tasks that are already meant to stop stay as they are. */
-export function shutDownTasks(transaction: Transaction, tasks: readonly Task[]): void {
+export function shutDownTasks(transaction: Transaction, tasks: readonly StoredTask[]): void {
   for (const task of tasks) {
     if (isLiveTask(task)) transaction.updateTask(task.id, { desiredState: 'shutdown' })
   }
@@ -74,7 +74,7 @@ export function shutDownTasks(transaction: Transaction, tasks: readonly Task[]):
  *
  * Source: moby/swarmkit manager/orchestrator/task.go (IsTaskDirty)
  */
-export function isTaskDirty(service: Service, task: Task, node: Node | undefined): boolean {
+export function isTaskDirty(service: StoredService, task: StoredTask, node: StoredNode | undefined): boolean {
   if (task.specVersion === service.specVersion) return false
   const template = taskSpecOf(service.spec)
   const { isPlacementSame, isSameWithoutPlacement } = compareTaskSpecs(template, task.spec)
@@ -92,7 +92,7 @@ const compareTaskSpecs = memoizePair((one: ApiTaskSpec, other: ApiTaskSpec) => (
   isSameWithoutPlacement: isSameSpec(withoutPlacement(one), withoutPlacement(other)),
 }))
 
-function hasPulledImage(task: Task): boolean {
+function hasPulledImage(task: StoredTask): boolean {
   return isLiveTask(task) && !isTaskBefore(task, 'ready') && !isTerminalTask(task)
 }
 

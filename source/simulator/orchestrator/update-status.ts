@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { DEFAULT_UPDATE_CONFIG } from '../../swarm/rules/service-defaults.ts'
-import type { Service, UpdateStatus } from '../state/objects.ts'
+import type { StoredService, UpdateStatus } from '../state/objects.ts'
 import { transact } from '../state/store.ts'
 import type { Swarm, Update } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
@@ -65,7 +65,7 @@ function startRollback(world: World, swarm: Swarm, serviceId: string, message: s
   )
 }
 
-function setUpdateStatus(world: World, swarm: Swarm, service: Service, updateStatus: UpdateStatus): void {
+function setUpdateStatus(world: World, swarm: Swarm, service: StoredService, updateStatus: UpdateStatus): void {
   transact(world, swarm, transaction => transaction.updateService(service.id, { updateStatus }))
 }
 

@@ -2,9 +2,16 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { newRecord } from '../../basics/objects.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
-import { isLiveTask, isTaskBefore, isTerminalTask, type Service, slotKey, type Task } from '../state/objects.ts'
+import {
+  isLiveTask,
+  isTaskBefore,
+  isTerminalTask,
+  type StoredService,
+  type StoredTask,
+  slotKey,
+} from '../state/objects.ts'
 import { tasksOfSlot, tasksWithIds, transact } from '../state/store.ts'
-import type { Change, DirtySlot, Swarm, Update } from '../state/swarm.ts'
+import type { DirtySlot, StoreChange, Swarm, Update } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import { pickRandomOrder, type World } from '../state/world.ts'
 import { delayStart } from './restart.ts'
@@ -28,7 +35,7 @@ import {
 export function startUpdate(
   world: World,
   swarm: Swarm,
-  service: Service,
+  service: StoredService,
   slots: readonly TaskSlot[],
   slotOrder: 'random' | 'given',
 ): void {
@@ -68,7 +75,7 @@ export function startUpdate(
 }
 
 /** Advances the running updates when tasks start or end. */
-export function advanceUpdates(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function advanceUpdates(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   for (const change of changes) {
     if (change.kind !== 'task') continue
     const task = change.after ?? change.before
@@ -99,7 +106,7 @@ export function finishUpdate(world: World, swarm: Swarm, serviceId: string, seri
 }
 
 /** A worker watches the new task only after the old one has stopped, so an earlier rejection is noticed only then. */
-function isSlotDone(update: Update, task: Task, isRemoved: boolean): boolean {
+function isSlotDone(update: Update, task: StoredTask, isRemoved: boolean): boolean {
   const awaited = update.awaitedTasks[task.id]
   const canStart = task.desiredState !== 'ready'
   if (awaited === 'start') return isRemoved || canStart
@@ -141,7 +148,7 @@ function delayNextSlot(world: World, swarm: Swarm, serviceId: string, update: Up
 }
 
 /** The task that the worker waited for has started. In a start-first update, the old tasks are now shut down. */
-function finishSlot(world: World, swarm: Swarm, update: Update, task: Task): void {
+function finishSlot(world: World, swarm: Swarm, update: Update, task: StoredTask): void {
   delete update.awaitedTasks[task.id]
   const newTask = update.newTasks[task.id]
   if (newTask !== undefined) {
@@ -191,7 +198,7 @@ function monitoringPeriodMs({ delayMs, monitorMs }: UpdateConfig): number {
 }
 
 /** A slot with more than one task always needs an update. */
-function isSlotDirty(swarm: Swarm, service: Service, { tasks }: TaskSlot): boolean {
+function isSlotDirty(swarm: Swarm, service: StoredService, { tasks }: TaskSlot): boolean {
   return tasks.length > 1 || tasks.some(task => isTaskDirty(service, task, swarm.nodes[task.nodeId]))
 }
 
@@ -204,7 +211,7 @@ function isSlotDirty(swarm: Swarm, service: Service, { tasks }: TaskSlot): boole
 function updateSlot(
   world: World,
   swarm: Swarm,
-  service: Service,
+  service: StoredService,
   update: Update,
   config: UpdateConfig,
   slot: DirtySlot,
@@ -221,12 +228,12 @@ function updateSlot(
 }
 
 /** SwarmKit skips this check if the slot's last task had ended for good, and briefly has two tasks in the slot. */
-function hasNewTask(swarm: Swarm, slot: DirtySlot, first: Task): boolean {
+function hasNewTask(swarm: Swarm, slot: DirtySlot, first: StoredTask): boolean {
   return tasksOfSlot(swarm, slotKey(first)).some(task => isLiveTask(task) && !slot.tasks.includes(task.id))
 }
 
 /** Prefers a task whose desired state is `running` over one that is only `ready`. */
-function findCleanTask(swarm: Swarm, service: Service, tasks: readonly Task[]): Task | undefined {
+function findCleanTask(swarm: Swarm, service: StoredService, tasks: readonly StoredTask[]): StoredTask | undefined {
   const clean = tasks.filter(task => !isTaskDirty(service, task, swarm.nodes[task.nodeId]))
   return clean.find(task => task.desiredState === 'running') ?? clean.findLast(task => task.desiredState === 'ready')
 }
@@ -239,8 +246,8 @@ function keepCleanTask(
   world: World,
   swarm: Swarm,
   update: Update,
-  clean: Task,
-  tasks: readonly Task[],
+  clean: StoredTask,
+  tasks: readonly StoredTask[],
 ): 'done' | 'waits' {
   transact(world, swarm, transaction => {
     const others = tasks.filter(task => task.id !== clean.id && isLiveTask(task))
@@ -256,11 +263,11 @@ function keepCleanTask(
 function replaceTask(
   world: World,
   swarm: Swarm,
-  service: Service,
+  service: StoredService,
   update: Update,
   { order }: UpdateConfig,
-  first: Task,
-  live: readonly Task[],
+  first: StoredTask,
+  live: readonly StoredTask[],
 ): void {
   transact(world, swarm, transaction => {
     const isStopFirst = order === 'stop-first'
@@ -284,7 +291,7 @@ function replaceTask(
 }
 
 /** If several tasks are shut down, the new task waits only for the last one. */
-function findLastRunning(tasks: readonly Task[]): string | null {
+function findLastRunning(tasks: readonly StoredTask[]): string | null {
   const last = tasks.at(-1)
   return last === undefined || isTerminalTask(last) ? null : last.id
 }

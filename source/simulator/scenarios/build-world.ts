@@ -8,7 +8,7 @@ import { DEFAULT_ENGINE_VERSION, describeEngine } from '../state/engine-version.
 import { withTag } from '../state/images.ts'
 import { describeMachine, type Machine, newManagerState } from '../state/machine.ts'
 import { newSwarm } from '../state/new-swarm.ts'
-import type { Node, NodeSpec } from '../state/objects.ts'
+import type { NodeSpec, StoredNode } from '../state/objects.ts'
 import { drawHex, drawId, type RandomState, seedRandom } from '../state/random.ts'
 import type { Scenario, ScenarioMachine, ScenarioStep } from '../state/scenario.ts'
 import type { Swarm } from '../state/swarm.ts'
@@ -120,7 +120,7 @@ function allocateAddresses(world: World, swarm: Swarm): void {
   swarm.pendingChanges = []
 }
 
-function buildNode(spec: NodeSpec, machine: Machine, id: string, version: number, at: number): Node {
+function buildNode(spec: NodeSpec, machine: Machine, id: string, version: number, at: number): StoredNode {
   return {
     id,
     version,

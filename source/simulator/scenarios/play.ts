@@ -3,14 +3,14 @@ import { incrementCounter } from '../../basics/exact-json.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { findNode, findService } from '../control-api/find.ts'
 import { createNetwork } from '../control-api/networks.ts'
-import { updateNode } from '../control-api/nodes.ts'
+import { updateStoredNode } from '../control-api/nodes.ts'
 import { createSecret } from '../control-api/secrets.ts'
-import { createService, removeService, updateService } from '../control-api/services.ts'
+import { createStoredService, removeStoredService, updateStoredService } from '../control-api/services.ts'
 import { setLoad } from '../load.ts'
 import { injectFault } from '../machines.ts'
 import { canCommit, findLeader } from '../raft.ts'
 import { DEFAULT_NETWORK_SETTINGS } from '../state/new-swarm.ts'
-import { isLiveTask, type NodeSpec, type Secret } from '../state/objects.ts'
+import { isLiveTask, type NodeSpec, type StoredSecret } from '../state/objects.ts'
 import { drawBelow } from '../state/random.ts'
 import type { ScenarioAction } from '../state/scenario.ts'
 import { tasksOfService } from '../state/store.ts'
@@ -47,7 +47,7 @@ type SwarmAction = Exclude<ScenarioAction, { readonly kind: 'change-machine' | '
 function changeSwarm(world: World, swarm: Swarm, action: SwarmAction, round: number): void {
   switch (action.kind) {
     case 'create-service':
-      createService(world, swarm, fillInReferences(swarm, action.spec))
+      createStoredService(world, swarm, fillInReferences(swarm, action.spec))
       return
     case 'create-network':
       createNetwork(world, swarm, {
@@ -90,7 +90,7 @@ function changeSwarm(world: World, swarm: Swarm, action: SwarmAction, round: num
       changeService(world, swarm, pickForRound(action.services, round), spec => spec, true)
       return
     case 'remove-service':
-      removeService(world, swarm, pickForRound(action.services, round))
+      removeStoredService(world, swarm, pickForRound(action.services, round))
       return
     case 'kill-container':
       killRandomContainer(world, swarm, pickForRound(action.services, round), action.exitCode)
@@ -115,7 +115,7 @@ function changeService(
 ): void {
   const found = findService(swarm, name)
   if (found.ok)
-    updateService(world, swarm, found.value.id, found.value.version, edit(found.value.spec), {
+    updateStoredService(world, swarm, found.value.id, found.value.version, edit(found.value.spec), {
       rollback: isRollback ? 'previous' : 'none',
     })
 }
@@ -125,7 +125,7 @@ function changeNode(world: World, swarm: Swarm, name: string, change: Partial<No
   if (!found.ok) return
   const spec = { ...found.value.spec, ...change }
   const body = { Name: spec.name, Labels: spec.labels, Role: spec.role, Availability: spec.availability }
-  updateNode(world, swarm, found.value.id, found.value.version, body)
+  updateStoredNode(world, swarm, found.value.id, found.value.version, body)
 }
 
 function killRandomContainer(world: World, swarm: Swarm, name: string, exitCode: number): void {
@@ -164,7 +164,7 @@ type NamedReferences = {
   readonly Configs?: readonly { readonly ConfigName?: string }[]
 }
 
-function findId(objects: Readonly<Record<string, Secret>>, name: string | undefined): string {
+function findId(objects: Readonly<Record<string, StoredSecret>>, name: string | undefined): string {
   return Object.values(objects).find(object => object.name === name)?.id ?? ''
 }
 

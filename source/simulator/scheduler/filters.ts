@@ -17,28 +17,32 @@ import {
 import {
   ENGINE_PLUGINS,
   hasReservations,
-  type Node,
   type NodePlugin,
-  type Task,
+  type StoredNode,
+  type StoredTask,
   type VolumeAttachment,
 } from '../state/objects.ts'
 import { listObjects, tasksOfNode } from '../state/store.ts'
-import type { NodeUsage, Swarm } from '../state/swarm.ts'
+import type { NodeReservations, Swarm } from '../state/swarm.ts'
 
-export type CandidateNode = { readonly node: Node; readonly usage: NodeUsage }
+export type CandidateNode = { readonly node: StoredNode; readonly usage: NodeReservations }
 
 /** Applies the filters of `swarm/rules/` to the store and to the scheduler's memory. */
-export function prepareFilters(task: Task, swarm: Swarm): Pipeline<CandidateNode> {
+export function prepareFilters(task: StoredTask, swarm: Swarm): Pipeline<CandidateNode> {
   return preparePipeline(readNeeds(task, swarm), viewOf(swarm))
 }
 
-export function matchesConstraints(template: ApiTaskSpec | undefined, node: Node): boolean {
+export function matchesConstraints(template: ApiTaskSpec | undefined, node: StoredNode): boolean {
   const constraints = template?.Placement?.Constraints ?? []
   return constraints.length === 0 || prepareConstraints(constraints)(describeForPlacement(node)) === null
 }
 
 /** Returns the generic resources that a task claims on a node that has passed the filters. */
-export function selectGenericResources(swarm: Swarm, task: Task, node: Node): readonly ApiGenericResource[] {
+export function selectGenericResources(
+  swarm: Swarm,
+  task: StoredTask,
+  node: StoredNode,
+): readonly ApiGenericResource[] {
   const wanted = fromApiResources(task.spec.Resources?.Reservations?.GenericResources)
   if (wanted.length === 0) return []
   const held = listClaimsOnNode(swarm, node).flatMap(({ genericResources }) => genericResources)
@@ -46,7 +50,7 @@ export function selectGenericResources(swarm: Swarm, task: Task, node: Node): re
 }
 
 /** Compares the claims of one task with the whole node. Claims of other tasks are not subtracted. */
-export function hasGenericResources({ description }: Node, { assignedGenericResources }: Task): boolean {
+export function hasGenericResources({ description }: StoredNode, { assignedGenericResources }: StoredTask): boolean {
   return fromApiResources(assignedGenericResources).every(claim =>
     includesResource(fromApiResources(description.genericResources), claim),
   )
@@ -59,7 +63,7 @@ export function hasGenericResources({ description }: Node, { assignedGenericReso
  * Source: moby/swarmkit manager/scheduler/volumes.go (chooseTaskVolumes)
  * Leaves out: the CSI plugin's own work; a volume is published on the node at once.
  */
-export function selectVolumes(swarm: Swarm, task: Task, candidate: CandidateNode): readonly VolumeAttachment[] {
+export function selectVolumes(swarm: Swarm, task: StoredTask, candidate: CandidateNode): readonly VolumeAttachment[] {
   const attachments: VolumeAttachment[] = []
   for (const mount of listMounts(task, 'cluster')) {
     const placed = { ...task, nodeId: candidate.node.id, volumes: attachments }
@@ -71,7 +75,7 @@ export function selectVolumes(swarm: Swarm, task: Task, candidate: CandidateNode
   return attachments
 }
 
-function readNeeds(task: Task, swarm: Swarm): TaskNeeds {
+function readNeeds(task: StoredTask, swarm: Swarm): TaskNeeds {
   const { Resources, Placement, Networks, LogDriver } = task.spec
   return {
     serviceId: task.serviceId,
@@ -113,7 +117,7 @@ const viewOf = memoize(
 )
 
 /** Not cached: creating the object takes less time than looking it up. */
-const describeForPlacement = ({ id, role, spec, status, description }: Node): PlacementNode => ({
+const describeForPlacement = ({ id, role, spec, status, description }: StoredNode): PlacementNode => ({
   id,
   hostname: description.hostname,
   ip: status.address,
@@ -123,7 +127,7 @@ const describeForPlacement = ({ id, role, spec, status, description }: Node): Pl
   engineLabels: description.engineLabels,
 })
 
-function listClaimsOnNode(swarm: Swarm, node: Node): readonly TaskClaims[] {
+function listClaimsOnNode(swarm: Swarm, node: StoredNode): readonly TaskClaims[] {
   return tasksOfNode(swarm, node.id)
     .filter(hasReservations)
     .map(task => ({
@@ -133,7 +137,7 @@ function listClaimsOnNode(swarm: Swarm, node: Node): readonly TaskClaims[] {
     }))
 }
 
-function listHostPortsOfTask({ endpointSpec }: Task): readonly string[] {
+function listHostPortsOfTask({ endpointSpec }: StoredTask): readonly string[] {
   const names: string[] = []
   for (const { PublishMode = '', PublishedPort = 0, Protocol = '' } of endpointSpec?.Ports ?? []) {
     const name = nameHostPort(PublishMode, PublishedPort, Protocol)
@@ -150,7 +154,7 @@ function listUsersOfVolume(swarm: Swarm, volumeId: string): readonly VolumeUser[
 }
 
 /** Empty if the task does not have the volume. */
-function describeVolumeUse(task: Task, volumeId: string): readonly VolumeUser[] {
+function describeVolumeUse(task: StoredTask, volumeId: string): readonly VolumeUser[] {
   return (task.volumes ?? [])
     .filter(({ id }) => id === volumeId)
     .map(({ target }) => ({
@@ -161,7 +165,7 @@ function describeVolumeUse(task: Task, volumeId: string): readonly VolumeUser[] 
     }))
 }
 
-const listMounts = ({ spec }: Task, type: string): readonly ApiMount[] =>
+const listMounts = ({ spec }: StoredTask, type: string): readonly ApiMount[] =>
   (spec.ContainerSpec?.Mounts ?? []).filter(({ Type }) => Type === type)
 
 const toClusterMount = ({ Source = '', ReadOnly = false }: ApiMount): ClusterMount => ({

@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '../../basics/time-units.ts'
-import { hasReservations, isLiveTask, type Task } from '../state/objects.ts'
-import type { NodeUsage, SchedulerMemory, Swarm } from '../state/swarm.ts'
+import { hasReservations, isLiveTask, type StoredTask } from '../state/objects.ts'
+import type { NodeReservations, SchedulerMemory, Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
 
 const FAILURE_WINDOW_MS = 5 * MINUTE_MS
@@ -11,7 +11,12 @@ export const MIN_RELEVANT_FAILURES = 5
  *
  * Source: moby/swarmkit manager/scheduler/nodeinfo.go (taskFailed, countRecentFailures)
  */
-export function recordTaskFailure(world: World, swarm: Swarm, before: Task | null, after: Task | null): void {
+export function recordTaskFailure(
+  world: World,
+  swarm: Swarm,
+  before: StoredTask | null,
+  after: StoredTask | null,
+): void {
   if (before === null || after === null || before.status.state === after.status.state) return
   if (after.nodeId === '' || after.isBound) return
   if (after.status.state !== 'failed' && after.status.state !== 'rejected') return
@@ -27,7 +32,7 @@ export function recordTaskFailure(world: World, swarm: Swarm, before: Task | nul
 export function countRecentFailuresByNode(
   world: World,
   memory: SchedulerMemory,
-  task: Task,
+  task: StoredTask,
 ): (nodeId: string) => number {
   const byNode = memory.failures[specKey(task)]
   if (byNode === undefined) return () => 0
@@ -57,7 +62,7 @@ export function dropFailuresOfService(memory: SchedulerMemory, serviceId: string
  * Source: moby/swarmkit manager/scheduler/nodeinfo.go
  * Generic resources and host-mode ports are looked up task by task instead, because few services request them.
  */
-export function updateNodeUsage(memory: SchedulerMemory, task: Task, sign: 1 | -1): void {
+export function updateNodeUsage(memory: SchedulerMemory, task: StoredTask, sign: 1 | -1): void {
   if (!hasReservations(task)) return
   const usage = getNodeUsage(memory, task.nodeId)
   const { Reservations: reservations } = task.spec.Resources ?? {}
@@ -76,13 +81,13 @@ export function updateNodeUsage(memory: SchedulerMemory, task: Task, sign: 1 | -
 }
 
 /** Most changes are steps of a task on its node, which leave the usage as it is. */
-export function applyTaskChange(memory: SchedulerMemory, before: Task | null, after: Task | null): void {
+export function applyTaskChange(memory: SchedulerMemory, before: StoredTask | null, after: StoredTask | null): void {
   if (before !== null && after !== null && isSameUsage(before, after)) return
   if (before !== null) updateNodeUsage(memory, before, -1)
   if (after !== null) updateNodeUsage(memory, after, 1)
 }
 
-function isSameUsage(one: Task, other: Task): boolean {
+function isSameUsage(one: StoredTask, other: StoredTask): boolean {
   return (
     one.nodeId === other.nodeId &&
     hasReservations(one) === hasReservations(other) &&
@@ -90,7 +95,7 @@ function isSameUsage(one: Task, other: Task): boolean {
   )
 }
 
-export function getNodeUsage(memory: SchedulerMemory, nodeId: string): NodeUsage {
+export function getNodeUsage(memory: SchedulerMemory, nodeId: string): NodeReservations {
   memory.nodes[nodeId] ??= { nanoCpus: 0, memoryBytes: 0, activeTasks: 0, activeByService: {} }
   return memory.nodes[nodeId]
 }
@@ -108,6 +113,6 @@ function filterRecent(world: World, times: readonly number[] | undefined): numbe
 }
 
 /** Tasks of one service and spec version are interchangeable. */
-export function specKey(task: Task): string {
+export function specKey(task: StoredTask): string {
   return `${task.serviceId} ${task.specVersion}`
 }

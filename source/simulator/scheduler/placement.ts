@@ -1,6 +1,6 @@
 import { getField } from '../../basics/objects.ts'
 import type { Pipeline } from '../../swarm/rules/scheduler-filters.ts'
-import type { Node, Task } from '../state/objects.ts'
+import type { StoredNode, StoredTask } from '../state/objects.ts'
 import { drawBelow } from '../state/random.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { logChoice, pickRandomOrder, type World } from '../state/world.ts'
@@ -33,11 +33,11 @@ type TaskGroup = {
 export function placeTaskGroup(
   world: World,
   swarm: Swarm,
-  interchangeable: readonly Task[],
+  interchangeable: readonly StoredTask[],
   candidates: readonly CandidateNode[],
   pipeline: Pipeline<CandidateNode>,
-  assign: (task: Task, nodeId: string) => void,
-): readonly Task[] {
+  assign: (task: StoredTask, nodeId: string) => void,
+): readonly StoredTask[] {
   const tasks = pickRandomOrder(world, interchangeable)
   const [sample] = tasks
   if (sample === undefined) return []
@@ -201,7 +201,7 @@ function selectBestNodes(
 const MAX_SELECTED_NODES = 32
 
 function createSpreadComparison(
-  task: Task,
+  task: StoredTask,
   failuresOn: (nodeId: string) => number,
 ): (one: CandidateNode, other: CandidateNode) => number {
   return (one, other) =>
@@ -222,7 +222,7 @@ type Branch =
  *
  * Source: moby/swarmkit manager/scheduler/nodeset.go (tree), decision_tree.go
  */
-function buildPreferenceTree(task: Task, candidates: readonly CandidateNode[]): Branch {
+function buildPreferenceTree(task: StoredTask, candidates: readonly CandidateNode[]): Branch {
   const preferences = task.spec.Placement?.Preferences ?? []
   const levels = preferences.flatMap(
     ({ Spread: spread }) => parseSpreadDescriptor(spread?.SpreadDescriptor ?? '') ?? [],
@@ -232,9 +232,9 @@ function buildPreferenceTree(task: Task, candidates: readonly CandidateNode[]): 
   return buildBranch(task, candidates, levels)
 }
 
-type LabelReader = (node: Node) => string
+type LabelReader = (node: StoredNode) => string
 
-function buildBranch(task: Task, candidates: readonly CandidateNode[], levels: readonly LabelReader[]): Branch {
+function buildBranch(task: StoredTask, candidates: readonly CandidateNode[], levels: readonly LabelReader[]): Branch {
   const [level, ...deeper] = levels
   const taskCount = candidates.reduce((sum, { usage }) => sum + (usage.activeByService[task.serviceId] ?? 0), 0)
   if (level === undefined) return { kind: 'leaf', candidates, taskCount }

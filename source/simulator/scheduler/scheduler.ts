@@ -1,8 +1,8 @@
 import { addKey, deleteKey, listKeys } from '../state/key-set.ts'
-import { isLiveTask, isTerminalTask, type Task } from '../state/objects.ts'
+import { isLiveTask, isTerminalTask, type StoredTask } from '../state/objects.ts'
 import { shuffle } from '../state/random.ts'
 import { listObjects, type Transaction, transact } from '../state/store.ts'
-import type { Change, Swarm } from '../state/swarm.ts'
+import type { StoreChange, Swarm } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import { logDraw, pickRandomOrder, type World } from '../state/world.ts'
 import { type CandidateNode, prepareFilters, selectGenericResources, selectVolumes } from './filters.ts'
@@ -25,7 +25,7 @@ const MAX_LATENCY_MS = 1_000
  * Source: moby/swarmkit manager/scheduler/scheduler.go
  * Simplified: every task that ends or is deleted requests a pass, even if it held no resources.
  */
-export function notifyScheduler(world: World, swarm: Swarm, changes: readonly Change[]): void {
+export function notifyScheduler(world: World, swarm: Swarm, changes: readonly StoreChange[]): void {
   const memory = swarm.leaderMemory.scheduler
   memory.lastCommitAt = world.now
   let isDue = false
@@ -93,7 +93,7 @@ function requestSchedulerPass(world: World, swarm: Swarm): void {
 }
 
 /** `placed`: tasks already added to the usage of their nodes, so that the next choices of this pass include them. */
-type Pass = { readonly world: World; readonly swarm: Swarm; readonly placed: Task[] }
+type Pass = { readonly world: World; readonly swarm: Swarm; readonly placed: StoredTask[] }
 
 function confirmBoundTasks(pass: Pass, transaction: Transaction): void {
   const { world, swarm } = pass
@@ -120,7 +120,7 @@ function confirmBoundTasks(pass: Pass, transaction: Transaction): void {
 function placeUnassignedTasks(pass: Pass, transaction: Transaction): void {
   const { world, swarm } = pass
   const memory = swarm.leaderMemory.scheduler
-  const groups = new Map<string, Task[]>()
+  const groups = new Map<string, StoredTask[]>()
   for (const id of listKeys(memory.unassigned)) {
     const task = swarm.tasks[id]
     if (task === undefined || swarm.services[task.serviceId] === undefined) {
@@ -153,7 +153,13 @@ function placeUnassignedTasks(pass: Pass, transaction: Transaction): void {
  * The task stays pending and shows the reasons. A task with an outdated spec is not tried again, and ends here if it is
  * no longer meant to run.
  */
-function reportNoSuitableNode(world: World, swarm: Swarm, transaction: Transaction, task: Task, reasons: string): void {
+function reportNoSuitableNode(
+  world: World,
+  swarm: Swarm,
+  transaction: Transaction,
+  task: StoredTask,
+  reasons: string,
+): void {
   const service = swarm.services[task.serviceId]
   if (service !== undefined && service.specVersion > task.specVersion) {
     deleteKey(swarm.leaderMemory.scheduler.unassigned, task.id)
@@ -165,7 +171,7 @@ function reportNoSuitableNode(world: World, swarm: Swarm, transaction: Transacti
 }
 
 /** The timestamp changes only with the text: clients show since when a task is pending for this reason. */
-function setPendingReason(world: World, transaction: Transaction, task: Task, error: string): void {
+function setPendingReason(world: World, transaction: Transaction, task: StoredTask, error: string): void {
   if (task.status.error === error) return
   transaction.updateTask(task.id, { status: { ...task.status, at: world.now, error } })
 }
@@ -173,7 +179,7 @@ function setPendingReason(world: World, transaction: Transaction, task: Task, er
 function assignToNode(
   { world, swarm, placed }: Pass,
   transaction: Transaction,
-  task: Task,
+  task: StoredTask,
   nodeId: string,
   message: string,
 ): void {

@@ -1,7 +1,7 @@
 import { parseBoolean, parseChance, parseMemory, parseNumber } from '../../basics/amounts.ts'
 import { parseDuration } from '../../basics/durations.ts'
 import { getField } from '../../basics/objects.ts'
-import { DEFAULT_BEHAVIOUR, type ImageBehaviour, type Range, SHELLS, type Shell } from './images.ts'
+import { DEFAULT_BEHAVIOUR, IMAGE_SHELLS, type ImageBehaviour, type ImageShell, type Range } from './images.ts'
 
 /** Prefix of service labels that set how the containers behave: `swarmtop.sim.<field>`. */
 const LABEL_PREFIX = 'swarmtop.sim.'
@@ -159,8 +159,8 @@ function parseExitCode(text: string): number | null {
   return /^\d{1,3}$/.test(text) && Number(text) <= 255 ? Number(text) : null
 }
 
-function parseShell(text: string): Shell | null {
-  return [...SHELLS, 'none' as const].find(shell => shell === text.toLowerCase()) ?? null
+function parseShell(text: string): ImageShell | null {
+  return [...IMAGE_SHELLS, 'none' as const].find(shell => shell === text.toLowerCase()) ?? null
 }
 
 function parseText(text: string): string | null {

@@ -15,7 +15,7 @@ export type Container = {
   ports: readonly ApiPort[]
   /** Its address in `Bridge`, as a number. `null` if the container is not running or not attached to the bridge. */
   bridgeHost: number | null
-  readonly healthCheck: HealthCheck | null
+  readonly healthCheck: ContainerHealthCheck | null
   readonly log: ContainerLog
   readonly createdAt: number
   state: 'created' | 'running' | 'exited'
@@ -29,7 +29,7 @@ export type Container = {
 }
 
 /** Source: moby/moby daemon/health.go */
-export type HealthCheck = {
+export type ContainerHealthCheck = {
   readonly intervalMs: number
   readonly startIntervalMs: number
   readonly startPeriodMs: number

@@ -1,5 +1,5 @@
 /** A process that `docker exec` has added to a container. Its ID is also the ID of its stream. */
-export type Exec = {
+export type SimulatedExec = {
   readonly id: string
   readonly machine: string
   readonly containerId: string

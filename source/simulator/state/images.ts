@@ -1,7 +1,7 @@
 import { getField } from '../../basics/objects.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { repositoryOf } from '../../swarm/rules/images.ts'
-import type { ContainerSpec, Task } from './objects.ts'
+import type { ContainerSpec, StoredTask } from './objects.ts'
 
 /** The behaviour of an image's containers. Each container gets random times within the ranges. */
 export type ImageBehaviour = {
@@ -38,7 +38,7 @@ export type ImageBehaviour = {
   readonly nanoCpus?: number
   readonly sizeBytes?: number
   /** The best shell in the image. An image with a shell also has `sh`. */
-  readonly shell?: Shell
+  readonly shell?: ImageShell
   /** Written at the start. In all log fields, lines with the prefix `2> ` go to standard error. */
   readonly firstLines: readonly string[]
   /** Written before the container exits by itself. */
@@ -54,10 +54,10 @@ export type ImageBehaviour = {
   readonly setByScenario: readonly (keyof ImageBehaviour)[]
 }
 
-export const SHELLS = ['bash', 'ash', 'sh'] as const
-export type Shell = (typeof SHELLS)[number] | 'none'
+export const IMAGE_SHELLS = ['bash', 'ash', 'sh'] as const
+export type ImageShell = (typeof IMAGE_SHELLS)[number] | 'none'
 
-export function findDefaultShell(image: string): Shell {
+export function findDefaultShell(image: string): ImageShell {
   const name = repositoryOf(image)
   if (['debian', 'ubuntu', 'nginx', 'postgres', 'redis'].includes(name) && !image.includes('alpine')) return 'bash'
   return /alpine|busybox|swarmtop-lab/.test(image) ? 'ash' : 'sh'
@@ -93,12 +93,12 @@ export function findBehaviour(images: Readonly<Record<string, ImageBehaviour>>, 
 }
 
 /** The key for state per service and image. */
-export function behaviourKey({ serviceId, spec }: Pick<Task, 'serviceId' | 'spec'>): string {
+export function behaviourKey({ serviceId, spec }: Pick<StoredTask, 'serviceId' | 'spec'>): string {
   return `${serviceId} ${withTag(spec.ContainerSpec?.Image ?? '')}`
 }
 
 /** The key for a behaviour that a service and image show on one node only. */
-export const nodeBehaviourKey = (task: Pick<Task, 'serviceId' | 'spec' | 'nodeId'>): string =>
+export const nodeBehaviourKey = (task: Pick<StoredTask, 'serviceId' | 'spec' | 'nodeId'>): string =>
   `${behaviourKey(task)} ${task.nodeId}`
 
 export function withoutDigest(image: string): string {

@@ -1,3 +1,4 @@
+import type { NodeAvailability } from '../../swarm/rules/node-spec.ts'
 import type { Container, LogLoop, TimedLine } from './container.ts'
 import type { EngineVersion } from './engine-version.ts'
 import type { EngineEvent } from './event.ts'
@@ -7,10 +8,9 @@ import {
   isPoolTaken,
   type LocalNetwork,
   type LocalVolume,
-  type NodeAvailability,
   type NodeDescription,
   type Pool,
-  type Task,
+  type StoredTask,
   type TaskStatus,
 } from './objects.ts'
 import type { Swarm } from './swarm.ts'
@@ -155,7 +155,7 @@ export type CommandOutput = {
 export type AgentTask = {
   readonly taskId: string
   /** The task as the managers assigned it. */
-  readonly assigned: Task
+  readonly assigned: StoredTask
   readonly behaviour: ImageBehaviour
   readonly commandOutput: CommandOutput
   readonly stopGraceMs: number

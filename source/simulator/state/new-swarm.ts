@@ -1,7 +1,7 @@
 import { newRecord } from '../../basics/objects.ts'
 import { SECOND_NS } from '../../basics/time-units.ts'
 import { newKeySet } from './key-set.ts'
-import type { Network } from './objects.ts'
+import type { StoredNetwork } from './objects.ts'
 import { drawBase36, drawId, drawText, type RandomState } from './random.ts'
 import { digestCertificate, newTrustRoot, type TrustRoot } from './root-certificate.ts'
 import type { LeaderMemory, Swarm } from './swarm.ts'
@@ -106,7 +106,7 @@ const NETWORK_VERSION = 6
  * The networks of a new swarm: the ingress network, and stand-ins for the `bridge` and `host` networks of each engine.
  * Source: moby/swarmkit manager/manager.go (newIngressNetwork, newPredefinedNetwork)
  */
-export function newDefaultNetworks(random: RandomState, ingressId: string, at: number): Record<string, Network> {
+export function newDefaultNetworks(random: RandomState, ingressId: string, at: number): Record<string, StoredNetwork> {
   const networks = [
     newNetwork(ingressId, 'ingress', at, { isIngress: true }),
     ...['bridge', 'host'].map(name =>
@@ -132,7 +132,7 @@ export const DEFAULT_NETWORK_SETTINGS = {
   isIpv6: false,
 } as const
 
-function newNetwork(id: string, name: string, at: number, fields: Partial<Network>): Network {
+function newNetwork(id: string, name: string, at: number, fields: Partial<StoredNetwork>): StoredNetwork {
   return {
     id,
     version: NETWORK_VERSION,

@@ -2,9 +2,11 @@ import type { ApiGenericResource } from '../../swarm/api/node.ts'
 import type { ApiEndpointSpec, ApiPort, ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import type { ClusterVolume, NodeTopology } from '../../swarm/rules/cluster-volumes.ts'
+import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
 import { acceptsNewTasks } from '../../swarm/rules/scheduler-filters.ts'
 import { parseSubnet, subnetsOverlap } from '../../swarm/rules/subnets.ts'
 import { holdsResources, isLive, isTerminal, stateRank, type TaskState } from '../../swarm/rules/task-states.ts'
+import type { UpdateState } from '../../swarm/rules/update-states.ts'
 import type { TrustRoot } from './root-certificate.ts'
 
 /** The fields that every object in the swarm's store has. Times are in the world's time. */
@@ -16,7 +18,7 @@ export type StoredObject = {
   readonly updatedAt: number
 }
 
-export type Service = StoredObject & {
+export type StoredService = StoredObject & {
   /** Exactly as the client sent it. Defaults are inserted only for display. */
   readonly spec: ApiServiceSpec
   /** 0 at creation, then the version in the client's last update. Tasks copy it. */
@@ -39,31 +41,23 @@ export type UpdateStatus = {
   readonly message: string
 }
 
-export type UpdateState =
-  | 'updating'
-  | 'paused'
-  | 'completed'
-  | 'rollback_started'
-  | 'rollback_paused'
-  | 'rollback_completed'
-
-export function isGlobal(service: Service): boolean {
+export function isGlobal(service: StoredService): boolean {
   return service.spec.Mode?.Global !== undefined
 }
 
-export function isReplicated(service: Service): boolean {
-  return !isGlobal(service) && !isJob(service)
+export function isReplicated(service: StoredService): boolean {
+  return !isGlobal(service) && !hasJobMode(service)
 }
 
-export function isJob(service: Pick<Service, 'spec'>): boolean {
+export function hasJobMode(service: Pick<StoredService, 'spec'>): boolean {
   return service.spec.Mode?.ReplicatedJob !== undefined || isGlobalJob(service)
 }
 
-export function isGlobalJob(service: Pick<Service, 'spec'>): boolean {
+export function isGlobalJob(service: Pick<StoredService, 'spec'>): boolean {
   return service.spec.Mode?.GlobalJob !== undefined
 }
 
-export function replicasOf(service: Service): number {
+export function replicasOf(service: StoredService): number {
   return Number(service.spec.Mode?.Replicated?.Replicas ?? 1)
 }
 
@@ -87,7 +81,7 @@ export type ContainerSpec = NonNullable<ApiTaskSpec['ContainerSpec']>
 /** Tasks of jobs have `complete` instead of `running`. */
 export type DesiredState = 'ready' | 'running' | 'complete' | 'shutdown' | 'remove'
 
-export type Task = StoredObject & {
+export type StoredTask = StoredObject & {
   readonly serviceId: string
   /** The service's name and labels at the creation of the task. Filters use these. */
   readonly serviceName: string
@@ -135,30 +129,30 @@ export type TaskStatus = {
 export type ContainerStatus = { readonly id: string; readonly pid: number; readonly exitCode: number }
 
 /** `web.1.ID`, also the name of the task's container. Source: moby/swarmkit api/naming/naming.go (Task) */
-export function formatTaskName(task: Pick<Task, 'id' | 'serviceName' | 'slot' | 'nodeId'>): string {
+export function formatFullTaskName(task: Pick<StoredTask, 'id' | 'serviceName' | 'slot' | 'nodeId'>): string {
   return `${task.serviceName}.${task.slot || task.nodeId}.${task.id}`
 }
 
 /** Swarm is not stopping or removing the task. A failed task is live until its desired state changes. */
-export function isLiveTask(task: Task): boolean {
+export function isLiveTask(task: StoredTask): boolean {
   return isLive(task.desiredState)
 }
 
-export function isTerminalTask(task: Task): boolean {
+export function isTerminalTask(task: StoredTask): boolean {
   return isTerminal(task.status.state)
 }
 
 /** The task still occupies its resources on a node, even if it is meant to stop. */
-export function hasReservations(task: Task): boolean {
+export function hasReservations(task: StoredTask): boolean {
   return task.nodeId !== '' && holdsResources(task.status.state)
 }
 
-export function isTaskBefore(task: Task, state: TaskState): boolean {
+export function isTaskBefore(task: StoredTask, state: TaskState): boolean {
   return stateRank(task.status.state) < stateRank(state)
 }
 
 /** The key of a task's slot. In global services and global jobs, each node is a slot. */
-export function slotKey(task: Pick<Task, 'serviceId' | 'slot' | 'isBound' | 'nodeId'>): string {
+export function slotKey(task: Pick<StoredTask, 'serviceId' | 'slot' | 'isBound' | 'nodeId'>): string {
   return `${task.serviceId}.${task.isBound ? task.nodeId : task.slot}`
 }
 
@@ -166,11 +160,11 @@ export function slotKey(task: Pick<Task, 'serviceId' | 'slot' | 'isBound' | 'nod
  * Oldest first, by the last change that the manager stored.
  * Source: moby/swarmkit manager/orchestrator/task.go (TasksByTimestamp)
  */
-export function compareByTimestamp(one: Task, other: Task): number {
+export function compareByTimestamp(one: StoredTask, other: StoredTask): number {
   return (one.appliedAt ?? one.status.at) - (other.appliedAt ?? other.status.at) || one.createdAt - other.createdAt
 }
 
-export type Node = StoredObject & {
+export type StoredNode = StoredObject & {
   readonly spec: NodeSpec
   /** The current role, which constraints and the role filter use. It follows `spec.role`, the desired role. */
   readonly role: NodeRole
@@ -184,9 +178,6 @@ export type Node = StoredObject & {
   /** The issuer of the node's certificate, if the node was absent when the root CA was rotated. */
   readonly formerRoot?: TrustRoot | null
 }
-
-export type NodeRole = 'manager' | 'worker'
-export type NodeAvailability = 'active' | 'pause' | 'drain'
 
 export type NodeSpec = {
   readonly name: string
@@ -223,12 +214,12 @@ export type NodeStatus = {
  * The node cannot keep its tasks: it is down, drained or removed.
  * Source: moby/swarmkit manager/orchestrator/task.go (InvalidNode)
  */
-export function isInvalidNode(node: Node | undefined): boolean {
+export function isInvalidNode(node: StoredNode | undefined): boolean {
   return node === undefined || node.status.state === 'down' || node.spec.availability === 'drain'
 }
 
 /** The scheduler can place new tasks on the node. */
-export function isAvailableNode(node: Node): boolean {
+export function isAvailableNode(node: StoredNode): boolean {
   return acceptsNewTasks(node.status.state, node.spec.availability)
 }
 
@@ -252,7 +243,7 @@ export const ENGINE_PLUGINS: readonly NodePlugin[] = [
 ]
 
 /** A network in the swarm's store. Networks of a single engine are `LocalNetwork`. */
-export type Network = StoredObject & {
+export type StoredNetwork = StoredObject & {
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
   /** As requested. The allocator's choices are in `allocation`. */
@@ -317,7 +308,7 @@ export type NetworkAllocation = {
 /** Connects a task or a node to a network. Addresses include the prefix length: `10.0.1.4/24`. */
 export type NetworkAttachment = { readonly networkId: string; readonly addresses: readonly string[] }
 
-export type Secret = StoredObject & {
+export type StoredSecret = StoredObject & {
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
   /** Base64. The API returns it only for configs. `''` in a copy of a real swarm if the data is unknown. */
@@ -327,7 +318,7 @@ export type Secret = StoredObject & {
 }
 
 /** Configs have the same fields, but never a driver. */
-export type Config = Secret
+export type Config = StoredSecret
 
 export type Driver = { readonly name: string; readonly options: Readonly<Record<string, string>> }
 

@@ -1,8 +1,8 @@
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { MachineAction } from '../../swarm/api/simulation.ts'
+import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
 import type { ImageBehaviour } from './images.ts'
 import type { MachineHealth } from './machine.ts'
-import type { NodeAvailability, NodeRole } from './objects.ts'
 
 /** The initial state of a simulation and its scripted changes. Times are in milliseconds from its start. */
 export type Scenario = {

@@ -1,5 +1,5 @@
-import { type Node, type Service, type StoredObject, slotKey, type Task } from './objects.ts'
-import type { Change, Cluster, Kind, Stored, Swarm, TaskIndex } from './swarm.ts'
+import { type StoredNode, type StoredObject, type StoredService, type StoredTask, slotKey } from './objects.ts'
+import type { Kind, StoreChange, Stored, StoredCluster, Swarm, TaskIndex } from './swarm.ts'
 import type { World } from './world.ts'
 
 /** The fields that the store sets itself. */
@@ -40,7 +40,7 @@ class Transaction {
       updatedAt: this.#now,
     } as unknown as Stored[K]
     tableOf(this.#swarm, kind)[after.id] = after
-    if (kind === 'task') indexTask(this.#swarm, after as Task)
+    if (kind === 'task') indexTask(this.#swarm, after as StoredTask)
     recordChange(this.#swarm, kind, null, after)
   }
 
@@ -50,7 +50,7 @@ class Transaction {
     if (before === undefined) return
     const after = { ...before, version: this.#version, updatedAt: this.#now, ...fields }
     objects[id] = after
-    if (kind === 'task') reindexTask(this.#swarm, before as Task, after as Task)
+    if (kind === 'task') reindexTask(this.#swarm, before as StoredTask, after as StoredTask)
     recordChange(this.#swarm, kind, before, after)
   }
 
@@ -59,30 +59,30 @@ class Transaction {
     const before = objects[id]
     if (before === undefined) return
     delete objects[id]
-    if (kind === 'task') unindexTask(this.#swarm, before as Task)
+    if (kind === 'task') unindexTask(this.#swarm, before as StoredTask)
     recordChange(this.#swarm, kind, before, null)
   }
 
-  updateCluster(fields: ChangedFields<Cluster>): void {
+  updateCluster(fields: ChangedFields<StoredCluster>): void {
     const before = this.#swarm.cluster
     const after = { ...before, version: this.#version, updatedAt: this.#now, ...fields }
     this.#swarm.cluster = after
     this.#swarm.pendingChanges.push({ kind: 'cluster', before, after })
   }
 
-  createNode(node: Omit<Node, ObjectMeta>): void {
+  createNode(node: Omit<StoredNode, ObjectMeta>): void {
     this.create('node', node)
   }
 
-  updateNode(id: string, fields: ChangedFields<Node>): void {
+  updateNode(id: string, fields: ChangedFields<StoredNode>): void {
     this.update('node', id, fields)
   }
 
-  createService(service: Omit<Service, ObjectMeta>): void {
+  createService(service: Omit<StoredService, ObjectMeta>): void {
     this.create('service', service)
   }
 
-  updateService(id: string, fields: ChangedFields<Service>): void {
+  updateService(id: string, fields: ChangedFields<StoredService>): void {
     this.update('service', id, fields)
   }
 
@@ -90,11 +90,11 @@ class Transaction {
     this.delete('service', id)
   }
 
-  createTask(task: Omit<Task, ObjectMeta>): void {
+  createTask(task: Omit<StoredTask, ObjectMeta>): void {
     this.create('task', task)
   }
 
-  updateTask(id: string, fields: ChangedFields<Task>): void {
+  updateTask(id: string, fields: ChangedFields<StoredTask>): void {
     this.update('task', id, fields)
   }
 
@@ -118,20 +118,20 @@ export function listSortedById<T>(
   return ids.toSorted().map(id => table[id] as T)
 }
 
-export function tasksOfService(swarm: Swarm, serviceId: string): Task[] {
+export function tasksOfService(swarm: Swarm, serviceId: string): StoredTask[] {
   return tasksWithIds(swarm, swarm.tasksByService[serviceId])
 }
 
-export function tasksOfNode(swarm: Swarm, nodeId: string): Task[] {
+export function tasksOfNode(swarm: Swarm, nodeId: string): StoredTask[] {
   return tasksWithIds(swarm, swarm.tasksByNode[nodeId])
 }
 
 /** Returns the task history of a slot, including the current task. */
-export function tasksOfSlot(swarm: Swarm, slot: string): Task[] {
+export function tasksOfSlot(swarm: Swarm, slot: string): StoredTask[] {
   return tasksWithIds(swarm, swarm.tasksBySlot[slot])
 }
 
-export function indexTask(swarm: Swarm, task: Task): void {
+export function indexTask(swarm: Swarm, task: StoredTask): void {
   addToIndex(swarm.tasksByService, task.serviceId, task.id)
   addToIndex(swarm.tasksBySlot, slotKey(task), task.id)
   if (task.nodeId !== '') addToIndex(swarm.tasksByNode, task.nodeId, task.id)
@@ -153,12 +153,12 @@ function tableOf<K extends Kind>(swarm: Swarm, kind: K): Record<string, Stored[K
 }
 
 function recordChange<K extends Kind>(swarm: Swarm, kind: K, before: Stored[K] | null, after: Stored[K] | null): void {
-  swarm.pendingChanges.push({ kind, before, after } as unknown as Change)
+  swarm.pendingChanges.push({ kind, before, after } as unknown as StoreChange)
 }
 
 /** Leaves out tasks that were deleted. */
-export function tasksWithIds(swarm: Swarm, ids: readonly string[] = []): Task[] {
-  const tasks: Task[] = []
+export function tasksWithIds(swarm: Swarm, ids: readonly string[] = []): StoredTask[] {
+  const tasks: StoredTask[] = []
   for (const id of ids) {
     const task = swarm.tasks[id]
     if (task !== undefined) tasks.push(task)
@@ -166,14 +166,14 @@ export function tasksWithIds(swarm: Swarm, ids: readonly string[] = []): Task[] 
   return tasks
 }
 
-function unindexTask(swarm: Swarm, task: Task): void {
+function unindexTask(swarm: Swarm, task: StoredTask): void {
   removeFromIndex(swarm.tasksByService, task.serviceId, task.id)
   removeFromIndex(swarm.tasksBySlot, slotKey(task), task.id)
   if (task.nodeId !== '') removeFromIndex(swarm.tasksByNode, task.nodeId, task.id)
   countIfRunning(swarm, task, -1)
 }
 
-function reindexTask(swarm: Swarm, before: Task, after: Task): void {
+function reindexTask(swarm: Swarm, before: StoredTask, after: StoredTask): void {
   countIfRunning(swarm, after, 1)
   countIfRunning(swarm, before, -1)
   if (before.nodeId === after.nodeId) return
@@ -181,7 +181,7 @@ function reindexTask(swarm: Swarm, before: Task, after: Task): void {
   addToIndex(swarm.tasksByNode, after.nodeId, after.id)
 }
 
-function countIfRunning({ runningTaskCounts: counts }: Swarm, { serviceId, status }: Task, sign: 1 | -1): void {
+function countIfRunning({ runningTaskCounts: counts }: Swarm, { serviceId, status }: StoredTask, sign: 1 | -1): void {
   if (status.state !== 'running') return
   const count = (counts[serviceId] ?? 0) + sign
   if (count === 0) delete counts[serviceId]

@@ -2,7 +2,17 @@ import type { ApiCluster } from '../../swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { EngineEvent } from './event.ts'
 import type { KeySet } from './key-set.ts'
-import type { Config, Network, Node, Secret, Service, StoredObject, StoredVolume, Task, TaskStatus } from './objects.ts'
+import type {
+  Config,
+  StoredNetwork,
+  StoredNode,
+  StoredObject,
+  StoredSecret,
+  StoredService,
+  StoredTask,
+  StoredVolume,
+  TaskStatus,
+} from './objects.ts'
 import type { TrustRoot } from './root-certificate.ts'
 import type { LeaderTimerEvent } from './timers.ts'
 
@@ -11,16 +21,16 @@ export type Swarm = {
   readonly key: string
   /** The key of the fork that a manager created from this swarm with `--force-new-cluster`. */
   forkKey?: string
-  cluster: Cluster
+  cluster: StoredCluster
   /** The raft commit index, which every `Version.Index` comes from. */
   commitIndex: number
-  nodes: Record<string, Node>
-  services: Record<string, Service>
-  tasks: Record<string, Task>
-  networks: Record<string, Network>
+  nodes: Record<string, StoredNode>
+  services: Record<string, StoredService>
+  tasks: Record<string, StoredTask>
+  networks: Record<string, StoredNetwork>
   /** Removed networks that tasks in the history still refer to. */
-  removedNetworks?: Record<string, Network>
-  secrets: Record<string, Secret>
+  removedNetworks?: Record<string, StoredNetwork>
+  secrets: Record<string, StoredSecret>
   configs: Record<string, Config>
   volumes: Record<string, StoredVolume>
   /** In a copy of a swarm whose cluster volumes were not read. Every cluster mount is then accepted. */
@@ -37,7 +47,7 @@ export type Swarm = {
    * Committed changes that the controllers have not processed yet. Empty whenever `handle`, `advance` or `inject`
    * returns.
    */
-  pendingChanges: Change[]
+  pendingChanges: StoreChange[]
   /** Read with `lastEvents`. A manager that was cut off sends the events that it missed when it is connected again. */
   recentEvents: EngineEvent[]
   /** The number of events so far. */
@@ -47,7 +57,7 @@ export type Swarm = {
 /** Lists of task IDs, in the order in which they were added. No list is empty. */
 export type TaskIndex = Record<string, string[]>
 
-export type Cluster = StoredObject & {
+export type StoredCluster = StoredObject & {
   readonly spec: NonNullable<ApiCluster['Spec']>
   readonly joinTokens: { readonly worker: string; readonly manager: string }
   /** `''` if autolock is off. */
@@ -152,7 +162,7 @@ export type SchedulerMemory = {
   unassigned: KeySet
   /** Pending tasks that were created for one node, by ID. */
   bound: KeySet
-  nodes: Record<string, NodeUsage>
+  nodes: Record<string, NodeReservations>
   /** The times of task failures, by `specKey` and node ID. */
   failures: Record<string, Record<string, number[]>>
   /** The first commit since the last scheduling pass; `null` if no pass is due. */
@@ -161,7 +171,7 @@ export type SchedulerMemory = {
 }
 
 /** The reserved resources and the active tasks of a node. */
-export type NodeUsage = {
+export type NodeReservations = {
   nanoCpus: number
   memoryBytes: number
   activeTasks: number
@@ -208,11 +218,11 @@ export type AllocatorMemory = {
 export type AllocatedAddresses = { last: number; used: Record<number, true> }
 
 export type Stored = {
-  readonly node: Node
-  readonly service: Service
-  readonly task: Task
-  readonly network: Network
-  readonly secret: Secret
+  readonly node: StoredNode
+  readonly service: StoredService
+  readonly task: StoredTask
+  readonly network: StoredNetwork
+  readonly secret: StoredSecret
   readonly config: Config
   readonly volume: StoredVolume
 }
@@ -220,6 +230,6 @@ export type Stored = {
 export type Kind = keyof Stored
 
 /** One write to the store. `before` is `null` for a creation, `after` for a removal. */
-export type Change =
+export type StoreChange =
   | { [K in Kind]: { readonly kind: K; readonly before: Stored[K] | null; readonly after: Stored[K] | null } }[Kind]
-  | { readonly kind: 'cluster'; readonly before: Cluster; readonly after: Cluster }
+  | { readonly kind: 'cluster'; readonly before: StoredCluster; readonly after: StoredCluster }

@@ -1,5 +1,5 @@
 import type { PendingCall } from './call.ts'
-import type { Exec } from './exec.ts'
+import type { SimulatedExec } from './exec.ts'
 import type { ImageBehaviour } from './images.ts'
 import type { Machine } from './machine.ts'
 import { drawId, type RandomState, shuffle } from './random.ts'
@@ -55,7 +55,7 @@ export type World = {
   /** Followed logs, by stream ID. */
   logStreams: Record<string, LogStream>
   /** By ID. Missing before the first `docker exec`. */
-  execs?: Readonly<Record<string, Exec>>
+  execs?: Readonly<Record<string, SimulatedExec>>
   /** Data for open streams and pending calls that `advance` has not returned yet. */
   deliveries: Delivery[]
 }

@@ -2,10 +2,10 @@ import { sum } from '../../basics/amounts.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import {
   applyChanges,
-  type Change,
   changedItem,
   diffLists,
   type Groups,
+  type ItemChange,
   updateGroups,
 } from '../../basics/sorted-lists.ts'
 import { runToEnd } from '../../basics/steps.ts'
@@ -75,8 +75,8 @@ const NOTHING_JOINED: Previous = {
 type ChangedGroups = { readonly groups: Groups<Task>; readonly changedKeys: readonly string[] }
 
 type Changes = {
-  readonly nodes: readonly Change<Node>[]
-  readonly services: readonly Change<Service>[]
+  readonly nodes: readonly ItemChange<Node>[]
+  readonly services: readonly ItemChange<Service>[]
   /** All tasks, dated. */
   readonly tasks: readonly Task[]
 } & TaskGroups
@@ -102,7 +102,7 @@ function* findChanges(before: Previous, after: Snapshot): Generator<undefined, C
   return { nodes, services, tasks: applyChanges(tasks, dated, idOf), ...(yield* regroup(grouped, dated)) }
 }
 
-function* regroup(before: TaskGroups, changes: readonly Change<Task>[]): Generator<undefined, TaskGroups> {
+function* regroup(before: TaskGroups, changes: readonly ItemChange<Task>[]): Generator<undefined, TaskGroups> {
   const update = (known: ChangedGroups, keyOf: (task: Task) => string): ChangedGroups => {
     const { groups, changedKeys } = updateGroups(known.groups, changes, keyOf, idOf)
     return { groups, changedKeys: [...known.changedKeys, ...changedKeys] }
@@ -118,7 +118,7 @@ function* regroup(before: TaskGroups, changes: readonly Change<Task>[]): Generat
 function listAffectedTasks(
   before: Previous,
   { byNode, byService }: TaskGroups,
-  services: readonly Change<Service>[],
+  services: readonly ItemChange<Service>[],
 ): readonly Task[] {
   const listGroups = (old: Groups<Task>, { groups, changedKeys }: ChangedGroups) =>
     changedKeys.flatMap(key => [old.get(key), groups.get(key)]).filter(group => group !== undefined)
@@ -132,11 +132,13 @@ function listAffectedTasks(
 const indexServices = memoize((services: readonly Service[]) => new Map(services.map(one => [one.id, one])))
 
 /** The tasks that were added, changed or removed between two readings, in the order of their IDs. */
-export const diffTasks = (before: Pick<Snapshot, 'tasks'>, after: Pick<Snapshot, 'tasks'>): readonly Change<Task>[] =>
-  diffLists(before.tasks, after.tasks, idOf)
+export const diffTasks = (
+  before: Pick<Snapshot, 'tasks'>,
+  after: Pick<Snapshot, 'tasks'>,
+): readonly ItemChange<Task>[] => diffLists(before.tasks, after.tasks, idOf)
 
 const idOf = ({ id }: { readonly id: string }): string => id
-const idOfChange = (change: Change<{ readonly id: string }>): string => changedItem(change).id
+const idOfChange = (change: ItemChange<{ readonly id: string }>): string => changedItem(change).id
 
 /**
  * A node depends on its tasks, and on the names of their services, by which they are sorted. Its own name depends on the
@@ -203,7 +205,7 @@ const isGlobal = ({ mode }: Service): boolean => mode.kind === 'global' || mode.
 
 /** Collects an ID from each task of the changed nodes or services. Tasks that changed too need not be in `groups`. */
 function collectFromTasks(
-  changes: readonly Change<{ readonly id: string }>[],
+  changes: readonly ItemChange<{ readonly id: string }>[],
   groups: Groups<Task>,
   pickId: (task: Task) => string,
 ): ReadonlySet<string> {

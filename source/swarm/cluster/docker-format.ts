@@ -8,7 +8,7 @@ import { maskSetting } from '../masking/masking.ts'
 import { repositoryOf } from '../rules/images.ts'
 import type { TaskActivity } from '../rules/task-activity.ts'
 import type { Node } from '../snapshot/node.ts'
-import { isJob, type Port, type Service, type ServiceUpdate } from '../snapshot/service.ts'
+import { isJob, type Port, type Service, type ServiceUpdateStatus } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterNode, ClusterService, IdleReason, NodeIndex, Quorum } from './cluster.ts'
 import { findActivity, isDraining } from './find-activity.ts'
@@ -208,7 +208,7 @@ export const formatOwnLabels = (labels: Readonly<Record<string, string>>): strin
   formatLabels(Object.fromEntries(Object.entries(labels).filter(([key]) => !key.startsWith('com.docker.stack.'))))
 
 /** The UPDATE column, in one or two words. */
-export function formatUpdateState(update: ServiceUpdate): string {
+export function formatUpdateState(update: ServiceUpdateStatus): string {
   switch (update.state) {
     case 'updating':
     case 'paused':

@@ -2,7 +2,7 @@ import { compareNaturally } from '../../basics/text.ts'
 import { hasFailedOrWasLost } from '../life/outcome.ts'
 import { isLive, isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
-import type { Service, ServiceUpdate } from '../snapshot/service.ts'
+import type { Service, ServiceUpdateStatus } from '../snapshot/service.ts'
 import { formatNodeName, formatTaskName, type NameLookup, type Task } from '../snapshot/task.ts'
 import { diffTasks } from './build-cluster.ts'
 import type { ClusterNode, ClusterService, ComparableCluster, QuorumMember, SwarmEvent } from './cluster.ts'
@@ -173,14 +173,14 @@ function compareService(
 }
 
 /** An update may begin and end between two readings. Then only its times differ. */
-const hasUpdateChanged = (previous: ServiceUpdate | null, current: ServiceUpdate) =>
+const hasUpdateChanged = (previous: ServiceUpdateStatus | null, current: ServiceUpdateStatus) =>
   previous === null ||
   previous.state !== current.state ||
   previous.startedAt !== current.startedAt ||
   previous.completedAt !== current.completedAt
 
 /** Swarm records no time for a pause or for the start of an automatic rollback. */
-function findUpdateTime(update: ServiceUpdate): number {
+function findUpdateTime(update: ServiceUpdateStatus): number {
   if (update.state === 'updating') return update.startedAt ?? 0
   return update.completedAt ?? 0
 }

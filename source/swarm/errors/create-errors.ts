@@ -1,12 +1,12 @@
 import { formatCores } from '../../basics/amounts.ts'
-import { advise, DISK_FULL, hasOtherLimit, LIMIT_CHANGED, type Step, updateService } from './known-error.ts'
+import { advise, DISK_FULL, type ErrorStep, fixWithFlags, hasOtherLimit, LIMIT_CHANGED } from './known-error.ts'
 
 /**
  * The settings that managers accept, and that only the engine of the node checks.
  * Source: moby/moby daemon/daemon_unix.go (verifyPlatformContainerResources), daemon/create.go, daemon/container.go;
  * moby/swarmkit template/expand.go
  */
-export const CREATE: Step = {
+export const CREATE: ErrorStep = {
   name: 'create',
   marker: /^expanding (?:env|hostname|mounts) failed/,
   errors: [
@@ -21,14 +21,14 @@ export const CREATE: Step = {
       cause: ({ task, node }, cpus) =>
         `Its limit is ${formatCores(task.limit.nanoCpus)} CPUs, and ${node} has only ${cpus}. The scheduler ignores limits`,
       fixes: (failure, cpus) =>
-        hasOtherLimit(failure, 'nanoCpus') ? [LIMIT_CHANGED] : [updateService('Lower the limit', '--limit-cpu', cpus)],
+        hasOtherLimit(failure, 'nanoCpus') ? [LIMIT_CHANGED] : [fixWithFlags('Lower the limit', '--limit-cpu', cpus)],
     },
     {
       sentence: /^NanoCPUs can not be set/,
       cause: ({ node }) => `The kernel of ${node} can't enforce a CPU limit`,
       fixes: ({ node }) => [
         advise(`Enable the cpu cgroup on ${node}`),
-        updateService('Or remove the limit', '--limit-cpu', '0'),
+        fixWithFlags('Or remove the limit', '--limit-cpu', '0'),
       ],
     },
     {
@@ -55,12 +55,12 @@ export const CREATE: Step = {
     {
       sentence: /^invalid CapAdd: unknown capability: "(\w+)"/,
       cause: ({ node }, capability) => `The engine on ${node} has no capability ${capability}`,
-      fixes: (_, capability) => [updateService('Remove it from the service', '--cap-drop', capability)],
+      fixes: (_, capability) => [fixWithFlags('Remove it from the service', '--cap-drop', capability)],
     },
     {
       sentence: /^invalid signal: (.*)/i,
       cause: (_, signal) => `The stop signal ${signal} does not exist`,
-      fixes: () => [updateService('Use the usual signal', '--stop-signal', 'SIGTERM')],
+      fixes: () => [fixWithFlags('Use the usual signal', '--stop-signal', 'SIGTERM')],
     },
     DISK_FULL,
   ],

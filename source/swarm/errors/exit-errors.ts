@@ -4,19 +4,19 @@ import { findHeadroom } from '../cluster/placement.ts'
 import type { Task } from '../snapshot/task.ts'
 import {
   advise,
+  type ErrorStep,
   type Failure,
   type Fix,
+  fixWithFlags,
   hasOtherLimit,
   LIMIT_CHANGED,
-  type Step,
-  updateService,
 } from './known-error.ts'
 
 /**
  * The ends of a container that ran. For most exit codes, only its log has the cause.
  * Source: moby/moby daemon/cluster/executor/container/controller.go (Start, Wait), errors.go
  */
-export const RUN: Step = {
+export const RUN: ErrorStep = {
   name: 'run',
   marker: /^task: non-zero exit/,
   errors: [
@@ -50,7 +50,7 @@ export const RUN: Step = {
  * The managers reject a task, also a running one, when its node or volume changes.
  * Source: moby/swarmkit manager/orchestrator/constraintenforcer, volumeenforcer
  */
-export const PLACEMENT: Step = {
+export const PLACEMENT: ErrorStep = {
   name: 'placement',
   marker: null,
   errors: [
@@ -108,7 +108,7 @@ export function raiseMemoryLimit(failure: Failure): readonly Fix[] {
   const machine = cluster.nodeById.get(task.nodeId)?.node
   const capacity = machine?.capacity.memoryBytes || Number.POSITIVE_INFINITY
   return mebibytes * MEBIBYTE <= capacity - (machine === undefined ? 0 : findHeadroom(machine).memoryBytes)
-    ? [updateService('Raise the limit', '--limit-memory', `${mebibytes}M`)]
+    ? [fixWithFlags('Raise the limit', '--limit-memory', `${mebibytes}M`)]
     : [advise(`Make the program use less memory, or give it a larger node: ${node} has ${formatMemory(capacity)}`)]
 }
 

@@ -7,7 +7,7 @@ import type { Network } from '../snapshot/network.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
 import { CREATE } from './create-errors.ts'
 import { PLACEMENT, RUN } from './exit-errors.ts'
-import { type Failure, type Fix, type KnownError, readEngineLog, type Step } from './known-error.ts'
+import { type ErrorStep, type Failure, type Fix, type KnownError, readEngineLog } from './known-error.ts'
 import { LOG_DRIVER } from './log-driver-errors.ts'
 import { MOUNT } from './mount-errors.ts'
 import { NETWORK } from './network-errors.ts'
@@ -16,7 +16,7 @@ import { START } from './start-errors.ts'
 
 /** `step`: `null` if the error names none. `cause`: without a full stop; `''` if it is unknown. Untrusted text. */
 type ErrorExplanation = {
-  readonly step: Step['name'] | null
+  readonly step: ErrorStep['name'] | null
   readonly cause: string
   readonly fixes: readonly Fix[]
 }
@@ -42,7 +42,7 @@ export function explainError(task: Task, cluster: Cluster, networks: Failure['ne
 }
 
 /** An error can name two steps: runc fails to start a container because a mount fails. The inner step comes first. */
-export const STEPS: readonly Step[] = [RUN, PLACEMENT, LOG_DRIVER, MOUNT, NETWORK, PULL, START, CREATE]
+export const STEPS: readonly ErrorStep[] = [RUN, PLACEMENT, LOG_DRIVER, MOUNT, NETWORK, PULL, START, CREATE]
 
 /** Limits the time of the patterns for an error that a broken node has made up. */
 const MAX_MATCHED_LENGTH = 2_000

@@ -6,7 +6,7 @@ import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 
 /** A step in the life of a task, with the errors that it can end with. */
-export type Step = {
+export type ErrorStep = {
   readonly name: 'placement' | 'network' | 'mount' | 'pull' | 'create' | 'log driver' | 'start' | 'run'
   /** The words by which an error names this step. No other step can explain such an error. */
   readonly marker: RegExp | null
@@ -56,7 +56,7 @@ export type Fix = {
 
 export const advise = (instruction: string): Fix => ({ instruction })
 
-export const updateService = (instruction: string, ...flags: ShellWord[]): Fix => ({ instruction, flags })
+export const fixWithFlags = (instruction: string, ...flags: ShellWord[]): Fix => ({ instruction, flags })
 
 /** A command for a shell on the task's node. `operands` may come from the cluster. */
 export const runOnNode = (node: string, purpose: string, command: string, ...operands: string[]): Fix => ({

@@ -3,19 +3,19 @@ import { hasSecretPart } from '../masking/masking.ts'
 import {
   advise,
   DISK_FULL,
+  type ErrorStep,
   type Failure,
   type Fix,
+  fixWithFlags,
   PLUGIN_MISSING,
   readEngineLog,
-  type Step,
-  updateService,
 } from './known-error.ts'
 
 /**
  * A log driver is part of the engine: it connects from the node, not from the networks of the container.
  * Source: moby/moby daemon/container/container.go (startLogging), daemon/logger
  */
-export const LOG_DRIVER: Step = {
+export const LOG_DRIVER: ErrorStep = {
   name: 'log driver',
   marker: /failed to initialize logging driver|logging plugin/,
   errors: [
@@ -103,7 +103,7 @@ function setLogOption({ service }: Failure, instruction: string, option: string,
         hasSecretPart(name, text) || URL_WITH_PATH.test(text) ? { maskedAfter: `${name}=` } : `${name}=${text}`,
     )
   const added = value === null ? [] : [typeof value === 'string' ? `${option}=${value}` : value]
-  return updateService(
+  return fixWithFlags(
     instruction,
     '--log-driver',
     driver.name,

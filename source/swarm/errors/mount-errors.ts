@@ -1,5 +1,5 @@
 import { explainReferenceReplacement, findReferenceInError } from '../cluster/removed-references.ts'
-import { advise, DISK_FULL, type Failure, type Fix, PLUGIN_MISSING, runOnNode, type Step } from './known-error.ts'
+import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, PLUGIN_MISSING, runOnNode } from './known-error.ts'
 
 /**
  * Volumes, bind mounts, secrets and configs. An engine mounts a volume when it creates the container if it copies files
@@ -7,7 +7,7 @@ import { advise, DISK_FULL, type Failure, type Fix, PLUGIN_MISSING, runOnNode, t
  * Source: moby/moby daemon/cluster/executor/container/validate.go, daemon/volume (local, mounts, drivers),
  * daemon/container_operations_unix.go; opencontainers/runc libcontainer/rootfs_linux.go
  */
-export const MOUNT: Step = {
+export const MOUNT: ErrorStep = {
   name: 'mount',
   marker:
     /error while mounting volume|failed to mount local volume|failed to populate volume|invalid (?:\w+ )?mount |volume plugin|VolumeDriver\.|^create [^\s/]+: |" to rootfs |: mount `|unable to get (?:secret|config) from/,

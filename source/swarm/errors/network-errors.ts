@@ -4,11 +4,11 @@ import type { Network } from '../snapshot/network.ts'
 import {
   advise,
   adviseRestart,
+  type ErrorStep,
   type Failure,
   PLUGIN_MISSING,
   restartEngine,
   runOnNode,
-  type Step,
 } from './known-error.ts'
 
 /**
@@ -16,7 +16,7 @@ import {
  * with an entry that the node already has.
  * Source: moby/moby daemon/cluster/executor/container/adapter.go, daemon/libnetwork (ipamapi, portallocator, drivers)
  */
-export const NETWORK: Step = {
+export const NETWORK: ErrorStep = {
   name: 'network',
   marker:
     /failed to set up container networking|sandbox join failed|on GW Network failed|external connectivity|failed to create endpoint|failed to allocate gateway/,

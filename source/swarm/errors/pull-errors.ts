@@ -1,7 +1,7 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { repositoryOf } from '../rules/images.ts'
 import { formatNodeName } from '../snapshot/task.ts'
-import { advise, DISK_FULL, type Failure, type Fix, runOnNode, type Step } from './known-error.ts'
+import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, runOnNode } from './known-error.ts'
 
 /**
  * Before Engine 29.7, every failed pull ends as `No such image`, and only the engine's log has the reason.
@@ -9,7 +9,7 @@ import { advise, DISK_FULL, type Failure, type Fix, runOnNode, type Step } from 
  * Source: moby/moby daemon/cluster/executor/container/controller.go (Prepare), daemon/containerd/image_pull.go,
  * daemon/containerd/registry_errors.go, daemon/internal/distribution/errors.go; containerd/containerd core/remotes/docker
  */
-export const PULL: Step = {
+export const PULL: ErrorStep = {
   name: 'pull',
   marker:
     /^unauthorized: |^authentication required - |failed to resolve reference|error from registry: |(?:Get|Head) "?https?:\/\/[^\s/]+\/v2\/|failed to (?:register|extract) layer|error pulling image|io\.containerd\.content\./,

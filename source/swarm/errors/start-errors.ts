@@ -3,12 +3,12 @@ import {
   advise,
   adviseRestart,
   DISK_FULL,
+  type ErrorStep,
   type Failure,
   type Fix,
+  fixWithFlags,
   readEngineLog,
   runOnNode,
-  type Step,
-  updateService,
 } from './known-error.ts'
 
 /**
@@ -17,7 +17,7 @@ import {
  * Source: opencontainers/runc libcontainer (process_linux.go, init_linux.go, configs/validate); containerd/containerd
  * core/runtime/v2, cmd/containerd-shim-runc-v2; moby/moby daemon/oci_linux.go, daemon/apparmor_default.go
  */
-export const START: Step = {
+export const START: ErrorStep = {
   name: 'start',
   marker: /OCI runtime \w+ failed|failed to (?:create|start) shim/,
   errors: [
@@ -88,7 +88,7 @@ export const START: Step = {
     {
       sentence: /sysctl ["`]([\w./-]+)["`] is not (?:in a separate kernel namespace|namespaced)/,
       cause: (_, name) => `The sysctl ${name} belongs to the whole machine, and a container can't set it`,
-      fixes: (_, name) => [updateService('Set it on the nodes, and remove it from the service', '--sysctl-rm', name)],
+      fixes: (_, name) => [fixWithFlags('Set it on the nodes, and remove it from the service', '--sysctl-rm', name)],
     },
     {
       sentence: /(?:error setting rlimit type \d+|setrlimit `\w+`): operation not permitted/i,

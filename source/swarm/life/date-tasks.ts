@@ -1,4 +1,4 @@
-import type { Change, Groups } from '../../basics/sorted-lists.ts'
+import type { Groups, ItemChange } from '../../basics/sorted-lists.ts'
 import { compareTexts } from '../../basics/text.ts'
 import { readService, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -42,7 +42,7 @@ export function* dateSlotsOf(
   outdated: Iterable<Task>,
   findService: (id: string) => Service | undefined,
   { tasksByNode, tasksByService }: GroupedTasks,
-): Generator<undefined, readonly Change<Task>[]> {
+): Generator<undefined, readonly ItemChange<Task>[]> {
   const changes: { readonly before: Task; readonly after: Task }[] = []
   let count = 0
   for (const [id, ofService] of Map.groupBy(outdated, ({ serviceId }) => serviceId)) {
@@ -79,7 +79,7 @@ const selectByIds = (tasks: readonly Task[], ids: ReadonlySet<string>): readonly
   ids.size === 0 ? [] : tasks.filter(({ id }) => ids.has(id))
 
 /** Whether a change of a service affects the times of its tasks. */
-export const affectsTimes = ({ before, after }: Change<Service>): boolean =>
+export const affectsTimes = ({ before, after }: ItemChange<Service>): boolean =>
   before === null ||
   after === null ||
   before.createdAt !== after.createdAt ||

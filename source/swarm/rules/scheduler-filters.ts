@@ -10,6 +10,7 @@ import {
 } from './cluster-volumes.ts'
 import { type PlacementNode, prepareConstraints } from './constraints.ts'
 import { countResourcesOfKind, type GenericResource } from './generic-resources.ts'
+import type { NodeAvailability } from './node-spec.ts'
 import { type Platform, supportsPlatform } from './platforms.ts'
 import { lacksPlugin, type Plugin } from './plugins.ts'
 
@@ -49,7 +50,7 @@ export type TaskClaims = Pick<TaskNeeds, 'hostPorts' | 'genericResources'> & { r
  */
 export type SchedulerView<N> = {
   readonly stateOf: (node: N) => 'unknown' | 'down' | 'ready' | 'disconnected'
-  readonly availabilityOf: (node: N) => 'active' | 'pause' | 'drain'
+  readonly availabilityOf: (node: N) => NodeAvailability
   /** Negative on an overbooked node. */
   readonly freeNanoCpusOf: (node: N) => number
   readonly freeMemoryBytesOf: (node: N) => number

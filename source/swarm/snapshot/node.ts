@@ -2,6 +2,7 @@ import { parseTime } from '../../basics/durations.ts'
 import type { ApiGenericResource, ApiNode, ApiResources } from '../api/node.ts'
 import type { NodeTopology } from '../rules/cluster-volumes.ts'
 import type { GenericResource } from '../rules/generic-resources.ts'
+import type { NodeAvailability, NodeRole } from '../rules/node-spec.ts'
 import type { Platform } from '../rules/platforms.ts'
 import type { Plugin } from '../rules/plugins.ts'
 import { removePort } from '../rules/subnets.ts'
@@ -38,8 +39,6 @@ export type Node = {
   readonly updatedAt: number
 }
 
-export type NodeRole = 'manager' | 'worker'
-export type NodeAvailability = 'active' | 'pause' | 'drain'
 export type NodeState = 'unknown' | 'down' | 'ready' | 'disconnected'
 
 export type ManagerStatus = {

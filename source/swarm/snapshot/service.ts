@@ -2,6 +2,7 @@ import { parseTime } from '../../basics/durations.ts'
 import type { Integer } from '../../basics/exact-json.ts'
 import { getField } from '../../basics/objects.ts'
 import type { ApiPort, ApiService, ApiServiceSpec } from '../api/service.ts'
+import { UPDATE_STATES, type UpdateState } from '../rules/update-states.ts'
 import { type Mount, readMounts } from './mount.ts'
 import { type Resources, readResources } from './node.ts'
 import { asCount, asLabels, asList, asMessage, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
@@ -22,7 +23,7 @@ export type Service = {
   readonly maxReplicasPerNode: number
   readonly reservation: Resources
   readonly restartCondition: 'none' | 'on-failure' | 'any'
-  readonly update: ServiceUpdate | null
+  readonly update: ServiceUpdateStatus | null
   /** True if the service has a previous spec. `update` can still be null: a change without an update resets it. */
   readonly hasPreviousSpec: boolean
   /** The unchanged specs, for comparison. They contain environment variables, so show them only through `diffSpecs`. */
@@ -52,21 +53,13 @@ export type ServiceMode =
   | { readonly kind: 'replicated-job'; readonly maxConcurrent: number; readonly totalCompletions: number }
   | { readonly kind: 'global-job' }
 
-export type ServiceUpdate = {
+export type ServiceUpdateStatus = {
   readonly state: UpdateState
   /** Milliseconds since 1970. `null` if it has not happened. */
   readonly startedAt: number | null
   readonly completedAt: number | null
   readonly message: string
 }
-
-export type UpdateState =
-  | 'updating'
-  | 'paused'
-  | 'completed'
-  | 'rollback_started'
-  | 'rollback_paused'
-  | 'rollback_completed'
 
 export type Port = {
   readonly protocol: string
@@ -126,7 +119,7 @@ function readMode(raw: ApiServiceSpec['Mode']): ServiceMode {
   return { kind: 'replicated', replicas: asCount(asObject(mode.Replicated).Replicas, 1) }
 }
 
-function readUpdate(raw: ApiService['UpdateStatus']): ServiceUpdate | null {
+function readUpdate(raw: ApiService['UpdateStatus']): ServiceUpdateStatus | null {
   const update = asObject(raw)
   const state = UPDATE_STATES.find(known => known === update.State)
   if (state === undefined) return null
@@ -137,15 +130,6 @@ function readUpdate(raw: ApiService['UpdateStatus']): ServiceUpdate | null {
     message: asMessage(update.Message),
   }
 }
-
-export const UPDATE_STATES: readonly UpdateState[] = [
-  'updating',
-  'paused',
-  'completed',
-  'rollback_started',
-  'rollback_paused',
-  'rollback_completed',
-]
 
 function readStatus(raw: ApiService['ServiceStatus']): Service['status'] {
   if (!isObject(raw)) return null

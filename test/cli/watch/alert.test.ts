@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { describeChange, formatAlert } from '../../../source/cli/watch/alert.ts'
-import type { Change } from '../../../source/cli/watch/follow-problems.ts'
+import type { ProblemChange } from '../../../source/cli/watch/follow-problems.ts'
 
 const NOON = Date.UTC(2026, 10, 21, 12)
 const source = { kind: 'engine', name: 'unix:///var/run/docker.sock' } as const
 
-const alertOf = ({ text = 'api has nothing running, 3 wanted', ...change }: Partial<Change> & { text?: string } = {}) =>
+const alertOf = ({
+  text = 'api has nothing running, 3 wanted',
+  ...change
+}: Partial<ProblemChange> & { text?: string } = {}) =>
   describeChange(
     {
       event: 'begin',

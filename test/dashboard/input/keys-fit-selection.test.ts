@@ -6,7 +6,7 @@ import { findActiveBinding } from '../../../source/dashboard/features/navigation
 import { listBarKeys } from '../../../source/dashboard/input/bar-keys.ts'
 import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import { pressKey } from '../../../source/dashboard/input/key-press.ts'
-import { runCommand } from '../../../source/dashboard/input/run-command.ts'
+import { runTypedCommand } from '../../../source/dashboard/input/run-command.ts'
 import { findSelectedTask } from '../../../source/dashboard/screens/selection.ts'
 import { currentView } from '../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
@@ -53,10 +53,14 @@ describe('on a screen without nodes and services', () => {
         noticeAfter(state, 'ctrl+d'),
         hasOwnRemoval ? /Use .*:remove/ : /^Ctrl\+D only removes nodes, services and stacks$/,
       )
-      assert.equal(runCommand(state, 'remove').state.swarm.operations.question, null)
+      assert.equal(runTypedCommand(state, 'remove').state.swarm.operations.question, null)
       assert.equal(noticeAfter(state, 't'), 'No service is selected here')
       for (const command of ['drain', 'demote', 'force', 'rollback', ...(hasOwnRemoval ? [] : ['remove'])]) {
-        assert.equal(runCommand(state, command).state.ui.navigation.notice?.text, 'Nothing is selected here', command)
+        assert.equal(
+          runTypedCommand(state, command).state.ui.navigation.notice?.text,
+          'Nothing is selected here',
+          command,
+        )
       }
     })
   }

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { dirname, join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import { SHELLS, type Shell } from '../../../source/cli/commands.ts'
+import { COMPLETION_SHELLS, type CompletionShell } from '../../../source/cli/commands.ts'
 import { swarmtop } from '../../helpers/built-program.ts'
 import { contextFiles, dockerConfig } from '../../helpers/docker-cli/docker-config.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
@@ -88,7 +88,7 @@ const NOT_IN_FISH: typeof TABLE = [
 ]
 
 /** Ctrl+G prints the line between two `|` and empties it. */
-const SETTINGS: Readonly<Record<Shell, string>> = {
+const SETTINGS: Readonly<Record<CompletionShell, string>> = {
   bash: `PS1='$'
 show() { printf '|%s|\\n' "$READLINE_LINE"; READLINE_LINE=; }
 bind -x '"\\C-g": show'
@@ -109,13 +109,13 @@ bind \\cg show
 
 const LINE = /\|(.*)\|\r?\n/
 
-const COMMANDS: Readonly<Record<Shell, readonly string[]>> = {
+const COMMANDS: Readonly<Record<CompletionShell, readonly string[]>> = {
   bash: ['bash', '--noprofile', '--rcfile', '.bashrc'],
   zsh: ['zsh'],
   fish: ['fish'],
 }
 
-const STARTUP_FILES: Readonly<Record<Shell, string>> = {
+const STARTUP_FILES: Readonly<Record<CompletionShell, string>> = {
   bash: '.bashrc',
   zsh: '.zshrc',
   fish: '.config/fish/config.fish',
@@ -130,15 +130,15 @@ const LOADED_FILES = {
   bash: { file: '.local/share/bash-completion/completions/swarmtop', startup: `. ${BASH_COMPLETION}` },
   zsh: { file: '.zfunc/_swarmtop', startup: 'fpath=(~/.zfunc $fpath)\nautoload -Uz compinit && compinit' },
   fish: { file: '.config/fish/completions/swarmtop.fish', startup: '' },
-} as const satisfies Readonly<Record<Shell, unknown>>
+} as const satisfies Readonly<Record<CompletionShell, unknown>>
 
-const AT_STARTUP: Readonly<Record<Shell, string>> = {
+const AT_STARTUP: Readonly<Record<CompletionShell, string>> = {
   bash: 'eval "$(swarmtop completion bash)"',
   zsh: 'eval "$(swarmtop completion zsh)"',
   fish: 'swarmtop completion fish | source',
 }
 
-for (const shell of SHELLS) {
+for (const shell of COMPLETION_SHELLS) {
   const skip = findCommand(shell) === null && process.env.SWARMTOP_LAB !== 'required' && `there is no ${shell} here`
   const cannotLoad = shell === 'bash' && BASH_COMPLETION === undefined && 'there is no bash-completion here'
 
@@ -172,7 +172,7 @@ for (const shell of ['zsh', 'fish'] as const) {
 }
 
 type Attempt = {
-  readonly shell: Shell
+  readonly shell: CompletionShell
   readonly home: string
   readonly startup: string
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { createSwarmBaseline, findChanges } from '../../../source/operations/maintenance/find-changes.ts'
+import { createSwarmBaseline, findChangesMeanwhile } from '../../../source/operations/maintenance/find-changes.ts'
 import { formatLockLabel, LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
 import { changeMaintainedNode, proposeMaintenance } from '../../../source/operations/maintenance/maintenance.ts'
 import { apiManager, apiNode, apiService, apiTasks, NOW, nodeIdOf } from '../../helpers/builders/api.ts'
@@ -17,7 +17,7 @@ describe('changes since the maintenance was stored', () => {
   const inHand = changeMaintainedNode(proposed, nodeIdOf('w1'), { step: 'in-hand', before: 'active' })
   const locked = { [LOCK_LABEL]: formatLockLabel(BY) }
   const changes = (w1: Partial<Parameters<typeof apiNode>[0]>, tasks = wellReading.tasks ?? []) =>
-    findChanges(
+    findChangesMeanwhile(
       { ...inHand, standing: createSwarmBaseline(clusterOf({ ...wellReading, tasks })) },
       clusterOf({
         ...wellReading,
@@ -62,7 +62,7 @@ describe('changes since the maintenance was stored', () => {
       tasks: [],
     })
     const maintenance = proposeMaintenance([nodeNamed(before, 'w3')], BY)
-    assert.deepEqual(findChanges({ ...maintenance, standing: createSwarmBaseline(before) }, after), [
+    assert.deepEqual(findChangesMeanwhile({ ...maintenance, standing: createSwarmBaseline(before) }, after), [
       'w4 is no longer in the swarm',
       'm1 is unreachable',
       'w1 is down',
@@ -71,7 +71,7 @@ describe('changes since the maintenance was stored', () => {
       'the service api was removed',
       'web: 0 of 1 running',
     ])
-    assert.deepEqual(findChanges(maintenance, after), [
+    assert.deepEqual(findChangesMeanwhile(maintenance, after), [
       'm1 is unreachable',
       'w1 is down',
       'db: 0 of 1 running',
@@ -80,7 +80,7 @@ describe('changes since the maintenance was stored', () => {
   })
 
   test('nodes have left the swarm', () => {
-    assert.deepEqual(findChanges(inHand, clusterOf({})), [
+    assert.deepEqual(findChangesMeanwhile(inHand, clusterOf({})), [
       'w1 is no longer in the swarm',
       'm2 is no longer in the swarm',
     ])

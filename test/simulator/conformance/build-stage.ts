@@ -2,15 +2,10 @@ import assert from 'node:assert/strict'
 import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
 import { createSimulator, type Simulator } from '../../../source/simulator/simulator.ts'
 import { DEFAULT_BEHAVIOUR, type ImageBehaviour } from '../../../source/simulator/state/images.ts'
-import type {
-  Node,
-  NodeAvailability,
-  NodeDescription,
-  NodeRole,
-  NodeStatus,
-} from '../../../source/simulator/state/objects.ts'
+import type { NodeDescription, NodeStatus, StoredNode } from '../../../source/simulator/state/objects.ts'
 import type { Swarm } from '../../../source/simulator/state/swarm.ts'
 import type { World } from '../../../source/simulator/state/world.ts'
+import type { NodeAvailability, NodeRole } from '../../../source/swarm/rules/node-spec.ts'
 import { driveSwarm, EPOCH_MS, emptyScenario, type SimulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { fillStore, type PresetService, type PresetTask } from './preset.ts'
 
@@ -51,7 +46,7 @@ export type StageContext = {
   /** The name of a node, or its ID if it has no name. */
   readonly nameOf: (nodeId: string) => string
   /** The nodes that join later, by name. */
-  readonly absent: ReadonlyMap<string, Node>
+  readonly absent: ReadonlyMap<string, StoredNode>
 }
 
 /** Only the stop takes time. */
@@ -116,8 +111,8 @@ function prepareNodes(
   world: World,
   swarm: Swarm,
   nodes: Readonly<Record<string, StageNode>>,
-): ReadonlyMap<string, Node> {
-  const absent = new Map<string, Node>()
+): ReadonlyMap<string, StoredNode> {
+  const absent = new Map<string, StoredNode>()
   for (const node of Object.values(swarm.nodes)) {
     const { hostname } = node.description
     const given = nodes[hostname]

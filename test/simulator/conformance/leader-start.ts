@@ -3,7 +3,7 @@ import { reportAllTasks } from '../../../source/simulator/agent/reports.ts'
 import { initialiseControllers } from '../../../source/simulator/leadership.ts'
 import type { Machine } from '../../../source/simulator/state/machine.ts'
 import { newLeaderMemory } from '../../../source/simulator/state/new-swarm.ts'
-import { hasReservations, type Task } from '../../../source/simulator/state/objects.ts'
+import { hasReservations, type StoredTask } from '../../../source/simulator/state/objects.ts'
 import { tasksOfNode } from '../../../source/simulator/state/store.ts'
 import type { Swarm } from '../../../source/simulator/state/swarm.ts'
 import { swarmOf, type World } from '../../../source/simulator/state/world.ts'
@@ -36,7 +36,7 @@ export function resumeAgent(world: World, machine: Machine): void {
  * Gives a task to its agent in the state that the store has. Tasks in the state `starting` are left out, so they never
  * become `running`.
  */
-export function giveTask(world: World, machine: Machine, task: Task): void {
+export function giveTask(world: World, machine: Machine, task: StoredTask): void {
   if (machine.tasks[task.id] !== undefined) applyAssignment(world, machine, task.id, task)
   else if (hasReservations(task) && task.status.state !== 'starting') restoreAgentTask(world, machine, task)
 }

@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict'
 import { convertServiceSpec } from '../../../source/simulator/control-api/convert-service.ts'
-import { type DesiredState, isJob, type Task, type UpdateStatus } from '../../../source/simulator/state/objects.ts'
+import {
+  type DesiredState,
+  hasJobMode,
+  type StoredTask,
+  type UpdateStatus,
+} from '../../../source/simulator/state/objects.ts'
 import { transact } from '../../../source/simulator/state/store.ts'
 import { TASK_STATES, type TaskState } from '../../../source/swarm/rules/task-states.ts'
 import type { StageContext } from './build-stage.ts'
@@ -54,7 +59,7 @@ function insertService({ world, swarm }: StageContext, name: string, preset: Pre
   const { specVersion = 0, iteration = 0, updateStatus = null, ...options } = preset
   const spec = convertServiceSpec(newSpec(name, options))
   assert.ok(spec.ok)
-  const job = isJob({ spec: spec.value }) ? { iteration, lastExecution: world.now } : null
+  const job = hasJobMode({ spec: spec.value }) ? { iteration, lastExecution: world.now } : null
   const fields = { specVersion, previous: null, updateStatus, job, ports: [], virtualIps: [] }
   const id = `${name}-`.padEnd(25, '0')
   transact(world, swarm, transaction => transaction.createService({ id, spec: spec.value, ...fields }))
@@ -62,7 +67,7 @@ function insertService({ world, swarm }: StageContext, name: string, preset: Pre
 
 const ROW = /^(?<service>[^.@ ]+)(\.(?<slot>\d+))?(@(?<node>\S+))? (?<desired>\w+)\/(?<state>\w+)$/
 
-function presetTask({ world, swarm, idOf }: StageContext, preset: PresetTask): Task {
+function presetTask({ world, swarm, idOf }: StageContext, preset: PresetTask): StoredTask {
   const given = typeof preset === 'string' ? { row: preset } : preset
   const parts = ROW.exec(given.row)?.groups
   assert.ok(parts, `Not a row of a task: ${given.row}`)

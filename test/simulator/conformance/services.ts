@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Service } from '../../../source/simulator/state/objects.ts'
+import type { StoredService } from '../../../source/simulator/state/objects.ts'
 import { tasksOfService } from '../../../source/simulator/state/store.ts'
 import type { ApiService } from '../../../source/swarm/api/service.ts'
 import type { Answer } from '../../helpers/simulated-swarm.ts'
@@ -8,7 +8,7 @@ import { changeSpec, newSpec, type ServiceOptions } from './service-spec.ts'
 
 /** Changes services through the API and reads their state. */
 export function services({ simulator, swarm, api, nameOf }: StageContext) {
-  const service = (name: string): Service => {
+  const service = (name: string): StoredService => {
     const found = Object.values(swarm.services).find(({ spec }) => spec.Name === name)
     assert.ok(found, `There is no service ${name}`)
     return found

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { compareNaturally } from '../../../source/basics/text.ts'
-import type { Task } from '../../../source/simulator/state/objects.ts'
+import type { StoredTask } from '../../../source/simulator/state/objects.ts'
 import type { TaskState } from '../../../source/swarm/rules/task-states.ts'
 import type { StageContext } from './build-stage.ts'
 
 /** Finds the tasks of services and formats them as rows, in the order of `docker service ps`. */
 export function taskRows({ swarm, nameOf }: StageContext) {
-  const tasks = (service: string): readonly Task[] =>
+  const tasks = (service: string): readonly StoredTask[] =>
     Object.values(swarm.tasks)
       .filter(({ serviceName }) => serviceName === service)
       .toReversed()
@@ -24,7 +24,7 @@ export function taskRows({ swarm, nameOf }: StageContext) {
     rows,
 
     /** The newest task at `web.1`, `web.1@n1` or `glb@n1`, optionally in the given state. */
-    findTask: (place: string, state?: TaskState): Task => {
+    findTask: (place: string, state?: TaskState): StoredTask => {
       const service = place.replace(/[.@].*$/, '')
       const found = tasks(service).find(
         task =>
@@ -47,11 +47,11 @@ export function taskRows({ swarm, nameOf }: StageContext) {
     },
   }
 
-  function rowOf(task: Task): string {
+  function rowOf(task: StoredTask): string {
     return `${placeOf(task)} ${capitalise(task.desiredState)}/${capitalise(task.status.state)}`
   }
 
-  function placeOf(task: Task): string {
+  function placeOf(task: StoredTask): string {
     const slot = task.isBound ? '' : `.${task.slot}`
     return `${task.serviceName}${slot}${task.nodeId === '' ? '' : `@${nameOf(task.nodeId)}`}`
   }

@@ -8,7 +8,7 @@ import { FAINT, type Look, QUIET, WARNING } from '../theme/theme.ts'
 import { asciiOf } from './ascii-strokes.ts'
 import type { ChartValues, CurveShape } from './blessed-charts.ts'
 import type { Charts } from './load-charts.ts'
-import { findAxisRow, type Scale, toDots, toShare, type ValueAxis } from './value-axis.ts'
+import { type AxisScale, findAxisRow, toDots, toShare, type ValueAxis } from './value-axis.ts'
 import { useCharts } from './with-charts.tsx'
 
 /** The numbers of one thing over time, with a look for each. */
@@ -56,7 +56,12 @@ export const Chart = memo(function Chart({ curve, shape, axis, axisWidth, marked
 const MIN_COLUMNS_PER_GUIDE = 6
 
 /** A curve in one row. */
-export function drawSmallGraph(charts: Charts, { isCoarse }: Typesetter, { values, looks }: Curve, scale: Scale): Row {
+export function drawSmallGraph(
+  charts: Charts,
+  { isCoarse }: Typesetter,
+  { values, looks }: Curve,
+  scale: AxisScale,
+): Row {
   const blocks = charts.drawSparkline(values.map(value => (value === null ? null : toShare(scale, value))))
   return joinCells(
     Array.from(blocks, (block, column) =>

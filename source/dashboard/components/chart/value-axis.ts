@@ -23,13 +23,13 @@ export const MILLISECONDS: Quantity = { steps: COUNT.steps, format: value => `${
 export const PER_SECOND: Quantity = { steps: COUNT.steps, format: value => `${value}/s` }
 
 /** The values at the bottom and at the top of a chart. */
-export type Scale = { readonly base: number; readonly top: number }
+export type AxisScale = { readonly base: number; readonly top: number }
 
 /** `labels`: one for each row from the top, `''` between round numbers. */
-export type ValueAxis = Scale & { readonly labels: readonly string[] }
+export type ValueAxis = AxisScale & { readonly labels: readonly string[] }
 
 /** An axis that has this scale between two round numbers. Those in between get labels if they are evenly spaced. */
-export function fitAxis(quantity: Quantity, rows: number, scale: Scale): ValueAxis {
+export function fitAxis(quantity: Quantity, rows: number, scale: AxisScale): ValueAxis {
   const { base, top, step } = roundScale(quantity, scale)
   const steps = Math.round((top - base) / step)
   const parts =
@@ -43,7 +43,7 @@ export function fitAxis(quantity: Quantity, rows: number, scale: Scale): ValueAx
 }
 
 /** The smallest scale that contains this one, and has round numbers at its ends and in its middle. */
-export function roundScale({ steps }: Quantity, { base, top }: Scale): Scale & { readonly step: number } {
+export function roundScale({ steps }: Quantity, { base, top }: AxisScale): AxisScale & { readonly step: number } {
   const countSteps = (step: number) => 2 * Math.max(1, Math.ceil((top / step - Math.floor(base / step)) / 2))
   const step = steps.find(one => countSteps(one) <= MAX_STEPS) ?? Math.max(...steps)
   const first = Math.floor(base / step)
@@ -56,7 +56,7 @@ const MAX_STEPS = 6
 export const DOTS_PER_ROW = 4
 
 /** The place of a value on a scale, from 0 to 1. */
-export const toShare = ({ base, top }: Scale, value: number): number =>
+export const toShare = ({ base, top }: AxisScale, value: number): number =>
   top > base ? Math.max(0, Math.min(1, (value - base) / (top - base))) : 0
 
 /** The height of a value in dots. The lowest dot is 0. */

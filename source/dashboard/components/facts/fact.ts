@@ -31,12 +31,15 @@ export type Fact = {
 }
 
 /** Text, a meter, or the sign of a task state. */
-export type FactPart = Span | Meter | { readonly state: TaskState }
+export type FactPart = Span | FactMeter | { readonly state: TaskState }
 
 /** A bar that is filled to a share from 0 to 1. */
-export type Meter = { readonly share: number; readonly look: Look }
+export type FactMeter = { readonly share: number; readonly look: Look }
 
-export const meter = (share: number, look: Look = PLAIN): Meter => ({ share: Math.min(1, Math.max(0, share)), look })
+export const meter = (share: number, look: Look = PLAIN): FactMeter => ({
+  share: Math.min(1, Math.max(0, share)),
+  look,
+})
 
 /** A heading within a page. */
 export const heading = (text: string, ...more: Row): Fact => ({

@@ -1,7 +1,7 @@
 import type { ThemeName } from '../../state/state.ts'
 
 /** The purpose of a text. The six series distinguish items of one kind and have no other meaning. */
-export type Role = Emphasis | Health | OldVersion | 'key' | 'badge' | Series
+export type Role = Emphasis | Health | OldVersion | 'key' | 'badge' | SeriesRole
 
 /** `faint` is for borders and the empty part of a meter, never for text. */
 type Emphasis = 'faint' | 'quiet' | 'plain' | 'strong'
@@ -9,7 +9,7 @@ type Health = 'good' | 'warning' | 'danger'
 /** The current version of a service is `good`. */
 type OldVersion = 'old' | 'older'
 
-export type Series = 'series-1' | 'series-2' | 'series-3' | 'series-4' | 'series-5' | 'series-6'
+export type SeriesRole = 'series-1' | 'series-2' | 'series-3' | 'series-4' | 'series-5' | 'series-6'
 
 /** How a terminal shows a role. `colour`: an index in its palette. Users choose the first 16 colours themselves. */
 export type Style = {

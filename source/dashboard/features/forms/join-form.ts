@@ -1,7 +1,7 @@
 import { explainManagerCount, toleranceWithNewMember } from '../../../operations/consequences/tolerance.ts'
 import { findJoinAddress, formatJoinCommand } from '../../../operations/membership/membership-change.ts'
 import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
-import type { NodeRole } from '../../../swarm/snapshot/node.ts'
+import type { NodeRole } from '../../../swarm/rules/node-spec.ts'
 import { readSwarmSettings } from '../../../swarm/snapshot/swarm-settings.ts'
 import { objectOf } from '../../screens/inspect/inspected-document.ts'
 import type { Action } from '../../state/action.ts'

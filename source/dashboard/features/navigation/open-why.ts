@@ -27,7 +27,7 @@ import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { NamedRef } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { NO_FILTER } from '../../state/filter.ts'
-import { currentView, type ScreenRef, screenOf, serviceIdOf } from '../../state/screen.ts'
+import { currentView, type ScreenRef, screenOf, serviceIdOfScreen } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf } from '../../state/task-history.ts'
 import { hasOtherScreen, push, selectProblemObject } from './views.ts'
@@ -105,7 +105,7 @@ export function openWhy(before: State): State {
     problemKind === 'service' ||
     focus === 'matrix' ||
     focus === 'doctor' ||
-    serviceIdOf(screen) !== null
+    serviceIdOfScreen(screen) !== null
   return service !== null && isOfService
     ? openWorstSlot(state, [service], formatNoProblems(service, cluster))
     : openWorstSlot(state, cluster.services, 'No problems in any service')

@@ -6,7 +6,7 @@ import { selectedId } from '../../screens/registry.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findShownNodeId, findShownService, listMarkedSubjects } from '../../screens/shown-service.ts'
 import { TASKS } from '../../screens/tasks/tasks.tsx'
-import { currentView, serviceIdOf } from '../../state/screen.ts'
+import { currentView, serviceIdOfScreen } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 
 /** The IDs of the nodes marked in the list in focus, else of the selected or shown node. */
@@ -17,7 +17,7 @@ export function targetNodes(state: State): readonly string[] {
 /** The same for services. In a list with the tasks of several services: the services of these tasks, each once. */
 export function targetServices(state: State): readonly string[] {
   const { focus, screen } = currentView(state)
-  if (focus === 'tasks' && serviceIdOf(screen) === null) return servicesOfTasks(state)
+  if (focus === 'tasks' && serviceIdOfScreen(screen) === null) return servicesOfTasks(state)
   const { service } = findShownService(state) ?? {}
   return markedOrShown(state, ['services', 'matrix'], idsOf(listMarkedSubjects(state), 'service'), service?.id ?? null)
 }

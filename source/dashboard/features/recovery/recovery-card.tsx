@@ -13,9 +13,12 @@ import { span } from '../../components/text/row.ts'
 import { GOOD, KEY, PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { measureLeaderlessMs } from '../../state/lost-quorum.ts'
 import { DETAILS, explainRecovery, type RecoveryDetail } from './explain-recovery.ts'
-import { type RecoveryCardContent as Content, type RecoveryChoice, selectedCardLine } from './recovery.ts'
+import { type RecoveryCardContent, type RecoveryChoice, selectedCardLine } from './recovery.ts'
 
-type Props<Kind = Content['kind']> = { readonly body: Area; readonly content: Content & { readonly kind: Kind } }
+type Props<Kind = RecoveryCardContent['kind']> = {
+  readonly body: Area
+  readonly content: RecoveryCardContent & { readonly kind: Kind }
+}
 
 /** The way back from a lost quorum, or the steps that remain after a new cluster was forced. */
 export function RecoveryCard({ body, content }: Props): ReactNode {

@@ -1,6 +1,6 @@
 import type { Fact } from '../../components/facts/fact.ts'
 import type { ScreenRef } from '../../state/screen.ts'
-import { serviceIdOf } from '../../state/screen.ts'
+import { serviceIdOfScreen } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { CONTEXTS, describeContext } from '../contexts/contexts.tsx'
 import { DOCTOR } from '../doctor/doctor.tsx'
@@ -83,7 +83,7 @@ function objectDetails(state: State, screen: ScreenRef | null | undefined): read
   if (screen == null || cluster === undefined) return []
   return screen.ref?.kind === 'node'
     ? nodeDetails(state, cluster.nodeById.get(screen.ref.id))
-    : serviceDetails(state, cluster.serviceById.get(serviceIdOf(screen) ?? ''))
+    : serviceDetails(state, cluster.serviceById.get(serviceIdOfScreen(screen) ?? ''))
 }
 
 /** `usedBy`: names of services. */

@@ -2,7 +2,7 @@ import { formatCount } from '../../../basics/text.ts'
 import type { LogSource } from '../../../swarm/api/references.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
-import { currentView, type LogSubject, serviceIdOf, type View } from '../../state/screen.ts'
+import { currentView, type LogSubject, serviceIdOfScreen, type View } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { selectedId } from '../registry.ts'
 import { findSelectedTask } from '../selection.ts'
@@ -48,7 +48,7 @@ function subjectOfMarks(cluster: Cluster, { focus, screen }: View, markedIds: re
       )
     case 'slots':
     case 'lanes': {
-      const service = cluster.serviceById.get(serviceIdOf(screen) ?? '')
+      const service = cluster.serviceById.get(serviceIdOfScreen(screen) ?? '')
       const slots = service?.slots.filter(({ key }) => markedIds.includes(key)) ?? []
       const sources = slots.flatMap(({ liveTask, tasks }) => [liveTask ?? tasks[0]].flatMap(task => task?.id ?? []))
       return createGroupSubject(formatCount(sources.length, 'slot'), sources.map(taskSource))
@@ -69,7 +69,7 @@ function subjectOfScreen(cluster: Cluster, { screen }: View): LogSubject | null 
   const { kind, ref } = screen
   if (kind === 'stack' && ref !== undefined) return ref
   if (kind === 'node' && ref !== undefined) return subjectOfNode(cluster, ref.id)
-  const serviceId = serviceIdOf(screen)
+  const serviceId = serviceIdOfScreen(screen)
   return serviceId === null ? null : { kind: 'service', id: serviceId }
 }
 

@@ -4,7 +4,7 @@ import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import { checkNode, checkQuorumWithoutNode } from '../../../operations/maintenance/check-node.ts'
-import { findChanges } from '../../../operations/maintenance/find-changes.ts'
+import { findChangesMeanwhile } from '../../../operations/maintenance/find-changes.ts'
 import { findForeignLock } from '../../../operations/maintenance/lock.ts'
 import {
   findCurrentNode,
@@ -354,7 +354,7 @@ function abortLines(
 }
 
 function changeLines({ swarm: { reading } }: State, maintenance: Maintenance): readonly MaintenanceLine[] {
-  const changes = reading === null ? [] : findChanges(maintenance, reading.cluster)
+  const changes = reading === null ? [] : findChangesMeanwhile(maintenance, reading.cluster)
   return changes.length === 0
     ? [line('plain', 'Nothing has changed since then')]
     : [

@@ -30,7 +30,7 @@ import {
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { hasFailed } from '../../../swarm/life/outcome.ts'
 import { stateRank } from '../../../swarm/rules/task-states.ts'
-import { isJob, type Service, type ServiceUpdate } from '../../../swarm/snapshot/service.ts'
+import { isJob, type Service, type ServiceUpdateStatus } from '../../../swarm/snapshot/service.ts'
 import type { UpdateSettings } from '../../../swarm/snapshot/service-settings.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import type { FactPart } from '../../components/facts/fact.ts'
@@ -132,7 +132,7 @@ function formatUpdatePace({ parallelism, delayMs, monitorMs, order }: UpdateSett
 function formatRemaining(
   slots: readonly SlotProgress[],
   { parallelism, delayMs, monitorMs }: UpdateSettings,
-  { startedAt }: ServiceUpdate,
+  { startedAt }: ServiceUpdateStatus,
   now: number,
 ): string {
   const monitorTime = formatDuration(delayMs >= monitorMs ? delayMs + SECOND_MS : monitorMs)

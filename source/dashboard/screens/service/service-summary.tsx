@@ -22,7 +22,7 @@ import {
   type UpdateDescription,
 } from '../../../swarm/cluster/updates.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
-import { type ServiceUpdate, stackOf } from '../../../swarm/snapshot/service.ts'
+import { type ServiceUpdateStatus, stackOf } from '../../../swarm/snapshot/service.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
@@ -117,7 +117,7 @@ function updateRow(entry: ClusterService, cluster: Cluster, state: State): Row {
   ]
 }
 
-function ageOfUpdate({ startedAt, completedAt }: ServiceUpdate, counts: string, now: number): string {
+function ageOfUpdate({ startedAt, completedAt }: ServiceUpdateStatus, counts: string, now: number): string {
   if (completedAt !== null) return `${counts && ','} ${formatDockerDuration(now - completedAt)} ago`
   return startedAt === null ? '' : `, started ${formatDockerDuration(now - startedAt)} ago`
 }

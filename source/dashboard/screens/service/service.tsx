@@ -4,7 +4,7 @@ import type { Area } from '../../components/area.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { NO_FILTER } from '../../state/filter.ts'
 import type { View } from '../../state/screen.ts'
-import { currentView, serviceIdOf } from '../../state/screen.ts'
+import { currentView, serviceIdOfScreen } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { factsDetail } from '../details/details.tsx'
 import { factsPanel } from '../panels/facts-panel.tsx'
@@ -79,7 +79,7 @@ function hasProgress(state: State): boolean {
 
 /** A service that is updating opens on its progress, and on its tasks again when the update is over. */
 function focusProgress(view: View, { swarm: { reading } }: State): View {
-  const service = reading?.cluster.serviceById.get(serviceIdOf(view.screen) ?? '')?.service
+  const service = reading?.cluster.serviceById.get(serviceIdOfScreen(view.screen) ?? '')?.service
   if (service === undefined || isJob(service) || isUpdating(service) === (view.focus === PROGRESS.name)) return view
   return { ...view, focus: isUpdating(service) ? PROGRESS.name : TASKS.name, filter: NO_FILTER }
 }

@@ -5,7 +5,7 @@ import { isSameData } from '../../../basics/objects.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
 import type { Curve } from '../../components/chart/chart.tsx'
 import { drawSmallGraph } from '../../components/chart/chart.tsx'
-import type { Scale } from '../../components/chart/value-axis.ts'
+import type { AxisScale } from '../../components/chart/value-axis.ts'
 import { useCharts, WithCharts } from '../../components/chart/with-charts.tsx'
 import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
@@ -137,7 +137,7 @@ function drawHeadings(
   return joinRows([nameWidth === 0 ? [] : fit([span(`NAME${markSort('name')}`, QUIET)], nameWidth), ...cells], GAP)
 }
 
-type Graph = { readonly label: Row; readonly curve: Curve; readonly scale: Scale }
+type Graph = { readonly label: Row; readonly curve: Curve; readonly scale: AxisScale }
 
 type GraphRowProps = {
   readonly name: string

@@ -2,7 +2,7 @@ import { formatDuration } from '../../../basics/durations.ts'
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import type { ChartValues, CurveShape } from '../../components/chart/blessed-charts.ts'
 import type { Curve } from '../../components/chart/chart.tsx'
-import type { Quantity, Scale } from '../../components/chart/value-axis.ts'
+import type { AxisScale, Quantity } from '../../components/chart/value-axis.ts'
 import type { Row, Span } from '../../components/text/row.ts'
 import type { Look } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
@@ -23,7 +23,7 @@ export type Series = {
   readonly shape: CurveShape
   readonly createCurve: (columns: number) => Curve
   /** The values that the axis must have, from those of the curve. Omitted: from 0 to above the highest. */
-  readonly widenScale?: (extent: Scale) => Scale
+  readonly widenScale?: (extent: AxisScale) => AxisScale
   /** Omitted if a peak has no meaning. */
   readonly formatPeak?: (value: number) => string
 }
@@ -55,13 +55,13 @@ export const colourValues = (values: ChartValues, findLook: (value: number) => L
 })
 
 /** The lowest and the highest number of a curve. Both are 0 if it has none. */
-export function measureExtent({ values, targets = [] }: Curve): Scale {
+export function measureExtent({ values, targets = [] }: Curve): AxisScale {
   const known = [...values, ...targets].filter(value => value !== null)
   const top = Math.max(0, ...known)
   return { base: Math.min(top, ...known), top }
 }
 
-export function findScale({ widenScale }: Series, curve: Curve): Scale {
+export function findScale({ widenScale }: Series, curve: Curve): AxisScale {
   const extent = measureExtent(curve)
   return widenScale?.(extent) ?? { base: 0, top: extent.top * HEADROOM }
 }

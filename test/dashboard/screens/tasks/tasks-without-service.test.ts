@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { currentView, serviceIdOf } from '../../../../source/dashboard/state/screen.ts'
+import { currentView, serviceIdOfScreen } from '../../../../source/dashboard/state/screen.ts'
 import { nodeIdOf } from '../../../helpers/builders/api.ts'
 import { REPORTED_SWARMS } from '../../../helpers/builders/reported-swarms.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
@@ -44,7 +44,8 @@ describe('a task without a service', () => {
         const { state } = selected().press(key)
         const view = currentView(state).screen
         const exists =
-          serviceIdOf(view) === null || state.swarm.reading?.cluster.serviceById.has(serviceIdOf(view) ?? '')
+          serviceIdOfScreen(view) === null ||
+          state.swarm.reading?.cluster.serviceById.has(serviceIdOfScreen(view) ?? '')
         assert.ok(exists, `${key} opens ${view.kind}`)
       }
     })

@@ -1,6 +1,6 @@
 import { memoize } from '../../../../basics/memoize.ts'
 import { isJsonObject } from '../../../../basics/objects.ts'
-import type { Change } from '../../../../basics/sorted-lists.ts'
+import type { ItemChange } from '../../../../basics/sorted-lists.ts'
 import type { RecordedService, RecordedServiceSpec, RecordedState, RecordedTask } from '../../../../recording/line.ts'
 import { applyPatch, type Patch } from '../../../../recording/patch.ts'
 import { EMPTY_RECORDED_STATE, RECORDED_RESOURCES, type RecordedResource } from '../../../../recording/record-state.ts'
@@ -174,7 +174,7 @@ const patchesByField = (patch: Patch): Readonly<Record<string, Patch>> => ('is' 
 
 const compareTasks = (before: readonly (Task | null)[], after: readonly (Task | null)[]): TaskDifference =>
   toTaskDifference(
-    before.flatMap((was, index): Change<Task> | [] => {
+    before.flatMap((was, index): ItemChange<Task> | [] => {
       const is = after[index] ?? null
       return was !== null ? { before: was, after: is } : is === null ? [] : { before: null, after: is }
     }),

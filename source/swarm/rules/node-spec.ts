@@ -1,0 +1,2 @@
+export type NodeRole = 'manager' | 'worker'
+export type NodeAvailability = 'active' | 'pause' | 'drain'
