@@ -10,14 +10,14 @@ import { formatOutputKinds, OUTPUT_KINDS } from '../demo/output-files.ts'
 import { DEFAULT_PIXEL_SETTINGS } from '../demo/pixels/picture-layout.ts'
 import { RenderFailed } from '../demo/render-failed.ts'
 import type { RenderOptions } from './parsed-command.ts'
-import type { RenderInput, RenderPlan } from './render-plan.ts'
+import type { PreparedRender, RenderInput } from './prepared-render.ts'
 import { formatRenderProgress, type ShowProgress } from './render-progress.ts'
 
 /** Reads the chosen part of a cast. Throws `RenderFailed` if the cast is damaged or too long. */
 export async function renderCast(
   options: RenderOptions,
   { bytes, outputs, createSpool, checkOutputs, showProgress }: RenderInput,
-): Promise<RenderPlan> {
+): Promise<PreparedRender> {
   const { file, showsKeys, fontSize, maxPauseMs } = options
   // A .cast output is refused, because a shortened copy would still contain all output before `--from`.
   if (outputs.length === 0 || outputs.some(({ kind }) => kind === 'cast')) {

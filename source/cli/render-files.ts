@@ -18,8 +18,8 @@ import { explainFileError } from '../files/file-error.ts'
 import { type FileStream, openFile } from '../files/open-file.ts'
 import { isNameTaken } from '../files/write-file.ts'
 import type { RenderOptions } from './parsed-command.ts'
+import type { OutputName, PreparedFile, PreparedRender, RenderError, RenderInput } from './prepared-render.ts'
 import { renderCast } from './render-cast.ts'
-import type { OutputName, PlannedFile, RenderError, RenderInput, RenderPlan } from './render-plan.ts'
 import { formatRenderProgress, type ShowProgress } from './render-progress.ts'
 import { renderTape } from './render-tape.ts'
 
@@ -52,10 +52,15 @@ export async function renderFiles(options: RenderOptions, target: RenderTarget):
     for (const output of names) throwIfUnwritable(output, await target.checkFile(output))
   }
   try {
-    const plan = await planFiles(options, { outputs, createSpool, checkOutputs, showProgress: target.showProgress })
-    if (!plan.ok) return plan
-    plan.notices.forEach(target.showNotice)
-    await saveFiles(plan.files, target)
+    const prepared = await prepareFiles(options, {
+      outputs,
+      createSpool,
+      checkOutputs,
+      showProgress: target.showProgress,
+    })
+    if (!prepared.ok) return prepared
+    prepared.notices.forEach(target.showNotice)
+    await saveFiles(prepared.files, target)
     return null
   } catch (error) {
     if (error instanceof RenderFailed) return { ok: false, errorKind: 'input', text: error.message }
@@ -73,7 +78,7 @@ function throwIfUnwritable({ file }: OutputName, reason: string | null): void {
   if (reason !== null) throw new RenderFailed(`Can't write ${file}: ${reason}`)
 }
 
-async function planFiles(options: RenderOptions, input: Omit<RenderInput, 'bytes'>): Promise<RenderPlan> {
+async function prepareFiles(options: RenderOptions, input: Omit<RenderInput, 'bytes'>): Promise<PreparedRender> {
   const { file, fromMs, toMs, speed, maxPauseMs } = options
   const kind = findOutputKind(file)
   if (kind !== null && hasPixels(kind))
@@ -113,12 +118,12 @@ async function openInput(file: string) {
 }
 
 async function saveFiles(
-  files: readonly PlannedFile[],
+  files: readonly PreparedFile[],
   { saveFile, showNotice, showProgress }: RenderTarget,
 ): Promise<void> {
   const missing = new Set<string>()
   const onMissingCharacter = (character: string) => void (missing.size < MAX_MISSING && missing.add(character))
-  const save = async (output: PlannedFile): Promise<PlannedFile> => {
+  const save = async (output: PreparedFile): Promise<PreparedFile> => {
     const { file, kind, demo } = output
     const { durationMs } = await measureCast(demo.cast)
     const onPlayed = (at: number): void =>

@@ -13,12 +13,12 @@ import type { VirtualTimeProgram } from '../demo/virtual-time-program.ts'
 import { readTextFile } from '../files/read-text-file.ts'
 import { isNameTaken } from '../files/write-file.ts'
 import type { RenderOptions } from './parsed-command.ts'
-import type { OutputName, PlannedFile, RenderError, RenderInput, RenderPlan } from './render-plan.ts'
+import type { OutputName, PreparedFile, PreparedRender, RenderError, RenderInput } from './prepared-render.ts'
 import { formatRenderProgress } from './render-progress.ts'
 import { readTapeStart } from './typed-command.ts'
 
 /** Runs a tape. The outputs of the command line replace its `Output` commands, but not its screenshots. */
-export async function renderTape(options: RenderOptions, input: RenderInput): Promise<RenderPlan> {
+export async function renderTape(options: RenderOptions, input: RenderInput): Promise<PreparedRender> {
   const { file } = options
   const { bytes, outputs, checkOutputs } = input
   const read = await readTape(file, bytes)
@@ -38,8 +38,8 @@ export async function renderTape(options: RenderOptions, input: RenderInput): Pr
   if (kinds.length === 0) return refuse([...notices, noOutput].join('\n'))
   await checkOutputs([...names, ...screenshots])
   const play = (size: TerminalSize) => runTape(tape, start.typedCommand, size, input)
-  const plan = await runInEachSize(tape, { names, kinds }, play)
-  return plan.ok ? { ...plan, notices: [...notices, ...plan.notices] } : plan
+  const prepared = await runInEachSize(tape, { names, kinds }, play)
+  return prepared.ok ? { ...prepared, notices: [...notices, ...prepared.notices] } : prepared
 }
 
 /** `kinds`: of all files, with the screenshots. */
@@ -47,7 +47,7 @@ async function runInEachSize(
   tape: Tape,
   { names, kinds }: { readonly names: readonly OutputName[]; readonly kinds: readonly OutputKind[] },
   play: (size: TerminalSize) => Promise<TapeRun | RenderError>,
-): Promise<RenderPlan> {
+): Promise<PreparedRender> {
   const { file } = tape
   const notices: string[] = []
   // `Width` and `Height` change the terminal only for GIF and PNG, so these can need a run of their own.
@@ -70,10 +70,10 @@ async function runInEachSize(
   const run = pixelRun !== null && kinds.every(hasPixels) ? pixelRun : await play(size)
   if (!run.ok) return run
 
-  const look = { settings: pixels.settings, stillFraction: tape.settings.stillFraction }
+  const appearance = { settings: pixels.settings, stillFraction: tape.settings.stillFraction }
   const files = [
-    ...listFiles(pixelRun ?? run, names, look).filter(({ kind }) => hasPixels(kind)),
-    ...listFiles(run, names, look).filter(({ kind }) => !hasPixels(kind)),
+    ...listFiles(pixelRun ?? run, names, appearance).filter(({ kind }) => hasPixels(kind)),
+    ...listFiles(run, names, appearance).filter(({ kind }) => !hasPixels(kind)),
   ]
   notices.push(...run.notices, ...(pixelRun?.notices ?? []))
   if (pixels.notice !== null && kinds.some(hasPixels)) notices.push(`${file}: ${pixels.notice}`)
@@ -110,15 +110,15 @@ async function runTape(
 function listFiles(
   { cast, lastScreen, screenshots }: TapeRun,
   names: readonly OutputName[],
-  look: Pick<Demo, 'settings' | 'stillFraction'>,
-): readonly PlannedFile[] {
-  const demo = { ...look, cast, readLastScreen: async () => lastScreen }
+  appearance: Pick<Demo, 'settings' | 'stillFraction'>,
+): readonly PreparedFile[] {
+  const demo = { ...appearance, cast, readLastScreen: async () => lastScreen }
   return [
     ...names.map(name => ({ ...name, demo })),
     ...screenshots.map(({ output, text, cast }) => ({
       ...output,
       isFromTape: true,
-      demo: { ...look, cast, readLastScreen: async () => text },
+      demo: { ...appearance, cast, readLastScreen: async () => text },
     })),
   ]
 }

@@ -52,14 +52,14 @@ async function printReport({ file, from, to }: ParsedCommand & { kind: 'report' 
 
 async function exportSource(command: ParsedCommand & { kind: 'export' }): Promise<void> {
   const removeSignalHandlers = exitOnSignals()
-  const { exportRecording, exportSnapshot } = await import('./run-export.ts')
+  const { exportRecording, exportMoment } = await import('./run-export.ts')
   if (command.source.kind === 'recording') process.exitCode = await exportRecording(command.source.file, command)
   else {
     const options = await loadOptions({ ...DEFAULT_OPTIONS, source: command.source })
     if (options === null) return
     const source = await openSource(command.source, findSource)
     if (source === null) return
-    process.exitCode = await exportSnapshot(command, options, source)
+    process.exitCode = await exportMoment(command, options, source)
   }
   removeSignalHandlers()
 }

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path'
 import { EXIT_CANNOT_CREATE, EXIT_INPUT, EXIT_NO_READING, EXIT_OK } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
+import { showFileProgress } from '../dashboard/runtime/file-progress.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
-import { showReadingProgress } from '../dashboard/runtime/reading-progress.ts'
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
 import { FILE_EXISTS } from '../files/file-error.ts'
 import { type AppendText, createFile, isNameTaken } from '../files/write-file.ts'
@@ -14,7 +14,7 @@ import { createRecordingScrubber, type RecordingScrubber } from '../recording/sc
 import type { LineHandler } from '../recording/segment-reader.ts'
 import { newTrustRootExpiringAt } from '../simulator/state/root-certificate.ts'
 import type { ParsedCommand } from './parsed-command.ts'
-import { takeSnapshot } from './take-snapshot.ts'
+import { recordMoment } from './record-moment.ts'
 
 export type Export = Pick<ParsedCommand & { kind: 'export' }, 'isScrubbed' | 'output'> & {
   /** How long to wait for a leader. */
@@ -22,7 +22,7 @@ export type Export = Pick<ParsedCommand & { kind: 'export' }, 'isScrubbed' | 'ou
 }
 
 /** Saves the current state of a swarm as a recording of one moment. Resolves with the exit code. */
-export async function exportSnapshot(
+export async function exportMoment(
   { isScrubbed, output, waitMs = MAX_ELECTION_MS }: Export,
   options: Options,
   source: Source,
@@ -31,7 +31,7 @@ export async function exportSnapshot(
     await source.close()
     return failToWrite(output, FILE_EXISTS)
   }
-  const taken = await takeSnapshot(options, source, waitMs)
+  const taken = await recordMoment(options, source, waitMs)
   if (!taken.ok) return fail(taken.text, EXIT_NO_READING)
   for (const notice of taken.notices) printError(notice)
   const scrub = isScrubbed ? createScrubber() : keepUnchanged
@@ -49,7 +49,7 @@ export async function exportRecording(file: string, { isScrubbed, output }: Expo
   if (await isNameTaken(output)) return failToWrite(output, FILE_EXISTS)
   const scrub = isScrubbed ? createScrubber() : keepUnchanged
   let errorText: string | null = null
-  const progress = showReadingProgress(file)
+  const progress = showFileProgress(file)
   const exitCode = await createOutput(output, async add => {
     const onLine: LineHandler = line => add(formatLine(scrub(maskTexts(line))))
     const read = await readRecording(file, onLine, { onProgress: progress.show }).finally(progress.end)

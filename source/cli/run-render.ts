@@ -6,8 +6,8 @@ import { checkReplaceable, replaceFile } from '../files/write-file.ts'
 import type { SaveCompileCache } from './compile-cache.ts'
 import { exitOnSignals } from './exit-process.ts'
 import type { RenderOptions } from './parsed-command.ts'
+import type { OutputName, RenderError } from './prepared-render.ts'
 import { isCastName, renderFiles } from './render-files.ts'
-import type { OutputName, RenderError } from './render-plan.ts'
 import { createProgressLine } from './render-progress.ts'
 
 const EXIT_CODES = { failed: EXIT_FAILED, usage: EXIT_USAGE, input: EXIT_INPUT } as const satisfies Record<

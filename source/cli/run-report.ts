@@ -1,6 +1,6 @@
 import { visibleText } from '../basics/visible-text.ts'
+import { showFileProgress } from '../dashboard/runtime/file-progress.ts'
 import { isHeapFull } from '../dashboard/runtime/limit-memory.ts'
-import { showReadingProgress } from '../dashboard/runtime/reading-progress.ts'
 import type { TimeZone } from '../dashboard/state/calendar.ts'
 import { openBufferedPipe } from '../files/buffered-pipe.ts'
 import { readRecording } from '../recording/read-recording.ts'
@@ -19,7 +19,7 @@ export async function runReport(
   { isMemoryShort = isHeapFull, checkEvery = 8 * 1024 * 1024 } = {},
 ): Promise<RunReport> {
   let notices: readonly string[] = []
-  const progress = showReadingProgress(file)
+  const progress = showFileProgress(file)
   const pipe = await openBufferedPipe(file)
   let passes = 0
   const readLines: ReadLines = async onLine => {

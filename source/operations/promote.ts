@@ -67,7 +67,7 @@ function explainPromotion(entry: ClusterNode, cluster: Cluster): readonly Conseq
   const before = toleranceNow(cluster.quorum)
   return [
     ...explainMovedManager(cluster),
-    ...explainStuckPromotion(entry, cluster),
+    ...explainBlockedPromotion(entry, cluster),
     ...(isUp ? [] : [warning('node-down', entry, `${name} is Down: it becomes a manager when it is back`)]),
     isUp ? guess(explainToleranceChange(before, after)) : info(`After that: ${formatToleranceChange(before, after)}`),
     ...explainManagerCount(after),
@@ -103,16 +103,16 @@ function explainMovedManager({ nodes, quorum }: Cluster): readonly Consequence[]
   ]
 }
 
-function explainStuckPromotion(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
-  const stuck = predictStuckPromotion(entry, cluster.quorum)
-  if (stuck === null) return []
+function explainBlockedPromotion(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
+  const blocked = predictBlockedPromotion(entry, cluster.quorum)
+  if (blocked === null) return []
   const { name, running } = entry
-  const managers = formatAlternatives(stuck.managers)
+  const managers = formatAlternatives(blocked.managers)
   const advice = `Bring ${managers} back first.`
-  if (!stuck.goesDown) {
+  if (!blocked.goesDown) {
     return [
       danger(
-        'stuck-promotion',
+        'blocked-promotion',
         entry,
         `This can fail without notice if ${name} joined through ${managers}, which is unreachable. ${advice}`,
       ),
@@ -122,7 +122,7 @@ function explainStuckPromotion(entry: ClusterNode, cluster: Cluster): readonly C
     running === 0 ? '' : `, and its ${formatCount(running, 'task')} ${running === 1 ? 'is' : 'are'} replaced elsewhere`
   return [
     danger(
-      'stuck-promotion',
+      'blocked-promotion',
       entry,
       `If ${name} joined through ${managers}, which is unreachable, it goes Down after a few seconds${tasks}. ${advice}`,
     ),
@@ -136,10 +136,10 @@ function explainStuckPromotion(entry: ClusterNode, cluster: Cluster): readonly C
  * Reachable. Engine 28 joins through another manager, but reports the state `error` until it is restarted.
  * Source: moby/swarmkit node/node.go (runManager); seen on engines 20.10 and 28.
  */
-type StuckPromotion = { readonly managers: readonly string[]; readonly goesDown: boolean }
+type BlockedPromotion = { readonly managers: readonly string[]; readonly goesDown: boolean }
 
 /** `null` if all managers are reachable. */
-function predictStuckPromotion({ node }: ClusterNode, quorum: Quorum): StuckPromotion | null {
+function predictBlockedPromotion({ node }: ClusterNode, quorum: Quorum): BlockedPromotion | null {
   // A manager answers at the address of an old entry if its machine has joined again as a manager.
   const managers = quorum.members
     .filter(({ canVote, successor }) => !canVote && findMember(quorum, successor?.nodeId ?? '') === undefined)
@@ -154,14 +154,14 @@ function predictStuckPromotion({ node }: ClusterNode, quorum: Quorum): StuckProm
  */
 function followPromotion(entry: ClusterNode, after: Cluster, elapsedMs: number): Progress {
   const { node, name } = entry
-  const stuck = predictStuckPromotion(entry, after.quorum)
-  const lost = stuck === null || node.manager !== null ? '' : formatAlternatives(stuck.managers)
+  const blocked = predictBlockedPromotion(entry, after.quorum)
+  const lost = blocked === null || node.manager !== null ? '' : formatAlternatives(blocked.managers)
   if (findMember(after.quorum, node.id)?.canVote) {
     const { members, reachable } = toleranceNow(after.quorum)
     return converged(
-      stuck === null || stuck.goesDown
+      blocked === null || blocked.goesDown
         ? { kind: 'managers', members, reachable }
-        : { kind: 'joined-in-doubt', members, reachable, node: name, waitsFor: stuck.managers },
+        : { kind: 'joined-in-doubt', members, reachable, node: name, waitsFor: blocked.managers },
     )
   }
   if (node.state === 'down') {

@@ -27,7 +27,7 @@ import {
   running,
   type WatchedOperation,
 } from './progress/progress.ts'
-import { describeSlot, formatSlotState, hasEnded, isStuck } from './progress/slot-state.ts'
+import { describeSlot, formatSlotState, hasEnded, isUnlikelyToRun } from './progress/slot-state.ts'
 import { danger, type Risk, warning } from './risks/risk.ts'
 import { formatPresentValues, parseCount } from './values/typed-value.ts'
 
@@ -194,7 +194,7 @@ function followScale({ replicas }: Scale, entry: ClusterService, watch: WatchedO
 const changedByOthers = (replicas: number): Progress => failed({ kind: 'replicas-changed', replicas })
 
 function formatReason(waiting: readonly Slot[], after: Cluster): string {
-  const first = waiting.find(isStuck) ?? waiting[0]
+  const first = waiting.find(isUnlikelyToRun) ?? waiting[0]
   const state = first === undefined ? null : describeSlot(first, after)
   return state === null ? '' : `, ${formatSlotState(state)}`
 }

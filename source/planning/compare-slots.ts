@@ -7,7 +7,6 @@ import {
   isTaskBefore,
   isTerminalTask,
   replicasOf,
-  type StoredService,
   type StoredTask,
   slotKey,
 } from '../simulator/state/objects.ts'
@@ -15,6 +14,7 @@ import { tasksOfSlot } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import { endsByItself } from '../swarm/cluster/service-kind.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
+import { isUpdatingState } from '../swarm/rules/update-states.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 import { avoidsCause } from './failure-causes.ts'
 import { findKindInCopy, hasFailedInCopy } from './service-kinds.ts'
@@ -130,7 +130,8 @@ export function findNewTask({ before, after }: ComparedSlot, { failures }: Simul
 function isCausedByOperations(slot: ComparedSlot, run: SimulationRun, baseline: SimulationRun | null): boolean {
   const { serviceId, sample, before, after } = slot
   const service = run.copy.initial.services[serviceId]
-  if (baseline === null || (hasSameTasks(before, slot.baseline) && !isUpdating(service))) return true
+  if (baseline === null || (hasSameTasks(before, slot.baseline) && !isUpdatingState(service?.updateStatus?.state)))
+    return true
   if (before.some(task => canStayOnNode(task, run.copy.initial) && !canStayOnNode(task, run.copy.swarm))) return true
   if (run.copy.swarm.services[serviceId] === undefined) return true
   if ([before, slot.baseline].every(tasks => tasks.every(isPending)) && !after.every(isPending)) return true
@@ -140,9 +141,6 @@ function isCausedByOperations(slot: ComparedSlot, run: SimulationRun, baseline: 
   if (lastTask === undefined || lastBaselineTask === undefined) return lastTask !== lastBaselineTask
   return !isSameSpec(lastTask.spec, lastBaselineTask.spec)
 }
-
-const isUpdating = (service: StoredService | undefined): boolean =>
-  service?.updateStatus?.state === 'updating' || service?.updateStatus?.state === 'rollback_started'
 
 /** Returns whether a task may stay on its node. */
 function canStayOnNode({ nodeId, spec }: StoredTask, { nodes }: Pick<Swarm, 'nodes'>): boolean {

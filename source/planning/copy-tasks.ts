@@ -97,7 +97,7 @@ function createOriginFinder(service: StoredService): (task: ApiTask) => TaskOrig
   const current = originOf(service.spec, SPEC_VERSION.current)
   const previous = service.previous === null ? null : originOf(service.previous.spec, SPEC_VERSION.previous)
   const { state } = service.updateStatus ?? {}
-  const isUpdating = state !== undefined && state !== 'completed' && state !== 'rollback_completed'
+  const isUpdateUnfinished = state !== undefined && state !== 'completed' && state !== 'rollback_completed'
   const originsBySpec = new Map<string, TaskOrigin>()
   return task => {
     const text = JSON.stringify(task.Spec ?? {})
@@ -111,11 +111,11 @@ function createOriginFinder(service: StoredService): (task: ApiTask) => TaskOrig
     if (isSameSpec(spec, current.spec)) return current
     if (previous !== null && isSameSpec(spec, previous.spec)) return previous
     // Some engines report fields in the template of a service that they leave out in its tasks.
-    if (!isUpdating && isSameSpec(withoutLeftOut(spec), withoutLeftOut(current.spec))) return current
+    if (!isUpdateUnfinished && isSameSpec(withoutLeftOut(spec), withoutLeftOut(current.spec))) return current
     return {
       spec,
       specVersion: SPEC_VERSION.other,
-      serviceSpec: isUpdating && previous ? previous.serviceSpec : current.serviceSpec,
+      serviceSpec: isUpdateUnfinished && previous ? previous.serviceSpec : current.serviceSpec,
     }
   }
 }

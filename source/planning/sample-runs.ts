@@ -34,7 +34,7 @@ export function sampleRuns<Run extends SimulationRun>(
 }
 
 /**
- * An update can get stuck at a task without a suitable node. How many tasks it has replaced until then is random, so
+ * An update can stop at a task without a suitable node. How many tasks it has replaced until then is random, so
  * the plan shows the run that replaced most.
  */
 function countNewTasks({ copy }: SimulationRun): number {

@@ -61,13 +61,13 @@ export function simulateOperations(
     if (!isStable || refused.length > 0) break
     const isLast = requested === operations.at(-1)
     const operation = identifyNewService(requested, copy)
-    const stuckBefore = isLast || blocked !== null ? null : findUnplacedSlots(swarm)
+    const unplacedBefore = isLast || blocked !== null ? null : findUnplacedSlots(swarm)
     const outcome = performOnSimulator(simulator, copy, operation)
     isAnswered = outcome !== null
     if (outcome === null) break
     if (outcome.kind === 'refused') refused.push({ operation: requested, detail: outcome.detail })
     else isStable = advanceUntilStable(isLast ? STABLE_MS : NEXT_OPERATION_DELAY_MS)
-    if (stuckBefore !== null) blocked ??= findBlock(operation, stuckBefore, findUnplacedSlots(swarm))
+    if (unplacedBefore !== null) blocked ??= findBlock(operation, unplacedBefore, findUnplacedSlots(swarm))
     trial.recordTolerance(toleranceAfter(operation, copy))
   }
   simulator.advance(Math.max(world.now, untilMs))
@@ -112,10 +112,10 @@ function isAffected({ swarm }: SwarmCopy, operation: Operation, serviceId: strin
  * Returns what keeps the next operation waiting. The dashboard sees a drain or a change of a service finish only when
  * the tasks run.
  */
-function findBlock(operation: Operation, before: StuckSlots, after: StuckSlots): PlannedBlock | null {
+function findBlock(operation: Operation, before: UnplacedSlots, after: UnplacedSlots): PlannedBlock | null {
   if (operation.kind !== 'drain' && !('serviceId' in operation)) return null
   const services = [...after].flatMap(([slot, service]) => (before.has(slot) ? [] : [service]))
   return services.length === 0 ? null : { operation, services: [...new Set(services)] }
 }
 
-type StuckSlots = ReturnType<typeof findUnplacedSlots>
+type UnplacedSlots = ReturnType<typeof findUnplacedSlots>

@@ -66,7 +66,10 @@ export function isServiceSettled(swarm: Swarm, serviceId: string, failures: Slot
   const tasks = tasksOfService(swarm, serviceId)
   if (update !== undefined) {
     const awaited = Object.keys(update.awaitedTasks).map(id => swarm.tasks[id])
-    return awaited.length === update.busyWorkers && awaited.every(task => task !== undefined && isStuck(swarm, task))
+    return (
+      awaited.length === update.busyWorkers &&
+      awaited.every(task => task !== undefined && lacksNodeOrNetwork(swarm, task))
+    )
   }
   const isTimer = findKindInCopy(swarm, serviceId) === 'timer'
   return tasks.every(task => isTaskSettled(swarm, task, failures) || (isTimer && isLaterRun(swarm, task)))
@@ -83,13 +86,13 @@ function isLaterRun(swarm: Swarm, task: StoredTask): boolean {
 function isTaskSettled(swarm: Swarm, task: StoredTask, failures: SlotFailures): boolean {
   if (!isLiveTask(task)) return isTerminalTask(task) || isTaskBefore(task, 'assigned') || isNodeUnavailable(swarm, task)
   if (isCrashLooping(failures, task)) return true
-  return task.status.state === 'running' || task.status.state === 'complete' || isStuck(swarm, task)
+  return task.status.state === 'running' || task.status.state === 'complete' || lacksNodeOrNetwork(swarm, task)
 }
 
 const isNodeUnavailable = (swarm: Swarm, task: StoredTask): boolean =>
   swarm.nodes[task.nodeId]?.status.state !== 'ready'
 
-function isStuck(swarm: Swarm, task: StoredTask): boolean {
+function lacksNodeOrNetwork(swarm: Swarm, task: StoredTask): boolean {
   const { status, spec } = task
   if (status.state !== 'new') return status.state === 'pending' && status.error !== ''
   const hasRemovedNetwork = (spec.Networks ?? []).some(({ Target = '' }) => !Object.hasOwn(swarm.networks, Target))
@@ -100,7 +103,7 @@ function isStuck(swarm: Swarm, task: StoredTask): boolean {
 export const findUnplacedSlots = (swarm: Swarm): ReadonlyMap<string, string> =>
   new Map(
     Object.values(swarm.tasks)
-      .filter(task => isLiveTask(task) && isStuck(swarm, task))
+      .filter(task => isLiveTask(task) && lacksNodeOrNetwork(swarm, task))
       .map(task => [slotKey(task), task.serviceName]),
   )
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { mock, type TestContext, test } from 'node:test'
 import { resolveOptions } from '../../source/cli/resolve-options.ts'
-import { exportRecording, exportSnapshot } from '../../source/cli/run-export.ts'
+import { exportMoment, exportRecording } from '../../source/cli/run-export.ts'
 import { findSource } from '../../source/dashboard/runtime/find-source.ts'
 import { DEFAULT_PREFERENCES } from '../../source/dashboard/state/initial-state.ts'
 import { readRootCertificates } from '../../source/swarm/snapshot/swarm-settings.ts'
@@ -60,7 +60,7 @@ async function exportFrom(
   const found = await findSource(source)
   assert.ok(found.ok)
   const named = name === undefined ? found.source : { ...found.source, name }
-  return exportSnapshot({ isScrubbed, output }, options, named)
+  return exportMoment({ isScrubbed, output }, options, named)
 }
 
 test('a snapshot is a recording with one reading, and only its owner can open it', async context => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findRoomElsewhere } from '../../source/operations/consequences/open-nodes.ts'
 import { gracefulDrain } from '../../source/operations/questions/graceful-drain.ts'
-import { planRebalance } from '../../source/operations/rebalance/plan-rebalance.ts'
+import { suggestRebalance } from '../../source/operations/rebalance/suggest-rebalance.ts'
 import { apiManager, apiNode, apiService, apiTask } from '../helpers/builders/api.ts'
 import { clusterOf, reportAdvice } from '../helpers/builders/cluster.ts'
 import { withDescription } from '../helpers/builders/placement.ts'
@@ -60,7 +60,7 @@ test('other nodes have room for as many tasks as they have volumes, unless the t
 test('the rebalance does not suggest a service with cluster volumes', () => {
   const { cluster } = swarmWith([volume('v1', 'all', '', 'multi')], ['v1', 'v1', 'v1'])
   assert.deepEqual(
-    planRebalance(cluster).rows.map(({ isChosen, eligibility }) => [isChosen, eligibility.kind]),
+    suggestRebalance(cluster).rows.map(({ isChosen, eligibility }) => [isChosen, eligibility.kind]),
     [[false, 'unless-chosen']],
   )
 })

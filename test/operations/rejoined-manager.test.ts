@@ -5,7 +5,7 @@ import { explainDemotion } from '../../source/operations/demote.ts'
 import { checkQuorumWithoutNode } from '../../source/operations/maintenance/check-node.ts'
 import { askBeforeFault } from '../../source/operations/questions/quorum-questions.ts'
 import { judgeCluster } from '../../source/operations/remedies/judge-cluster.ts'
-import { planRecovery } from '../../source/swarm/cluster/recovery.ts'
+import { suggestRecovery } from '../../source/swarm/cluster/recovery.ts'
 import { clusterOf, nodeNamed, reportAdvice, verdictOf } from '../helpers/builders/cluster.ts'
 import { appWith } from '../helpers/dashboard/app.ts'
 import { checkAdvice, refusalOf } from '../helpers/operations/check-advice.ts'
@@ -131,7 +131,7 @@ test('a fault on the old entry hits the working manager, so it needs a confirmat
 
 test('the recovery does not wait for the old entry', () => {
   const { cluster, current } = rejoin()
-  const { missing, neededCount } = planRecovery(cluster)
+  const { missing, neededCount } = suggestRecovery(cluster)
   assert.deepEqual([missing.map(({ name }) => name), neededCount], [['node2', current.name], 2])
 })
 

@@ -9,7 +9,7 @@ import { SCENARIO_NAMES } from '../../simulator/scenarios/names.ts'
 import type { Simulator } from '../../simulator/simulator.ts'
 import type { Scenario } from '../../simulator/state/scenario.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
-import { showReadingProgress } from './reading-progress.ts'
+import { showFileProgress } from './file-progress.ts'
 
 export type LoadedScenario =
   | { readonly ok: true; readonly scenario: Scenario }
@@ -118,7 +118,7 @@ async function startFromRecording(file: string, pipe: BufferedPipe | null): Prom
     import('../../planning/simulate-recorded-swarm.ts'),
     import('./initial-swarm.ts'),
   ])
-  const progress = showReadingProgress(file)
+  const progress = showFileProgress(file)
   const found = await readLastMoment(file, { pipe, onProgress: progress.show }).finally(progress.end)
   if (!found.ok) return { ok: false, text: found.text, isUsage: false }
   for (const notice of found.notices) progress.print(notice)

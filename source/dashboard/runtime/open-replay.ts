@@ -12,11 +12,11 @@ import type { State } from '../state/state.ts'
 import { DASHBOARD_LOGIC } from '../update.ts'
 import type { Connection } from './connect.ts'
 import type { Engines } from './engines.ts'
+import { showFileProgress } from './file-progress.ts'
 import { isHeapFull, maxHeapBytes, measureHeapUse } from './limit-memory.ts'
 import type { Options } from './options.ts'
 import { createPerform } from './perform.ts'
 import { startProgram } from './program.ts'
-import { showReadingProgress } from './reading-progress.ts'
 import type { TerminalPort } from './terminal-port.ts'
 
 /** A recording that has been loaded. */
@@ -36,7 +36,7 @@ export type OpenedReplay =
 
 /** Loads a recording and shows the progress on standard error. */
 export async function openReplay(file: string): Promise<OpenedReplay> {
-  const progress = showReadingProgress(file)
+  const progress = showFileProgress(file)
   const printedNotices = new Set<string>()
   const loaded = await loadTimeline(file, {
     memory: { maxBytes: maxHeapBytes(), measureUse: measureHeapUse, isAlmostFull: isHeapFull },

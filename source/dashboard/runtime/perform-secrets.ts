@@ -7,7 +7,7 @@ import type { Engine } from '../../engine/engine.ts'
 import { explainFileError, IS_A_FOLDER } from '../../files/file-error.ts'
 import { readWholeFile } from '../../files/read-text-file.ts'
 import { checkContentSize, type SecretContent, toSecretContent } from '../../operations/secrets/create-secret.ts'
-import type { Rotation } from '../../operations/secrets/plan-rotation.ts'
+import type { Rotation } from '../../operations/secrets/prepare-rotation.ts'
 import {
   findListedSecret,
   findSecretVersions,

@@ -4,6 +4,7 @@ import { definitionOf } from '../../operations/operation.ts'
 import type { RecordedEntry } from '../../recording/entry.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { normaliseError } from '../../swarm/cluster/failures.ts'
+import { isUpdatingState } from '../../swarm/rules/update-states.ts'
 import { serviceOfTaskName } from './journal-text.ts'
 import type { JournalEntry, RepeatedFailure } from './observations.ts'
 
@@ -171,7 +172,7 @@ function isChangeOfService(entry: JournalEntry, service: string): boolean {
  * a hundred entries.
  */
 function isServiceChange(happening: SwarmEvent): boolean {
-  if (happening.kind === 'update-changed') return happening.to === 'updating' || happening.to === 'rollback_started'
+  if (happening.kind === 'update-changed') return isUpdatingState(happening.to)
   return happening.kind === 'service-scaled' || happening.kind === 'service-image-changed'
 }
 

@@ -1,4 +1,4 @@
-import type { RebalanceChoice } from '../../operations/rebalance/plan-rebalance.ts'
+import type { RebalanceChoice } from '../../operations/rebalance/suggest-rebalance.ts'
 import type { LogSource, ObjectKind, Ref, RefKind } from '../../swarm/api/references.ts'
 import { type Filter, NO_FILTER } from './filter.ts'
 

@@ -1,6 +1,6 @@
 import type { OperationOf } from '../../operations/operation.ts'
 import type { SecretContent } from '../../operations/secrets/create-secret.ts'
-import type { Rotation } from '../../operations/secrets/plan-rotation.ts'
+import type { Rotation } from '../../operations/secrets/prepare-rotation.ts'
 import type { SecretVersions } from '../../operations/secrets/secret-versions.ts'
 import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
 

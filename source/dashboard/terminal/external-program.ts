@@ -51,7 +51,7 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
     isOpen = true
     try {
       await suspendTerminal(async () => {
-        await stopReading(process.stdin)
+        await releaseInput(process.stdin)
         await waitForOutput()
         if (!closed.signal.aborted) result = await work()
         await waitForSignals()
@@ -218,7 +218,7 @@ const waitForOutput = (): Promise<unknown> => new Promise(resolve => process.std
  * Ink has stopped listening for keys, but Node continues to read standard input until the flowing stream is paused. It
  * would take the first key from the other program.
  */
-async function stopReading(stdin: NodeJS.ReadStream): Promise<void> {
+async function releaseInput(stdin: NodeJS.ReadStream): Promise<void> {
   // The stream handles the removal of its last listener in the next turn of the event loop. Only then can it flow.
   await setImmediate()
   stdin.resume()

@@ -1,6 +1,6 @@
 import type { Clock } from '../../basics/clock.ts'
 import { isSameList } from '../../basics/objects.ts'
-import { isUpdating } from '../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../swarm/cluster/update-progress.ts'
 import { loadCharts, loadedCharts } from '../components/chart/load-charts.ts'
 import { isOperating } from '../features/connection/reading-scope.ts'
 import { layoutDashboard } from '../frame/layout-dashboard.ts'
@@ -112,7 +112,7 @@ function isCalm(state: State): boolean {
   if (reading === null || simulation !== null || state.past !== null || isOperating(state)) return false
   return (
     problemsOf(state).size === 0 &&
-    reading.cluster.services.every(({ service, isBelowTarget }) => !isBelowTarget && !isUpdating(service))
+    reading.cluster.services.every(({ service, isBelowTarget }) => !isBelowTarget && !hasUnfinishedUpdate(service))
   )
 }
 

@@ -6,6 +6,7 @@ import type { ApiInfo, ApiReading } from '../../swarm/api/info.ts'
 import type { ApiService } from '../../swarm/api/service.ts'
 import type { ApiTask } from '../../swarm/api/task.ts'
 import { findPeriodMs } from '../../swarm/connection/reading-periods.ts'
+import { isUpdatingState } from '../../swarm/rules/update-states.ts'
 import { asNumber, asText } from '../../swarm/snapshot/read-field.ts'
 import type { NamedObjects } from './event-inbox.ts'
 import {
@@ -167,5 +168,5 @@ const selectWaiting = memoize((tasks: readonly ApiTask[]): readonly ApiTask[] =>
 
 /** An update replaces tasks without an event and without a restart delay. */
 const listUpdatingIds = memoize((services: readonly ApiService[]): readonly string[] =>
-  services.filter(({ UpdateStatus }) => ['updating', 'rollback_started'].includes(UpdateStatus?.State ?? '')).map(idOf),
+  services.filter(({ UpdateStatus }) => isUpdatingState(UpdateStatus?.State)).map(idOf),
 )

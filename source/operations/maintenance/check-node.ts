@@ -8,7 +8,7 @@ import { explainMissingVote } from '../consequences/engine-restart.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { formatTolerance, toleranceNow, toleranceWithoutHosts } from '../consequences/tolerance.ts'
 import type { Plan } from '../plan/plan.ts'
-import { isStuck } from '../progress/slot-state.ts'
+import { isUnlikelyToRun } from '../progress/slot-state.ts'
 import { explainNewerManager, explainOldApiVersion } from '../questions/api-version-consequences.ts'
 import { gracefulDrain } from '../questions/graceful-drain.ts'
 import { findRisks } from '../risks/find-risks.ts'
@@ -127,7 +127,7 @@ function checkServices(entry: ClusterNode, cluster: Cluster): NodeCheck {
     ({ isBelowTarget }) => isBelowTarget,
   )
   if (short.length === 0) return { kind: 'services', verdict: 'good', text: 'Services on this node are complete' }
-  const isStarting = short.every(({ slots }) => !slots.some(isStuck))
+  const isStarting = short.every(({ slots }) => !slots.some(isUnlikelyToRun))
   const names = short.map(({ service, running, desired }) => `${service.name} ${running}/${desired}`)
   return { kind: 'services', verdict: isStarting ? 'waits' : 'bad', text: `Below target: ${formatNames(names)}` }
 }

@@ -91,7 +91,7 @@ function listServiceChanges(standing: SwarmBaseline | undefined, cluster: Cluste
   ]
 }
 
-/** Creates the baseline that `findChanges` compares with later. */
+/** Creates the baseline that `findChangesMeanwhile` compares with later. */
 export const createSwarmBaseline = ({ nodes, services }: Cluster): SwarmBaseline => ({
   nodes: nodes.map(entry => ({
     nodeId: entry.node.id,

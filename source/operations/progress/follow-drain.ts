@@ -7,7 +7,7 @@ import { findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tas
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import type { ResultDetail } from './result-detail.ts'
-import { describeSlot, formatSlotState, hasEnded, isStuck } from './slot-state.ts'
+import { describeSlot, formatSlotState, hasEnded, isUnlikelyToRun } from './slot-state.ts'
 
 /**
  * A drain has converged when only tasks of jobs and next runs of timers are left on the node, and every slot that ran
@@ -41,7 +41,7 @@ type Wait = { readonly text: string; readonly urgency: number; readonly state: S
 
 /** The values of `urgency`. */
 const NEEDS_TIME = 0
-const STUCK = 1
+const UNLIKELY_TO_RUN = 1
 const ENDED = 2
 
 function findRemainingTasks(entry: ClusterNode, after: Cluster): readonly Task[] {
@@ -61,7 +61,13 @@ function findStoppedSlot(task: Task, after: Cluster): readonly Wait[] {
   const slot = slotOf(task, after)
   const state = slot === undefined ? null : describeSlot(slot, after)
   if (slot === undefined || state === null || task.state !== 'running') return []
-  return [{ text: formatSlotState(state), urgency: hasEnded(slot) ? ENDED : isStuck(slot) ? STUCK : NEEDS_TIME, state }]
+  return [
+    {
+      text: formatSlotState(state),
+      urgency: hasEnded(slot) ? ENDED : isUnlikelyToRun(slot) ? UNLIKELY_TO_RUN : NEEDS_TIME,
+      state,
+    },
+  ]
 }
 
 /** The tasks at the time of the request, and those that started on the node before the drain took effect. */

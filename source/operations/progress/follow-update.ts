@@ -11,7 +11,7 @@ import type { Task } from '../../swarm/snapshot/task.ts'
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import { formatReplaced } from './result-detail.ts'
-import { describeSlot, formatSlotState, isStuck } from './slot-state.ts'
+import { describeSlot, formatSlotState, isUnlikelyToRun } from './slot-state.ts'
 
 /** The update to follow. */
 type RequestedUpdate = {
@@ -78,7 +78,7 @@ export function mayPauseBeHarmless(entry: ClusterService, after: Cluster): boole
   if (kind === 'server' || cause.state !== 'complete') return false
   const isUnderWay = ({ liveTask, idleReason }: Slot): boolean =>
     idleReason === null && liveTask !== null && liveTask.createdAt >= (service.update?.startedAt ?? 0)
-  return slots.some(isUnderWay) && !slots.some(isStuck)
+  return slots.some(isUnderWay) && !slots.some(isUnlikelyToRun)
 }
 
 /** Whether the tasks of the reading show what has followed from the last change of the service. */
@@ -174,8 +174,8 @@ function followCompletedUpdate(
   if (replacement.open.length === 0) return reportReplaced(replacement)
   if (after.snapshot.takenAt - (update.completedAt ?? 0) < SETTLES_MS)
     return reportReplacing(replacement, after, requested)
-  const stuck = replacement.open.find(slot => isStuck(slot) && !isRetried(slot, update))
-  const slot = stuck === undefined ? null : describeSlot(stuck, after)
+  const obstacle = replacement.open.find(slot => isUnlikelyToRun(slot) && !isRetried(slot, update))
+  const slot = obstacle === undefined ? null : describeSlot(obstacle, after)
   return slot === null
     ? reportReplacing(replacement, after, requested)
     : failed({ kind: 'update-incomplete', isRollback: requested.isRollback, slot })
@@ -208,7 +208,7 @@ export function describeReplaced(
 
 /** In a start-first update the old task still runs while the new one is blocked. `null`: no slot is being replaced. */
 function findBlockedSlot({ open }: Replacement, after: Cluster, { isNew }: RequestedUpdate): SlotState | null {
-  const slots = open.toSorted((a, b) => Number(isStuck(b)) - Number(isStuck(a)))
+  const slots = open.toSorted((a, b) => Number(isUnlikelyToRun(b)) - Number(isUnlikelyToRun(a)))
   for (const slot of slots) {
     const state = describeSlot(slot, after) ?? stateOfNewTask(slot, after, isNew)
     if (state !== null) return state
@@ -228,8 +228,8 @@ export function followJob({ service, slots, desired }: ClusterService, after: Cl
   const isDone = (task: Task) => task.jobIteration === service.jobIteration && task.state === 'complete'
   const done = slots.filter(({ tasks }) => tasks.some(isDone)).length
   if (done >= desired) return converged({ kind: 'job-completed', done, desired })
-  const stuck = slots.find(isStuck)
-  const state = stuck === undefined ? null : describeSlot(stuck, after)
+  const obstacle = slots.find(isUnlikelyToRun)
+  const state = obstacle === undefined ? null : describeSlot(obstacle, after)
   const reason = state === null ? '' : `, ${formatSlotState(state)}`
   return running(`${done} of ${desired} completed${reason}`, done, desired)
 }

@@ -18,7 +18,7 @@ export function formatSlotState({ slot, reason, node, at }: SlotState): string {
 }
 
 /** Whether the slot will probably not run by itself. */
-export function isStuck({ downReason }: Slot): boolean {
+export function isUnlikelyToRun({ downReason }: Slot): boolean {
   if (downReason?.kind === 'pending') return downReason.error !== ''
   return downReason?.kind === 'failing' || downReason?.kind === 'ended' || downReason?.kind === 'no-task'
 }

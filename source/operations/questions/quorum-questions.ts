@@ -3,7 +3,7 @@ import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { ApiMachine, MachineAction } from '../../swarm/api/simulation.ts'
 import type { Cluster, QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { findMember } from '../../swarm/cluster/quorum.ts'
-import { planRecovery } from '../../swarm/cluster/recovery.ts'
+import { suggestRecovery } from '../../swarm/cluster/recovery.ts'
 import { info } from '../consequences/consequence.ts'
 import { formatTolerance, toleranceOf } from '../consequences/tolerance.ts'
 import { danger, SWARM, warning } from '../risks/risk.ts'
@@ -70,7 +70,7 @@ const TITLES: Readonly<Record<MachineAction, string>> = {
 
 /** `startable`: managers that are down and can be started instead. */
 export function askBeforeNewCluster(action: NewCluster, cluster: Cluster, startable: readonly string[]): Question {
-  const { otherManagers, command } = planRecovery(cluster, { survivorId: action.nodeId })
+  const { otherManagers, command } = suggestRecovery(cluster, { survivorId: action.nodeId })
   const names = otherManagers.map(({ name }) => name)
   return {
     action,

@@ -58,7 +58,7 @@ export type PredictedUpdate = {
   readonly change: 'better' | 'same' | 'worse'
 }
 
-/** Predicts a force update of the service; `null` if the update would get stuck. */
+/** Predicts a force update of the service; `null` if the update would not finish. */
 export function predictForceUpdate(
   { entry, taskNodeIds, spread }: Candidate,
   cluster: Cluster,

@@ -4,7 +4,7 @@ import { type Consequence, info } from '../consequences/consequence.ts'
 import type { Operation } from '../operation.ts'
 import { warning } from '../risks/risk.ts'
 import type { Sequence } from '../sequence.ts'
-import type { Rebalance, RebalanceRow } from './plan-rebalance.ts'
+import type { Rebalance, RebalanceRow } from './suggest-rebalance.ts'
 
 /** Force updates the chosen services one after another. `null` if none is chosen. */
 export function createRebalanceSequence(rebalance: Rebalance): Sequence | null {

@@ -95,7 +95,7 @@ type HasRoom = (room: NodeRoom) => boolean
 
 /**
  * If no node has room, new tasks wait until old tasks have ended. With start-first, the old tasks wait for the new
- * ones, so the update gets stuck.
+ * ones, so the update does not finish.
  */
 function placeTasks(batch: readonly number[], run: UpdateRun): boolean {
   const { service, tree, counts, randomOrder, isStopFirst } = run

@@ -80,7 +80,7 @@ type NodeRisk =
   | 'still-no-spare-manager'
   | 'manager-count'
   | 'leader-change'
-  | 'stuck-promotion'
+  | 'blocked-promotion'
   | 'missing-vote'
   | 'old-entry'
   | 'no-manager'

@@ -14,7 +14,7 @@ import { findDataOfService } from '../data/service-data.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { followEdit } from '../edit-service.ts'
 import { failed } from '../progress/progress.ts'
-import { isStuck } from '../progress/slot-state.ts'
+import { isUnlikelyToRun } from '../progress/slot-state.ts'
 import { type SpecPath, specOf, writePath } from '../service-edit/merge-specs.ts'
 import { formatReference, listReferences, pathOfReferences, type ReferenceKind } from '../service-edit/references.ts'
 
@@ -36,7 +36,7 @@ export function defineSecretReplacement<Kind extends SecretKind>(
     format: ({ name }) => `update ${name}`,
     title: ({ name, to }) => `Give ${name} the ${kind} ${to}?`,
     guard: ({ name, from, to }, entry) =>
-      !usesSecret(entry.service, kind, from) && usesSecret(entry.service, kind, to) && isUpdateStuck(entry)
+      !usesSecret(entry.service, kind, from) && usesSecret(entry.service, kind, to) && isPausedOrFailing(entry)
         ? `${name} fails with ${to}`
         : null,
     isDone: ({ from, to }, { service }) => !usesSecret(service, kind, from) && !usesSecret(service, kind, to),
@@ -61,7 +61,8 @@ export function defineSecretReplacement<Kind extends SecretKind>(
 export const usesSecret = (service: Service, kind: SecretKind, name: string): boolean =>
   service[`${kind}s`].some(reference => reference.name === name)
 
-export const isUpdateStuck = (entry: ClusterService): boolean => resumesUpdate(entry) || entry.slots.some(isStuck)
+export const isPausedOrFailing = (entry: ClusterService): boolean =>
+  resumesUpdate(entry) || entry.slots.some(isUnlikelyToRun)
 
 const API_NAMES: Readonly<Record<SecretKind, ReferenceKind>> = { secret: 'Secret', config: 'Config' }
 

@@ -70,12 +70,12 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
     const { count: repeats = 0, sinceMs = realMs } = (isRepeatable ? reads.get(request.path) : undefined) ?? {}
     reads.set(request.path, { count: repeats + 1, sinceMs })
     if (writes.length > 0 && (watchedId !== null || repeats > 0)) isSettled &&= trial.settle()
-    const isStuck = repeats > 0 && (!isSettled || (watchedId !== null && trial.isBehind(watchedId)))
+    const makesNoProgress = repeats > 0 && (!isSettled || (watchedId !== null && trial.isBehind(watchedId)))
     // The CLI reads a node once for each list of tasks, so that alone is no loop.
     const isLooping =
       repeats >= MAX_REPEATS && realMs - sinceMs >= MAX_LOOP_MS && !routeOf(request).startsWith('/nodes/')
-    if (isStuck || isLooping) {
-      isSettled &&= !isStuck && !trial.isBehind()
+    if (makesNoProgress || isLooping) {
+      isSettled &&= !makesNoProgress && !trial.isBehind()
       if (!isSettled) trial.waitUntilLimit()
       return null
     }

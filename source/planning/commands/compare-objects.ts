@@ -117,7 +117,7 @@ function listObjects(
   ) => new Map(Object.values(table).map(object => [object.id, read(object)]))
   switch (kind) {
     case 'swarm':
-      return list({ swarm: objects.cluster }, readCluster)
+      return list({ swarm: objects.cluster }, readSwarmObject)
     case 'node':
       return list(objects.nodes, readNode)
     case 'service':
@@ -137,7 +137,7 @@ const withSettings = (name: string, settings: object): ListedObject => ({
   settings: () => settings,
 })
 
-const readCluster = ({ spec, joinTokens, unlockKey }: StoredCluster): ListedObject =>
+const readSwarmObject = ({ spec, joinTokens, unlockKey }: StoredCluster): ListedObject =>
   withSettings('swarm', { ...spec, JoinTokens: joinTokens, ...(unlockKey !== '' && { UnlockKey: unlockKey }) })
 
 const readNode = ({ id, description, spec }: StoredNode): ListedObject =>

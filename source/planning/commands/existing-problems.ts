@@ -89,9 +89,9 @@ function describeWait({ slots, service }: ClusterService, cluster: Cluster, swar
   const pending = tasks.find(({ state, error }) => state === 'pending' && error !== '')
   if (pending !== undefined) return { isFailure: false, reason: explainUnplaced(service.id, cluster) ?? pending.error }
   // A task is also new for a moment after its creation. Such a task has an address in the copy by now.
-  const stuck = tasksOfService(swarm, service.id).find(task => isLiveTask(task) && task.status.state === 'new')
-  if (stuck === undefined || !tasks.some(({ state }) => state === 'new')) return null
-  return { isFailure: false, reason: explainMissingSubnet(swarm, stuck) ?? 'a task gets no address' }
+  const unallocated = tasksOfService(swarm, service.id).find(task => isLiveTask(task) && task.status.state === 'new')
+  if (unallocated === undefined || !tasks.some(({ state }) => state === 'new')) return null
+  return { isFailure: false, reason: explainMissingSubnet(swarm, unallocated) ?? 'a task gets no address' }
 }
 
 /** A task without an error has exited with 0: by itself, or because its health check has stopped it. */

@@ -157,14 +157,14 @@ function findTasksWithoutAddress(
   return [(isAsBefore ? existing : error)('unplaced', text)]
 }
 
-/** The same tasks wait for the same reason, and no update of running tasks gets stuck at them. */
+/** The same tasks wait for the same reason, and no update of running tasks stops at them. */
 function waitsAsBefore({ id, before, after, pendingTasks, updates }: ServiceEffects, cluster: Cluster): boolean {
   const [old, now] = [before, after].map(service => {
     const { Placement, Resources } = service?.spec.TaskTemplate ?? {}
     return [Placement?.Constraints, Placement?.MaxReplicas, Resources?.Reservations]
   })
-  const isStuck = updates.some(({ state }) => state === 'unfinished') && cluster.serviceById.get(id)?.running !== 0
-  return pendingTasks.every(({ wasPending }) => wasPending) && isSameSpec(old, now) && !isStuck
+  const blocksUpdate = updates.some(({ state }) => state === 'unfinished') && cluster.serviceById.get(id)?.running !== 0
+  return pendingTasks.every(({ wasPending }) => wasPending) && isSameSpec(old, now) && !blocksUpdate
 }
 
 function findOngoingFailure({ id, moves }: ServiceEffects, run: CommandRun): readonly PlannedProblem[] {

@@ -37,7 +37,7 @@ export function createTextScrubber(names: NameReplacer): ScrubText {
   function replaceWhole(text: string): string | null {
     for (const { pattern, kinds } of COMPILED_SENTENCES) {
       const found = pattern.exec(text)
-      const replaced = found === null ? null : replaceSlots(text, found, kinds)
+      const replaced = found === null ? null : replacePlaceholders(text, found, kinds)
       if (replaced !== null) return replaced
     }
     return null
@@ -68,20 +68,20 @@ export function createTextScrubber(names: NameReplacer): ScrubText {
     return tails[0] ?? null
   }
 
-  function replaceSlots(text: string, found: RegExpExecArray, kinds: readonly Slot[]): string | null {
+  function replacePlaceholders(text: string, found: RegExpExecArray, kinds: readonly Placeholder[]): string | null {
     let replaced = ''
     let from = 0
     for (const [index, kind] of kinds.entries()) {
       const [start = 0, end = 0] = found.indices?.[index + 1] ?? []
-      const slot = replaceSlot(kind, text.slice(start, end))
-      if (slot === null) return null
-      replaced += text.slice(from, start) + slot
+      const replacement = replacePlaceholder(kind, text.slice(start, end))
+      if (replacement === null) return null
+      replaced += text.slice(from, start) + replacement
       from = end
     }
     return replaced + text.slice(from)
   }
 
-  function replaceSlot(kind: Slot, text: string): string | null {
+  function replacePlaceholder(kind: Placeholder, text: string): string | null {
     switch (kind) {
       case 'id':
         return names.ids.find(text) ?? names.ids.replace('item', text)
@@ -112,7 +112,7 @@ const MAX_SENTENCE_LENGTH = 2_000
 const MAX_PARTS = 20
 const MAX_CACHED_TEXTS = 10_000
 
-type Slot =
+type Placeholder =
   | 'id'
   | 'container'
   | 'image'
@@ -127,7 +127,7 @@ type Slot =
 
 const NAME = "([^\\s,;:()']+)"
 
-const SLOTS: Readonly<Record<Slot, string>> = {
+const PLACEHOLDERS: Readonly<Record<Placeholder, string>> = {
   id: '([0-9a-z]{25})',
   container: '([0-9a-f]{12,64})',
   image: '(\\S+)',
@@ -141,16 +141,16 @@ const SLOTS: Readonly<Record<Slot, string>> = {
   rest: '([\\s\\S]+)',
 }
 
-/** `{n}`: a number, which is kept. `[…]`: an optional part. Other words in braces: a slot of this kind. */
-function compile(sentence: string): { readonly pattern: RegExp; readonly kinds: readonly Slot[] } {
-  const kinds: Slot[] = []
+/** `{n}`: a number, which is kept. `[…]`: an optional part. Other words in braces: a placeholder of this kind. */
+function compile(sentence: string): { readonly pattern: RegExp; readonly kinds: readonly Placeholder[] } {
+  const kinds: Placeholder[] = []
   const source = sentence
     .replace(/[\\^$.|?*+()]/g, '\\$&')
     .replace(/\[([^\]]*)\]/g, '(?:$1)?')
     .replace(/\{(\w+)\}/g, (_, word: string) => {
       if (word === 'n') return '-?\\d{1,6}(?:\\.\\d{1,2})?'
-      kinds.push(word as Slot)
-      return SLOTS[word as Slot]
+      kinds.push(word as Placeholder)
+      return PLACEHOLDERS[word as Placeholder]
     })
   return { pattern: new RegExp(`^${source}$`, 'd'), kinds }
 }

@@ -6,7 +6,7 @@ import type {
   Container,
   ContainerHealthCheck,
   ContainerLog,
-  ContainerPlan,
+  ContainerSchedule,
   LogLoop,
   TimedLine,
 } from '../state/container.ts'
@@ -26,8 +26,8 @@ const OUT_OF_MEMORY_MS = [300, 1_500] as const
  */
 const SHORTEST_RUN_MS = 100
 
-/** Plans when a container that starts now exits and how its health changes, from its image's behaviour. */
-export function planEvents(world: World, agentTask: AgentTask, container: Container): ContainerPlan {
+/** Schedules when a container that starts now exits and how its health changes, from its image's behaviour. */
+export function scheduleEvents(world: World, agentTask: AgentTask, container: Container): ContainerSchedule {
   const { behaviour, assigned } = agentTask
   const limit = assigned.spec.Resources?.Limits?.MemoryBytes ?? 0
   const isOutOfMemory = limit > 0 && behaviour.memoryBytes > limit
@@ -62,7 +62,7 @@ function drawHealth(
   world: World,
   { behaviour }: AgentTask,
   { healthCheck }: Container,
-): Pick<ContainerPlan, 'healthyAt' | 'unhealthyAt'> {
+): Pick<ContainerSchedule, 'healthyAt' | 'unhealthyAt'> {
   if (healthCheck === null) return { healthyAt: null, unhealthyAt: null }
   if (healthCheck.alwaysFails) return { healthyAt: null, unhealthyAt: world.now + unhealthyAgeMs(healthCheck, 0) }
   const { unhealthy } = behaviour
@@ -194,10 +194,10 @@ function isLogReadable({ LogDriver }: ApiTaskSpec): boolean {
 const READABLE_LOG_DRIVERS = ['', 'json-file', 'local', 'journald']
 
 /**
- * Plans the output of a container. Periodic lines of the image replace the output of the command. `jitterMs` is half
+ * Schedules the output of a container. Periodic lines of the image replace the output of the command. `jitterMs` is half
  * the width of the image's interval, so the distance between two lines never leaves this interval.
  */
-export function planLog(
+export function scheduleLog(
   spec: ApiTaskSpec,
   { firstLines, lastLines, log }: ImageBehaviour,
   output: CommandOutput,

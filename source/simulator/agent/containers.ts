@@ -4,14 +4,14 @@ import { SECOND_MS } from '../../basics/time-units.ts'
 import { emitContainerEvent, emitContainerNetworkEvents, emitVolumeEvent } from '../events/local-events.ts'
 import { updateBackend } from '../load.ts'
 import { scheduleLogReads } from '../logs/follow.ts'
-import { type Container, NO_PLANNED_EVENTS } from '../state/container.ts'
+import { type Container, EMPTY_SCHEDULE } from '../state/container.ts'
 import { resolveProcess, withTag } from '../state/images.ts'
 import type { AgentTask, Machine } from '../state/machine.ts'
 import { type ContainerSpec, formatFullTaskName, type StoredTask, usesIngress } from '../state/objects.ts'
 import { draw, drawContainerId } from '../state/random.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { swarmOf, type World } from '../state/world.ts'
-import { planEvents, planLog, readHealthCheck } from './behaviour.ts'
+import { readHealthCheck, scheduleEvents, scheduleLog } from './behaviour.ts'
 import { connectToBridge, disconnectFromBridge, hostPortsOf } from './bridge.ts'
 import { killExecs } from './exec.ts'
 import { createVolumes, mountPointsOf, removeAnonymousVolumes } from './volumes.ts'
@@ -48,7 +48,7 @@ export function createContainer(
     networks: hasNetwork ? networksOf(swarmOf(world, machine), assigned) : [],
     ports: hostPortsOf(assigned),
     healthCheck: readHealthCheck(spec.Healthcheck),
-    log: planLog(assigned.spec, behaviour, commandOutput, id),
+    log: scheduleLog(assigned.spec, behaviour, commandOutput, id),
     createdAt,
     bridgeHost: null,
     state: 'created',
@@ -58,7 +58,7 @@ export function createContainer(
     exitCode: 0,
     isOutOfMemory: false,
     health: 'none',
-    plan: NO_PLANNED_EVENTS,
+    plan: EMPTY_SCHEDULE,
   }
   createVolumes(world, machine, container, spec.Mounts)
   machine.containers[container.id] = container
@@ -71,7 +71,7 @@ export function startContainer(world: World, machine: Machine, task: AgentTask, 
   container.startedAt = world.now
   container.pid = 1_000 + Math.floor(draw(world.random) * 30_000)
   container.health = container.healthCheck === null ? 'none' : 'starting'
-  container.plan = planEvents(world, task, container)
+  container.plan = scheduleEvents(world, task, container)
   connectToBridge(machine, container)
   emitMountEvents(world, machine, container, 'mount')
   emitContainerNetworkEvents(world, machine, container, 'connect')

@@ -257,7 +257,7 @@ function failWithoutContainer(world: World, machine: Machine, task: AgentTask): 
   reportTaskStatus(world, machine, task, 'failed', task.status.message, { error })
 }
 
-/** Applies the container's next planned event: exit, unhealthy or healthy. */
+/** Applies the container's next scheduled event: exit, unhealthy or healthy. */
 function applyDueEvents(world: World, machine: Machine, task: AgentTask): void {
   const container = containerOf(machine, task)
   if (container?.state !== 'running') return

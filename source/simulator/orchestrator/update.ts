@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { newRecord } from '../../basics/objects.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { isUpdatingState } from '../../swarm/rules/update-states.ts'
 import {
   isLiveTask,
   isTaskBefore,
@@ -48,7 +49,7 @@ export function startUpdate(
   if (state === 'paused' || state === 'rollback_paused') return
   const dirty = slots.filter(slot => isSlotDirty(swarm, service, slot))
   if (dirty.length === 0) {
-    if (state === 'updating' || state === 'rollback_started') markUpdateCompleted(world, swarm, service.id)
+    if (isUpdatingState(state)) markUpdateCompleted(world, swarm, service.id)
     return
   }
 

@@ -29,7 +29,7 @@ export function buildWorld(scenario: Scenario, seed: number, epochMs: number): W
   const swarms = scenario.machines.some(({ role }) => role !== null)
     ? [buildSwarm(scenario, machines, random, epochMs)]
     : []
-  const timeline = [...scenario.services.map(planServiceCreation(scenario)), ...scenario.timeline]
+  const timeline = [...scenario.services.map(scheduleServiceCreation(scenario)), ...scenario.timeline]
   const world = newWorld({
     scenario: scenario.name,
     epochMs,
@@ -49,7 +49,10 @@ export function buildWorld(scenario: Scenario, seed: number, epochMs: number): W
 }
 
 /** Creates the services one after another, in the first minute of the history and before time 0. */
-function planServiceCreation({ historyMs, services }: Scenario): (spec: ApiServiceSpec, index: number) => ScenarioStep {
+function scheduleServiceCreation({
+  historyMs,
+  services,
+}: Scenario): (spec: ApiServiceSpec, index: number) => ScenarioStep {
   const intervalMs = Math.min(1_000, MINUTE_MS / services.length, historyMs / (services.length + 1))
   return (spec, index) => ({
     at: Math.round(intervalMs * (index + 1)) - historyMs,

@@ -25,7 +25,7 @@ export type Container = {
   exitCode: number
   isOutOfMemory: boolean
   health: 'none' | 'starting' | 'healthy' | 'unhealthy'
-  plan: ContainerPlan
+  plan: ContainerSchedule
 }
 
 /** Source: moby/moby daemon/health.go */
@@ -34,12 +34,12 @@ export type ContainerHealthCheck = {
   readonly startIntervalMs: number
   readonly startPeriodMs: number
   readonly retries: number
-  /** The command can only fail. The results of any other command follow from the container's planned events. */
+  /** The command can only fail. The results of any other command follow from the container's scheduled events. */
   readonly alwaysFails: boolean
 }
 
-/** The events planned for a running container. `null` if an event never happens. Events in the past have happened. */
-export type ContainerPlan = {
+/** The events scheduled for a running container. `null` if an event never happens. Events in the past have happened. */
+export type ContainerSchedule = {
   readonly exitAt: number | null
   readonly exitCode: number
   readonly isOutOfMemory: boolean
@@ -69,7 +69,7 @@ export type TimedLine = { readonly afterMs: number; readonly text: string }
 /** Lines that repeat every `periodMs`. The first round begins `fromMs` after the container's start. */
 export type LogLoop = { readonly fromMs: number; readonly periodMs: number; readonly lines: readonly TimedLine[] }
 
-export const NO_PLANNED_EVENTS: ContainerPlan = {
+export const EMPTY_SCHEDULE: ContainerSchedule = {
   exitAt: null,
   exitCode: 0,
   isOutOfMemory: false,

@@ -185,7 +185,7 @@ export type AgentStep =
   | { readonly kind: 'attach' }
   | { readonly kind: 'prepare' }
   | { readonly kind: 'start' }
-  /** The container runs. The step ends at the container's next planned event. */
+  /** The container runs. The step ends at the container's next scheduled event. */
   | { readonly kind: 'run' }
   /** A change of the desired state cancelled the previous step. The agent continues after a second. */
   | { readonly kind: 'retry' }

@@ -151,7 +151,7 @@ type ReaperMemory = {
   slots: KeySet
   /** Tasks to delete, by ID. */
   tasks: KeySet
-  /** When the next run is due; `null` if none is planned. */
+  /** When the next run is due; `null` if none is scheduled. */
   due: number | null
 }
 

@@ -48,10 +48,10 @@ export function assessQuorum(nodes: readonly ClusterNode[], zoneLabel: string): 
       ...findAdvice(managers, toleratedLosses),
       ...findZoneAdvice(members).map(advice => ({
         ...advice,
-        move: planZoneMove(managers, candidates(), advice.zone),
+        move: suggestZoneMove(managers, candidates(), advice.zone),
       })),
     ],
-    recommendedChange: toleratedLosses >= 0 ? planManagerChange(managers, unjoinedManagers, candidates) : null,
+    recommendedChange: toleratedLosses >= 0 ? suggestManagerChange(managers, unjoinedManagers, candidates) : null,
   }
 }
 
@@ -171,7 +171,7 @@ export const canBePromoted = (entry: ClusterNode): boolean => {
  * Finds the change that leads to a recommended number of managers. Unreachable managers have to return first, because
  * one more manager would increase the majority. `unjoined`: nodes with the role `manager` that have not joined raft.
  */
-function planManagerChange(
+function suggestManagerChange(
   members: readonly Manager[],
   unjoined: readonly NodeIdentity[],
   findCandidates: () => readonly Candidate[],
@@ -198,7 +198,11 @@ function planManagerChange(
 }
 
 /** Replaces a manager in the crowded zone by a worker in another zone that does not get too many managers by it. */
-function planZoneMove(members: readonly Manager[], candidates: readonly Candidate[], crowded: string): ZoneMove | null {
+function suggestZoneMove(
+  members: readonly Manager[],
+  candidates: readonly Candidate[],
+  crowded: string,
+): ZoneMove | null {
   const elsewhere = candidates.filter(({ zone }) => {
     const present = members.filter(member => member.zone === zone).length
     return zone !== '' && zone !== crowded && present + 1 <= faultToleranceOf(members.length, members.length)

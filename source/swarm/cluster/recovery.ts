@@ -6,9 +6,9 @@ import type { Cluster, NodeIdentity, QuorumMember } from './cluster.ts'
 import { findMember, listMissingManagers, listOldEntries, toNodeIdentity } from './quorum.ts'
 
 /**
- * The plan to restore the majority of managers in a swarm without a quorum. Names are from the cluster: untrusted text.
+ * The steps to restore the majority of managers in a swarm without a quorum. Names are from the cluster: untrusted text.
  */
-export type RecoveryPlan = {
+export type QuorumRecovery = {
   readonly members: number
   readonly majority: number
   /** The managers that are known to run, and all others. */
@@ -29,13 +29,13 @@ export type RecoveryPlan = {
 type Manager = { readonly name: string; readonly address: string }
 
 /**
- * Plans the recovery from the last reading. `survivorId`: the node that still answers, or `null`. `upIds`: the managers
+ * Suggests the recovery from the last reading. `survivorId`: the node that still answers, or `null`. `upIds`: the managers
  * that are known to run now. Without `upIds`, the reachable managers count as running if the quorum was already lost in
  * the last reading. Otherwise only the survivor does.
  * The effects of the command were checked in moby/moby daemon/cluster/swarm.go (Init with ForceNewCluster) and
  * moby/swarmkit manager/state/raft/storage.go.
  */
-export function planRecovery(
+export function suggestRecovery(
   cluster: Cluster,
   {
     survivorId = cluster.snapshot.self.nodeId,
@@ -46,7 +46,7 @@ export function planRecovery(
     readonly upIds?: readonly string[] | null
     readonly lockedNames?: readonly string[]
   } = {},
-): RecoveryPlan {
+): QuorumRecovery {
   const { members, majority, hasQuorum } = cluster.quorum
   const isUp = ({ nodeId, canVote }: QuorumMember): boolean =>
     upIds === null ? nodeId === survivorId || (!hasQuorum && canVote) : upIds.includes(nodeId)

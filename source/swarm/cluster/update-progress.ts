@@ -1,6 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import { hasEndedByItself, hasFailedOrWasLost } from '../life/outcome.ts'
 import { isLive } from '../rules/task-states.ts'
+import { isUnfinishedUpdateState, isUpdatingState } from '../rules/update-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 import type { ClusterService, Slot, SwarmEvent, UpdateStop } from './cluster.ts'
@@ -18,7 +19,7 @@ export type SlotProgress = { readonly slot: Slot } & (
 
 /** The slots that the update has to replace; empty if no update is in progress. */
 export const findUpdateSlots = memoize((entry: ClusterService): readonly SlotProgress[] => {
-  if (!isUpdating(entry.service)) return []
+  if (!hasUnfinishedUpdate(entry.service)) return []
   const isNew = createNewTaskFilter(entry)
   return entry.slots
     .filter(slot => slot.liveTask !== null || slot.downReason !== null)
@@ -28,7 +29,7 @@ export const findUpdateSlots = memoize((entry: ClusterService): readonly SlotPro
 /** Counts the slots that run a task of the new version. `null` if no update or rollback is in progress. */
 export const countUpdatedSlots = memoize(
   (entry: ClusterService): { readonly renewed: number; readonly total: number } | null =>
-    isUpdating(entry.service)
+    hasUnfinishedUpdate(entry.service)
       ? { renewed: findUpdateSlots(entry).filter(({ stage }) => stage === 'new').length, total: entry.desired }
       : null,
 )
@@ -42,7 +43,7 @@ export function findPausingFailure(entry: ClusterService): Task | null {
 /** The tasks that have failed since the update began, newest first. Tasks of slots that run again are included. */
 export function findUpdateFailures(entry: ClusterService): readonly Task[] {
   const { update } = entry.service
-  if (update === null || !isUpdating(entry.service)) return []
+  if (update === null || !hasUnfinishedUpdate(entry.service)) return []
   const since = update.startedAt ?? 0
   return entry.slots
     .flatMap(({ tasks }) => tasks.filter(task => hasFailedOrWasLost(task) && task.createdAt >= since))
@@ -53,14 +54,10 @@ export function findUpdateFailures(entry: ClusterService): readonly Task[] {
  * Whether an update or a rollback is in progress or paused. Jobs have iterations instead: the rollback of a job stays
  * in `rollback_started` for ever.
  */
-export const isUpdating = (service: Service): boolean =>
-  service.update !== null && IN_PROGRESS.has(service.update.state) && !isJob(service)
+export const hasUnfinishedUpdate = (service: Service): boolean =>
+  isUnfinishedUpdateState(service.update?.state) && !isJob(service)
 
-const IN_PROGRESS: ReadonlySet<string> = new Set(['updating', 'paused', 'rollback_started', 'rollback_paused'])
-
-/** Whether an update or a rollback is running. A paused one does not continue by itself. */
-export const isUpdateRunning = ({ update }: Service): boolean =>
-  update?.state === 'updating' || update?.state === 'rollback_started'
+export const isUpdateRunning = ({ update }: Service): boolean => isUpdatingState(update?.state)
 
 /**
  * The updater creates new tasks after the start time of the update. An automatic rollback keeps the start time of the

@@ -3,6 +3,7 @@ import { memoizeLast } from '../../basics/memoize.ts'
 import { formatCount } from '../../basics/text.ts'
 import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { isLive, isTerminal } from '../rules/task-states.ts'
+import { isUpdatingState } from '../rules/update-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { UpdateSettings } from '../snapshot/service-settings.ts'
 import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
@@ -78,7 +79,7 @@ export const findStalledUpdate = memoizeLast(
   (entry: ClusterService, cluster: Pick<Cluster, 'snapshot' | 'nodeById'>): StalledUpdate | null => {
     const { service, slots } = entry
     const { state = null, startedAt = null } = service.update ?? {}
-    if (startedAt === null || (state !== 'updating' && state !== 'rollback_started')) return null
+    if (startedAt === null || !isUpdatingState(state)) return null
     const { takenAt } = cluster.snapshot
     const changedAt = Math.max(service.updatedAt, startedAt)
     // Services can have thousands of tasks, so they are searched only if the update is old enough.

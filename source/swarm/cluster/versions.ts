@@ -4,7 +4,7 @@ import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
 import { hasEndedUnexpectedly } from './service-kind.ts'
 import { haveSameTasks, readPreviousVersion } from './task-version.ts'
-import { findUpdateFailures, findUpdateSlots, isUpdating } from './update-progress.ts'
+import { findUpdateFailures, findUpdateSlots, hasUnfinishedUpdate } from './update-progress.ts'
 
 /** Whether a rollback leads to another version than the present one, and not to one that was rolled back. */
 export const hasVersionToReturnTo = (service: Service): boolean =>
@@ -48,7 +48,7 @@ export function isUpdateFailing(entry: ClusterService, now: number): boolean {
 export function findRollbackTarget(entry: ClusterService, now: number): Service | null {
   const { service, kind, running, desired } = entry
   if (kind === 'job' || !hasVersionToReturnTo(service)) return null
-  const isUnfinished = isUpdating(service) && judgePausedUpdate(entry, now) !== 'done'
+  const isUnfinished = hasUnfinishedUpdate(service) && judgePausedUpdate(entry, now) !== 'done'
   const hasNeverRun = kind === 'server' && running === 0 && desired > 0 && !hasWorked(entry)
   return isUnfinished || hasNeverRun || isUpdateFailing(entry, now) ? readPreviousVersion(service) : null
 }

@@ -16,16 +16,16 @@ export function checkAgents({ nodes, nodeById, services, snapshot }: Cluster): r
   const rejections = findIrregularServices(services)
     .flatMap(listRejectedSlots)
     .flatMap(slot => listPresentFailures(slot, snapshot.takenAt).filter(isRejectedByAgent))
-  const stuck = [...Map.groupBy(rejections, ({ nodeId }) => nodeId)]
+  const rejecting = [...Map.groupBy(rejections, ({ nodeId }) => nodeId)]
     .flatMap(([id, { length }]) => (length < 2 ? [] : (nodeById.get(id) ?? [])))
     .filter(entry => entry.node.state !== 'down')
   const earlier = findNotableNodes(nodes).flatMap((entry): readonly CheckResult[] => {
     const lastAt = Math.max(...findAgentRejections(entry).map(({ stateAt }) => stateAt))
-    if (stuck.includes(entry) || snapshot.takenAt - lastAt > RECENT_REJECTION_MS) return []
+    if (rejecting.includes(entry) || snapshot.takenAt - lastAt > RECENT_REJECTION_MS) return []
     const id = `agent-was-stuck ${entry.node.id}`
     return [{ id, kind: 'agent-was-stuck', severity: 'advice', subjects: [nodeSubject(entry)], lastAt }]
   })
-  const subjects = stuck.toSorted(compareNodes).map(entry => nodeSubject(entry))
+  const subjects = rejecting.toSorted(compareNodes).map(entry => nodeSubject(entry))
   return [...groupIntoFinding(subjects, { kind: 'agent-stuck', severity: 'degraded' }), ...earlier]
 }
 

@@ -6,7 +6,7 @@ import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts
 import { explainMissingData, findMissingData, hasMovedWithData } from '../cluster/local-data.ts'
 import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
 import { findTroubledServices } from '../cluster/troubled.ts'
-import { isUpdating } from '../cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
 import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFinding } from './finding.ts'
 import { type Subject, type Subjects, serviceSubject, slotSubject } from './subject.ts'
 
@@ -29,7 +29,7 @@ const findMovedTags = (services: readonly ClusterService[]): readonly CheckResul
 
 /** During an update, even a paused one, different digests are expected. */
 const findMixedDigests = memoize((service: ClusterService): readonly CheckResult[] => {
-  if (isUpdating(service.service)) return []
+  if (hasUnfinishedUpdate(service.service)) return []
   const running = service.slots.flatMap(slot => {
     const [task] = slot.runningTasks
     return task === undefined ? [] : [{ slot, image: task.image }]

@@ -10,7 +10,7 @@ import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Subject, Subjects } from './subject.ts'
 
-/** A problem or risk in a swarm, as data. `explainFinding` turns it into text. */
+/** A problem of a swarm, or a tip, as data. `explainFinding` turns it into text. */
 export type Finding = FindingData & {
   /** Unique in a diagnosis. The same finding has the same ID in the next reading. */
   readonly id: string

@@ -8,3 +8,11 @@ export const UPDATE_STATES = [
 ] as const
 
 export type UpdateState = (typeof UPDATE_STATES)[number]
+
+/** Whether an update or a rollback runs. A paused one does not continue by itself. */
+export const isUpdatingState = (state: string | null | undefined): boolean =>
+  state === 'updating' || state === 'rollback_started'
+
+/** Whether an update or a rollback runs or is paused. */
+export const isUnfinishedUpdateState = (state: string | null | undefined): boolean =>
+  isUpdatingState(state) || state === 'paused' || state === 'rollback_paused'

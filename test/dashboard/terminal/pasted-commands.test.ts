@@ -17,7 +17,7 @@ import { formatDockerCommand, type Operation, type OperationKind } from '../../.
 import { askBeforeFault } from '../../../source/operations/questions/quorum-questions.ts'
 import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
 import { diagnoseWithMaintenance } from '../../../source/operations/remedies/judge-cluster.ts'
-import { planRecovery } from '../../../source/swarm/cluster/recovery.ts'
+import { suggestRecovery } from '../../../source/swarm/cluster/recovery.ts'
 import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
 import { maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
 import { apiManager, apiNode, apiService, NOW, nodeIdOf } from '../../helpers/builders/api.ts'
@@ -188,7 +188,7 @@ function buildCommands(names: Names): readonly PastedCommand[] {
       programs: [['docker', 'service', 'update', '--constraint-add', constraint, new Set([service, serviceId])]],
     },
     {
-      command: planRecovery(cluster, { survivorId: nodeId }).command,
+      command: suggestRecovery(cluster, { survivorId: nodeId }).command,
       programs: [['docker', 'swarm', 'init', '--force-new-cluster', '--advertise-addr', '10.0.0.1']],
     },
     { command: joinCommand(names), programs: [['docker', 'swarm', 'join', '--token', names.token, '10.0.0.1:2377']] },

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { explainRebalance, explainRebalanceRow } from '../../../source/operations/rebalance/explain-rebalance.ts'
-import { planRebalance } from '../../../source/operations/rebalance/plan-rebalance.ts'
+import { suggestRebalance } from '../../../source/operations/rebalance/suggest-rebalance.ts'
 import { apiNode, apiService, apiTasks, serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 
@@ -12,12 +12,12 @@ const cluster = clusterOf({
 })
 
 test('each row says why its service is suggested or not', () => {
-  assert.deepEqual(planRebalance(cluster).rows.map(explainRebalanceRow), ['spread unevenly', 'spread evenly'])
+  assert.deepEqual(suggestRebalance(cluster).rows.map(explainRebalanceRow), ['spread unevenly', 'spread evenly'])
 })
 
 test('the consequences show the restarts and the tasks per node', () => {
   assert.deepEqual(
-    explainRebalance(planRebalance(cluster)).map(({ text }) => text),
+    explainRebalance(suggestRebalance(cluster)).map(({ text }) => text),
     [
       'Replaces 4 tasks: a force update replaces every task of a service',
       'Tasks per node, probably: w1 5 → 3, w2 1 → 3',
@@ -26,6 +26,6 @@ test('the consequences show the restarts and the tasks per node', () => {
 })
 
 test('a service that only the user has chosen is a warning', () => {
-  const rebalance = planRebalance(cluster, { added: [serviceIdOf('even')], refused: [] })
+  const rebalance = suggestRebalance(cluster, { added: [serviceIdOf('even')], refused: [] })
   assert.equal(explainRebalance(rebalance)[0]?.text, 'even: spread evenly; chosen anyway')
 })

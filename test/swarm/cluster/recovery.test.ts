@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiNode } from '../../../source/swarm/api/node.ts'
-import { findForcedCluster, listRecoverySteps, planRecovery } from '../../../source/swarm/cluster/recovery.ts'
+import { findForcedCluster, listRecoverySteps, suggestRecovery } from '../../../source/swarm/cluster/recovery.ts'
 import { apiInfo, apiManager, apiNode, nodeIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 
@@ -17,7 +17,7 @@ const managers = (count: number, unreachable: readonly string[] = []) =>
     ],
   })
 
-const namesIn = (recovery: ReturnType<typeof planRecovery>) => ({
+const namesIn = (recovery: ReturnType<typeof suggestRecovery>) => ({
   up: recovery.up.map(({ name }) => name),
   missing: recovery.missing.map(({ name }) => name),
   neededCount: recovery.neededCount,
@@ -25,7 +25,7 @@ const namesIn = (recovery: ReturnType<typeof planRecovery>) => ({
 
 test('of three managers that were all reachable, two are missing and one has to return', () => {
   const [m1, m2, m3] = [1, 2, 3].map(index => ({ name: `m${index}`, address: `10.0.0.${index}` }))
-  assert.deepEqual(planRecovery(managers(3)), {
+  assert.deepEqual(suggestRecovery(managers(3)), {
     members: 3,
     majority: 2,
     up: [m1],
@@ -39,27 +39,27 @@ test('of three managers that were all reachable, two are missing and one has to 
 })
 
 test('a manager that was already unreachable counts as missing too', () => {
-  assert.deepEqual(namesIn(planRecovery(managers(3, ['m3']))), { up: ['m1'], missing: ['m2', 'm3'], neededCount: 1 })
+  assert.deepEqual(namesIn(suggestRecovery(managers(3, ['m3']))), { up: ['m1'], missing: ['m2', 'm3'], neededCount: 1 })
 })
 
 test('a reading without a quorum shows which managers run', () => {
-  const recovery = planRecovery(managers(5, ['m3', 'm4', 'm5']))
+  const recovery = suggestRecovery(managers(5, ['m3', 'm4', 'm5']))
   assert.deepEqual(namesIn(recovery), { up: ['m1', 'm2'], missing: ['m3', 'm4', 'm5'], neededCount: 1 })
 })
 
 test('the current state of the machines takes precedence over the last reading', () => {
   const upIds = ['m2', 'm4'].map(nodeIdOf)
-  const recovery = planRecovery(managers(5, ['m2']), { survivorId: nodeIdOf('m4'), upIds })
+  const recovery = suggestRecovery(managers(5, ['m2']), { survivorId: nodeIdOf('m4'), upIds })
   assert.deepEqual(namesIn(recovery), { up: ['m2', 'm4'], missing: ['m1', 'm3', 'm5'], neededCount: 1 })
   assert.equal(recovery.survivor?.name, 'm4')
 })
 
 test('of five managers that were all reachable, two have to return', () => {
-  assert.equal(planRecovery(managers(5)).neededCount, 2)
+  assert.equal(suggestRecovery(managers(5)).neededCount, 2)
 })
 
 test('if the engine of the last reading does not answer, there is no survivor and the address is a placeholder', () => {
-  const recovery = planRecovery(managers(3), { survivorId: null })
+  const recovery = suggestRecovery(managers(3), { survivorId: null })
   assert.equal(recovery.survivor, null)
   assert.deepEqual(namesIn(recovery), { up: [], missing: ['m1', 'm2', 'm3'], neededCount: 2 })
   assert.match(recovery.command, /--advertise-addr ADDRESS$/)
@@ -67,7 +67,7 @@ test('if the engine of the last reading does not answer, there is no survivor an
 
 test('the command contains the address without its port, and never a text that is not an address', () => {
   const commandFor = (address: string) =>
-    planRecovery(
+    suggestRecovery(
       clusterOf({
         info: apiInfo({ Swarm: { NodeID: nodeIdOf('m1'), NodeAddr: '' } }),
         nodes: [{ ...apiManager('m1'), ManagerStatus: { Leader: true, Reachability: 'reachable', Addr: address } }],

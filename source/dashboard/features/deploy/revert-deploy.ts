@@ -4,7 +4,7 @@ import type { Consequence } from '../../../operations/consequences/consequence.t
 import { CATCH_UP_MS } from '../../../operations/progress/review-failure.ts'
 import { SWARM, warning } from '../../../operations/risks/risk.ts'
 import type { RollBack } from '../../../operations/roll-back.ts'
-import { planWayBack } from '../../../operations/secrets/plan-rotation.ts'
+import { prepareWayBack } from '../../../operations/secrets/prepare-rotation.ts'
 import { createSequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
@@ -53,16 +53,18 @@ export function dropUndoneRotation(state: State): Step {
   const { stoppedRotation: stopped } = operations
   if (stopped === null || reading === null || state.now - stopped.stoppedAt < CATCH_UP_MS) return stay(state)
   return stay(
-    planWayBack(stopped.wayBack, reading.cluster) === null ? withOperations(state, { stoppedRotation: null }) : state,
+    prepareWayBack(stopped.wayBack, reading.cluster) === null
+      ? withOperations(state, { stoppedRotation: null })
+      : state,
   )
 }
 
 /** `null` while the rotation is being undone, and if a deploy has failed after it. */
-function findRotationUndo({ swarm: { operations, reading } }: State): ReturnType<typeof planWayBack> {
+function findRotationUndo({ swarm: { operations, reading } }: State): ReturnType<typeof prepareWayBack> {
   const { stoppedRotation: stopped, failedCommand, sequences } = operations
   if (stopped === null || reading === null || stopped.stoppedAt < (failedCommand?.failedAt ?? 0)) return null
   const isUndoing = sequences.some(({ sequence }) => sequence.title === stopped.wayBack.title)
-  return isUndoing ? null : planWayBack(stopped.wayBack, reading.cluster)
+  return isUndoing ? null : prepareWayBack(stopped.wayBack, reading.cluster)
 }
 
 function explainNothingToRevert({ swarm: { operations, reading } }: State): string | null {

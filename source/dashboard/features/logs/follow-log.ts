@@ -122,7 +122,7 @@ function follow(state: State, before: OpenLog, reopensEnded: boolean): Step {
   const { host } = state.swarm.polling
   const { sources } = listLogSources(state, before.subject)
   const log = { ...before, sources, host, isInterrupted: false }
-  const start = readingStart(state, log)
+  const start = findStreamStart(state, log)
   return {
     state: withSwarm(state, { log }),
     effects: [{ kind: 'follow-logs', requestId: log.requestId, host, sources, ...start, reopensEnded }],
@@ -130,7 +130,7 @@ function follow(state: State, before: OpenLog, reopensEnded: boolean): Step {
 }
 
 /** Swarm applies the tail to each task. */
-function readingStart(state: State, log: OpenLog): { readonly since: string; readonly tail: number | 'all' } {
+function findStreamStart(state: State, log: OpenLog): { readonly since: string; readonly tail: number | 'all' } {
   if (isFromBeginning(log)) return { since: '', tail: 'all' }
   const cluster = state.swarm.reading?.cluster
   const tasks = Math.max(1, cluster === undefined ? 1 : tasksOfLog(cluster, log.sources).length)

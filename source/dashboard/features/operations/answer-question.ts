@@ -122,9 +122,9 @@ function rejectKey(state: State, openQuestion: OpenQuestion, kind: RejectedKey['
 
 /** Whether the question became more serious a moment ago: the answer was meant for the earlier text. */
 const isOvertaken = ({ now }: State, { newRisks }: OpenQuestion): boolean =>
-  newRisks !== null && now < newRisks.at + MIN_READING_MS
+  newRisks !== null && now < newRisks.at + MIN_TIME_TO_READ_MS
 
-const MIN_READING_MS = 1000
+const MIN_TIME_TO_READ_MS = 1000
 
 function cancelQuestion(state: State, { isConfirmed, question }: OpenQuestion): State {
   return isConfirmed ? notify(decline(state), 'info', `Cancelled: ${question.title}`) : decline(state)

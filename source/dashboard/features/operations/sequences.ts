@@ -1,7 +1,7 @@
 import { guardOperation } from '../../../operations/guard-operation.ts'
 import { isAlreadyDone, type Operation, withoutSecrets } from '../../../operations/operation.ts'
 import { explainNewerManager } from '../../../operations/questions/api-version-consequences.ts'
-import { planWayBack } from '../../../operations/secrets/plan-rotation.ts'
+import { prepareWayBack } from '../../../operations/secrets/prepare-rotation.ts'
 import type { Sequence, SequenceStop } from '../../../operations/sequence.ts'
 import type { OperationResult, SequenceResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -116,7 +116,7 @@ function offerWayBack(state: State, { wayBack, title }: Sequence, stop: Sequence
   const cluster = state.swarm.reading?.cluster
   if (cluster === undefined) return state
   const undone = state.swarm.operations.stoppedRotation?.wayBack
-  if (undone?.title === title && planWayBack(undone, cluster) !== null)
+  if (undone?.title === title && prepareWayBack(undone, cluster) !== null)
     return notifyNotDone(
       state,
       'warning',
@@ -126,7 +126,7 @@ function offerWayBack(state: State, { wayBack, title }: Sequence, stop: Sequence
   const isInterrupted =
     stop.kind === 'requested' || (stop.kind === 'failed' && ['no-answer', 'not-sent'].includes(stop.detail.kind))
   const advice = isInterrupted ? 'the same command continues it' : 'the cause is in :operations'
-  const undo = planWayBack(wayBack, cluster) === null ? '' : `${formatUndoKey(state)} undoes it, `
+  const undo = prepareWayBack(wayBack, cluster) === null ? '' : `${formatUndoKey(state)} undoes it, `
   const stopped = withOperations(state, { stoppedRotation: { wayBack, stoppedAt: state.now } })
   return notifyNotDone(stopped, 'warning', `The rotation has stopped: ${undo}${advice}`)
 }

@@ -1,6 +1,6 @@
 import { formatAlternatives, formatNames } from '../../../basics/name-lists.ts'
 import { formatLocked } from '../../../swarm/cluster/autolock.ts'
-import type { RecoveryPlan } from '../../../swarm/cluster/recovery.ts'
+import type { QuorumRecovery } from '../../../swarm/cluster/recovery.ts'
 import { BLANK_LINE, type Passage } from '../../components/text/passage.ts'
 import { DANGER, STRONG, WARNING } from '../../components/theme/theme.ts'
 import type { State } from '../../state/state.ts'
@@ -46,19 +46,19 @@ export function explainRecovery(
 
 type LostContent = RecoveryCardContent & { readonly kind: 'lost' }
 
-function explainUnlock({ missing }: RecoveryPlan, locked: readonly string[]): string {
+function explainUnlock({ missing }: QuorumRecovery, locked: readonly string[]): string {
   if (locked.length > 0) return `First: unlock. ${formatLocked(locked)}. Run there, and enter the key:`
   const where = missing.length === 0 ? 'there' : `on ${formatNames(missing.map(({ name }) => name))}`
   return `First: unlock. With autolock, a restarted manager waits for its key. Run ${where}:`
 }
 
-function formatCondition({ otherManagers: [first, ...more] }: RecoveryPlan): string {
+function formatCondition({ otherManagers: [first, ...more] }: QuorumRecovery): string {
   if (first === undefined) return ''
   return more.length === 0 ? `, if you can't bring ${first.name} back` : ", if you can't bring the others back"
 }
 
 /** A manager that is cut off looks exactly like the only one left. */
-function formatDanger({ survivor, otherManagers }: RecoveryPlan, detail: RecoveryDetail): string {
+function formatDanger({ survivor, otherManagers }: QuorumRecovery, detail: RecoveryDetail): string {
   const only = `Maybe only ${survivor?.name ?? 'one manager'} is cut off.`
   if (otherManagers.length === 0)
     return `${survivor?.name ?? 'This node'} is the only manager, but it isn't the leader.`
@@ -73,7 +73,7 @@ function formatDanger({ survivor, otherManagers }: RecoveryPlan, detail: Recover
 
 const MAX_NAMED: Readonly<Record<RecoveryDetail, number>> = { whole: 6, brief: 4, minimal: 2 }
 
-function explainReturn({ members, majority, up, missing, neededCount, locked }: RecoveryPlan): string {
+function explainReturn({ members, majority, up, missing, neededCount, locked }: QuorumRecovery): string {
   if (up.length + missing.length < majority)
     return `Too few machines are left: ${majority} of ${members} managers are needed, and old entries can't vote.`
   if (missing.length === 0) return 'Restart its engine.'
@@ -91,7 +91,7 @@ function explainReturn({ members, majority, up, missing, neededCount, locked }: 
   return `${verb} ${which}. The swarm recovers automatically when ${majority} of ${members} managers are connected${runningText}.`
 }
 
-function explainFollowUp({ otherManagers, survivor }: RecoveryPlan): string {
+function explainFollowUp({ otherManagers, survivor }: QuorumRecovery): string {
   const only = `After that, ${survivor?.name ?? 'it'} is the only manager.`
   return otherManagers.length === 0
     ? `${only} Promote nodes until you have three.`

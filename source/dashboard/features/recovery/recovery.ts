@@ -5,9 +5,9 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import {
   findForcedCluster,
   listRecoverySteps,
-  planRecovery,
-  type RecoveryPlan,
+  type QuorumRecovery,
   type RecoveryStep,
+  suggestRecovery,
 } from '../../../swarm/cluster/recovery.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
@@ -25,7 +25,7 @@ import { withRecovery } from '../operations/send-new-cluster.ts'
 
 /** `lost`: how to restore the quorum. `remaining`: the steps that are left after a new cluster was forced. */
 export type RecoveryCardContent =
-  | { readonly kind: 'lost'; readonly recovery: RecoveryPlan; readonly choices: readonly RecoveryChoice[] }
+  | { readonly kind: 'lost'; readonly recovery: QuorumRecovery; readonly choices: readonly RecoveryChoice[] }
   | { readonly kind: 'remaining'; readonly survivor: string; readonly steps: readonly RecoveryStep[] }
 
 /** An action that the card offers in a simulation. */
@@ -44,7 +44,7 @@ export function findRecoveryCard(state: State): RecoveryCardContent | null {
   if (isQuorumLost(state) || (recoveryState.forcingOn !== null && polling.link.kind !== 'live')) {
     const { present, absent } = findManagerMachines(state)
     const upIds = present.length + absent.length === 0 ? null : present.map(({ nodeId }) => nodeId)
-    const recovery = planRecovery(reading.cluster, {
+    const recovery = suggestRecovery(reading.cluster, {
       survivorId: findSurvivor(state),
       upIds,
       lockedNames: listLockedManagers(state),
@@ -143,7 +143,7 @@ function openStep(state: State, step: RecoveryStep | null): State {
 }
 
 /** The notice repeats the condition: it may be all that is left on the screen when the user pastes the command. */
-function copyCommand(state: State, { command, survivor, otherManagers, locked }: RecoveryPlan): Step {
+function copyCommand(state: State, { command, survivor, otherManagers, locked }: QuorumRecovery): Step {
   if (locked !== null) {
     const unlock = formatUnlockCommand(state, locked)
     const notified = notify(state, 'info', `Copied. Run it for each manager that has restarted: ${unlock}`)

@@ -3,7 +3,12 @@ import { formatList } from '../../../basics/name-lists.ts'
 import type { Outcome } from '../../../operations/changes/calls.ts'
 import { toStepLine } from '../../../operations/consequences/consequence.ts'
 import { type Operation, secretKindOf } from '../../../operations/operation.ts'
-import { guardRotation, planRotation, planWayBack, type Rotation } from '../../../operations/secrets/plan-rotation.ts'
+import {
+  guardRotation,
+  prepareRotation,
+  prepareWayBack,
+  type Rotation,
+} from '../../../operations/secrets/prepare-rotation.ts'
 import type { SecretVersions } from '../../../operations/secrets/secret-versions.ts'
 import { createSequence, type SequenceTitle } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -68,7 +73,7 @@ function askForRotation(state: State, rotation: Rotation, cluster: Cluster): Ste
   if (obstacle !== null) return stay(notify(state, 'warning', obstacle))
   const stopped = state.swarm.operations.stoppedRotation?.wayBack
   const earlier = stopped !== undefined && isRotationOf(stopped.title, versions) ? stopped : null
-  const { sequence, consequences, wayBack, failing, reminder } = planRotation(rotation, cluster, earlier)
+  const { sequence, consequences, wayBack, failing, reminder } = prepareRotation(rotation, cluster, earlier)
   const [{ name }] = versions.all
   if (sequence === null && failing.length === 0) {
     const ended = earlier === null ? state : withOperations(state, { stoppedRotation: null })
@@ -83,7 +88,7 @@ function askForRotation(state: State, rotation: Rotation, cluster: Cluster): Ste
   }
   // The rotation may have stopped in another process.
   const next = rotation.isStored ? withOperations(state, { stoppedRotation: { wayBack, stoppedAt: state.now } }) : state
-  const undo = rotation.isStored && planWayBack(wayBack, cluster) !== null ? formatUndoKey(state) : null
+  const undo = rotation.isStored && prepareWayBack(wayBack, cluster) !== null ? formatUndoKey(state) : null
   if (sequence !== null) {
     const offer = undo === null ? [] : [toStepLine(`To go back instead: Esc, then ${undo}`)]
     return askForSequence(next, sequence, [...consequences, ...offer])

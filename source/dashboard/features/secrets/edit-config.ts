@@ -1,5 +1,5 @@
 import type { SecretContent } from '../../../operations/secrets/create-secret.ts'
-import { guardRotation } from '../../../operations/secrets/plan-rotation.ts'
+import { guardRotation } from '../../../operations/secrets/prepare-rotation.ts'
 import { findVersionToEdit } from '../../../operations/secrets/secret-versions.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSecretUse } from '../../../swarm/cluster/secret-use.ts'

@@ -32,12 +32,12 @@ import { findShownService, hasService } from '../shown-service.ts'
 import { orderSlots } from '../slots/slot-order.ts'
 import type { ShownSlot, SlotPicture } from '../slots/slot-picture.ts'
 import {
+  arrangePicture,
   drawAxisCaption,
   drawSlot,
   findBarNames,
   formatScale,
   listChanges,
-  planPicture,
 } from '../slots/slot-picture.ts'
 import { type Lane, laneFields, listLanes } from './lane-rows.ts'
 import { TaskPanel } from './task-panel.tsx'
@@ -71,7 +71,7 @@ const LANES: PanelDefinition<Lane, 'lanes'> = {
   taskOf: (lane, state) => findTaskInLane(state, lane)?.task ?? null,
   empty: 'No tasks yet',
   measure: measureLanes,
-  timeScale: ({ state, area }) => planLanes(state, area).picture.scale,
+  timeScale: ({ state, area }) => arrangeLanes(state, area).picture.scale,
   Component: Lanes,
 }
 
@@ -95,7 +95,7 @@ export const LANES_SCREEN = {
 function Lanes(pane: PaneProps): ReactNode {
   const state = useDashboardState()
   const { glyphs, takeFitting } = useTypesetter()
-  const { picture, rowHeight, taskHeight } = planLanes(state, pane)
+  const { picture, rowHeight, taskHeight } = arrangeLanes(state, pane)
   const list = useList(LANES, pane, { below: taskHeight + LEGEND_ROWS, rowHeight })
   const service = findShownService(state)
   const selected = findSelectedRow(state, LANES)
@@ -152,9 +152,9 @@ function measureLanes({ state }: PanelPlace): number {
 const TASK_ROWS = { usual: 9, withFailures: 14 } as const
 
 /** `rowHeight`: a lane has its time line, the captions of its tasks, and a blank row if there is room. */
-type LanesPlan = { readonly picture: SlotPicture; readonly rowHeight: number; readonly taskHeight: number }
+type LanesLayout = { readonly picture: SlotPicture; readonly rowHeight: number; readonly taskHeight: number }
 
-function planLanes(state: State, area: Area): LanesPlan {
+function arrangeLanes(state: State, area: Area): LanesLayout {
   const service = findShownService(state)
   const lanes = listRows(state, LANES)
   const selected = findSelectedRow(state, LANES)
@@ -166,7 +166,7 @@ function planLanes(state: State, area: Area): LanesPlan {
     selected === null ? 0 : lanes.indexOf(selected),
   )
   const slots = service === null ? [] : lanes.slice(first, end).map(lane => ({ ...lane, service }))
-  const picture = planPicture(state, slots, area, 0)
+  const picture = arrangePicture(state, slots, area, 0)
   const task = selected === null ? null : findTaskInLane(state, selected)
   return {
     picture: task === null ? picture : { ...picture, scale: includeTask(state, picture.scale, task.task, slots) },

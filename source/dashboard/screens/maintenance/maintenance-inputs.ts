@@ -3,7 +3,7 @@ import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { CheckedHealth } from '../../../operations/maintenance/check-health.ts'
 import type { NodePlan } from '../../../operations/maintenance/check-node.ts'
 import type { MaintenanceInput } from '../../../operations/maintenance/next-action.ts'
-import { planRebalance } from '../../../operations/rebalance/plan-rebalance.ts'
+import { suggestRebalance } from '../../../operations/rebalance/suggest-rebalance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { listReachableHosts } from '../../state/hosts.ts'
 import { findNodeProblem } from '../../state/node-reports.ts'
@@ -27,7 +27,7 @@ export function maintenanceInputOf(state: State, { cluster, receivedAt }: Readin
 
 /** The services that a rebalance selects by default. */
 const findUnevenServices = memoize((cluster: Cluster): readonly string[] =>
-  planRebalance(cluster).rows.flatMap(({ isChosen, entry }) => (isChosen ? [entry.service.name] : [])),
+  suggestRebalance(cluster).rows.flatMap(({ isChosen, entry }) => (isChosen ? [entry.service.name] : [])),
 )
 
 /** After this time the maintenance continues without a plan. */

@@ -6,7 +6,7 @@ import {
   formatRatio,
   formatShortImage,
 } from '../../../swarm/cluster/docker-format.ts'
-import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -121,7 +121,8 @@ const MIN_WIDTH_WITH_BOTH_NOTES = 56
 function noteChange(state: State, rows: readonly ClusterService[], width: number): Row {
   const { measure, keepName } = typesetterOf(state)
   const selected = findSelectedRow(state, SERVICES)
-  const isChanging = (entry: ClusterService) => isUpdating(entry.service) || formatChangingTasks(entry, state) !== ''
+  const isChanging = (entry: ClusterService) =>
+    hasUnfinishedUpdate(entry.service) || formatChangingTasks(entry, state) !== ''
   const idle = selected !== null && formatIdleState(selected, state) !== '' ? selected : undefined
   const entry = selected !== null && isChanging(selected) ? selected : (rows.find(isChanging) ?? idle)
   if (entry === undefined) return []

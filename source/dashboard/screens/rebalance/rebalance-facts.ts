@@ -6,7 +6,7 @@ import {
   listNodeTaskCounts,
   type NodeTaskCount,
   type RebalanceRow,
-} from '../../../operations/rebalance/plan-rebalance.ts'
+} from '../../../operations/rebalance/suggest-rebalance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { commandLine, type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'

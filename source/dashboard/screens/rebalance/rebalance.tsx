@@ -3,11 +3,11 @@ import { memoizeLast } from '../../../basics/memoize.ts'
 import { explainRebalanceRow, formatRebalance } from '../../../operations/rebalance/explain-rebalance.ts'
 import {
   listNodeTaskCounts,
-  planRebalance,
   type Rebalance,
   type RebalanceRow,
+  suggestRebalance,
   UNCHANGED_SUGGESTIONS,
-} from '../../../operations/rebalance/plan-rebalance.ts'
+} from '../../../operations/rebalance/suggest-rebalance.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { ListRow } from '../../components/table/list.tsx'
@@ -93,10 +93,12 @@ const SUMMARY_ROWS = 1
 /** The rebalance with the user's choices on this screen. `null` before the first reading. */
 export function findRebalance(state: State): Rebalance | null {
   const cluster = state.swarm.reading?.cluster
-  return cluster === undefined ? null : planCached(cluster, currentView(state).rebalanceChoice ?? UNCHANGED_SUGGESTIONS)
+  return cluster === undefined
+    ? null
+    : suggestCached(cluster, currentView(state).rebalanceChoice ?? UNCHANGED_SUGGESTIONS)
 }
 
-const planCached = memoizeLast(planRebalance)
+const suggestCached = memoizeLast(suggestRebalance)
 
 /** The marks show the chosen services. */
 function RebalancePanel(pane: PaneProps): ReactNode {

@@ -18,7 +18,7 @@ import {
   findTaskThatStoppedUpdate,
   findUpdateFailures,
   findUpdateSlots,
-  isUpdating,
+  hasUnfinishedUpdate,
   type SlotProgress,
 } from '../../../swarm/cluster/update-progress.ts'
 import {
@@ -61,7 +61,7 @@ export function progressFacts(state: State, service = findShownService(state)): 
 const factsOf = memoizeLast(
   (entry: ClusterService, cluster: Cluster, now: number, keys: readonly KeyBinding[]): readonly Fact[] => {
     if (isJob(entry.service)) return jobFacts(entry, cluster, now)
-    return isUpdating(entry.service) ? updateFacts(entry, cluster, now, keys) : idleFacts(entry, cluster, now)
+    return hasUnfinishedUpdate(entry.service) ? updateFacts(entry, cluster, now, keys) : idleFacts(entry, cluster, now)
   },
 )
 

@@ -1,6 +1,6 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { heading, listSections } from '../../components/facts/fact.ts'
 import type { State } from '../../state/state.ts'
@@ -14,7 +14,7 @@ import { CONTAINER_HEADING, serviceFacts } from './service-facts.ts'
 export function serviceDetails(state: State, entry: ClusterService | null | undefined): readonly Detail[] {
   if (entry == null) return []
   const { name } = entry.service
-  const [progress] = isUpdating(entry.service) ? listSections(progressFacts(state, entry)) : []
+  const [progress] = hasUnfinishedUpdate(entry.service) ? listSections(progressFacts(state, entry)) : []
   const settings = listOpenSettings(state, entry)
   const facts = progress === undefined ? settings : [...progress, heading('Settings'), ...settings]
   return [...slotsDetail(`Slots of ${name}`, [entry]), factsDetail(state, `Service ${name}`, facts)]

@@ -1,4 +1,4 @@
-import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import type { Area } from '../../components/area.ts'
 import type { Fact } from '../../components/facts/fact.ts'
@@ -74,12 +74,13 @@ function layoutService(state: State, body: Area): ScreenLayout {
 
 function hasProgress(state: State): boolean {
   const service = findShownService(state)?.service
-  return service !== undefined && (isUpdating(service) || isJob(service))
+  return service !== undefined && (hasUnfinishedUpdate(service) || isJob(service))
 }
 
-/** A service that is updating opens on its progress, and on its tasks again when the update is over. */
+/** A service with an unfinished update opens on its progress, and on its tasks when the update is over. */
 function focusProgress(view: View, { swarm: { reading } }: State): View {
   const service = reading?.cluster.serviceById.get(serviceIdOfScreen(view.screen) ?? '')?.service
-  if (service === undefined || isJob(service) || isUpdating(service) === (view.focus === PROGRESS.name)) return view
-  return { ...view, focus: isUpdating(service) ? PROGRESS.name : TASKS.name, filter: NO_FILTER }
+  if (service === undefined || isJob(service) || hasUnfinishedUpdate(service) === (view.focus === PROGRESS.name))
+    return view
+  return { ...view, focus: hasUnfinishedUpdate(service) ? PROGRESS.name : TASKS.name, filter: NO_FILTER }
 }

@@ -15,7 +15,7 @@ import {
   formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
 import { endsByItself } from '../../../swarm/cluster/service-kind.ts'
-import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -278,7 +278,7 @@ export function drawUpdate(entry: ClusterService, { state }: CellContext): Span 
   const look = updateLook(update.state, described.problem)
   if (described.problem === 'failing') return span(update.state === 'completed' ? 'tasks fail' : described.text, look)
   const isOld =
-    !isUpdating(entry.service) &&
+    !hasUnfinishedUpdate(entry.service) &&
     described.problem === null &&
     cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS
   if (isOld) return span(update.state === 'completed' && !isOwnScreen(state) ? '' : described.text, QUIET)
@@ -290,7 +290,7 @@ const RECENT_UPDATE_MS = 15 * MINUTE_MS
 /** `1 starting`, `96 stopping`: the tasks that REPLICAS does not count. Updates and problems have their own words. */
 export function formatChangingTasks(entry: ClusterService, state: State): string {
   const { service, kind, running, stopping, desired, isBelowTarget } = entry
-  if (kind !== 'server' || isUpdating(service) || problemsOf(state).has(service.id)) return ''
+  if (kind !== 'server' || hasUnfinishedUpdate(service) || problemsOf(state).has(service.id)) return ''
   if (stopping > 0) return `${stopping} stopping`
   return isBelowTarget ? `${desired - running} starting` : ''
 }

@@ -3,7 +3,7 @@ import { memoize } from '../../../basics/memoize.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
-import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
 import { problemsOf, putProblemsFirst } from '../problems/problems.ts'
@@ -64,7 +64,7 @@ function createClaim(state: State, entry: ClusterService): Claim {
   const { service, slots } = entry
   const first = rankSlots(entry).slice(0, FIRST_SHARE)
   // An update gets its rows at the start, so that the staircase does not push other services down with each step.
-  const changed = isUpdating(service) ? first.length : first.filter(createChangeTest(state, entry)).length
+  const changed = hasUnfinishedUpdate(service) ? first.length : first.filter(createChangeTest(state, entry)).length
   return {
     entry,
     isUrgent: problemsOf(state).has(service.id) || rateNews(entry) > swarmNow(state) - NEWS_MS,
@@ -143,4 +143,4 @@ const sortByLastChange = memoize((services: readonly ClusterService[]): readonly
 
 /** The steps of an update do not count, or two updates would swap their places with each step. */
 const rateNews = (entry: ClusterService): number =>
-  isUpdating(entry.service) ? Number.MAX_SAFE_INTEGER : findLastChange(entry)
+  hasUnfinishedUpdate(entry.service) ? Number.MAX_SAFE_INTEGER : findLastChange(entry)

@@ -4,7 +4,7 @@ import { isSameList } from '../../../basics/objects.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { createEmptySlot } from '../../../swarm/cluster/build-slots.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import { findLatestStart } from '../../components/slots/time-scale.ts'
@@ -21,7 +21,8 @@ export function orderSlots(state: State, entry: ClusterService): readonly Slot[]
   const { service, slots } = entry
   if (isJob(service)) return slots
   const { sorted, lastTurn } = sortByUpdate(entry, observedTasksBySlot(state.swarm.taskHistory)(entry))
-  return isUpdating(service) || lastTurn > Math.max(findNewsStart(state, entry), swarmNow(state) - STAIRCASE_MS)
+  return hasUnfinishedUpdate(service) ||
+    lastTurn > Math.max(findNewsStart(state, entry), swarmNow(state) - STAIRCASE_MS)
     ? sorted
     : slots
 }

@@ -53,7 +53,12 @@ export const showSlot = (state: State, service: ClusterService, slot: Slot): Sho
 export type SlotPicture = { readonly columns: SlotColumns; readonly scale: TimeScale }
 
 /** `slots`: the visible ones, those of the selected service first. `statusWidth`: at least that of a short state. */
-export function planPicture(state: State, slots: readonly ShownSlot[], area: Area, statusWidth: number): SlotPicture {
+export function arrangePicture(
+  state: State,
+  slots: readonly ShownSlot[],
+  area: Area,
+  statusWidth: number,
+): SlotPicture {
   const { measure } = typesetterOf(state)
   const width = listWidth(area)
   const widest = (texts: readonly string[], max: number) => Math.min(max, Math.max(0, ...texts.map(measure)))

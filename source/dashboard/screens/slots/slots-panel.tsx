@@ -3,7 +3,7 @@ import { memoize } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentTask, findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
-import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { Area } from '../../components/area.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -29,12 +29,12 @@ import { countSlots, fitSlots, rankSlots, shareRows } from './share-rows.ts'
 import { listShownSlots, orderSlots } from './slot-order.ts'
 import type { ShownSlot, SlotPicture } from './slot-picture.ts'
 import {
+  arrangePicture,
   countLeftOut,
   drawAxisCaption,
   drawSlot,
   formatLeftOut,
   formatScale,
-  planPicture,
   showSlot,
 } from './slot-picture.ts'
 import { MIN_WIDTH_WITH_FAILURE } from './slot-status.ts'
@@ -66,7 +66,7 @@ export const SLOTS: PanelDefinition<Slot, 'slots'> = {
   opens: openSlot,
   taskOf: findMostRelevantTask,
   empty: explainNoSlots,
-  timeScale: ({ state, area }) => planSlots(state, area).picture.scale,
+  timeScale: ({ state, area }) => arrangeSlots(state, area).picture.scale,
   Component: SlotsPanel,
 }
 
@@ -91,7 +91,7 @@ function openSlot({ key }: Slot, state: State): ScreenRef | null {
 
 function SlotsPanel(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const { picture, listed, anchorId, own, others } = planSlots(state, pane)
+  const { picture, listed, anchorId, own, others } = arrangeSlots(state, pane)
   const list = useList({ ...SLOTS, rows: () => listed }, pane, { selectedId: anchorId })
   const services = [...new Set([...own, ...others].map(({ service }) => service))]
   const drawRow = useSlotRows(picture)
@@ -130,7 +130,7 @@ export function SlotsOfServices({ services, offset, ...panel }: SlotsOfServicesP
     ? services.flatMap(listSlots).slice(window.first, window.end)
     : first.flatMap((service, index) => listSlots(service).slice(0, shares[index]))
   const slots = chosen.map(({ service, slot }) => showSlot(state, service, slot))
-  const picture = planPicture(state, slots, panel, panel.width >= WIDE_COLUMNS ? MIN_WIDTH_WITH_FAILURE : 0)
+  const picture = arrangePicture(state, slots, panel, panel.width >= WIDE_COLUMNS ? MIN_WIDTH_WITH_FAILURE : 0)
   const drawRow = useSlotRows(picture)
   return (
     <Panel
@@ -178,7 +178,7 @@ function shortenServiceName(state: State, { service: { name } }: ClusterService,
 const namesOf = memoize((services: readonly ClusterService[]) => services.map(({ service }) => service.name))
 
 /** `listed`: the rows of the shown service, and `own`: the visible ones. `anchorId`: the slot that the list scrolls to. */
-type SlotsPlan = {
+type SlotsLayout = {
   readonly picture: SlotPicture
   readonly listed: readonly Slot[]
   readonly anchorId: string | null
@@ -186,7 +186,7 @@ type SlotsPlan = {
   readonly others: readonly ShownSlot[]
 }
 
-function planSlots(state: State, area: Area): SlotsPlan {
+function arrangeSlots(state: State, area: Area): SlotsLayout {
   const { screen, focus, sorts } = currentView(state)
   const service = findShownService(state)
   const room = area.height - BORDER_ROWS
@@ -196,11 +196,11 @@ function planSlots(state: State, area: Area): SlotsPlan {
   const [ownShare, ...shares] = hasOthers ? shareRows(state, service, room, staysWhole ? whole.own.length : 0) : []
   const shown = ownShare !== undefined && ownShare[1] < whole.own.length ? foldSlots(state, ...ownShare) : whole
   const others = shares.flatMap(([entry, count]) => fitSlots(state, entry, count))
-  const picture = planPicture(state, [...shown.own, ...others], area, measureStatus(state, service, area))
+  const picture = arrangePicture(state, [...shown.own, ...others], area, measureStatus(state, service, area))
   return { ...shown, others, picture }
 }
 
-type OwnSlots = Pick<SlotsPlan, 'listed' | 'anchorId' | 'own'>
+type OwnSlots = Pick<SlotsLayout, 'listed' | 'anchorId' | 'own'>
 
 function scrollSlots(state: State, service: ClusterService | null, room: number): OwnSlots {
   const slots = listRows(state, SLOTS)
@@ -231,7 +231,7 @@ function findSlotToWatch(state: State, slots: readonly Slot[], room: number): st
   const service = findShownService(state)
   if (service === null || slots.length <= room) return null
   const [broken] = problemsOf(state).get(service.service.id)?.slots ?? []
-  const slot = broken ?? (isUpdating(service.service) ? rankSlots(service)[0] : undefined)
+  const slot = broken ?? (hasUnfinishedUpdate(service.service) ? rankSlots(service)[0] : undefined)
   return slot !== undefined && slots.indexOf(slot) >= room ? slot.key : null
 }
 

@@ -70,14 +70,14 @@ function countsRow({ services, running, desired, tasks, ended, networks }: Stack
 }
 
 /** The services below their target, then the running updates. */
-function problemRow({ belowTarget, updating }: StackRow, cluster: Cluster): Row {
+function problemRow({ belowTarget, unfinishedUpdates }: StackRow, cluster: Cluster): Row {
   const parts: readonly Row[] = [
     ...belowTarget.map(
       (entry): Row => [
         span(`${entry.service.name} ${entry.running}/${entry.desired}`, entry.running === 0 ? DANGER : WARNING),
       ],
     ),
-    ...updating.flatMap((entry): readonly Row[] => {
+    ...unfinishedUpdates.flatMap((entry): readonly Row[] => {
       const { name, update } = entry.service
       const described = describeUpdate(entry, cluster)
       return update === null || described === null

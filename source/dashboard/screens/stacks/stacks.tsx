@@ -3,7 +3,7 @@ import { sum } from '../../../basics/amounts.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { compareNaturally } from '../../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import { decideActivity } from '../../../swarm/rules/task-activity.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
@@ -36,7 +36,7 @@ export type StackRow = {
   readonly ended: number
   readonly belowTarget: readonly ClusterService[]
   /** Services with an unfinished update or rollback. */
-  readonly updating: readonly ClusterService[]
+  readonly unfinishedUpdates: readonly ClusterService[]
   /** `null` until the networks have been read. */
   readonly networks: number | null
 }
@@ -122,9 +122,9 @@ export const STACKS: PanelDefinition<StackRow, 'stacks'> = {
       minWidth: 10,
       separator: ', ',
       isOptional: true,
-      sortBy: ({ updating }) => updating.length,
-      cell: ({ id, updating }, { state }) =>
-        span(updating.map(entry => formatUpdate(entry, id, state.swarm.reading?.cluster)).join(', '), WARNING),
+      sortBy: ({ unfinishedUpdates }) => unfinishedUpdates.length,
+      cell: ({ id, unfinishedUpdates }, { state }) =>
+        span(unfinishedUpdates.map(entry => formatUpdate(entry, id, state.swarm.reading?.cluster)).join(', '), WARNING),
     },
   ],
   opens: ({ id }) => screenOf({ kind: 'stack', id }),
@@ -181,7 +181,7 @@ function createStackRow(id: string, services: readonly ClusterService[], network
     tasks: tasks.length,
     ended: tasks.filter(task => decideActivity(task, false) === 'ended').length,
     belowTarget: services.filter(({ isBelowTarget }) => isBelowTarget),
-    updating: services.filter(({ service }) => isUpdating(service)),
+    unfinishedUpdates: services.filter(({ service }) => hasUnfinishedUpdate(service)),
     networks,
   }
 }

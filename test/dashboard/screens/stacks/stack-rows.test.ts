@@ -52,7 +52,7 @@ test('stacks are sorted by name, and services without a stack come last', () => 
     [[], ['shop_api', 'shop_job'], []],
   )
   assert.deepEqual(
-    rows.map(({ updating }) => updating.map(({ service }) => service.name)),
+    rows.map(({ unfinishedUpdates }) => unfinishedUpdates.map(({ service }) => service.name)),
     [['log_sink'], [], []],
   )
 })

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { showReadingProgress } from '../../../source/dashboard/runtime/reading-progress.ts'
+import { showFileProgress } from '../../../source/dashboard/runtime/file-progress.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 
 function startProgress(isTTY: boolean) {
   const clock = new HeldClock()
   const written: string[] = []
   const output = { isTTY, write: (text: string) => written.push(text) }
-  return { clock, written, progress: showReadingProgress('/tmp/night.jsonl', { clock, output }) }
+  return { clock, written, progress: showFileProgress('/tmp/night.jsonl', { clock, output }) }
 }
 
 test('without a terminal, one line is printed if a recording takes long to read', () => {

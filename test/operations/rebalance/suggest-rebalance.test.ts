@@ -3,10 +3,10 @@ import { describe, test } from 'node:test'
 import { createRebalanceSequence, formatRebalance } from '../../../source/operations/rebalance/explain-rebalance.ts'
 import {
   listNodeTaskCounts,
-  planRebalance,
   type RebalanceChoice,
   type RebalanceRow,
-} from '../../../source/operations/rebalance/plan-rebalance.ts'
+  suggestRebalance,
+} from '../../../source/operations/rebalance/suggest-rebalance.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiService } from '../../../source/swarm/api/service.ts'
 import type { ApiMount, ApiTaskSpec } from '../../../source/swarm/api/task.ts'
@@ -34,7 +34,7 @@ const swarm = (
   return clusterOf({ nodes: NODES, services, tasks, ...more })
 }
 
-const plan = (...args: Parameters<typeof swarm>) => planRebalance(swarm(...args))
+const plan = (...args: Parameters<typeof swarm>) => suggestRebalance(swarm(...args))
 
 /** `api 5 5 0 → 4 3 3`, in the order of the nodes. The name is in brackets if the service is not chosen. */
 function formatRow(row: RebalanceRow): string {
@@ -113,9 +113,12 @@ describe('after a node has returned', () => {
   })
 
   test('an empty swarm and a swarm without active nodes have their own texts', () => {
-    assert.equal(formatRebalance(planRebalance(clusterOf({ nodes: NODES }))), 'Already balanced: 0 tasks on each node')
     assert.equal(
-      formatRebalance(planRebalance(clusterOf({ nodes: NODES.slice(0, 1) }))),
+      formatRebalance(suggestRebalance(clusterOf({ nodes: NODES }))),
+      'Already balanced: 0 tasks on each node',
+    )
+    assert.equal(
+      formatRebalance(suggestRebalance(clusterOf({ nodes: NODES.slice(0, 1) }))),
       'No service to rebalance now: no node takes tasks',
     )
   })
@@ -145,7 +148,7 @@ describe('possible nodes', () => {
       reserving('api', 2, 'w1', half),
       reserving('other', 1, 'w3', { NanoCPUs: 2e9 }),
     ]
-    const rebalance = planRebalance(clusterOf({ nodes, services: [api, other], tasks }))
+    const rebalance = suggestRebalance(clusterOf({ nodes, services: [api, other], tasks }))
     assert.deepEqual(formatRow(rebalance.rows[0] as RebalanceRow), 'api 2 0 → 1 1')
   })
 
@@ -266,7 +269,7 @@ describe('services that the user chooses', () => {
     [{ name: 'pinned', constraints: ['node.hostname==w1'] }, ['w1']],
   ])
   const chosenWith = (choice: Partial<RebalanceChoice>) => {
-    const rebalance = planRebalance(cluster, { added: [], refused: [], ...choice })
+    const rebalance = suggestRebalance(cluster, { added: [], refused: [], ...choice })
     return rebalance.rows.map(formatRow)
   }
   const ids = (...names: readonly string[]) => names.map(serviceIdOf)
@@ -286,7 +289,7 @@ describe('services that the user chooses', () => {
   })
 
   test('may be none', () => {
-    const rebalance = planRebalance(cluster, { added: [], refused: ids('api') })
+    const rebalance = suggestRebalance(cluster, { added: [], refused: ids('api') })
     assert.equal(formatRebalance(rebalance), 'Nothing chosen: w1 has 5 tasks, w3 has 0')
   })
 })

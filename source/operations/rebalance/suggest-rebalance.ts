@@ -48,7 +48,7 @@ export type RebalanceRow = {
   /** Whether its tasks could be spread more evenly, also considering its placement preferences. */
   readonly isUneven: boolean
   /**
-   * Whether `after` is a prediction. Otherwise it equals `now`: an update would get stuck, or there is no need for one.
+   * Whether `after` is a prediction. Otherwise it equals `now`: an update would not finish, or there is no need for one.
    */
   readonly hasPrediction: boolean
 }
@@ -57,10 +57,10 @@ export type RebalanceRow = {
 export type NodeTaskCount = { readonly node: ClusterNode; readonly now: number; readonly after: number }
 
 /**
- * Plans which services to force update after nodes have returned or joined. Services that the user has added are
+ * Suggests which services to force update after nodes have returned or joined. Services that the user has added are
  * updated last. If a row is not chosen, its `after` predicts an update that follows all chosen ones.
  */
-export function planRebalance(cluster: Cluster, choice: RebalanceChoice = UNCHANGED_SUGGESTIONS): Rebalance {
+export function suggestRebalance(cluster: Cluster, choice: RebalanceChoice = UNCHANGED_SUGGESTIONS): Rebalance {
   const currentOccupancy = measureOccupancy(cluster.nodes)
   const candidates = cluster.services.map(entry => createCandidate(entry, cluster, currentOccupancy))
   const suggested = suggestServices(candidates, cluster, currentOccupancy)

@@ -13,9 +13,9 @@ export type RenderInput = {
 }
 
 /** The result of playing a tape or reading a cast. No file is written yet. */
-export type RenderPlan =
+export type PreparedRender =
   /** `notices`: a sentence for each part of the input that has no effect. */
-  { readonly ok: true; readonly files: readonly PlannedFile[]; readonly notices: readonly string[] } | RenderError
+  { readonly ok: true; readonly files: readonly PreparedFile[]; readonly notices: readonly string[] } | RenderError
 
 /** `usage`: invalid options. `input`: an error in a file. `failed`: a command of the tape failed. */
 export type RenderError = {
@@ -24,7 +24,7 @@ export type RenderError = {
   readonly text: string
 }
 
-export type PlannedFile = OutputName & { readonly demo: Demo }
+export type PreparedFile = OutputName & { readonly demo: Demo }
 
 /** `isFromTape`: the tape names the file. Its folder is then created, as in VHS. */
 export type OutputName = { readonly file: string; readonly kind: OutputKind; readonly isFromTape: boolean }

@@ -3,8 +3,8 @@ import { formatMemory } from '../../basics/amounts.ts'
 import { type Clock, SYSTEM_CLOCK } from '../../basics/clock.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 
-/** How far the reading of a file is, on standard error. */
-export type ReadingProgress = {
+/** How much of a file has been read, on standard error. */
+export type FileProgress = {
   /** `share`: how much was read, 0 to 1. `totalBytes`: the size of the file, or of all files of a recording. */
   readonly show: (share: number, totalBytes: number) => void
   /** Prints a sentence about the file at once. */
@@ -14,17 +14,17 @@ export type ReadingProgress = {
 
 type Output = { readonly isTTY?: boolean; readonly write: (text: string) => unknown }
 
-/** Short readings show nothing. */
+/** Short reads show nothing. */
 const SILENT_FOR_MS = 300
 const SHOW_EVERY_MS = 100
-/** Without a terminal, one sentence is printed, and only about a long reading. */
+/** Without a terminal, one sentence is printed, and only about a long read. */
 const SENTENCE_AFTER_MS = 3000
 
 /** In a terminal, a line with the percentage, which is removed at the end. Elsewhere, one sentence if it takes long. */
-export function showReadingProgress(
+export function showFileProgress(
   file: string,
   { clock = SYSTEM_CLOCK, output = process.stderr }: { readonly clock?: Clock; readonly output?: Output } = {},
-): ReadingProgress {
+): FileProgress {
   const name = visibleText(basename(file))
   const startedAt = clock.monotonicNow()
   let nextAt = startedAt + SILENT_FOR_MS

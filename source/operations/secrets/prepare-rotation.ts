@@ -12,7 +12,7 @@ import type { OperationOf } from '../operation.ts'
 import { danger, warning } from '../risks/risk.ts'
 import type { Sequence, WayBack } from '../sequence.ts'
 import { type CreateSecret, formatContent, type SecretContent } from './create-secret.ts'
-import { isUpdateStuck, usesSecret } from './replace-secret.ts'
+import { isPausedOrFailing, usesSecret } from './replace-secret.ts'
 import { findVersionIn, type SecretVersions, VERSION_LABEL } from './secret-versions.ts'
 
 /** `isStored`: the newest version has this content already, so an earlier rotation is continued. */
@@ -24,7 +24,7 @@ export type Rotation = {
 }
 
 /** `sequence`: `null` if nothing is left to do. `failing`: the services that fail since they have the new version. */
-type RotationPlan = {
+type PreparedRotation = {
   readonly sequence: Sequence | null
   readonly consequences: readonly Consequence[]
   readonly wayBack: WayBack
@@ -36,7 +36,7 @@ type RotationPlan = {
  * The steps follow from the swarm alone, so the same request continues a rotation from any machine. `earlier`: the way
  * back of a stopped rotation of these versions. Swarm keeps only one previous spec, so it may not show that any more.
  */
-export function planRotation(rotation: Rotation, cluster: Cluster, earlier: WayBack | null): RotationPlan {
+export function prepareRotation(rotation: Rotation, cluster: Cluster, earlier: WayBack | null): PreparedRotation {
   const { versions, isStored } = rotation
   const { kind, named, all, nextName } = versions
   const to = isStored ? all[0].name : nextName
@@ -102,7 +102,7 @@ function describeUser(
   if (!usesSecret(service, versions.kind, to))
     return { entry, stage: 'old', from, before: origin || (service.update?.state === 'paused' && previous) || from }
   const stage = isUpdateRunning(service) ? 'updating' : 'done'
-  return { entry, stage: isUpdateStuck(entry) ? 'failing' : stage, from: previous, before: origin || previous }
+  return { entry, stage: isPausedOrFailing(entry) ? 'failing' : stage, from: previous, before: origin || previous }
 }
 
 /**
@@ -111,14 +111,14 @@ function describeUser(
  */
 function rankUser({ stage, entry }: User): number {
   if (stage !== 'old' || resumesUpdate(entry)) return 0
-  if (isUpdateStuck(entry)) return 3
+  if (isPausedOrFailing(entry)) return 3
   return entry.kind === 'server' ? 1 : 2
 }
 
 /** The service at which the rotation has stopped comes first, unless it failed before: it would stop the way back too. */
 function orderWayBack(users: readonly User[]): readonly User[] {
   const rank = ({ stage, entry }: User): number =>
-    stage === 'failing' ? 0 : isUpdateStuck(entry) && !resumesUpdate(entry) ? 2 : 1
+    stage === 'failing' ? 0 : isPausedOrFailing(entry) && !resumesUpdate(entry) ? 2 : 1
   return users.toReversed().toSorted((one, other) => rank(one) - rank(other))
 }
 
@@ -192,7 +192,7 @@ export function guardRotation(versions: SecretVersions, { services }: Cluster): 
 }
 
 /** The steps back for the services that have the new version. `null` if there are none. */
-export function planWayBack(
+export function prepareWayBack(
   { title, kind, operations }: WayBack,
   { serviceById }: Cluster,
 ): { readonly sequence: Sequence; readonly consequences: readonly Consequence[] } | null {

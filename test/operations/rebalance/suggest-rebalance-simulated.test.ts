@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { planRebalance, type RebalanceRow } from '../../../source/operations/rebalance/plan-rebalance.ts'
+import { type RebalanceRow, suggestRebalance } from '../../../source/operations/rebalance/suggest-rebalance.ts'
 import type { ApiInfo, ApiVersion } from '../../../source/swarm/api/info.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
 import { stateRank } from '../../../source/swarm/rules/task-states.ts'
@@ -38,7 +38,7 @@ test('a planned rebalance makes no service less even, and does not change other 
     fc.property(seed, away, fc.array(randomService, { minLength: 1, maxLength: 5 }), (seed, away, services) => {
       const swarm = createUnevenSwarm(seed, away, services)
       const before = readCluster(swarm)
-      const { rows } = planRebalance(before)
+      const { rows } = suggestRebalance(before)
       for (const { entry } of rows.filter(({ isChosen }) => isChosen)) forceUpdate(swarm, entry.service.name)
       const after = readCluster(swarm)
       for (const row of rows) {
@@ -46,7 +46,7 @@ test('a planned rebalance makes no service less even, and does not change other 
           assert.ok(differenceIn(after, row) <= row.difference.now, `${row.entry.service.name} is worse`)
         else assert.deepEqual(tasksOf(after, row), tasksOf(before, row), `${row.entry.service.name} was renewed`)
       }
-      const uneven = planRebalance(after).rows.filter(({ suggestedFor }) => suggestedFor === 'service')
+      const uneven = suggestRebalance(after).rows.filter(({ suggestedFor }) => suggestedFor === 'service')
       const stillUneven = uneven.filter(({ entry }) =>
         rows.some(row => row.isChosen && row.entry.service.id === entry.service.id),
       )
@@ -108,7 +108,7 @@ function readCluster(swarm: SimulatedSwarm): Cluster {
 
 function differenceIn(cluster: Cluster, { entry }: RebalanceRow): number {
   return (
-    planRebalance(cluster).rows.find(row => row.entry.service.id === entry.service.id)?.difference.now ?? Number.NaN
+    suggestRebalance(cluster).rows.find(row => row.entry.service.id === entry.service.id)?.difference.now ?? Number.NaN
   )
 }
 

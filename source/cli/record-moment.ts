@@ -12,17 +12,17 @@ import { explainEngineProblem } from '../swarm/connection/engine-problem.ts'
 import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { startReading } from './read-once.ts'
 
-export type TakenSnapshot =
+export type RecordedMoment =
   /** A recording of one moment. `notices`: one sentence for each missing list. */
   | { readonly ok: true; readonly lines: readonly RecordedLine[]; readonly notices: readonly string[] }
   /** `text`: says why there is no reading. */
   | { readonly ok: false; readonly text: string }
 
 /** After a late reading, there is less time for the lists, so that the command ends within 100 s. */
-const MAX_SNAPSHOT_MS = 99_000
+const MAX_MOMENT_MS = 99_000
 
 /** Reads a swarm once, as `status` does, and its other lists. `waitMs`: how long to wait for a leader. */
-export async function takeSnapshot(options: Options, source: Source, waitMs: number): Promise<TakenSnapshot> {
+export async function recordMoment(options: Options, source: Source, waitMs: number): Promise<RecordedMoment> {
   const startedAt = SYSTEM_CLOCK.monotonicNow()
   const { connection, read } = startReading(options, source)
   try {
@@ -32,7 +32,7 @@ export async function takeSnapshot(options: Options, source: Source, waitMs: num
     const { answers, notices } = await readLists(
       connection,
       shown.host,
-      Math.min(LIMITS.callsMs.lists, MAX_SNAPSHOT_MS - (SYSTEM_CLOCK.monotonicNow() - startedAt)),
+      Math.min(LIMITS.callsMs.lists, MAX_MOMENT_MS - (SYSTEM_CLOCK.monotonicNow() - startedAt)),
     )
     const at = shown.receivedAt
     const header: HeaderLine = {
