@@ -1,8 +1,7 @@
 import { openSync, readdirSync, readFileSync, watchFile } from 'node:fs'
 import { createRequire, Module } from 'node:module'
 import { dirname, join } from 'node:path'
-import type { SaveCompileCache } from './compile-cache.ts'
-import { borrowContent, type CompileCache } from './compile-cache.ts'
+import { borrowContent, type CompileCache, type SaveCompileCache } from './compile-cache.ts'
 
 /** The code of the running version of swarmtop. */
 export type Bundle = {

@@ -5,8 +5,7 @@ import { visibleText } from '../basics/visible-text.ts'
 import { toPrintableCommand } from '../dashboard/components/text/command.ts'
 import { span, textOfRow } from '../dashboard/components/text/row.ts'
 import { nodeDomain } from '../dashboard/components/text/short-names.ts'
-import type { Typesetter } from '../dashboard/components/text/typesetter.ts'
-import { createTypesetter } from '../dashboard/components/text/typesetter.ts'
+import { createTypesetter, type Typesetter } from '../dashboard/components/text/typesetter.ts'
 import { wrapRow } from '../dashboard/components/text/wrap.ts'
 import type { Advice, AdviceStep, Judgement } from '../operations/remedies/judge-cluster.ts'
 import { explainEngineState } from '../operations/remedies/remedies-for-nodes.ts'
@@ -21,8 +20,7 @@ import {
 } from '../swarm/cluster/docker-format.ts'
 import { describeUpdate } from '../swarm/cluster/updates.ts'
 import type { Severity } from '../swarm/doctor/finding.ts'
-import type { SwarmProblem } from '../swarm/doctor/verdict.ts'
-import { determineVerdict } from '../swarm/doctor/verdict.ts'
+import { determineVerdict, type SwarmProblem } from '../swarm/doctor/verdict.ts'
 
 /**
  * Formats one reading as plain text: the verdict and the problems, the managers, the nodes and services in the same

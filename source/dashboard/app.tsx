@@ -1,7 +1,6 @@
 import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
-import type { Area } from './components/area.ts'
-import { BORDER_ROWS } from './components/area.ts'
+import { type Area, BORDER_ROWS } from './components/area.ts'
 import { cardWidth } from './components/card-size.ts'
 import {
   PaletteContext,

@@ -8,8 +8,7 @@ import { fetchDueAt, fetchIfDue } from './features/connection/fetch-resources.ts
 import { onReadingReceived } from './features/readings/receive-reading.ts'
 import { onResumed } from './features/time/resume.ts'
 import { setClock } from './features/time/set-clock.ts'
-import type { Logic, Step } from './state/effect.ts'
-import { andThen, stay } from './state/effect.ts'
+import { andThen, type Logic, type Step, stay } from './state/effect.ts'
 import type { AppEvent } from './state/event.ts'
 import type { State } from './state/state.ts'
 

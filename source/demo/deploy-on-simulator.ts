@@ -1,5 +1,4 @@
-import type { CommandContext } from '../dashboard/runtime/perform-commands.ts'
-import { readAndPlan } from '../dashboard/runtime/perform-commands.ts'
+import { type CommandContext, readAndPlan } from '../dashboard/runtime/perform-commands.ts'
 import type { Perform } from '../dashboard/runtime/program.ts'
 import type { Effect } from '../dashboard/state/effect.ts'
 import { acceptedOutcome, type Outcome, refusedOutcome } from '../operations/changes/calls.ts'

@@ -1,7 +1,6 @@
 import { isJsonObject, parseJsonOrNull } from '../basics/objects.ts'
 import type { ApiInfo } from '../swarm/api/info.ts'
-import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
-import { removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
+import { type EngineProblem, removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
 import { maskMessage } from '../swarm/masking/mask-message.ts'
 import { asMessage, asText } from '../swarm/snapshot/read-field.ts'
 import { readScenarioLabel } from '../swarm/snapshot/snapshot.ts'

@@ -1,7 +1,6 @@
 import { matchesConstraints } from '../simulator/scheduler/filters.ts'
 import { MIN_RELEVANT_FAILURES } from '../simulator/scheduler/node-info.ts'
-import type { StoredNode, StoredTask } from '../simulator/state/objects.ts'
-import { slotKey } from '../simulator/state/objects.ts'
+import { type StoredNode, type StoredTask, slotKey } from '../simulator/state/objects.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import { containsLogin } from '../swarm/rules/images.ts'
 

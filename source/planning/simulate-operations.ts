@@ -1,7 +1,6 @@
 import { MINUTE_MS } from '../basics/time-units.ts'
 import { type Tolerance, toleranceOf } from '../operations/consequences/tolerance.ts'
-import type { Operation } from '../operations/operation.ts'
-import { secretKindOf } from '../operations/operation.ts'
+import { type Operation, secretKindOf } from '../operations/operation.ts'
 import type { PlannedBlock } from '../operations/plan/plan.ts'
 import type { ResultDetail } from '../operations/progress/result-detail.ts'
 import type { InjectedFault } from '../simulator/machines.ts'

@@ -1,7 +1,6 @@
 import { memoize } from '../basics/memoize.ts'
 import { isJsonObject } from '../basics/objects.ts'
-import type { Groups } from '../basics/sorted-lists.ts'
-import { changedItem, type ItemChange, updateGroups } from '../basics/sorted-lists.ts'
+import { changedItem, type Groups, type ItemChange, updateGroups } from '../basics/sorted-lists.ts'
 import { runToEnd } from '../basics/steps.ts'
 import { compareTexts } from '../basics/text.ts'
 import { RecordedCollection } from '../dashboard/features/history/replay/recorded-collection.ts'
@@ -25,8 +24,7 @@ import { isTroubled } from '../swarm/cluster/troubled.ts'
 import { dateSlotsOf } from '../swarm/life/date-tasks.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
-import type { Task } from '../swarm/snapshot/task.ts'
-import { followTask } from '../swarm/snapshot/task.ts'
+import { followTask, type Task } from '../swarm/snapshot/task.ts'
 
 /**
  * The cluster before and after one or more readings. Only nodes, services and tasks that may have changed are listed.

@@ -6,14 +6,10 @@ import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/r
 import { listOutages, type NodeAbsences, updateNodeAbsences } from '../dashboard/state/node-absences.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { diagnoseTroubles } from '../swarm/doctor/diagnose.ts'
-import type { Finding } from '../swarm/doctor/finding.ts'
-import { isLastingProblem } from '../swarm/doctor/finding.ts'
-import type { SwarmProblem } from '../swarm/doctor/verdict.ts'
-import { listSwarmProblems } from '../swarm/doctor/verdict.ts'
-import type { RecordedProblem, ReportFacts } from './facts.ts'
-import { intersectPeriods } from './facts.ts'
-import type { TimeFormat } from './markdown.ts'
-import { codeSpan } from './markdown.ts'
+import { type Finding, isLastingProblem } from '../swarm/doctor/finding.ts'
+import { listSwarmProblems, type SwarmProblem } from '../swarm/doctor/verdict.ts'
+import { intersectPeriods, type RecordedProblem, type ReportFacts } from './facts.ts'
+import { codeSpan, type TimeFormat } from './markdown.ts'
 
 /**
  * Measures how long each object had a problem, as the dashboard shows them. A reading is valid until the next one. Time

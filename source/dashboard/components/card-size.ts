@@ -1,5 +1,4 @@
-import type { Area } from './area.ts'
-import { BORDER_COLUMNS } from './area.ts'
+import { type Area, BORDER_COLUMNS } from './area.ts'
 
 /** The width of the text of a card. */
 export const cardTextWidth = (body: Area): number => cardWidth(body) - BORDER_COLUMNS

@@ -1,7 +1,6 @@
 import { createContext, use } from 'react'
 import type { State } from '../state/state.ts'
-import type { Typesetter } from './text/typesetter.ts'
-import { createTypesetter } from './text/typesetter.ts'
+import { createTypesetter, type Typesetter } from './text/typesetter.ts'
 import type { Glyphs } from './theme/glyphs.ts'
 import type { Palette } from './theme/theme.ts'
 

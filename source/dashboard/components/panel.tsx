@@ -6,8 +6,7 @@ import { toBorderProps } from './ink-style.ts'
 import { Line, Lines } from './line.tsx'
 import { cutRows } from './text/command.ts'
 import type { Passage } from './text/passage.ts'
-import type { Row } from './text/row.ts'
-import { addMargins, joinRows, span, toRow } from './text/row.ts'
+import { addMargins, joinRows, type Row, span, toRow } from './text/row.ts'
 import { borderLook, DANGER, QUIET, titleLook } from './theme/theme.ts'
 
 type PanelProps = {

@@ -1,7 +1,6 @@
 import { sum } from '../../basics/amounts.ts'
 import type { TaskActivity } from '../../swarm/rules/task-activity.ts'
-import type { Row } from './text/row.ts'
-import { joinRows, span, textOfRow } from './text/row.ts'
+import { joinRows, type Row, span, textOfRow } from './text/row.ts'
 import type { Glyphs } from './theme/glyphs.ts'
 import { DANGER, GOOD, OLD_VERSIONS, QUIET, WARNING } from './theme/theme.ts'
 

@@ -1,5 +1,4 @@
-import type { ReactNode } from 'react'
-import { useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import type { Area } from '../components/area.ts'
 import { PaletteContext, useDashboardState, usePalette } from '../components/contexts.ts'
 import { Line } from '../components/line.tsx'

@@ -1,7 +1,6 @@
 import { sum } from '../../basics/amounts.ts'
 import { capitalise } from '../../basics/text.ts'
-import type { Row } from '../components/text/row.ts'
-import { span, textOfRow } from '../components/text/row.ts'
+import { type Row, span, textOfRow } from '../components/text/row.ts'
 import { typesetterOf } from '../components/text/typesetter.ts'
 import { KEY, QUIET, selectedLook } from '../components/theme/theme.ts'
 import { listCrumbs } from '../features/navigation/crumbs.ts'

@@ -1,5 +1,4 @@
-import type { Row } from '../components/text/row.ts'
-import { span } from '../components/text/row.ts'
+import { type Row, span } from '../components/text/row.ts'
 import { STRONG } from '../components/theme/theme.ts'
 import { findActiveBinding } from '../features/navigation/active-keys.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'

@@ -1,6 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
-import type { Area } from '../components/area.ts'
-import { BORDER_COLUMNS, BORDER_ROWS } from '../components/area.ts'
+import { type Area, BORDER_COLUMNS, BORDER_ROWS } from '../components/area.ts'
 import { cardColumns } from '../components/card-size.ts'
 import type { KeyHint } from '../components/key-hints.tsx'
 import { pageStep } from '../features/navigation/page-step.ts'

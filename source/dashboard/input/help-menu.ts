@@ -15,8 +15,16 @@ import { canChangeSwarm } from '../state/read-only-reason.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { findCommands, PROMPT_COMMANDS } from './commands.ts'
-import type { HelpCell, HelpEntry, HelpLine } from './help-entry.ts'
-import { BLANK_HELP_LINE, commandEntry, findActiveKey, keyEntry, titleLine } from './help-entry.ts'
+import {
+  BLANK_HELP_LINE,
+  commandEntry,
+  findActiveKey,
+  type HelpCell,
+  type HelpEntry,
+  type HelpLine,
+  keyEntry,
+  titleLine,
+} from './help-entry.ts'
 import { actionOf, isUseful } from './key-actions.ts'
 
 /**

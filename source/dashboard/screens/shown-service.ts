@@ -1,7 +1,6 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
-import type { ScreenRef } from '../state/screen.ts'
-import { currentView, serviceIdOfScreen } from '../state/screen.ts'
+import { currentView, type ScreenRef, serviceIdOfScreen } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { DOCTOR } from './doctor/doctor.tsx'
 import { MAINTENANCE } from './maintenance/maintenance.tsx'

@@ -9,8 +9,7 @@ import type { ObservedTask, Period } from '../../swarm/life/task-life.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { ServiceMode } from '../../swarm/snapshot/service.ts'
 import type { Sighting } from '../../swarm/snapshot/sighting.ts'
-import type { Task } from '../../swarm/snapshot/task.ts'
-import { followTask, withSighting } from '../../swarm/snapshot/task.ts'
+import { followTask, type Task, withSighting } from '../../swarm/snapshot/task.ts'
 import { type NodeAbsences, nodeLostAt, updateNodeAbsences } from './node-absences.ts'
 
 /** Observed data about tasks that Swarm does not keep: deleted tasks, earlier states, and times without answers. */

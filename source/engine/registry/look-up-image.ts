@@ -1,5 +1,4 @@
-import type { Clock } from '../../basics/clock.ts'
-import { withTimeout } from '../../basics/clock.ts'
+import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { parseJsonOrNull } from '../../basics/objects.ts'

@@ -3,8 +3,13 @@ import { formatAlternatives, formatNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount, shortenText } from '../../basics/text.ts'
 import { formatImage, formatImageChange, formatPinnedImage } from '../../swarm/cluster/docker-format.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
-import type { PlannedField, PlannedObject, PlannedSlot, PlannedTasks } from './command-plan.ts'
-import { MAX_LISTED_NODES } from './command-plan.ts'
+import {
+  MAX_LISTED_NODES,
+  type PlannedField,
+  type PlannedObject,
+  type PlannedSlot,
+  type PlannedTasks,
+} from './command-plan.ts'
 
 /** The changes of one object, one in each line. `name` includes the kind, except for services: `network shop_inner`. */
 export type PlanEntry = { readonly sign: '+' | '~' | '-'; readonly name: string; readonly lines: readonly PlanLine[] }

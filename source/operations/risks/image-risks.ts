@@ -1,7 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import type { ImageLookup, LoginUse } from '../../swarm/connection/image-lookup.ts'
-import { formatLoginCommand } from '../../swarm/connection/image-lookup.ts'
+import { formatLoginCommand, type ImageLookup, type LoginUse } from '../../swarm/connection/image-lookup.ts'
 import { isSameRepository, normaliseImage, registryOf } from '../../swarm/rules/images.ts'
 import { LOGIN_SWITCH } from '../changes/image-resolution.ts'
 import type { Risk } from './risk.ts'

@@ -1,7 +1,6 @@
 import { MAX_LISTED_NODES } from '../../operations/commands/command-plan.ts'
 import { matchesConstraints } from '../../simulator/scheduler/filters.ts'
-import type { StoredNode, StoredTask } from '../../simulator/state/objects.ts'
-import { isLiveTask, isTerminalTask } from '../../simulator/state/objects.ts'
+import { isLiveTask, isTerminalTask, type StoredNode, type StoredTask } from '../../simulator/state/objects.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { NodeChoice } from '../../simulator/state/world.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'

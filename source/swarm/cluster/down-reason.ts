@@ -8,8 +8,7 @@ import type { DownReason, NodeIndex, Slot, SlotOwner, StartupState } from './clu
 import { normaliseError } from './failures.ts'
 import { findActivity } from './find-activity.ts'
 import { hasCrashed, hasEndedUnexpectedly } from './service-kind.ts'
-import type { TaskEnd } from './task-end.ts'
-import { describeTaskEnd, formatFailureReason } from './task-end.ts'
+import { describeTaskEnd, formatFailureReason, type TaskEnd } from './task-end.ts'
 import { isSameVersion } from './task-version.ts'
 
 /**

@@ -3,8 +3,7 @@ import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { findBlockedSlots, findBrokenSlots } from '../cluster/shortage.ts'
 import { findTroubledServices } from '../cluster/troubled.ts'
 import { findJustFailedSlots } from './check-failures.ts'
-import type { Finding } from './finding.ts'
-import { isLastingProblem } from './finding.ts'
+import { type Finding, isLastingProblem } from './finding.ts'
 import type { Subject } from './subject.ts'
 
 /** A service, a node, a network or the swarm itself with everything that is wrong with it. Tips do not count. */

@@ -7,8 +7,7 @@ import { findAgentRejections, isRejectedByAgent } from '../cluster/stopped-agent
 import { findIrregularServices, findIrregularSlots, findNotableNodes } from '../cluster/troubled.ts'
 import { hasEndedByItself } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { CheckResult, Explanations } from './finding.ts'
-import { groupIntoFinding } from './finding.ts'
+import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
 import { formatSubjects, nodeSubject } from './subject.ts'
 
 /** A node is known to reject tasks only while a slot is down for that reason. */

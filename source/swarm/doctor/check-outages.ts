@@ -1,8 +1,7 @@
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { CheckResult, DiagnosisContext, Explanations } from './finding.ts'
-import { groupIntoFinding } from './finding.ts'
+import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFinding } from './finding.ts'
 import { formatSubjects, nodeSubject } from './subject.ts'
 
 /** Finds nodes that go down again and again. A drained node is left out, because a maintenance may restart it often. */

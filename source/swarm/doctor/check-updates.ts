@@ -4,11 +4,9 @@ import { explainMissingNodes } from '../cluster/placement.ts'
 import { findBlockedSlots } from '../cluster/shortage.ts'
 import { findIrregularServices } from '../cluster/troubled.ts'
 import { explainStoppedUpdate, findTaskThatStoppedUpdate } from '../cluster/update-progress.ts'
-import type { StalledUpdate } from '../cluster/updates.ts'
-import { findStalledUpdate, formatStalledUpdate } from '../cluster/updates.ts'
+import { findStalledUpdate, formatStalledUpdate, type StalledUpdate } from '../cluster/updates.ts'
 import { judgePausedUpdate } from '../cluster/versions.ts'
-import type { CheckResult, Explanations } from './finding.ts'
-import { groupIntoFinding } from './finding.ts'
+import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
 import { serviceSubject, slotSubject } from './subject.ts'
 
 /** Finds updates that do not finish by themselves, and those that Swarm has taken back. */

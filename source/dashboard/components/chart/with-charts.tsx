@@ -1,9 +1,7 @@
-import type { ReactNode } from 'react'
-import { createContext, use } from 'react'
+import { createContext, type ReactNode, use } from 'react'
 import { Line } from '../line.tsx'
 import { DANGER, QUIET } from '../theme/theme.ts'
-import type { Charts } from './load-charts.ts'
-import { loadedCharts } from './load-charts.ts'
+import { type Charts, loadedCharts } from './load-charts.ts'
 
 /** Shows its children when blessed-contrib is loaded, which all charts need. */
 export function WithCharts({ children }: { readonly children: ReactNode }): ReactNode {

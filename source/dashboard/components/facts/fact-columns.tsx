@@ -2,8 +2,7 @@ import type { ReactNode } from 'react'
 import { memoize } from '../../../basics/memoize.ts'
 import { Columns } from '../columns.tsx'
 import { useWidth } from '../contexts.ts'
-import type { Fact } from './fact.ts'
-import { listSections } from './fact.ts'
+import { type Fact, listSections } from './fact.ts'
 import { Facts, MAX_SHARED_LABEL_WIDTH } from './facts.tsx'
 
 /** Facts in as many columns as fit. Sections with long labels follow in full width. The rest is cut off. */

@@ -1,11 +1,9 @@
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
 import type { ScreenRef } from '../../state/screen.ts'
-import type { Row, Span } from '../text/row.ts'
-import { span, textOfRow } from '../text/row.ts'
+import { type Row, type Span, span, textOfRow } from '../text/row.ts'
 import type { Glyphs } from '../theme/glyphs.ts'
-import type { Look } from '../theme/theme.ts'
-import { FAINT, KEY, PLAIN, STRONG, taskStateLook } from '../theme/theme.ts'
+import { FAINT, KEY, type Look, PLAIN, STRONG, taskStateLook } from '../theme/theme.ts'
 
 /** A line on a page about one object. Texts may be untrusted. */
 export type Fact = {

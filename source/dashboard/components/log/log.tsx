@@ -1,10 +1,8 @@
 import type { ReactNode } from 'react'
 import { usePalette, useTypesetter, useWidth } from '../contexts.ts'
 import { Lines } from '../line.tsx'
-import type { Row } from '../text/row.ts'
-import { span } from '../text/row.ts'
-import type { Look } from '../theme/theme.ts'
-import { KEY, QUIET, WARNING } from '../theme/theme.ts'
+import { type Row, span } from '../text/row.ts'
+import { KEY, type Look, QUIET, WARNING } from '../theme/theme.ts'
 import { parseAnsiColours, plainText } from './ansi-colours.ts'
 
 export type ShownLogLine = {

@@ -1,10 +1,8 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
-import type { Row, Span } from '../text/row.ts'
-import { span } from '../text/row.ts'
+import { type Row, type Span, span } from '../text/row.ts'
 import type { Glyphs } from '../theme/glyphs.ts'
 import { QUIET } from '../theme/theme.ts'
-import type { TimeScale } from './time-scale.ts'
-import { scaleStart } from './time-scale.ts'
+import { scaleStart, type TimeScale } from './time-scale.ts'
 
 type AxisOptions = {
   /** By the swarm's clock. */

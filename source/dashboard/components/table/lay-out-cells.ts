@@ -1,12 +1,18 @@
 import { textWidth } from '../../../basics/cells.ts'
 import { lazy, memoize } from '../../../basics/memoize.ts'
-import type { Row, Span } from '../text/row.ts'
-import { joinRows, span } from '../text/row.ts'
+import { joinRows, type Row, type Span, span } from '../text/row.ts'
 import type { Typesetter } from '../text/typesetter.ts'
 import { QUIET } from '../theme/theme.ts'
 import type { Window } from './list-size.ts'
-import type { PlacedColumn, TableColumn } from './place-columns.ts'
-import { COLUMN_GAP, MEASURED_ROWS, measureColumns, placeColumns, textOfCell } from './place-columns.ts'
+import {
+  COLUMN_GAP,
+  MEASURED_ROWS,
+  measureColumns,
+  type PlacedColumn,
+  placeColumns,
+  type TableColumn,
+  textOfCell,
+} from './place-columns.ts'
 
 type TableContent<T> = {
   readonly columns: readonly TableColumn<T>[]

@@ -1,5 +1,4 @@
-import type { Area } from '../area.ts'
-import { BORDER_COLUMNS } from '../area.ts'
+import { type Area, BORDER_COLUMNS } from '../area.ts'
 
 /** The visible rows of a list: from `first` up to, but not including, `end`. */
 export type Window = { readonly first: number; readonly end: number }

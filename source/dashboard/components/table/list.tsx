@@ -1,13 +1,10 @@
 import { Box } from 'ink'
-import type { ReactNode } from 'react'
-import { createContext, use } from 'react'
+import { createContext, type ReactNode, use } from 'react'
 import { useGlyphs, useWidth } from '../contexts.ts'
 import { Line } from '../line.tsx'
-import type { Row } from '../text/row.ts'
-import { span } from '../text/row.ts'
+import { type Row, span } from '../text/row.ts'
 import { KEY, QUIET, selectedLook } from '../theme/theme.ts'
-import type { Window } from './list-size.ts'
-import { MARKER_COLUMNS } from './list-size.ts'
+import { MARKER_COLUMNS, type Window } from './list-size.ts'
 
 export type ListProps<T> = {
   readonly rows: readonly T[]

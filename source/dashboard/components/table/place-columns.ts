@@ -2,8 +2,7 @@ import { sum } from '../../../basics/amounts.ts'
 import { textWidth } from '../../../basics/cells.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { findTag } from '../text/cut-name.ts'
-import type { Row, Span } from '../text/row.ts'
-import { textOfRow } from '../text/row.ts'
+import { type Row, type Span, textOfRow } from '../text/row.ts'
 import type { Typesetter } from '../text/typesetter.ts'
 
 /** A column of a table. */

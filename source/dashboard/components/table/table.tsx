@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { useTypesetter } from '../contexts.ts'
 import { layOutCells } from './lay-out-cells.ts'
-import type { ListProps } from './list.tsx'
-import { List, ListRow, useListWidth } from './list.tsx'
+import { List, type ListProps, ListRow, useListWidth } from './list.tsx'
 import type { TableColumn } from './place-columns.ts'
 
 export type TableProps<T> = ListProps<T> & {

@@ -1,6 +1,5 @@
 import { memoize, memoizePair } from '../../../basics/memoize.ts'
-import type { Look, Palette } from '../theme/theme.ts'
-import { styleOf } from '../theme/theme.ts'
+import { type Look, type Palette, styleOf } from '../theme/theme.ts'
 import type { Style } from '../theme/themes.ts'
 import type { Row } from './row.ts'
 

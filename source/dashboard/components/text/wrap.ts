@@ -1,6 +1,5 @@
 import { splitGraphemes, takeCells, textWidth } from '../../../basics/cells.ts'
-import type { Row, Span } from './row.ts'
-import { mergeSpans, span } from './row.ts'
+import { mergeSpans, type Row, type Span, span } from './row.ts'
 
 export type WrapRules = {
   /**

@@ -1,7 +1,6 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { withSwarm } from '../../state/change-state.ts'
-import type { Step } from '../../state/effect.ts'
-import { andThen, stay } from '../../state/effect.ts'
+import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { AppEvent } from '../../state/event.ts'
 import type { State } from '../../state/state.ts'
 import { onFetchFailed, onResourceFetched } from './fetch-resources.ts'

@@ -1,7 +1,6 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { findScreen, focusedPanel } from '../../screens/registry.ts'
-import type { KeyBinding } from '../../state/key-bindings.ts'
-import { findKeyBinding } from '../../state/key-bindings.ts'
+import { findKeyBinding, type KeyBinding } from '../../state/key-bindings.ts'
 import type { KeyGroup } from '../../state/key-groups.ts'
 import { isUnderWay } from '../../state/maintenance.ts'
 import { currentView } from '../../state/screen.ts'

@@ -1,6 +1,5 @@
 import { sum } from '../../../basics/amounts.ts'
-import type { Area } from '../../components/area.ts'
-import { BORDER_ROWS } from '../../components/area.ts'
+import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { shareFairly } from '../panels/layout.ts'

@@ -22,8 +22,7 @@ import { findSelectedRow, listRows, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
 import { diagnosisOf } from './diagnosis.ts'
-import type { DoctorRow } from './explanation.ts'
-import { keyOf, useExplanation } from './explanation.ts'
+import { type DoctorRow, keyOf, useExplanation } from './explanation.ts'
 
 /** The findings, the most severe first. Enter lists the subjects of a finding below it. */
 export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {

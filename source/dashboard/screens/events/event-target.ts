@@ -4,8 +4,7 @@ import type { Cluster, SwarmEvent } from '../../../swarm/cluster/cluster.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { formatTaskName } from '../../../swarm/snapshot/task.ts'
 import { serviceOfTaskName } from '../../state/journal-text.ts'
-import type { ScreenRef } from '../../state/screen.ts'
-import { screenOf } from '../../state/screen.ts'
+import { type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { EventRow } from './event-rows.ts'
 
 /**

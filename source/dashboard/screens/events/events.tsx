@@ -15,8 +15,14 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
 import { entryRow, formatEntryTime } from './entry-row.ts'
-import type { EarlierEvent, EventRow } from './event-rows.ts'
-import { formatEarlierEvent, formatEventAge, listEventRows, toSwarmTime } from './event-rows.ts'
+import {
+  type EarlierEvent,
+  type EventRow,
+  formatEarlierEvent,
+  formatEventAge,
+  listEventRows,
+  toSwarmTime,
+} from './event-rows.ts'
 import { findEventObject, findEventScreen } from './event-target.ts'
 
 /** The events of the swarm and the user's operations, the newest first. */

@@ -1,5 +1,4 @@
-import type { Row } from '../../components/text/row.ts'
-import { span } from '../../components/text/row.ts'
+import { type Row, span } from '../../components/text/row.ts'
 import { FIELD, QUIET } from '../../components/theme/theme.ts'
 import { childPath, type DocumentLine } from './document.ts'
 import type { DocumentValue, MaskedDocument } from './mask-document.ts'

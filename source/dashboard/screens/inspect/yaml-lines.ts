@@ -1,6 +1,5 @@
 import { formatCount } from '../../../basics/text.ts'
-import type { Row, Span } from '../../components/text/row.ts'
-import { span } from '../../components/text/row.ts'
+import { type Row, type Span, span } from '../../components/text/row.ts'
 import { FIELD, QUIET } from '../../components/theme/theme.ts'
 import { childPath, type DocumentLine } from './document.ts'
 import type { DocumentValue, MaskedDocument } from './mask-document.ts'

@@ -4,16 +4,14 @@ import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
-import type { Area } from '../../components/area.ts'
-import { BORDER_ROWS } from '../../components/area.ts'
+import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
 import { taskCaptionsRow } from '../../components/slots/slot-bar.ts'
 import { measureBeforeBar, SlotRow, slotLegend } from '../../components/slots/slots.tsx'
 import { drawTimeLine } from '../../components/slots/time-line.ts'
-import type { TimeScale } from '../../components/slots/time-scale.ts'
-import { extendScale, focusOnChanges, scaleStart } from '../../components/slots/time-scale.ts'
+import { extendScale, focusOnChanges, scaleStart, type TimeScale } from '../../components/slots/time-scale.ts'
 import { List, ListRow } from '../../components/table/list.tsx'
 import { listWidth, MARKER_COLUMNS, visibleWindow } from '../../components/table/list-size.ts'
 import { span } from '../../components/text/row.ts'
@@ -23,14 +21,18 @@ import { currentView, screenOf } from '../../state/screen.ts'
 import { findSlotLives } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { factsDetail } from '../details/details.tsx'
-import type { PanelDefinition, PanelPlace, PaneProps, ScreenDefinition } from '../panels/panel.ts'
-import { screenWith } from '../panels/panel.ts'
+import {
+  type PanelDefinition,
+  type PanelPlace,
+  type PaneProps,
+  type ScreenDefinition,
+  screenWith,
+} from '../panels/panel.ts'
 import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
 import { listOpenSettings } from '../service/service-details.ts'
 import { findShownService, hasService } from '../shown-service.ts'
 import { orderSlots } from '../slots/slot-order.ts'
-import type { ShownSlot, SlotPicture } from '../slots/slot-picture.ts'
 import {
   arrangePicture,
   drawAxisCaption,
@@ -38,6 +40,8 @@ import {
   findBarNames,
   formatScale,
   listChanges,
+  type ShownSlot,
+  type SlotPicture,
 } from '../slots/slot-picture.ts'
 import { type Lane, laneFields, listLanes } from './lane-rows.ts'
 import { TaskPanel } from './task-panel.tsx'

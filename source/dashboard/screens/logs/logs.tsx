@@ -14,16 +14,14 @@ import { isFromBeginning, logOriginKey, MAX_LOG_LINES, type OpenLog } from '../.
 import { NO_RECORDED_LOGS } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
 import type { Preferences, State } from '../../state/state.ts'
-import type { PaneProps } from '../panels/panel.ts'
-import { type PanelDefinition, WITHOUT_ROWS } from '../panels/panel.ts'
+import { type PanelDefinition, type PaneProps, WITHOUT_ROWS } from '../panels/panel.ts'
 import { filterLogLines, findMatchingLines, type LogLineList, type NumberedLine } from './log-lines.ts'
 import { isLogFullScreen, logOptionsOf, SINCE_TEXTS } from './log-options.ts'
 import { explainEmptyLog, hasLogEnded, listLogProblems } from './log-problems.ts'
 import { parseSearch, searchWithTimeout } from './log-search.ts'
 import { MAX_LOG_PROBLEMS, maxTopIndex } from './log-size.ts'
 import { formatLogSubject } from './log-sources.ts'
-import type { WriterName } from './writer-name.ts'
-import { formatWriterName, hasManyWriters, writerName } from './writer-name.ts'
+import { formatWriterName, hasManyWriters, type WriterName, writerName } from './writer-name.ts'
 
 /** A log. Logs are requested separately, so they are current even if the last reading is old. */
 export const LOGS: PanelDefinition<never, 'logs'> = {

@@ -18,8 +18,15 @@ import { useList } from '../panels/use-list.ts'
 import { SERVICES } from '../services/services.tsx'
 import { matrixColumns } from './matrix.ts'
 import { type MatrixLayout, NO_NODE_WIDTH } from './matrix-layout.ts'
-import type { MatrixLine, MatrixView } from './matrix-lines.ts'
-import { measureFrameRows, serviceLine, sumLines, useHeading, useLegend } from './matrix-lines.ts'
+import {
+  type MatrixLine,
+  type MatrixView,
+  measureFrameRows,
+  serviceLine,
+  sumLines,
+  useHeading,
+  useLegend,
+} from './matrix-lines.ts'
 
 /** A row for each service, a column for each node, a sign for each task. */
 export const MATRIX: PanelDefinition<ClusterService, 'matrix'> = {

@@ -20,11 +20,19 @@ import { decideActivity } from '../../../swarm/rules/task-activity.ts'
 import { holdsResources } from '../../../swarm/rules/task-states.ts'
 import { readNodeDetails } from '../../../swarm/snapshot/node.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
-import type { FactPart } from '../../components/facts/fact.ts'
-import { type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
+import { type Fact, type FactPart, fact, factList, heading, meter } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
-import type { Look } from '../../components/theme/theme.ts'
-import { CPU_LOOK, DANGER, GOOD, MEMORY_LOOK, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import {
+  CPU_LOOK,
+  DANGER,
+  GOOD,
+  type Look,
+  MEMORY_LOOK,
+  PLAIN,
+  QUIET,
+  STRONG,
+  WARNING,
+} from '../../components/theme/theme.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { isStale } from '../../state/last-known.ts'

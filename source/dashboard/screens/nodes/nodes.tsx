@@ -13,8 +13,7 @@ import { Panel, useFooter } from '../../components/panel.tsx'
 import { MEASURED_ROWS } from '../../components/table/place-columns.ts'
 import { Table } from '../../components/table/table.tsx'
 import type { Passage } from '../../components/text/passage.ts'
-import type { Row } from '../../components/text/row.ts'
-import { addMargins, type Span, span } from '../../components/text/row.ts'
+import { addMargins, type Row, type Span, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import {
   availabilityLook,

@@ -1,11 +1,15 @@
 import type { Area } from '../../components/area.ts'
-import type { Row, Span } from '../../components/text/row.ts'
-import { joinRows, span } from '../../components/text/row.ts'
+import { joinRows, type Row, type Span, span } from '../../components/text/row.ts'
 import { dropDomain } from '../../components/text/short-names.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
-import type { KnownManager, ManagerCondition } from '../../state/manager-states.ts'
-import { isQuorumOutdated, listKnownManagers, mayVote } from '../../state/manager-states.ts'
+import {
+  isQuorumOutdated,
+  type KnownManager,
+  listKnownManagers,
+  type ManagerCondition,
+  mayVote,
+} from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
 
 /**

@@ -14,8 +14,7 @@ import { Panel } from '../../components/panel.tsx'
 import { formatPosition, listWidth, type Window } from '../../components/table/list-size.ts'
 import { COLUMN_GAP, measureColumns, placeColumns } from '../../components/table/place-columns.ts'
 import { Table } from '../../components/table/table.tsx'
-import type { Row, Span } from '../../components/text/row.ts'
-import { addMargins, span } from '../../components/text/row.ts'
+import { addMargins, type Row, type Span, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { GOOD, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { isStale } from '../../state/last-known.ts'
@@ -36,8 +35,14 @@ import {
   lookOfService,
   SERVICES,
 } from '../services/services.tsx'
-import type { ServiceLine } from './service-lines.ts'
-import { findServiceWindow, listServiceLines, listWholeNames, measureLabels, toLineColumn } from './service-lines.ts'
+import {
+  findServiceWindow,
+  listServiceLines,
+  listWholeNames,
+  measureLabels,
+  type ServiceLine,
+  toLineColumn,
+} from './service-lines.ts'
 
 /** The services on the overview, with a sign for each task. */
 export const OVERVIEW_SERVICES: PanelDefinition<ClusterService, 'services'> = {

@@ -1,5 +1,4 @@
-import type { Area } from '../../components/area.ts'
-import { BORDER_ROWS } from '../../components/area.ts'
+import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'

@@ -2,15 +2,13 @@ import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durat
 import { memoize } from '../../../basics/memoize.ts'
 import { listNames } from '../../../basics/name-lists.ts'
 import type { Area } from '../../components/area.ts'
-import type { Row } from '../../components/text/row.ts'
-import { span } from '../../components/text/row.ts'
+import { type Row, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { QUIET } from '../../components/theme/theme.ts'
 import type { State } from '../../state/state.ts'
 import { shareFairly } from '../panels/layout.ts'
 import type { ProblemGroup } from '../problems/problem-groups.ts'
-import type { ListedProblem } from '../problems/problem-list.ts'
-import { listProblems } from '../problems/problem-list.ts'
+import { type ListedProblem, listProblems } from '../problems/problem-list.ts'
 import { problemLook } from '../problems/problems.ts'
 
 /** The lines of each problem, at least one. Spare lines continue the causes, and name the services of a group. */

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { useDashboardState } from '../../components/contexts.ts'
-import type { Fact } from '../../components/facts/fact.ts'
-import { textOfFact } from '../../components/facts/fact.ts'
+import { type Fact, textOfFact } from '../../components/facts/fact.ts'
 import { Facts, useWholeFact } from '../../components/facts/facts.tsx'
 import { Panel, useFooter } from '../../components/panel.tsx'
 import type { Row } from '../../components/text/row.ts'

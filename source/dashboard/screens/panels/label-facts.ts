@@ -1,6 +1,5 @@
 import { maskSetting } from '../../../swarm/masking/masking.ts'
-import type { Fact } from '../../components/facts/fact.ts'
-import { heading } from '../../components/facts/fact.ts'
+import { type Fact, heading } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { QUIET } from '../../components/theme/theme.ts'
 

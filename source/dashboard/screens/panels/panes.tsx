@@ -1,6 +1,5 @@
 import { Box } from 'ink'
-import type { ReactNode } from 'react'
-import { Fragment } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { titleWidth } from '../../components/area.ts'
 import { useDashboardState, useWidth, WidthContext } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'

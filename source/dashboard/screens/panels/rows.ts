@@ -7,8 +7,7 @@ import { currentView, type Sort } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { problemsOf } from '../problems/problems.ts'
 import { MIN_WIDTH_FOR_DOCKER_TITLES } from './column.ts'
-import type { PanelDefinition } from './panel.ts'
-import { isTable } from './panel.ts'
+import { isTable, type PanelDefinition } from './panel.ts'
 
 /** The rows as on the screen. */
 export function listRows<T>(state: State, panel: PanelDefinition<T>): readonly T[] {

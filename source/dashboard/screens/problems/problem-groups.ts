@@ -6,10 +6,8 @@ import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { State } from '../../state/state.ts'
 import type { Cause } from './cause.ts'
 import { explainProblem } from './explain-problem.ts'
-import type { ListedProblem } from './problem-list.ts'
-import { listProblems } from './problem-list.ts'
-import type { Problems } from './problems.ts'
-import { problemsOf } from './problems.ts'
+import { type ListedProblem, listProblems } from './problem-list.ts'
+import { type Problems, problemsOf } from './problems.ts'
 
 /** A problem, or several with one cause. A group has the ID and the severity of its worst service. */
 export type ProblemGroup = ListedProblem & {

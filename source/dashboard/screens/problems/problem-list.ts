@@ -1,14 +1,12 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { formatList } from '../../../basics/name-lists.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
-import type { ManagerMachine } from '../../state/lost-quorum.ts'
-import { findManagerMachines, measureLeaderlessMs } from '../../state/lost-quorum.ts'
+import { findManagerMachines, type ManagerMachine, measureLeaderlessMs } from '../../state/lost-quorum.ts'
 import { isMajorityMissing } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
 import type { Cause } from './cause.ts'
 import { explainProblem } from './explain-problem.ts'
-import type { Problems } from './problems.ts'
-import { problemsOf } from './problems.ts'
+import { type Problems, problemsOf } from './problems.ts'
 
 /** A problem on the overview. Its cause is explained only if it is drawn. */
 export type ListedProblem = Pick<BrokenObject, 'kind' | 'id' | 'name' | 'severity'> & {

@@ -12,8 +12,15 @@ import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import type { Resources } from '../../../swarm/snapshot/node.ts'
 import { type FileReference, type Port, type Service, stackOf } from '../../../swarm/snapshot/service.ts'
 import type { HealthCheck, ServiceSettings, UpdateSettings } from '../../../swarm/snapshot/service-settings.ts'
-import type { FactPart } from '../../components/facts/fact.ts'
-import { type Fact, type FactLine, fact, factList, heading, imageFact } from '../../components/facts/fact.ts'
+import {
+  type Fact,
+  type FactLine,
+  type FactPart,
+  fact,
+  factList,
+  heading,
+  imageFact,
+} from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'

@@ -1,5 +1,4 @@
-import type { Area } from '../../components/area.ts'
-import { BORDER_ROWS } from '../../components/area.ts'
+import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotsDetail } from '../details/details.tsx'

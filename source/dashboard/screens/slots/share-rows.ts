@@ -9,8 +9,7 @@ import type { State } from '../../state/state.ts'
 import { problemsOf, putProblemsFirst } from '../problems/problems.ts'
 import { idOfService } from '../services/services.tsx'
 import { findLastChange, findSlotChange, findSpanStart, listShownSlots, NEWS_MS } from './slot-order.ts'
-import type { ShownSlot } from './slot-picture.ts'
-import { showSlot } from './slot-picture.ts'
+import { type ShownSlot, showSlot } from './slot-picture.ts'
 
 /** The number of rows for each service, in the order of the picture. */
 export type RowShares = ReadonlyMap<ClusterService, number>

@@ -4,15 +4,13 @@ import { formatCount } from '../../../basics/text.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentTask, findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
-import type { Area } from '../../components/area.ts'
-import { BORDER_ROWS } from '../../components/area.ts'
+import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { SlotRow } from '../../components/slots/slots.tsx'
 import { List } from '../../components/table/list.tsx'
 import { formatPosition, visibleWindow } from '../../components/table/list-size.ts'
-import type { Row } from '../../components/text/row.ts'
-import { span } from '../../components/text/row.ts'
+import { type Row, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { QUIET, STRONG } from '../../components/theme/theme.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
@@ -27,7 +25,6 @@ import { findShownService } from '../shown-service.ts'
 import { taskFields } from '../tasks/task-rows.ts'
 import { countSlots, fitSlots, rankSlots, shareRows } from './share-rows.ts'
 import { listShownSlots, orderSlots } from './slot-order.ts'
-import type { ShownSlot, SlotPicture } from './slot-picture.ts'
 import {
   arrangePicture,
   countLeftOut,
@@ -35,6 +32,8 @@ import {
   drawSlot,
   formatLeftOut,
   formatScale,
+  type ShownSlot,
+  type SlotPicture,
   showSlot,
 } from './slot-picture.ts'
 import { MIN_WIDTH_WITH_FAILURE } from './slot-status.ts'

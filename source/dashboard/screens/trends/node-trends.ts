@@ -3,8 +3,7 @@ import { memoize } from '../../../basics/memoize.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { SHARE } from '../../components/chart/value-axis.ts'
-import type { Row, Span } from '../../components/text/row.ts'
-import { span } from '../../components/text/row.ts'
+import { type Row, type Span, span } from '../../components/text/row.ts'
 import { DANGER, levelLook, PLAIN, QUIET } from '../../components/theme/theme.ts'
 import { findNodeUsage } from '../../state/node-reports.ts'
 import type { UsageSample, UsageTable } from '../../state/observations.ts'
@@ -12,7 +11,6 @@ import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { readUsed } from '../../state/usage-sample.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
-import type { UsedResource } from './measured-usage.ts'
 import {
   findUsageRange,
   formatCoverage,
@@ -20,9 +18,9 @@ import {
   isUnmeasured,
   listUsageSorts,
   USED_RESOURCES,
+  type UsedResource,
 } from './measured-usage.ts'
-import type { Series, TrendList, TrendRow } from './series.ts'
-import { colourValues } from './series.ts'
+import { colourValues, type Series, type TrendList, type TrendRow } from './series.ts'
 import { listNodeIncidents } from './trend-marks.ts'
 import type { TimeRange } from './trend-points.ts'
 import { usagePoints } from './usage-points.ts'

@@ -9,10 +9,15 @@ import type { TrendSample, UsageSample, UsageTable } from '../../state/observati
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { KEPT_SERVICES, readUsed } from '../../state/usage-sample.ts'
-import type { UsedResource } from './measured-usage.ts'
-import { findUsageRange, formatCoverage, isUnmeasured, listUsageSorts, USED_RESOURCES } from './measured-usage.ts'
-import type { Series, TrendList, TrendRow } from './series.ts'
-import { colourValues, HEADROOM } from './series.ts'
+import {
+  findUsageRange,
+  formatCoverage,
+  isUnmeasured,
+  listUsageSorts,
+  USED_RESOURCES,
+  type UsedResource,
+} from './measured-usage.ts'
+import { colourValues, HEADROOM, type Series, type TrendList, type TrendRow } from './series.ts'
 import { listServiceIncidents } from './trend-marks.ts'
 import type { TimeRange } from './trend-points.ts'
 import { usagePoints } from './usage-points.ts'

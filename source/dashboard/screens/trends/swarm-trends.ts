@@ -1,16 +1,13 @@
 import { sum } from '../../../basics/amounts.ts'
 import { COUNT, MILLISECONDS, PER_SECOND } from '../../components/chart/value-axis.ts'
 import { span } from '../../components/text/row.ts'
-import type { Look } from '../../components/theme/theme.ts'
-import { DANGER, FAINT, GOOD, PLAIN, SERIES, WARNING } from '../../components/theme/theme.ts'
+import { DANGER, FAINT, GOOD, type Look, PLAIN, SERIES, WARNING } from '../../components/theme/theme.ts'
 import type { TrendSample } from '../../state/observations.ts'
 import { fixedWindowMs } from '../../state/time-window.ts'
 import { formatRate } from '../../state/trends.ts'
-import type { Series, TrendList } from './series.ts'
-import { colourValues } from './series.ts'
+import { colourValues, type Series, type TrendList } from './series.ts'
 import { listSwarmIncidents } from './trend-marks.ts'
-import type { TimeRange, TrendPoint } from './trend-points.ts'
-import { trendPoints, trendRange } from './trend-points.ts'
+import { type TimeRange, type TrendPoint, trendPoints, trendRange } from './trend-points.ts'
 
 /** The numbers that the managers report, which need no access to the nodes. Only a simulation has requests. */
 export const SWARM_TRENDS: TrendList = {

@@ -1,7 +1,6 @@
 import { formatPercent } from '../../../basics/amounts.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import type { NodeUsage } from '../../../swarm/nodes/usage.ts'
-import { measureUsedShare, type Usage } from '../../../swarm/nodes/usage.ts'
+import { measureUsedShare, type NodeUsage, type Usage } from '../../../swarm/nodes/usage.ts'
 import { type Row, type Span, span } from '../../components/text/row.ts'
 import { levelLook, PLAIN, QUIET } from '../../components/theme/theme.ts'
 import { lacksTasks } from '../../state/live-state.ts'
