@@ -28,7 +28,7 @@ import { REBALANCE_SCREEN } from './rebalance/rebalance-screen.ts'
 import { SERVICE_SCREEN } from './service/service.tsx'
 import { SLOT_SCREEN } from './slot/slot.tsx'
 import { STACK_SCREEN } from './stack/stack.tsx'
-import { SWARM } from './swarm/swarm.tsx'
+import { SWARM_FACTS } from './swarm/swarm.tsx'
 import { TOP_SCREEN } from './top/top.tsx'
 import { TRENDS_SCREEN } from './trends/trends.tsx'
 
@@ -39,7 +39,7 @@ const REGISTERED = [
   SERVICES_SCREEN,
   TASKS_SCREEN,
   STACKS_SCREEN,
-  { ...screenWith(SWARM), name: 'swarm' },
+  { ...screenWith(SWARM_FACTS), name: 'swarm' },
   NETWORKS_SCREEN,
   VOLUMES_SCREEN,
   SECRETS_SCREEN,

@@ -19,7 +19,7 @@ import { findSelectedId, findSelectedRow } from '../panels/rows.ts'
 import { REBALANCE } from './rebalance.tsx'
 
 /** The selected service: why it is chosen or not, where its tasks go, and what an update of it does. */
-export const PLACEMENT: PanelDefinition<Fact, 'rebalance-facts'> = factsPanel({
+export const PLACEMENT_FACTS: PanelDefinition<Fact, 'rebalance-facts'> = factsPanel({
   name: 'rebalance-facts',
   title: 'Placement',
   hasNodeNames: true,

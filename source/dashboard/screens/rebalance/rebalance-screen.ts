@@ -6,9 +6,9 @@ import { findPanelNamed, MIN_ROWS_FOR_TWO, placeAlone } from '../panels/layout.t
 import type { Band, Detail, ScreenDefinition } from '../panels/panel.ts'
 import { findSelectedRow } from '../panels/rows.ts'
 import { REBALANCE } from './rebalance.tsx'
-import { PLACEMENT } from './rebalance-facts.ts'
+import { PLACEMENT_FACTS } from './rebalance-facts.ts'
 
-const PANELS = [REBALANCE, PLACEMENT] as const
+const PANELS = [REBALANCE, PLACEMENT_FACTS] as const
 
 export const REBALANCE_SCREEN = {
   name: 'rebalance',
@@ -24,7 +24,7 @@ export const REBALANCE_SCREEN = {
 } as const satisfies ScreenDefinition
 
 const placementDetails = (state: State, shown: readonly string[]): readonly Detail[] =>
-  shown.includes(PLACEMENT.name) ? [] : [factsDetail(state, 'Placement', PLACEMENT.rows(state))]
+  shown.includes(PLACEMENT_FACTS.name) ? [] : [factsDetail(state, 'Placement', PLACEMENT_FACTS.rows(state))]
 
 /** The services, and below them the placement of the selected one. With few rows, they take turns. */
 function layoutRebalance(state: State, { width, height }: Area): readonly Band[] {
@@ -33,7 +33,10 @@ function layoutRebalance(state: State, { width, height }: Area): readonly Band[]
     return [[{ panel: findPanelNamed(focus, PANELS) ?? REBALANCE, area: { width, height }, tabs: PANELS }]]
   const share = focus === 'rebalance' ? 0.6 : 0.4
   const upper = Math.min(REBALANCE.rows(state).length + ROWS_AROUND_LIST, Math.floor(height * share))
-  return [[placeAlone(REBALANCE, { width, height: upper })], [placeAlone(PLACEMENT, { width, height: height - upper })]]
+  return [
+    [placeAlone(REBALANCE, { width, height: upper })],
+    [placeAlone(PLACEMENT_FACTS, { width, height: height - upper })],
+  ]
 }
 
 /** The border, the summary and the headings. */
