@@ -5,6 +5,7 @@ import fc from 'fast-check'
 import stringWidth from 'original-string-width'
 import { FastSegmenter, NARROW } from '../../source/basics/fast-segmenter.ts'
 import { GLYPHS } from '../../source/dashboard/components/theme/glyphs.ts'
+import { seeded } from '../helpers/properties.ts'
 import { anyCharacter } from '../helpers/texts/hostile-text.ts'
 
 test('what the bundle measures by its length is as long as it is wide', () => {
@@ -38,7 +39,7 @@ test('what is divided without the real segmenter is divided as it would', () => 
     Array.from(segmenter.segment(text), ({ segment, index }) => [segment, index])
   fc.assert(
     fc.property(texts, text => assert.deepEqual(divide(quick, text), divide(real, text))),
-    { seed: 1 },
+    seeded(),
   )
   const grapheme = (segmenter: Pick<Intl.Segmenter, 'segment'> | FastSegmenter, text: string, index: number) => {
     const found = segmenter.segment(text).containing(index)
@@ -49,7 +50,7 @@ test('what is divided without the real segmenter is divided as it would', () => 
     fc.property(texts, places, (text, index) =>
       assert.deepEqual(grapheme(quick, text, index), grapheme(real, text, index)),
     ),
-    { seed: 1 },
+    seeded(),
   )
 })
 

@@ -12,6 +12,7 @@ import {
   updateGroups,
 } from '../../source/basics/sorted-lists.ts'
 import { runToEnd } from '../../source/basics/steps.ts'
+import { seeded } from '../helpers/properties.ts'
 
 type Item = { readonly id: string; readonly group: string }
 
@@ -49,7 +50,7 @@ test('the changes between two versions turn the list and its groups into the nex
         before = after
       }
     }),
-    { seed: 1, numRuns: 500 },
+    seeded(500),
   )
 })
 
@@ -83,7 +84,7 @@ test('only new items are converted, and each removed item is reported', () => {
         before = after
       }
     }),
-    { seed: 1, numRuns: 500 },
+    seeded(500),
   )
 })
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { compareNaturally, findClosestWord } from '../../source/basics/text.ts'
+import { seeded } from '../helpers/properties.ts'
 
 const WORDS = ['memory', 'cpus', 'role', 'name', 'max-per-node']
 
@@ -39,6 +40,6 @@ test('the order is consistent: antisymmetric and transitive, and only equal text
       const [first = '', , last = ''] = [a, b, c].sort(compareNaturally)
       assert.ok(compareNaturally(first, last) <= 0)
     }),
-    { seed: 1 },
+    seeded(),
   )
 })

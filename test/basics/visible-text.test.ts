@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { splitGraphemes, textWidth } from '../../source/basics/cells.ts'
 import { visibleJson, visibleText } from '../../source/basics/visible-text.ts'
+import { seeded } from '../helpers/properties.ts'
 import { anyCharacter, hostileText } from '../helpers/texts/hostile-text.ts'
 
 const CASES: readonly (readonly [title: string, text: string, shown: string, inAscii: string])[] = [
@@ -52,7 +53,7 @@ test('no control character is left, and a second call changes nothing', () => {
       assert.doesNotMatch(shown, /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/u)
       assert.equal(visibleText(shown, isAscii), shown)
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 
@@ -66,7 +67,7 @@ test('no character joins its neighbours, and each has a width', () => {
       }, 0)
       assert.equal(textWidth(`│${shown}│`), width + 2)
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 
@@ -93,6 +94,6 @@ test('any JSON keeps its value and has no control characters', () => {
       assert.deepEqual(JSON.parse(visibleJson(json)), JSON.parse(json))
       assert.doesNotMatch(visibleJson(json).replaceAll('\n', ''), /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u)
     }),
-    { seed: 1 },
+    seeded(),
   )
 })

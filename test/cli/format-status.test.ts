@@ -6,6 +6,7 @@ import { judgeCluster } from '../../source/operations/remedies/judge-cluster.ts'
 import { apiInfo, apiManager, apiNode, nodeIdOf } from '../helpers/builders/api.ts'
 import { clusterOf, problemsIn, wellReading } from '../helpers/builders/cluster.ts'
 import { strangeReading, troubledReading } from '../helpers/builders/readings.ts'
+import { seeded } from '../helpers/properties.ts'
 import { expectText } from '../helpers/rendering/expect-frame.ts'
 import { hostileText } from '../helpers/texts/hostile-text.ts'
 import { readingWithText } from '../helpers/texts/state-with-text.ts'
@@ -29,7 +30,7 @@ test('any text from a swarm is printed without control characters', () => {
       const printed = print(readingWithText(text)).replaceAll('\n', '')
       assert.doesNotMatch(printed, /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/u)
     }),
-    { seed: 1, numRuns: 50 },
+    seeded(50),
   )
 })
 

@@ -8,6 +8,7 @@ import { NOW, nodeIdOf, serviceIdOf } from '../helpers/builders/api.ts'
 import { largeReading, strangeReading, troubledReading } from '../helpers/builders/readings.ts'
 import { stateOf } from '../helpers/builders/state.ts'
 import { everyPlace } from '../helpers/dashboard/every-screen.ts'
+import { seeded } from '../helpers/properties.ts'
 import { frameOf } from '../helpers/rendering/frame.tsx'
 
 const UNUSUAL_NAME = 'two\nlines\tand tab'
@@ -65,8 +66,7 @@ test('a frame is never wider or higher than the terminal', () => {
       },
     ),
     {
-      seed: 1,
-      numRuns: 60,
+      ...seeded(60),
       examples: [[93, 16, { screen: { kind: 'overview' }, focus: 'nodes' }, null, WITHOUT_OVERLAY, false]],
     },
   )

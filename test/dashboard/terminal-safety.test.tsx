@@ -5,6 +5,7 @@ import { splitGraphemes, textWidth } from '../../source/basics/cells.ts'
 import { visibleText } from '../../source/basics/visible-text.ts'
 import { hasSecretPart } from '../../source/swarm/masking/masking.ts'
 import { everyPlace } from '../helpers/dashboard/every-screen.ts'
+import { SEED, seeded } from '../helpers/properties.ts'
 import { openScreen, type Screen } from '../helpers/rendering/memory-screen.tsx'
 import { hostileText } from '../helpers/texts/hostile-text.ts'
 import { stateWithText } from '../helpers/texts/state-with-text.ts'
@@ -77,7 +78,7 @@ for (const [size, [columns, rows, isAscii]] of SIZES.entries()) {
         screen.close()
         assert.doesNotMatch(screen.output().replace(ALLOWED_SEQUENCES, ''), /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/u)
       })
-      await fc.assert(property, { numRuns: 1, seed: columns + index })
+      await fc.assert(property, { ...seeded(1), seed: SEED + columns + index })
     }
   })
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { AnswerBuffer } from '../../source/engine/answer-buffer.ts'
+import { seeded } from '../helpers/properties.ts'
 
 test('the answer consists of its chunks, and is the last answer itself if both are equal', () => {
   const chunks = fc.array(fc.constantFrom('a', 'aa', 'b', 'aaaaaaab'), { maxLength: 4 })
@@ -15,6 +16,6 @@ test('the answer consists of its chunks, and is the last answer itself if both a
       assert.equal(buffer.finish() === last, text === lastText)
       assert.equal(last.toString(), lastText)
     }),
-    { seed: 1, numRuns: 500 },
+    seeded(500),
   )
 })

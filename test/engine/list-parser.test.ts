@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { parseExactJson } from '../../source/basics/exact-json.ts'
 import { runToEnd } from '../../source/basics/steps.ts'
 import { ListParser } from '../../source/engine/list-parser.ts'
+import { seeded } from '../helpers/properties.ts'
 import { anyCharacter } from '../helpers/texts/hostile-text.ts'
 
 type Item = { readonly ID: string; readonly [field: string]: unknown }
@@ -66,7 +67,7 @@ test('every list is parsed as it is in one piece, whatever was parsed before', (
       const list = new ListParser<Item>()
       for (const reading of readings) assert.deepEqual(parseAll(list, answer(reading)), parseExactJson(answer(reading)))
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 
@@ -82,6 +83,6 @@ test('a text that is changed or cut anywhere is never parsed as the last one', (
       if (found !== null) assert.deepEqual(found, JSON.parse(changed))
       assert.equal(parseAll(list, whole.slice(0, at)), null)
     }),
-    { seed: 1 },
+    seeded(),
   )
 })

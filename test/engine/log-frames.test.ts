@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { LIMITS } from '../../source/basics/limits.ts'
 import { type LogFrame, LogFrameParser } from '../../source/engine/log-frames.ts'
 import { logFrame } from '../helpers/builders/log-frame.ts'
+import { seeded } from '../helpers/properties.ts'
 
 /** Parses these bytes in chunks that end at these positions. */
 function parseChunks(bytes: Buffer, cuts: readonly number[] = []): readonly LogFrame[] {
@@ -26,7 +27,7 @@ test('Frames are the same wherever the chunks end', () => {
         lines.map(({ stream, text }) => `${stream} ${text}\n`),
       )
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 
@@ -40,7 +41,7 @@ test('Each line of a log without frames is a frame, wherever the chunks end', ()
         lines.map(part => `1 2026-11-21T12:00:00Z ${part}\r\n`),
       )
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 

@@ -9,6 +9,7 @@ import { OutputTail } from '../../source/engine/program-output.ts'
 import { runProgram } from '../../source/engine/run-program.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 import { waitFor } from '../helpers/process/wait-for.ts'
+import { seeded } from '../helpers/properties.ts'
 
 const KEPT_BYTES = 256 * 1024
 
@@ -116,6 +117,6 @@ test('the tail is the end of the output without its cut line, however the chunks
       const end = whole.toString('latin1', Math.max(0, at - KEPT_BYTES), at)
       assert.ok(String(tail) === (at > KEPT_BYTES ? `…${end.slice(end.indexOf('\n'))}` : end))
     }),
-    { numRuns: 100, seed: 17 },
+    seeded(),
   )
 })

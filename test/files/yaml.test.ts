@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { parseYaml } from '../../source/files/yaml.ts'
+import { seeded } from '../helpers/properties.ts'
 
 test('values are unchanged texts with a position', () => {
   const yaml = parseYaml('a:\n  - 1.10\n  - yes\nb: { c: "0x1" }\nd:\n')
@@ -102,6 +103,6 @@ test('never throws', () => {
   const text = fc.array(piece, { maxLength: 60 }).map(pieces => pieces.join(''))
   fc.assert(
     fc.property(text, text => void parseYaml(text)),
-    { seed: 1 },
+    seeded(),
   )
 })

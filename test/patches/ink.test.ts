@@ -5,6 +5,7 @@ import fc from 'fast-check'
 import * as patched from 'ink'
 import * as original from 'original-ink'
 import { createElement } from 'react'
+import { seeded } from '../helpers/properties.ts'
 
 // Without a terminal, both would write no colours.
 chalk.level = 2
@@ -104,7 +105,7 @@ test('the patched Ink draws random trees of boxes as the original does, whatever
       assert.equal(draw(patched, trees, width), draw(original, trees, width))
     }
   }
-  fc.assert(fc.property(anyTree, anyTree, boxProps, between(8, 30), check), { seed: 1, numRuns: 80 })
+  fc.assert(fc.property(anyTree, anyTree, boxProps, between(8, 30), check), seeded(80))
 })
 
 const at = (left: number, text: string) => ({
@@ -121,7 +122,7 @@ test('rows of narrow characters are the same, also if their texts overlap or lea
   )
   const write = fc.tuple(between(-2, 18), fc.array(word)).map(([left, words]) => at(left, words.join('')))
   const check = trees => assert.equal(draw(patched, trees, 20), draw(original, trees, 20))
-  fc.assert(fc.property(fc.array(write, { minLength: 1, maxLength: 4 }), check), { seed: 1, numRuns: 300 })
+  fc.assert(fc.property(fc.array(write, { minLength: 1, maxLength: 4 }), check), seeded(300))
 })
 
 test('a control character is removed from a text that is clean otherwise', () => {

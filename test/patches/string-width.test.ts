@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import originalWidth from 'original-string-width'
 import stringWidth from 'string-width'
+import { seeded } from '../helpers/properties.ts'
 import { hostileText } from '../helpers/texts/hostile-text.ts'
 
 test('the patched string-width measures each character as the original does', () => {
@@ -18,5 +19,5 @@ test('the patched string-width measures each character as the original does', ()
 
 test('the patched string-width measures emoji and escape sequences as the original does', () => {
   const check = (text: string) => assert.equal(stringWidth(text), originalWidth(text))
-  fc.assert(fc.property(fc.oneof(hostileText, fc.string({ unit: 'grapheme' })), check), { seed: 1 })
+  fc.assert(fc.property(fc.oneof(hostileText, fc.string({ unit: 'grapheme' })), check), seeded())
 })

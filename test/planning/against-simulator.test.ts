@@ -10,10 +10,9 @@ import { machineOfNode } from '../../source/simulator/state/world.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
 import { isLive, isTerminal } from '../../source/swarm/rules/task-states.ts'
 import { changeImage, forceUpdate, onNode, readingOf, scale } from '../helpers/planning-builders.ts'
+import { seeded } from '../helpers/properties.ts'
 import { driveSwarm, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
-/** The number of random swarms. `RUNS=500` tests more of them. */
-const RUNS = Number(process.env.RUNS ?? 15)
 const SETTLED_MS = 120_000
 
 type RandomCase = {
@@ -81,7 +80,7 @@ test('a plan matches what the operation does in the swarm', () => {
         assertPlanMatches(plan, first, slotsOf(driveSwarm(simulator, leader?.name)))
       },
     ),
-    { numRuns: RUNS, seed: Number(process.env.SEED ?? 5) },
+    seeded(15),
   )
 })
 
@@ -144,7 +143,7 @@ test('a plan shows every task that changes, whatever state the service is in', (
         }
       },
     ),
-    { numRuns: RUNS * 2, seed: Number(process.env.SEED ?? 5) },
+    seeded(30),
   )
 })
 

@@ -6,10 +6,8 @@ import { planOperations } from '../../source/planning/plan-operations.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../source/swarm/api/service.ts'
 import { forceUpdate, formatMoves, onNode, readingOf } from '../helpers/planning-builders.ts'
+import { seeded } from '../helpers/properties.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
-
-/** The number of random readings. `RUNS=2000` tests more of them. */
-const RUNS = Number(process.env.RUNS ?? 12)
 
 const ODD_VALUES: readonly unknown[] = [
   null,
@@ -57,7 +55,7 @@ test('a reading with missing or invalid fields still gives a plan', () => {
       const plan = planOperations({ reading: odd, operations, limits: { steps: 5_000 } })
       assert.ok(plan.end.kind === 'converged' || plan.end.kind === 'limit')
     }),
-    { numRuns: RUNS, seed: 7 },
+    seeded(12),
   )
 })
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { applyPatch, diffJson, type Json, type Patch } from '../../source/recording/patch.ts'
+import { seeded } from '../helpers/properties.ts'
 
 const CASES: readonly (readonly [before: Json, after: Json, patch: Patch | null])[] = [
   [1, 1, null],
@@ -89,14 +90,14 @@ test('the patch between two values turns the first into the second, also after i
       assert.deepEqual(applyPatch(before, JSON.parse(JSON.stringify(patch)) as Patch), after)
       assert.equal(JSON.stringify(before), original)
     }),
-    { seed: 1, numRuns: 3000 },
+    seeded(3000),
   )
 })
 
 test('a valid patch can be applied to any value', () => {
   fc.assert(
     fc.property(json, json, (value, patch) => void applyPatch(value, asPatch(patch))),
-    { seed: 1, numRuns: 1000 },
+    seeded(1000),
   )
 })
 

@@ -12,6 +12,7 @@ import { EMPTY_RECORDED_STATE } from '../../source/recording/record-state.ts'
 import { lockRecording } from '../../source/recording/recording-lock.ts'
 import { apiNode, NOW, SECOND } from '../helpers/builders/api.ts'
 import { folderWith, fullLine, headerLine, openRecording, readingFacts, textOf } from '../helpers/builders/recording.ts'
+import { seeded } from '../helpers/properties.ts'
 import { replacePart } from './replace-part.ts'
 
 const w1 = apiNode({ name: 'w1' })
@@ -279,7 +280,7 @@ test('if any byte is damaged, the rest is read, with at most one notice', async 
       assert.deepEqual(opened.lines.slice(0, before), LINES.slice(0, before))
       assert.deepEqual(opened.lines.slice(-LINES.length), LINES)
     }),
-    { seed: 1, numRuns: 100 },
+    seeded(),
   )
 })
 
@@ -444,7 +445,7 @@ test('any file is read or refused with a sentence, and the patches in it can be 
       writeFileSync(path('damaged'), bytes)
       await readOrRefuse(path('damaged'))
     }),
-    { seed: 1, numRuns: 60 },
+    seeded(60),
   )
   const strangeLine = fc.tuple(fc.constantFrom(...LINES), fc.jsonValue({ maxDepth: 3 }), fc.nat())
   await fc.assert(
@@ -453,7 +454,7 @@ test('any file is read or refused with a sentence, and the patches in it can be 
       writeFileSync(path('strange'), TEXT + textOf(lines as object[]))
       await readOrRefuse(path('strange'))
     }),
-    { seed: 1, numRuns: 100 },
+    seeded(),
   )
 })
 

@@ -30,6 +30,7 @@ import { apiManager, apiNode, apiService, apiTask } from '../helpers/builders/ap
 import { strangeReading, troubledReading } from '../helpers/builders/readings.ts'
 import { createScenarioSwarm, restoreReading } from '../helpers/builders/recording.ts'
 import { readingOf } from '../helpers/planning-builders.ts'
+import { seeded } from '../helpers/properties.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 import { everySecretReading, everySecretResources, SECRETS } from '../helpers/texts/every-secret.ts'
 import { replacePart } from './replace-part.ts'
@@ -318,7 +319,7 @@ test('patches in order reproduce the states, whatever an engine answers', () => 
     fc.property(fc.array(anyReading, { minLength: 1, maxLength: 4 }), readings => {
       readings.reduce(recordAndCheck, EMPTY_RECORDER_STATE)
     }),
-    { seed: 17, numRuns: 200 },
+    seeded(200),
   )
 })
 
@@ -333,7 +334,7 @@ test('isRecordOf is true only for the result of record', () => {
       const isSame = diffJson({ is: recorded }, { is: allowed.record(two) }) === null
       assert.equal(allowed.isRecordOf(recorded, two), isSame)
     }),
-    { seed: 17, numRuns: 1000 },
+    seeded(1000),
   )
 })
 

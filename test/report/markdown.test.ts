@@ -3,6 +3,7 @@ import { suite, test } from 'node:test'
 import fc from 'fast-check'
 import { visibleText } from '../../source/basics/visible-text.ts'
 import { codeSpan, formatFencedLine, tableCodeSpan } from '../../source/report/markdown.ts'
+import { seeded } from '../helpers/properties.ts'
 import { withoutCode } from '../helpers/texts/without-code.ts'
 
 suite('untrusted text in Markdown', () => {
@@ -45,7 +46,7 @@ suite('untrusted text in Markdown', () => {
         assert.match(withoutCode(cell), /^(•|[^`<>[\]()|\\\n]*)$/)
         assert.doesNotMatch(cell, /[|\n\r]/)
       }),
-      { seed: 1 },
+      seeded(),
     )
   })
 })

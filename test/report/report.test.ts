@@ -22,6 +22,7 @@ import {
   timeAgo,
 } from '../helpers/builders/api.ts'
 import { recordingOf } from '../helpers/builders/timed-recording.ts'
+import { seeded } from '../helpers/properties.ts'
 import { withoutCode } from '../helpers/texts/without-code.ts'
 
 const WHOLE: RequestedSpan = { from: null, to: null }
@@ -682,7 +683,7 @@ suite('the times of a report', () => {
           )
         }
       }),
-      { seed: 1 },
+      seeded(),
     )
   })
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import { globSync, readdirSync } from 'node:fs'
+import { globSync, readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { test } from 'node:test'
-import { findTests } from './find-tests.ts'
-import { kindOf } from './kinds.ts'
+import { findTests, hasProperties } from './find-tests.ts'
+import { kindOf, needsEngines } from './kinds.ts'
 
 function testsIn(...paths: readonly string[]): readonly string[] {
   const found = findTests(paths)
@@ -35,4 +35,21 @@ test('a path without tests is told in one sentence', () => {
   }
   assert.equal(explain('source/nowhere'), 'There is no source/nowhere.')
   assert.match(explain('source/swarm/api'), /^source\/swarm\/api has no test of its own\. /)
+})
+
+test('every property takes the shared seed, in a file that test:properties runs', () => {
+  const found = testsIn().filter(hasProperties)
+  assert.ok(found.includes('test/engine/list-parser.test.ts'))
+  assert.deepEqual(found.filter(needsEngines), [])
+  const exclude = ['test/bench/**', 'test/runner/**', 'test/helpers/properties.ts']
+  for (const file of globSync('test/**/*.{ts,tsx}', { exclude })) {
+    const code = readFileSync(file, 'utf8')
+    const count = (pattern: RegExp): number => code.match(pattern)?.length ?? 0
+    const properties = count(/\bfc\s*\.(?:assert|check|sample)\(/g)
+    assert.equal(count(/\bseeded(?:Count)?\(/g), properties, `${file} needs seeded() once for each property`)
+    const ownChance = /env\.\w*(?:SEED|RUNS)\b|\bnumRuns\b|Math\.random\(|seeded\(\w*\),\s+seed: \d/g
+    assert.equal(count(ownChance), 0, `${file} must take its seed and its runs from helpers/properties.ts`)
+    const isRandom = properties > 0 || (file.includes('.test.') && count(/\b(?:seedRandom|monkey)\(/g) > 0)
+    assert.ok(!isRandom || found.includes(file), `${file} must be a test file that imports helpers/properties.ts`)
+  }
 })

@@ -1,4 +1,4 @@
-import { existsSync, globSync, statSync } from 'node:fs'
+import { existsSync, globSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
 export type Found =
@@ -15,6 +15,9 @@ export function findTests(paths: readonly string[]): Found {
   }
   return { ok: true, files: [...files].toSorted() }
 }
+
+export const hasProperties = (file: string): boolean =>
+  /from '[./]+\/(?:helpers\/)?properties\.ts'$/m.test(readFileSync(file, 'utf8'))
 
 function testsAt(path: string): readonly string[] {
   const place = path.replace(/^source(?=\/|$)/, 'test')

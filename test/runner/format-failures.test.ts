@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type FailedTest, formatFailure, listFailures, toFailedTest } from './format-failures.ts'
+import { type FailedTest, formatCommand, formatFailure, listFailures, toFailedTest } from './format-failures.ts'
 
 const FILE = 'test/app/keys.test.ts'
 
@@ -28,7 +28,7 @@ test('a failure names its suites, its reason, and the command that repeats it', 
   assert.equal(lines[0], `✖ ${FILE} › keys › it's bound`)
   assert.equal(lines[1], '  Error: no such key')
   assert.match(lines[2] ?? '', /^ {6}at .*format-failures\.test\.ts:\d+/)
-  assert.equal(lines.at(-3), `  Repeat it: npm test -- ${FILE} --name='keys it'\\''s bound'`)
+  assert.equal(lines.at(-3), `  Repeat it: ${formatCommand([FILE])} --name='keys it'\\''s bound'`)
 })
 
 test('a part of a test is repeated with the whole test', () => {
@@ -44,4 +44,10 @@ test('tests that a failed hook cancelled are left out, and told where nothing el
   assert.equal(formatFailures(FILE, [cancelled, hook, file]).match(/^✖.*$/gm)?.join(), `✖ ${FILE} › a suite`)
   const parent = failed(2, 1, 'a suite', 'subtestsFailed', { type: 'suite' })
   assert.equal(formatFailures(FILE, [cancelled, parent, file]).match(/^✖.*$/gm)?.join(), `✖ ${FILE} › a suite › a test`)
+})
+
+test('the command repeats the seed and the number of runs, if they are set', () => {
+  assert.equal(formatCommand([FILE], {}), `npm test -- ${FILE}`)
+  assert.equal(formatCommand([FILE], { SEED: '7', RUNS: '' }), `SEED=7 npm test -- ${FILE}`)
+  assert.equal(formatCommand([FILE], { SEED: '7', RUNS: '900' }), `SEED=7 RUNS=900 npm test -- ${FILE}`)
 })

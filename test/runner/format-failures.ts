@@ -35,7 +35,13 @@ export function listFailures(file: string, failed: readonly FailedTest[]): reado
 export const formatFailure = ({ title, reason, command }: Failure): string =>
   `✖ ${title}\n${indent(reason.trimEnd())}\n  Repeat it: ${command}\n\n`
 
-export const formatCommand = (words: readonly string[]): string => `npm test -- ${words.map(quoteForShell).join(' ')}`
+/** These variables choose the cases of the property tests. */
+export const PROPERTY_VARIABLES = ['SEED', 'RUNS'] as const
+
+export function formatCommand(words: readonly string[], env = process.env): string {
+  const variables = PROPERTY_VARIABLES.flatMap(name => (env[name] ? [`${name}=${env[name]}`] : []))
+  return [...variables, 'npm test --', ...words.map(quoteForShell)].join(' ')
+}
 
 /** `ancestors`: the outermost first. */
 function toFailure(file: string, test: FailedTest, ancestors: readonly FailedTest[]): Failure {

@@ -24,7 +24,7 @@ function start(t: TestContext, codes: readonly string[], name?: string, extensio
   })
   let text = ''
   const write = (more: string) => {
-    text += more.replaceAll(`${folder}/`, '')
+    text += more.replaceAll(`${folder}/`, '').replace(/\b(?:SEED|RUNS)=\d+ /g, '')
   }
   const output = new Output({ write }, { fileCount: files.length, isVerbose: true, hasTimes: false })
   const stop = new AbortController()

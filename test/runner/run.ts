@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process'
+import { randomInt } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
 import { realpathSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
@@ -6,8 +7,8 @@ import { join } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
 import { describeEngine } from '../real-engines/lab/engine.ts'
 import { removeAbandonedLabs } from '../real-engines/lab/remove.ts'
-import { findTests } from './find-tests.ts'
-import { formatCommand } from './format-failures.ts'
+import { findTests, hasProperties } from './find-tests.ts'
+import { formatCommand, PROPERTY_VARIABLES } from './format-failures.ts'
 import { KINDS, kindOf, needsEngines, needsProgram } from './kinds.ts'
 import { findObstacles } from './left-out.ts'
 import { Output } from './output.ts'
@@ -17,10 +18,13 @@ import { runBatch, type Settings } from './run-batch.ts'
 const HELP = `npm test                 runs the fast tests, which need no internet, docker, browser or root
 npm test -- PATH…        runs all tests in these files and folders; a path in source/ stands for its tests
 npm run test:all         runs all tests, with whole sweeps
+npm run test:properties  runs the property tests with a new seed; SEED=N repeats a run, RUNS=N sets the number of cases
 
   --kind KIND     runs only the files of one kind: ${KINDS.join(', ')}
   --name NAME     runs only the tests and suites with this name
   --times         ends with the files and the tests that took longest`
+
+const MAX_SEED = 999_999_999
 
 /*
  * With `SWARMTOP_LAB=required`, a run fails if this machine cannot start one of its files.
@@ -34,16 +38,23 @@ process.exitCode = await main()
 async function main(): Promise<number> {
   const { values, positionals: paths } = readArguments()
   if (values.help) return end(HELP, 0)
-  const kind = values.kind ?? (values.all || paths.length > 0 ? null : 'fast')
+  const kind = values.kind ?? (values.all || values.properties || paths.length > 0 ? null : 'fast')
   if (kind !== null && !KINDS.some(known => known === kind)) {
     return end(`There is no --kind ${kind}. Use one of these: ${KINDS.join(', ')}.`, 2)
   }
+  const invalid = PROPERTY_VARIABLES.find(name => !/^(?:[1-9]\d{0,8})?$/.test(process.env[name] ?? ''))
+  if (invalid !== undefined) return end(`${invalid} must be a whole number from 1 to ${MAX_SEED}.`, 2)
   const found = findTests(paths)
   if (!found.ok) return end(found.text, 2)
   // The command that repeats a failure has a name, and must find every case of a sweep.
   if (values.all || values.name !== undefined) process.env.EVERY_EXIT = '1'
 
-  const selected = found.files.filter(file => kind === null || kindOf(file) === kind)
+  if (values.properties) process.env.SEED ||= String(randomInt(1, MAX_SEED))
+  const seedNotes = process.env.SEED ? [`The property tests use SEED=${process.env.SEED}.`] : []
+  for (const note of seedNotes) console.log(note)
+
+  const candidates = values.properties ? found.files.filter(hasProperties) : found.files
+  const selected = candidates.filter(file => kind === null || kindOf(file) === kind)
   const obstacles = findObstacles(selected)
   const files = selected.filter(file => !obstacles.some(obstacle => obstacle.files.includes(file)))
   const output = new Output(process.stdout, {
@@ -63,7 +74,8 @@ async function main(): Promise<number> {
     ...(signal.aborted ? ['The run was interrupted.'] : []),
     ...(values.name === undefined ? [] : [`Left out the tests and suites whose whole name is not "${values.name}".`]),
     ...obstacles.map(({ reason }) => `Left out ${reason}.`),
-    ...explainOtherKinds(found.files.length - selected.length, kind === 'fast'),
+    ...explainOtherKinds(candidates.length - selected.length, kind === 'fast'),
+    ...seedNotes,
   ])
   return hasPassed && !signal.aborted ? 0 : 1
 }
@@ -95,6 +107,7 @@ function end(text: string, code: number): number {
 function readArguments() {
   const options = {
     all: { type: 'boolean', default: false },
+    properties: { type: 'boolean', default: false },
     kind: { type: 'string' },
     name: { type: 'string' },
     times: { type: 'boolean', default: false },

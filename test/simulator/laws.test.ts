@@ -9,10 +9,8 @@ import type { SchedulerMemory, Swarm } from '../../source/simulator/state/swarm.
 import type { World } from '../../source/simulator/state/world.ts'
 import type { MachineAction } from '../../source/swarm/api/simulation.ts'
 import { stateRank } from '../../source/swarm/rules/task-states.ts'
+import { seeded } from '../helpers/properties.ts'
 import { driveSwarm, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
-
-/** The number of random histories. `RUNS=2000` checks more of them. */
-const RUNS = Number(process.env.RUNS ?? 16)
 
 /** Each node has room for two of the larger tasks. */
 const TIGHT_MEMORY_BYTES = 2.5e9
@@ -105,7 +103,7 @@ test('the laws of a swarm hold after every step of a random history', () => {
         before = { ...onlySwarm(world).tasks }
       }
     }),
-    { seed: 1, numRuns: RUNS },
+    seeded(16),
   )
 })
 
@@ -121,7 +119,7 @@ test('the same seed and the same calls give the same bytes, even if the world is
       }
       assert.equal(JSON.stringify(other.simulator.world), JSON.stringify(swarm.simulator.world))
     }),
-    { seed: 1, numRuns: RUNS / 2 },
+    seeded(8),
   )
 })
 
@@ -149,7 +147,7 @@ test('every service reaches its desired number of tasks once all nodes are activ
       swarm.pass(60 * 60_000)
       assert.equal(onlySwarm(swarm.simulator.world).commitIndex, commitIndex, 'the store does not change')
     }),
-    { seed: 1, numRuns: RUNS },
+    seeded(16),
   )
 })
 
@@ -198,7 +196,7 @@ test('each term has one leader, no write succeeds without a majority, and no con
         leaders.set(term, leaderId)
       }
     }),
-    { seed: 1, numRuns: RUNS / 2 },
+    seeded(8),
   )
 })
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
 import { followProblems, type Observation, type OpenProblem } from '../../../source/cli/watch/follow-problems.ts'
+import { seeded } from '../../helpers/properties.ts'
 
 const STEP_SECONDS = 5
 const START = Date.UTC(2026, 10, 21, 12)
@@ -86,7 +87,7 @@ test('an object that changes its state at random for a day causes few messages, 
       const events = changes.map(change => change.split(' ')[1]).filter(event => event !== 'worse')
       assert.ok(events.every((event, index) => event === (index % 2 === 0 ? 'begin' : 'end')))
     }),
-    { seed: 1, numRuns: 30 },
+    seeded(30),
   )
 })
 

@@ -8,6 +8,7 @@ import { Line, Lines } from '../../../source/dashboard/components/line.tsx'
 import { span } from '../../../source/dashboard/components/text/row.ts'
 import { DANGER, QUIET } from '../../../source/dashboard/components/theme/theme.ts'
 import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { renderLines } from '../../helpers/rendering/render-component.tsx'
 import { hostileText } from '../../helpers/texts/hostile-text.ts'
 
@@ -26,7 +27,7 @@ for (const isTableRow of [false, true]) {
       assert.doesNotMatch(line, /\p{Cc}/u)
       assert.ok(stringWidth(line) <= 70)
     }
-    fc.assert(fc.property(fc.array(hostileText, { maxLength: 3 }), check), { seed: 1, numRuns: 40 })
+    fc.assert(fc.property(fc.array(hostileText, { maxLength: 3 }), check), seeded(40))
   })
 
   test(`${kind} is cut with a sign that the terminal has`, () => {

@@ -9,6 +9,7 @@ import { wellReading } from '../../helpers/builders/cluster.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { type App, appWith } from '../../helpers/dashboard/app.ts'
 import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { clickTargetsOf } from '../../helpers/rendering/click-targets.tsx'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
 
@@ -63,7 +64,7 @@ test('a click on a row targets the object that is drawn there, on any screen at 
         }
       }
     }),
-    { seed: 1, numRuns: 30 },
+    seeded(30),
   )
 })
 

@@ -31,6 +31,7 @@ import { openRecorder } from '../../helpers/dashboard/open-recorder.ts'
 import { planRequests, printPlan, withContainer } from '../../helpers/operations/command-plans.ts'
 import { captureOutput } from '../../helpers/process/capture-output.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { seeded, seededCount } from '../../helpers/properties.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { NOTATIONS, QUOTING_ERRORS } from '../../helpers/texts/notations.ts'
@@ -79,7 +80,7 @@ test('a password in a message is masked in every notation', () => {
       const message = embed(createPasswordWriter(secret, index)())
       for (const mask of [maskTextStrictly, maskMessage]) assertNoPassword(mask(message), secret, message)
     }),
-    { numRuns: 3000, seed: 17 },
+    seeded(3000),
   )
 })
 
@@ -103,7 +104,7 @@ test('a password in any text field of an engine response is not recorded', () =>
         assertNoPassword(JSON.stringify(part), secret, name)
       }
     }),
-    { numRuns: 60, seed: 17 },
+    seeded(60),
   )
 })
 
@@ -189,7 +190,7 @@ async function recordPasswords(context: TestContext, secret: string, from: numbe
 }
 
 test('recordings, exported copies and reports contain no passwords', async context => {
-  for (const [secret, from] of fc.sample(fc.tuple(password, firstNotation), { numRuns: 6, seed: 17 })) {
+  for (const [secret, from] of fc.sample(fc.tuple(password, firstNotation), seededCount(6))) {
     const { file, folder, app } = await recordPasswords(context, secret, from)
     assertNoPassword(readFileSync(file, 'utf8'), secret, 'the recording')
     assertNoPassword(app.journal().map(maskTextStrictly).join('\n'), secret, 'the journal')
@@ -232,12 +233,12 @@ test('maintenance files and crash messages contain no passwords', () => {
       assertNoPassword(explainCrash(crash), secret, 'the crash message')
       assertNoPassword(explainCrash(write()), secret, 'the crash message')
     }),
-    { numRuns: 200, seed: 17 },
+    seeded(200),
   )
 })
 
 test('casts contain no passwords on any screen', async context => {
-  const [secret = ''] = fc.sample(password, { numRuns: 1, seed: 17 })
+  const [secret = ''] = fc.sample(password, seededCount(1))
   const write = createPasswordWriter(secret, 0)
   const folder = temporaryFolder(context)
   for (const [index, view] of everyPlace().entries()) {
@@ -282,7 +283,7 @@ function planWithPassword(variable: string, written: string, error: string, exit
 
 test('plans in all three formats, and the questions of :deploy and :plan, contain no passwords', () => {
   const errors = Object.values(QUOTING_ERRORS)
-  const secrets = fc.sample(password, { numRuns: 2 * notations.length, seed: 17 })
+  const secrets = fc.sample(password, seededCount(2 * notations.length))
   for (const [index, secret] of secrets.entries()) {
     const commands = Object.values(NOTATIONS)
     const written = commands[index % commands.length](secret)
@@ -305,7 +306,7 @@ test('plans in all three formats, and the questions of :deploy and :plan, contai
 
 test('the output of a script contains no password that only its notation reveals', () => {
   const swarm = simulatedSwarm({ managers: 1, workers: 0 })
-  const secrets = fc.sample(password, { numRuns: 10 * notations.length, seed: 17 })
+  const secrets = fc.sample(password, seededCount(10 * notations.length))
   const output = secrets.map((secret, index) => `+ ${notations[index % notations.length](secret)}`).join('\n')
   const plan = planRequests(swarm, () => {}, { words: ['./deploy.sh'], output })
   for (const secret of secrets) assertNoPassword(plan.output, secret, 'the output')
@@ -314,7 +315,7 @@ test('the output of a script contains no password that only its notation reveals
 const FAILED_STATES = ['rejected', 'failed', 'pending']
 
 test('alerts contain no passwords', () => {
-  const secrets = fc.sample(password, { numRuns: 3 * notations.length, seed: 17 })
+  const secrets = fc.sample(password, seededCount(3 * notations.length))
   for (const [index, secret] of secrets.entries()) {
     const error = notations[index % notations.length](secret)
     const state = FAILED_STATES[Math.floor(index / notations.length)]
@@ -343,7 +344,7 @@ const readingWithMessage = (message: string, state: string): Partial<ApiReading>
 })
 
 test('status contains no passwords, as text or as JSON', context => {
-  const secrets = fc.sample(password, { numRuns: FAILED_STATES.length * notations.length, seed: 17 })
+  const secrets = fc.sample(password, seededCount(FAILED_STATES.length * notations.length))
   for (const [index, secret] of secrets.entries()) {
     const message = notations[index % notations.length](secret)
     const { state } = appWith(readingWithMessage(message, FAILED_STATES[Math.floor(index / notations.length)]))
@@ -358,7 +359,7 @@ test('status contains no passwords, as text or as JSON', context => {
 })
 
 test('no screen shows a password in the message of a task, an update or a node', () => {
-  const secrets = fc.sample(password, { numRuns: FAILED_STATES.length, seed: 17 })
+  const secrets = fc.sample(password, seededCount(FAILED_STATES.length))
   for (const [index, secret] of secrets.entries()) {
     const write = createPasswordWriter(secret, index)
     for (const { screen, focus } of everyPlace()) {
@@ -371,7 +372,7 @@ test('no screen shows a password in the message of a task, an update or a node',
 })
 
 test('an inspected object shows a password in a message only when it is revealed', () => {
-  for (const [index, secret] of fc.sample(password, { numRuns: notations.length, seed: 17 }).entries()) {
+  for (const [index, secret] of fc.sample(password, seededCount(notations.length)).entries()) {
     const { nodes, services, tasks } = readingWithMessage(notations[index](secret), 'failed')
     const objects = { node: nodes[1], service: services[0], task: tasks[0] }
     for (const kind of ['node', 'service', 'task'] as const) {
@@ -383,7 +384,7 @@ test('an inspected object shows a password in a message only when it is revealed
 })
 
 test('the errors of an engine contain no passwords, also where they are cut', () => {
-  for (const [index, secret] of fc.sample(password, { numRuns: notations.length, seed: 17 }).entries()) {
+  for (const [index, secret] of fc.sample(password, seededCount(notations.length)).entries()) {
     const message = notations[index](secret)
     const cutInPassword = `${'.'.repeat(290 - message.indexOf(secret.slice(0, 6)))} ${message}`
     const problems = [
@@ -400,7 +401,7 @@ test('the errors of an engine contain no passwords, also where they are cut', ()
 test('casts contain no password that is typed as the argument of a program, at any key', async () => {
   const starts = [':exec db -- ', ':sh db ', ':exce db ', ':plan ', ':plan docker service update ', ':create redis ']
   const commands = [...Object.values(NOTATIONS), (secret: string) => `login ${secret}`]
-  const secrets = fc.sample(password, { numRuns: commands.length, seed: 17 })
+  const secrets = fc.sample(password, seededCount(commands.length))
   for (const [index, secret] of secrets.entries()) {
     const typed = `run ${commands[index](secret)}`
     const end = typed.indexOf(secret.slice(0, 6)) + 6

@@ -12,6 +12,7 @@ import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { eventfulTrends } from '../../helpers/builders/trend.ts'
 import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
+import { seeded } from '../../helpers/properties.ts'
 
 const OVERVIEW_PANELS = ['nodes', 'services', 'slots', 'events', 'problems'] as const
 
@@ -75,7 +76,7 @@ test('the panels of the overview fill the body, and each has room for a row', ()
         assert.ok('problems' in heights && 'nodes' in heights && 'services' in heights, JSON.stringify(heights))
       },
     ),
-    { seed: 1, numRuns: 500 },
+    seeded(500),
   )
 })
 
@@ -88,7 +89,7 @@ test('the panels of every screen fill the body, and one of them has the focus', 
       for (const band of bands) assert.equal(widthOf(band), columns)
       assert.ok(bands.flat().some(({ panel }) => panel.name === place.focus))
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 

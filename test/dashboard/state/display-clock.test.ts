@@ -8,6 +8,7 @@ import {
   isMonotonic,
   toDisplayTime,
 } from '../../../source/dashboard/state/display-clock.ts'
+import { seeded } from '../../helpers/properties.ts'
 
 const point = (at: number, displayTime: number, fields: Partial<ClockPoint> = {}): ClockPoint => ({
   at,
@@ -88,7 +89,7 @@ describe('the display clock', () => {
           [shown],
         )
       }),
-      { seed: 1 },
+      seeded(),
     )
   })
 })

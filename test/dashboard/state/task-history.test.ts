@@ -23,6 +23,7 @@ import {
 } from '../../helpers/builders/api.ts'
 import { clusterOf, serviceNamed, wellReading } from '../../helpers/builders/cluster.ts'
 import { type App, appWith } from '../../helpers/dashboard/app.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { findApiLives } from '../../helpers/rendering/slot-pictures.ts'
 
 const services = [apiService({ name: 'api' })]
@@ -179,6 +180,6 @@ test('the task history is limited, has the right count, and has no duplicates or
       assert.ok(ids.every(id => !present.has(id)))
       assert.ok([...history.sightings.values()].every(ofTasks => [...ofTasks.keys()].every(id => present.has(id))))
     }),
-    { seed: 1 },
+    seeded(),
   )
 })

@@ -3,6 +3,7 @@ import { describe, test } from 'node:test'
 import headless from '@xterm/headless'
 import fc from 'fast-check'
 import { diffFrames } from '../../../source/dashboard/terminal/diff-frames.ts'
+import { seeded } from '../../helpers/properties.ts'
 
 const COLUMNS = 20
 const ROWS = 10
@@ -64,7 +65,7 @@ describe('the terminal shows the next frame', () => {
   test('after any other frame', async () => {
     await fc.assert(
       fc.asyncProperty(lines, lines, async (previous, next) => assertShown(previous, next)),
-      { seed: 1, numRuns: 40 },
+      seeded(40),
     )
   })
 
@@ -86,7 +87,7 @@ describe('the terminal shows the next frame', () => {
           : [...added, ...previous.slice(above, end - by)]
         await assertShown(previous, [...previous.slice(0, above), ...moved, ...previous.slice(end)])
       }),
-      { seed: 1, numRuns: 40 },
+      seeded(40),
     )
   })
 })

@@ -26,6 +26,7 @@ import { troubledReading } from '../../helpers/builders/readings.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
 import { runInBash, type Started } from '../../helpers/process/run-in-bash.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { stateWithText } from '../../helpers/texts/state-with-text.ts'
 
 /** Text with a meaning to a shell, to the docker CLI or to a terminal. */
@@ -277,7 +278,7 @@ test('a pasted command starts only its own program, whatever names it contains',
       [],
     )
   })
-  fc.assert(property, { seed: 1, numRuns: 8 })
+  fc.assert(property, seeded(8))
 })
 
 test('a command from a recording does the same, or nothing if one of its values is masked', () => {
@@ -293,7 +294,7 @@ test('a command from a recording does the same, or nothing if one of its values 
     })
     assert.deepEqual(wrong.slice(0, 1), [])
   })
-  fc.assert(property, { seed: 1, numRuns: 8 })
+  fc.assert(property, seeded(8))
 })
 
 test('a command from the doctor starts one program, whatever names it contains', () => {
@@ -313,7 +314,7 @@ test('a command from the doctor starts one program, whatever names it contains',
       assert.deepEqual([first[0], others, strange], ['docker', [], []], shown[index])
     }
   })
-  fc.assert(property, { seed: 1, numRuns: 12 })
+  fc.assert(property, seeded(12))
 })
 
 test('the text that is copied from a row is one line, whatever names it contains', () => {
@@ -326,7 +327,7 @@ test('the text that is copied from a row is one line, whatever names it contains
       [],
     )
   })
-  fc.assert(property, { seed: 1, numRuns: 150 })
+  fc.assert(property, seeded(150))
 })
 
 test('a command with a masked value starts nothing, and shows where to insert the value', () => {

@@ -7,6 +7,7 @@ import { castToGif, castToPng } from '../../../source/demo/pixels/cast-to-pixels
 import { DEFAULT_PIXEL_SETTINGS, layOutPicture } from '../../../source/demo/pixels/picture-layout.ts'
 import { WindowPainter } from '../../../source/demo/pixels/window-painter.ts'
 import { castOf, oddCast, output } from '../../helpers/builders/cast.ts'
+import { seeded } from '../../helpers/properties.ts'
 import {
   colourAt,
   decodeGif,
@@ -63,7 +64,7 @@ describe('the frames of a GIF', () => {
       )
     await fc.assert(
       fc.asyncProperty(outputs, async all => (await assertFramesShowCast(toCast(all))) > 0),
-      { seed: 1, numRuns: 40 },
+      seeded(40),
     )
   })
 

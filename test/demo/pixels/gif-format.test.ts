@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import omggif from 'omggif'
 import { encodeGifFrame, encodeGifStart, GIF_END } from '../../../source/demo/pixels/gif-format.ts'
+import { seededCount } from '../../helpers/properties.ts'
 import { decodeGif } from '../../helpers/rendering/pictures.ts'
 
 /** `pixels`: a row of indexes from 1 to `colourCount`. The red of each colour is its index. */
@@ -17,7 +18,7 @@ for (const colourCount of [1, 3, 4, 16, 127, 128, 255]) {
   test(`another decoder reads pixels of ${colourCount} colours, wherever their codes end`, t => {
     // The decoder only logs a stream that is too long or too short.
     const log = t.mock.method(console, 'log', () => {})
-    const pixels = fc.sample(fc.noBias(fc.integer({ min: 1, max: colourCount })), { seed: 1, numRuns: 40_000 })
+    const pixels = fc.sample(fc.noBias(fc.integer({ min: 1, max: colourCount })), seededCount(40_000))
     for (let length = 1; length < 300; length += 1) assertDecoded(pixels.slice(0, length), colourCount)
     assertDecoded(pixels, colourCount)
     assert.equal(log.mock.callCount(), 0)

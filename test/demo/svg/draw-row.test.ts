@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { createHeadlessScreen } from '../../../source/demo/cast/headless-screen.ts'
 import { DARK_WINDOW } from '../../../source/demo/picture/palette.ts'
 import { drawRow, type RowPiece } from '../../../source/demo/svg/draw-row.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { hostileText } from '../../helpers/texts/hostile-text.ts'
 
 test('words of one style are one text with the width of their cells, and table columns are separate texts', async () => {
@@ -58,7 +59,7 @@ test('no text can leave its SVG element', async () => {
   const property = fc.asyncProperty(hostileText, async text => {
     for (const markup of await draw(`"<&'>${text}</text>`)) assert.match(markup, element)
   })
-  await fc.assert(property, { seed: 1 })
+  await fc.assert(property, seeded())
 })
 
 async function drawPieces(written: string): Promise<readonly RowPiece[]> {

@@ -8,6 +8,7 @@ import {
   type TapeCommand,
   type TapeSettings,
 } from '../../../source/demo/tape/tape.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { anyCharacter } from '../../helpers/texts/hostile-text.ts'
 
 const OTHER_TAPES: Readonly<Record<string, string>> = {
@@ -364,12 +365,12 @@ describe('the parser accepts or reports', () => {
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 30 }), words =>
         assertParsedOrReported(words.join('')),
       ),
-      { seed: 1 },
+      seeded(),
     )
   })
 
   test('any characters', () => {
-    fc.assert(fc.property(fc.string({ unit: anyCharacter }), assertParsedOrReported), { seed: 1 })
+    fc.assert(fc.property(fc.string({ unit: anyCharacter }), assertParsedOrReported), seeded())
   })
 })
 

@@ -12,20 +12,19 @@ import type { Scenario } from '../../../source/simulator/state/scenario.ts'
 import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
 import { monkey, type UserAction } from '../../helpers/dashboard/monkey.ts'
 import { trackListeners } from '../../helpers/process/live-listeners.ts'
+import { SEED } from '../../helpers/properties.ts'
 import { clickTargetsOf } from '../../helpers/rendering/click-targets.tsx'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { findFrameFault } from '../../helpers/rendering/frame-fault.ts'
 import { driveSwarm } from '../../helpers/simulated-swarm.ts'
 import { startDashboard } from '../../helpers/start-dashboard.ts'
 
-/** `MONKEY_SEED=7 npm test -- test/end-to-end/long-runs/day.test.ts` has another one; `npm run bench -- day` sets it on the whole program. */
-const SEED = Number(process.env.MONKEY_SEED ?? 1)
 const START = Date.UTC(2026, 0, 5, 12)
 const MINUTE_MS = 60_000
 const HOME = ['esc', 'esc', 'esc', 'end', '1', 'esc']
 const DAY = fileURLToPath(new URL('../../bench/day.yaml', import.meta.url))
 
-describe(`with a monkey at the keys, MONKEY_SEED=${SEED}`, () => {
+describe('with a monkey at the keys', () => {
   test('a day leaves every frame whole, and nothing in the state that grows on after its first half', async () => {
     const scenario = await dayScenario()
     const swarm = driveSwarm(createSimulator(buildWorld(scenario, SEED, START)), 'm1')

@@ -8,6 +8,7 @@ import { applyPatch } from '../../../source/recording/patch.ts'
 import { drawBelow, seedRandom } from '../../../source/simulator/state/random.ts'
 import { NOW } from '../../helpers/builders/api.ts'
 import { folderWith, openRecording } from '../../helpers/builders/recording.ts'
+import { SEED } from '../../helpers/properties.ts'
 
 /** Each kill finds every file at another moment of its own. */
 const FILES = 10
@@ -18,7 +19,7 @@ test('killed at any moment, a recording can be read, lacks at most the last read
   const files = Array.from({ length: FILES }, (_, index) =>
     path(index % 2 === 0 ? `${index}.jsonl` : `${index}.jsonl.gz`),
   )
-  const random = seedRandom(Number(process.env.SEED ?? 1))
+  const random = seedRandom(SEED)
   for (let kill = 0; kill < KILLS; kill += 1) {
     const said = await recordAndKill(files, kill * 1_000_000, drawBelow(random, 40 * FILES))
     for (const [index, file] of files.entries()) {

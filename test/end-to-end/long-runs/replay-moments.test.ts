@@ -20,6 +20,7 @@ import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import { readSnapshot, type Snapshot } from '../../../source/swarm/snapshot/snapshot.ts'
 import { HOUR } from '../../helpers/builders/api.ts'
 import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
+import { listSeeds } from '../../helpers/properties.ts'
 import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 /** A step of the dashboard, and the lines that a recording has of it. */
@@ -243,7 +244,7 @@ function inAnyOrder(states: readonly State[], seed: number): readonly State[] {
 
 describe('every moment is as the dashboard had it', () => {
   const all: State[] = []
-  for (const seed of [1, 2, 3, 4, 5, 6]) {
+  for (const seed of listSeeds(6)) {
     const isReal = seed % 2 === 0
     test(`of ${isReal ? 'engines' : 'a simulation'}, chance ${seed}`, async () => {
       const steps = await live(seed, { isReal, seconds: 240 })

@@ -3,6 +3,7 @@ import { describe, test } from 'node:test'
 import fc from 'fast-check'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { type SimulatedSwarm, serviceSpec, setHistoryLimit, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { readInFull, SimulatedReader } from '../../helpers/simulator/simulated-reader.ts'
 
@@ -209,6 +210,6 @@ test('without any full reading, no difference from the engine lasts for two read
         }
       },
     ),
-    { seed: Number(process.env.SEED ?? 89), numRuns: Number(process.env.RUNS ?? 30), endOnFailure: true },
+    { ...seeded(30), endOnFailure: true },
   )
 })

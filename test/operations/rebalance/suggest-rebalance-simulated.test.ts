@@ -6,10 +6,8 @@ import type { ApiInfo, ApiVersion } from '../../../source/swarm/api/info.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
 import { stateRank } from '../../../source/swarm/rules/task-states.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
-
-/** Number of random swarms. `RUNS=500` tests more. */
-const RUNS = Number(process.env.RUNS ?? 15)
 
 type RandomService = {
   readonly replicas: number | 'global'
@@ -56,7 +54,7 @@ test('a planned rebalance makes no service less even, and does not change other 
         'one update was not enough',
       )
     }),
-    { seed: 1, numRuns: RUNS },
+    seeded(15),
   )
 })
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { planRequests, withContainer, withTaskSettings } from '../../helpers/operations/command-plans.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const inShop = spec => ({ ...spec, Labels: { 'com.docker.stack.namespace': 'shop' } })
@@ -33,9 +34,7 @@ const deploy = fc.record({
 test('a task with one planned node gets that node, whatever the pace of the deploy and of its pulls', () => {
   let certain = 0
   const wrong = []
-  for (const [run, { loads, services }] of fc
-    .sample(deploy, { seed: 7, numRuns: Number(process.env.RUNS ?? 25) })
-    .entries()) {
+  for (const [run, { loads, services }] of fc.sample(deploy, seeded(25)).entries()) {
     const images = Object.fromEntries(
       services.map(({ pullMs }, index) => [`s${index}:2`, { pullMs: [pullMs, pullMs] }]),
     )

@@ -3,6 +3,7 @@ import { BlockList, isIPv4, isIPv6 } from 'node:net'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { createAddressReplacer } from '../../../source/recording/scrub/addresses.ts'
+import { seeded } from '../../helpers/properties.ts'
 
 test('addresses are numbered in order, within their networks', () => {
   const replace = createAddressReplacer()
@@ -64,7 +65,7 @@ test('replaced addresses are in the same networks as before, and different addre
         }
       },
     ),
-    { numRuns: 200, seed: 4 },
+    seeded(200),
   )
 })
 
@@ -105,6 +106,6 @@ test('IPv6 addresses become addresses for documentation', () => {
         replaced,
       )
     }),
-    { seed: 2 },
+    seeded(),
   )
 })

@@ -8,10 +8,9 @@ import { parseLine } from '../../../source/recording/parse-line.ts'
 import { createRecordingScrubber } from '../../../source/recording/scrub/scrub-recording.ts'
 import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
 import { facts, full, header, recordedSwarm } from '../../helpers/builders/recorded.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
-/** The number of random recordings. `RUNS=2000` finds more. */
-const RUNS = Number(process.env.RUNS ?? 20)
 /** A copy must not contain parts of a private word with this length. */
 const PART_LENGTH = 5
 const LETTERS = 'qyzjkvwQYZJKVW'
@@ -390,6 +389,6 @@ test('a scrubbed copy contains no private word of the recording', () => {
       }
       for (const line of copy) assert.equal(parseLine(line).kind, 'line', line.slice(0, 300))
     }),
-    { numRuns: RUNS, seed: Number(process.env.SEED ?? 11) },
+    seeded(20),
   )
 })

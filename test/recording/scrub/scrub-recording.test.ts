@@ -7,6 +7,7 @@ import { recordState } from '../../../source/recording/record-state.ts'
 import { createRecordingScrubber } from '../../../source/recording/scrub/scrub-recording.ts'
 import { facts, full, header } from '../../helpers/builders/recorded.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const anything = fc.jsonValue({ maxDepth: 3 })
@@ -58,7 +59,7 @@ test('the copy of any valid recording is a valid recording', () => {
         assert.equal(parseLine(JSON.stringify(scrub(read.line))).kind, 'line')
       }
     }),
-    { numRuns: Number(process.env.RUNS ?? 200), seed: Number(process.env.SEED ?? 8) },
+    seeded(200),
   )
 })
 

@@ -16,9 +16,9 @@ import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
 import { apiReading, apiService } from '../../helpers/builders/api.ts'
 import { MOUNTS } from '../../helpers/builders/mounts.ts'
 import { full, readingIn, recordedSwarm, recordedWhole } from '../../helpers/builders/recorded.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { EPOCH_MS, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
-const RUNS = Number(process.env.RUNS ?? 15)
 const rootUntil = (at: number) => newTrustRootExpiringAt('scrubbed', at).certificate
 
 function scrubbed(state: RecordedState): RecordedState {
@@ -167,7 +167,7 @@ test('a scrubbed swarm differs from the original only in its names', () => {
       const state = recordedSwarm(build(plan))
       assert.deepEqual(describeShape(readingIn(scrubbed(state))), describeShape(readingIn(state)))
     }),
-    { numRuns: RUNS, seed: Number(process.env.SEED ?? 3) },
+    seeded(15),
   )
 })
 

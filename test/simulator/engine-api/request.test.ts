@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
+import { seeded } from '../../helpers/properties.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const SPEC = {
@@ -82,7 +83,7 @@ test('no request body causes an exception, and a refused body changes nothing', 
         swarm.pass(2_000)
       },
     ),
-    { seed: 1, numRuns: 150 },
+    seeded(150),
   )
 })
 

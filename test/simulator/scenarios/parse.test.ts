@@ -5,6 +5,7 @@ import { readScenarioText } from '../../../source/simulator/scenarios/built-in/r
 import { parseScenario } from '../../../source/simulator/scenarios/parse.ts'
 import { findBehaviour } from '../../../source/simulator/state/images.ts'
 import type { Scenario } from '../../../source/simulator/state/scenario.ts'
+import { seeded } from '../../helpers/properties.ts'
 
 test('a scenario of a few lines gets defaults for all other fields', () => {
   const scenario = parse(`
@@ -331,7 +332,7 @@ test('a file with random changes is read or refused, and never throws', () => {
       const parsed = parseScenario(changed.join('\n'), 'shop.yaml')
       if (!parsed.ok) for (const line of parsed.error.split('\n')) assert.match(line, /^shop\.yaml(:\d+:\d+)?: /)
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 

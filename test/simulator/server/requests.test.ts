@@ -8,6 +8,7 @@ import fc from 'fast-check'
 import type { InjectedFault } from '../../../source/simulator/machines.ts'
 import type { Simulator } from '../../../source/simulator/simulator.ts'
 import type { Reply } from '../../../source/simulator/state/call.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { callSocket, servedWorld, writeRaw } from '../../helpers/servers/served-world.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
@@ -97,7 +98,7 @@ test('no request makes the simulator fail, and refused requests change nothing',
       assert.doesNotMatch(answer.body, /the simulator failed/)
       if (answer.status >= 400) assert.equal(stored(), before)
     }),
-    { seed: 1, numRuns: 150 },
+    seeded(150),
   )
   assert.equal((await callSocket(pathOf('node1'), 'GET', '/nodes')).status, 200)
 })

@@ -20,6 +20,7 @@ import {
   MINUTE,
   timeAgo,
 } from '../../helpers/builders/api.ts'
+import { seeded } from '../../helpers/properties.ts'
 
 const NODES = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2' })]
 const SERVICES = [apiService({ name: 'api', replicas: 2 }), apiService({ name: 'db' })]
@@ -136,7 +137,7 @@ test('the earlier cluster does not affect the result', () => {
         previous = cluster
       }
     }),
-    { seed: 1, numRuns: 200 },
+    seeded(200),
   )
 })
 

@@ -10,6 +10,7 @@ import { createFactGatherer } from '../../../source/report/gather-facts.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { NOW } from '../../helpers/builders/api.ts'
 import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
+import { seeded } from '../../helpers/properties.ts'
 import {
   driveSwarm,
   type SimulatedSwarm,
@@ -235,8 +236,7 @@ test('the screen, the doctor, status, watch and reports agree in random historie
   fc.assert(
     fc.property(swarms, histories, (settings, history) => checkHistory(context, settings, history, met)),
     {
-      seed: Number(process.env.SEED ?? 56),
-      numRuns: Number(process.env.RUNS ?? 21),
+      ...seeded(21),
       examples: [ROLLBACK],
       endOnFailure: true,
     },
@@ -292,6 +292,6 @@ test('a rolling update of a healthy swarm raises no alarm', context => {
         isDone = web.update === 'completed' && web.stopping === 0
       }
     }),
-    { seed: Number(process.env.SEED ?? 90), numRuns: Number(process.env.RUNS ?? 20), endOnFailure: true },
+    { ...seeded(20), endOnFailure: true },
   )
 })

@@ -14,6 +14,7 @@ import { hasFailed } from '../../../source/swarm/life/outcome.ts'
 import type { TaskLife } from '../../../source/swarm/life/task-life.ts'
 import type { Task } from '../../../source/swarm/snapshot/task.ts'
 import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { SIGNS } from '../../helpers/rendering/slot-pictures.ts'
 import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec, setHistoryLimit } from '../../helpers/simulated-swarm.ts'
 
@@ -351,7 +352,7 @@ test('the slots show what really ran, for a dashboard that watched and for one t
       const wrong = [...compare(played, 'watcher', counts.watcher), ...compare(played, 'latecomer', counts.latecomer)]
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
-    { seed: Number(process.env.SEED ?? 88), numRuns: Number(process.env.RUNS ?? 15), endOnFailure: true },
+    { ...seeded(15), endOnFailure: true },
   )
   for (const { running = 0, waiting = 0, lost = 0, failed = 0, unknown = 0 } of Object.values(counts)) {
     assert.ok(waiting > 0 && lost > 0 && failed > 0 && unknown > 0, 'the histories have all kinds of trouble')
@@ -384,6 +385,6 @@ test('the slots have every task that was listed for two intervals, with a low hi
       const wrong = compare(played, 'watcher', {})
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
-    { seed: Number(process.env.SEED ?? 89), numRuns: Number(process.env.RUNS ?? 10), endOnFailure: true },
+    { ...seeded(10), endOnFailure: true },
   )
 })

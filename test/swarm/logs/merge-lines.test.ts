@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import type { LogLine } from '../../../source/swarm/logs/line.ts'
 import { LogDeduplicator, LogMerger } from '../../../source/swarm/logs/merge-lines.ts'
 import { logLine, logLines } from '../../helpers/builders/log-lines.ts'
+import { seeded } from '../../helpers/properties.ts'
 
 const texts = (lines: readonly { readonly text: string }[]) => lines.map(({ text }) => text)
 
@@ -98,7 +99,7 @@ test('Each line is returned once, and in order if no line is more than 300 ms la
       assert.equal(returned.length, arrivals.length)
       assert.deepEqual(returned, returned.toSorted())
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 

@@ -6,6 +6,7 @@ import fc from 'fast-check'
 import { MASKED_VALUE } from '../../../source/basics/shell-command.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
 import { MASK, maskPasswords } from '../../../source/swarm/masking/masking.ts'
+import { seeded } from '../../helpers/properties.ts'
 import { PLANTS } from '../../helpers/texts/every-secret.ts'
 
 /** Texts with secrets, and the same texts after masking. */
@@ -197,7 +198,7 @@ test('does not change IDs, digests and other base64 data', () => {
     fc.property(fc.oneof(id, fc.base64String({ minLength: 32, maxLength: 64 })), text =>
       assert.equal(maskTextStrictly(text), text),
     ),
-    { numRuns: 1000, seed: 17 },
+    seeded(1000),
   )
 })
 
@@ -247,7 +248,7 @@ test('masks everything that is masked on the screen', () => {
       // Compare only letters and digits: empty quotes can differ.
       if (countLetters(shown) < countLetters(text)) assert.notEqual(maskTextStrictly(text), text)
     }),
-    { seed: 17, numRuns: 1000 },
+    seeded(1000),
   )
 })
 
@@ -257,7 +258,7 @@ test('masking the result again changes nothing', () => {
       const once = maskTextStrictly(parts.join(''))
       assert.equal(maskTextStrictly(once), once)
     }),
-    { seed: 17, numRuns: 1000 },
+    seeded(1000),
   )
 })
 
@@ -271,7 +272,7 @@ test('masks planted secrets in any context', () => {
         `${before}; (${plant}), ${after}`,
       )
     }),
-    { seed: 17, numRuns: 1000 },
+    seeded(1000),
   )
 })
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { diffSpecs } from '../../../source/swarm/snapshot/diff-specs.ts'
+import { seeded } from '../../helpers/properties.ts'
 
 const changesOf = (before: unknown, after: unknown) =>
   diffSpecs(before, after)
@@ -162,7 +163,7 @@ test('whatever a server sends, equal specs have no differences and nothing throw
       assert.deepEqual(changesOf(one, one), [])
       diffSpecs(one, other)
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 

@@ -9,6 +9,7 @@ import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
 import { createStatusReport } from '../../../source/swarm/status-report.ts'
 import { apiInfo, apiManager, apiNode, apiReading, apiService, apiTask, NOW } from '../../helpers/builders/api.ts'
 import { problemsIn } from '../../helpers/builders/cluster.ts'
+import { seeded } from '../../helpers/properties.ts'
 
 /** Creates a reading with answers that an engine would not send. */
 const invalidReading = (parts: object) => ({ ...apiReading(), ...parts }) as unknown as ApiReading
@@ -193,6 +194,6 @@ test('no answer makes the snapshot or the functions that use it throw', () => {
       )
       for (const why of whys) explainDownReason(why, id => id, NOW)
     }),
-    { seed: 1, numRuns: 300 },
+    seeded(300),
   )
 })

@@ -22,6 +22,7 @@ import {
   timeAgo,
 } from '../../../helpers/builders/api.ts'
 import { clusterOf, serviceNamed } from '../../../helpers/builders/cluster.ts'
+import { seeded } from '../../../helpers/properties.ts'
 import { livesOf } from '../../../helpers/rendering/slot-pictures.ts'
 
 type TaskFields = Partial<Parameters<typeof apiTask>[0]>
@@ -213,6 +214,6 @@ test('a bar has its full width and shows recent failures, whatever its tasks are
       if (visibleFailures.length > 0)
         assert.match(textOfRow(row.filter(({ look }) => look.role === 'danger')), /[✗2-9!]/)
     }),
-    { seed: 1 },
+    seeded(),
   )
 })

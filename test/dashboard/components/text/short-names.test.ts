@@ -6,6 +6,7 @@ import { createTypesetter } from '../../../../source/dashboard/components/text/t
 import { drawBelow, seedRandom } from '../../../../source/simulator/state/random.ts'
 import { apiNode } from '../../../helpers/builders/api.ts'
 import { clusterOf } from '../../../helpers/builders/cluster.ts'
+import { listSeeds } from '../../../helpers/properties.ts'
 
 const DOMAIN = '.eu-central-1.compute.internal'
 
@@ -76,10 +77,10 @@ const NAME_PARTS = {
 for (const [kind, parts] of Object.entries(NAME_PARTS)) {
   test(`random names of ${kind} fit, differ, and have one cut sign at most`, () => {
     const { shorten, measure } = createTypesetter('unicode', DOMAIN)
-    for (let seed = 1; seed <= 60; seed++) {
+    for (const [run, seed] of listSeeds(60).entries()) {
       const random = seedRandom(seed)
       const drawName = () => parts.map(choices => choices[drawBelow(random, choices.length)]).join('')
-      const names = [...new Set(Array.from({ length: seed }, drawName))]
+      const names = [...new Set(Array.from({ length: 1 + (run % 60) }, drawName))]
       for (let width = 6; width <= 30; width++) {
         const short = names.map(shorten(names, width))
         const place = `seed ${seed}, width ${width}: ${short.join(' ')}`

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { span, textOfRow } from '../../../../source/dashboard/components/text/row.ts'
 import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
+import { seeded } from '../../../helpers/properties.ts'
 
 const { fit, takeFitting, keepEnd } = createTypesetter('unicode')
 
@@ -47,7 +48,7 @@ test('a fitted row has the given width, whatever its text is', () => {
       )
       assert.equal(measure(row), width)
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 

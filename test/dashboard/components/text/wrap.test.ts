@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { span, textOfRow } from '../../../../source/dashboard/components/text/row.ts'
 import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
 import { DANGER } from '../../../../source/dashboard/components/theme/theme.ts'
+import { seeded } from '../../../helpers/properties.ts'
 
 const { wrap, measure } = createTypesetter('unicode')
 const byWords = (text: string, width: number, options = {}) => wrap([span(text)], width, options).map(textOfRow)
@@ -39,7 +40,7 @@ test('wrapping between words loses no word, and no row is too wide', () => {
       assert.ok(rows.every(row => measure(row) <= width && row === row.trim()))
       assert.equal(rows.join('').replaceAll(' ', ''), line.replaceAll(' ', ''))
     }),
-    { seed: 1 },
+    seeded(),
   )
 })
 
@@ -71,6 +72,6 @@ test('no text is lost, and no row is too wide', () => {
       assert.ok(rows.every(row => measure(row) <= width))
       assert.equal(rows.join(''), anywhere(line, 9999).join(''))
     }),
-    { seed: 1 },
+    seeded(),
   )
 })

@@ -7,6 +7,7 @@ import { documentText } from '../../../../source/dashboard/screens/inspect/docum
 import { maskDocument } from '../../../../source/dashboard/screens/inspect/mask-document.ts'
 import type { ObjectKind } from '../../../../source/swarm/api/references.ts'
 import { MASK } from '../../../../source/swarm/masking/masking.ts'
+import { seeded } from '../../../helpers/properties.ts'
 
 const masked = (kind: ObjectKind, raw: unknown, isRevealed = false) =>
   maskDocument(raw, { kind, format: 'yaml', isRevealed })
@@ -111,7 +112,7 @@ test('masked values are in no line and no copy, neither in YAML nor in JSON', ()
         }
       }
     }),
-    { seed: 17, numRuns: 60 },
+    seeded(60),
   )
 })
 

@@ -4,6 +4,7 @@ import { draw, drawBelow, drawWithin, seedRandom } from '../../../../source/simu
 import { apiNode } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { listSeeds } from '../../../helpers/properties.ts'
 
 const askToDrain = () => appWith(wellReading).press('2', 'G', 'd')
 const askToActivate = () =>
@@ -122,7 +123,7 @@ const NEXT_COMMANDS: readonly (readonly string[])[] = [
 ]
 
 test('the next input of the user does not confirm a question that changed just before y', () => {
-  for (let seed = 1; seed <= 300; seed += 1) {
+  for (const seed of listSeeds(300)) {
     const random = seedRandom(seed)
     const appWithQuestion = draw(random) < 0.5 ? askToDrain() : askToActivate()
     const { title = '' } = appWithQuestion.state.swarm.operations.question?.question ?? {}

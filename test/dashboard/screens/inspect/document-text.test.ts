@@ -10,6 +10,7 @@ import {
   unfoldedLines,
 } from '../../../../source/dashboard/screens/inspect/document-lines.ts'
 import { documentText } from '../../../../source/dashboard/screens/inspect/document-text.ts'
+import { seeded } from '../../../helpers/properties.ts'
 import { anyCharacter } from '../../../helpers/texts/hostile-text.ts'
 
 const YAML: DocumentView = { kind: 'service', format: 'yaml', isRevealed: false }
@@ -155,7 +156,7 @@ test('the YAML and the JSON of any object parse to the same value', () => {
         JSON.parse(JSON.stringify(anyObject)),
       )
     }),
-    { seed: 1, numRuns: 300 },
+    seeded(300),
   )
 })
 
@@ -168,6 +169,6 @@ test('the text of any object has no control characters, and each line has a uniq
         assert.equal(new Set(paths).size, paths.length)
       }
     }),
-    { seed: 1, numRuns: 200 },
+    seeded(200),
   )
 })

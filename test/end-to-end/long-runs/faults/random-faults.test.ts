@@ -4,12 +4,12 @@ import { setImmediate } from 'node:timers/promises'
 import { LIMITS } from '../../../../source/basics/limits.ts'
 import { drawBelow, seedRandom } from '../../../../source/simulator/state/random.ts'
 import { atEnd } from '../../../helpers/process/at-end.ts'
+import { SEED } from '../../../helpers/properties.ts'
 import { drawFault } from './faults.ts'
 import { Person } from './person.ts'
 import { openStage } from './stage.ts'
 
-/** `SEED=7` plays another story, and `FAULTS=20000` a longer one. */
-const SEED = Number(process.env.SEED ?? 1)
+/** `FAULTS=20000` plays a longer story. */
 const FAULTS = Number(process.env.FAULTS ?? 200)
 
 /** To draw a whole frame takes longer than all else that a fault brings about. */
@@ -18,7 +18,7 @@ const DRAWN_ONCE_IN = 10
 const NAMED =
   /^(● live(, +\d+ s old)? in|○ (connecting|no answer for|electing a leader|no quorum|no swarm|failed for)) +\d+ /
 
-test(`${FAULTS} faults do no harm (SEED=${SEED})`, async t => {
+test(`${FAULTS} faults do no harm`, async t => {
   const random = seedRandom(SEED)
   const warnings: Error[] = []
   const warn = (warning: Error) => warnings.push(warning)
