@@ -81,6 +81,8 @@ function refuse(reason: string): ParsedHost {
   return { ok: false, reason }
 }
 
+const refusePort = (digits: string): ParsedHost => refuse(`port ${digits} is not valid; use 1 to 65535`)
+
 function parseUnix(path: string): ParsedHost {
   if (path.includes('://')) return refuse(`unix:// needs a path; use unix://${DEFAULT_SOCKET_PATH}`)
   if (Buffer.byteLength(path) > maxSocketPathBytes()) {
@@ -98,7 +100,7 @@ function parseTcp(rest: string, tls: TlsMaterial | null, defaultPort: number): P
   if (parts === null) return refuse('this is not a valid host and port; use tcp://host:2375')
   const [, ipv6, name = '', digits = '', basePath = ''] = parts
   const port = digits === '' ? defaultPort : Number(digits)
-  if (port < 1 || port > 65_535) return refuse(`port ${digits} is not valid; use 1 to 65535`)
+  if (port < 1 || port > 65_535) return refusePort(digits)
   const host = ipv6 ?? (name === '' ? 'localhost' : name)
   return { ok: true, address: { kind: 'tcp', host, port, basePath: basePath.replace(/\/+$/, ''), tls } }
 }
@@ -120,6 +122,7 @@ function parseSsh(host: string): ParsedHost {
   if (/\p{Cc}/u.test(host + path)) return refuse(`control characters are not allowed; ${SSH_FORMS}`)
   if (isUnsafeName(user) || isUnsafeName(hostname)) return refuse(`the user or host name is not valid; ${SSH_FORMS}`)
   const port = url.port === '' ? null : Number(url.port)
+  if (port === 0) return refusePort(url.port)
   return { ok: true, address: { kind: 'ssh', user, host: hostname, port, socketPath: path.replace(/^\/+$/, '') } }
 }
 

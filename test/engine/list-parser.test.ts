@@ -5,6 +5,7 @@ import { parseExactJson } from '../../source/basics/exact-json.ts'
 import { runToEnd } from '../../source/basics/steps.ts'
 import { ListParser } from '../../source/engine/list-parser.ts'
 import { seeded } from '../helpers/properties.ts'
+import { damagedBytes } from '../helpers/texts/damaged-input.ts'
 import { anyCharacter } from '../helpers/texts/hostile-text.ts'
 
 type Item = { readonly ID: string; readonly [field: string]: unknown }
@@ -85,4 +86,16 @@ test('a text that is changed or cut anywhere is never parsed as the last one', (
     }),
     seeded(),
   )
+})
+
+test('a damaged list is refused or parsed as JSON, and does not affect the next list', () => {
+  const items = [a, { ID: 'b', Version: { Index: 12 }, Networks: [a, c], Labels: { 'a"}]': '\\"数' } }, c]
+  const property = fc.property(damagedBytes([answer(items)]), fc.boolean(), (bytes, isPart) => {
+    const list = new ListParser<Item>()
+    parseAll(list, answer(items))
+    const found = runToEnd(list.parse(bytes, isPart))
+    if (found !== null) assert.deepEqual(found, parseExactJson(bytes.toString().trimEnd()))
+    assert.deepEqual(parseAll(list, answer(items)), items)
+  })
+  fc.assert(property, seeded(200))
 })

@@ -5,13 +5,12 @@ import { LIMITS } from '../../source/basics/limits.ts'
 import { type LogFrame, LogFrameParser } from '../../source/engine/log-frames.ts'
 import { logFrame } from '../helpers/builders/log-frame.ts'
 import { seeded } from '../helpers/properties.ts'
+import { anyCuts, damagedBytes, splitIntoChunks } from '../helpers/texts/damaged-input.ts'
 
 /** Parses these bytes in chunks that end at these positions. */
 function parseChunks(bytes: Buffer, cuts: readonly number[] = []): readonly LogFrame[] {
   const frames = new LogFrameParser()
-  const places = [...new Set([0, ...cuts.map(cut => cut % (bytes.length + 1)), bytes.length])].toSorted((a, b) => a - b)
-  const chunks = places.slice(1).map((end, index) => bytes.subarray(places[index], end))
-  const read = chunks.flatMap(chunk => frames.push(chunk) ?? assert.fail('this is no log'))
+  const read = splitIntoChunks(bytes, cuts).flatMap(chunk => frames.push(chunk) ?? assert.fail('this is no log'))
   return [...read, ...frames.flush()]
 }
 
@@ -83,4 +82,19 @@ test('A stream that is not a log is detected', () => {
   const frames = new LogFrameParser()
   assert.equal(frames.push(logFrame({ text: 'good' }))?.length, 1)
   assert.equal(frames.push(Buffer.from('no header')), null)
+})
+
+test('A damaged log has the same frames or is refused, wherever the chunks end', () => {
+  const lines = ['GET /cart 200', '', 'timeout 蜂'].map(text => `2026-11-21T12:00:00Z ${text}`)
+  const samples = [Buffer.concat(lines.map(text => logFrame({ text }))), lines.join('\r\n')]
+  const property = fc.property(damagedBytes(samples), anyCuts, (bytes, cuts) => {
+    const parser = new LogFrameParser()
+    const isRefused = splitIntoChunks(bytes, cuts).some(chunk => parser.push(chunk) === null)
+    assert.equal(isRefused, new LogFrameParser().push(bytes) === null)
+    if (isRefused) return
+    const frames = parseChunks(bytes, cuts)
+    assert.deepEqual(frames, parseChunks(bytes))
+    for (const { stream, payload } of frames) assert.ok(stream <= 3 && bytes.includes(payload))
+  })
+  fc.assert(property, seeded(200))
 })

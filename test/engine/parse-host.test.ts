@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import fc from 'fast-check'
 import { parseContextHost, parseHost } from '../../source/engine/parse-host.ts'
+import { seeded } from '../helpers/properties.ts'
+import { assertClearSentence, damagedText } from '../helpers/texts/damaged-input.ts'
 
 const unix = (path: string) => ({ kind: 'unix', path })
 const tcp = (host: string, port = 2375, basePath = '') => ({ kind: 'tcp', host, port, basePath, tls: null })
@@ -123,3 +126,24 @@ for (const host of [
 ]) {
   test(`${host} is refused in a context`, () => assert.equal(parseContextHost(host, null).ok, false))
 }
+
+test('a damaged host is a usable address, or is refused with a sentence', () => {
+  const samples = [
+    'unix:///run/user/1000/docker.sock',
+    'tcp://m1.example.com:2376/docker',
+    'tcp://[2001:db8::1]:2375',
+    'ssh://deploy%40shop@m1.example.com:22/run/docker.sock',
+  ]
+  const property = fc.property(damagedText(samples), fc.constantFrom(parseHost, parseContextHost), (text, parse) => {
+    const parsed = parse(text, null)
+    if (!parsed.ok) return assertClearSentence(parsed.reason, text)
+    const { path, host = path, port = null } = parsed.address
+    assert.ok(host.length > 0)
+    assert.ok(port === null || (port >= 1 && port <= 65_535), `port ${port}`)
+  })
+  fc.assert(property, seeded(300))
+})
+
+test('port 0 is refused for ssh', () => {
+  assert.deepEqual(parseHost('ssh://m1:0', null), { ok: false, reason: 'port 0 is not valid; use 1 to 65535' })
+})

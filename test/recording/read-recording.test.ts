@@ -13,6 +13,7 @@ import { lockRecording } from '../../source/recording/recording-lock.ts'
 import { apiNode, NOW, SECOND } from '../helpers/builders/api.ts'
 import { folderWith, fullLine, headerLine, openRecording, readingFacts, textOf } from '../helpers/builders/recording.ts'
 import { seeded } from '../helpers/properties.ts'
+import { assertClearSentence, damagedBytes } from '../helpers/texts/damaged-input.ts'
 import { replacePart } from './replace-part.ts'
 
 const w1 = apiNode({ name: 'w1' })
@@ -434,14 +435,8 @@ test('a large compressed file is read up to the damage, too', async context => {
 
 test('any file is read or refused with a sentence, and the patches in it can be applied', async context => {
   const path = folderWith(context)
-  const damaged = fc.tuple(
-    fc.constantFrom(Buffer.from(TEXT), gzipSync(TEXT)),
-    fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 }),
-  )
   await fc.assert(
-    fc.asyncProperty(damaged, async ([whole, changes]) => {
-      const bytes = Buffer.from(whole)
-      for (const [at, byte] of changes) bytes[at % bytes.length] = byte
+    fc.asyncProperty(damagedBytes([TEXT, gzipSync(TEXT)]), async bytes => {
       writeFileSync(path('damaged'), bytes)
       await readOrRefuse(path('damaged'))
     }),
@@ -466,7 +461,7 @@ async function readOrRefuse(file: string): Promise<void> {
     if (now === null) return
     for (const node of Object.values(now.nodes)) assert.equal(typeof node, 'object')
   })
-  if (!read.ok) assert.match(read.text, /^[^\n]+$/)
+  for (const text of read.ok ? read.notices : [read.text]) assertClearSentence(text.replaceAll(file, 'FILE'))
 }
 
 test('a recorded command never sets a label to its mask', async context => {

@@ -57,7 +57,7 @@ async function readHeader(file: string, text: string, nextLines: AsyncIterable<L
     const command = formatShellCommand(['asciinema', 'convert'], [file, 'converted.cast'])
     throw new RenderFailed(`${file} has the format asciicast v1: to convert it with asciinema 3, run ${command}`)
   }
-  if (typeof header.version === 'number')
+  if (isCount(header.version))
     throw new RenderFailed(`${file} has the format asciicast v${header.version}: convert it to v2 or v3 with asciinema`)
   throw new RenderFailed(`${file} does not begin with the header of asciicast v2 or v3: ${HOW_TO_RECORD}`)
 }

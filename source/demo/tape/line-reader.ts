@@ -108,7 +108,9 @@ export class LineReader {
 
   /** Reads a number. Returns null if there is none. */
   readNumber(): number | null {
+    const column = this.column()
     const digits = this.#readMatch(/\d+(?:\.\d+)?|\.\d+/y)
+    if (Number(digits) > Number.MAX_SAFE_INTEGER) throw new TapeError(column, 'This number is too large')
     return digits === '' ? null : Number(digits)
   }
 

@@ -9,6 +9,7 @@ import {
   type TapeSettings,
 } from '../../../source/demo/tape/tape.ts'
 import { seeded } from '../../helpers/properties.ts'
+import { assertClearSentence, assertPlainData, damagedText } from '../../helpers/texts/damaged-input.ts'
 import { anyCharacter } from '../../helpers/texts/hostile-text.ts'
 
 const OTHER_TAPES: Readonly<Record<string, string>> = {
@@ -317,11 +318,15 @@ describe('the errors of a tape', () => {
 })
 
 describe('the parser accepts or reports', () => {
-  const ERROR_LINE = /^(demo|opening|broken|deep)\.tape(:\d+:\d+: .+|: and \d+ more)$/
+  const ERROR_LINE = /^(demo|opening|broken|deep)\.tape(:\d+:\d+: .+|: and \d+ more)$/s
 
   const assertParsedOrReported = (text: string): void => {
     const parsed = parse(text)
-    if (!parsed.ok) for (const line of parsed.text.split('\n')) assert.match(line, ERROR_LINE)
+    if (parsed.ok) assertPlainData(parsed.tape)
+    for (const line of parsed.ok ? parsed.notices.map(formatTapeMessage) : parsed.text.split('\n')) {
+      assert.match(line, ERROR_LINE)
+      assertClearSentence(line)
+    }
   }
 
   test('a tape that is cut off anywhere', () => {
@@ -369,6 +374,17 @@ describe('the parser accepts or reports', () => {
     )
   })
 
+  test('a damaged tape', () => {
+    const samples = [
+      'Output demo.gif\nSet Seed 7\nSet Speed 2.5\nSet Scenario lost-leader\nSet Width 1200\nSet Height 600\nSet FontSize 14',
+      'Set TypingSpeed 20ms\nSet WaitTimeout 1m\nSet Framerate 30\nSet PlaybackSpeed 2\nSet Padding 10\nSet LoopOffset 20%',
+      'Set Theme {\n"background": "#ffffff"\n}\nSet Shell bash\nSet WindowBar Colorful\nSource opening.tape',
+      'Hide\nType@5ms "a" \'b\'\nShow\nSleep 1.5s\nWait+Screen@3s /a\\/[b]/\nCtrl+Alt+X 3\nDown@1s 2\nScreenshot a.png',
+    ]
+    for (const sample of samples) tapeOf(sample)
+    fc.assert(fc.property(damagedText(samples), assertParsedOrReported), seeded(300))
+  })
+
   test('any characters', () => {
     fc.assert(fc.property(fc.string({ unit: anyCharacter }), assertParsedOrReported), seeded())
   })
@@ -380,4 +396,9 @@ test('a tape can last 48 hours without its waits, and the first command beyond t
   assert.ok(parse(longest).ok)
   assert.deepEqual(parse(`${longest}Sleep 1ms\nSleep 1s`), { ok: false, text: `demo.tape:49:1: ${text}` })
   assert.deepEqual(parse(`${longest}Source opening.tape`), { ok: false, text: `opening.tape:2:1: ${text}` })
+})
+
+test('a number that is too large to be exact is an error at its column', () => {
+  assert.equal(errorsOf(`Set Speed ${'9'.repeat(400)}`), 'demo.tape:1:11: This number is too large')
+  assert.equal(errorsOf(`Down ${'9'.repeat(25)}`), 'demo.tape:1:6: This number is too large')
 })

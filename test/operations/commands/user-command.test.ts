@@ -1,11 +1,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import fc from 'fast-check'
+import { formatShellCommand, splitShellCommand } from '../../../source/basics/shell-command.ts'
 import {
   parseDeploy,
   parseOtherCommand,
   toOperation,
   wordsOf,
 } from '../../../source/operations/commands/user-command.ts'
+import { splitTypedWords } from '../../../source/operations/values/typed-words.ts'
+import { seeded } from '../../helpers/properties.ts'
+import { assertClearSentence, damagedText } from '../../helpers/texts/damaged-input.ts'
 
 test(':deploy takes a stack, its files and the options of the docker CLI', () => {
   const table = [
@@ -42,4 +47,32 @@ test(':plan uses a shell only for its syntax, and the journal gets no arguments'
     const command = parseOtherCommand(text)
     assert.deepEqual([wordsOf(command).join('|'), toOperation(command, null).name], [words, name])
   }
+})
+
+test('a damaged deploy has a stack and files, or gets a sentence', () => {
+  const samples = ['shop stack.yml ~/prod.yml --prune', `-c "my stack.yml" --resolve-image=never -c 'a b'\\ c.yml shop`]
+  const property = fc.property(damagedText(samples), text => {
+    const parsed = parseDeploy(text)
+    if (typeof parsed === 'string') assertClearSentence(parsed, text)
+    else assert.ok(parsed.files.length > 0 && wordsOf(parsed).every(word => word.length > 0))
+  })
+  fc.assert(property, seeded(200))
+})
+
+test('a damaged command has a name for the journal, and its words are the same after quoting', () => {
+  const samples = [
+    'docker service scale shop_web=3',
+    String.raw`/usr/bin/docker node update --label-add "a=b c" $'w\x31\t' 'w2'`,
+  ]
+  const property = fc.property(damagedText(samples), text => {
+    const command = parseOtherCommand(text)
+    assert.match(toOperation(command, null).name, /^[\w .+-]+$/)
+    const words = [...wordsOf(command), ...splitTypedWords(text)]
+    const again = splitShellCommand(formatShellCommand(words)).map(({ value }) => value)
+    assert.deepEqual(
+      again,
+      words.map(word => word.replaceAll('\0', '␀')),
+    )
+  })
+  fc.assert(property, seeded())
 })

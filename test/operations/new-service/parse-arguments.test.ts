@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import fc from 'fast-check'
 import { listCreateWords } from '../../../source/operations/create-service.ts'
-import { parseCreateArguments } from '../../../source/operations/new-service/parse-arguments.ts'
+import { checkServiceArguments, parseCreateArguments } from '../../../source/operations/new-service/parse-arguments.ts'
 import { buildServiceSpec } from '../../../source/operations/new-service/service-options.ts'
+import { seeded } from '../../helpers/properties.ts'
+import { assertClearSentence, assertPlainData, damagedText } from '../../helpers/texts/damaged-input.ts'
 
 function parse(text: string) {
   const parsed = parseCreateArguments(text)
@@ -112,4 +115,21 @@ test('repeated options add up or replace each other, and a section that is begun
       Ports: [{ Protocol: 'udp', TargetPort: 5, PublishedPort: 53, PublishMode: 'ingress' }],
     },
   })
+})
+
+test('damaged arguments give a spec, need the docker CLI, or get a sentence', () => {
+  const samples = [
+    '--name=shop_web --replicas 3 -p8080:80/udp -p published=443,target=443,mode=host nginx:1.27',
+    '--limit-cpu 0.5 --reserve-memory 512M --update-delay 1m30s --restart-delay 90 --update-max-failure-ratio 0.2 redis',
+    `--mode global -l tier=edge -e A="it's so" --constraint node.role==worker alpine sh -c 'echo $A'`,
+  ]
+  for (const sample of samples) parse(sample)
+  const property = fc.property(damagedText(samples), text => {
+    const parsed = parseCreateArguments(text)
+    if (parsed.kind === 'invalid') assertClearSentence(`${parsed.argument} ${parsed.text}`, text)
+    if (parsed.kind !== 'valid') return
+    assertPlainData(buildServiceSpec(parsed.operation))
+    assert.equal(checkServiceArguments(parsed.operation).kind, 'valid', 'The rewritten values are not valid')
+  })
+  fc.assert(property, seeded(300))
 })
