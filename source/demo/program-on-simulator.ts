@@ -56,13 +56,15 @@ export async function startProgramOnSimulator(options: {
   const source = { kind: 'simulator', name: scenario.name, endpoints, close: simulation.close } as const
   const engines = openEngines(source, { clock, connect: sockets.connect })
   const history = createSessionRecorder(HISTORY_LIMITS)
+  // A large reading reaches the worker in many turns of the event loop. Time must not pass meanwhile.
+  let planMessageCount = 0
   const dependencies = {
     clock,
     timeline: history.timeline,
     connect: sockets.connect,
     // A stack file must not show the variables of this machine, nor use its docker configuration.
     environment: { PATH: process.env.PATH, HOME: '/nonexistent' },
-    startPlanWorker: createSynchronousPlanWorker,
+    startPlanWorker: () => createSynchronousPlanWorker(() => planMessageCount++),
   }
   const program = startVirtualTimeProgram({
     clock,
@@ -82,7 +84,7 @@ export async function startProgramOnSimulator(options: {
     }),
     perform: terminal =>
       withDemoDeploys(createPerform(engines, terminal, dependencies), { ...dependencies, engines, simulator }),
-    activityCount: sockets.activityCount,
+    activityCount: () => sockets.activityCount() + planMessageCount,
     observe: (event, before, after) => {
       history.observe(event, before, after)
       observe?.(event, before, after)
@@ -113,12 +115,13 @@ async function preloadModules(): Promise<void> {
 }
 
 /** Replaces the worker thread that computes plans. It works in this thread and answers before `postMessage` returns. */
-export function createSynchronousPlanWorker(): PlanWorker {
+export function createSynchronousPlanWorker(onMessage = (): void => {}): PlanWorker {
   const events = new EventEmitter()
   const handleMessage = createPlanMessageHandler(answer => events.emit('message', answer))
   return {
     on: (event: string, listener: (...values: never[]) => void) => events.on(event, listener as () => void),
     postMessage: (message: PlanWorkerMessage) => {
+      onMessage()
       try {
         handleMessage(structuredClone(message))
       } catch (error) {

@@ -185,6 +185,8 @@ const MAY_NEED_TIME: ReadonlySet<Effect['kind']> = new Set([
   'probe',
   'operate',
   'fetch',
+  'request-plan',
+  'look-up-references',
   'look-up-secrets',
   'read-usage',
   'read-health',
