@@ -13,3 +13,6 @@ export const seededCount = (count: number) => ({ seed: SEED, numRuns: count })
 /** One seed for each run of a property that has its own generator. */
 export const listSeeds = (usualRuns: number): readonly number[] =>
   Array.from({ length: seeded(usualRuns).numRuns }, (_, run) => SEED + run)
+
+/** Only the usual cases are known to reach every rare state that a test wants to see. */
+export const HAS_USUAL_CASES = SEED === 1 && !process.env.RUNS

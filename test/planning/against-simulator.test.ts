@@ -155,9 +155,14 @@ function change({ simulator }: SimulatedSwarm, operation: Operation): void {
   )
 }
 
-/** The image and `ForceUpdate` of the assigned tasks, by slot. */
+/** The image and `ForceUpdate` of the assigned tasks, by slot. A rejected task counts until Swarm replaces it. */
 const formatVersions = (swarm: SimulatedSwarm): string =>
-  [...slotsOf(swarm)]
+  [
+    ...Map.groupBy(
+      swarm.tasks().filter(({ DesiredState = '' }) => isLive(DesiredState)),
+      ({ Slot }) => Slot,
+    ),
+  ]
     .filter(([, tasks]) => !tasks.every(isPending))
     .map(([key, tasks]) => `${key}: ${tasks.map(({ Spec }) => `${Spec?.ContainerSpec?.Image} ${Spec?.ForceUpdate}`)}`)
     .toSorted()

@@ -46,6 +46,8 @@ const password = fc
     fc.constantFrom('7', 'Z'),
   )
   .map(parts => parts.join(''))
+  // Swarm refuses a spec with a broken template.
+  .filter(text => !text.includes('{{'))
 
 const notations = [...Object.values(NOTATIONS), ...Object.values(QUOTING_ERRORS)]
 const firstNotation = fc.nat(notations.length - 1)

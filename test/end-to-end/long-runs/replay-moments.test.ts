@@ -20,7 +20,7 @@ import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import { readSnapshot, type Snapshot } from '../../../source/swarm/snapshot/snapshot.ts'
 import { HOUR } from '../../helpers/builders/api.ts'
 import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
-import { listSeeds } from '../../helpers/properties.ts'
+import { HAS_USUAL_CASES, listSeeds } from '../../helpers/properties.ts'
 import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 /** A step of the dashboard, and the lines that a recording has of it. */
@@ -256,7 +256,7 @@ describe('every moment is as the dashboard had it', () => {
     })
   }
 
-  test('something happens in them', () => {
+  test('something happens in them', { skip: !HAS_USUAL_CASES }, () => {
     const entries = all.flatMap(({ swarm: { journal } }) => journal)
     const kinds = new Set<string>(
       entries.map(entry => (entry.kind === 'happening' ? entry.happening.kind : entry.kind)),
