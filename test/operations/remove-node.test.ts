@@ -28,6 +28,10 @@ describe('the guard', () => {
 
   test('allows a node that is Down', () => assert.equal(guard(remove('dead')), null))
 
+  test('allows a node in the state Unknown without force', () => {
+    assert.equal(guard(remove('silent'), [...nodes, apiNode({ name: 'silent', state: 'unknown' })]), null)
+  })
+
   test('allows a node that is Ready only with force', () => {
     assert.equal(guard(force('w1')), null)
     assert.equal(

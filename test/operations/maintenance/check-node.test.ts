@@ -75,6 +75,20 @@ describe('the checks', () => {
     assert.equal(checks(['w1'], cluster), 'held api stays at 2 of 3 tasks: only this node can run it [room]')
   })
 
+  test('ask if the other nodes have room for only some of the tasks', () => {
+    const withTasksOn = (...places: readonly string[]) =>
+      clusterOf({
+        nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' })],
+        services: [apiService({ name: 'api', replicas: places.length, maxReplicasPerNode: 2 })],
+        tasks: apiTasks('api', places),
+      })
+    assert.equal(checks(['w1'], withTasksOn('w1', 'w1')), 'w1 draining')
+    assert.equal(
+      checks(['w1'], withTasksOn('w1', 'w1', 'm1')),
+      "held api stays at 2 of 3 tasks: other nodes don't have room for it [room]",
+    )
+  })
+
   test('ask if a service is below target or its update is paused', () => {
     const short = withW1({}, { tasks: apiTasks('api', ['m1', 'w1']) })
     assert.equal(checks(['w1'], short), 'held Below target: api 2/3 [services]')

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
+import { listChangedFields } from '../../../source/planning/commands/compare-objects.ts'
 import type { ApiService, ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import {
   type CopyClient,
@@ -312,4 +313,20 @@ failed to update secret s_db_password: Error response from daemon: no
   )
   assert.equal(plan.output, `${readable}•••, my_•••, INSECURE_COOKIE=•••`)
   assert.equal(plan.command, words.join(' '))
+})
+
+test('a plan masks the old and the new join token completely', () => {
+  const plan = planRequests(simulatedSwarm(), ({ call }) => {
+    const { Version, Spec } = call('GET', '/swarm').value
+    call('POST', `/swarm/update?version=${Version.Index}&rotateWorkerToken=true`, Spec)
+  })
+  assert.deepEqual(
+    plan.objects.flatMap(({ fields }) => fields),
+    [{ name: 'join tokens worker', from: '•••', to: '•••' }],
+  )
+})
+
+test('a plan masks a join token that does not look like one', () => {
+  const fields = listChangedFields({ JoinTokens: { Manager: 'old' } }, { JoinTokens: { Manager: 'new' } })
+  assert.deepEqual(fields, [{ name: 'join tokens manager', from: '•••', to: '•••' }])
 })

@@ -4,7 +4,7 @@ import type { ApiNode } from '../../../source/swarm/api/node.ts'
 import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import type { QuorumAdvice } from '../../../source/swarm/cluster/cluster.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
-import { apiManager, apiNode, apiReading } from '../../helpers/builders/api.ts'
+import { apiInfo, apiManager, apiNode, apiReading, nodeIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 const assess = (nodes: readonly ApiNode[]) => clusterOf({ nodes }).quorum
@@ -141,4 +141,15 @@ test('with a configured zone label, other labels are ignored', () => {
   assert.equal(zoneOf('example.com/hall'), '7')
   assert.equal(zoneOf('rack'), '')
   assert.equal(zoneOf(''), 'a')
+})
+
+test('the advice never demotes the connected manager', () => {
+  for (const [connected, demoted] of [
+    ['m1', 'm4'],
+    ['m4', 'm3'],
+  ]) {
+    const info = { ...apiInfo(), Swarm: { ...apiInfo().Swarm, NodeID: nodeIdOf(connected) } }
+    const change = clusterOf({ info, nodes: managers(4) }).quorum.recommendedChange
+    assert.deepEqual([change.kind, ...change.nodes.map(({ name }) => name)], ['demote', demoted])
+  }
 })

@@ -23,9 +23,14 @@ describe('masks', () => {
     assert.equal(maskPasswords('url=https://h/a?token=x&page=2'), 'url=https://h/a?token=•••&page=2')
   })
 
-  test('nothing in a very long label, and stays fast', () => {
+  test('nothing in a very long label', () => {
     const label = 'key'.repeat(1_000_000)
     assert.equal(maskPasswords(label), label)
+  })
+
+  test('the value of a setting whose name is too long to be checked', () => {
+    assert.equal(maskSetting('x'.repeat(1000), 'a'), 'a')
+    assert.equal(maskSetting('x'.repeat(1001), 'a'), '•••')
   })
 
   test('the whole value of a setting with the name of a secret, if it is not empty', () => {
