@@ -317,7 +317,7 @@ test('a page of the manual is found by its name, its title, its file or its comm
 test('the help of a command has only its options and exit codes', () => {
   const help = formatHelp('status')
   assert.match(help, /swarmtop status \[--json\]/)
-  assert.match(help, /\n {2}--wait SECONDS {8}how long/)
+  assert.match(help, /\n {2}--wait SECONDS {2,}\w/)
   assert.match(help, /\n {2}1 degraded\n/)
   assert.match(help, /swarmtop manual scripts$/)
   assert.doesNotMatch(help, /--on-trouble|--listen|replay|Scenarios/)

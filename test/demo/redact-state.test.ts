@@ -132,7 +132,7 @@ test('messages about the typed text are masked too, and the caret moves to the e
   assert.doesNotMatch(maskUserSecrets(withNotice).ui.navigation.notice?.text ?? '', /hunter/)
 })
 
-test('a long notice is checked quickly', () => {
+test('a very long notice without a secret leaves the state unchanged', () => {
   const text = 'a'.repeat(1_000_000)
   const state = stateWith({ notice: { weight: 'danger', text } })
   assert.equal(maskUserSecrets(state), state)

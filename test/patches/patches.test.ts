@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
-import { globSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import packageJson from '../../package.json' with { type: 'json' }
+import { findFiles } from '../docs/pages.ts'
 
 const read = (file: string): string => readFileSync(file, 'utf8')
 
-for (const file of globSync('source/patches/*.patch')) {
+for (const file of findFiles('source/patches/*.patch')) {
   test(`${file} begins with its reason and its gain, and tests run with it`, () => {
     const [header = '', diff = ''] = read(file).split(/^diff --git .*\n/m)
     assert.match(header, /^Reason: \S[\s\S]*\nGain: [\s\S]*\d/)

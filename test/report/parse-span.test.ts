@@ -123,8 +123,8 @@ suite('the span of a report', () => {
     }
   })
 
-  test('a time without a date is found quickly in a recording of many years', () => {
+  test('a time without a date is searched only in the first 400 days of a recording', () => {
     const years = { from: 0, to: 20_000 * DAY_MS }
-    assert.match(spanOf('12:00', null, years), /^1971-/)
+    assert.match(spanOf('12:00', null, years), /^1971-02-04/)
   })
 })

@@ -2,12 +2,13 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { requireSome } from '../docs/pages.ts'
 import { playScript } from './play-transcript.ts'
 
 const FOLDER = join(import.meta.dirname, './transcripts')
 
 /** `UPDATE=1` writes the new output to the files, so that it can be reviewed as a diff. */
-for (const name of readdirSync(FOLDER).toSorted()) {
+for (const name of requireSome('transcripts', readdirSync(FOLDER).toSorted())) {
   test(`scenario ${name}`, () => {
     const path = join(FOLDER, name)
     const expected = readFileSync(path, 'utf8')

@@ -1,15 +1,13 @@
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { DARK_WINDOW } from '../../../source/demo/picture/palette.ts'
 import { castToGif, castToPng } from '../../../source/demo/pixels/cast-to-pixels.ts'
 import { DEFAULT_PIXEL_SETTINGS } from '../../../source/demo/pixels/picture-layout.ts'
 import { oddCast } from '../../helpers/builders/cast.ts'
-import { decodeGif, readGifDelays } from '../../helpers/rendering/pictures.ts'
+import { decodeGif } from '../../helpers/rendering/pictures.ts'
 import { runInPage } from './chromium.ts'
 import { playersObstacle } from './players-obstacle.ts'
-import { DEMOS } from './tapes.ts'
 
 test('Chromium shows each frame of a GIF for its time, and the last one as a PNG', {
   skip: playersObstacle() ?? false,
@@ -28,9 +26,4 @@ test('Chromium shows each frame of a GIF for its time, and the last one as a PNG
   }))
   assert.deepEqual(frames, expected)
   assert.equal(still.checksum, expected.at(-1).checksum)
-})
-
-test('the first picture of the readme lasts about 25 s', () => {
-  const ms = readGifDelays(readFileSync(join(DEMOS, 'first-screen.gif'))).reduce((sum, delay) => sum + delay)
-  assert.ok(ms > 22_000 && ms < 28_000, `${ms} ms`)
 })

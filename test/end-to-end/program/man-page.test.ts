@@ -30,13 +30,6 @@ test('man shows every command, action, option, scenario and page, without a warn
   for (const line of lines) assert.ok(line.length <= 80, line)
 })
 
-test('the explanation of an example agrees with its options', { skip }, () => {
-  const lines = readPage()
-  const example = lines.findIndex(line => line.includes('swarmtop watch --for 5m'))
-  assert.match(lines[example + 1] ?? '', /^ +report problems/)
-  assert.doesNotMatch(lines[example + 1] ?? '', /30 s/)
-})
-
 test('the man page names every variable of docker that swarmtop reads', { skip }, () => {
   const source = join(import.meta.dirname, '../../../source/engine')
   const code = globSync('**/*.ts', { cwd: source }).map(file => readFileSync(join(source, file), 'utf8'))

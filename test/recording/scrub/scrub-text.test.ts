@@ -80,7 +80,7 @@ test('names are replaced, and texts of other programs are left out', () => {
   )
 })
 
-test('a text with many separators is processed quickly', () => {
+test('an unknown text with hundreds of separators is left out', () => {
   const texts = withNames()
   const long = `drain ${'alpha, '.repeat(280)}x`
   assert.equal(texts(long), TEXT_LEFT_OUT)

@@ -52,7 +52,7 @@ test('an invalid pattern matches nothing', () => {
   }
 })
 
-test('no pattern takes long to match', () => {
+test('patterns that would backtrack without end, or are too long, do not match', () => {
   const text = `${'a'.repeat(100)}!`
   const patterns = ['^(a+)+$', '^(a|a)*$', '^(a*)*b', `^${'.*'.repeat(498)}b$`, '^(a{0,1000}){1000}$']
   const longPatterns = ['('.repeat(4_000), '['.repeat(15_000), 'a'.repeat(12_000)]

@@ -276,26 +276,15 @@ test('masks planted secrets in any context', () => {
   )
 })
 
-test('stays fast for texts that could cause backtracking', () => {
-  for (const part of [
-    'password',
-    'password=',
-    'token: ',
-    'a:',
-    'exec: "',
-    '--token ',
-    '://',
-    'x@',
-    ',',
-    'stat ',
-    '\\',
-    '"',
-  ]) {
-    maskTextStrictly(part.repeat(Math.floor(20_000 / part.length)))
-    maskTextStrictly(`token=${part.repeat(Math.floor(20_000 / part.length))}`)
-  }
-  maskTextStrictly('-a'.repeat(200_000))
-  maskTextStrictly('stat '.repeat(200_000))
-  maskTextStrictly(`sh -a ${'\\'.repeat(20_000)} `)
-  maskTextStrictly(`docker node update --label-add a=${"$'a'b".repeat(4_000)} w1`)
+test('masks a password before a long text that could cause backtracking', () => {
+  const parts = ['password', 'password=', 'token: ', 'a:', 'exec: "', '--token ', '://', 'x@', ',', 'stat ', '\\', '"']
+  const repeated = parts.map(part => part.repeat(Math.floor(20_000 / part.length)))
+  const texts = [
+    ...repeated.flatMap(text => [`https://me:hunter2@host ${text}`, `token=hunter2${text}`]),
+    `https://me:hunter2@host ${'-a'.repeat(200_000)}`,
+    `https://me:hunter2@host ${'stat '.repeat(200_000)}`,
+    `sh --password hunter2 -a ${'\\'.repeat(20_000)} `,
+    `docker node update --label-add password=hunter2 --label-add a=${"$'a'b".repeat(4_000)} w1`,
+  ]
+  for (const text of texts) assert.ok(!maskTextStrictly(text).includes('hunter2'), text.slice(0, 60))
 })

@@ -205,7 +205,7 @@ test('what a label or an option of a driver tells nobody is told nobody here', (
   )
 })
 
-test('twenty thousand equals are told apart in no time', () => {
+test('twenty thousand equal constraints are numbered', () => {
   const settings = diffSpecs({}, { TaskTemplate: { Placement: { Constraints: Array(20_000).fill('a==b') } } })
   assert.equal(settings.at(-1)?.title, 'constraint a==b (20000)')
 })
