@@ -95,7 +95,7 @@ export function formatCompletions({ service, dockerCounts }: ClusterService): st
 }
 
 /** The IMAGE column, without the digest. */
-export const formatImage = (image: string): string => image.split('@')[0] ?? image
+export const formatImage = (image: string): string => image.replace(/@sha\d+:.*/s, '')
 
 /** Without its registry and path too: `api:1.9`. */
 export const formatShortImage = (image: string): string => formatImage(image).replace(/^.*\//, '')

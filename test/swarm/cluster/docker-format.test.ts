@@ -126,3 +126,7 @@ test('a change of the image shows only what differs', () => {
   ])
     assert.equal(formatImageChange(from, to), expected)
 })
+
+test('an image keeps an @ that begins no digest, because masking finds a password by it', () => {
+  assert.equal(formatImage('https://me:hunter2@registry/web@sha256:0a1b'), 'https://me:hunter2@registry/web')
+})
