@@ -48,6 +48,8 @@ const password = fc
   .map(parts => parts.join(''))
   // Swarm refuses a spec with a broken template.
   .filter(text => !text.includes('{{'))
+  // fast-check inserts words such as `arguments`, which harmless texts contain too.
+  .filter(text => !/[a-z]{5}/.test(text))
 
 const notations = [...Object.values(NOTATIONS), ...Object.values(QUOTING_ERRORS)]
 const firstNotation = fc.nat(notations.length - 1)

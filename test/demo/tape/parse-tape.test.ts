@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
+import { getField } from '../../../source/basics/objects.ts'
 import { parseTape } from '../../../source/demo/tape/parse-tape.ts'
 import {
   DEFAULT_TAPE_SETTINGS,
@@ -20,7 +21,7 @@ const OTHER_TAPES: Readonly<Record<string, string>> = {
 
 function parse(text: string) {
   return parseTape(text, 'demo.tape', file => {
-    const found = OTHER_TAPES[file]
+    const found = getField(OTHER_TAPES, file)
     return found === undefined ? { ok: false, text: `${file} cannot be read` } : { ok: true, text: found }
   })
 }

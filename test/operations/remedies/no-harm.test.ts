@@ -10,7 +10,7 @@ import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { applyCommand, changesSwarm } from '../../helpers/operations/apply-command.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
-import { seeded } from '../../helpers/properties.ts'
+import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import { driveSwarm, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const MINUTE = 60_000
@@ -171,5 +171,6 @@ test('the first advised change keeps the quorum, the steady tasks and the last w
     }
   })
   fc.assert(property, seeded(150))
+  if (!HAS_USUAL_CASES) return
   for (const command of COMMANDS) assert.ok(seen.has(command), command)
 })

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
-import { seeded } from '../../helpers/properties.ts'
+import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { driveSwarm } from '../../helpers/simulated-swarm.ts'
 import { members, type SwarmMembership } from '../../helpers/simulator/membership.ts'
@@ -106,5 +106,6 @@ test('a leader remains after the loss of as many managers as the screen allows, 
     assert.deepEqual(listServingManagers(swarm), [])
   })
   fc.assert(property, seeded())
+  if (!HAS_USUAL_CASES) return
   for (const kind of ['0', '1', '2', '0 with an old entry', '1 with an old entry']) assert.ok(seen.has(kind), kind)
 })

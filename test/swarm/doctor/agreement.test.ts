@@ -10,7 +10,7 @@ import { createFactGatherer } from '../../../source/report/gather-facts.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { NOW } from '../../helpers/builders/api.ts'
 import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
-import { seeded } from '../../helpers/properties.ts'
+import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import {
   driveSwarm,
   type SimulatedSwarm,
@@ -230,17 +230,25 @@ function checkHistory(context: TestContext, settings, history, met: Set<string>)
 
 /** Too rare in random histories. */
 const ROLLBACK = [{ seed: 1, historyLimit: 5 }, [[{ service: 'web', image: 'missing:1' }, 15]]]
+const BLOCKED_UPDATE = [
+  { seed: 1, historyLimit: 5 },
+  [
+    [{ service: 'api', replicas: 3 }, 15],
+    [{ service: 'api', image: 'good:2' }, 40],
+  ],
+]
 
 test('the screen, the doctor, status, watch and reports agree in random histories', context => {
   const met = new Set<string>()
   fc.assert(
     fc.property(swarms, histories, (settings, history) => checkHistory(context, settings, history, met)),
     {
-      ...seeded(21),
-      examples: [ROLLBACK],
+      ...seeded(22),
+      examples: [ROLLBACK, BLOCKED_UPDATE],
       endOnFailure: true,
     },
   )
+  if (!HAS_USUAL_CASES) return
   const expected = [
     'crash-loop',
     'short',

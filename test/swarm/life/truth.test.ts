@@ -14,7 +14,7 @@ import { hasFailed } from '../../../source/swarm/life/outcome.ts'
 import type { TaskLife } from '../../../source/swarm/life/task-life.ts'
 import type { Task } from '../../../source/swarm/snapshot/task.ts'
 import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
-import { seeded } from '../../helpers/properties.ts'
+import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import { SIGNS } from '../../helpers/rendering/slot-pictures.ts'
 import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec, setHistoryLimit } from '../../helpers/simulated-swarm.ts'
 
@@ -354,6 +354,7 @@ test('the slots show what really ran, for a dashboard that watched and for one t
     }),
     { ...seeded(15), endOnFailure: true },
   )
+  if (!HAS_USUAL_CASES) return
   for (const { running = 0, waiting = 0, lost = 0, failed = 0, unknown = 0 } of Object.values(counts)) {
     assert.ok(waiting > 0 && lost > 0 && failed > 0 && unknown > 0, 'the histories have all kinds of trouble')
     assert.ok(unknown < running / 4, 'unknown time is the exception')
