@@ -5,7 +5,7 @@ import { capitalise, compareTexts, formatCount } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { findStopBegin } from '../life/task-times.ts'
 import { maskSetting } from '../masking/masking.ts'
-import { repositoryOf } from '../rules/images.ts'
+import { removeDigest, repositoryOf } from '../rules/images.ts'
 import type { TaskActivity } from '../rules/task-activity.ts'
 import type { Node } from '../snapshot/node.ts'
 import { isJob, type Port, type Service, type ServiceUpdateStatus } from '../snapshot/service.ts'
@@ -95,7 +95,7 @@ export function formatCompletions({ service, dockerCounts }: ClusterService): st
 }
 
 /** The IMAGE column, without the digest. */
-export const formatImage = (image: string): string => image.replace(/@sha\d+:.*/s, '')
+export const formatImage = (image: string): string => removeDigest(image)
 
 /** Without its registry and path too: `api:1.9`. */
 export const formatShortImage = (image: string): string => formatImage(image).replace(/^.*\//, '')

@@ -1,7 +1,7 @@
 import { sum } from '../../basics/amounts.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
-import { isImageReference } from '../rules/images.ts'
+import { isImageReference, removeDigest } from '../rules/images.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import { asCount, asObject, asText, asTexts } from '../snapshot/read-field.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
@@ -92,7 +92,6 @@ export const mayBeLocal = ({ id, tags, digests, isPulled }: NodeImage): boolean 
   !isPulled && !tags.some(hasDigest) && digests.every(digest => digest.endsWith(`@${id}`))
 
 const hasDigest = (reference: string): boolean => reference.includes('@')
-const removeDigest = (reference: string): string => reference.replace(/@.*$/, '')
 const digestOf = (reference: string): readonly string[] => reference.split('@').slice(1)
 
 /** Source: distribution/reference normalize.go (splitDockerDomain, TagNameOnly) */

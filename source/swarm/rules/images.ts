@@ -29,7 +29,8 @@ const IDENTIFIER = /^[a-f0-9]{64}$/
 /** Returns `registry:5000/team/api` for `registry:5000/team/api:1.9@sha256:…`. */
 export const repositoryOf = (image: string): string => removeDigest(image).replace(/:[^:/]*$/, '')
 
-export const removeDigest = (image: string): string => image.replace(/@.*$/, '')
+/** Any other `@` stays, because masking finds a password in an invalid name by it. */
+export const removeDigest = (image: string): string => image.replace(/@sha\d+:.*/s, '')
 
 /**
  * The image as the docker CLI sends it: `docker.io/library/nginx` is `nginx:latest`.

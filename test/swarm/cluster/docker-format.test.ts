@@ -6,6 +6,7 @@ import {
   explainDockerCounts,
   formatImage,
   formatImageChange,
+  formatImageDifference,
   formatManagerStatus,
   formatReplicas,
   formatServicePorts,
@@ -129,4 +130,8 @@ test('a change of the image shows only what differs', () => {
 
 test('an image keeps an @ that begins no digest, because masking finds a password by it', () => {
   assert.equal(formatImage('https://me:hunter2@registry/web@sha256:0a1b'), 'https://me:hunter2@registry/web')
+  assert.doesNotMatch(
+    formatImageDifference('https://me:hunter2@registry/web:1', 'https://me:hunter2@registry/web:2'),
+    /hunter2/,
+  )
 })

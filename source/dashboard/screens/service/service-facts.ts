@@ -7,6 +7,7 @@ import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ObjectKind } from '../../../swarm/api/references.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { MASK, maskSetting, NOT_RECORDED } from '../../../swarm/masking/masking.ts'
+import { removeDigest } from '../../../swarm/rules/images.ts'
 import type { Mount } from '../../../swarm/snapshot/mount.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import type { Resources } from '../../../swarm/snapshot/node.ts'
@@ -62,7 +63,7 @@ const factsOf = memoizeLast(
 )
 
 function identityFacts(service: Service, now: number): readonly Fact[] {
-  const [, digest = ''] = service.image.split('@')
+  const digest = service.image.slice(removeDigest(service.image).length + 1)
   const stack = stackOf(service)
   return [
     imageFact(service.image),
