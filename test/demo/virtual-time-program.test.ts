@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { late, on } from '../end-to-end/long-runs/faults/faults.ts'
-import { openStage } from '../end-to-end/long-runs/faults/stage.ts'
+import { openStage } from '../helpers/dashboard/fault-stage.ts'
+import { late, on } from '../helpers/servers/faults.ts'
 
 test('virtual time passes while a plan waits for an answer of the engine', async t => {
   const { proxy, pass, press, screen } = await openStage(t)

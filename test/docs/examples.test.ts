@@ -9,8 +9,9 @@ import { FIRST_SCREENS } from '../../source/dashboard/screens/registry.ts'
 import { THEME_NAMES } from '../../source/dashboard/state/state.ts'
 import { parseTape } from '../../source/demo/tape/parse-tape.ts'
 import { parseScenario } from '../../source/simulator/scenarios/parse.ts'
+import { findFiles, readText, requireSome } from '../helpers/project-files.ts'
 import { type Block, readBlocks } from './markdown.ts'
-import { findFiles, readText, requireSome, USER_PAGES } from './pages.ts'
+import { USER_PAGES } from './pages.ts'
 
 const EXAMPLES = USER_PAGES.flatMap(page => readBlocks(readText(page)).map(block => ({ page, ...block })))
 

@@ -3,9 +3,10 @@ import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { MANUAL_PAGE_NAMES } from '../../source/cli/commands.ts'
+import { findFiles, ROOT, readText, requireSome } from '../helpers/project-files.ts'
 import { listPackage } from './list-package.ts'
 import { findAll, readAnchors, readLinks } from './markdown.ts'
-import { DEVELOPER_PAGES, findFiles, MANUAL, ROOT, readText, requireSome, USER_PAGES } from './pages.ts'
+import { DEVELOPER_PAGES, MANUAL, USER_PAGES } from './pages.ts'
 
 const ALL_PAGES = [...USER_PAGES, ...DEVELOPER_PAGES]
 

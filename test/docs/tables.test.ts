@@ -10,9 +10,10 @@ import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { CONFIGURABLE_TABLES } from '../../source/dashboard/screens/registry.ts'
 import { formatKey, KEY_GROUP_TITLES } from '../../source/dashboard/state/key-groups.ts'
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
+import { ROOT, readText } from '../helpers/project-files.ts'
 import { OPTIONAL_ENDPOINTS, REQUIRED_ENDPOINTS } from '../helpers/servers/socket-proxy.ts'
 import { findAll, readBlocks, readInlineCode } from './markdown.ts'
-import { MANUAL, ROOT, readText } from './pages.ts'
+import { MANUAL } from './pages.ts'
 
 /** The rows below the header of the table between `<!-- NAME: … -->` and `<!-- /NAME -->`, on any page. */
 function findTable(name: string) {

@@ -4,8 +4,8 @@ import { readCommandLine } from '../../source/cli/command-line.ts'
 import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { formatKey } from '../../source/dashboard/state/key-groups.ts'
 import { openKeyboard } from '../end-to-end/walkthroughs/by-keys/keyboard.ts'
+import { readText, requireSome } from '../helpers/project-files.ts'
 import { readBlocks } from './markdown.ts'
-import { readText, requireSome } from './pages.ts'
 import { readCommands } from './read-commands.ts'
 
 const PAGE = readText('media/docs/tutorial.md')

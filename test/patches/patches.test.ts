@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import packageJson from '../../package.json' with { type: 'json' }
-import { findFiles } from '../docs/pages.ts'
+import { findFiles } from '../helpers/project-files.ts'
 
 const read = (file: string): string => readFileSync(file, 'utf8')
 

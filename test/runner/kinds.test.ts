@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { globSync } from 'node:fs'
 import { test } from 'node:test'
 import { isAt, kindOf, limitsOf, needsEngines, PLACES } from './kinds.ts'
-import { planPhases } from './plan-batches.ts'
+import { schedulePhases } from './schedule-batches.ts'
 
 const FILES = globSync('test/**/*.test.{ts,tsx}').toSorted()
 const LAB = 'test/real-engines/main-job.test.ts'
@@ -41,7 +41,7 @@ test('a batch has the limits of its slowest kind', () => {
 
 for (const processors of [1, 2, 16]) {
   test(`on ${processors} processors every file runs once, and real engines run beside no other tests`, () => {
-    const phases = planPhases(FILES, processors).map(({ batches }) => batches.flat())
+    const phases = schedulePhases(FILES, processors).map(({ batches }) => batches.flat())
     assert.deepEqual(phases.flat().toSorted(), FILES)
     for (const files of phases) assert.equal(files.some(needsEngines), files.every(needsEngines))
     assert.deepEqual(

@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../source/basics/time-units.ts'
 /**
  * When a test file runs. `npm run test:all` runs all kinds.
  *
@@ -28,17 +29,42 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'end-to-end/walkthroughs/by-keys',
     // Checks on a held clock that no change is sent without a confirmation.
     'end-to-end/long-runs/faults',
-    // Each of these takes as long as dozens of fast files.
+    // Each of these takes as long as ten or more fast files.
+    'cli/render-cast',
     'cli/render-tape',
+    'dashboard/cloud-names',
     'dashboard/features/deploy/deploy',
+    'dashboard/features/forms/edit-form',
+    'dashboard/features/history/recorder/flight-recorder',
+    'dashboard/features/maintenance/maintenance',
+    'dashboard/features/nodes/read-nodes',
     'dashboard/features/operations/short-question',
+    'dashboard/features/secrets/rotation',
+    'dashboard/frame/mouse-target',
     'dashboard/input/bar-keys',
     'dashboard/input/help-menu',
     'dashboard/input/keys-fit-selection',
+    'dashboard/runtime/kept-passwords',
+    'dashboard/runtime/planner',
     'dashboard/screens/details/details',
+    'dashboard/screens/overview/overview-meters',
+    'dashboard/screens/overview/service-lines',
     'dashboard/screens/problems',
     'dashboard/screens/real-stacks',
     'dashboard/screens/top/top',
+    'dashboard/terminal/wire',
+    'demo/pixels/gif-format',
+    'engine/changes/swarm-tracker',
+    'operations/remedies/no-harm',
+    'patches/ink',
+    'planning/against-simulator',
+    'planning/commands/existing-problems',
+    'planning/commands/timing',
+    'runner/run-batch',
+    'simulator/scenarios/play',
+    'swarm/doctor/agreement',
+    'swarm/doctor/one-verdict',
+    'swarm/life/truth',
   ],
   lab: ['real-engines/main-job'],
   extra: [
@@ -74,14 +100,12 @@ export type Limits = {
   readonly hangMs: number
 }
 
-const MINUTE = 60_000
-
 /** Each limit is more than three times the longest wait or test of its kind on two busy cores. */
 const LIMITS: Readonly<Record<Kind, Limits>> = {
-  fast: { waitMs: MINUTE, hangMs: 3 * MINUTE },
-  steady: { waitMs: 1.5 * MINUTE, hangMs: 5 * MINUTE },
-  lab: { waitMs: 3 * MINUTE, hangMs: 6 * MINUTE },
-  extra: { waitMs: 10 * MINUTE, hangMs: 20 * MINUTE },
+  fast: { waitMs: MINUTE_MS, hangMs: 3 * MINUTE_MS },
+  steady: { waitMs: 1.5 * MINUTE_MS, hangMs: 5 * MINUTE_MS },
+  lab: { waitMs: 3 * MINUTE_MS, hangMs: 6 * MINUTE_MS },
+  extra: { waitMs: 10 * MINUTE_MS, hangMs: 20 * MINUTE_MS },
 }
 
 /** The limits of the slowest kind among these files. */

@@ -12,8 +12,8 @@ import { formatCommand, PROPERTY_VARIABLES } from './format-failures.ts'
 import { KINDS, kindOf, needsEngines, needsProgram } from './kinds.ts'
 import { findObstacles } from './left-out.ts'
 import { Output } from './output.ts'
-import { planPhases } from './plan-batches.ts'
 import { runBatch, type Settings } from './run-batch.ts'
+import { schedulePhases } from './schedule-batches.ts'
 
 const HELP = `npm test                 runs the fast tests, which need no internet, docker, browser or root
 npm test -- PATH…        runs all tests in these files and folders; a path in source/ stands for its tests
@@ -81,7 +81,7 @@ async function main(): Promise<number> {
 }
 
 async function runFiles(files: readonly string[], settings: Settings): Promise<void> {
-  for (const { batches, processes } of planPhases(files, availableParallelism())) {
+  for (const { batches, processes } of schedulePhases(files, availableParallelism())) {
     const queue = batches.values()
     const work = async (): Promise<void> => {
       for (const batch of queue) {

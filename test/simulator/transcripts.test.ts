@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { requireSome } from '../docs/pages.ts'
+import { requireSome } from '../helpers/project-files.ts'
 import { playScript } from './play-transcript.ts'
 
 const FOLDER = join(import.meta.dirname, './transcripts')

@@ -21,8 +21,8 @@ const serviceSpec = shapeOf<ApiServiceSpec>(SERVICE_SPEC)
 /**
  * The body of a request to create or update a service. Old clients send the task's networks beside the task template.
  */
-export const serviceSpecShape: Shape<ApiServiceSpec> = (value, reading, path) => {
-  const read = serviceSpec(value, reading, path)
+export const serviceSpecShape: Shape<ApiServiceSpec> = (value, context, path) => {
+  const read = serviceSpec(value, context, path)
   if (read === undefined) return undefined
   const { Networks, ...spec } = read
   if (Networks === undefined || spec.TaskTemplate?.Networks !== undefined) return spec

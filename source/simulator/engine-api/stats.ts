@@ -11,7 +11,7 @@ import { errorResult, jsonResult, toResult } from './result.ts'
 /**
  * Returns one measurement at once. Without `one-shot`, it includes the CPU time of a second earlier.
  * Source: moby/moby daemon/stats.go (ContainerStats), api/types/container/stats.go
- * Leaves out: the stream of readings that `docker stats` asks for by default, network and disk traffic.
+ * Leaves out: the stream of samples that `docker stats` asks for by default, network and disk traffic.
  */
 export function readContainerStats(call: Call): RouteResult {
   if (!call.query.has('stream') || readLooseBoolean(call, 'stream')) {

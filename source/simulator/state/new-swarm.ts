@@ -1,5 +1,5 @@
 import { newRecord } from '../../basics/objects.ts'
-import { SECOND_NS } from '../../basics/time-units.ts'
+import { DAY_SECONDS, SECOND_NS } from '../../basics/time-units.ts'
 import { newKeySet } from './key-set.ts'
 import type { StoredNetwork } from './objects.ts'
 import { drawBase36, drawId, drawText, type RandomState } from './random.ts'
@@ -19,7 +19,7 @@ export const DEFAULT_CLUSTER_SPEC = {
     HeartbeatTick: 1,
   },
   Dispatcher: { HeartbeatPeriod: 5 * SECOND_NS },
-  CAConfig: { NodeCertExpiry: 7_776_000e9 },
+  CAConfig: { NodeCertExpiry: 90 * DAY_SECONDS * SECOND_NS },
   TaskDefaults: {},
   EncryptionConfig: { AutoLockManagers: false },
 }

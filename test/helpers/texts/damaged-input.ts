@@ -20,7 +20,7 @@ export function splitIntoChunks(bytes: Buffer, cuts: readonly number[]): readonl
   return places.slice(1).map((end, index) => bytes.subarray(places[index], end))
 }
 
-/** Asserts that a message has words, and no trace of JavaScript. Only a quote of `input` can have a line break. */
+/** Asserts that a message has words, and no trace of JavaScript. It has one line if `input` has one. */
 export function assertClearSentence(message: string, input = ''): void {
   assert.match(message, /\w+ \S+ \S/)
   assert.doesNotMatch(message, TRACES)

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { openStage } from '../../../helpers/dashboard/fault-stage.ts'
 import { type Fault, PHASES } from '../../../helpers/servers/fault-proxy.ts'
 import {
   cut,
@@ -16,8 +17,7 @@ import {
   stuck,
   twice,
   withoutFirst,
-} from './faults.ts'
-import { openStage } from './stage.ts'
+} from '../../../helpers/servers/faults.ts'
 
 const LIVE = /● live in 1 ms/
 /** A reading is asked for within a second, and its failure is seen at once. It is late after two more, and silence fails after 25. */

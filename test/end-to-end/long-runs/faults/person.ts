@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { draw, drawBelow, type RandomState } from '../../../../source/simulator/state/random.ts'
+import type { Stage } from '../../../helpers/dashboard/fault-stage.ts'
 import type { FaultProxy } from '../../../helpers/servers/fault-proxy.ts'
+import { drawOne } from '../../../helpers/servers/faults.ts'
 import { serviceSpec } from '../../../helpers/simulated-swarm.ts'
-import { drawOne } from './faults.ts'
-import type { Stage } from './stage.ts'
 
 const SERVICES = ['api', 'db', 'mail', 'web']
 export const LOOKING = [

@@ -3,11 +3,11 @@ import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { LIMITS } from '../../../../source/basics/limits.ts'
 import { drawBelow, seedRandom } from '../../../../source/simulator/state/random.ts'
+import { openStage } from '../../../helpers/dashboard/fault-stage.ts'
 import { atEnd } from '../../../helpers/process/at-end.ts'
 import { SEED } from '../../../helpers/properties.ts'
-import { drawFault } from './faults.ts'
+import { drawFault } from '../../../helpers/servers/faults.ts'
 import { Person } from './person.ts'
-import { openStage } from './stage.ts'
 
 /** `FAULTS=20000` plays a longer story. */
 const FAULTS = Number(process.env.FAULTS ?? 200)

@@ -1,24 +1,18 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
-import { textOfRow } from '../../../../source/dashboard/components/text/row.ts'
-import { bannerRow, linkRow } from '../../../../source/dashboard/frame/connection-text.ts'
-import { createVirtualClock } from '../../../../source/demo/virtual-clock.ts'
-import { buildWorld } from '../../../../source/simulator/scenarios/build-world.ts'
-import { createMemorySockets } from '../../../../source/simulator/server/memory-sockets.ts'
-import { serveWorld } from '../../../../source/simulator/server/serve.ts'
-import { createSimulator } from '../../../../source/simulator/simulator.ts'
-import { atEnd } from '../../../helpers/process/at-end.ts'
-import { temporaryFolder } from '../../../helpers/process/temporary-folder.ts'
-import { type FaultProxy, startFaultProxy } from '../../../helpers/servers/fault-proxy.ts'
-import {
-  driveSwarm,
-  EPOCH_MS,
-  emptyScenario,
-  type SimulatedSwarm,
-  serviceSpec,
-} from '../../../helpers/simulated-swarm.ts'
-import { enginesAt, type RunningDashboard, startDashboard } from '../../../helpers/start-dashboard.ts'
+import { textOfRow } from '../../../source/dashboard/components/text/row.ts'
+import { bannerRow, linkRow } from '../../../source/dashboard/frame/connection-text.ts'
+import { createVirtualClock } from '../../../source/demo/virtual-clock.ts'
+import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
+import { createMemorySockets } from '../../../source/simulator/server/memory-sockets.ts'
+import { serveWorld } from '../../../source/simulator/server/serve.ts'
+import { createSimulator } from '../../../source/simulator/simulator.ts'
+import { atEnd } from '../process/at-end.ts'
+import { temporaryFolder } from '../process/temporary-folder.ts'
+import { type FaultProxy, startFaultProxy } from '../servers/fault-proxy.ts'
+import { driveSwarm, EPOCH_MS, emptyScenario, type SimulatedSwarm, serviceSpec } from '../simulated-swarm.ts'
+import { enginesAt, type RunningDashboard, startDashboard } from '../start-dashboard.ts'
 
 /**
  * The dashboard and a swarm of three managers and two workers, with a proxy on a unix socket before each manager that is

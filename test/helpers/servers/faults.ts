@@ -1,5 +1,5 @@
-import { draw, drawBelow, type RandomState } from '../../../../source/simulator/state/random.ts'
-import { type ChooseFault, type Fault, PHASES, type Phase } from '../../../helpers/servers/fault-proxy.ts'
+import { draw, drawBelow, type RandomState } from '../../../source/simulator/state/random.ts'
+import { type ChooseFault, type Fault, PHASES, type Phase } from './fault-proxy.ts'
 
 export const EVERYTHING = /./
 /** The lists of the leader. */

@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { kindOf, needsEngines, testsComponent } from './kinds.ts'
+import { kindOf, needsEngines, needsProgram, testsComponent } from './kinds.ts'
 import type { Batch } from './run-batch.ts'
 
 /** Batches of which `processes` run at a time. */
@@ -9,31 +9,34 @@ export type Phase = { readonly batches: readonly Batch[]; readonly processes: nu
  * Phases run one after the other. Programs wait much of their time, so more of them than processors run at once. Real
  * engines run beside no other tests, because managers that have to wait for a processor lose their leader.
  */
-export function planPhases(files: readonly string[], processors: number): readonly Phase[] {
+export function schedulePhases(files: readonly string[], processors: number): readonly Phase[] {
   const { fast = [], steady = [], lab = [], extra = [] } = Object.groupBy(files, kindOf)
+  const { programs = [], inProcess = [] } = Object.groupBy(steady, file =>
+    needsProgram(file) ? 'programs' : 'inProcess',
+  )
   const phases = [
-    { batches: planFast(fast, processors), processes: processors + 1 },
-    { batches: planPrograms(steady), processes: processors * 2 },
-    { batches: planEngines(lab), processes: 1 },
-    { batches: planPrograms(extra.filter(file => !needsEngines(file))), processes: processors * 2 },
-    { batches: planEngines(extra.filter(needsEngines)), processes: processors },
+    { batches: batchInProcess(fast, processors), processes: processors + 1 },
+    { batches: [...batchPrograms(programs), ...batchInProcess(inProcess, processors)], processes: processors * 2 },
+    { batches: batchEngines(lab), processes: 1 },
+    { batches: batchPrograms(extra.filter(file => !needsEngines(file))), processes: processors * 2 },
+    { batches: batchEngines(extra.filter(needsEngines)), processes: processors },
   ]
   return phases.filter(({ batches }) => batches.length > 0)
 }
 
 /** Loading the source takes as long as the tests of about eight files. */
-function planFast(files: readonly string[], processors: number): readonly Batch[] {
+function batchInProcess(files: readonly string[], processors: number): readonly Batch[] {
   const deal = (some: readonly string[], most: number) => dealOut(some, Math.min(most, Math.ceil(some.length / 8)))
   const { components = [], others = [] } = Object.groupBy(files, file =>
     testsComponent(file) ? 'components' : 'others',
   )
-  return [...deal(others, processors + 1), ...deal(components, processors)]
+  return [...deal(others, processors * 2), ...deal(components, processors)]
 }
 
 /** These take longest, mostly waiting, and begin first. Those in `test/end-to-end/long-runs` also count what their process has open. */
 const ALONE = /^test\/end-to-end\/(program\/(maintenance|installation)|long-runs\/)/
 
-function planPrograms(files: readonly string[]): readonly Batch[] {
+function batchPrograms(files: readonly string[]): readonly Batch[] {
   const { alone = [], others = [] } = Object.groupBy(files, file => (ALONE.test(file) ? 'alone' : 'others'))
   return [...alone.toReversed().map(file => [file]), ...dealOut(others, Math.ceil(others.length / 4))]
 }
@@ -50,7 +53,7 @@ const ENGINE_ROWS = [
   ['dashboard', 'start-lab', 'plan'],
 ]
 
-function planEngines(files: readonly string[]): readonly Batch[] {
+function batchEngines(files: readonly string[]): readonly Batch[] {
   const rowOf = (file: string): number => ENGINE_ROWS.findIndex(names => names.includes(basename(file, '.test.ts')))
   return [...Map.groupBy(files, rowOf).values()]
 }
