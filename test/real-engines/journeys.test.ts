@@ -84,7 +84,7 @@ test('a secret says by which service it is used, and an encrypted network that i
   dashboard.press(':')
   dashboard.type('secrets')
   dashboard.press('enter')
-  await shows(dashboard, /used-secret .* keeper /, /spare-secret .* none /)
+  await shows(dashboard, /used-secret .* keeper /, /spare-secret .* unused /)
   dashboard.press(':')
   dashboard.type('networks')
   dashboard.press('enter')
