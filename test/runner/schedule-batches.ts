@@ -12,7 +12,7 @@ export type Phase = { readonly batches: readonly Batch[]; readonly processes: nu
 export function schedulePhases(files: readonly string[], processors: number): readonly Phase[] {
   const { fast = [], steady = [], lab = [], extra = [] } = Object.groupBy(files, kindOf)
   const { programs = [], inProcess = [] } = Object.groupBy(steady, file =>
-    needsProgram(file) ? 'programs' : 'inProcess',
+    needsProgram(file) || ALONE.test(file) ? 'programs' : 'inProcess',
   )
   const phases = [
     { batches: batchInProcess(fast, processors), processes: processors + 1 },
@@ -33,8 +33,8 @@ function batchInProcess(files: readonly string[], processors: number): readonly 
   return [...deal(others, processors * 2), ...deal(components, processors)]
 }
 
-/** These take longest, mostly waiting, and begin first. Those in `test/end-to-end/long-runs` also count what their process has open. */
-const ALONE = /^test\/end-to-end\/(program\/(maintenance|installation)|long-runs\/)/
+/** These take longest, and begin first. The long runs also count what their process has open. */
+const ALONE = /^test\/(stored\/tapes|end-to-end\/(program\/(maintenance|installation)|long-runs\/))/
 
 function batchPrograms(files: readonly string[]): readonly Batch[] {
   const { alone = [], others = [] } = Object.groupBy(files, file => (ALONE.test(file) ? 'alone' : 'others'))
