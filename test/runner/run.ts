@@ -121,7 +121,8 @@ function readArguments() {
 }
 
 /**
- * Removes settings of a CI server or a shell with which programs behave differently. React is used as in the built program.
+ * Removes settings of a CI server or a shell with which programs behave differently.
+ * React is used as in the built program, except in tests of components.
  * All tests share one compile cache, also those that set HOME.
  */
 function settleEnvironment(): void {
