@@ -15,11 +15,14 @@ export const isInteger = (value: unknown): value is Integer => typeof value === 
 /** Like `JSON.parse`, but integers stay exact. `JSON.stringify` writes the same digits again. */
 export function parseExactJson(text: string): unknown {
   // A reviver makes the parser several times slower.
-  return LONG_NUMBER.test(text) ? JSON.parse(text, reviveInteger) : JSON.parse(text)
+  return LONG_DIGITS.test(text) && LARGE_NUMBER.test(text) ? JSON.parse(text, reviveInteger) : JSON.parse(text)
 }
 
 /** 2^53 has 16 digits. V8 searches for them much faster without a quantifier. */
-const LONG_NUMBER = new RegExp('\\d'.repeat(16))
+const LONG_DIGITS = new RegExp('\\d'.repeat(16))
+
+/** 2^53 begins with a 9. Most long runs of digits are in container IDs, or are the 90 days of `NodeCertExpiry`. */
+const LARGE_NUMBER = /(?<![\w"])(?:9\d{15}|\d{17})/
 
 function reviveInteger(_key: string, value: unknown, { source = '' }: { readonly source?: string } = {}): unknown {
   return typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d{1,20}$/.test(source)

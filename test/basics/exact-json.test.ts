@@ -17,6 +17,14 @@ for (const [digits, value] of [
   })
 }
 
+test('a large integer is exact wherever JSON allows a number, also beside long digits in texts', () => {
+  const large = 9007199254740993n
+  assert.equal(parseExactJson(`${large}`), large)
+  for (const before of ['[', '[ ', '[\n\t', '[1,', '["",', '["ab12345678901234567",', '[7776000000000000,'])
+    assert.equal(parseExactJson(`${before}${large}]`).at(-1), large, before)
+  assert.deepEqual(parseExactJson(`{"a":${large}}`), { a: large })
+})
+
 test('a counter passes 2^53, and wraps around at 2^64', () => {
   assert.deepEqual([0, 2 ** 53 - 2, 2 ** 53 - 1, 2n ** 64n - 1n].map(incrementCounter), [1, 2 ** 53 - 1, 2n ** 53n, 0])
 })
