@@ -1,4 +1,5 @@
 import { createECDH, createHash } from 'node:crypto'
+import { memoizeText } from '../../basics/memoize.ts'
 import { DAY_MS, MINUTE_MS } from '../../basics/time-units.ts'
 
 /** The root certificate of a swarm, with the fields of the API's `TLSInfo`. */
@@ -25,11 +26,16 @@ const PEM_LINE_LENGTH = 64
  * Creates a root certificate. The same seed and time give the same certificate. `at` is in milliseconds since 1970.
  * Source: moby/swarmkit ca/certificates.go (CreateRootCA)
  */
-export function newTrustRoot(seed: string, at: number): TrustRoot {
+export const newTrustRoot = (seed: string, at: number): TrustRoot =>
+  findTrustRoot(JSON.stringify([seed, Math.round(at / MINUTE_MS) * MINUTE_MS - BACKDATED_MS]))
+
+/** Each plan copies the swarm with the same seeds, and signing takes a third of the time of a small copy. */
+const findTrustRoot = memoizeText(key => createTrustRoot(...(JSON.parse(key) as [string, number])))
+
+function createTrustRoot(seed: string, validFrom: number): TrustRoot {
   const key = newSigningKey(seed)
   const subject = der(SEQUENCE, der(SET, der(SEQUENCE, OID.commonName, der(0x13, Buffer.from(COMMON_NAME)))))
   const publicKey = der(SEQUENCE, der(SEQUENCE, OID.ecPublicKey, OID.p256), derBitString(key.publicPoint))
-  const validFrom = Math.round(at / MINUTE_MS) * MINUTE_MS - BACKDATED_MS
   const body = der(
     SEQUENCE,
     VERSION_3,
