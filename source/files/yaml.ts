@@ -1,4 +1,16 @@
-import { isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, type Scalar } from 'yaml'
+import {
+  isAlias,
+  isCollection,
+  isMap,
+  isNode,
+  isPair,
+  isScalar,
+  isSeq,
+  LineCounter,
+  type Node,
+  parseDocument,
+  type Scalar,
+} from 'yaml'
 
 /** Lists and maps of text. Texts are not converted, so `1.10` stays `1.10`. */
 type YamlValue = string | readonly YamlValue[] | { readonly [key: string]: YamlValue }
@@ -28,14 +40,16 @@ export function parseYaml(text: string): YamlFile | { readonly problems: readonl
     uniqueKeys: false,
     logLevel: 'error',
   })
+  const tooDeep = findTooDeep(document.contents, 0)
+  if (tooDeep !== null) return { problems: [{ ...positionAt(lines, tooDeep), text: TOO_DEEP }] }
   const problems: YamlProblem[] = []
   const addProblem = (offset: number, sentence: string) =>
     problems.push({ ...positionAt(lines, offset), text: sentence })
   const fullWidthColon = document.errors.length > 0 || isScalar(document.contents) ? findFullWidthColon(text) : -1
   if (fullWidthColon >= 0) addProblem(fullWidthColon, 'Replace the full-width colon with a : and a space')
   if (problems.length > 0) return { problems }
-  // These errors cause most of the others.
-  const causes = document.errors.filter(({ code }) => CAUSING_CODES.has(code))
+  // Tabs cause most of the other errors.
+  const causes = document.errors.filter(({ code }) => code === 'TAB_AS_INDENT')
   for (const { pos, code, message } of causes.length > 0 ? causes : document.errors) {
     addProblem(pos[0], suggestQuotes(text, pos[0]) ?? MESSAGES[code] ?? message)
   }
@@ -58,10 +72,22 @@ const MAX_CHARACTERS = 500_000
 const MAX_DEPTH = 16
 const TOO_DEEP = `Lists and maps are nested more than ${MAX_DEPTH} levels deep here: use fewer levels`
 
-const CAUSING_CODES: ReadonlySet<string> = new Set(['RESOURCE_EXHAUSTION', 'TAB_AS_INDENT'])
+/**
+ * Returns the offset of the first part that has too many levels around it. The library reports only a full stack, and
+ * the number of levels that fit on the stack differs from run to run.
+ */
+function findTooDeep(node: unknown, depth: number): number | null {
+  if (!isNode(node)) return null
+  if (depth > MAX_DEPTH) return node.range?.[0] ?? 0
+  const items: readonly unknown[] = isCollection(node) ? node.items : []
+  for (const part of items.flatMap(item => (isPair(item) ? [item.key, item.value] : [item]))) {
+    const offset = findTooDeep(part, depth + 1)
+    if (offset !== null) return offset
+  }
+  return null
+}
 
 const MESSAGES: Readonly<Record<string, string>> = {
-  RESOURCE_EXHAUSTION: TOO_DEEP,
   MULTIPLE_DOCS: 'A second document starts here: remove the --- and everything after it',
   TAB_AS_INDENT: 'Indent lines with spaces, not with tabs',
 }
@@ -86,10 +112,6 @@ function toValue(
   const offset = (node as Node | null)?.range?.[0] ?? 0
   const key = JSON.stringify(path)
   if (!offsets.has(key)) offsets.set(key, offset)
-  if (path.length > MAX_DEPTH) {
-    addProblem(offset, TOO_DEEP)
-    return ''
-  }
   if (isAlias(node)) {
     addProblem(offset, `Aliases are not supported: replace *${node.source} with its value`)
     return ''

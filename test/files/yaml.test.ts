@@ -49,6 +49,14 @@ for (const [name, [yaml, message]] of Object.entries(REJECTED)) {
   })
 }
 
+test('too many levels are reported at the first one, whether or not they exhaust the stack', () => {
+  for (const levels of [18, 1_000, 5_000]) {
+    assert.deepEqual(parseYaml('['.repeat(levels)), { problems: [{ line: 1, column: 18, text: TOO_DEEP }] })
+    assert.deepEqual(parseYaml('? '.repeat(levels)), { problems: [{ line: 1, column: 35, text: TOO_DEEP }] })
+  }
+  assert.ok('value' in parseYaml('['.repeat(17) + ']'.repeat(17)))
+})
+
 /** Changes that keyboards, word processors and web pages make to YAML, with the expected value. */
 const CHANGED_BY_EDITORS: Readonly<Record<string, readonly [yaml: string, value: unknown]>> = {
   'no-break spaces as indentation': ['a:\n\u00a0\u00a0b: x\n', { a: { b: 'x' } }],
