@@ -1,8 +1,9 @@
 import { ALL_NAMES, formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
-import { danger, type Risk } from '../risks/risk.ts'
+import { createClauseRisk, danger, type Risk } from '../risks/risk.ts'
 import {
   explainAnonymousVolumes,
   explainEmptyStart,
@@ -31,6 +32,26 @@ export function explainPlannedData(plan: Plan, services: readonly ServiceData[])
       planned.flatMap(({ data, moves }) => (moves.some(({ from }) => from !== null) ? [data] : [])),
     ),
   ]
+}
+
+/** The data stays behind because the service no longer mounts it. A removed service keeps no mounts. */
+export function explainDroppedMounts(data: ServiceData, kept: readonly Mount[]): readonly Risk[] {
+  const dropped = data.persistentMounts.filter(({ source }) => !kept.some(mount => mount.source === source))
+  return explainStay(data, dropped, () => true)
+}
+
+/** The data stays behind on nodes that have no task of the service after its moves. */
+export const explainEmptiedNodes = (data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] =>
+  explainStay(data, data.persistentMounts, nodeId => isEmptied(nodeId, data, moves))
+
+function explainStay(
+  data: ServiceData,
+  mounts: readonly Mount[],
+  isLeft: (nodeId: string) => boolean,
+): readonly Risk[] {
+  const nodes = data.nodes.flatMap(({ nodeId, name, tasks }) => (tasks > 0 && isLeft(nodeId) ? name : []))
+  if (mounts.length === 0 || nodes.length === 0) return []
+  return [createClauseRisk('danger', 'data-unused', data, formatStay(mounts, nodes))]
 }
 
 /** Groups tasks that may start on the same nodes. */
@@ -62,7 +83,7 @@ function findTasksLeavingData(
 }
 
 /** Whether no task of the service runs on the node after its moves. */
-export function isEmptied(nodeId: string, { nodes }: ServiceData, moves: readonly PlannedMove[]): boolean {
+function isEmptied(nodeId: string, { nodes }: ServiceData, moves: readonly PlannedMove[]): boolean {
   const isThere = (node: NodeIdentity): boolean => node.nodeId === nodeId
   const stopped = moves.filter(({ from }) => from?.some(isThere)).length
   return stopped >= (nodes.find(isThere)?.tasks ?? 0) && !moves.some(({ to }) => to?.some(isThere))

@@ -4,9 +4,8 @@ import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { PlannedProblem } from '../../operations/commands/command-plan.ts'
 import { explainRollbackOfRun } from '../../operations/consequences/renewal.ts'
-import { formatStay } from '../../operations/data/explain-data-loss.ts'
-import { isEmptied } from '../../operations/data/explain-planned-data.ts'
-import { findDataOfService, type ServiceData } from '../../operations/data/service-data.ts'
+import { explainDroppedMounts, explainEmptiedNodes } from '../../operations/data/explain-planned-data.ts'
+import { findDataOfService } from '../../operations/data/service-data.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
 import type { RiskKind } from '../../operations/risks/risk-kinds.ts'
@@ -50,8 +49,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
   const [unplaced] = [...describe('pending'), ...findTasksWithoutAddress(effects, context.run)]
   const [failing] = [...describe('missing-object', 'failing'), ...findOngoingFailure(effects, context.run)]
   const causes = [unplaced, failing, ...describe('update-fails')].filter(problem => problem !== undefined)
-  const data = describe('data-left').toSorted((one, other) => one.severity.localeCompare(other.severity))
-  const dropped = findDroppedMounts(effects, context.cluster)
+  const data = listDataRisks(effects, context.cluster).flatMap(risk => describeRisk(risk, effects, context) ?? [])
   return [
     ...(failing === undefined ? findStartError(effects, context.run) : []),
     ...causes,
@@ -63,7 +61,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ...describe('may-stay-down', 'rejected', 'long-outage', 'outage'),
     ...findRepeatedFailure(effects, context.run),
     ...describe('loses-rollback', 'data-deleted', 'shared-writes'),
-    ...[...dropped, ...data, ...findUnusedData(effects, context.cluster)].slice(0, 1),
+    ...data.slice(0, 1),
     ...findSystemPorts(effects),
     ...describe('runs-again'),
     ...(causes.length > 0 ? [] : findMisjudgedRun(effects, context)),
@@ -128,6 +126,7 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
       // New replicas beside running ones have no data to lose.
       return risk.isCertain === undefined ? null : (risk.isCertain ? error : warning)('data', clause)
     case 'data-deleted':
+    case 'data-unused':
     case 'shared-writes':
       return warning('data', clause)
     case 'runs-again':
@@ -237,30 +236,16 @@ const listInitialTasks = memoize(({ initial }: CommandRun['copy']) =>
   Map.groupBy(Object.values(initial.tasks), ({ serviceId }) => serviceId),
 )
 
-/** The service is removed, or its new spec lacks a mount with data. */
-function findDroppedMounts({ id, after, moves }: ServiceEffects, cluster: Cluster): readonly PlannedProblem[] {
-  const data = findData(id, cluster)
-  const kept = after === undefined ? [] : readSpec(after.spec).mounts
-  const dropped = data?.persistentMounts.filter(({ source }) => !kept.some(mount => mount.source === source)) ?? []
-  const nodes = data?.nodes.flatMap(({ name, tasks }) => (tasks > 0 ? name : [])) ?? []
-  return dropped.length === 0 || nodes.length === 0 || moves.length === 0
-    ? []
-    : [warning('data', formatStay(dropped, nodes))]
-}
-
-/** Nodes with data on which no task runs afterwards. */
-function findUnusedData({ id, moves }: ServiceEffects, cluster: Cluster): readonly PlannedProblem[] {
-  const data = findData(id, cluster)
-  if (data === null || data.persistentMounts.length === 0) return []
-  const left = data.nodes.flatMap(({ nodeId, name, tasks }) =>
-    tasks > 0 && isEmptied(nodeId, data, moves) ? name : [],
-  )
-  return left.length === 0 ? [] : [warning('data', formatStay(data.persistentMounts, left))]
-}
-
-function findData(serviceId: string, cluster: Cluster): ServiceData | null {
-  const entry = cluster.serviceById.get(serviceId)
-  return entry === undefined ? null : findDataOfService(entry, cluster)
+/** One line about data is enough: the first of these says most. */
+function listDataRisks({ id, after, moves, risks }: ServiceEffects, cluster: Cluster): readonly Risk[] {
+  const entry = cluster.serviceById.get(id)
+  const data = entry === undefined ? null : findDataOfService(entry, cluster)
+  const left = risks
+    .filter(({ kind }) => kind === 'data-left')
+    .toSorted((one, other) => Number(other.isCertain === true) - Number(one.isCertain === true))
+  if (data === null || moves.length === 0) return left
+  const mounts = after === undefined ? [] : readSpec(after.spec).mounts
+  return [...explainDroppedMounts(data, mounts), ...left, ...explainEmptiedNodes(data, moves)]
 }
 
 /**

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
+import { listCommandRisks } from '../../../source/operations/commands/summarise-command-plan.ts'
 import { listChangedFields } from '../../../source/planning/commands/compare-objects.ts'
 import type { ApiService, ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import {
@@ -162,6 +163,24 @@ describe('the plan of a command', () => {
     assert.doesNotMatch(JSON.stringify(plan), /hunter2|swordfish|s3cr3t|debug|info/)
     assert.match(printPlan(plan), /environment LEVEL changed/)
   })
+})
+
+describe('data that stays behind is a risk of its service', () => {
+  const table = {
+    'a removal': ({ call }) => call('DELETE', '/services/db'),
+    'a dropped mount': ({ changeService }) => changeService('db', withContainer({ Mounts: [] })),
+    'no replicas': ({ changeService }) =>
+      changeService('db', spec => ({ ...spec, Mode: { Replicated: { Replicas: 0 } } })),
+  }
+  for (const [name, command] of Object.entries(table)) {
+    test(name, () => {
+      const risks = listCommandRisks(planRequests(createShop(), command)).filter(({ kind }) => kind === 'data-unused')
+      assert.deepEqual(
+        risks.map(({ weight, text }) => [weight, text]),
+        [['danger', 'db: its volume data stays on node4']],
+      )
+    })
+  }
 })
 
 describe('the copy', () => {
