@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { kindOf, needsEngines, needsProgram, testsComponent } from './kinds.ts'
+import { kindOf, needsEngines, testsComponent } from './kinds.ts'
 import type { Batch } from './run-batch.ts'
 
 /** Batches of which `processes` run at a time. */
@@ -11,32 +11,48 @@ export type Phase = { readonly batches: readonly Batch[]; readonly processes: nu
  */
 export function schedulePhases(files: readonly string[], processors: number): readonly Phase[] {
   const { fast = [], steady = [], lab = [], extra = [] } = Object.groupBy(files, kindOf)
-  const { programs = [], inProcess = [] } = Object.groupBy(steady, file =>
-    needsProgram(file) || ALONE.test(file) ? 'programs' : 'inProcess',
-  )
   const phases = [
-    { batches: batchInProcess(fast, processors), processes: processors + 1 },
-    { batches: [...batchPrograms(programs), ...batchInProcess(inProcess, processors)], processes: processors * 2 },
+    { batches: batchInProcess(fast, processors), processes: processors * 2 },
+    { batches: batchSteady(steady, processors), processes: processors * 2 + 1 },
     { batches: batchEngines(lab), processes: 1 },
-    { batches: batchPrograms(extra.filter(file => !needsEngines(file))), processes: processors * 2 },
+    { batches: batchExtra(extra.filter(file => !needsEngines(file))), processes: processors * 2 },
     { batches: batchEngines(extra.filter(needsEngines)), processes: processors },
   ]
   return phases.filter(({ batches }) => batches.length > 0)
 }
 
-/** Loading the source takes as long as the tests of about eight files. */
+/**
+ * Each process loads the source and optimises it again, which takes as long as the tests of dozens of files. So there
+ * is one for each processor, and tests of components get their own for the other build of React.
+ */
 function batchInProcess(files: readonly string[], processors: number): readonly Batch[] {
   const deal = (some: readonly string[], most: number) => dealOut(some, Math.min(most, Math.ceil(some.length / 8)))
   const { components = [], others = [] } = Object.groupBy(files, file =>
     testsComponent(file) ? 'components' : 'others',
   )
-  return [...deal(others, processors * 2), ...deal(components, processors)]
+  return [...deal(others, processors), ...deal(components, Math.ceil(processors / 2))]
 }
 
-/** These take longest, and begin first. The long runs also count what their process has open. */
-const ALONE = /^test\/(stored\/tapes|end-to-end\/(program\/(maintenance|installation)|long-runs\/))/
+/** These take longest in their phase. The long runs also count what their process has open. */
+const ALONE = /^test\/end-to-end\/(program\/installation|long-runs\/)/
+const WAITS_FOR_PROGRAMS = /^test\/(end-to-end\/(program|docker-and-ssh)|runner)\//
 
-function batchPrograms(files: readonly string[]): readonly Batch[] {
+function batchSteady(files: readonly string[], processors: number): readonly Batch[] {
+  const {
+    alone = [],
+    programs = [],
+    inProcess = [],
+  } = Object.groupBy(files, file =>
+    ALONE.test(file) ? 'alone' : WAITS_FOR_PROGRAMS.test(file) ? 'programs' : 'inProcess',
+  )
+  return [
+    ...dealOut(programs, Math.min(processors + 1, programs.length)),
+    ...batchInProcess(inProcess, processors),
+    ...alone.map(file => [file]),
+  ]
+}
+
+function batchExtra(files: readonly string[]): readonly Batch[] {
   const { alone = [], others = [] } = Object.groupBy(files, file => (ALONE.test(file) ? 'alone' : 'others'))
   return [...alone.toReversed().map(file => [file]), ...dealOut(others, Math.ceil(others.length / 4))]
 }
