@@ -5,12 +5,14 @@ import { test } from 'node:test'
 
 const ROOT = join(import.meta.dirname, '..', 'source')
 const COMMENT = /^\s*(?:\/\/|\/?\*)/
-const LINES = globSync('**/*.{ts,tsx}', { cwd: ROOT }).flatMap(file =>
-  readFileSync(join(ROOT, file), 'utf8')
-    .split('\n')
-    .filter(text => !COMMENT.test(text))
-    .map(text => ({ file, text })),
-)
+const readLines = (folder: string) =>
+  globSync('**/*.{ts,tsx}', { cwd: folder }).flatMap(file =>
+    readFileSync(join(folder, file), 'utf8')
+      .split('\n')
+      .filter(text => !COMMENT.test(text))
+      .map(text => ({ file, text })),
+  )
+const LINES = readLines(ROOT)
 
 const findOutside = (home: string, patterns: readonly RegExp[]): readonly string[] =>
   LINES.filter(({ file, text }) => file !== home && patterns.some(pattern => pattern.test(text))).map(
@@ -42,11 +44,20 @@ test('exit codes are declared in one file', () => {
   assert.deepEqual(findOutside('basics/exit-codes.ts', patterns), [])
 })
 
+const UNIT_DECLARATION = /const (?:MILLISECOND|SECOND|MINUTE|HOUR|DAY|WEEK)(?:_MS|_NS|_SECONDS)? =/
+
 test('units of time are declared in one file', () => {
   const patterns = [
-    /const (?:MILLISECOND|SECOND|MINUTE|HOUR|DAY|WEEK)(?:_MS|_NS|_SECONDS)? =/,
+    UNIT_DECLARATION,
     /\b(?:60_?000|3_?600_?000|86_?400(?:_?000)?)\b/,
     /(?:\b[mn]s|[a-z][MN]s|_[MN]S|[sS]econds)\)* [*/%] (?:1_?000|1e[369])\b/,
   ]
   assert.deepEqual(findOutside('basics/time-units.ts', patterns), [])
+})
+
+test('tests declare no units of time of their own', () => {
+  assert.deepEqual(
+    readLines(import.meta.dirname).filter(({ text }) => UNIT_DECLARATION.test(text)),
+    [],
+  )
 })

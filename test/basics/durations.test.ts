@@ -7,36 +7,32 @@ import {
   parseDuration,
   parseTime,
 } from '../../source/basics/durations.ts'
-
-const SECOND = 1_000
-const MINUTE = 60 * SECOND
-const HOUR = 60 * MINUTE
-const DAY = 24 * HOUR
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../source/basics/time-units.ts'
 
 const DURATIONS: readonly (readonly [ms: number, text: string])[] = [
-  [-5 * SECOND, 'less than a second'],
+  [-5 * SECOND_MS, 'less than a second'],
   [0, 'less than a second'],
   [999, 'less than a second'],
-  [SECOND, '1 second'],
+  [SECOND_MS, '1 second'],
   [1_999, '1 second'],
-  [2 * SECOND, '2 seconds'],
-  [59 * SECOND, '59 seconds'],
-  [MINUTE, 'about a minute'],
-  [2 * MINUTE - 1, 'about a minute'],
-  [2 * MINUTE, '2 minutes'],
-  [HOUR - 1, '59 minutes'],
-  [HOUR, 'about an hour'],
-  [89 * MINUTE, 'about an hour'],
-  [90 * MINUTE, '2 hours'],
-  [47 * HOUR + 29 * MINUTE, '47 hours'],
-  [48 * HOUR, '2 days'],
-  [13 * DAY, '13 days'],
-  [14 * DAY, '2 weeks'],
-  [59 * DAY, '8 weeks'],
-  [60 * DAY, '2 months'],
-  [729 * DAY, '24 months'],
-  [730 * DAY, '2 years'],
-  [292 * 365 * DAY, '292 years'],
+  [2 * SECOND_MS, '2 seconds'],
+  [59 * SECOND_MS, '59 seconds'],
+  [MINUTE_MS, 'about a minute'],
+  [2 * MINUTE_MS - 1, 'about a minute'],
+  [2 * MINUTE_MS, '2 minutes'],
+  [HOUR_MS - 1, '59 minutes'],
+  [HOUR_MS, 'about an hour'],
+  [89 * MINUTE_MS, 'about an hour'],
+  [90 * MINUTE_MS, '2 hours'],
+  [47 * HOUR_MS + 29 * MINUTE_MS, '47 hours'],
+  [48 * HOUR_MS, '2 days'],
+  [13 * DAY_MS, '13 days'],
+  [14 * DAY_MS, '2 weeks'],
+  [59 * DAY_MS, '8 weeks'],
+  [60 * DAY_MS, '2 months'],
+  [729 * DAY_MS, '24 months'],
+  [730 * DAY_MS, '2 years'],
+  [292 * 365 * DAY_MS, '292 years'],
 ]
 
 for (const [ms, text] of DURATIONS) {
@@ -44,7 +40,7 @@ for (const [ms, text] of DURATIONS) {
 }
 
 test('formats a setting exactly', () => {
-  const durations = [0, 500, 1_500, 90_000, 90_500, 2 * HOUR, HOUR + 1, DAY]
+  const durations = [0, 500, 1_500, 90_000, 90_500, 2 * HOUR_MS, HOUR_MS + 1, DAY_MS]
   assert.deepEqual(durations.map(formatDuration), [
     '0 s',
     '500 ms',
@@ -58,7 +54,7 @@ test('formats a setting exactly', () => {
 })
 
 test('rounds a measured duration to two units', () => {
-  const durations = [0, 20, 440, 9_960, 59_600, 200_000, HOUR, 62 * MINUTE + 29_000, 2 * DAY + 179 * MINUTE]
+  const durations = [0, 20, 440, 9_960, 59_600, 200_000, HOUR_MS, 62 * MINUTE_MS + 29_000, 2 * DAY_MS + 179 * MINUTE_MS]
   assert.deepEqual(durations.map(formatRoundedDuration), [
     '0 s',
     '0.1 s',

@@ -1,9 +1,10 @@
+import { SECOND_MS } from '../../source/basics/time-units.ts'
 import type { RecordedEntry, RecordedLine } from '../../source/recording/line.ts'
 import type { Json, Patch } from '../../source/recording/patch.ts'
 import { recordState } from '../../source/recording/record-state.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import { apiInfo, apiManager, apiNode, apiReading, apiService, apiTask, NOW, SECOND } from '../helpers/builders/api.ts'
+import { apiInfo, apiManager, apiNode, apiReading, apiService, apiTask, NOW } from '../helpers/builders/api.ts'
 
 export type BusySwarm = {
   readonly nodes: number
@@ -32,7 +33,7 @@ export function* busyRecording(swarm: BusySwarm): Generator<RecordedLine> {
     format: 1,
     at,
     begunAt: at,
-    intervalMs: SECOND,
+    intervalMs: SECOND_MS,
     tool: '0',
     clusterId: 'c',
     source,
@@ -41,7 +42,7 @@ export function* busyRecording(swarm: BusySwarm): Generator<RecordedLine> {
   yield { kind: 'full', at, state, reading: factsOf(running, running) }
   let failed: Slot[] = []
   for (let count = 1; ; count += 1) {
-    at += SECOND
+    at += SECOND_MS
     const set: Record<string, Patch> = {}
     const gone: string[] = []
     const entries: RecordedEntry[] = []
@@ -78,7 +79,7 @@ function firstSlots({ nodes, services, replicas }: BusySwarm): readonly Slot[] {
     }
     const empty: Slot = { ...slot, tasks: [] }
     for (let past = 0; past < 5; past += 1) {
-      empty.tasks.push(taskIn(empty, `0${past}`, NOW - (6 - past) * SECOND, past < 4 ? 'failed' : 'running'))
+      empty.tasks.push(taskIn(empty, `0${past}`, NOW - (6 - past) * SECOND_MS, past < 4 ? 'failed' : 'running'))
     }
     return empty
   })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../source/basics/time-units.ts'
 import { withSwarm, withUi } from '../../source/dashboard/state/change-state.ts'
 import { parseFilter } from '../../source/dashboard/state/filter.ts'
 import { createSimulationState } from '../../source/dashboard/state/initial-state.ts'
@@ -11,7 +12,7 @@ import type { Operation } from '../../source/operations/operation.ts'
 import { listConsequences } from '../../source/operations/questions/ask-question.ts'
 import type { Question } from '../../source/operations/questions/question.ts'
 import type { ConnectionStatus } from '../../source/recording/entry.ts'
-import { apiManager, apiNode, apiService, MINUTE, NOW, nodeIdOf, SECOND, serviceIdOf } from '../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, NOW, nodeIdOf, serviceIdOf } from '../helpers/builders/api.ts'
 import { wellReading } from '../helpers/builders/cluster.ts'
 import { askedOf } from '../helpers/builders/question.ts'
 import { largeReading, strangeReading, troubledReading } from '../helpers/builders/readings.ts'
@@ -31,19 +32,19 @@ const SIZES = [
 const journal: readonly JournalEntry[] = [
   {
     number: 1,
-    at: NOW - 2 * MINUTE,
+    at: NOW - 2 * MINUTE_MS,
     kind: 'happening',
     happening: { kind: 'leader-changed', at: 0, from: 'm3', to: 'm1' },
   },
   {
     number: 2,
-    at: NOW - MINUTE,
+    at: NOW - MINUTE_MS,
     kind: 'happening',
     happening: { kind: 'manager-reachability-changed', at: 0, node: 'm3', isReachable: false },
   },
   {
     number: 3,
-    at: NOW - 40 * SECOND,
+    at: NOW - 40 * SECOND_MS,
     kind: 'happening',
     happening: { kind: 'task-pending', at: 0, task: 'api.3', error: 'no suitable node' },
   },
@@ -64,7 +65,7 @@ const question: Question = {
 }
 
 const withSelectedService = (name: string): Partial<View> => ({ selection: { services: serviceIdOf(name) } })
-const noQuorum: ConnectionStatus = { kind: 'no-leader', phase: 'no-quorum', since: NOW - 42 * SECOND }
+const noQuorum: ConnectionStatus = { kind: 'no-leader', phase: 'no-quorum', since: NOW - 42 * SECOND_MS }
 
 function withNavigation(state: State, change: Partial<State['ui']['navigation']>): State {
   return withUi(state, { navigation: { ...state.ui.navigation, ...change } })
@@ -78,7 +79,7 @@ function createRunningDrain(state: State): readonly RunningOperation[] {
       id: 1,
       operation,
       command,
-      startedAt: NOW - SECOND - 12 * SECOND,
+      startedAt: NOW - SECOND_MS - 12 * SECOND_MS,
       clusterBefore: state.swarm.reading.cluster,
       phase: 'watched',
       version: 11,
@@ -112,12 +113,12 @@ for (const [columns, rows] of SIZES) {
   testFrame('overview-strange-names', { reading: strangeReading })
   testFrame('overview-large', { reading: largeReading, view: withSelectedService('service-60') })
   testFrame('no-leader', {
-    readAgoMs: 7 * SECOND,
-    link: { kind: 'no-leader', phase: 'election', since: NOW - 6 * SECOND },
+    readAgoMs: 7 * SECOND_MS,
+    link: { kind: 'no-leader', phase: 'election', since: NOW - 6 * SECOND_MS },
   })
-  testFrame('no-quorum', { readAgoMs: 44 * SECOND, link: noQuorum })
+  testFrame('no-quorum', { readAgoMs: 44 * SECOND_MS, link: noQuorum })
   testFrame('question', { reading: troubledReading, view: { focus: 'nodes' } }, state =>
-    withSwarm(state, { operations: { ...state.swarm.operations, question: askedOf(question, NOW - SECOND) } }),
+    withSwarm(state, { operations: { ...state.swarm.operations, question: askedOf(question, NOW - SECOND_MS) } }),
   )
   testFrame(
     'operation-and-notice',
@@ -142,13 +143,13 @@ for (const [columns, rows] of SIZES) {
     link: {
       kind: 'failed',
       problem: { kind: 'refused', address: '10.0.0.1:2375' },
-      since: NOW - 9 * SECOND,
-      retryAt: NOW + 4 * SECOND,
+      since: NOW - 9 * SECOND_MS,
+      retryAt: NOW + 4 * SECOND_MS,
     },
   })
   testFrame('simulation-without-quorum', {
     reading: null,
-    link: { kind: 'no-leader', phase: 'no-quorum', since: NOW - 9 * SECOND },
+    link: { kind: 'no-leader', phase: 'no-quorum', since: NOW - 9 * SECOND_MS },
     settings: { source: { kind: 'simulator', name: 'night' }, hosts: ['unix:///tmp/swarmtop-1/m1.sock'] },
   })
 }

@@ -1,17 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../source/basics/time-units.ts'
 import { openWhy } from '../../source/dashboard/features/navigation/open-why.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  HOUR,
-  MINUTE,
-  SECOND,
-  serviceIdOf,
-  timeAgo,
-} from '../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, serviceIdOf, timeAgo } from '../helpers/builders/api.ts'
 import type { ReportedSwarm } from '../helpers/builders/reported-swarm.ts'
 import { REPORTED_SWARMS } from '../helpers/builders/reported-swarms.ts'
 import { resourcesWith } from '../helpers/builders/resource.ts'
@@ -36,7 +27,7 @@ const createReading = (service: Fields<typeof apiService>, ...tasks: readonly Fi
 })
 
 const createFailures = (fields: Fields<typeof apiTask>) =>
-  [1, 2, 3].map(times => ({ createdAgoMs: times * 10 * SECOND, node: 'w1', ...fields }))
+  [1, 2, 3].map(times => ({ createdAgoMs: times * 10 * SECOND_MS, node: 'w1', ...fields }))
 
 const HEALTHCHECK = { Test: ['CMD', 'check'], Interval: 10e9, Retries: 3 }
 
@@ -52,7 +43,7 @@ function withHealthCheck({ services, ...reading }: ReturnType<typeof createReadi
 const FAILED_TASK = 'abcdefghijklmnopqrstuvwx1'
 const PAUSED = {
   State: 'paused',
-  StartedAt: timeAgo(HOUR),
+  StartedAt: timeAgo(HOUR_MS),
   Message: `update paused due to failure or early termination of task ${FAILED_TASK}`,
 }
 
@@ -71,7 +62,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
       {
         state: 'pending',
         error: 'no suitable node (scheduling constraints not satisfied on 3 nodes)',
-        createdAgoMs: HOUR,
+        createdAgoMs: HOUR_MS,
       },
     ),
     expectedTexts: [/shop\.1 is not running\. Pending/, /m1, w1, w2: does not meet node\.labels\.disk==ssd/],
@@ -87,7 +78,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
     expectedTexts: [/queue\.1 is not running\. Preparing 39 min on w1/, /a large image, a slow registry/],
   },
   starting: {
-    reading: withHealthCheck(createReading({}, { state: 'starting', node: 'w1', createdAgoMs: 20 * MINUTE })),
+    reading: withHealthCheck(createReading({}, { state: 'starting', node: 'w1', createdAgoMs: 20 * MINUTE_MS })),
     expectedTexts: [/shop\.1 is not running\. Starting 20 min on w1/, /a health check that cannot pass/],
   },
   rejected: {
@@ -99,14 +90,14 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
     reading: createReading(
       {},
       ...createFailures({ state: 'failed', error: 'task: non-zero exit (137)', exitCode: 137, desired: 'shutdown' }),
-      { state: 'ready', desired: 'ready', node: 'w1', createdAgoMs: SECOND },
+      { state: 'ready', desired: 'ready', node: 'w1', createdAgoMs: SECOND_MS },
     ),
     expectedTexts: [/shop\.1 is not running\. It keeps crashing/, /killed \(SIGKILL\), often out of memory/],
   },
   complete: {
     reading: createReading(
       { restartCondition: 'on-failure', ports: [{ PublishedPort: 80, TargetPort: 80, Protocol: 'tcp' }] },
-      { state: 'complete', desired: 'shutdown', node: 'w1', exitCode: 0, createdAgoMs: HOUR },
+      { state: 'complete', desired: 'shutdown', node: 'w1', exitCode: 0, createdAgoMs: HOUR_MS },
     ),
     expectedTexts: [/shop\.1 is not running\. Complete, not restarted/, /the restart condition is on-failure/],
   },
@@ -114,7 +105,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
     reading: createReading(
       { mode: { GlobalJob: {} }, jobIteration: 0, status: [0, 1, 2] },
       ...['w1', 'w2'].map(node => ({ slot: 0, node, state: 'complete', desired: 'complete', jobIteration: 0 })),
-      { slot: 0, node: 'w9', state: 'pending', desired: 'complete', jobIteration: 0, createdAgoMs: 3 * HOUR },
+      { slot: 0, node: 'w9', state: 'pending', desired: 'complete', jobIteration: 0, createdAgoMs: 3 * HOUR_MS },
     ),
     expectedTexts: [/Node node-w9 is no longer in the swarm/, /The job keeps waiting for this node/],
   },
@@ -127,8 +118,8 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
       nodes,
       services: [apiService({ name: 'shop', image: 'shop:2', replicas: 2, update: PAUSED })],
       tasks: [
-        apiTask({ service: 'shop', slot: 1, node: 'w1', image: 'shop:2', createdAgoMs: 50 * MINUTE }),
-        apiTask({ service: 'shop', slot: 2, node: 'w2', image: 'shop:1', createdAgoMs: 20 * HOUR }),
+        apiTask({ service: 'shop', slot: 1, node: 'w1', image: 'shop:2', createdAgoMs: 50 * MINUTE_MS }),
+        apiTask({ service: 'shop', slot: 2, node: 'w2', image: 'shop:1', createdAgoMs: 20 * HOUR_MS }),
         apiTask({
           id: FAILED_TASK,
           service: 'shop',
@@ -139,7 +130,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
           desired: 'shutdown',
           error: 'task: non-zero exit (3)',
           exitCode: 3,
-          createdAgoMs: 55 * MINUTE,
+          createdAgoMs: 55 * MINUTE_MS,
         }),
       ],
     },

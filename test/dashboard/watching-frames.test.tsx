@@ -1,4 +1,5 @@
 import { test } from 'node:test'
+import { SECOND_MS } from '../../source/basics/time-units.ts'
 import { withSwarm } from '../../source/dashboard/state/change-state.ts'
 import type { JournalEntry } from '../../source/dashboard/state/observations.ts'
 import type { RunningOperation, RunningSequence } from '../../source/dashboard/state/operations.ts'
@@ -16,7 +17,6 @@ const SIZES = [
   [200, 50],
 ] as const
 
-const SECOND = 1000
 const FORCE: Operation = { kind: 'force-update', serviceId: serviceIdOf('api'), name: 'api' }
 const DRAIN_UNUSUAL_NAME: Operation = { kind: 'drain', nodeId: nodeIdOf('x'), name: '節点\u001b[31m-red' }
 
@@ -33,7 +33,7 @@ function createRunning(
     id,
     operation,
     command: `docker something ${operation.name}`,
-    startedAt: NOW - id * 10 * SECOND,
+    startedAt: NOW - id * 10 * SECOND_MS,
     clusterBefore,
     phase: 'watched',
     version: 11,
@@ -47,7 +47,7 @@ function createRunning(
 const sequence: RunningSequence = {
   id: 3,
   sequence: createSequence([onNode('drain', 'w1'), onNode('drain', 'w2')]),
-  startedAt: NOW - 90 * SECOND,
+  startedAt: NOW - 90 * SECOND_MS,
   operationIndex: 0,
   operationId: 4,
   operationResult: null,
@@ -67,7 +67,7 @@ const stopping: RunningSequence = {
 const journal: readonly JournalEntry[] = [
   {
     number: 1,
-    at: NOW - 400 * SECOND,
+    at: NOW - 400 * SECOND_MS,
     kind: 'sequence',
     title: { action: 'force-update', names: ['api', 'db', 'web'], isUndo: false },
     result: {
@@ -79,7 +79,7 @@ const journal: readonly JournalEntry[] = [
   },
   {
     number: 2,
-    at: NOW - 300 * SECOND,
+    at: NOW - 300 * SECOND_MS,
     kind: 'operation',
     operation: onNode('activate', 'w2'),
     command: 'docker node update --availability active w2',
@@ -87,7 +87,7 @@ const journal: readonly JournalEntry[] = [
   },
   {
     number: 3,
-    at: NOW - 200 * SECOND,
+    at: NOW - 200 * SECOND_MS,
     kind: 'operation',
     operation: { kind: 'change-image', serviceId: serviceIdOf('api'), name: 'api', image: 'api:2' },
     command: 'docker service update --no-resolve-image --image api:2 api',

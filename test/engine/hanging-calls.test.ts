@@ -5,6 +5,7 @@ import { Readable } from 'node:stream'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { sleep } from '../../source/basics/clock.ts'
+import { SECOND_MS } from '../../source/basics/time-units.ts'
 import type { EngineClient } from '../../source/engine/client.ts'
 import type { Engine, EngineResult } from '../../source/engine/engine.ts'
 import { createSwarmReader } from '../../source/engine/read-swarm.ts'
@@ -12,7 +13,6 @@ import { HeldClock } from '../helpers/held-clock.ts'
 import { MANAGER } from '../helpers/servers/fake-engine.ts'
 
 const CLOSED = { ok: false, problem: { kind: 'closed', path: '', detail: 'given up' } } as const
-const SECOND = 1000
 const NO_LEADER = { message: 'rpc error: code = DeadlineExceeded desc = context deadline exceeded' }
 
 /**
@@ -31,7 +31,7 @@ function createManager(isOneByOne = false) {
     }
     if (refused.has(path)) return CLOSED
     const seconds = slow.get(path)
-    if (seconds !== undefined) await sleep(clock, seconds * SECOND, signal)
+    if (seconds !== undefined) await sleep(clock, seconds * SECOND_MS, signal)
     const body = Readable.from([Buffer.from(JSON.stringify(bodies[path]))])
     const statusCode = bodies[path] === NO_LEADER ? 500 : 200
     return { ok: true, value: Object.assign(body, { statusCode }) as unknown as IncomingMessage }
@@ -64,7 +64,7 @@ async function readFor(
   for (let second = 0; second <= seconds; second += 1) {
     for (let turn = 0; turn < 10; turn += 1) await setImmediate()
     if (answer !== null) return reading
-    if (second < seconds) clock.advance(SECOND)
+    if (second < seconds) clock.advance(SECOND_MS)
   }
   abortController.abort()
   await reading
@@ -73,7 +73,7 @@ async function readFor(
 
 const hangingProblem = (paths: readonly string[], seconds: number) => ({
   ok: false,
-  problem: { kind: 'hanging', node: 'm1', paths, forMs: seconds * SECOND },
+  problem: { kind: 'hanging', node: 'm1', paths, forMs: seconds * SECOND_MS },
 })
 
 test('A call without an answer ends the reading with a problem that names it', async () => {

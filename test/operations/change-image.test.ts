@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../source/basics/time-units.ts'
 import type { ChangeImage } from '../../source/operations/change-image.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND } from '../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
 import { serviceRef } from '../helpers/builders/operation.ts'
 import { changeApi } from '../helpers/operations/carry-out.ts'
@@ -82,7 +83,7 @@ describe('the progress', () => {
   const nodes = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' })]
   const oldTask = (slot: number) => apiTask({ service: 'api', slot, node: 'w1' })
   const newTask = (slot: number, fields: Partial<Parameters<typeof apiTask>[0]> = {}) =>
-    apiTask({ service: 'api', slot, node: 'w1', image: 'api:2', createdAgoMs: SECOND, ...fields })
+    apiTask({ service: 'api', slot, node: 'w1', image: 'api:2', createdAgoMs: SECOND_MS, ...fields })
   const follow = (
     State: string | null,
     tasks: readonly ApiTask[],

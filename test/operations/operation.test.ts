@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../source/basics/time-units.ts'
 import { formatOperation, isAlreadyDone, type Operation, targetKeyOf } from '../../source/operations/operation.ts'
-import { apiNode, SECOND } from '../helpers/builders/api.ts'
+import { apiNode } from '../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
 import { forceUpdate, nodeRef, onNode, serviceRef } from '../helpers/builders/operation.ts'
 import { followAsText } from '../helpers/operations/follow-as-text.ts'
@@ -32,8 +33,8 @@ test('a sequence does not skip a removal, or an operation on a removed node', ()
 test('an operation has failed if no reading shows the change within two minutes', () => {
   const follow = (elapsedMs: number) =>
     followAsText(onNode('pause', 'w1'), { nodes: [apiNode({ name: 'w1', version: 10 })] }, { version: 10, elapsedMs })
-  assert.equal(follow(119 * SECOND).kind, 'running')
-  assert.deepEqual(follow(121 * SECOND), {
+  assert.equal(follow(119 * SECOND_MS).kind, 'running')
+  assert.deepEqual(follow(121 * SECOND_MS), {
     kind: 'failed',
     text: 'accepted, but the swarm does not show it: was the swarm restored from a backup?',
   })

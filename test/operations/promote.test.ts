@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../source/basics/time-units.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
 import { askQuestion } from '../../source/operations/questions/ask-question.ts'
 import type { ApiNode } from '../../source/swarm/api/node.ts'
-import { apiManager, apiNode, apiService, apiTasks, SECOND } from '../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTasks } from '../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
 import { onNode } from '../helpers/builders/operation.ts'
 import { changeSpec } from '../helpers/operations/carry-out.ts'
@@ -149,20 +150,20 @@ describe('the operation has converged when the raft has a reachable member', () 
   const hint = ': check port 2377 between it and the managers'
   const manager = (fields: Parameters<typeof apiManager>[1] = {}) => apiManager('w1', fields)
   const cases: readonly (readonly [node: ApiNode, elapsedMs: number, kind: string, text: string])[] = [
-    [manager({ reachability: null }), SECOND, 'running', 'w1 has not joined the managers yet'],
-    [manager({ reachability: null }), 60 * SECOND, 'running', `w1 has not joined the managers yet${hint}`],
-    [manager({ reachability: 'unreachable' }), SECOND, 'running', "w1 has joined, but the leader can't reach it"],
+    [manager({ reachability: null }), SECOND_MS, 'running', 'w1 has not joined the managers yet'],
+    [manager({ reachability: null }), 60 * SECOND_MS, 'running', `w1 has not joined the managers yet${hint}`],
+    [manager({ reachability: 'unreachable' }), SECOND_MS, 'running', "w1 has joined, but the leader can't reach it"],
     [
       manager({ reachability: null, state: 'down' }),
-      60 * SECOND,
+      60 * SECOND_MS,
       'running',
       'w1 is Down and joins the managers when it is back',
     ],
-    [manager(), SECOND, 'converged', '3 of 3 managers reachable, majority 2, can lose 1'],
-    [apiNode({ name: 'w1' }), SECOND, 'failed', 'w1 was made a worker by someone else'],
+    [manager(), SECOND_MS, 'converged', '3 of 3 managers reachable, majority 2, can lose 1'],
+    [apiNode({ name: 'w1' }), SECOND_MS, 'failed', 'w1 was made a worker by someone else'],
   ]
   for (const [node, elapsedMs, kind, text] of cases) {
-    test(`${text} (${elapsedMs / SECOND} s)`, () => {
+    test(`${text} (${elapsedMs / SECOND_MS} s)`, () => {
       const progress = followAsText(promote, { nodes: [leader, apiManager('m2'), node] }, { elapsedMs })
       assert.equal(progress.kind, kind)
       assert.equal(progress.text, text)

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../source/basics/time-units.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { createCalls, formatDockerCommand } from '../../source/operations/operation.ts'
 import type { ResumeUpdate } from '../../source/operations/resume-update.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND } from '../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
 import { serviceRef } from '../helpers/builders/operation.ts'
 import { carryOut, findService, serviceOn, swarmWithApi } from '../helpers/operations/carry-out.ts'
@@ -86,7 +87,7 @@ describe('the progress', () => {
   const nodes = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' })]
   const oldTask = (slot: number) => apiTask({ service: 'api', slot, node: 'w1' })
   const newTask = (slot: number) => apiTask({ service: 'api', slot, node: 'w1', image: 'api:2' })
-  const follow = (State: string | null, tasks: readonly ApiTask[], elapsedMs = 3 * SECOND) => {
+  const follow = (State: string | null, tasks: readonly ApiTask[], elapsedMs = 3 * SECOND_MS) => {
     const update = State === null ? {} : { update: { State, Message: 'why' } }
     const services = [apiService({ name: 'api', replicas: 2, image: 'api:2', ...update })]
     return followAsText(resume, { nodes, services, tasks }, { elapsedMs })
@@ -99,8 +100,8 @@ describe('the progress', () => {
 
   test('fails after 20 seconds if Swarm has missed all updates', () => {
     const tasks = [newTask(1), oldTask(2)]
-    assert.equal(follow(null, tasks, 19 * SECOND).kind, 'running')
-    assert.deepEqual(follow(null, tasks, 20 * SECOND), {
+    assert.equal(follow(null, tasks, 19 * SECOND_MS).kind, 'running')
+    assert.deepEqual(follow(null, tasks, 20 * SECOND_MS), {
       kind: 'failed',
       text: 'the swarm did not resume it (1 of 2 tasks replaced): use a force update',
     })

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../source/basics/time-units.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand } from '../../source/operations/operation.ts'
 import type { RollBack } from '../../source/operations/roll-back.ts'
 import type { ApiService } from '../../source/swarm/api/service.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND } from '../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
 import { serviceRef } from '../helpers/builders/operation.ts'
 import { carryOut, findService, serviceOn, swarmWithApi } from '../helpers/operations/carry-out.ts'
@@ -174,8 +175,8 @@ describe('the progress', () => {
   })
 
   test('does not converge before Swarm has had time to begin', () => {
-    assert.equal(follow(null, [task(1), task(2)], { elapsedMs: SECOND }).kind, 'running')
-    assert.equal(follow(null, [task(1), task(2)], { elapsedMs: 3 * SECOND }).kind, 'converged')
+    assert.equal(follow(null, [task(1), task(2)], { elapsedMs: SECOND_MS }).kind, 'running')
+    assert.equal(follow(null, [task(1), task(2)], { elapsedMs: 3 * SECOND_MS }).kind, 'converged')
   })
 
   test('fails if the rollback is paused, or replaced by an update', () => {

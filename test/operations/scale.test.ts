@@ -1,19 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../source/basics/time-units.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
 import type { Scale } from '../../source/operations/scale.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import {
-  apiInfo,
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  apiTasks,
-  SECOND,
-  timeAgo,
-} from '../helpers/builders/api.ts'
+import { apiInfo, apiManager, apiNode, apiService, apiTask, apiTasks, timeAgo } from '../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
 import { serviceRef } from '../helpers/builders/operation.ts'
 import { carryOut, changeApi, findService, serviceOn, swarmWithApi } from '../helpers/operations/carry-out.ts'
@@ -144,7 +136,7 @@ describe('the progress', () => {
     )
 
   test('counts the running tasks', () => {
-    assert.deepEqual(follow(2, [task(1), task(2, { state: 'preparing', createdAgoMs: 2 * SECOND })]), {
+    assert.deepEqual(follow(2, [task(1), task(2, { state: 'preparing', createdAgoMs: 2 * SECOND_MS })]), {
       kind: 'running',
       text: '1 of 2 running, api.2 preparing 2 s on w1',
       done: 1,
@@ -162,8 +154,8 @@ describe('the progress', () => {
     const tasks = apiTasks('api', ['w1', 'w1'])
     const previous = follow(2, tasks)
     assert.equal(previous.text, '2 of 2 running, 5 s of monitoring left')
-    assert.equal(follow(2, tasks, { previous }, -2 * SECOND).text, '2 of 2 running, 3 s of monitoring left')
-    assert.deepEqual(follow(2, tasks, { previous }, -5 * SECOND), { kind: 'converged', text: '2 of 2 running' })
+    assert.equal(follow(2, tasks, { previous }, -2 * SECOND_MS).text, '2 of 2 running, 3 s of monitoring left')
+    assert.deepEqual(follow(2, tasks, { previous }, -5 * SECOND_MS), { kind: 'converged', text: '2 of 2 running' })
   })
 
   test('starts the monitor time again after a task has failed', () => {
@@ -172,11 +164,11 @@ describe('the progress', () => {
       2,
       [task(1), task(2, { state: 'failed' }), task(2, { state: 'ready', createdAgoMs: 0 })],
       { previous },
-      -2 * SECOND,
+      -2 * SECOND_MS,
     )
     assert.equal(failed.kind === 'running' && failed.steadySince, undefined)
     assert.equal(
-      follow(2, [task(1), task(2)], { previous: failed }, -4 * SECOND).text,
+      follow(2, [task(1), task(2)], { previous: failed }, -4 * SECOND_MS).text,
       '2 of 2 running, 5 s of monitoring left',
     )
   })

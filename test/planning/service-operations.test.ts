@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_NS } from '../../source/basics/time-units.ts'
 import type { Operation } from '../../source/operations/operation.ts'
 import { explainPlan } from '../../source/operations/plan/explain-plan.ts'
 import type { Plan } from '../../source/operations/plan/plan.ts'
@@ -21,7 +22,6 @@ import {
 } from '../helpers/planning-builders.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
-const SECOND = 1e9
 /** Containers start in a second, and stop almost immediately. */
 const QUICK = { redis: { pullMs: [0, 0], startMs: [1_000, 1_000], stopMs: [50, 50] } } as const
 const BEHAVIOURS = {
@@ -29,7 +29,7 @@ const BEHAVIOURS = {
 } as const
 
 test('an update replaces one task after the other, with its delay between them', () => {
-  const swarm = swarmWith({ replicas: 3, update: { Parallelism: 1, Delay: 10 * SECOND } })
+  const swarm = swarmWith({ replicas: 3, update: { Parallelism: 1, Delay: 10 * SECOND_NS } })
   const plan = rehearseOn(swarm, [forceUpdate(swarm, 'api')], { defaults: BEHAVIOURS })
   assert.deepEqual(formatEffects(plan), ['api.1 moves', 'api.2 moves', 'api.3 moves'])
   assert.deepEqual(formatUpdates(plan), ['api completed: update completed'])
@@ -42,7 +42,7 @@ test('an update replaces one task after the other, with its delay between them',
 })
 
 test('a gap that an unfinished update of another service causes is not in the plan', () => {
-  const swarm = swarmWith({ replicas: 3, update: { Parallelism: 1, Delay: 10 * SECOND } })
+  const swarm = swarmWith({ replicas: 3, update: { Parallelism: 1, Delay: 10 * SECOND_NS } })
   swarm.create(serviceSpec('other', { replicas: 2 }))
   swarm.pass(60_000)
   carryOut(swarm, forceUpdate(swarm, 'api'))
@@ -52,7 +52,7 @@ test('a gap that an unfinished update of another service causes is not in the pl
 
 test('slots with several possible nodes have the same ones, because their order is random', () => {
   const swarm = simulatedSwarm({ managers: 3, workers: 3, seed: 136_937, memoryBytes: 6e9, images: { redis: {} } })
-  const update = { Parallelism: 2, Delay: 3 * SECOND }
+  const update = { Parallelism: 2, Delay: 3 * SECOND_NS }
   swarm.create(serviceSpec('api', { replicas: 6, maxReplicasPerNode: 1, update }))
   swarm.create(serviceSpec('db', { replicas: 'global' }))
   swarm.pass(120_000)

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { SECOND_NS } from '../../source/basics/time-units.ts'
 import { carryOut } from '../helpers/operations/carry-out.ts'
 import { forceUpdate, onNode, readingOf, rehearseOn } from '../helpers/planning-builders.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 import { isAtRest } from '../real-engines/compare-plans/at-rest.ts'
 import { gapsOf } from '../real-engines/compare-plans/gaps.ts'
 
-const SECOND = 1e9
 /** Creating a container takes about a second, while the old task still stops. Starting it takes another second. */
 const IMAGES = { slow: { createMs: [900, 1_200], startMs: [1_000, 1_300], pullMs: [0, 0] } } as const
 const UPDATES = {
   'one after the other': { Parallelism: 1 },
-  'two at a time, with a delay': { Parallelism: 2, Delay: 5 * SECOND },
+  'two at a time, with a delay': { Parallelism: 2, Delay: 5 * SECOND_NS },
   'all at once': { Parallelism: 0 },
 } as const
 
@@ -54,7 +54,7 @@ test('an image pull before the first start does not count as a late health check
   const images = { big: { pullMs: [20_000, 20_000] } } as const
   const swarm = simulatedSwarm({ images })
   const { TaskTemplate, ...spec } = serviceSpec('api', { image: 'big:1', replicas: 5 })
-  const Healthcheck = { Test: ['CMD', 'true'], Interval: 5 * SECOND }
+  const Healthcheck = { Test: ['CMD', 'true'], Interval: 5 * SECOND_NS }
   swarm.create({
     ...spec,
     TaskTemplate: { ...TaskTemplate, ContainerSpec: { ...TaskTemplate?.ContainerSpec, Healthcheck } },

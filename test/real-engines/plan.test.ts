@@ -26,10 +26,10 @@ before(async () => {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
 })
 
-const FIRST = { front: '1', level: 'info', config: 1, configFile: 1, hasMail: true }
-const SECOND = { front: '2', level: 'debug', config: 2, configFile: 2, hasMail: false }
+const FIRST_STACK = { front: '1', level: 'info', config: 1, configFile: 1, hasMail: true }
+const SECOND_STACK = { front: '2', level: 'debug', config: 2, configFile: 2, hasMail: false }
 
-function writeStack({ front, level, config, configFile, hasMail }: typeof FIRST): string {
+function writeStack({ front, level, config, configFile, hasMail }: typeof FIRST_STACK): string {
   const pace = 'update_config: { parallelism: 2, monitor: 100ms }, rollback_config: { parallelism: 0, monitor: 100ms }'
   const health = 'healthcheck: { test: ["CMD", "true"], interval: 1s }'
   const file = join(folder, 'stack.yml')
@@ -70,7 +70,7 @@ configs: { settings: { name: settings-${config}, file: api-${configFile}.conf } 
   return file
 }
 
-const deploy = (stack: typeof FIRST) =>
+const deploy = (stack: typeof FIRST_STACK) =>
   planAndRun(lab, 'stack', 'deploy', '--prune', '--resolve-image', 'never', '-c', writeStack(stack), 'shop')
 
 const listChanges = ({ objects }: CommandPlan) =>
@@ -80,7 +80,7 @@ const slotsOf = ({ objects }: CommandPlan, service: string) =>
   (objects.find(({ name }) => name === service)?.tasks?.slots ?? []).map(({ change, to }) => `${change} ${to}`.trim())
 
 test('a new stack of six services', async () => {
-  const { plan, code } = await deploy(FIRST)
+  const { plan, code } = await deploy(FIRST_STACK)
   assert.equal(code, 2)
   assert.equal(listChanges(plan).length, 10)
   assert.deepEqual(slotsOf(plan, 'shop_db'), ['started node4'])
@@ -91,7 +91,7 @@ test('a new stack of six services', async () => {
 })
 
 test('another image, variable and config, and one service less', async () => {
-  const { plan, code } = await deploy(SECOND)
+  const { plan, code } = await deploy(SECOND_STACK)
   assert.equal(code, 2)
   assert.deepEqual(listChanges(plan), [
     'shop_api changed',
@@ -104,12 +104,12 @@ test('another image, variable and config, and one service less', async () => {
 })
 
 test('the same file again', async () => {
-  const { plan, code } = await deploy(SECOND)
+  const { plan, code } = await deploy(SECOND_STACK)
   assert.deepEqual([code, listChanges(plan)], [0, []])
 })
 
 test('a config with the same name and other content', async () => {
-  const { plan, code, error } = await deploy({ ...SECOND, configFile: 1 })
+  const { plan, code, error } = await deploy({ ...SECOND_STACK, configFile: 1 })
   assert.equal(code, 4)
   for (const text of [plan.output, error]) assert.match(text ?? '', /only updates to Labels are allowed/)
 })
@@ -182,7 +182,7 @@ test(':deploy names the first failure, and Z rolls back what the deploy changed'
   await shows('● live')
   terminal.press(':')
   await shows('Enter run')
-  terminal.type(`deploy shop ${writeStack({ ...SECOND, front: 'bad', level: 'trace' })} --resolve-image never`)
+  terminal.type(`deploy shop ${writeStack({ ...SECOND_STACK, front: 'bad', level: 'trace' })} --resolve-image never`)
   terminal.press('enter')
   await shows('Deploy the stack shop?')
   terminal.press('?')

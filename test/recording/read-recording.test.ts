@@ -5,12 +5,13 @@ import { basename } from 'node:path'
 import { test } from 'node:test'
 import { constants, deflateRawSync, gzipSync } from 'node:zlib'
 import fc from 'fast-check'
+import { SECOND_MS } from '../../source/basics/time-units.ts'
 import type { RecordedLine, RecordedState } from '../../source/recording/line.ts'
 import { applyPatch } from '../../source/recording/patch.ts'
 import { readRecording } from '../../source/recording/read-recording.ts'
 import { EMPTY_RECORDED_STATE } from '../../source/recording/record-state.ts'
 import { lockRecording } from '../../source/recording/recording-lock.ts'
-import { apiNode, NOW, SECOND } from '../helpers/builders/api.ts'
+import { apiNode, NOW } from '../helpers/builders/api.ts'
 import { folderWith, fullLine, headerLine, openRecording, readingFacts, textOf } from '../helpers/builders/recording.ts'
 import { seeded } from '../helpers/properties.ts'
 import { assertClearSentence, damagedBytes } from '../helpers/texts/damaged-input.ts'
@@ -26,13 +27,13 @@ const LINES: readonly RecordedLine[] = [
   { kind: 'link', at: NOW, link: { kind: 'live' }, host: 'm1' },
   {
     kind: 'difference',
-    at: NOW + SECOND,
+    at: NOW + SECOND_MS,
     patch: { set: { nodes: { set: { [w1.ID]: { set: { Status: { is: { State: 'down' } } } } } } } },
     reading: readingFacts,
   },
   {
     kind: 'told',
-    at: NOW + SECOND,
+    at: NOW + SECOND_MS,
     entries: [
       {
         at: NOW,
@@ -52,10 +53,10 @@ const LINES: readonly RecordedLine[] = [
       { at: NOW, kind: 'memory-short', text: 'Memory is short: history before 12:05 was let go' },
     ],
   },
-  { kind: 'difference', at: NOW + 2 * SECOND, patch: { set: { networks: { is: {} } } }, reading: null },
+  { kind: 'difference', at: NOW + 2 * SECOND_MS, patch: { set: { networks: { is: {} } } }, reading: null },
   {
     kind: 'link',
-    at: NOW + 3 * SECOND,
+    at: NOW + 3 * SECOND_MS,
     link: {
       kind: 'no-leader',
       phase: 'no-quorum',

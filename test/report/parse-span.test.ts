@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
+import { DAY_MS } from '../../source/basics/time-units.ts'
 import type { TimeZone } from '../../source/dashboard/state/calendar.ts'
 import { parseSpan } from '../../source/report/parse-span.ts'
 
@@ -9,8 +10,6 @@ const at = (iso: string) => Date.parse(iso)
 const NOON = { from: at('2026-11-21T12:00:30Z'), to: at('2026-11-21T12:40:00Z') }
 /** From an evening to the second night after it. */
 const NIGHTS = { from: at('2026-11-20T22:00:00Z'), to: at('2026-11-22T03:00:00Z') }
-
-const DAY_MS = 24 * 3600 * 1000
 
 function spanOf(from: string | null, to: string | null, recorded = NOON, zone: TimeZone = 'utc'): string {
   const read = parseSpan({ from, to }, recorded, zone)

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, suite, test } from 'node:test'
 import fc from 'fast-check'
+import { DAY_SECONDS, SECOND_MS } from '../../source/basics/time-units.ts'
 import { createVisibilityTracker } from '../../source/dashboard/features/history/replay/visibility.ts'
 import type { RecordedEntry, RecordedLine } from '../../source/recording/line.ts'
 import { parseLine } from '../../source/recording/parse-line.ts'
@@ -10,17 +11,7 @@ import { createFactGatherer } from '../../source/report/gather-facts.ts'
 import type { RequestedSpan } from '../../source/report/parse-span.ts'
 import { createReport, type ReadLines, withTimeAndSwarm } from '../../source/report/report.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
-import {
-  apiInfo,
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  apiTasks,
-  NOW,
-  SECOND,
-  timeAgo,
-} from '../helpers/builders/api.ts'
+import { apiInfo, apiManager, apiNode, apiService, apiTask, apiTasks, NOW, timeAgo } from '../helpers/builders/api.ts'
 import { recordingOf } from '../helpers/builders/timed-recording.ts'
 import { seeded } from '../helpers/properties.ts'
 import { withoutCode } from '../helpers/texts/without-code.ts'
@@ -56,7 +47,7 @@ const NODES = [
 ]
 
 /** Creation and state times, in seconds after `NOW`. */
-const later = (seconds: number) => ({ createdAgoMs: -seconds * SECOND, stateAgoMs: -seconds * SECOND })
+const later = (seconds: number) => ({ createdAgoMs: -seconds * SECOND_MS, stateAgoMs: -seconds * SECOND_MS })
 
 const crash = (id: string, node: string, seconds: number, code = 137, createdAt = seconds) =>
   apiTask({
@@ -67,8 +58,8 @@ const crash = (id: string, node: string, seconds: number, code = 137, createdAt 
     state: 'failed',
     error: `task: non-zero exit (${code})`,
     exitCode: code,
-    createdAgoMs: -createdAt * SECOND,
-    stateAgoMs: -seconds * SECOND,
+    createdAgoMs: -createdAt * SECOND_MS,
+    stateAgoMs: -seconds * SECOND_MS,
   })
 
 /**
@@ -106,9 +97,9 @@ function recordIncident(): readonly RecordedLine[] {
   read(50, { tasks: restarted })
   readEverySecond(51, 119)
   // The leader dies.
-  link(122, { kind: 'late', since: NOW + 120 * SECOND })
-  link(124, { kind: 'no-leader', phase: 'election', since: NOW + 120 * SECOND })
-  tell(124, { at: NOW + 124 * SECOND, kind: 'leader-lost' })
+  link(122, { kind: 'late', since: NOW + 120 * SECOND_MS })
+  link(124, { kind: 'no-leader', phase: 'election', since: NOW + 120 * SECOND_MS })
+  tell(124, { at: NOW + 124 * SECOND_MS, kind: 'leader-lost' })
   const [, , , ...workers] = NODES
   const nodesAfterFailure = [
     apiManager('m1', { address: '10.0.0.1', state: 'down', message: 'heartbeat failure', reachability: 'unreachable' }),
@@ -117,8 +108,8 @@ function recordIncident(): readonly RecordedLine[] {
     ...workers,
   ]
   read(138, { nodes: nodesAfterFailure })
-  tell(138, { at: NOW + 138 * SECOND, kind: 'answers-again', afterMs: 18_000 })
-  tell(138, { at: NOW + 138 * SECOND, kind: 'host-changed', from: 'ssh://m1', to: 'ssh://m2' })
+  tell(138, { at: NOW + 138 * SECOND_MS, kind: 'answers-again', afterMs: 18_000 })
+  tell(138, { at: NOW + 138 * SECOND_MS, kind: 'host-changed', from: 'ssh://m1', to: 'ssh://m2' })
   link(138, { kind: 'live' })
   readEverySecond(139, 179)
   // The task of the dead leader runs on another node.
@@ -131,7 +122,7 @@ function recordIncident(): readonly RecordedLine[] {
   // The user changes the image, and the update fails.
   const change = { kind: 'change-image', serviceId: 'service-api', name: 'api', image: 'api:2' } as const
   const command = 'docker service update --no-resolve-image --image api:2 api'
-  tell(240, { at: NOW + 240 * SECOND, kind: 'operation', operation: change, command, result: { kind: 'asked' } })
+  tell(240, { at: NOW + 240 * SECOND_MS, kind: 'operation', operation: change, command, result: { kind: 'asked' } })
   const updating = (state: string, message = '') => ({
     State: state,
     Message: message,
@@ -143,7 +134,7 @@ function recordIncident(): readonly RecordedLine[] {
   read(260, { services: [api({ image: 'api:2', update: updating('paused', message) }), db, old, agent] })
   const text = `the update is paused: ${message}`
   tell(260, {
-    at: NOW + 260 * SECOND,
+    at: NOW + 260 * SECOND_MS,
     kind: 'operation',
     operation: change,
     command,
@@ -155,7 +146,7 @@ function recordIncident(): readonly RecordedLine[] {
   readEverySecond(281, 300)
   const scale = { kind: 'scale', serviceId: 'service-api', name: 'api', replicas: 4 } as const
   tell(300, {
-    at: NOW + 300 * SECOND,
+    at: NOW + 300 * SECOND_MS,
     kind: 'operation',
     operation: scale,
     command: 'docker service scale api=4',
@@ -165,7 +156,7 @@ function recordIncident(): readonly RecordedLine[] {
   const four = [...moved, apiTask({ id: 't6', service: 'api', slot: 4, node: 'w1', ...later(303) })]
   read(304, { services: [api({ replicas: 4, status: [4, 4], update: rolled }), db, old, agent], tasks: four })
   tell(304, {
-    at: NOW + 304 * SECOND,
+    at: NOW + 304 * SECOND_MS,
     kind: 'operation',
     operation: scale,
     command: 'docker service scale api=4',
@@ -264,7 +255,7 @@ suite('a report', () => {
     const { lines, begin, read, link } = recordingOf()
     begin(0)
     read(0, { services: [apiService({ name: 'db' })], tasks: [] })
-    const lost = { kind: 'no-leader', phase: 'no-quorum', since: NOW + 2 * SECOND } as const
+    const lost = { kind: 'no-leader', phase: 'no-quorum', since: NOW + 2 * SECOND_MS } as const
     for (const second of [4, 10, 20, 30]) link(second, lost)
     assert.match(await reportOf(lines), /the swarm had no leader for 28 s/)
   })
@@ -381,7 +372,7 @@ suite('a report', () => {
     const { lines, begin, read } = recordingOf()
     const [old] = apiTasks('api', ['w1'])
     assert.ok(old)
-    const stopped = { ...old, DesiredState: 'shutdown', UpdatedAt: timeAgo(-10 * SECOND) }
+    const stopped = { ...old, DesiredState: 'shutdown', UpdatedAt: timeAgo(-10 * SECOND_MS) }
     const replacement = apiTask({ id: 'new', service: 'api', slot: 1, node: 'w2', ...later(10) })
     const failed = { ...old, ...crash('gone', 'w1', 35), ID: old.ID, CreatedAt: old.CreatedAt, Slot: 1 }
     begin(0)
@@ -409,7 +400,7 @@ suite('a report', () => {
     })
     begin(0)
     read(0, { nodes: NODES, services: [apiService({ name: 'api' })], tasks: [old] })
-    read(10, { tasks: [{ ...old, DesiredState: 'shutdown', UpdatedAt: timeAgo(-10 * SECOND) }, next] })
+    read(10, { tasks: [{ ...old, DesiredState: 'shutdown', UpdatedAt: timeAgo(-10 * SECOND_MS) }, next] })
     read(20, { tasks: [failed(old, 20), next] })
     read(30, { tasks: [failed(old, 20), failed(next, 30)] })
     read(35, { tasks: [apiTask({ id: 'last', service: 'api', slot: 1, node: 'w1', ...later(35) })] })
@@ -482,7 +473,7 @@ suite('a report', () => {
     read(0, { info: apiInfo({ Labels }) })
     for (const second of [10, 20, 30]) read(second, {}, { pace: 5 })
     const fast = lines.map((line, index): RecordedLine => {
-      const SystemTime = { is: new Date(NOW + (index - 1) * 50 * SECOND).toISOString() }
+      const SystemTime = { is: new Date(NOW + (index - 1) * 50 * SECOND_MS).toISOString() }
       if (line.kind !== 'difference') return line
       return { ...line, patch: { set: { info: { set: { SystemTime } } } } }
     })
@@ -572,7 +563,12 @@ suite('a report', () => {
     read(20)
     read(-3600, { services: [apiService({ name: 'db' })] })
     read(-3590)
-    link(-3580, { kind: 'failed', problem: { kind: 'refused', address: 'a' }, since: NOW - 3585 * SECOND, retryAt: 0 })
+    link(-3580, {
+      kind: 'failed',
+      problem: { kind: 'refused', address: 'a' },
+      since: NOW - 3585 * SECOND_MS,
+      retryAt: 0,
+    })
     link(-3570, { kind: 'live' })
     const whole = await reportOf(lines)
     assert.match(whole, /10:59:39 to 11:00:30, UTC \(50 s\)/)
@@ -581,7 +577,6 @@ suite('a report', () => {
   })
 
   describe('about a command from the day before', () => {
-    const DAY = 24 * 3600
     const operation = { kind: 'scale', serviceId: 'db', name: 'db', replicas: 3 } as const
     const scale = (result: (RecordedEntry & { readonly kind: 'operation' })['result']) =>
       ({ at: NOW, kind: 'operation', operation, command: 'docker service scale db=3', result }) as const
@@ -591,9 +586,9 @@ suite('a report', () => {
       begin(0)
       read(0)
       tell(5, scale({ kind: 'asked' }))
-      read(DAY)
-      tell(DAY + 5, scale({ kind: 'failed', detail: { kind: 'text', text: 'no node' } }))
-      read(DAY + 10)
+      read(DAY_SECONDS)
+      tell(DAY_SECONDS + 5, scale({ kind: 'failed', detail: { kind: 'text', text: 'no node' } }))
+      read(DAY_SECONDS + 10)
       const nextDay = await reportOf(lines, { from: '2026-11-22T12:00', to: null })
       assert.match(nextDay, /- 11-21 12:00:05 `docker service scale db=3`: \*\*failed\*\* after 1 d: `no node`/)
     })
@@ -603,9 +598,9 @@ suite('a report', () => {
       begin(0)
       read(0)
       tell(5, scale({ kind: 'asked' }))
-      begin(DAY)
-      read(DAY)
-      read(DAY + 10)
+      begin(DAY_SECONDS)
+      read(DAY_SECONDS)
+      read(DAY_SECONDS + 10)
       assert.match(await reportOf(lines), /scale db=3`: no longer tracked after 11-21 12:00:05/)
       assert.doesNotMatch(await reportOf(lines, { from: '2026-11-22T12:00', to: null }), /scale/)
     })
@@ -664,8 +659,8 @@ suite('the times of a report', () => {
         const tracker = createVisibilityTracker()
         lines.forEach(withTimeAndSwarm((line, at) => tracker.add(line, at)))
         const { recorded, periods: seen } = tracker.result()
-        const from = Math.min(recorded.to, recorded.from + start * SECOND)
-        const span = { from, to: Math.min(recorded.to, from + length * SECOND) }
+        const from = Math.min(recorded.to, recorded.from + start * SECOND_MS)
+        const span = { from, to: Math.min(recorded.to, from + length * SECOND_MS) }
         const facts = createFactGatherer(seen, span)
         lines.forEach(withTimeAndSwarm((line, at) => facts.add({ ...line, at })))
         const { visibilityPeriods = [], services = [] } = facts.result() ?? {}
@@ -696,7 +691,7 @@ suite('the times of a report', () => {
     read(0, { services: [db], tasks: apiTasks('db', ['w1']) })
     for (const { after, what } of steps) {
       second += after
-      const since = NOW + (second - Math.min(5, after)) * SECOND
+      const since = NOW + (second - Math.min(5, after)) * SECOND_MS
       if (what === 'read') read(second)
       if (what === 'short') read(second, { services: [db], tasks: [] })
       if (what === 'well') read(second, { services: [db], tasks: apiTasks('db', ['w1']) })
@@ -728,7 +723,7 @@ test('a command whose failure was withdrawn is reported once, as a success', asy
   ] as const
   for (const [second, result] of results.entries())
     tell(second, {
-      at: NOW + second * SECOND,
+      at: NOW + second * SECOND_MS,
       kind: 'operation',
       operation,
       command: 'docker stack deploy shop',

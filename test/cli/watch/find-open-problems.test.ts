@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { findOpenProblems } from '../../../source/cli/watch/find-open-problems.ts'
 import { followProblems } from '../../../source/cli/watch/follow-problems.ts'
 import { HEADLESS_LOGIC } from '../../../source/dashboard/headless.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, NOW, timeAgo } from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, NOW, timeAgo } from '../../helpers/builders/api.ts'
 import { wellReading } from '../../helpers/builders/cluster.ts'
 import { App } from '../../helpers/dashboard/app.ts'
 
@@ -58,7 +59,7 @@ test('a service below its target is one problem, even if its task count changes'
 
 test('all problems of an object are one', () => {
   const { changes, read } = watch()
-  read(31, apiWith(2, { State: 'paused', StartedAt: timeAgo(MINUTE), Message: 'update paused' }))
+  read(31, apiWith(2, { State: 'paused', StartedAt: timeAgo(MINUTE_MS), Message: 'update paused' }))
   assert.deepEqual(changes, [
     '31 begin degraded service api: api runs 2 of 3; The update of api is paused: update paused',
   ])
@@ -66,7 +67,7 @@ test('all problems of an object are one', () => {
 
 test('an update that replaces tasks is not reported until a task has an error', () => {
   const { changes, read } = watch()
-  const update = { State: 'updating', StartedAt: timeAgo(MINUTE) }
+  const update = { State: 'updating', StartedAt: timeAgo(MINUTE_MS) }
   read(100, apiWith(2, update))
   assert.deepEqual(changes, [])
   read(31, apiWith(2, update, 'no suitable node'))
@@ -151,7 +152,7 @@ test('a problem is identified by the swarm or the host, and by this machine only
 
 for (const [pauseMs, second] of [
   [10_000, 41],
-  [MINUTE, 111],
+  [MINUTE_MS, 111],
 ] as const) {
   test(`with a pause of ${pauseMs} ms after 20 s, a problem begins at ${second} s`, () => {
     const { app, changes, read } = watch()
@@ -164,7 +165,7 @@ for (const [pauseMs, second] of [
 
 test('an engine that failed before a pause is asked again before it is reported', () => {
   const { app, changes, read } = watch()
-  app.pass(1000).fail(REFUSED).pass(29_000).pause(MINUTE).pass(1500)
+  app.pass(1000).fail(REFUSED).pass(29_000).pause(MINUTE_MS).pass(1500)
   read(5)
   assert.deepEqual(changes, [])
 })
@@ -173,7 +174,7 @@ test('a pause adds no alert to a lost quorum', () => {
   const { app, changes } = watch()
   app
     .refuse(200)
-    .pause(10 * MINUTE)
+    .pause(10 * MINUTE_MS)
     .refuse(200)
   assert.equal(changes.length, 1)
 })

@@ -1,18 +1,19 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { Row } from '../../../source/dashboard/components/text/row.ts'
 import { bannerRow, linkRow } from '../../../source/dashboard/frame/connection-text.ts'
 import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import { createSimulationState } from '../../../source/dashboard/state/initial-state.ts'
 import type { ConnectionStatus } from '../../../source/recording/entry.ts'
-import { apiInfo, apiManager, NOW, SECOND } from '../../helpers/builders/api.ts'
+import { apiInfo, apiManager, NOW } from '../../helpers/builders/api.ts'
 import { wellReading } from '../../helpers/builders/cluster.ts'
 import { apiSimulation } from '../../helpers/builders/simulation.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 
 const textOf = (row: Row | null) => row?.map(piece => piece.text).join('') ?? null
 
-const since = NOW - 14 * SECOND
+const since = NOW - 14 * SECOND_MS
 const refused = { kind: 'refused', address: '10.0.0.1:2375' } as const
 
 const CASES: readonly (readonly [link: ConnectionStatus, header: string, banner: string | null])[] = [
@@ -33,7 +34,7 @@ const CASES: readonly (readonly [link: ConnectionStatus, header: string, banner:
 
 for (const [link, header, banner] of CASES) {
   test(`the header shows "${header}"`, () => {
-    const state = stateOf({ link, readAgoMs: link.kind === 'live' ? 400 : 16 * SECOND })
+    const state = stateOf({ link, readAgoMs: link.kind === 'live' ? 400 : 16 * SECOND_MS })
     assert.equal(textOf(linkRow(state)), header)
     assert.equal(textOf(bannerRow(state)), banner)
   })

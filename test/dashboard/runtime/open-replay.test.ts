@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { describe, type TestContext, test } from 'node:test'
+import { SECOND_MS } from '../../../source/basics/time-units.ts'
 import { resolveOptions } from '../../../source/cli/resolve-options.ts'
 import { connectReplay, openReplay, stateAtReplayEnd } from '../../../source/dashboard/runtime/open-replay.ts'
 import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
 import { DEFAULT_PREFERENCES } from '../../../source/dashboard/state/initial-state.ts'
-import { NOW, SECOND } from '../../helpers/builders/api.ts'
+import { NOW } from '../../helpers/builders/api.ts'
 import { verdictOf, wellReading } from '../../helpers/builders/cluster.ts'
 import { folderWith, textOf } from '../../helpers/builders/recording.ts'
 import { RecordingLines } from '../../helpers/builders/recording-lines.ts'
@@ -69,10 +70,13 @@ describe('the replay of a recording', () => {
 
   test('ends in the last recorded state, which has no reading if the quorum was lost', async context => {
     const last = stateAtReplayEnd(OPTIONS, await openText(context, textOf(recordTwoReadings().lines)))
-    assert.deepEqual([last.now, last.swarm.reading && verdictOf(last.swarm.reading.cluster)], [NOW + SECOND, 'healthy'])
+    assert.deepEqual(
+      [last.now, last.swarm.reading && verdictOf(last.swarm.reading.cluster)],
+      [NOW + SECOND_MS, 'healthy'],
+    )
     const withoutQuorum = recordTwoReadings()
-      .pass(SECOND)
-      .stand({ kind: 'no-leader', phase: 'no-quorum', since: NOW + SECOND })
+      .pass(SECOND_MS)
+      .stand({ kind: 'no-leader', phase: 'no-quorum', since: NOW + SECOND_MS })
     assert.equal(stateAtReplayEnd(OPTIONS, await openText(context, textOf(withoutQuorum.lines))).swarm.reading, null)
   })
 })

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
+import { SECOND_MS } from '../../../source/basics/time-units.ts'
 import { createSessionHistory } from '../../../source/dashboard/runtime/session-history.ts'
 import type { PastMoment } from '../../../source/dashboard/state/observations.ts'
-import { NOW, SECOND } from '../../helpers/builders/api.ts'
+import { NOW } from '../../helpers/builders/api.ts'
 import { wellReading } from '../../helpers/builders/cluster.ts'
 import { App } from '../../helpers/dashboard/app.ts'
 
@@ -27,7 +28,7 @@ test('the user can look back to the first reading', async () => {
   const first = history.seek({ kind: 'first' })
   assert.ok(typeof first !== 'string')
   assert.deepEqual([first.at, first.reading?.api.tasks.length], [NOW, 3])
-  assert.deepEqual([last.at, last.reading?.api.tasks.length], [NOW + SECOND, 0])
+  assert.deepEqual([last.at, last.reading?.api.tasks.length], [NOW + SECOND_MS, 0])
   assert.deepEqual(last.taskHistory, app.state.swarm.taskHistory)
   assert.deepEqual(last.journal, app.state.swarm.journal)
 })
@@ -39,7 +40,7 @@ test('live events are recorded while the user looks back', async () => {
   await history.start()
   app.pass(0).answer(wellReading).press('left')
   await lastMomentOf(history)
-  app.pass(SECOND).happen({
+  app.pass(SECOND_MS).happen({
     kind: 'reading-failed',
     requestId: app.state.past?.live?.polling.inFlight?.requestId ?? app.state.swarm.polling.inFlight?.requestId ?? -1,
     host: 0,

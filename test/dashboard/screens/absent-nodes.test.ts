@@ -1,17 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { View } from '../../../source/dashboard/state/screen.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  HOUR,
-  MINUTE,
-  nodeIdOf,
-  SECOND,
-  serviceIdOf,
-} from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
 import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
@@ -58,13 +49,13 @@ test('a node that does not report to a new leader counts as absent after minutes
             apiNode({ name: 'w1', state: 'unknown', message, updatedAgoMs }),
           ],
           services: [apiService({ name: 'web' })],
-          tasks: [apiTask({ service: 'web', slot: 1, node: 'w1', createdAgoMs: 3 * HOUR })],
+          tasks: [apiTask({ service: 'web', slot: 1, node: 'w1', createdAgoMs: 3 * HOUR_MS })],
         },
         view: { screen: { kind: 'tasks' }, focus: 'tasks' },
       }),
     )
-  assert.match(frameAfter(5 * SECOND), /Running 3 h/)
-  assert.match(frameAfter(5 * MINUTE), /Node unknown/)
+  assert.match(frameAfter(5 * SECOND_MS), /Running 3 h/)
+  assert.match(frameAfter(5 * MINUTE_MS), /Node unknown/)
 })
 
 test('the list of tasks shows the state of an absent node instead of "running"', () => {

@@ -1,4 +1,5 @@
 import { test } from 'node:test'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ScreenRef } from '../../../source/dashboard/state/screen.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiService, ApiServiceSpec } from '../../../source/swarm/api/service.ts'
@@ -8,10 +9,7 @@ import {
   apiService,
   apiTask,
   apiTasks,
-  HOUR,
-  MINUTE,
   nodeIdOf,
-  SECOND,
   serviceIdOf,
   timeAgo,
 } from '../../helpers/builders/api.ts'
@@ -83,7 +81,7 @@ const web = withSpec(
     constraints: ['node.role==worker', 'node.labels.zone!=c'],
     reservations,
     ports: [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: 8080, PublishMode: 'ingress' }],
-    update: { State: 'updating', StartedAt: timeAgo(2 * MINUTE), Message: 'update in progress' },
+    update: { State: 'updating', StartedAt: timeAgo(2 * MINUTE_MS), Message: 'update in progress' },
   }),
   {
     Networks: [{ Target: 'net-front' }, { Target: 'net-back' }],
@@ -109,7 +107,7 @@ const api = apiService({
   labels: SHOP,
   update: {
     State: 'paused',
-    StartedAt: timeAgo(10 * MINUTE),
+    StartedAt: timeAgo(10 * MINUTE_MS),
     Message: 'update paused due to failure or early termination of task 8zq1y2failedfailedfailed00',
   },
 })
@@ -155,12 +153,21 @@ const shopReading: Partial<ApiReading> = {
         slot: index + 1,
         node,
         reservations,
-        createdAgoMs: 90 * SECOND,
-        stateAgoMs: 80 * SECOND,
+        createdAgoMs: 90 * SECOND_MS,
+        stateAgoMs: 80 * SECOND_MS,
       }),
     ),
-    apiTask({ service: 'shop_web', slot: 4, node: 'w2', state: 'preparing', reservations, createdAgoMs: 6 * SECOND }),
-    ...[4, 5, 6].map(slot => apiTask({ service: 'shop_web', slot, node: 'w3', reservations, createdAgoMs: 5 * HOUR })),
+    apiTask({
+      service: 'shop_web',
+      slot: 4,
+      node: 'w2',
+      state: 'preparing',
+      reservations,
+      createdAgoMs: 6 * SECOND_MS,
+    }),
+    ...[4, 5, 6].map(slot =>
+      apiTask({ service: 'shop_web', slot, node: 'w3', reservations, createdAgoMs: 5 * HOUR_MS }),
+    ),
     ...apiTasks('shop_api', ['m1', 'm2']),
     apiTask({
       id: '8zq1y2failedfailedfailed00',
@@ -170,10 +177,17 @@ const shopReading: Partial<ApiReading> = {
       state: 'failed',
       error: 'task: non-zero exit (1): cannot read /etc/api.yaml: no such file or directory',
       exitCode: 1,
-      createdAgoMs: 9 * MINUTE,
-      stateAgoMs: 8 * MINUTE,
+      createdAgoMs: 9 * MINUTE_MS,
+      stateAgoMs: 8 * MINUTE_MS,
     }),
-    apiTask({ service: 'shop_api', slot: 3, node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: 4 * SECOND }),
+    apiTask({
+      service: 'shop_api',
+      slot: 3,
+      node: 'w1',
+      state: 'ready',
+      desired: 'ready',
+      createdAgoMs: 4 * SECOND_MS,
+    }),
     apiTask({
       service: 'reindex',
       slot: 0,
@@ -181,10 +195,10 @@ const shopReading: Partial<ApiReading> = {
       state: 'complete',
       desired: 'complete',
       jobIteration: 3,
-      createdAgoMs: 5 * MINUTE,
+      createdAgoMs: 5 * MINUTE_MS,
     }),
-    apiTask({ service: 'reindex', slot: 1, node: 'w1', jobIteration: 3, createdAgoMs: MINUTE }),
-    apiTask({ service: 'reindex', slot: 2, node: 'w2', jobIteration: 3, createdAgoMs: MINUTE }),
+    apiTask({ service: 'reindex', slot: 1, node: 'w1', jobIteration: 3, createdAgoMs: MINUTE_MS }),
+    apiTask({ service: 'reindex', slot: 2, node: 'w2', jobIteration: 3, createdAgoMs: MINUTE_MS }),
     ...['m1', 'm2', 'w1', 'w2'].map(node => apiTask({ service: 'agent', node })),
   ],
 }
@@ -270,9 +284,9 @@ testFrames('stack-networks', { kind: 'stack', ref: { kind: 'stack', id: 'shop' }
 
 const manySlots: Partial<ApiReading> = {
   nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' })],
-  services: [apiService({ name: 'many', replicas: 300, update: { State: 'updating', StartedAt: timeAgo(MINUTE) } })],
+  services: [apiService({ name: 'many', replicas: 300, update: { State: 'updating', StartedAt: timeAgo(MINUTE_MS) } })],
   tasks: Array.from({ length: 300 }, (_, index) =>
-    apiTask({ service: 'many', slot: index + 1, node: 'w1', createdAgoMs: index < 40 ? 30 * SECOND : HOUR }),
+    apiTask({ service: 'many', slot: index + 1, node: 'w1', createdAgoMs: index < 40 ? 30 * SECOND_MS : HOUR_MS }),
   ),
 }
 

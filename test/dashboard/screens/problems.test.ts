@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { THEMES } from '../../../source/dashboard/components/theme/themes.ts'
 import { listRows } from '../../../source/dashboard/screens/panels/rows.ts'
 import { findPanel } from '../../../source/dashboard/screens/registry.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, SECOND } from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/builders/api.ts'
 import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
 import { resourcesWith } from '../../helpers/builders/resource.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
@@ -139,7 +140,7 @@ for (const [scenario, seconds, expected] of [
 ] as const) {
   test(`${scenario} after ${seconds} s: the first screen has each problem with its age and cause`, async t => {
     const program = await startDashboard(t, scenario, SMALL)
-    await program.pass((seconds - 1) * SECOND)
+    await program.pass((seconds - 1) * SECOND_MS)
     assertProblems(program.state(), expected)
   })
 }
@@ -163,11 +164,11 @@ test('an engine that responds and sends no lists is named before the first readi
   const app = new App().pass(0)
   const { requestId = 0 } = app.state.swarm.polling.inFlight ?? {}
   assert.doesNotMatch(frameOf(app.happen({ kind: 'reading-progressed', requestId }).state), /responds/)
-  assert.match(frameOf(app.pass(3 * SECOND).state), /The engine responds, but has not sent all nodes/)
+  assert.match(frameOf(app.pass(3 * SECOND_MS).state), /The engine responds, but has not sent all nodes/)
 })
 
 const failing = (name: string) =>
-  apiTask({ service: name, slot: 1, node: 'm1', state: 'failed', error: 'oops', stateAgoMs: MINUTE })
+  apiTask({ service: name, slot: 1, node: 'm1', state: 'failed', error: 'oops', stateAgoMs: MINUTE_MS })
 
 test('problems that do not fit are named in the lower border', () => {
   const names = Array.from({ length: 9 }, (_, index) => `s${index}`)
@@ -190,7 +191,7 @@ test('a crash loop stays listed from its first failure on, and its age only grow
   const program = await startDashboard(t, 'crash-loop', SMALL)
   const ages: number[] = []
   for (let second = 0; second < 60; second += 1) {
-    await program.pass(SECOND)
+    await program.pass(SECOND_MS)
     const age = /▲ importer +(\d+) s/.exec(program.screen())?.[1]
     if (age !== undefined || ages.length > 0) ages.push(Number(age))
   }
@@ -207,8 +208,8 @@ test('a pending task has waited since its creation, although its reason has chan
     slot: 1,
     state: 'pending',
     error: 'no room',
-    createdAgoMs: 180 * MINUTE,
-    stateAgoMs: SECOND,
+    createdAgoMs: 180 * MINUTE_MS,
+    stateAgoMs: SECOND_MS,
   })
   const reading = { services: [apiService({ name: 'web', status: [0, 1] })], tasks: [task] }
   assertProblems(stateOf({ ...SMALL, reading }), [/^web 3 h no room$/])
@@ -258,10 +259,10 @@ test('tasks that start or stop normally are counted, and are no problem', () => 
     services: [apiService({ name: 'new', replicas: 2, status: [0, 2] }), apiService({ name: 'old', status: [2, 1] })],
     tasks: [
       ...[1, 2].map(slot =>
-        apiTask({ service: 'new', slot, node: 'm1', state: 'preparing', createdAgoMs: 5 * SECOND }),
+        apiTask({ service: 'new', slot, node: 'm1', state: 'preparing', createdAgoMs: 5 * SECOND_MS }),
       ),
       ...apiTasks('old', ['m1']),
-      apiTask({ service: 'old', slot: 2, node: 'm1', desired: 'remove', stateAgoMs: 5 * SECOND }),
+      apiTask({ service: 'old', slot: 2, node: 'm1', desired: 'remove', stateAgoMs: 5 * SECOND_MS }),
     ],
   }
   const [small, wide] = [SMALL, {}].map(size => frameOf(stateOf({ ...size, reading })))

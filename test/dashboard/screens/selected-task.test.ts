@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { findSelectedTask } from '../../../source/dashboard/screens/selection.ts'
 import type { View } from '../../../source/dashboard/state/screen.ts'
-import { apiService, apiTask, MINUTE, SECOND, serviceIdOf } from '../../helpers/builders/api.ts'
+import { apiService, apiTask, serviceIdOf } from '../../helpers/builders/api.ts'
 import { wellReading } from '../../helpers/builders/cluster.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 
@@ -13,9 +14,9 @@ const reading = {
   ...wellReading,
   services: [apiService({ name: 'api' })],
   tasks: [
-    slotTask('waits', { state: 'ready', desired: 'ready', createdAgoMs: SECOND }),
-    slotTask('failed', { state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1, createdAgoMs: MINUTE }),
-    slotTask('older', { state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1, createdAgoMs: 2 * MINUTE }),
+    slotTask('waits', { state: 'ready', desired: 'ready', createdAgoMs: SECOND_MS }),
+    slotTask('failed', { state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1, createdAgoMs: MINUTE_MS }),
+    slotTask('older', { state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1, createdAgoMs: 2 * MINUTE_MS }),
   ],
 }
 

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { withUi } from '../../../source/dashboard/state/change-state.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, SECOND } from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../../helpers/builders/api.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
 import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
@@ -34,7 +35,7 @@ const reading = {
       image: 'alpine:latest',
       state: 'failed',
       error: 'oops',
-      createdAgoMs: MINUTE,
+      createdAgoMs: MINUTE_MS,
       stateAgoMs: 0,
     }),
   ],
@@ -63,7 +64,7 @@ for (const [columns, rows] of SIZES) {
       const state = stateOf({ columns, rows, reading, view })
       const first = findColumns(state)
       assert.notDeepEqual(first, [])
-      for (const ageMs of [15 * SECOND, 70 * SECOND, 11 * MINUTE, 119 * MINUTE, 300 * HOUR]) {
+      for (const ageMs of [15 * SECOND_MS, 70 * SECOND_MS, 11 * MINUTE_MS, 119 * MINUTE_MS, 300 * HOUR_MS]) {
         const moved = findColumns({ ...state, now: state.now + ageMs }).filter(column => !first.includes(column))
         assert.deepEqual(moved, [], `${view.screen.kind} after ${ageMs} ms`)
       }
@@ -72,7 +73,7 @@ for (const [columns, rows] of SIZES) {
 
   test(`no name and no image of an ordinary swarm is cut, at ${columns}x${rows}`, async t => {
     const program = await startDashboard(t, 'quiet-day', { columns, rows })
-    await program.pass(4 * SECOND)
+    await program.pass(4 * SECOND_MS)
     for (const keys of ['1', '2', '3', 'enter']) {
       await program.press(keys)
       const cut = program

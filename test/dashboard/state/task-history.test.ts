@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { findObservedTasks } from '../../../source/dashboard/state/slot-tasks.ts'
 import {
   NO_TASK_HISTORY,
@@ -10,17 +11,7 @@ import {
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
-import {
-  apiInfo,
-  apiService,
-  apiTask,
-  HOUR,
-  MINUTE,
-  NOW,
-  SECOND,
-  serviceIdOf,
-  timeAgo,
-} from '../../helpers/builders/api.ts'
+import { apiInfo, apiService, apiTask, NOW, serviceIdOf, timeAgo } from '../../helpers/builders/api.ts'
 import { clusterOf, serviceNamed, wellReading } from '../../helpers/builders/cluster.ts'
 import { type App, appWith } from '../../helpers/dashboard/app.ts'
 import { seeded } from '../../helpers/properties.ts'
@@ -39,7 +30,7 @@ const inSlot = (id: string, fields: Partial<Parameters<typeof apiTask>[0]> = {})
   apiTask({ service: 'api', slot: 1, node: 'w1', id, ...fields })
 
 const failed = (id: string, agoMs: number) =>
-  inSlot(id, { state: 'failed', createdAgoMs: agoMs, stateAgoMs: agoMs - SECOND, exitCode: 1 })
+  inSlot(id, { state: 'failed', createdAgoMs: agoMs, stateAgoMs: agoMs - SECOND_MS, exitCode: 1 })
 
 /** The known tasks of a slot, as `id` or `id (gone)`. */
 function listKnownTasks(app: App, slot = '1', service = 'api'): readonly string[] {
@@ -52,7 +43,7 @@ function listKnownTasks(app: App, slot = '1', service = 'api'): readonly string[
 
 describe('the task history', () => {
   test('keeps the tasks that Swarm deletes, by slot, newest first', () => {
-    const all = Array.from({ length: 12 }, (_, index) => failed(`t${index + 10}`, (12 - index) * MINUTE))
+    const all = Array.from({ length: 12 }, (_, index) => failed(`t${index + 10}`, (12 - index) * MINUTE_MS))
     const app = appWith(withTasks(all.slice(0, 1)))
     for (let end = 2; end <= 12; end++) app.readNext(withTasks(all.slice(Math.max(0, end - 5), end)))
     const names = all.map(({ ID }, index) => (index < 7 ? `${ID} (gone)` : ID)).toReversed()
@@ -74,11 +65,11 @@ describe('the task history', () => {
   })
 
   test('dates a state by its first report', () => {
-    const runs = (stateAgoMs: number) => inSlot('t', { createdAgoMs: HOUR, stateAgoMs })
-    const app = appWith(withTasks([runs(30 * MINUTE)])).readNext(withTasks([runs(MINUTE)]))
-    app.readNext(withTasks([runs(SECOND)]))
-    assert.equal(app.state.swarm.reading?.cluster.snapshot.tasks[0]?.stateAt, NOW - 30 * MINUTE)
-    assert.equal(app.state.swarm.taskHistory.sightings.get(serviceIdOf('api'))?.get('t')?.at, NOW - 30 * MINUTE)
+    const runs = (stateAgoMs: number) => inSlot('t', { createdAgoMs: HOUR_MS, stateAgoMs })
+    const app = appWith(withTasks([runs(30 * MINUTE_MS)])).readNext(withTasks([runs(MINUTE_MS)]))
+    app.readNext(withTasks([runs(SECOND_MS)]))
+    assert.equal(app.state.swarm.reading?.cluster.snapshot.tasks[0]?.stateAt, NOW - 30 * MINUTE_MS)
+    assert.equal(app.state.swarm.taskHistory.sightings.get(serviceIdOf('api'))?.get('t')?.at, NOW - 30 * MINUTE_MS)
   })
 
   test('drops a deleted task that Swarm lists again', () => {
@@ -112,12 +103,12 @@ describe('the task history', () => {
   })
 
   test('drops the tasks of a service 15 minutes after its removal', () => {
-    const app = appWith(withTasks([inSlot('t')], HOUR))
+    const app = appWith(withTasks([inSlot('t')], HOUR_MS))
     const removed = { services: [] }
-    app.readNext(withTasks([], HOUR - SECOND, removed))
-    app.readNext(withTasks([], HOUR - 10 * MINUTE, removed))
+    app.readNext(withTasks([], HOUR_MS - SECOND_MS, removed))
+    app.readNext(withTasks([], HOUR_MS - 10 * MINUTE_MS, removed))
     assert.equal(app.state.swarm.taskHistory.services.has(serviceIdOf('api')), true)
-    app.readNext(withTasks([], HOUR - 20 * MINUTE, removed))
+    app.readNext(withTasks([], HOUR_MS - 20 * MINUTE_MS, removed))
     assert.equal(app.state.swarm.taskHistory.services.size, 0)
     assert.equal(app.state.swarm.taskHistory.taskCount, 0)
   })
@@ -125,8 +116,8 @@ describe('the task history', () => {
   test('uses nodes as the slots of a global service', () => {
     const agents = [apiService({ name: 'agent', mode: { Global: {} } })]
     const agent = (id: string, agoMs: number) => apiTask({ service: 'agent', node: 'w1', id, createdAgoMs: agoMs })
-    const app = appWith(withTasks([agent('a', MINUTE)], 0, { services: agents }))
-    app.readNext(withTasks([agent('b', SECOND)], 0, { services: agents }))
+    const app = appWith(withTasks([agent('a', MINUTE_MS)], 0, { services: agents }))
+    app.readNext(withTasks([agent('b', SECOND_MS)], 0, { services: agents }))
     assert.deepEqual(listKnownTasks(app, 'node-w1', 'agent'), ['b', 'a (gone)'])
   })
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import type { Reading, TrendSample } from '../../../source/dashboard/state/observations.ts'
 import {
@@ -9,7 +10,7 @@ import {
   mergeTrendSamples,
 } from '../../../source/dashboard/state/trends.ts'
 import type { SwarmEvent } from '../../../source/swarm/cluster/cluster.ts'
-import { apiTask, HOUR, NOW, SECOND } from '../../helpers/builders/api.ts'
+import { apiTask, NOW } from '../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 import type { StateChange } from '../../helpers/builders/state.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
@@ -31,7 +32,7 @@ function readingOf(fields: Partial<Reading> = {}): Reading {
   return { cluster: clusterOf(oneShort), receivedAt: NOW, roundTripMs: 20, clockOffsetMs: 0, host: 0, ...fields }
 }
 
-const before = trendSample({ at: NOW - SECOND, running: 3, desired: 3 })
+const before = trendSample({ at: NOW - SECOND_MS, running: 3, desired: 3 })
 
 const withTrends = (change: StateChange = {}) => stateOf({ change: { trends: [before], ...change } })
 
@@ -43,7 +44,7 @@ test('a reading adds a sample for the time since the previous one, with the fail
   ])
   assert.deepEqual(trends, [
     before,
-    { from: NOW - SECOND, at: NOW, running: 2, desired: 3, failures: 2, roundTripMs: 20 },
+    { from: NOW - SECOND_MS, at: NOW, running: 2, desired: 3, failures: 2, roundTripMs: 20 },
   ])
 })
 
@@ -56,7 +57,7 @@ test('the first sample after failed readings covers no time', () => {
   const state = withTrends()
   const polling = {
     ...state.swarm.polling,
-    link: { kind: 'no-leader', phase: 'election', since: NOW - 9 * SECOND } as const,
+    link: { kind: 'no-leader', phase: 'election', since: NOW - 9 * SECOND_MS } as const,
   }
   assert.equal(addReadingToTrends(withSwarm(state, { polling }), readingOf(), []).at(-1)?.from, NOW)
 })
@@ -64,10 +65,10 @@ test('the first sample after failed readings covers no time', () => {
 test('samples of another swarm, or with later times than the reading, are dropped', () => {
   const other = clusterOf({ ...oneShort, info: { Swarm: { Cluster: { ID: 'another' } } } as never })
   assert.equal(addReadingToTrends(withTrends(), readingOf({ cluster: other }), []).length, 1)
-  const later = trendSample({ at: NOW + HOUR })
+  const later = trendSample({ at: NOW + HOUR_MS })
   assert.deepEqual(
     addReadingToTrends(withTrends({ trends: [before, later] }), readingOf(), []).map(({ at }) => at),
-    [NOW - SECOND, NOW],
+    [NOW - SECOND_MS, NOW],
   )
 })
 
@@ -89,12 +90,12 @@ test('samples cover a day of readings each second, are limited, and are finer fo
   let samples: readonly TrendSample[] = []
   let most = 0
   for (let second = 0; second <= seconds; second += 1) {
-    const at = second * SECOND
-    const from = Math.max(0, at - SECOND)
+    const at = second * SECOND_MS
+    const from = Math.max(0, at - SECOND_MS)
     samples = appendTrendSample(samples, trendSample({ from, at, failures: second % 1000 === 0 ? 1 : 0 }))
     most = Math.max(most, samples.length)
   }
-  const now = seconds * SECOND
+  const now = seconds * SECOND_MS
   assert.ok(most <= MAX_TREND_SAMPLES, String(most))
   assert.equal(samples[0]?.from, 0)
   assert.equal(samples.at(-1)?.at, now)
@@ -105,7 +106,7 @@ test('samples cover a day of readings each second, are limited, and are finer fo
   for (const [index, sample] of samples.entries()) {
     assert.ok(index === 0 || sample.from === samples[index - 1]?.at, 'samples must not overlap or leave gaps')
     assert.ok(
-      sample.at - sample.from <= Math.max(SECOND, (now - sample.at) / 60),
+      sample.at - sample.from <= Math.max(SECOND_MS, (now - sample.at) / 60),
       'samples must be fine enough for their age',
     )
   }
@@ -114,13 +115,13 @@ test('samples cover a day of readings each second, are limited, and are finer fo
 test('merging samples does not close a gap', () => {
   let samples: readonly TrendSample[] = []
   for (let second = 0; second < 5000; second += 1) {
-    const at = second * SECOND + (second < 500 ? 0 : HOUR)
-    samples = appendTrendSample(samples, trendSample({ from: second === 500 ? at : at - SECOND, at }))
+    const at = second * SECOND_MS + (second < 500 ? 0 : HOUR_MS)
+    samples = appendTrendSample(samples, trendSample({ from: second === 500 ? at : at - SECOND_MS, at }))
   }
   const gaps = samples.filter((sample, index) => index > 0 && sample.from > (samples[index - 1]?.at ?? 0))
   assert.deepEqual(
     gaps.map(({ from }) => from),
-    [500 * SECOND + HOUR],
+    [500 * SECOND_MS + HOUR_MS],
   )
 })
 

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { stripVTControlCharacters } from 'node:util'
+import { SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { NOW, nodeIdOf, SECOND, serviceIdOf } from '../../helpers/builders/api.ts'
+import { NOW, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
 import { largeReading, troubledReading } from '../../helpers/builders/readings.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
@@ -16,7 +17,7 @@ test('the terminal shows the frame of the last state after each change', async (
     stateOf({ reading: null }),
     stateOf({ reading: troubledReading }),
     stateOf({ reading: troubledReading, view: { selection: { services: serviceIdOf('web') } } }),
-    stateOf({ reading: troubledReading, link: { kind: 'no-leader', phase: 'no-quorum', since: NOW - 9 * SECOND } }),
+    stateOf({ reading: troubledReading, link: { kind: 'no-leader', phase: 'no-quorum', since: NOW - 9 * SECOND_MS } }),
     stateOf({
       reading: troubledReading,
       view: { screen: { kind: 'node', ref: { kind: 'node', id: nodeIdOf('w2') } }, focus: 'tasks' },

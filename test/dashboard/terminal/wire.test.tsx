@@ -1,17 +1,8 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import {
-  apiInfo,
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  apiTasks,
-  MINUTE,
-  NOW,
-  SECOND,
-} from '../../helpers/builders/api.ts'
+import { apiInfo, apiManager, apiNode, apiService, apiTask, apiTasks, NOW } from '../../helpers/builders/api.ts'
 import { logLine } from '../../helpers/builders/log-lines.ts'
 import { App } from '../../helpers/dashboard/app.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
@@ -35,7 +26,7 @@ function reading(young: string | null = null, at = NOW): Partial<ApiReading> {
     services: SERVICES.map(name => apiService({ name, replicas: 5, status: [5, 5] })),
     tasks: SERVICES.flatMap(service =>
       service === young
-        ? NODES.map((node, index) => apiTask({ service, node, slot: index + 1, createdAgoMs: 5 * SECOND }))
+        ? NODES.map((node, index) => apiTask({ service, node, slot: index + 1, createdAgoMs: 5 * SECOND_MS }))
         : apiTasks(service, NODES),
     ),
   }
@@ -46,7 +37,7 @@ function readingWithFailures(count: number): Partial<ApiReading> {
   const { services = [], tasks = [], ...rest } = reading()
   const [name = ''] = SERVICES
   const failed = NODES.slice(0, count).map((node, index) =>
-    apiTask({ service: name, node, slot: index + 1, state: 'failed', stateAgoMs: 10 * MINUTE }),
+    apiTask({ service: name, node, slot: index + 1, state: 'failed', stateAgoMs: 10 * MINUTE_MS }),
   )
   return {
     ...rest,
@@ -78,7 +69,7 @@ for (const [what, keys, young] of [
       const { app, countBytes } = await open(t, keys, reading(young), size)
       let bytes = 0
       for (let second = 0; second < SECONDS; second += 1)
-        bytes += await countBytes(app.readNext(reading(young, app.now + SECOND)))
+        bytes += await countBytes(app.readNext(reading(young, app.now + SECOND_MS)))
       assert.ok(bytes / SECONDS <= limit, `${Math.round(bytes / SECONDS)} bytes a second`)
     })
   }
@@ -89,11 +80,11 @@ for (const size of SIZES) {
     const { app, countBytes } = await open(t, '', reading('service-001'), size)
     const readAfter = (ms: number) => app.pass(ms).answer(reading('service-001', app.now))
     // Ages are in minutes by then, and the next one begins after the seconds that are counted.
-    await countBytes(readAfter(10 * MINUTE))
+    await countBytes(readAfter(10 * MINUTE_MS))
     // The axis moves about every 30 seconds, at moments that depend on its width.
-    for (let second = 0; second < 35; second += 1) if ((await countBytes(readAfter(SECOND))) > 0) break
+    for (let second = 0; second < 35; second += 1) if ((await countBytes(readAfter(SECOND_MS))) > 0) break
     let bytes = 0
-    for (let second = 0; second < SECONDS; second += 1) bytes += await countBytes(readAfter(SECOND))
+    for (let second = 0; second < SECONDS; second += 1) bytes += await countBytes(readAfter(SECOND_MS))
     assert.equal(bytes, 0)
   })
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { assertNever } from '../../../source/basics/assert-never.ts'
+import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { loadScenario } from '../../../source/dashboard/runtime/load-scenario.ts'
 import type { Event } from '../../../source/dashboard/runtime/program.ts'
 import { liveStateOf } from '../../../source/dashboard/state/live-state.ts'
@@ -20,9 +21,8 @@ import { driveSwarm } from '../../helpers/simulated-swarm.ts'
 import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 const START = Date.UTC(2026, 0, 5, 12)
-const MINUTE_MS = 60_000
 const HOME = ['esc', 'esc', 'esc', 'end', '1', 'esc']
-const DAY = fileURLToPath(new URL('../../bench/day.yaml', import.meta.url))
+const DAY_SCENARIO = fileURLToPath(new URL('../../bench/day.yaml', import.meta.url))
 
 describe('with a monkey at the keys', () => {
   test('a day leaves every frame whole, and nothing in the state that grows on after its first half', async () => {
@@ -55,7 +55,7 @@ describe('with a monkey at the keys', () => {
 
   test('the number of listeners does not grow over hours', async t => {
     const countListeners = trackListeners()
-    const program = await startDashboard(t, DAY, {
+    const program = await startDashboard(t, DAY_SCENARIO, {
       seed: SEED,
       speed: 60,
       // An overview that measures keeps its connections to the nodes open.
@@ -86,7 +86,7 @@ describe('with a monkey at the keys', () => {
 const KEYS_OF_TIME = ['\\', '[', ']', '.']
 
 async function dayScenario(): Promise<Scenario> {
-  const loaded = await loadScenario(DAY)
+  const loaded = await loadScenario(DAY_SCENARIO)
   assert.ok(loaded.ok)
   return loaded.scenario
 }

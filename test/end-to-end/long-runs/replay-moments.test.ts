@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
+import { HOUR_MS } from '../../../source/basics/time-units.ts'
 import { createLineBuilder } from '../../../source/dashboard/features/history/recorder/line-builder.ts'
 import { observeStep } from '../../../source/dashboard/features/history/recorder/observe-step.ts'
 import { loadTimeline } from '../../../source/dashboard/features/history/replay/load-timeline.ts'
@@ -18,7 +19,6 @@ import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { MachineAction } from '../../../source/swarm/api/simulation.ts'
 import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import { readSnapshot, type Snapshot } from '../../../source/swarm/snapshot/snapshot.ts'
-import { HOUR } from '../../helpers/builders/api.ts'
 import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
 import { HAS_USUAL_CASES, listSeeds } from '../../helpers/properties.ts'
 import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
@@ -270,7 +270,7 @@ describe('every moment is as the dashboard had it', () => {
 
   test('of two runs with a night between them', async () => {
     const first = await live(7, { isReal: true, seconds: 60, from: EPOCH_MS })
-    const second = await live(7, { isReal: true, seconds: 60, from: EPOCH_MS + 8 * HOUR })
+    const second = await live(7, { isReal: true, seconds: 60, from: EPOCH_MS + 8 * HOUR_MS })
     const moments = await fromFile([...allLines(first), ...allLines(second)])
     isAsItWas(moments, inAnyOrder([...statesOf(first), ...statesOf(second)], 7))
     const [last] = statesOf(first).slice(-1)
@@ -326,7 +326,7 @@ const TO_HAPPEN = [
 test('a clock that is set back leaves every reading where it can be found', async () => {
   const steps = await live(9, { isReal: true, seconds: 120 })
   const cut = (statesOf(steps)[60] as State).now
-  const lines = allLines(steps).map(line => (line.at > cut ? { ...line, at: line.at - HOUR } : line))
+  const lines = allLines(steps).map(line => (line.at > cut ? { ...line, at: line.at - HOUR_MS } : line))
   const moments = createTimeline({ checkpointLines: 20 })
   for (const line of lines) moments.append(line)
   const read = new Set(lines.flatMap(line => ('reading' in line && line.reading !== null ? [line.at] : [])))

@@ -1,16 +1,8 @@
 import assert from 'node:assert/strict'
 import type { ServerResponse } from 'node:http'
 import { test } from 'node:test'
-import {
-  apiManager,
-  apiReading,
-  apiService,
-  apiTask,
-  MINUTE,
-  nodeIdOf,
-  SECOND,
-  timeAgo,
-} from '../../helpers/builders/api.ts'
+import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
+import { apiManager, apiReading, apiService, apiTask, nodeIdOf, timeAgo } from '../../helpers/builders/api.ts'
 import { logFrame } from '../../helpers/builders/log-frame.ts'
 import { swarmtop } from '../../helpers/built-program.ts'
 import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
@@ -75,7 +67,14 @@ test('names, labels, errors and log lines do not control the terminal on any scr
     ],
     tasks: [
       apiTask({ service: NAME, slot: 1, node: NAME, state: 'failed', desired: 'shutdown', error: NAME, exitCode: 137 }),
-      apiTask({ service: NAME, slot: 1, state: 'pending', error: NAME, createdAgoMs: MINUTE, stateAgoMs: SECOND }),
+      apiTask({
+        service: NAME,
+        slot: 1,
+        state: 'pending',
+        error: NAME,
+        createdAgoMs: MINUTE_MS,
+        stateAgoMs: SECOND_MS,
+      }),
     ],
   })
   const named = {
@@ -89,7 +88,7 @@ test('names, labels, errors and log lines do not control the terminal on any scr
   }
   const writeLog = (_request: unknown, response: ServerResponse) => {
     response.writeHead(200)
-    const time = timeAgo(SECOND)
+    const time = timeAgo(SECOND_MS)
     for (const text of [NAME, `\u001b[31mred\u001b[0m ${NAME}`]) {
       const origin = { nodeId: nodeIdOf('m1'), serviceId: NAME, taskId: NAME }
       response.write(insertInvalidBytes(logFrame({ text, time, origin })))

@@ -1,4 +1,4 @@
-import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
+import { HOUR_MS } from '../../../source/basics/time-units.ts'
 import type { ApiInfo, ApiReading, ApiVersion } from '../../../source/swarm/api/info.ts'
 import type { ApiNode, ApiResources } from '../../../source/swarm/api/node.ts'
 import type { ApiPort, ApiService, ApiServiceSpec } from '../../../source/swarm/api/service.ts'
@@ -6,10 +6,6 @@ import type { ApiMount, ApiTask, ApiTaskSpec } from '../../../source/swarm/api/t
 
 /** The time of all built readings, by the engine's clock. */
 export const NOW = Date.parse('2026-11-21T12:00:00Z')
-
-export const SECOND = SECOND_MS
-export const MINUTE = MINUTE_MS
-export const HOUR = HOUR_MS
 
 /** Formats the time `agoMs` milliseconds before `NOW` as in the API. */
 export const timeAgo = (agoMs: number) => new Date(NOW - agoMs).toISOString()
@@ -46,8 +42,8 @@ export function apiNode(fields: NodeFields): ApiNode {
   return {
     ID: fields.id ?? nodeIdOf(name),
     Version: { Index: fields.version ?? 10 },
-    CreatedAt: timeAgo(fields.createdAgoMs ?? 24 * HOUR),
-    UpdatedAt: timeAgo(fields.updatedAgoMs ?? HOUR),
+    CreatedAt: timeAgo(fields.createdAgoMs ?? 24 * HOUR_MS),
+    UpdatedAt: timeAgo(fields.updatedAgoMs ?? HOUR_MS),
     Spec: { Labels: fields.labels ?? {}, Role: role, Availability: fields.availability ?? 'active' },
     Description: {
       Hostname: name,
@@ -112,8 +108,8 @@ export function apiService(fields: ServiceFields): ApiService {
   return {
     ID: fields.id ?? serviceIdOf(name),
     Version: { Index: fields.version ?? 20 },
-    CreatedAt: timeAgo(12 * HOUR),
-    UpdatedAt: timeAgo(HOUR),
+    CreatedAt: timeAgo(12 * HOUR_MS),
+    UpdatedAt: timeAgo(HOUR_MS),
     Spec: serviceSpecOf(fields),
     ...(fields.previous === undefined ? {} : { PreviousSpec: serviceSpecOf({ name, ...fields.previous }) }),
     Endpoint: { Spec: {}, ...(fields.ports === undefined ? {} : { Ports: fields.ports }) },
@@ -201,7 +197,7 @@ type TaskFields = {
 
 /** By default a task that has been running for an hour. */
 export function apiTask(fields: TaskFields): ApiTask {
-  const { service, slot = 0, node, state = 'running', createdAgoMs = HOUR } = fields
+  const { service, slot = 0, node, state = 'running', createdAgoMs = HOUR_MS } = fields
   // An ended task with the exit code −1 had a container, and shows no code.
   const exitCode = fields.exitCode ?? (node !== undefined && HAS_RUN.has(state) ? -1 : undefined)
   const place = slot === 0 ? (node ?? '0') : slot

@@ -1,5 +1,6 @@
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, HOUR, MINUTE, SECOND, timeAgo } from './api.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, timeAgo } from './api.ts'
 
 /**
  * A swarm with many problems: m3 is down, one slot of api keeps failing, another one finds no node, and an update is
@@ -25,7 +26,7 @@ export const troubledReading: Partial<ApiReading> = {
       image: 'registry.example.com/shop/api:1.9@sha256:0123456789abcdef',
       replicas: 4,
       status: [3, 4],
-      update: { State: 'updating', StartedAt: timeAgo(5 * MINUTE) },
+      update: { State: 'updating', StartedAt: timeAgo(5 * MINUTE_MS) },
       ports: [
         { Protocol: 'tcp', TargetPort: 80, PublishedPort: 8080, PublishMode: 'ingress' },
         { Protocol: 'tcp', TargetPort: 81, PublishedPort: 8081, PublishMode: 'ingress' },
@@ -45,14 +46,14 @@ export const troubledReading: Partial<ApiReading> = {
       status: [0, 2],
       update: {
         State: 'paused',
-        StartedAt: timeAgo(4 * MINUTE),
+        StartedAt: timeAgo(4 * MINUTE_MS),
         Message: 'update paused due to failure or early termination of task 0abc',
       },
     }),
   ],
   tasks: [
-    apiTask({ service: 'api', slot: 1, node: 'm1', createdAgoMs: 2 * HOUR }),
-    apiTask({ service: 'api', slot: 2, node: 'w2', createdAgoMs: 3 * MINUTE, stateAgoMs: 170 * SECOND }),
+    apiTask({ service: 'api', slot: 1, node: 'm1', createdAgoMs: 2 * HOUR_MS }),
+    apiTask({ service: 'api', slot: 2, node: 'w2', createdAgoMs: 3 * MINUTE_MS, stateAgoMs: 170 * SECOND_MS }),
     apiTask({
       service: 'api',
       slot: 2,
@@ -60,26 +61,26 @@ export const troubledReading: Partial<ApiReading> = {
       state: 'failed',
       error: 'task: non-zero exit (137)',
       exitCode: 137,
-      createdAgoMs: 3 * HOUR,
-      stateAgoMs: 3 * MINUTE,
+      createdAgoMs: 3 * HOUR_MS,
+      stateAgoMs: 3 * MINUTE_MS,
     }),
     apiTask({
       service: 'api',
       slot: 3,
       state: 'pending',
       error: 'no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks)',
-      createdAgoMs: 40 * SECOND,
+      createdAgoMs: 40 * SECOND_MS,
     }),
-    apiTask({ service: 'api', slot: 3, node: 'm3', desired: 'shutdown', createdAgoMs: 5 * HOUR }),
-    apiTask({ service: 'api', slot: 4, node: 'm2', createdAgoMs: 90 * SECOND, stateAgoMs: 61 * SECOND }),
+    apiTask({ service: 'api', slot: 3, node: 'm3', desired: 'shutdown', createdAgoMs: 5 * HOUR_MS }),
+    apiTask({ service: 'api', slot: 4, node: 'm2', createdAgoMs: 90 * SECOND_MS, stateAgoMs: 61 * SECOND_MS }),
     ...['m1', 'm2', 'm3', 'w2'].map(node => apiTask({ service: 'agent', node })),
     apiTask({
       service: 'web',
       slot: 1,
       node: 'w2',
       state: 'preparing',
-      createdAgoMs: 70 * SECOND,
-      stateAgoMs: 65 * SECOND,
+      createdAgoMs: 70 * SECOND_MS,
+      stateAgoMs: 65 * SECOND_MS,
     }),
     ...[1, 2, 3].map(times =>
       apiTask({
@@ -88,8 +89,8 @@ export const troubledReading: Partial<ApiReading> = {
         node: 'w2',
         state: 'rejected',
         error: 'No such image: web:1',
-        createdAgoMs: times * MINUTE,
-        stateAgoMs: times * MINUTE - 10 * SECOND,
+        createdAgoMs: times * MINUTE_MS,
+        stateAgoMs: times * MINUTE_MS - 10 * SECOND_MS,
       }),
     ),
   ],
@@ -120,8 +121,8 @@ export const strangeReading: Partial<ApiReading> = {
       state: 'failed',
       error: 'bad \u001b]0;title\u0007 \u009b2J \u2028 出错了',
       exitCode: 1,
-      createdAgoMs: MINUTE,
-      stateAgoMs: 50 * SECOND,
+      createdAgoMs: MINUTE_MS,
+      stateAgoMs: 50 * SECOND_MS,
     }),
   ],
 }

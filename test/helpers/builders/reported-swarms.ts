@@ -1,19 +1,7 @@
-import { DAY_MS } from '../../../source/basics/time-units.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { refusal } from '../servers/fake-engine.ts'
-import {
-  apiInfo,
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  apiTasks,
-  HOUR,
-  MINUTE,
-  nodeIdOf,
-  SECOND,
-  timeAgo,
-} from './api.ts'
+import { apiInfo, apiManager, apiNode, apiService, apiTask, apiTasks, nodeIdOf, timeAgo } from './api.ts'
 import { NO_ANSWER, type ReportedSwarm } from './reported-swarm.ts'
 
 const leader = apiManager('m1', { isLeader: true })
@@ -61,7 +49,7 @@ export const REPORTED_SWARMS = {
             state: 'pending',
             message: 'pending task scheduling',
             error: 'no suitable node (2 nodes not available for new tasks)',
-            createdAgoMs: 2 * HOUR,
+            createdAgoMs: 2 * HOUR_MS,
           }),
         ),
       ],
@@ -91,10 +79,10 @@ export const REPORTED_SWARMS = {
         apiService({ name: 'agent', mode: { Global: {} }, status: [1, 2] }),
       ],
       tasks: [
-        apiTask({ service: 'tiny_echo', slot: 1, state: 'new', message: 'created', createdAgoMs: 2 * HOUR }),
-        apiTask({ service: 'queue', slot: 1, node: 'w1', state: 'preparing', createdAgoMs: 39 * MINUTE }),
-        apiTask({ service: 'agent', node: 'w1', state: 'assigned', createdAgoMs: 3 * HOUR }),
-        apiTask({ service: 'agent', node: 'm1', createdAgoMs: 3 * HOUR }),
+        apiTask({ service: 'tiny_echo', slot: 1, state: 'new', message: 'created', createdAgoMs: 2 * HOUR_MS }),
+        apiTask({ service: 'queue', slot: 1, node: 'w1', state: 'preparing', createdAgoMs: 39 * MINUTE_MS }),
+        apiTask({ service: 'agent', node: 'w1', state: 'assigned', createdAgoMs: 3 * HOUR_MS }),
+        apiTask({ service: 'agent', node: 'm1', createdAgoMs: 3 * HOUR_MS }),
       ],
     },
     replies: {
@@ -194,11 +182,11 @@ export const REPORTED_SWARMS = {
           state: 'pending',
           desired: 'remove',
           error: 'no suitable node (scheduling constraints not satisfied on 2 nodes)',
-          createdAgoMs: 32 * MINUTE,
+          createdAgoMs: 32 * MINUTE_MS,
         }),
         apiTask({ service: 'tidy', slot: 1, node: 'w1', state: 'complete', desired: 'complete', jobIteration: 0 }),
         apiTask({ service: 'scan', node: 'w1', state: 'complete', desired: 'complete', jobIteration: 2 }),
-        apiTask({ service: 'scan', node: 'm1', desired: 'complete', jobIteration: 2, createdAgoMs: 4 * MINUTE }),
+        apiTask({ service: 'scan', node: 'm1', desired: 'complete', jobIteration: 2, createdAgoMs: 4 * MINUTE_MS }),
       ],
     },
   },
@@ -239,12 +227,12 @@ export const REPORTED_SWARMS = {
             state: 'rejected',
             message: 'preparing',
             error: 'No such image: reg.lan:5000/auth:7',
-            createdAgoMs: seconds * SECOND,
-            stateAgoMs: (seconds - 5) * SECOND,
+            createdAgoMs: seconds * SECOND_MS,
+            stateAgoMs: (seconds - 5) * SECOND_MS,
           }),
         ),
-        apiTask({ service: 'skew', slot: 1, node: 'w1', createdAgoMs: MINUTE, stateAgoMs: -4 * HOUR }),
-        apiTask({ service: 'epoch', slot: 1, node: 'w1', createdAgoMs: MINUTE, stateAgoMs: 20_000 * DAY_MS }),
+        apiTask({ service: 'skew', slot: 1, node: 'w1', createdAgoMs: MINUTE_MS, stateAgoMs: -4 * HOUR_MS }),
+        apiTask({ service: 'epoch', slot: 1, node: 'w1', createdAgoMs: MINUTE_MS, stateAgoMs: 20_000 * DAY_MS }),
       ],
     },
   },
@@ -289,8 +277,8 @@ export const REPORTED_SWARMS = {
       nodes: [leader, apiNode({ name: 'dead', state: 'down', message: 'heartbeat failure' })],
       services: [apiService({ name: 'agent', mode: { Global: {} }, status: [2, 1] })],
       tasks: [
-        apiTask({ service: 'agent', node: 'm1', createdAgoMs: 3 * HOUR }),
-        apiTask({ service: 'agent', node: 'dead', desired: 'shutdown', createdAgoMs: 3 * HOUR }),
+        apiTask({ service: 'agent', node: 'm1', createdAgoMs: 3 * HOUR_MS }),
+        apiTask({ service: 'agent', node: 'dead', desired: 'shutdown', createdAgoMs: 3 * HOUR_MS }),
       ],
     },
   },
@@ -340,7 +328,7 @@ export const REPORTED_SWARMS = {
             state: 'rejected',
             message: 'preparing',
             error: 'cannot create a swarm scoped network when swarm is not active',
-            createdAgoMs: seconds * SECOND,
+            createdAgoMs: seconds * SECOND_MS,
           }),
         ),
       ],
@@ -407,7 +395,7 @@ export const REPORTED_SWARMS = {
         },
       ],
       tasks: [
-        apiTask({ service: 'shop', slot: 1, node: 'w1', image: 'shop:2', createdAgoMs: 3 * DAY_MS - MINUTE }),
+        apiTask({ service: 'shop', slot: 1, node: 'w1', image: 'shop:2', createdAgoMs: 3 * DAY_MS - MINUTE_MS }),
         ...[2, 3, 4].map(slot =>
           apiTask({ service: 'shop', slot, node: 'w1', image: 'shop:1', createdAgoMs: 20 * DAY_MS }),
         ),
@@ -420,17 +408,17 @@ export const REPORTED_SWARMS = {
     reading: {
       nodes: [
         leader,
-        apiNode({ name: 'w1', state: 'down', message: 'heartbeat failure', updatedAgoMs: HOUR }),
-        apiNode({ name: 'w2', state: 'unknown', updatedAgoMs: 5 * MINUTE }),
-        apiNode({ name: 'w3', state: 'disconnected', updatedAgoMs: 5 * MINUTE }),
+        apiNode({ name: 'w1', state: 'down', message: 'heartbeat failure', updatedAgoMs: HOUR_MS }),
+        apiNode({ name: 'w2', state: 'unknown', updatedAgoMs: 5 * MINUTE_MS }),
+        apiNode({ name: 'w3', state: 'disconnected', updatedAgoMs: 5 * MINUTE_MS }),
       ],
       services: [apiService({ name: 'agent', mode: { Global: {} }, status: [5, 3] })],
       tasks: [
-        apiTask({ service: 'agent', node: 'm1', createdAgoMs: 3 * HOUR }),
-        apiTask({ service: 'agent', node: 'w1', createdAgoMs: 3 * HOUR, desired: 'shutdown' }),
-        apiTask({ service: 'agent', node: 'w2', createdAgoMs: 3 * HOUR }),
-        apiTask({ service: 'agent', node: 'w3', createdAgoMs: 3 * HOUR }),
-        apiTask({ service: 'agent', node: 'removed', createdAgoMs: 3 * HOUR, desired: 'shutdown' }),
+        apiTask({ service: 'agent', node: 'm1', createdAgoMs: 3 * HOUR_MS }),
+        apiTask({ service: 'agent', node: 'w1', createdAgoMs: 3 * HOUR_MS, desired: 'shutdown' }),
+        apiTask({ service: 'agent', node: 'w2', createdAgoMs: 3 * HOUR_MS }),
+        apiTask({ service: 'agent', node: 'w3', createdAgoMs: 3 * HOUR_MS }),
+        apiTask({ service: 'agent', node: 'removed', createdAgoMs: 3 * HOUR_MS, desired: 'shutdown' }),
       ],
     },
   },

@@ -1,3 +1,4 @@
+import { SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ConnectionStatus } from '../../../source/recording/entry.ts'
 import type {
   HeaderLine,
@@ -8,7 +9,7 @@ import type {
 } from '../../../source/recording/line.ts'
 import { diffJson } from '../../../source/recording/patch.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import { apiInfo, apiReading, NOW, SECOND } from './api.ts'
+import { apiInfo, apiReading, NOW } from './api.ts'
 import { headerLine } from './recording.ts'
 import { recordedState } from './recording-lines.ts'
 
@@ -32,12 +33,12 @@ export function recordingOf(): RecordingBuilder {
   return {
     lines,
     begin: (seconds, header = {}) => {
-      const at = NOW + seconds * SECOND
+      const at = NOW + seconds * SECOND_MS
       lines.push(headerLine({ at, begunAt: at, source: { kind: 'engine', name: 'prod-eu' }, ...header }))
       isOpen = true
     },
     read: (seconds, changed = {}, facts = {}) => {
-      const at = NOW + seconds * SECOND
+      const at = NOW + seconds * SECOND_MS
       fields = { info: apiInfo({ SystemTime: new Date(at).toISOString() }), ...fields, ...changed }
       const next = recordedState(
         apiReading({ ...fields, info: { ...fields.info, SystemTime: new Date(at).toISOString() } }),
@@ -49,8 +50,8 @@ export function recordingOf(): RecordingBuilder {
       isOpen = false
       state = next
     },
-    link: (seconds, link) => lines.push({ kind: 'link', at: NOW + seconds * SECOND, link, host: READING.host }),
-    tell: (seconds, ...entries) => lines.push({ kind: 'told', at: NOW + seconds * SECOND, entries }),
+    link: (seconds, link) => lines.push({ kind: 'link', at: NOW + seconds * SECOND_MS, link, host: READING.host }),
+    tell: (seconds, ...entries) => lines.push({ kind: 'told', at: NOW + seconds * SECOND_MS, entries }),
   }
 }
 

@@ -1,15 +1,16 @@
+import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { JournalEntry, TrendSample } from '../../../source/dashboard/state/observations.ts'
 import { sampleUsage } from '../../../source/dashboard/state/usage-sample.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { SwarmEvent } from '../../../source/swarm/cluster/cluster.ts'
-import { apiManager, apiNode, apiService, apiTasks, MINUTE, NOW, nodeIdOf, SECOND } from './api.ts'
+import { apiManager, apiNode, apiService, apiTasks, NOW, nodeIdOf } from './api.ts'
 import { clusterOf } from './cluster.ts'
 
 /** By default a sample from now, with 48 of 48 tasks running. */
 export function trendSample(fields: Partial<TrendSample> & { readonly agoMs?: number } = {}): TrendSample {
   const { agoMs = 0, ...rest } = fields
   const at = fields.at ?? NOW - agoMs
-  return { from: at - SECOND, at, running: 48, desired: 48, failures: 0, roundTripMs: 12, ...rest }
+  return { from: at - SECOND_MS, at, running: 48, desired: 48, failures: 0, roundTripMs: 12, ...rest }
 }
 
 /**
@@ -19,10 +20,10 @@ export function trendSample(fields: Partial<TrendSample> & { readonly agoMs?: nu
 export const eventfulTrends: readonly TrendSample[] = Array.from({ length: 181 }, (_, index) => index)
   .filter(index => index <= 100 || index >= 112)
   .map(index => {
-    const at = NOW - (180 - index) * 5 * SECOND
+    const at = NOW - (180 - index) * 5 * SECOND_MS
     const back = Math.max(0, Math.floor((index - 60) / 4))
     return {
-      from: index === 0 || index === 112 ? at : at - 5 * SECOND,
+      from: index === 0 || index === 112 ? at : at - 5 * SECOND_MS,
       at,
       running: index >= 60 && index < 92 ? 40 + back : 48,
       desired: index < 140 ? 48 : 50,
@@ -42,7 +43,7 @@ export function measure(reading: Partial<ApiReading>, nodeCount = 48) {
     const reports = measured.map(({ node, tasks }) => {
       const used = tasks.map(({ id, serviceId }) => {
         const size = sizeOf(serviceId)
-        const wave = Math.sin((at - NOW) / (2 * MINUTE) + size)
+        const wave = Math.sin((at - NOW) / (2 * MINUTE_MS) + size)
         return [id, { nanoCpus: size * 1e8 * (1 + wave / 2), memoryBytes: size * 2 ** 27 * (1 + wave / 8) }]
       })
       return [node.id, [{ at, value: { capacity: node.capacity, tasks: Object.fromEntries(used) } }]] as const
@@ -54,9 +55,9 @@ export function measure(reading: Partial<ApiReading>, nodeCount = 48) {
   })
   const update = { kind: 'update-changed', service: services[0]?.service.name ?? '', from: null, message: '' } as const
   const journal = journalOf([
-    { ...update, at: NOW - 14 * MINUTE, to: 'updating' },
-    { kind: 'leader-changed', at: NOW - 5.6 * MINUTE, from: 'm2', to: 'm1' },
-    { ...update, at: NOW - MINUTE, to: 'rollback_started' },
+    { ...update, at: NOW - 14 * MINUTE_MS, to: 'updating' },
+    { kind: 'leader-changed', at: NOW - 5.6 * MINUTE_MS, from: 'm2', to: 'm1' },
+    { ...update, at: NOW - MINUTE_MS, to: 'rollback_started' },
   ])
   return { reading, change: { trends, journal } }
 }
@@ -64,10 +65,10 @@ export function measure(reading: Partial<ApiReading>, nodeCount = 48) {
 /** A reading each second, in which m1 uses each of these shares of its CPU for 30 s, and always a tenth of its memory. */
 export const trendsWithCpu = (shares: readonly number[]): readonly TrendSample[] =>
   shares.flatMap((share, index) => {
-    const takenAt = NOW - (shares.length - index) * 30 * SECOND
+    const takenAt = NOW - (shares.length - index) * 30 * SECOND_MS
     const nodes = { ids: [nodeIdOf('m1')], nanoCpus: [share], memoryBytes: [0.1] }
     const usage = { takenAt, nodes, services: { ids: [], nanoCpus: [], memoryBytes: [] } }
-    return Array.from({ length: 30 }, (_, second) => trendSample({ at: takenAt + (second + 1) * SECOND, usage }))
+    return Array.from({ length: 30 }, (_, second) => trendSample({ at: takenAt + (second + 1) * SECOND_MS, usage }))
   })
 
 export const journalOf = (events: readonly SwarmEvent[]): readonly JournalEntry[] =>

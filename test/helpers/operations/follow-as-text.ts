@@ -1,7 +1,7 @@
+import { SECOND_MS } from '../../../source/basics/time-units.ts'
 import { followOperation, type Operation } from '../../../source/operations/operation.ts'
 import { formatProgress, type Progress } from '../../../source/operations/progress/progress.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import { SECOND } from '../builders/api.ts'
 import { clusterOf } from '../builders/cluster.ts'
 
 type ProgressAsText =
@@ -23,7 +23,7 @@ export function followAsText(
     readonly previous?: ProgressAsText
   } = {},
 ): ProgressAsText {
-  const { before = {}, version = 0, forceUpdate = null, elapsedMs = 3 * SECOND, previous } = more
+  const { before = {}, version = 0, forceUpdate = null, elapsedMs = 3 * SECOND_MS, previous } = more
   const progress = followOperation(operation, {
     before: clusterOf({ ...(after.nodes && { nodes: after.nodes }), ...before }),
     after: clusterOf(after),

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { drawTimeLine, type TimeLineMoment } from '../../../source/dashboard/components/slots/time-line.ts'
 import { createScale } from '../../../source/dashboard/components/slots/time-scale.ts'
 import { findObservedTasks, findSlotLives } from '../../../source/dashboard/state/slot-tasks.ts'
@@ -7,7 +8,7 @@ import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { ServiceKind } from '../../../source/swarm/cluster/service-kind.ts'
 import type { ObservedTask, TaskLife } from '../../../source/swarm/life/task-life.ts'
-import { apiService, MINUTE, NOW } from '../builders/api.ts'
+import { apiService, NOW } from '../builders/api.ts'
 import { clusterOf, serviceNamed, wellReading } from '../builders/cluster.ts'
 import { stateOf } from '../builders/state.ts'
 
@@ -30,7 +31,7 @@ export function findApiLives(state: State, slot = '1'): readonly TaskLife[] {
 export const drawMoments = (
   lives: readonly TaskLife[],
   kind: ServiceKind = 'job',
-  scale = createScale(15, NOW, 15 * MINUTE),
+  scale = createScale(15, NOW, 15 * MINUTE_MS),
 ): string =>
   drawTimeLine(lives, scale, kind)
     .map(({ moment }) => SIGNS[moment])

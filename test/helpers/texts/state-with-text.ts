@@ -1,3 +1,4 @@
+import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { defaultDocumentOptions } from '../../../source/dashboard/screens/inspect/document.ts'
 import { addLogWriters, appendLogLines, type OpenLog } from '../../../source/dashboard/state/log.ts'
 import { resourceKey } from '../../../source/dashboard/state/resource.ts'
@@ -5,17 +6,7 @@ import type { ScreenRef } from '../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ResourceRef } from '../../../source/swarm/api/references.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  MINUTE,
-  NOW,
-  nodeIdOf,
-  SECOND,
-  serviceIdOf,
-} from '../builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, NOW, nodeIdOf, serviceIdOf } from '../builders/api.ts'
 import { logLine } from '../builders/log-lines.ts'
 import { stateOf } from '../builders/state.ts'
 
@@ -89,7 +80,14 @@ export function readingWithText(text: string): Partial<ApiReading> {
     ],
     tasks: [
       apiTask({ service: 'api', slot: 1, node: 'w1', state: 'failed', desired: 'shutdown', error: text }),
-      apiTask({ service: 'api', slot: 1, state: 'pending', error: text, createdAgoMs: MINUTE, stateAgoMs: SECOND }),
+      apiTask({
+        service: 'api',
+        slot: 1,
+        state: 'pending',
+        error: text,
+        createdAgoMs: MINUTE_MS,
+        stateAgoMs: SECOND_MS,
+      }),
       apiTask({ service: 'web', slot: 1, node: 'm1', message: text }),
     ],
   }

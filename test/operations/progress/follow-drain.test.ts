@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, SECOND } from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/builders/api.ts'
 import { onNode } from '../../helpers/builders/operation.ts'
 import { followAsText } from '../../helpers/operations/follow-as-text.ts'
 
@@ -28,7 +29,7 @@ const staying = apiTask({ service: 'api', slot: 3, node: 'w2' })
 const oldTask = (slot: number, state: string): ApiTask =>
   apiTask({ service: 'api', slot, node: 'w1', state, desired: 'shutdown' })
 const newTask = (slot: number, fields: Partial<Parameters<typeof apiTask>[0]>): ApiTask =>
-  apiTask({ service: 'api', slot, createdAgoMs: 3 * SECOND, ...fields })
+  apiTask({ service: 'api', slot, createdAgoMs: 3 * SECOND_MS, ...fields })
 
 describe('a drain waits', () => {
   test('until the old tasks have stopped', () => {

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND, timeAgo } from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, timeAgo } from '../../helpers/builders/api.ts'
 import { forceUpdate } from '../../helpers/builders/operation.ts'
 import { followAsText } from '../../helpers/operations/follow-as-text.ts'
 
@@ -19,7 +20,7 @@ const follow = (State: string | null, tasks: readonly ApiTask[], fields: Service
 
 const oldTask = (slot: number, fields: TaskFields = {}) => apiTask({ service: 'api', slot, node: 'w1', ...fields })
 const newTask = (slot: number, fields: TaskFields = {}) =>
-  oldTask(slot, { forceUpdate: 1, createdAgoMs: 2 * SECOND, ...fields })
+  oldTask(slot, { forceUpdate: 1, createdAgoMs: 2 * SECOND_MS, ...fields })
 
 describe('a running update', () => {
   const steps: readonly (readonly [state: string | null, tasks: readonly ApiTask[], text: string, done: number])[] = [
@@ -103,7 +104,7 @@ describe('a completed update with a failed task', () => {
       id: 'bad',
       state: 'failed',
       error: 'oops',
-      createdAgoMs: 20 * SECOND,
+      createdAgoMs: 20 * SECOND_MS,
       stateAgoMs: failedAgoMs,
     })
     const retry = newTask(2, { state: 'ready', createdAgoMs: 0 })
@@ -112,15 +113,18 @@ describe('a completed update with a failed task', () => {
   }
 
   test('waits for the next task if the failed one belongs to the update', () => {
-    assert.equal(followRetry(10 * SECOND, 15 * SECOND).kind, 'running')
+    assert.equal(followRetry(10 * SECOND_MS, 15 * SECOND_MS).kind, 'running')
   })
 
   test('has failed if the task failed after the update', () => {
-    assert.match(followRetry(10 * SECOND, 5 * SECOND).text, /^the update is completed, but api\.2 failed once: oops/)
+    assert.match(
+      followRetry(10 * SECOND_MS, 5 * SECOND_MS).text,
+      /^the update is completed, but api\.2 failed once: oops/,
+    )
   })
 
   test('has not failed in the first seconds, since the clock of a node can be ahead of the managers', () => {
-    assert.equal(followRetry(SECOND, -SECOND).kind, 'running')
+    assert.equal(followRetry(SECOND_MS, -SECOND_MS).kind, 'running')
   })
 })
 

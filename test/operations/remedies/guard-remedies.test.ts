@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
+import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { formatStatus } from '../../../source/cli/format-status.ts'
 import { textOfFact } from '../../../source/dashboard/components/facts/fact.ts'
 import { slotFacts } from '../../../source/dashboard/screens/slot/why.ts'
@@ -13,8 +14,6 @@ import {
   apiService,
   apiTask,
   apiTasks,
-  HOUR,
-  MINUTE,
   serviceIdOf,
   timeAgo,
 } from '../../helpers/builders/api.ts'
@@ -45,9 +44,9 @@ describe('an update that a mistyped image has paused', () => {
   function mistype() {
     const swarm = simulatedSwarm({ images: { 'wbe:2': { isMissing: true } } })
     swarm.create(serviceSpec('web', { replicas: 2, image: 'web:1' }))
-    swarm.pass(MINUTE)
+    swarm.pass(MINUTE_MS)
     swarm.changeService('web', withContainer({ Image: 'wbe:2' }))
-    swarm.pass(MINUTE)
+    swarm.pass(MINUTE_MS)
     return swarm
   }
 
@@ -60,7 +59,7 @@ describe('an update that a mistyped image has paused', () => {
     const page = explainSlot(reading, service.id, slots.find(({ isRunning }) => !isRunning).key)
     assert.equal(/docker .*/.exec(page)[0], 'docker service rollback web')
     applyCommand(swarm, 'docker service rollback web')
-    swarm.pass(MINUTE)
+    swarm.pass(MINUTE_MS)
     assert.equal(serviceNamed(clusterOf(readingOf(swarm)), 'web').running, 2)
   })
 
@@ -75,7 +74,7 @@ describe('an update that a mistyped image has paused', () => {
   test('is not advised a rollback once the previous spec is the mistyped one too', () => {
     const swarm = mistype()
     swarm.changeService('web', spec => spec)
-    swarm.pass(MINUTE)
+    swarm.pass(MINUTE_MS)
     assert.doesNotMatch(printStatus(readingOf(swarm)), /service rollback/)
   })
 })
@@ -104,19 +103,19 @@ describe('a paused update whose new tasks run', () => {
       apiTask({ service: 'web', slot: 1, node: 'm1', createdAgoMs: runningMs }),
       ...(oldTasks === 0
         ? []
-        : [apiTask({ service: 'web', slot: 2, node: 'm1', image: 'web:0', createdAgoMs: 999 * HOUR })]),
+        : [apiTask({ service: 'web', slot: 2, node: 'm1', image: 'web:0', createdAgoMs: 999 * HOUR_MS })]),
     ],
   })
   const [RESUME, ROLLBACK] = ['docker service update web', 'docker service rollback web']
 
   test('is resumed if all slots have run them for days', () => {
-    const { commands, helps } = adviceFor('update-paused', readingAfter(144 * HOUR))
+    const { commands, helps } = adviceFor('update-paused', readingAfter(144 * HOUR_MS))
     assert.deepEqual([commands, helps], [[RESUME], ['Resume it: this only ends the pause']])
   })
 
   test('is resumed first if some slots have run them for five minutes, and rolled back first before that', () => {
-    assert.deepEqual(adviceFor('update-paused', readingAfter(5 * MINUTE, 1)).commands, [RESUME, ROLLBACK])
-    assert.deepEqual(adviceFor('update-paused', readingAfter(4 * MINUTE, 1)).commands, [ROLLBACK, RESUME])
+    assert.deepEqual(adviceFor('update-paused', readingAfter(5 * MINUTE_MS, 1)).commands, [RESUME, ROLLBACK])
+    assert.deepEqual(adviceFor('update-paused', readingAfter(4 * MINUTE_MS, 1)).commands, [ROLLBACK, RESUME])
   })
 })
 
@@ -199,8 +198,11 @@ describe('a service that is tied to the old entry of a node', () => {
   const readingWith = (constraint: string) => ({
     nodes: [
       apiManager('m1', { isLeader: true }),
-      { ...apiNode({ name: 'w1', id: 'old', state: 'down', labels: { disk: 'ssd' } }), CreatedAt: timeAgo(999 * HOUR) },
-      { ...apiNode({ name: 'w1', id: 'new' }), CreatedAt: timeAgo(HOUR) },
+      {
+        ...apiNode({ name: 'w1', id: 'old', state: 'down', labels: { disk: 'ssd' } }),
+        CreatedAt: timeAgo(999 * HOUR_MS),
+      },
+      { ...apiNode({ name: 'w1', id: 'new' }), CreatedAt: timeAgo(HOUR_MS) },
     ],
     services: [apiService({ name: 'wiki', constraints: [constraint], mounts: [volume('data')] })],
     tasks: [apiTask({ service: 'wiki', slot: 1, state: 'pending', error: 'no suitable node' })],
@@ -229,7 +231,7 @@ test('a pending task that Swarm has dropped starts after the advised force updat
   swarm.create(serviceSpec('db', { constraints: ['node.hostname==node5'] }))
   const step = (change: () => unknown) => {
     change()
-    swarm.pass(MINUTE)
+    swarm.pass(MINUTE_MS)
     return explainSlot(readingOf(swarm), swarm.services()[0].ID)
   }
   assert.match(
@@ -256,7 +258,7 @@ test('a lower reservation leaves a quarter of a manager free, and a tenth of a w
   const reserveOn = (constraint: string) => {
     const swarm = simulatedSwarm({ managers: 1, workers: 1, memoryBytes: 1000 * 2 ** 20 })
     swarm.create(serviceSpec('big', { memoryBytes: 2 ** 31, constraints: [constraint] }))
-    swarm.pass(MINUTE)
+    swarm.pass(MINUTE_MS)
     return adviceFor('pending', readingOf(swarm)).commands.find(changesSwarm)
   }
   assert.deepEqual(['node.role==manager', 'node.role==worker', 'node.platform.os==linux'].map(reserveOn), [

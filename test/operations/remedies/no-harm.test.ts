@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
+import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
 import { diagnoseWithMaintenance } from '../../../source/operations/remedies/judge-cluster.ts'
 import { formatRemedy } from '../../../source/operations/remedies/remedy.ts'
@@ -13,7 +14,6 @@ import { readingOf } from '../../helpers/planning-builders.ts'
 import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import { driveSwarm, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
-const MINUTE = 60_000
 const GB = 1e9
 
 const exits = (code: number, afterMs: number) => ({ exit: { chance: 1, afterMs: [afterMs, afterMs], code } })
@@ -91,10 +91,10 @@ const hasQuorum = (swarm: SimulatedSwarm) => swarm.begin('GET', '/nodes')()?.sta
 function breakSwarm({ seed, managers, services, faults }): SimulatedSwarm | null {
   const swarm = simulatedSwarm({ seed, managers, workers: 6 - managers, images: IMAGES })
   for (const name of services) swarm.create(serviceSpec(name, { image: 'app:1', ...SERVICES[name] }))
-  swarm.pass(20 * MINUTE)
+  swarm.pass(20 * MINUTE_MS)
   for (const { kind, node, service } of faults) {
     FAULTS[kind](swarm, { node, service: services[service] })
-    swarm.pass(2 * MINUTE)
+    swarm.pass(2 * MINUTE_MS)
     if (!hasQuorum(swarm)) return null
   }
   return swarm
@@ -113,7 +113,7 @@ function listFirstChanges(swarm: SimulatedSwarm) {
 function continueCopy(original: SimulatedSwarm, command?: string) {
   const swarm = driveSwarm(createSimulator(structuredClone(original.simulator.world)))
   if (command !== undefined) applyCommand(swarm, command)
-  swarm.pass(5 * MINUTE)
+  swarm.pass(5 * MINUTE_MS)
   const asked = ['node1', 'node2', 'node3', 'node4'].find(
     name =>
       swarm.simulator.world.machines[name].power === 'on' &&
@@ -122,7 +122,7 @@ function continueCopy(original: SimulatedSwarm, command?: string) {
   if (asked === undefined) return null
   const { services, snapshot } = clusterOf(readingOf(driveSwarm(swarm.simulator, asked)))
   const isSteady = ({ state, desired, stateAt }) =>
-    state === 'running' && desired === 'running' && snapshot.takenAt - stateAt > MINUTE
+    state === 'running' && desired === 'running' && snapshot.takenAt - stateAt > MINUTE_MS
   return services.map(({ service, slots, desired }) => {
     const steady = slots.filter(({ isRunning, tasks }) => isRunning && tasks.some(isSteady)).length
     const hasGoodSpec = Object.values(service.specs).some(spec => spec && !spec.TaskTemplate.ContainerSpec.Env)

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { HOUR_MS } from '../../../source/basics/time-units.ts'
 import { askAboutCommand } from '../../../source/operations/commands/ask-command.ts'
 import { toPlanJson } from '../../../source/operations/commands/command-plan.ts'
 import { checkNode } from '../../../source/operations/maintenance/check-node.ts'
@@ -9,16 +10,7 @@ import { summariseQuestion } from '../../../source/operations/questions/summary.
 import { findNewRisks } from '../../../source/operations/risks/find-new-risks.ts'
 import { findRisks } from '../../../source/operations/risks/find-risks.ts'
 import { planOperations } from '../../../source/planning/plan-operations.ts'
-import {
-  apiManager,
-  apiNode,
-  apiReading,
-  apiService,
-  apiTask,
-  apiTasks,
-  HOUR,
-  timeAgo,
-} from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiReading, apiService, apiTask, apiTasks, timeAgo } from '../../helpers/builders/api.ts'
 import { clusterOf, nodeNamed, reportAdvice, serviceNamed } from '../../helpers/builders/cluster.ts'
 import { bind, readOnly, volume } from '../../helpers/builders/mounts.ts'
 import { forceUpdate, onNode } from '../../helpers/builders/operation.ts'
@@ -167,7 +159,7 @@ describe('a service whose image other nodes have rejected', () => {
           image,
           state: 'rejected',
           error: 'No such image',
-          createdAgoMs: 2 * HOUR + index,
+          createdAgoMs: 2 * HOUR_MS + index,
         }),
       ),
     ],
@@ -210,11 +202,11 @@ describe('the drain of a task with max_attempts 3', () => {
         slot: 1,
         node: 'w1',
         state: index === 0 ? 'running' : 'shutdown',
-        createdAgoMs: (index + 2) * HOUR,
+        createdAgoMs: (index + 2) * HOUR_MS,
       }),
       Spec: TaskTemplate,
     }))
-    const services = [{ ...service, UpdatedAt: timeAgo(12 * HOUR), Spec: { ...service.Spec, TaskTemplate } }]
+    const services = [{ ...service, UpdatedAt: timeAgo(12 * HOUR_MS), Spec: { ...service.Spec, TaskTemplate } }]
     return ask(onNode('drain', 'w1'), { nodes, services, tasks }).map(question => listLines(question)[0])
   }
 

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { Slot } from '../../../source/swarm/cluster/cluster.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, HOUR, MINUTE, SECOND } from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/builders/api.ts'
 import { clusterOf, nodeNamed, serviceNamed, verdictOf, wellReading } from '../../helpers/builders/cluster.ts'
 
 const NODES = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2' })]
@@ -30,17 +31,17 @@ test('every slot of a healthy service runs and has no down reason', () => {
 
 test('a slot lists the live task first, then its history, newest first', () => {
   const { slots } = api(1, [
-    apiTask({ service: 'api', slot: 1, node: 'w1', state: 'failed', createdAgoMs: 3 * MINUTE }),
-    apiTask({ service: 'api', slot: 1, node: 'w2', state: 'running', createdAgoMs: 1 * MINUTE }),
-    apiTask({ service: 'api', slot: 1, node: 'w1', state: 'shutdown', createdAgoMs: 2 * MINUTE }),
+    apiTask({ service: 'api', slot: 1, node: 'w1', state: 'failed', createdAgoMs: 3 * MINUTE_MS }),
+    apiTask({ service: 'api', slot: 1, node: 'w2', state: 'running', createdAgoMs: 1 * MINUTE_MS }),
+    apiTask({ service: 'api', slot: 1, node: 'w1', state: 'shutdown', createdAgoMs: 2 * MINUTE_MS }),
   ])
   assert.deepEqual(slots.map(states), [['running/running', 'shutdown/shutdown', 'shutdown/failed']])
 })
 
 test('start-first update: the slot is running while the old task still runs', () => {
   const { slots, running } = api(1, [
-    apiTask({ service: 'api', slot: 1, node: 'w1', createdAgoMs: HOUR }),
-    apiTask({ service: 'api', slot: 1, node: 'w2', state: 'starting', createdAgoMs: SECOND }),
+    apiTask({ service: 'api', slot: 1, node: 'w1', createdAgoMs: HOUR_MS }),
+    apiTask({ service: 'api', slot: 1, node: 'w2', state: 'starting', createdAgoMs: SECOND_MS }),
   ])
   assert.deepEqual(slots.map(states), [['running/starting', 'running/running']])
   assert.deepEqual([running, slots[0]?.downReason], [1, null])
@@ -48,8 +49,8 @@ test('start-first update: the slot is running while the old task still runs', ()
 
 test('failed start-first update: the live task is listed before the newer, failed one', () => {
   const { slots } = api(1, [
-    apiTask({ service: 'api', slot: 1, node: 'w1', createdAgoMs: HOUR }),
-    apiTask({ service: 'api', slot: 1, node: 'w2', state: 'failed', createdAgoMs: SECOND }),
+    apiTask({ service: 'api', slot: 1, node: 'w1', createdAgoMs: HOUR_MS }),
+    apiTask({ service: 'api', slot: 1, node: 'w2', state: 'failed', createdAgoMs: SECOND_MS }),
   ])
   assert.deepEqual(slots.map(states), [['running/running', 'shutdown/failed']])
 })
@@ -68,7 +69,7 @@ test('4/3: a task on a node that is down is in the daemon’s count, but does no
     services: [apiService({ name: 'api', replicas: 3, status: [4, 3] })],
     tasks: [
       ...apiTasks('api', ['w1', 'w2', 'm1']),
-      apiTask({ service: 'api', slot: 3, node: 'w3', desired: 'shutdown', createdAgoMs: 2 * HOUR }),
+      apiTask({ service: 'api', slot: 3, node: 'w3', desired: 'shutdown', createdAgoMs: 2 * HOUR_MS }),
     ],
   })
   const { dockerCounts, running, desired, isBelowTarget } = serviceNamed(cluster, 'api')
@@ -179,8 +180,8 @@ test('a global task that waits for its restart is missing, although the daemon d
     {},
     [
       agentOn('w1'),
-      agentOn('w2', { state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1, createdAgoMs: MINUTE }),
-      agentOn('w2', { state: 'ready', desired: 'ready', createdAgoMs: SECOND }),
+      agentOn('w2', { state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1, createdAgoMs: MINUTE_MS }),
+      agentOn('w2', { state: 'ready', desired: 'ready', createdAgoMs: SECOND_MS }),
     ],
     { status: [1, 1] },
   )
@@ -248,8 +249,8 @@ test('a job that runs as many tasks as it may is not below its target', () => {
 test('a job whose task keeps failing is below its target', () => {
   const { isBelowTarget, slots } = job([
     jobTask(0, 'running'),
-    jobTask(1, 'failed', { desired: 'shutdown', error: 'task: non-zero exit (1)', createdAgoMs: MINUTE }),
-    jobTask(1, 'ready', { desired: 'ready', createdAgoMs: SECOND }),
+    jobTask(1, 'failed', { desired: 'shutdown', error: 'task: non-zero exit (1)', createdAgoMs: MINUTE_MS }),
+    jobTask(1, 'ready', { desired: 'ready', createdAgoMs: SECOND_MS }),
   ])
   assert.equal(isBelowTarget, true)
   assert.deepEqual(summary(slots), [
@@ -260,9 +261,9 @@ test('a job whose task keeps failing is below its target', () => {
 
 test('only the current iteration of a job counts; older ones are history', () => {
   const { dockerCounts, running, slots } = job([
-    jobTask(0, 'complete', { jobIteration: 0, createdAgoMs: HOUR }),
-    jobTask(0, 'running', { createdAgoMs: MINUTE }),
-    jobTask(1, 'running', { jobIteration: 0, desired: 'remove', createdAgoMs: HOUR }),
+    jobTask(0, 'complete', { jobIteration: 0, createdAgoMs: HOUR_MS }),
+    jobTask(0, 'running', { createdAgoMs: MINUTE_MS }),
+    jobTask(1, 'running', { jobIteration: 0, desired: 'remove', createdAgoMs: HOUR_MS }),
   ])
   assert.deepEqual(dockerCounts, { running: 1, desired: 2, completed: 0 })
   assert.equal(running, 1)
@@ -358,7 +359,7 @@ test('the tasks of a node are sorted as in docker node ps: by name, newest first
     services: [apiService({ name: 'web', replicas: 10 }), apiService({ name: 'agent', ...GLOBAL })],
     tasks: [
       apiTask({ service: 'web', slot: 10, node: 'w1' }),
-      apiTask({ service: 'web', slot: 2, node: 'w1', state: 'failed', createdAgoMs: 2 * HOUR }),
+      apiTask({ service: 'web', slot: 2, node: 'w1', state: 'failed', createdAgoMs: 2 * HOUR_MS }),
       apiTask({ service: 'web', slot: 2, node: 'w1' }),
       agentOn('w1'),
     ],
@@ -366,10 +367,10 @@ test('the tasks of a node are sorted as in docker node ps: by name, newest first
   assert.deepEqual(
     nodeNamed(cluster, 'w1').tasks.map(({ id }) => id),
     [
-      `task-agent.w1-running-${HOUR}`,
-      `task-web.2-running-${HOUR}`,
-      `task-web.2-failed-${2 * HOUR}`,
-      `task-web.10-running-${HOUR}`,
+      `task-agent.w1-running-${HOUR_MS}`,
+      `task-web.2-running-${HOUR_MS}`,
+      `task-web.2-failed-${2 * HOUR_MS}`,
+      `task-web.10-running-${HOUR_MS}`,
     ],
   )
 })

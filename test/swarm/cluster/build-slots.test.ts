@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiService, apiTask, SECOND } from '../../helpers/builders/api.ts'
+import { SECOND_MS } from '../../../source/basics/time-units.ts'
+import { apiService, apiTask } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 test('the waiting task of a timer is its next run, unless no node can take it', () => {
@@ -9,7 +10,7 @@ test('the waiting task of a timer is its next run, unless no node can take it', 
       services: [apiService({ name: 'backup', labels: { 'swarmtop.keeps-running': 'false' } })],
       tasks: [
         apiTask({ service: 'backup', slot: 1, node: 'm1', state: 'complete', desired: 'shutdown' }),
-        apiTask({ service: 'backup', slot: 1, desired: 'ready', createdAgoMs: SECOND, ...next }),
+        apiTask({ service: 'backup', slot: 1, desired: 'ready', createdAgoMs: SECOND_MS, ...next }),
       ],
     }).services[0].slots[0].idleReason
   assert.equal(findIdleReason({ state: 'ready', node: 'm1' })?.kind, 'next-run')

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, MINUTE, SECOND } from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../../helpers/builders/api.ts'
 import { bind, volume } from '../../helpers/builders/mounts.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
 
@@ -23,9 +24,9 @@ function dataEvents(overrides: ServiceOverrides, ...readings: readonly (readonly
 const task = (node: string, overrides: Partial<Parameters<typeof apiTask>[0]> = {}) =>
   apiTask({ service: 'db', slot: 1, node, id: `db-${node}-${overrides.createdAgoMs ?? 0}`, ...overrides })
 
-const oldTask = task('node5', { createdAgoMs: 10 * MINUTE })
-const endedTask = task('node5', { createdAgoMs: 10 * MINUTE, state: 'shutdown', stateAgoMs: SECOND })
-const newTask = task('node1', { createdAgoMs: SECOND })
+const oldTask = task('node5', { createdAgoMs: 10 * MINUTE_MS })
+const endedTask = task('node5', { createdAgoMs: 10 * MINUTE_MS, state: 'shutdown', stateAgoMs: SECOND_MS })
+const newTask = task('node1', { createdAgoMs: SECOND_MS })
 
 describe('a service that runs without its data', () => {
   test('the old task was stopped', () => {
@@ -35,7 +36,7 @@ describe('a service that runs without its data', () => {
   })
 
   test('the old node is down, so the end of the old task is not reported', () => {
-    const lost = task('node5', { createdAgoMs: 10 * MINUTE, desired: 'shutdown' })
+    const lost = task('node5', { createdAgoMs: 10 * MINUTE_MS, desired: 'shutdown' })
     assert.deepEqual(dataEvents({}, [oldTask], [lost, newTask]), ['db moved to node1, its volume stayed on node5'])
   })
 
@@ -50,8 +51,8 @@ describe('a service that runs without its data', () => {
   })
 
   test('the service returns to a node with its old data', () => {
-    const left = task('node1', { createdAgoMs: 5 * MINUTE, state: 'shutdown', stateAgoMs: SECOND })
-    const back = task('node5', { createdAgoMs: SECOND })
+    const left = task('node1', { createdAgoMs: 5 * MINUTE_MS, state: 'shutdown', stateAgoMs: SECOND_MS })
+    const back = task('node5', { createdAgoMs: SECOND_MS })
     assert.deepEqual(dataEvents({}, [endedTask, left], [endedTask, left, back]), [
       'db moved back to node5 and its old volume; the newer volume stayed on node1',
     ])
@@ -60,10 +61,10 @@ describe('a service that runs without its data', () => {
   test('no event if the data is on the node of the new task', () => {
     const share = volume('dbdata', { type: 'nfs', o: 'addr=10.0.0.9', device: ':/db' })
     assert.deepEqual(dataEvents({ mounts: [share] }, [oldTask], [endedTask, newTask]), [])
-    assert.deepEqual(dataEvents({}, [oldTask], [endedTask, task('node5', { createdAgoMs: SECOND })]), [])
+    assert.deepEqual(dataEvents({}, [oldTask], [endedTask, task('node5', { createdAgoMs: SECOND_MS })]), [])
     assert.deepEqual(dataEvents({}, [], [newTask]), [])
     assert.deepEqual(
-      dataEvents({}, [oldTask], [endedTask, task('node1', { createdAgoMs: SECOND, state: 'preparing' })]),
+      dataEvents({}, [oldTask], [endedTask, task('node1', { createdAgoMs: SECOND_MS, state: 'preparing' })]),
       [],
     )
   })

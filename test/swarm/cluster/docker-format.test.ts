@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS } from '../../../source/basics/time-units.ts'
 import type { ApiPort } from '../../../source/swarm/api/service.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import {
@@ -12,7 +13,7 @@ import {
   formatServicePorts,
   formatTaskState,
 } from '../../../source/swarm/cluster/docker-format.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, HOUR, NOW } from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, NOW } from '../../helpers/builders/api.ts'
 import { clusterOf, nodeNamed, serviceNamed, wellReading } from '../../helpers/builders/cluster.ts'
 import { type ReportedSwarm, reportedCluster } from '../../helpers/builders/reported-swarm.ts'
 import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
@@ -63,12 +64,12 @@ test('an image is shown without its digest', () => {
 test('CURRENT STATE shows the capitalised state and its age', () => {
   const cluster = clusterOf({
     services: [apiService({ name: 'api' })],
-    tasks: [apiTask({ service: 'api', slot: 1, createdAgoMs: 3 * HOUR })],
+    tasks: [apiTask({ service: 'api', slot: 1, createdAgoMs: 3 * HOUR_MS })],
   })
   const [task] = cluster.snapshot.tasks
   assert.ok(task)
   assert.equal(formatTaskState(task, 'running', NOW), 'Running 3 h')
-  assert.equal(formatTaskState(task, 'running', NOW - 4 * HOUR), 'Running 0 s')
+  assert.equal(formatTaskState(task, 'running', NOW - 4 * HOUR_MS), 'Running 0 s')
   assert.equal(formatTaskState(task, 'running', task.stateAt + 119_000), 'Running 1 min')
 })
 

@@ -1,21 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { DownReason } from '../../../source/swarm/cluster/cluster.ts'
 import { explainDownReason, findDownReasonFromHistory } from '../../../source/swarm/cluster/down-reason.ts'
 import { explainExitCode } from '../../../source/swarm/cluster/task-end.ts'
 import { readTask } from '../../../source/swarm/snapshot/task.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  HOUR,
-  MINUTE,
-  NOW,
-  nodeIdOf,
-  SECOND,
-} from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, NOW, nodeIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf, serviceNamed } from '../../helpers/builders/cluster.ts'
 
 type TaskOverrides = Partial<Parameters<typeof apiTask>[0]>
@@ -43,28 +34,28 @@ function explain(...tasks: readonly ApiTask[]): string | null {
 
 test('a running slot has no reason, even after failures', () => {
   assert.equal(explain(task('running')), null)
-  assert.equal(explain(task('running', { createdAgoMs: SECOND }), failed(MINUTE, 1)), null)
+  assert.equal(explain(task('running', { createdAgoMs: SECOND_MS }), failed(MINUTE_MS, 1)), null)
 })
 
 test('no node accepts the task: the reason is the error of the scheduler', () => {
   const error = 'no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks)'
-  const pending = apiTask({ service: 'api', slot: 1, state: 'pending', createdAgoMs: 40 * SECOND, error })
+  const pending = apiTask({ service: 'api', slot: 1, state: 'pending', createdAgoMs: 40 * SECOND_MS, error })
   assert.equal(explain(pending), `Pending 40 s: ${error}`)
-  assert.equal(explain(pending, failed(MINUTE, 1)), `Pending 40 s: ${error}`)
+  assert.equal(explain(pending, failed(MINUTE_MS, 1)), `Pending 40 s: ${error}`)
 })
 
 test('each early startup state explains what the task waits for', () => {
-  const unplaced = { service: 'api', slot: 1, createdAgoMs: 2 * SECOND }
+  const unplaced = { service: 'api', slot: 1, createdAgoMs: 2 * SECOND_MS }
   assert.equal(explain(apiTask({ ...unplaced, state: 'new' })), 'New 2 s: no network address or port yet')
   assert.equal(explain(apiTask({ ...unplaced, state: 'allocated' })), 'Allocated 2 s: no node has been chosen yet')
   assert.equal(explain(apiTask({ ...unplaced, state: 'pending' })), 'Pending 2 s: no node has been chosen yet')
-  const placed = { createdAgoMs: 2 * SECOND }
+  const placed = { createdAgoMs: 2 * SECOND_MS }
   assert.equal(explain(task('assigned', placed)), 'Assigned 2 s: w1 has not accepted it')
   assert.equal(explain(task('accepted', placed)), 'Accepted 2 s on w1')
 })
 
 test('each later startup state names the node', () => {
-  const since = { createdAgoMs: HOUR, stateAgoMs: 12 * SECOND }
+  const since = { createdAgoMs: HOUR_MS, stateAgoMs: 12 * SECOND_MS }
   assert.equal(explain(task('preparing', since)), 'Preparing 12 s on w1')
   assert.equal(explain(task('starting', since)), 'Starting 12 s on w1')
   assert.equal(explain(task('ready', since)), 'Ready 12 s on w1')
@@ -75,8 +66,8 @@ test('each later startup state names the node', () => {
 })
 
 test('after a drain, the new task waits until the old one has stopped', () => {
-  const waiting = task('ready', { desired: 'ready', node: 'w2', createdAgoMs: 3 * SECOND })
-  const stopping = task('running', { desired: 'shutdown', createdAgoMs: HOUR })
+  const waiting = task('ready', { desired: 'ready', node: 'w2', createdAgoMs: 3 * SECOND_MS })
+  const stopping = task('running', { desired: 'shutdown', createdAgoMs: HOUR_MS })
   assert.equal(explain(waiting, stopping), 'Stopping 3 s on w1: the new task starts afterwards')
 })
 
@@ -86,15 +77,15 @@ test('the node of the task is down or was removed', () => {
 })
 
 test('the task failed once and waits for its restart', () => {
-  const waiting = task('ready', { desired: 'ready', createdAgoMs: SECOND })
-  assert.equal(explain(waiting, failed(10 * SECOND, 3)), 'Failed once: task: non-zero exit (3) (on w1)')
+  const waiting = task('ready', { desired: 'ready', createdAgoMs: SECOND_MS })
+  assert.equal(explain(waiting, failed(10 * SECOND_MS, 3)), 'Failed once: task: non-zero exit (3) (on w1)')
 })
 
 test('repeated failures with the same error are counted, with the last node and the meaning of the exit code', () => {
-  const waiting = task('preparing', { createdAgoMs: SECOND })
-  const history = [failed(10 * SECOND, 137, { node: 'w2' }), failed(MINUTE, 137), failed(2 * MINUTE, 137)]
+  const waiting = task('preparing', { createdAgoMs: SECOND_MS })
+  const history = [failed(10 * SECOND_MS, 137, { node: 'w2' }), failed(MINUTE_MS, 137), failed(2 * MINUTE_MS, 137)]
   assert.equal(
-    explain(waiting, ...history, failed(3 * MINUTE, 1), failed(4 * MINUTE, 137)),
+    explain(waiting, ...history, failed(3 * MINUTE_MS, 1), failed(4 * MINUTE_MS, 137)),
     'Failed 3 times: task: non-zero exit (137), killed (SIGKILL), often out of memory (within 2 min, last on w2)',
   )
 })
@@ -105,20 +96,20 @@ test('the last task was rejected and the new one waits for the restart delay', (
 })
 
 test('the count of failures starts again after a new image, a forced update or a task that was stopped', () => {
-  const preparing = task('preparing', { createdAgoMs: SECOND })
-  const old = failed(MINUTE, 1)
+  const preparing = task('preparing', { createdAgoMs: SECOND_MS })
+  const old = failed(MINUTE_MS, 1)
   assert.equal(explain({ ...preparing, Spec: { ContainerSpec: { Image: 'api:2' } } }, old), 'Preparing 1 s on w1')
-  assert.equal(explain(task('preparing', { createdAgoMs: SECOND, forceUpdate: 1 }), old), 'Preparing 1 s on w1')
-  assert.equal(explain(preparing, task('shutdown', { createdAgoMs: 30 * SECOND }), old), 'Preparing 1 s on w1')
+  assert.equal(explain(task('preparing', { createdAgoMs: SECOND_MS, forceUpdate: 1 }), old), 'Preparing 1 s on w1')
+  assert.equal(explain(preparing, task('shutdown', { createdAgoMs: 30 * SECOND_MS }), old), 'Preparing 1 s on w1')
 })
 
 test('the task ended and is not restarted', () => {
   assert.equal(
-    explain(failed(2 * MINUTE, 1), failed(3 * MINUTE, 1)),
+    explain(failed(2 * MINUTE_MS, 1), failed(3 * MINUTE_MS, 1)),
     'Failed, not restarted: task: non-zero exit (1) (2 min ago on w1)',
   )
   assert.equal(
-    explain(task('complete', { desired: 'shutdown', exitCode: 0, createdAgoMs: 2 * MINUTE })),
+    explain(task('complete', { desired: 'shutdown', exitCode: 0, createdAgoMs: 2 * MINUTE_MS })),
     'Complete, not restarted: exit code 0 (2 min ago on w1)',
   )
 })
@@ -128,7 +119,7 @@ test('the slot has never had a task', () => {
 })
 
 test('a node clock that is ahead does not give a negative age', () => {
-  assert.equal(explain(task('starting', { createdAgoMs: -5 * SECOND })), 'Starting 0 s on w1')
+  assert.equal(explain(task('starting', { createdAgoMs: -5 * SECOND_MS })), 'Starting 0 s on w1')
 })
 
 const EXITS: readonly (readonly [exitCode: number | null, error: string, text: string])[] = [
@@ -148,8 +139,8 @@ for (const [exitCode, error, text] of EXITS) {
 }
 
 test('failures that Swarm has already deleted are counted too', () => {
-  const live = task('preparing', { createdAgoMs: SECOND })
-  const [last, ...deleted] = [failed(10 * SECOND, 137), failed(MINUTE, 137), failed(2 * MINUTE, 137)]
+  const live = task('preparing', { createdAgoMs: SECOND_MS })
+  const [last, ...deleted] = [failed(10 * SECOND_MS, 137), failed(MINUTE_MS, 137), failed(2 * MINUTE_MS, 137)]
   const slotWith = (...tasks: readonly ApiTask[]) => {
     const [slot] = serviceNamed(
       clusterOf({ nodes: [apiNode({ name: 'w1' })], services: [apiService({ name: 'api' })], tasks }),

@@ -1,20 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { SwarmEvent } from '../../../source/swarm/cluster/cluster.ts'
 import { findSwarmEvents } from '../../../source/swarm/cluster/events.ts'
-import {
-  apiInfo,
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  HOUR,
-  MINUTE,
-  NOW,
-  SECOND,
-  timeAgo,
-} from '../../helpers/builders/api.ts'
+import { apiInfo, apiManager, apiNode, apiService, apiTask, NOW, timeAgo } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 /** A swarm with the leader m1, m2, w1 and the service `api`. `overrides` replaces whole lists. */
@@ -29,7 +19,7 @@ type ReadingOverrides = Parameters<typeof swarm>[0]
 
 /** The events between a reading one minute ago and one now. */
 const eventsBetween = (before: ReadingOverrides, after: ReadingOverrides): readonly SwarmEvent[] =>
-  findSwarmEvents(swarm({ agoMs: MINUTE, ...before }), swarm(after))
+  findSwarmEvents(swarm({ agoMs: MINUTE_MS, ...before }), swarm(after))
 
 const withM2 = (overrides: Parameters<typeof apiManager>[1]) => ({
   nodes: [apiManager('m1', { isLeader: !overrides?.isLeader }), apiManager('m2', overrides), apiNode({ name: 'w1' })],
@@ -72,7 +62,7 @@ test('a manager became unreachable, then reachable again', () => {
 test('a node went down, with the reason of the dispatcher', () => {
   assert.deepEqual(eventsBetween({}, withW1({ state: 'down', message: 'heartbeat failure' })), [
     {
-      at: NOW - MINUTE,
+      at: NOW - MINUTE_MS,
       kind: 'node-state-changed',
       node: 'w1',
       from: 'ready',
@@ -104,16 +94,16 @@ test('a node was drained, another promoted', () => {
 })
 
 test('a node joined, with its creation time, and was removed; a new hostname is not an event', () => {
-  const joined = withW1({ id: 'new', name: 'w2', createdAgoMs: 10 * SECOND })
+  const joined = withW1({ id: 'new', name: 'w2', createdAgoMs: 10 * SECOND_MS })
   assert.deepEqual(eventsBetween({}, joined), [
-    { at: NOW - 10 * SECOND, kind: 'node-joined', node: 'w2' },
+    { at: NOW - 10 * SECOND_MS, kind: 'node-joined', node: 'w2' },
     { at: NOW, kind: 'node-removed', node: 'w1' },
   ])
   assert.deepEqual(eventsBetween({}, withW1({ id: 'node-w1', name: 'renamed' })), [])
 })
 
 test('a service was created, scaled, given another image and removed', () => {
-  const at = NOW - MINUTE
+  const at = NOW - MINUTE_MS
   assert.deepEqual(eventsBetween({ services: [] }, {}), [{ at, kind: 'service-created', service: 'api' }])
   assert.deepEqual(eventsBetween({}, { services: [] }), [{ at: NOW, kind: 'service-removed', service: 'api' }])
   assert.deepEqual(eventsBetween({}, withApi({ replicas: 4 })), [
@@ -137,16 +127,16 @@ test('tasks of a service that was removed earlier cause no events', () => {
 })
 
 test('an update began, was paused with its message, and was completed', () => {
-  const started = { State: 'updating', StartedAt: timeAgo(30 * SECOND), Message: 'update in progress' }
+  const started = { State: 'updating', StartedAt: timeAgo(30 * SECOND_MS), Message: 'update in progress' }
   const updating = withApi({ update: started })
   const message = 'update paused due to failure or early termination of task t'
   const paused = withApi({ update: { ...started, State: 'paused', Message: message } })
   const completed = withApi({
-    update: { ...started, State: 'completed', CompletedAt: timeAgo(5 * SECOND), Message: 'update completed' },
+    update: { ...started, State: 'completed', CompletedAt: timeAgo(5 * SECOND_MS), Message: 'update completed' },
   })
   const change = { kind: 'update-changed', service: 'api' }
   assert.deepEqual(eventsBetween({}, updating), [
-    { at: NOW - 30 * SECOND, ...change, from: null, to: 'updating', message: 'update in progress' },
+    { at: NOW - 30 * SECOND_MS, ...change, from: null, to: 'updating', message: 'update in progress' },
   ])
   assert.deepEqual(eventsBetween(updating, paused), [{ at: NOW, ...change, from: 'updating', to: 'paused', message }])
   const failed = withTask({ state: 'failed', error: 'task: non-zero exit (1)' })
@@ -155,7 +145,7 @@ test('an update began, was paused with its message, and was completed', () => {
     { at: NOW, ...change, from: 'updating', to: 'paused', message, stop },
   ])
   assert.deepEqual(eventsBetween(updating, completed), [
-    { at: NOW - 5 * SECOND, ...change, from: 'updating', to: 'completed', message: 'update completed' },
+    { at: NOW - 5 * SECOND_MS, ...change, from: 'updating', to: 'completed', message: 'update completed' },
   ])
   assert.deepEqual(eventsBetween(completed, {}), [])
   assert.deepEqual(eventsBetween(completed, completed), [])
@@ -163,10 +153,10 @@ test('an update began, was paused with its message, and was completed', () => {
 
 test('an update that began and ended between two readings is found by its times', () => {
   const completedAgo = (agoMs: number) =>
-    withApi({ update: { State: 'completed', StartedAt: timeAgo(agoMs + SECOND), CompletedAt: timeAgo(agoMs) } })
+    withApi({ update: { State: 'completed', StartedAt: timeAgo(agoMs + SECOND_MS), CompletedAt: timeAgo(agoMs) } })
   assert.deepEqual(
-    eventsBetween(completedAgo(HOUR), completedAgo(SECOND)).map(({ at, kind }) => [at, kind]),
-    [[NOW - SECOND, 'update-changed']],
+    eventsBetween(completedAgo(HOUR_MS), completedAgo(SECOND_MS)).map(({ at, kind }) => [at, kind]),
+    [[NOW - SECOND_MS, 'update-changed']],
   )
 })
 
@@ -187,9 +177,9 @@ test('events name a node that was removed with its tasks', () => {
 
 test('a failed task is reported once, with its error and exit code', () => {
   const running = withTask({ state: 'running' })
-  const failed = withTask({ state: 'failed', error: 'task: non-zero exit (137)', exitCode: 137, stateAgoMs: SECOND })
+  const failed = withTask({ state: 'failed', error: 'task: non-zero exit (137)', exitCode: 137, stateAgoMs: SECOND_MS })
   const happening = {
-    at: NOW - SECOND,
+    at: NOW - SECOND_MS,
     kind: 'task-ended',
     task: 'api.1',
     node: 'w1',
@@ -225,19 +215,19 @@ test('started, stopped and completed tasks are grouped by service', () => {
       apiTask({ service: 'api', slot: 2, node: 'm1', id: 'u', ...overrides }),
     ],
   })
-  const running = both({ state: 'running', stateAgoMs: SECOND })
+  const running = both({ state: 'running', stateAgoMs: SECOND_MS })
   const groupEvent = (kind: string, at: number) => [{ at, kind, service: 'api', count: 2, nodes: ['m1', 'w1'] }]
-  assert.deepEqual(eventsBetween({}, running), groupEvent('tasks-started', NOW - SECOND))
-  assert.deepEqual(eventsBetween(both({ state: 'starting' }), running), groupEvent('tasks-started', NOW - SECOND))
+  assert.deepEqual(eventsBetween({}, running), groupEvent('tasks-started', NOW - SECOND_MS))
+  assert.deepEqual(eventsBetween(both({ state: 'starting' }), running), groupEvent('tasks-started', NOW - SECOND_MS))
   assert.deepEqual(
-    eventsBetween(running, both({ state: 'shutdown', stateAgoMs: SECOND })),
-    groupEvent('tasks-stopped', NOW - SECOND),
+    eventsBetween(running, both({ state: 'shutdown', stateAgoMs: SECOND_MS })),
+    groupEvent('tasks-stopped', NOW - SECOND_MS),
   )
-  const completed = both({ state: 'complete', stateAgoMs: SECOND })
+  const completed = both({ state: 'complete', stateAgoMs: SECOND_MS })
   const services = [apiService({ name: 'api', mode: { ReplicatedJob: { MaxConcurrent: 2 } } })]
   assert.deepEqual(
     eventsBetween({ ...running, services }, { ...completed, services }),
-    groupEvent('tasks-finished', NOW - SECOND),
+    groupEvent('tasks-finished', NOW - SECOND_MS),
   )
   // The tasks of a server must not end.
   assert.deepEqual(
@@ -263,13 +253,13 @@ test('a task without a suitable node is reported once, with the error of the sch
         slot: 1,
         id: 't',
         state: 'pending',
-        createdAgoMs: SECOND,
+        createdAgoMs: SECOND_MS,
         ...(error === undefined ? {} : { error }),
       }),
     ],
   })
   const error = 'no suitable node (1 node not available for new tasks)'
-  const happening = { at: NOW - SECOND, kind: 'task-pending', task: 'api.1', error }
+  const happening = { at: NOW - SECOND_MS, kind: 'task-pending', task: 'api.1', error }
   assert.deepEqual(eventsBetween({}, pending(error)), [happening])
   assert.deepEqual(eventsBetween(pending(), pending(error)), [happening])
   assert.deepEqual(eventsBetween(pending(error), pending(error)), [])
@@ -280,9 +270,9 @@ test('events are sorted by time, causes before effects, and lie between the two 
   const after = {
     ...withM2({ isLeader: true }),
     tasks: [
-      apiTask({ service: 'api', slot: 2, state: 'failed', createdAgoMs: HOUR }),
-      apiTask({ service: 'api', slot: 3, state: 'failed', createdAgoMs: SECOND }),
-      apiTask({ service: 'api', slot: 4, state: 'failed', createdAgoMs: -HOUR }),
+      apiTask({ service: 'api', slot: 2, state: 'failed', createdAgoMs: HOUR_MS }),
+      apiTask({ service: 'api', slot: 3, state: 'failed', createdAgoMs: SECOND_MS }),
+      apiTask({ service: 'api', slot: 4, state: 'failed', createdAgoMs: -HOUR_MS }),
     ],
   }
   assert.deepEqual(
@@ -291,8 +281,8 @@ test('events are sorted by time, causes before effects, and lie between the two 
       happening.kind === 'task-ended' ? happening.task : happening.kind,
     ]),
     [
-      [NOW - MINUTE, 'api.2'],
-      [NOW - SECOND, 'api.3'],
+      [NOW - MINUTE_MS, 'api.2'],
+      [NOW - SECOND_MS, 'api.3'],
       [NOW, 'leader-changed'],
       [NOW, 'api.4'],
     ],

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { formatFailureTiming, groupFailures, normaliseError } from '../../../source/swarm/cluster/failures.ts'
 import { formatFailureReason } from '../../../source/swarm/cluster/task-end.ts'
 import type { Task } from '../../../source/swarm/snapshot/task.ts'
-import { apiTask, MINUTE, NOW, SECOND } from '../../helpers/builders/api.ts'
+import { apiTask, NOW } from '../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 
 const cluster = clusterOf(wellReading)
@@ -17,18 +18,18 @@ function failure(agoMs: number, overrides: Partial<Parameters<typeof apiTask>[0]
     state: 'failed',
     error: 'task: non-zero exit (137)',
     exitCode: 137,
-    createdAgoMs: agoMs + 10 * SECOND,
+    createdAgoMs: agoMs + 10 * SECOND_MS,
     stateAgoMs: agoMs,
     ...overrides,
   })
   const [task] = clusterOf({ ...wellReading, tasks: [wire] }).snapshot.tasks
   assert.ok(task)
-  const earlier = { ...task.sighting, state: 'running', at: task.stateAt - 2 * SECOND } as const
+  const earlier = { ...task.sighting, state: 'running', at: task.stateAt - 2 * SECOND_MS } as const
   return { ...task, sighting: { ...task.sighting, earlier } }
 }
 
 test('equal errors form one group with their count, nodes, times, interval and runtime', () => {
-  const tasks = [0, 1, 2, 3].map(times => failure(times * 40 * SECOND, { node: times % 2 === 0 ? 'w2' : 'w1' }))
+  const tasks = [0, 1, 2, 3].map(times => failure(times * 40 * SECOND_MS, { node: times % 2 === 0 ? 'w2' : 'w1' }))
   assert.deepEqual(groupFailures(tasks, cluster), [
     {
       key: '["failed",137,"task: non-zero exit (137)"]',
@@ -38,20 +39,20 @@ test('equal errors form one group with their count, nodes, times, interval and r
       count: 4,
       nodes: ['w1', 'w2'],
       images: ['api:1'],
-      firstAt: NOW - 2 * MINUTE,
+      firstAt: NOW - 2 * MINUTE_MS,
       lastAt: NOW,
-      typicalIntervalMs: 40 * SECOND,
-      typicalRuntimeMs: 2 * SECOND,
+      typicalIntervalMs: 40 * SECOND_MS,
+      typicalRuntimeMs: 2 * SECOND_MS,
     },
   ])
 })
 
 test('different exit codes, errors and states form different groups, the latest first', () => {
   const tasks = [
-    failure(MINUTE),
-    failure(2 * MINUTE, { exitCode: 1, error: 'task: non-zero exit (1)' }),
-    failure(SECOND, { state: 'rejected', error: 'No such image: api:2' }),
-    failure(3 * MINUTE, { state: 'running' }),
+    failure(MINUTE_MS),
+    failure(2 * MINUTE_MS, { exitCode: 1, error: 'task: non-zero exit (1)' }),
+    failure(SECOND_MS, { state: 'rejected', error: 'No such image: api:2' }),
+    failure(3 * MINUTE_MS, { state: 'running' }),
   ]
   assert.deepEqual(
     groupFailures(tasks, cluster).map(({ state, exitCode, count }) => [state, exitCode, count]),
@@ -69,7 +70,7 @@ test('a single failure has no interval, and a task without an observed start has
 })
 
 test('tasks that fail at the same time have no interval', () => {
-  const [group] = groupFailures([failure(0), failure(0), failure(0), failure(MINUTE)], cluster)
+  const [group] = groupFailures([failure(0), failure(0), failure(0), failure(MINUTE_MS)], cluster)
   assert.ok(group)
   assert.equal(formatFailureTiming(group), 'after running for 2 s')
 })

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { textOfFact } from '../../../source/dashboard/components/facts/fact.ts'
 import { slotFacts } from '../../../source/dashboard/screens/slot/why.ts'
-import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, serviceIdOf } from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
 import { bind, volume } from '../../helpers/builders/mounts.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
@@ -24,9 +25,9 @@ const readingOf = ({ service = {}, node5 = {}, tasks }: Situation) => ({
 const findDataAdvice = (situation: Situation) =>
   reportAdvice(clusterOf(readingOf(situation))).find(({ kind }) => kind === 'data-left')
 
-const left: TaskOverrides = { node: 'node5', createdAgoMs: 2 * HOUR, desired: 'shutdown' }
-const ended: TaskOverrides = { ...left, state: 'shutdown', stateAgoMs: 5 * MINUTE }
-const moved: TaskOverrides = { node: 'node4', createdAgoMs: 5 * MINUTE }
+const left: TaskOverrides = { node: 'node5', createdAgoMs: 2 * HOUR_MS, desired: 'shutdown' }
+const ended: TaskOverrides = { ...left, state: 'shutdown', stateAgoMs: 5 * MINUTE_MS }
+const moved: TaskOverrides = { node: 'node4', createdAgoMs: 5 * MINUTE_MS }
 const down = { state: 'down' } as const
 const LIMIT_TO_NODE5 = 'docker service update --constraint-add node.hostname==node5 db'
 
@@ -76,7 +77,10 @@ describe('a service that runs on another node than its data', () => {
 
   test('several replicas lack their data', () => {
     const service = { replicas: 2, mounts: [bind('/srv/db')] }
-    const one = findDataAdvice({ service, tasks: [ended, moved, { node: 'node1', slot: 2, createdAgoMs: 2 * HOUR }] })
+    const one = findDataAdvice({
+      service,
+      tasks: [ended, moved, { node: 'node1', slot: 2, createdAgoMs: 2 * HOUR_MS }],
+    })
     assert.equal(one?.text, 'db.1 runs on node4, its data in /srv/db stayed on node5')
     assert.deepEqual(one.helps, ['Copy the data from node5, or restore a backup'])
     const both = findDataAdvice({
@@ -88,10 +92,10 @@ describe('a service that runs on another node than its data', () => {
   })
 
   test('after a second move, the data is on the node where the service ran for long, or on the first one', () => {
-    const between: TaskOverrides = { ...ended, node: 'node1', createdAgoMs: HOUR }
+    const between: TaskOverrides = { ...ended, node: 'node1', createdAgoMs: HOUR_MS }
     assert.match(findDataAdvice({ tasks: [ended, between, moved] })?.text ?? '', /stayed on node5$/)
-    const long: TaskOverrides = { ...between, createdAgoMs: 48 * HOUR }
-    const first: TaskOverrides = { ...ended, createdAgoMs: 49 * HOUR }
+    const long: TaskOverrides = { ...between, createdAgoMs: 48 * HOUR_MS }
+    const first: TaskOverrides = { ...ended, createdAgoMs: 49 * HOUR_MS }
     assert.match(findDataAdvice({ tasks: [first, long, moved] })?.text ?? '', /stayed on node1$/)
   })
 })
@@ -99,12 +103,12 @@ describe('a service that runs on another node than its data', () => {
 describe('no advice about data', () => {
   const cases: Readonly<Record<string, Situation>> = {
     'if the service has returned to its data': {
-      tasks: [ended, { ...ended, node: 'node4', createdAgoMs: HOUR }, { node: 'node5', createdAgoMs: MINUTE }],
+      tasks: [ended, { ...ended, node: 'node4', createdAgoMs: HOUR_MS }, { node: 'node5', createdAgoMs: MINUTE_MS }],
     },
     'if the move was more than a day ago': {
       tasks: [
-        { ...ended, createdAgoMs: 60 * HOUR },
-        { ...moved, createdAgoMs: 25 * HOUR },
+        { ...ended, createdAgoMs: 60 * HOUR_MS },
+        { ...moved, createdAgoMs: 25 * HOUR_MS },
       ],
     },
     'if the constraints exclude the old node': {
@@ -118,7 +122,7 @@ describe('no advice about data', () => {
     },
     'if another slot ran on the new node before': {
       service: { replicas: 2 },
-      tasks: [ended, moved, { node: 'node4', slot: 2, createdAgoMs: HOUR }],
+      tasks: [ended, moved, { node: 'node4', slot: 2, createdAgoMs: HOUR_MS }],
     },
   }
   for (const [name, situation] of Object.entries(cases))

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { findServiceKind, isAlwaysServer, type TaskDates } from '../../../source/swarm/cluster/service-kind.ts'
 import { readService } from '../../../source/swarm/snapshot/service.ts'
-import { apiService, HOUR, MINUTE } from '../../helpers/builders/api.ts'
+import { apiService } from '../../helpers/builders/api.ts'
 
 type Fields = Partial<Parameters<typeof apiService>[0]> & { delayMs?: number; check?: string[] }
 
@@ -26,25 +27,35 @@ const declared = (value: string) => ({ labels: { 'swarmtop.keeps-running': value
 const CASES: readonly (readonly [string, Fields, readonly TaskDates[], string])[] = [
   ['a job, whatever its label', { mode: { GlobalJob: {} }, ...declared('true') }, [], 'job'],
   ['no task has completed yet', ONCE, [ran(1000, 'running'), ran(1000, 'failed')], 'server'],
-  ['on-failure, completed within an hour', ONCE, [ran(HOUR)], 'one-shot'],
-  ['on-failure, completed later', ONCE, [ran(HOUR + 1)], 'server'],
-  ['none, completed at any time', NEVER, [ran(900 * HOUR)], 'one-shot'],
-  ['none, an earlier task was stopped within a day', NEVER, [ran(24 * HOUR, 'shutdown'), ran(1000)], 'one-shot'],
-  ['none, an earlier task was stopped later', NEVER, [ran(24 * HOUR + 1, 'shutdown'), ran(1000)], 'server'],
-  ['an earlier task ran for long', ONCE, [ran(2 * HOUR, 'shutdown'), ran(MINUTE, 'complete', 2 * HOUR)], 'server'],
+  ['on-failure, completed within an hour', ONCE, [ran(HOUR_MS)], 'one-shot'],
+  ['on-failure, completed later', ONCE, [ran(HOUR_MS + 1)], 'server'],
+  ['none, completed at any time', NEVER, [ran(900 * HOUR_MS)], 'one-shot'],
+  ['none, an earlier task was stopped within a day', NEVER, [ran(24 * HOUR_MS, 'shutdown'), ran(1000)], 'one-shot'],
+  ['none, an earlier task was stopped later', NEVER, [ran(24 * HOUR_MS + 1, 'shutdown'), ran(1000)], 'server'],
+  [
+    'an earlier task ran for long',
+    ONCE,
+    [ran(2 * HOUR_MS, 'shutdown'), ran(MINUTE_MS, 'complete', 2 * HOUR_MS)],
+    'server',
+  ],
   [
     'another task has been running for long',
     { ...ONCE, mode: { Global: {} } },
-    [ran(1000, 'running'), ran(MINUTE)],
+    [ran(1000, 'running'), ran(MINUTE_MS)],
     'server',
   ],
   [
     'another task has just started',
     { ...ONCE, mode: { Global: {} } },
-    [ran(1000, 'running', 2.5 * HOUR), ran(MINUTE)],
+    [ran(1000, 'running', 2.5 * HOUR_MS), ran(MINUTE_MS)],
     'one-shot',
   ],
-  ['an earlier task never ran', ONCE, [ran(2 * HOUR, 'rejected'), ran(MINUTE, 'complete', 2 * HOUR)], 'one-shot'],
+  [
+    'an earlier task never ran',
+    ONCE,
+    [ran(2 * HOUR_MS, 'rejected'), ran(MINUTE_MS, 'complete', 2 * HOUR_MS)],
+    'one-shot',
+  ],
   ['a port', { ...ONCE, ports: [{ PublishedPort: 80 }] }, [ran(1000)], 'server'],
   ['a route of a proxy', { ...ONCE, labels: { 'traefik.enable': 'true' } }, [ran(1000)], 'server'],
   ['no route of a proxy', { ...ONCE, labels: { 'traefik.enable': 'false' } }, [ran(1000)], 'one-shot'],
@@ -53,40 +64,40 @@ const CASES: readonly (readonly [string, Fields, readonly TaskDates[], string])[
   ['two replicas', { ...ONCE, replicas: 2 }, [ran(1000)], 'server'],
   ['the label of a scheduler', { ...NEVER, ...CRON, replicas: 2 }, [], 'cron'],
   ['the label of a scheduler, but restarted', CRON, [ran(1000)], 'server'],
-  ['a delay of a minute', { delayMs: MINUTE }, [ran(1000)], 'timer'],
-  ['a shorter delay', { delayMs: MINUTE - 1 }, [ran(1000)], 'server'],
-  ['a long delay, and only failures', { delayMs: HOUR }, [ran(1000, 'failed')], 'server'],
-  ['a long delay, and a run of an hour after it', { delayMs: MINUTE }, [ran(MINUTE + HOUR)], 'timer'],
+  ['a delay of a minute', { delayMs: MINUTE_MS }, [ran(1000)], 'timer'],
+  ['a shorter delay', { delayMs: MINUTE_MS - 1 }, [ran(1000)], 'server'],
+  ['a long delay, and only failures', { delayMs: HOUR_MS }, [ran(1000, 'failed')], 'server'],
+  ['a long delay, and a run of an hour after it', { delayMs: MINUTE_MS }, [ran(MINUTE_MS + HOUR_MS)], 'timer'],
   [
     'a long delay, and the last run was longer',
-    { delayMs: MINUTE },
-    [ran(1000), ran(2 * HOUR, 'complete', 1000)],
+    { delayMs: MINUTE_MS },
+    [ran(1000), ran(2 * HOUR_MS, 'complete', 1000)],
     'server',
   ],
   [
     'a long delay, and an earlier task ran for long',
-    { delayMs: MINUTE },
-    [ran(2 * HOUR, 'shutdown'), ran(1000, 'complete', 2 * HOUR)],
+    { delayMs: MINUTE_MS },
+    [ran(2 * HOUR_MS, 'shutdown'), ran(1000, 'complete', 2 * HOUR_MS)],
     'server',
   ],
   [
     'a long delay, and a task has been running for long',
-    { delayMs: MINUTE },
+    { delayMs: MINUTE_MS },
     [ran(1000), ran(1000, 'running', 1000)],
     'server',
   ],
-  ['a delay of ten minutes, however long a task has lived', { delayMs: 10 * MINUTE }, [ran(48 * HOUR)], 'timer'],
+  ['a delay of ten minutes, however long a task has lived', { delayMs: 10 * MINUTE_MS }, [ran(48 * HOUR_MS)], 'timer'],
   ['declared to keep running', { ...NEVER, ...declared('True') }, [ran(1000)], 'server'],
   ['declared to end', { ...ONCE, replicas: 2, ...declared('false') }, [], 'one-shot'],
   ['declared to end, and restarted', declared('false'), [], 'timer'],
 ]
 
 for (const [name, fields, tasks, kind] of CASES) {
-  test(`${name}: ${kind}`, () => assert.equal(findServiceKind(serviceWith(fields), tasks, 3 * HOUR), kind))
+  test(`${name}: ${kind}`, () => assert.equal(findServiceKind(serviceWith(fields), tasks, 3 * HOUR_MS), kind))
 }
 
 test('the spec alone decides for some servers', () => {
-  const fields: Fields[] = [{}, { ...ONCE, replicas: 2 }, ONCE, { delayMs: HOUR }]
+  const fields: Fields[] = [{}, { ...ONCE, replicas: 2 }, ONCE, { delayMs: HOUR_MS }]
   assert.deepEqual(
     fields.map(one => isAlwaysServer(serviceWith(one))),
     [true, true, false, false],

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { runToEnd } from '../../../source/basics/steps.ts'
+import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
@@ -10,16 +11,7 @@ import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
 import { type ProcessedReading, processReading } from '../../../source/swarm/process-reading.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
 import { type Task, withSighting } from '../../../source/swarm/snapshot/task.ts'
-import {
-  apiManager,
-  apiNode,
-  apiReading,
-  apiService,
-  apiTask,
-  HOUR,
-  MINUTE,
-  timeAgo,
-} from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiReading, apiService, apiTask, timeAgo } from '../../helpers/builders/api.ts'
 import { seeded } from '../../helpers/properties.ts'
 
 const NODES = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2' })]
@@ -75,7 +67,7 @@ test('the earlier cluster does not affect the result', () => {
       ['w1', 'w2', 'w3'].flatMap(node =>
         states.flatMap(state =>
           // A late end, a time that another task has too, and a wrong clock.
-          [10 * MINUTE, 2 * HOUR].map(stateAgoMs => {
+          [10 * MINUTE_MS, 2 * HOUR_MS].map(stateAgoMs => {
             const id = `${service}${slot}${node === 'w1'}`
             return {
               ...apiTask({
@@ -84,7 +76,7 @@ test('the earlier cluster does not affect the result', () => {
                 node,
                 state,
                 id,
-                createdAgoMs: node === 'w1' ? HOUR : 30 * MINUTE,
+                createdAgoMs: node === 'w1' ? HOUR_MS : 30 * MINUTE_MS,
                 stateAgoMs,
               }),
               UpdatedAt: timeAgo(0),

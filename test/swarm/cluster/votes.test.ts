@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS } from '../../../source/basics/time-units.ts'
 import { judgeVotes } from '../../../source/swarm/cluster/votes.ts'
 import { readNode } from '../../../source/swarm/snapshot/node.ts'
-import { apiManager, HOUR } from '../../helpers/builders/api.ts'
+import { apiManager } from '../../helpers/builders/api.ts'
 
 const DOWN = { state: 'down' }
 const OFF = { state: 'down', reachability: 'unreachable' }
@@ -23,7 +24,7 @@ for (const [name, older, newer, expected] of table) {
   test(`two managers with one hostname: ${name}`, () => {
     const nodes = [
       apiManager('m3', { id: 'old', ...older }),
-      apiManager('m3', { id: 'new', createdAgoMs: HOUR, ...newer }),
+      apiManager('m3', { id: 'new', createdAgoMs: HOUR_MS, ...newer }),
     ].map(readNode)
     for (const votes of [judgeVotes(nodes), judgeVotes(nodes.toReversed())]) {
       const format = vote =>

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { diagnosisOf } from '../../../source/dashboard/screens/doctor/diagnosis.ts'
 import { createProblemReport } from '../../../source/swarm/status-report.ts'
-import { apiInfo, apiManager, MINUTE, NOW } from '../../helpers/builders/api.ts'
+import { apiInfo, apiManager, NOW } from '../../helpers/builders/api.ts'
 import { clusterOf, problemsIn, reportAdvice, verdictOf } from '../../helpers/builders/cluster.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
 import { checkAdvice } from '../../helpers/operations/check-advice.ts'
@@ -18,14 +19,16 @@ for (const [kind, build] of [
   ['still-raft-member', demoted],
 ]) {
   test(`${kind} is a problem after a minute`, () => {
-    const [young, old] = [MINUTE - 1, MINUTE].map(updatedAgoMs => clusterOf(withTwoManagers(build({ updatedAgoMs }))))
+    const [young, old] = [MINUTE_MS - 1, MINUTE_MS].map(updatedAgoMs =>
+      clusterOf(withTwoManagers(build({ updatedAgoMs }))),
+    )
     assert.deepEqual([verdictOf(young), verdictOf(old), reportAdvice(old)[0].kind], ['healthy', 'degraded', kind])
     checkAdvice(kind, old)
   })
 }
 
 test('the text in status --json is the same before and after that minute', () => {
-  for (const updatedAgoMs of [0, MINUTE]) {
+  for (const updatedAgoMs of [0, MINUTE_MS]) {
     const problems = problemsIn(clusterOf(withTwoManagers(promoted({ updatedAgoMs })))).map(createProblemReport)
     assert.deepEqual(
       problems.filter(({ object }) => object === 'node m3').map(({ text }) => text),

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { newTrustRoot } from '../../../source/simulator/state/root-certificate.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { AddressUse } from '../../../source/swarm/cluster/address-use.ts'
@@ -13,11 +14,8 @@ import {
   apiService,
   apiTask,
   apiTasks,
-  HOUR,
-  MINUTE,
   NOW,
   nodeIdOf,
-  SECOND,
   timeAgo,
 } from '../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
@@ -150,22 +148,21 @@ describe('managers', () => {
 })
 
 describe('the root CA', () => {
-  const DAY = 24 * HOUR
   /** Root certificates are valid for 20 years, and begin five minutes before they are created. */
   const certificateExpiringIn = (ms: number) =>
-    newTrustRoot('seed', NOW - 630_720_000_000 + 5 * MINUTE + ms).certificate
+    newTrustRoot('seed', NOW - 630_720_000_000 + 5 * MINUTE_MS + ms).certificate
   const withRootCertificate = (TrustRoot: string): ReadingFields => ({
     ...healthyReading,
     info: apiInfo({ Swarm: { Cluster: { ID: 'c', TLSInfo: { TrustRoot } } } }),
   })
   const cases: readonly (readonly [string, string, readonly string[]])[] = [
-    ['valid for years', certificateExpiringIn(3000 * DAY), []],
-    ['valid for 31 days', certificateExpiringIn(31 * DAY), []],
-    ['expires in 29 days', certificateExpiringIn(29 * DAY), ['degraded root-ends: swarm']],
-    ['has expired', certificateExpiringIn(-DAY), ['critical root-ends: swarm']],
+    ['valid for years', certificateExpiringIn(3000 * DAY_MS), []],
+    ['valid for 31 days', certificateExpiringIn(31 * DAY_MS), []],
+    ['expires in 29 days', certificateExpiringIn(29 * DAY_MS), ['degraded root-ends: swarm']],
+    ['has expired', certificateExpiringIn(-DAY_MS), ['critical root-ends: swarm']],
     [
       'is being replaced by one that is valid for years',
-      certificateExpiringIn(DAY) + certificateExpiringIn(3000 * DAY),
+      certificateExpiringIn(DAY_MS) + certificateExpiringIn(3000 * DAY_MS),
       [],
     ],
     ['the reading has an invalid certificate', 'nonsense', []],
@@ -175,15 +172,17 @@ describe('the root CA', () => {
     test(name, () => assert.deepEqual(findingsIn(withRootCertificate(pem)), expected))
 
   test('the text contains the day of the expiry', () => {
-    assert.deepEqual(textsOf(withRootCertificate(certificateExpiringIn(10 * DAY))), [
+    assert.deepEqual(textsOf(withRootCertificate(certificateExpiringIn(10 * DAY_MS))), [
       'The root CA expires on 2026-12-01, in 10 days',
     ])
-    assert.deepEqual(textsOf(withRootCertificate(certificateExpiringIn(-DAY))), ['The root CA expired on 2026-11-20'])
+    assert.deepEqual(textsOf(withRootCertificate(certificateExpiringIn(-DAY_MS))), [
+      'The root CA expired on 2026-11-20',
+    ])
   })
 })
 
 describe('slots that do not run', () => {
-  const pending = (slot: number, error: string, agoMs = MINUTE) =>
+  const pending = (slot: number, error: string, agoMs = MINUTE_MS) =>
     apiTask({ service: 'web', slot, state: 'pending', error, createdAgoMs: agoMs })
   const failed = (agoMs: number, fields: Partial<Parameters<typeof apiTask>[0]> = {}) =>
     apiTask({
@@ -193,11 +192,11 @@ describe('slots that do not run', () => {
       state: 'failed',
       error: 'task: non-zero exit (1)',
       exitCode: 1,
-      createdAgoMs: agoMs + SECOND,
+      createdAgoMs: agoMs + SECOND_MS,
       stateAgoMs: agoMs,
       ...fields,
     })
-  const running = apiTask({ service: 'web', slot: 1, node: 'm1', createdAgoMs: 5 * SECOND })
+  const running = apiTask({ service: 'web', slot: 1, node: 'm1', createdAgoMs: 5 * SECOND_MS })
   const web = (
     tasks: ReadingFields['tasks'],
     fields: Partial<Parameters<typeof apiService>[0]> = {},
@@ -209,8 +208,8 @@ describe('slots that do not run', () => {
 
   const cases: readonly (readonly [string, ReadingFields, readonly string[]])[] = [
     ['no node can run the task', web([pending(1, 'no suitable node')]), ['degraded pending: web.1']],
-    ['pending for a second', web([pending(1, '', SECOND)]), ['degraded short: web (starting)']],
-    ['pending for two minutes without an error', web([pending(1, '', 2 * MINUTE)]), ['degraded pending: web.1']],
+    ['pending for a second', web([pending(1, '', SECOND_MS)]), ['degraded short: web (starting)']],
+    ['pending for two minutes without an error', web([pending(1, '', 2 * MINUTE_MS)]), ['degraded pending: web.1']],
     [
       'slots with the same error share a finding',
       web([pending(1, 'full'), pending(3, 'full'), pending(4, 'elsewhere')], { replicas: 4 }),
@@ -218,23 +217,27 @@ describe('slots that do not run', () => {
     ],
     [
       'three failures in a minute, and the slot runs again',
-      web([running, failed(10 * SECOND), failed(30 * SECOND), failed(50 * SECOND)]),
+      web([running, failed(10 * SECOND_MS), failed(30 * SECOND_MS), failed(50 * SECOND_MS)]),
       ['degraded crash-loop: web.1'],
     ],
     [
       'two failures are no crash loop',
-      web([running, failed(10 * SECOND), failed(30 * SECOND)]),
+      web([running, failed(10 * SECOND_MS), failed(30 * SECOND_MS)]),
       ['recovered: web.1 (just-ended)'],
     ],
-    ['the last failure is not recent', web([running, failed(6 * MINUTE), failed(7 * MINUTE), failed(8 * MINUTE)]), []],
+    [
+      'the last failure is not recent',
+      web([running, failed(6 * MINUTE_MS), failed(7 * MINUTE_MS), failed(8 * MINUTE_MS)]),
+      [],
+    ],
     [
       'the failures are hours apart',
-      web([running, failed(10 * SECOND), failed(5 * HOUR), failed(9 * HOUR)]),
+      web([running, failed(10 * SECOND_MS), failed(5 * HOUR_MS), failed(9 * HOUR_MS)]),
       ['recovered: web.1 (just-ended)'],
     ],
     [
       'failures of an earlier image do not count',
-      web([running, ...[10, 20, 30].map(ago => failed(ago * SECOND, { image: 'web:0' }))]),
+      web([running, ...[10, 20, 30].map(ago => failed(ago * SECOND_MS, { image: 'web:0' }))]),
       [],
     ],
     [
@@ -243,7 +246,7 @@ describe('slots that do not run', () => {
       ['critical pending: web.1 web.2'],
     ],
     ['a slot without a task', web([]), ['degraded short: web']],
-    ['a task that failed a moment ago', web([failed(SECOND, { desired: 'running' })]), ['degraded short: web']],
+    ['a task that failed a moment ago', web([failed(SECOND_MS, { desired: 'running' })]), ['degraded short: web']],
     [
       'a paused update',
       web([running], { update: { State: 'paused', Message: 'why' } }),
@@ -331,17 +334,19 @@ describe('nodes', () => {
   }
 
   test('the age of a drain counts from the last write or from our first sight of it, whichever is earlier', () => {
-    const fields = swarm({ ...drained('w1'), UpdatedAt: timeAgo(3 * HOUR) })
+    const fields = swarm({ ...drained('w1'), UpdatedAt: timeAgo(3 * HOUR_MS) })
     const say = (known: DiagnosisContext) =>
       diagnose(clusterOf(fields), known).map(finding => explainFinding(finding, NOW).text)
     const seen = (agoMs: number): DiagnosisContext => ({
       ...EMPTY_CONTEXT,
       availabilitySince: new Map([[nodeIdOf('w1'), NOW - agoMs]]),
     })
-    assert.deepEqual(say(seen(MINUTE)), ['w1 is drained, ≥ 3 h'])
-    assert.deepEqual(say(seen(5 * HOUR)), ['w1 is drained, ≥ 5 h'])
+    assert.deepEqual(say(seen(MINUTE_MS)), ['w1 is drained, ≥ 3 h'])
+    assert.deepEqual(say(seen(5 * HOUR_MS)), ['w1 is drained, ≥ 5 h'])
     const maintainedBy = new Map([[nodeIdOf('w1'), 'ops@bastion']])
-    assert.deepEqual(say({ ...seen(5 * HOUR), maintainedBy }), ['w1 is drained, ≥ 5 h, in maintenance by ops@bastion'])
+    assert.deepEqual(say({ ...seen(5 * HOUR_MS), maintainedBy }), [
+      'w1 is drained, ≥ 5 h, in maintenance by ops@bastion',
+    ])
   })
 
   test('docker service ls counts tasks on a node that is down', () => {
@@ -350,8 +355,8 @@ describe('nodes', () => {
       services: [serviceWithReservation({ name: 'api', replicas: 2, status: [3, 2] })],
       tasks: [
         ...apiTasks('api', ['w2', 'w3']),
-        apiTask({ service: 'api', slot: 1, node: 'w1', desired: 'shutdown', createdAgoMs: 2 * HOUR }),
-        apiTask({ service: 'gone', slot: 1, node: 'w1', createdAgoMs: 2 * HOUR }),
+        apiTask({ service: 'api', slot: 1, node: 'w1', desired: 'shutdown', createdAgoMs: 2 * HOUR_MS }),
+        apiTask({ service: 'gone', slot: 1, node: 'w1', createdAgoMs: 2 * HOUR_MS }),
       ],
     }
     assert.deepEqual(findingsIn(fields), ['degraded node-down: w1', 'dead-counted: api'])
@@ -515,7 +520,7 @@ test('the text for a node that is down says that its tasks run elsewhere only if
     services: [apiService({ name: 'api', replicas: 1, status: [1, 1] })],
     tasks: [
       apiTask({ service: 'api', slot: 1, node: 'm1' }),
-      apiTask({ service: 'api', slot: 1, node: 'w1', desired: 'shutdown', createdAgoMs: 2 * HOUR }),
+      apiTask({ service: 'api', slot: 1, node: 'w1', desired: 'shutdown', createdAgoMs: 2 * HOUR_MS }),
     ],
   }
   assert.match(whyDown(replaced)[0] ?? '', /^Services that ran there have all their tasks on other nodes/)

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { apiNode, apiService, apiTask, HOUR, MINUTE, NOW, SECOND } from '../../helpers/builders/api.ts'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
+import { apiNode, apiService, apiTask, NOW } from '../../helpers/builders/api.ts'
 import { clusterOf, problemsIn, wellReading } from '../../helpers/builders/cluster.ts'
 import { App } from '../../helpers/dashboard/app.ts'
 import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
@@ -106,42 +107,42 @@ describe('a task too many', () => {
     )
   const stoppingFor = (stateAgoMs: number) =>
     readingWith([
-      { ...task({ node: 'w1', desired: 'shutdown', createdAgoMs: 9 * HOUR, stateAgoMs }), ID: 'old' },
+      { ...task({ node: 'w1', desired: 'shutdown', createdAgoMs: 9 * HOUR_MS, stateAgoMs }), ID: 'old' },
       task({ node: 'w2', createdAgoMs: stateAgoMs }),
     ])
   const twiceFor = (createdAgoMs: number) =>
     readingWith([
-      { ...task({ node: 'w1', createdAgoMs: 9 * HOUR }), ID: 'old' },
+      { ...task({ node: 'w1', createdAgoMs: 9 * HOUR_MS }), ID: 'old' },
       { ...task({ node: 'w2', createdAgoMs }), ID: 'new' },
     ])
 
   test('is a problem two minutes after its grace period', () => {
-    assert.deepEqual(textsOf(stoppingFor(129 * SECOND)), [])
-    assert.deepEqual(textsOf(stoppingFor(130 * SECOND)), ['mailer.1 does not stop on w1 (task old)'])
-    assert.match(screenOf(stoppingFor(HOUR)), /▲ mailer .* mailer\.1 does not stop on w1 \(task old\) +│/)
-    assert.match(screenOf(stoppingFor(HOUR), 'w'), /On w1, stop the container/)
-    checkAdvice('an old task runs', clusterOf(stoppingFor(HOUR)))
+    assert.deepEqual(textsOf(stoppingFor(129 * SECOND_MS)), [])
+    assert.deepEqual(textsOf(stoppingFor(130 * SECOND_MS)), ['mailer.1 does not stop on w1 (task old)'])
+    assert.match(screenOf(stoppingFor(HOUR_MS)), /▲ mailer .* mailer\.1 does not stop on w1 \(task old\) +│/)
+    assert.match(screenOf(stoppingFor(HOUR_MS), 'w'), /On w1, stop the container/)
+    checkAdvice('an old task runs', clusterOf(stoppingFor(HOUR_MS)))
   })
 
   test('gets that time again on a node that has just returned', () => {
-    const reading = stoppingFor(HOUR)
-    const back = { ...apiNode({ name: 'w1' }), UpdatedAt: new Date(NOW - MINUTE).toISOString() }
+    const reading = stoppingFor(HOUR_MS)
+    const back = { ...apiNode({ name: 'w1' }), UpdatedAt: new Date(NOW - MINUTE_MS).toISOString() }
     assert.deepEqual(textsOf({ ...reading, nodes: reading.nodes.map(node => (node.ID === back.ID ? back : node)) }), [])
   })
 
   test('is a problem after two minutes beside another running task, and no move', () => {
-    assert.deepEqual(textsOf(twiceFor(119 * SECOND)), [])
-    assert.deepEqual(textsOf(twiceFor(120 * SECOND)), ['mailer.1 runs twice on w2 and w1 (tasks new, old)'])
-    assert.match(screenOf(twiceFor(HOUR)), /Runs twice/)
-    assert.doesNotMatch(screenOf(twiceFor(HOUR)), /moved|◆/)
-    checkAdvice('a slot runs twice', clusterOf(twiceFor(HOUR)))
+    assert.deepEqual(textsOf(twiceFor(119 * SECOND_MS)), [])
+    assert.deepEqual(textsOf(twiceFor(120 * SECOND_MS)), ['mailer.1 runs twice on w2 and w1 (tasks new, old)'])
+    assert.match(screenOf(twiceFor(HOUR_MS)), /Runs twice/)
+    assert.doesNotMatch(screenOf(twiceFor(HOUR_MS)), /moved|◆/)
+    checkAdvice('a slot runs twice', clusterOf(twiceFor(HOUR_MS)))
   })
 
   test('is explained by w, whichever slot has it', () => {
     const tasks = [
       task({ node: 'w1' }),
       task({ slot: 2, node: 'w1' }),
-      task({ slot: 2, node: 'w2', createdAgoMs: 5 * MINUTE }),
+      task({ slot: 2, node: 'w2', createdAgoMs: 5 * MINUTE_MS }),
     ]
     assert.match(screenOf(readingWith(tasks, { replicas: 2 }), 'w'), /extra task +mailer\.2 runs twice/)
   })

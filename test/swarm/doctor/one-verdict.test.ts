@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
+import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
-import { apiService, apiTask, HOUR, MINUTE } from '../../helpers/builders/api.ts'
+import { apiService, apiTask } from '../../helpers/builders/api.ts'
 import { clusterOf, problemsIn, reportAdvice, wellReading } from '../../helpers/builders/cluster.ts'
 import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
@@ -307,14 +308,14 @@ describe('a service that is not meant to keep running', () => {
       },
     ]
     const textsAfter = (lateMs: number) => {
-      const createdAgoMs = HOUR + lateMs
+      const createdAgoMs = HOUR_MS + lateMs
       const tasks = [
         { state: 'ready', desired: 'ready', createdAgoMs },
         { state: 'complete', desired: 'shutdown', createdAgoMs: createdAgoMs + 1 },
       ].map(fields => apiTask({ service: 'timer', slot: 1, node: 'w1', ...fields }))
       return problemsIn(clusterOf({ ...wellReading, services, tasks })).map(({ text }) => text)
     }
-    assert.deepEqual([5 * MINUTE - 1, 5 * MINUTE].map(textsAfter), [[], ['The next run of timer.1 is overdue']])
+    assert.deepEqual([5 * MINUTE_MS - 1, 5 * MINUTE_MS].map(textsAfter), [[], ['The next run of timer.1 is overdue']])
   })
 
   test('gets a tip if its label is neither true nor false', context => {
@@ -417,9 +418,9 @@ describe('a node that has rejected tasks on overlay networks', () => {
       state: 'rejected',
       desired: 'shutdown',
       error,
-      createdAgoMs: minutes * MINUTE,
+      createdAgoMs: minutes * MINUTE_MS,
     }))
-    const tasks = [{ createdAgoMs: 2 * MINUTE + 1000, stateAgoMs: 1000, ...live }, ...rejected].map(fields =>
+    const tasks = [{ createdAgoMs: 2 * MINUTE_MS + 1000, stateAgoMs: 1000, ...live }, ...rejected].map(fields =>
       apiTask({ service: 'api', slot: 1, ...fields }),
     )
     return reportAdvice(clusterOf({ ...wellReading, services: [apiService({ name: 'api' })], tasks }))

@@ -1,17 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  apiTasks,
-  MINUTE,
-  nodeIdOf,
-  timeAgo,
-} from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, nodeIdOf, timeAgo } from '../../helpers/builders/api.ts'
 import { clusterOf, problemsIn, verdictOf, wellReading } from '../../helpers/builders/cluster.ts'
 
 const THREE = [apiManager('m1', { isLeader: true }), apiManager('m2'), apiManager('m3')]
@@ -111,7 +103,7 @@ test('a manager that never joined raft, and a node that has not reported to a ne
       'degraded: w1 is unknown: Node moved to "unknown" state',
     ],
   )
-  const justNow = { ...apiNode({ name: 'w1', ...unknown }), UpdatedAt: timeAgo(MINUTE - 1) }
+  const justNow = { ...apiNode({ name: 'w1', ...unknown }), UpdatedAt: timeAgo(MINUTE_MS - 1) }
   assert.deepEqual(problemsOf({ nodes: [...THREE, justNow] }), [
     'healthy',
     'advice: w1 is unknown: Node moved to "unknown" state',
@@ -218,7 +210,7 @@ test('the cause of a shortage contains the state, the exit code and the node; th
       clusterOf({
         nodes: [apiNode({ name: 'w1' })],
         services: [apiService({ name: 'api' })],
-        tasks: [apiTask({ service: 'api', slot: 1, createdAgoMs: 2 * MINUTE, ...overrides })],
+        tasks: [apiTask({ service: 'api', slot: 1, createdAgoMs: 2 * MINUTE_MS, ...overrides })],
       }),
     )
     const { text, jsonText } = found.find(({ object }) => object.kind === 'service') ?? {}
@@ -253,7 +245,7 @@ test('the cause of a shortage contains the state, the exit code and the node; th
 
 test('an error takes precedence over a slow task', () => {
   const tasks = [
-    apiTask({ service: 'api', slot: 1, node: 'm1', state: 'preparing', createdAgoMs: 2 * MINUTE }),
+    apiTask({ service: 'api', slot: 1, node: 'm1', state: 'preparing', createdAgoMs: 2 * MINUTE_MS }),
     apiTask({ service: 'api', slot: 2, state: 'pending', error: 'no suitable node' }),
   ]
   assert.deepEqual(problemsOf({ services: [apiService({ name: 'api', replicas: 2 })], tasks }), [

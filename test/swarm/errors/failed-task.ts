@@ -1,6 +1,7 @@
+import { SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND } from '../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../../helpers/builders/api.ts'
 
 export type FailureFields = {
   readonly error: string
@@ -24,7 +25,7 @@ export function readingWithFailure(fields: FailureFields): Pick<ApiReading, 'nod
   const base = { service: 'api', slot: 1, node, image }
   const withLimits = (task: ApiTask): ApiTask => ({ ...task, Spec: { ...task.Spec, Resources: { Limits: limits } } })
   const failed = [4, 14, 24].map(seconds =>
-    apiTask({ ...base, state, error, createdAgoMs: seconds * SECOND, ...(state === 'failed' && { exitCode }) }),
+    apiTask({ ...base, state, error, createdAgoMs: seconds * SECOND_MS, ...(state === 'failed' && { exitCode }) }),
   )
   const service = apiService({ name: 'api', image, replicas: 1 + running.length, ...fields.service })
   const TaskTemplate = { ...service.Spec.TaskTemplate, Resources: { Limits: fields.serviceLimits ?? limits } }
@@ -33,7 +34,7 @@ export function readingWithFailure(fields: FailureFields): Pick<ApiReading, 'nod
     services: [{ ...service, Spec: { ...service.Spec, TaskTemplate } }],
     tasks: [
       ...failed.map(withLimits),
-      apiTask({ ...base, state: 'ready', desired: 'ready', createdAgoMs: 3 * SECOND }),
+      apiTask({ ...base, state: 'ready', desired: 'ready', createdAgoMs: 3 * SECOND_MS }),
       ...running.map((other, index) => apiTask({ ...base, slot: index + 2, ...other })),
     ],
   }

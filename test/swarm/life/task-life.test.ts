@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { DAY_SECONDS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { createScale } from '../../../source/dashboard/components/slots/time-scale.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
 import { measureRuntime, type TaskLife } from '../../../source/swarm/life/task-life.ts'
-import { apiInfo, apiNode, apiService, apiTask, NOW, nodeIdOf, SECOND, timeAgo } from '../../helpers/builders/api.ts'
+import { apiInfo, apiNode, apiService, apiTask, NOW, nodeIdOf, timeAgo } from '../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
@@ -14,13 +15,11 @@ import { drawMoments, findApiLives, livesOf } from '../../helpers/rendering/slot
 /** All times of this file are in seconds before now. */
 type Fields = Partial<Parameters<typeof apiTask>[0]> & { created: number; at: number; stored?: number; delay?: number }
 
-const DAY = 86_400
-
 function task({ created, at, stored = at, delay, ...fields }: Fields): ApiTask {
-  const times = { createdAgoMs: created * SECOND, stateAgoMs: at * SECOND }
+  const times = { createdAgoMs: created * SECOND_MS, stateAgoMs: at * SECOND_MS }
   const plain = apiTask({ service: 'api', slot: 1, node: 'w1', id: `t${created}`, ...times, ...fields })
   const Spec = delay === undefined ? plain.Spec : { ...plain.Spec, RestartPolicy: { Delay: delay * 1e9 } }
-  return { ...plain, Spec, UpdatedAt: timeAgo(stored * SECOND) }
+  return { ...plain, Spec, UpdatedAt: timeAgo(stored * SECOND_MS) }
 }
 
 const crashed = { state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1 }
@@ -28,13 +27,13 @@ const diedWithEngine = { state: 'failed', error: 'task: non-zero exit (255)', ex
 const datedAgain = { exitCode: -1 }
 
 /** Draws the last 150 s in cells of 5 s. */
-const draw = (lives: readonly TaskLife[]) => drawMoments(lives, 'server', createScale(30, NOW - 1, 150 * SECOND))
-const agoOf = (at: number | undefined) => (NOW - (at ?? 0)) / SECOND
+const draw = (lives: readonly TaskLife[]) => drawMoments(lives, 'server', createScale(30, NOW - 1, 150 * SECOND_MS))
+const agoOf = (at: number | undefined) => (NOW - (at ?? 0)) / SECOND_MS
 const listTimes = (lives: readonly TaskLife[]) => lives.map(({ task }) => agoOf(task.stateAt))
 
 const reading = (ago: number, tasks: readonly ApiTask[], more: Partial<ApiReading> = {}) => ({
   ...wellReading,
-  info: apiInfo({ SystemTime: timeAgo(ago * SECOND) }),
+  info: apiInfo({ SystemTime: timeAgo(ago * SECOND_MS) }),
   services: [apiService({ name: 'api' })],
   tasks,
   ...more,
@@ -42,29 +41,33 @@ const reading = (ago: number, tasks: readonly ApiTask[], more: Partial<ApiReadin
 
 describe('a dashboard that starts after the event', () => {
   const table: readonly (readonly [name: string, line: string, ...tasks: Fields[]])[] = [
-    ['draws a healthy task as a whole line', '##############################', { created: DAY, at: DAY - 2 }],
+    [
+      'draws a healthy task as a whole line',
+      '##############################',
+      { created: DAY_SECONDS, at: DAY_SECONDS - 2 },
+    ],
     [
       'draws the loss of a node, and the wait for its return',
       '#######???.................###',
-      { ...diedWithEngine, created: DAY, at: 15 },
+      { ...diedWithEngine, created: DAY_SECONDS, at: 15 },
       { created: 100, at: 14 },
     ],
     [
       'draws no failure where the successor of a lost task runs',
       '#######???.###################',
-      { ...diedWithEngine, created: DAY, at: 15 },
+      { ...diedWithEngine, created: DAY_SECONDS, at: 15 },
       { node: 'w2', created: 100, at: 95 },
     ],
     [
       'draws a program that exits with 255 as failed',
       '##########x###################',
-      { ...diedWithEngine, created: DAY, at: 100 },
+      { ...diedWithEngine, created: DAY_SECONDS, at: 100 },
       { created: 100, at: 100, delay: 0 },
     ],
     [
       'does not know how long an engine was off',
       '~~~~~~~~~~x+##################',
-      { state: 'failed', error: 'No such container: api.1.x', created: DAY, at: 97 },
+      { state: 'failed', error: 'No such container: api.1.x', created: DAY_SECONDS, at: 97 },
       { created: 97, at: 90 },
     ],
     [
@@ -81,7 +84,7 @@ describe('a dashboard that starts after the event', () => {
     [
       'draws a task without a node as waiting',
       '..........+###################',
-      { state: 'shutdown', node: undefined, created: DAY, at: 100 },
+      { state: 'shutdown', node: undefined, created: DAY_SECONDS, at: 100 },
       { created: 100, at: 95 },
     ],
     [
@@ -98,7 +101,7 @@ describe('a dashboard that starts after the event', () => {
     [
       'subtracts the restart delay in a crash loop',
       '##########x..~x..~x..+########',
-      { ...crashed, delay: 15, created: DAY, at: 100 },
+      { ...crashed, delay: 15, created: DAY_SECONDS, at: 100 },
       { ...crashed, delay: 15, created: 100, at: 76 },
       { ...crashed, delay: 15, created: 76, at: 57 },
       { delay: 15, created: 57, at: 40 },
@@ -106,13 +109,13 @@ describe('a dashboard that starts after the event', () => {
     [
       'ends a stopped task no earlier than its successor was created',
       '##########v###################',
-      { state: 'shutdown', created: DAY, at: 140, stored: 98 },
+      { state: 'shutdown', created: DAY_SECONDS, at: 140, stored: 98 },
       { node: 'w2', created: 100, at: 95 },
     ],
     [
       'ends a stopped task within its grace period, whenever it was reported',
       '#######~~~~~~~################',
-      { state: 'shutdown', image: 'api:0', created: DAY, at: 10 },
+      { state: 'shutdown', image: 'api:0', created: DAY_SECONDS, at: 10 },
       { created: 100, at: 80 },
     ],
   ]
@@ -120,9 +123,12 @@ describe('a dashboard that starts after the event', () => {
 
   test('finds the loss of a global task from the other tasks of its node', () => {
     const services = [apiService({ name: 'api', mode: { Global: {} } }), apiService({ name: 'db' })]
-    const ofNode = [task({ ...diedWithEngine, slot: 0, created: DAY, at: 15 }), task({ slot: 0, created: 15, at: 14 })]
+    const ofNode = [
+      task({ ...diedWithEngine, slot: 0, created: DAY_SECONDS, at: 15 }),
+      task({ slot: 0, created: 15, at: 14 }),
+    ]
     const ofDb = [
-      task({ ...diedWithEngine, service: 'db', created: 2 * DAY, at: 15 }),
+      task({ ...diedWithEngine, service: 'db', created: 2 * DAY_SECONDS, at: 15 }),
       task({ service: 'db', node: 'w2', created: 100, at: 95 }),
     ]
     const drawGlobal = (tasks: readonly ApiTask[]) =>
@@ -133,8 +139,8 @@ describe('a dashboard that starts after the event', () => {
 
   test('knows that a node which missed a new leader was silent for 30 s more', () => {
     const drawDown = (message: string) => {
-      const nodes = [apiNode({ name: 'w1', state: 'down', message, updatedAgoMs: 50 * SECOND })]
-      return draw(livesOf([task({ created: DAY, at: DAY })], { nodes }))
+      const nodes = [apiNode({ name: 'w1', state: 'down', message, updatedAgoMs: 50 * SECOND_MS })]
+      return draw(livesOf([task({ created: DAY_SECONDS, at: DAY_SECONDS })], { nodes }))
     }
     assert.equal(drawDown('heartbeat failure'), '#################?????????????')
     assert.equal(drawDown('heartbeat failure for node in "unknown" state'), '###########???????????????????')
@@ -158,20 +164,26 @@ describe('a dashboard that starts after the event', () => {
 
   test('draws no gap in a start-first update that the versions do not show', () => {
     const services = [apiService({ name: 'api', updateOrder: 'start-first' })]
-    const tasks = [task({ state: 'shutdown', created: DAY, at: 38 }), task({ node: 'w2', created: 100, at: 40 })]
+    const tasks = [
+      task({ state: 'shutdown', created: DAY_SECONDS, at: 38 }),
+      task({ node: 'w2', created: 100, at: 40 }),
+    ]
     assert.equal(draw(livesOf(tasks, { services })), '##############################')
   })
 
   test('ends each failed task no later than its successor was created', () => {
     const gone = { state: 'failed', error: 'No such container: api.1.x', at: 70 }
-    const tasks = [...[21, 14, 7].map(days => task({ ...gone, created: days * DAY })), task({ created: 70, at: 64 })]
-    assert.deepEqual(listTimes(livesOf(tasks)), [14 * DAY, 7 * DAY, 70, 64])
+    const tasks = [
+      ...[21, 14, 7].map(days => task({ ...gone, created: days * DAY_SECONDS })),
+      task({ created: 70, at: 64 }),
+    ]
+    assert.deepEqual(listTimes(livesOf(tasks)), [14 * DAY_SECONDS, 7 * DAY_SECONDS, 70, 64])
   })
 
   test('does not know how long a completed task ran if a restart has dated it with others', () => {
     const [life] = livesOf([
       task({ state: 'complete', created: 900, at: 20 }),
-      task({ state: 'shutdown', slot: 2, created: DAY, at: 20 }),
+      task({ state: 'shutdown', slot: 2, created: DAY_SECONDS, at: 20 }),
     ])
     assert.equal(measureRuntime(life)?.precision, 'at most')
     assert.equal(draw([life]).trimEnd(), '~~~~~~~~~~~~~~~~~~~~~~~~~~x')
@@ -203,7 +215,7 @@ describe('a dashboard that watched', () => {
   })
 
   test('keeps the time without a leader unknown', () => {
-    const tasks = [task({ created: DAY, at: DAY })]
+    const tasks = [task({ created: DAY_SECONDS, at: DAY_SECONDS })]
     const app = appWith(reading(100, tasks)).refuse(50)
     assert.equal(draw(findApiLives(app.state)), '##########~~~~~~~~~~~~~~~~~~~~')
     app.readNext(reading(50, tasks))
@@ -236,6 +248,6 @@ describe('a node with a wrong clock', () => {
   test('has no tip within 2 s, after a newer task with the right time, or after a day', () => {
     assert.deepEqual(listFindings(loop(2)), ['crash-loop api.1'])
     assert.deepEqual(listFindings([...loop(-420), task({ slot: 2, created: 3, at: 2 })]), ['crash-loop api.1'])
-    assert.deepEqual(listFindings(loop(-420), -DAY), [])
+    assert.deepEqual(listFindings(loop(-420), -DAY_SECONDS), [])
   })
 })

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
 import { textWidth } from '../../../../source/basics/cells.ts'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { slotBarRow, taskCaptionsRow } from '../../../../source/dashboard/components/slots/slot-bar.ts'
 import { drawTimeLine } from '../../../../source/dashboard/components/slots/time-line.ts'
 import { createScale } from '../../../../source/dashboard/components/slots/time-scale.ts'
@@ -10,17 +11,7 @@ import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
 import { versionsOf } from '../../../../source/dashboard/screens/slots/versions.ts'
 import type { ApiTask } from '../../../../source/swarm/api/task.ts'
 import { TASK_STATES } from '../../../../source/swarm/rules/task-states.ts'
-import {
-  apiNode,
-  apiService,
-  apiTask,
-  HOUR,
-  MINUTE,
-  NOW,
-  nodeIdOf,
-  SECOND,
-  timeAgo,
-} from '../../../helpers/builders/api.ts'
+import { apiNode, apiService, apiTask, NOW, nodeIdOf, timeAgo } from '../../../helpers/builders/api.ts'
 import { clusterOf, serviceNamed } from '../../../helpers/builders/cluster.ts'
 import { seeded } from '../../../helpers/properties.ts'
 import { livesOf } from '../../../helpers/rendering/slot-pictures.ts'
@@ -41,7 +32,7 @@ function draw(tasks: readonly ApiTask[], options: Options = {}) {
   const observed = livesOf(tasks, { services })
   const { versionOf } = versionsOf(serviceNamed(clusterOf({ services }), 'api').service, new Map([['1', observed]]))
   const names = { versionOf, versionName: (name: string) => name, nodeName }
-  const cells = drawTimeLine(observed, createScale(30, NOW, 30 * MINUTE), 'job')
+  const cells = drawTimeLine(observed, createScale(30, NOW, 30 * MINUTE_MS), 'job')
   const glyphs = options.isAscii ? GLYPHS.ascii : GLYPHS.unicode
   const row = slotBarRow(cells, names, nodeIdOf(node), glyphs)
   const captions = (selectedId: string | null) => textOfRow(taskCaptionsRow(cells, names, selectedId, glyphs)).trimEnd()
@@ -55,18 +46,18 @@ const withVariable = (one: ApiTask): ApiTask => ({
   Spec: { ...one.Spec, ContainerSpec: { ...one.Spec?.ContainerSpec, Env: ['MODE=old'] } },
 })
 const failed = (id: string, agoMs: number) =>
-  task(id, { state: 'failed', createdAgoMs: agoMs + 5 * SECOND, stateAgoMs: agoMs })
+  task(id, { state: 'failed', createdAgoMs: agoMs + 5 * SECOND_MS, stateAgoMs: agoMs })
 
 /** The task `new` replaces the task `old` without a pause, this many cells before the end. */
 const replaced = (cells: number, old: TaskFields = {}, next: TaskFields = {}) => [
-  task('old', { state: 'shutdown', stateAgoMs: (cells - 1) * MINUTE, ...old }),
-  task('new', { createdAgoMs: (cells - 1) * MINUTE, ...next }),
+  task('old', { state: 'shutdown', stateAgoMs: (cells - 1) * MINUTE_MS, ...old }),
+  task('new', { createdAgoMs: (cells - 1) * MINUTE_MS, ...next }),
 ]
 
 describe('a bar shows', () => {
   const forced = { service: { forceUpdate: 1 } }
   const digest = (start: string) => `api:1@sha256:${start.repeat(16)}`
-  const stopped = task('a', { state: 'shutdown', createdAgoMs: 20 * MINUTE, stateAgoMs: 10 * MINUTE })
+  const stopped = task('a', { state: 'shutdown', createdAgoMs: 20 * MINUTE_MS, stateAgoMs: 10 * MINUTE_MS })
   const table: readonly (readonly [name: string, bar: string, tasks: readonly ApiTask[], options?: Options])[] = [
     ['the version of a task', '━ 1.9 ━━━━━━━━━━━━━━━━━━━━━━━━', [task('a')]],
     ['blanks before and after a task', '         ● 1.9 ━━━━■          ', [stopped]],
@@ -92,7 +83,7 @@ describe('a bar shows', () => {
     [
       'a version that fails too fast for a label',
       '─ 1.8 ─────────────── 1.9: ┄✗ ',
-      [task('old', { image: 'api:1.8', state: 'shutdown', stateAgoMs: 80 * SECOND }), failed('new', 50 * SECOND)],
+      [task('old', { image: 'api:1.8', state: 'shutdown', stateAgoMs: 80 * SECOND_MS }), failed('new', 50 * SECOND_MS)],
     ],
     [
       'an update of other settings',
@@ -108,8 +99,8 @@ describe('a bar shows', () => {
           image: 'api:2.0',
           state: 'failed',
           message: 'starting',
-          createdAgoMs: 7 * MINUTE,
-          stateAgoMs: 6.5 * MINUTE,
+          createdAgoMs: 7 * MINUTE_MS,
+          stateAgoMs: 6.5 * MINUTE_MS,
         }),
       ],
     ],
@@ -119,7 +110,7 @@ describe('a bar shows', () => {
     [
       'a pause of two seconds',
       '━ 1.9 ━━━━┄●━━━━━━━━━━━━━━━━━━',
-      replaced(20, {}, { createdAgoMs: 19 * MINUTE - 2 * SECOND }),
+      replaced(20, {}, { createdAgoMs: 19 * MINUTE_MS - 2 * SECOND_MS }),
     ],
     [
       'the version of a task that has never run',
@@ -144,17 +135,17 @@ describe('a bar shows', () => {
 })
 
 test('the time on a lost node is hatched', () => {
-  const nodes = [apiNode({ name: 'w1', state: 'down', updatedAgoMs: 4.5 * MINUTE }), apiNode({ name: 'w2' })]
+  const nodes = [apiNode({ name: 'w1', state: 'down', updatedAgoMs: 4.5 * MINUTE_MS }), apiNode({ name: 'w2' })]
   const tasks = [
-    task('old', { desired: 'shutdown', createdAgoMs: HOUR }),
-    task('new', { node: 'w2', createdAgoMs: 2 * MINUTE }),
+    task('old', { desired: 'shutdown', createdAgoMs: HOUR_MS }),
+    task('new', { node: 'w2', createdAgoMs: 2 * MINUTE_MS }),
   ]
   const cells = drawTimeLine(
     livesOf(
-      tasks.map(one => ({ ...one, UpdatedAt: timeAgo(2 * MINUTE) })),
+      tasks.map(one => ({ ...one, UpdatedAt: timeAgo(2 * MINUTE_MS) })),
       { nodes },
     ),
-    createScale(12, NOW, 12 * MINUTE),
+    createScale(12, NOW, 12 * MINUTE_MS),
     'job',
   )
   const version = { name: '1.9', age: 0 }
@@ -167,10 +158,10 @@ test('neighbouring versions have different colours', () => {
   const oldest = task('oldest', {
     image: 'api:1.7',
     state: 'shutdown',
-    createdAgoMs: 2 * HOUR,
-    stateAgoMs: 20 * MINUTE,
+    createdAgoMs: 2 * HOUR_MS,
+    stateAgoMs: 20 * MINUTE_MS,
   })
-  const { row } = draw([oldest, ...replaced(10, { image: 'api:1.8', createdAgoMs: 20 * MINUTE })])
+  const { row } = draw([oldest, ...replaced(10, { image: 'api:1.8', createdAgoMs: 20 * MINUTE_MS })])
   assert.deepEqual(
     row.map(({ text, look }) => `${/[\d.]+/.exec(text)} ${look.role}`),
     ['1.7 older', '1.8 old', '1.9 good'],
@@ -179,7 +170,7 @@ test('neighbouring versions have different colours', () => {
 
 test('a cell has the number of its failures, or ! from ten on', () => {
   const signOf = (length: number) =>
-    draw(Array.from({ length }, (_, index) => failed(`t${index}`, 61 * SECOND + index * 5 * SECOND)))
+    draw(Array.from({ length }, (_, index) => failed(`t${index}`, 61 * SECOND_MS + index * 5 * SECOND_MS)))
       .bar.trim()
       .at(-1)
   assert.deepEqual([1, 2, 9, 10].map(signOf), ['✗', '2', '9', '!'])
@@ -200,8 +191,8 @@ test('a bar has its full width and shows recent failures, whatever its tasks are
     desired: fc.constantFrom('ready', 'running', 'shutdown', 'remove', 'complete'),
     node: fc.constantFrom('w1', 'w2'),
     image: fc.constantFrom('api:1.8', 'api:1.9'),
-    createdAgoMs: fc.integer({ min: -HOUR, max: 2 * HOUR }),
-    stateAgoMs: fc.integer({ min: -HOUR, max: 2 * HOUR }),
+    createdAgoMs: fc.integer({ min: -HOUR_MS, max: 2 * HOUR_MS }),
+    stateAgoMs: fc.integer({ min: -HOUR_MS, max: 2 * HOUR_MS }),
   })
   fc.assert(
     fc.property(fc.array(taskFields, { maxLength: 12 }), cases => {
@@ -209,7 +200,7 @@ test('a bar has its full width and shows recent failures, whatever its tasks are
       assert.equal(textWidth(bar), 30)
       const visibleFailures = cases.filter(
         ({ state, createdAgoMs, stateAgoMs }) =>
-          ['failed', 'rejected'].includes(state) && createdAgoMs < 29 * MINUTE && stateAgoMs < 29 * MINUTE,
+          ['failed', 'rejected'].includes(state) && createdAgoMs < 29 * MINUTE_MS && stateAgoMs < 29 * MINUTE_MS,
       )
       if (visibleFailures.length > 0)
         assert.match(textOfRow(row.filter(({ look }) => look.role === 'danger')), /[✗2-9!]/)

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { createScale } from '../../../../source/dashboard/components/slots/time-scale.ts'
 import type { ApiTask } from '../../../../source/swarm/api/task.ts'
-import { apiService, apiTask, HOUR, MINUTE, NOW, SECOND } from '../../../helpers/builders/api.ts'
+import { apiService, apiTask, NOW } from '../../../helpers/builders/api.ts'
 import { drawMoments, livesOf } from '../../../helpers/rendering/slot-pictures.ts'
 
 const draw = (...tasks: readonly ApiTask[]): string => drawMoments(livesOf(tasks))
@@ -12,21 +13,21 @@ const task = (fields: Omit<Parameters<typeof apiTask>[0], 'service' | 'slot'>) =
   apiTask({ service: 'api', slot: 1, ...fields })
 
 test('a task that has run all the time fills the line', () => {
-  assert.equal(draw(task({ node: 'w1', createdAgoMs: 2 * HOUR })), '###############')
+  assert.equal(draw(task({ node: 'w1', createdAgoMs: 2 * HOUR_MS })), '###############')
 })
 
 test('the time before the oldest task of a slot is blank', () => {
-  assert.equal(draw(task({ node: 'w1', createdAgoMs: 3.5 * MINUTE, stateAgoMs: 90 * SECOND })), '          ++###')
+  assert.equal(draw(task({ node: 'w1', createdAgoMs: 3.5 * MINUTE_MS, stateAgoMs: 90 * SECOND_MS })), '          ++###')
 })
 
 test('a failed task is followed by its replacement', () => {
-  const failed = task({ node: 'w2', state: 'failed', createdAgoMs: HOUR, stateAgoMs: 5.5 * MINUTE })
-  const next = task({ node: 'w1', createdAgoMs: 5.5 * MINUTE, stateAgoMs: 3.5 * MINUTE })
+  const failed = task({ node: 'w2', state: 'failed', createdAgoMs: HOUR_MS, stateAgoMs: 5.5 * MINUTE_MS })
+  const next = task({ node: 'w1', createdAgoMs: 5.5 * MINUTE_MS, stateAgoMs: 3.5 * MINUTE_MS })
   assert.equal(draw(failed, next), '########x+#####')
 })
 
 test('a pending task is shown as waiting', () => {
-  assert.equal(draw(task({ state: 'pending', createdAgoMs: 4.5 * MINUTE })), '         ......')
+  assert.equal(draw(task({ state: 'pending', createdAgoMs: 4.5 * MINUTE_MS })), '         ......')
 })
 
 test('each rejected task is shown as a failure', () => {
@@ -34,8 +35,8 @@ test('each rejected task is shown as a failure', () => {
     task({
       node: 'w1',
       state: 'rejected',
-      createdAgoMs: (minutes + 0.5) * MINUTE,
-      stateAgoMs: (minutes + 0.4) * MINUTE,
+      createdAgoMs: (minutes + 0.5) * MINUTE_MS,
+      stateAgoMs: (minutes + 0.4) * MINUTE_MS,
     }),
   )
   assert.equal(draw(...tries), '        x x x  ')
@@ -48,42 +49,42 @@ const releasedAgo = (ms: number, running) => ({
 })
 
 test('a task that is stopping has its slot until it has ended', () => {
-  const stopping = releasedAgo(2.5 * MINUTE, task({ node: 'w1', createdAgoMs: HOUR }))
-  assert.equal(draw(stopping, task({ state: 'pending', createdAgoMs: 2.5 * MINUTE })), '############vvv')
+  const stopping = releasedAgo(2.5 * MINUTE_MS, task({ node: 'w1', createdAgoMs: HOUR_MS }))
+  assert.equal(draw(stopping, task({ state: 'pending', createdAgoMs: 2.5 * MINUTE_MS })), '############vvv')
 })
 
 test('a wait between two tasks has a cell from 251 ms on, although a cell is a minute', () => {
-  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: 5.5 * MINUTE })
-  const after = (ms: number) => draw(old, task({ node: 'w1', createdAgoMs: 5.5 * MINUTE - ms }))
+  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: 5.5 * MINUTE_MS })
+  const after = (ms: number) => draw(old, task({ node: 'w1', createdAgoMs: 5.5 * MINUTE_MS - ms }))
   assert.equal(after(250), '###############')
   assert.equal(after(251), '########+######')
 })
 
 test('a slow stop has a cell, although the next task runs at once after it', () => {
-  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: 5.5 * MINUTE })
-  const next = task({ node: 'w1', createdAgoMs: 5.5 * MINUTE + 10 * SECOND, stateAgoMs: 5.5 * MINUTE })
+  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: 5.5 * MINUTE_MS })
+  const next = task({ node: 'w1', createdAgoMs: 5.5 * MINUTE_MS + 10 * SECOND_MS, stateAgoMs: 5.5 * MINUTE_MS })
   assert.equal(draw(old, next), '########v######')
 })
 
 test('the last cell shows the present state, and not a wait that has ended', () => {
-  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: -SECOND })
-  assert.equal(draw(old, task({ node: 'w1', createdAgoMs: -5 * SECOND })), '###############')
+  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: -SECOND_MS })
+  assert.equal(draw(old, task({ node: 'w1', createdAgoMs: -5 * SECOND_MS })), '###############')
 })
 
 test('a task that was replaced later keeps its slow start', () => {
-  const old = releasedAgo(0, task({ node: 'w1', createdAgoMs: 3.5 * MINUTE, stateAgoMs: 90 * SECOND }))
+  const old = releasedAgo(0, task({ node: 'w1', createdAgoMs: 3.5 * MINUTE_MS, stateAgoMs: 90 * SECOND_MS }))
   assert.equal(draw(old, task({ node: 'w1', createdAgoMs: 0 })), '          ++###')
 })
 
 test('a start-first update has no gap', () => {
-  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: 3 * MINUTE })
-  const next = task({ node: 'w2', image: 'api:2', createdAgoMs: 6 * MINUTE, stateAgoMs: 3 * MINUTE })
+  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: 3 * MINUTE_MS })
+  const next = task({ node: 'w2', image: 'api:2', createdAgoMs: 6 * MINUTE_MS, stateAgoMs: 3 * MINUTE_MS })
   const services = [{ ...api, Spec: { ...api.Spec, UpdateConfig: { Order: 'start-first' } } }]
   assert.equal(drawMoments(livesOf([old, next], { services })), '###############')
 })
 
 test('the end of the last task says whether it completed, was stopped or failed', () => {
-  const endedAs = (state: string) => draw(task({ node: 'w1', state, stateAgoMs: 5.5 * MINUTE }))
+  const endedAs = (state: string) => draw(task({ node: 'w1', state, stateAgoMs: 5.5 * MINUTE_MS }))
   assert.deepEqual(['complete', 'shutdown', 'failed'].map(endedAs), [
     '########o      ',
     '########|      ',
@@ -93,24 +94,24 @@ test('the end of the last task says whether it completed, was stopped or failed'
 
 test('a failure is shown in the first cell, and not if it is older', () => {
   const failedAgo = (stateAgoMs: number) => draw(task({ node: 'w1', state: 'failed', stateAgoMs })).trimEnd()
-  assert.equal(failedAgo(14 * MINUTE - 1), 'x')
-  assert.equal(failedAgo(14 * MINUTE + 1), '')
+  assert.equal(failedAgo(14 * MINUTE_MS - 1), 'x')
+  assert.equal(failedAgo(14 * MINUTE_MS + 1), '')
 })
 
 test('a failure that a node dates in the future is in the last cell', () => {
-  assert.equal(draw(task({ node: 'w1', state: 'failed', stateAgoMs: -5 * MINUTE })), '##############x')
+  assert.equal(draw(task({ node: 'w1', state: 'failed', stateAgoMs: -5 * MINUTE_MS })), '##############x')
 })
 
 test('a task that has completed is a failure only for a server', () => {
   const lives = livesOf([
-    task({ node: 'w1', state: 'complete', createdAgoMs: 10.5 * MINUTE, stateAgoMs: 2.5 * MINUTE }),
+    task({ node: 'w1', state: 'complete', createdAgoMs: 10.5 * MINUTE_MS, stateAgoMs: 2.5 * MINUTE_MS }),
   ])
   assert.equal(drawMoments(lives, 'server'), '   ########x   ')
   assert.equal(drawMoments(lives, 'one-shot'), '   ########o   ')
 })
 
 test('a scale in the past leaves out what happened after it', () => {
-  const lives = livesOf([task({ node: 'w1', state: 'failed', stateAgoMs: MINUTE })])
-  const scale = { ...createScale(5, NOW - 10 * MINUTE, 5 * MINUTE), isPast: true } as const
+  const lives = livesOf([task({ node: 'w1', state: 'failed', stateAgoMs: MINUTE_MS })])
+  const scale = { ...createScale(5, NOW - 10 * MINUTE_MS, 5 * MINUTE_MS), isPast: true } as const
   assert.equal(drawMoments(lives, 'server', scale), '#####')
 })

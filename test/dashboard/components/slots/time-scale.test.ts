@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import type { Changes, TimeScale } from '../../../../source/dashboard/components/slots/time-scale.ts'
 import {
   createScale,
@@ -9,10 +10,10 @@ import {
   followChanges,
   scaleStart,
 } from '../../../../source/dashboard/components/slots/time-scale.ts'
-import { MINUTE, NOW, SECOND } from '../../../helpers/builders/api.ts'
+import { NOW } from '../../../helpers/builders/api.ts'
 
 /** All times of this file are in seconds before now. */
-const at = (seconds: number) => NOW - seconds * SECOND
+const at = (seconds: number) => NOW - seconds * SECOND_MS
 
 const changes = (times: readonly number[], update?: readonly [start: number, end: number]): Changes => ({
   times: times.map(at),
@@ -23,14 +24,14 @@ const changes = (times: readonly number[], update?: readonly [start: number, end
 
 /** With 120 cells, a burst is cut to three minutes. */
 const follow = (...services: readonly Changes[]) => followChanges(services, 120, NOW)
-const minutesOf = ({ cells, cellMs }: TimeScale) => (cells * cellMs) / MINUTE
+const minutesOf = ({ cells, cellMs }: TimeScale) => (cells * cellMs) / MINUTE_MS
 
 test('a scale has all its cells, and does not move within a cell', () => {
-  const scaleAfter = (ms: number) => createScale(15, NOW + ms, 15 * MINUTE)
-  assert.deepEqual(scaleAfter(MINUTE - 1), { cells: 15, cellMs: MINUTE, endsAt: NOW + MINUTE })
-  assert.deepEqual(scaleAfter(0), scaleAfter(MINUTE - 1))
-  assert.equal(scaleAfter(MINUTE).endsAt, NOW + 2 * MINUTE)
-  assert.equal(createScale(-3, NOW, MINUTE).cells, 0)
+  const scaleAfter = (ms: number) => createScale(15, NOW + ms, 15 * MINUTE_MS)
+  assert.deepEqual(scaleAfter(MINUTE_MS - 1), { cells: 15, cellMs: MINUTE_MS, endsAt: NOW + MINUTE_MS })
+  assert.deepEqual(scaleAfter(0), scaleAfter(MINUTE_MS - 1))
+  assert.equal(scaleAfter(MINUTE_MS).endsAt, NOW + 2 * MINUTE_MS)
+  assert.equal(createScale(-3, NOW, MINUTE_MS).cells, 0)
 })
 
 describe('the span that follows changes', () => {
@@ -60,11 +61,11 @@ describe('the span that follows changes', () => {
     test(name, () => assert.equal(minutesOf(follow(...services)), minutes))
 
   test('always contains the present, and moves in steps of a few seconds, and at most of 30 s or a cell', () => {
-    const endAfter = (seconds: number) => followChanges([changes([0, 20])], 60, NOW + seconds * SECOND).endsAt - NOW
+    const endAfter = (seconds: number) => followChanges([changes([0, 20])], 60, NOW + seconds * SECOND_MS).endsAt - NOW
     assert.deepEqual([0, 4, 5, 9].map(endAfter), [5000, 5000, 10_000, 10_000])
     for (const seconds of [89, 3600, 86_400]) {
-      const { cellMs, endsAt, isPast } = followChanges([changes([0, 20])], 60, NOW + seconds * SECOND)
-      const aheadMs = endsAt - (NOW + seconds * SECOND)
+      const { cellMs, endsAt, isPast } = followChanges([changes([0, 20])], 60, NOW + seconds * SECOND_MS)
+      const aheadMs = endsAt - (NOW + seconds * SECOND_MS)
       assert.ok(aheadMs > 0 && aheadMs <= Math.max(cellMs, 30_000) && isPast === undefined, `after ${seconds} s`)
     }
   })

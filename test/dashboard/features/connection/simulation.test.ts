@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { displayNow } from '../../../../source/dashboard/state/clock.ts'
 import { isSimulated } from '../../../../source/dashboard/state/simulation.ts'
 import type { Settings } from '../../../../source/dashboard/state/state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import type { ApiSimulation } from '../../../../source/swarm/api/simulation.ts'
-import { apiInfo, apiManager, apiNode, NOW, SECOND, timeAgo } from '../../../helpers/builders/api.ts'
+import { apiInfo, apiManager, apiNode, NOW, timeAgo } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/builders/simulation.ts'
 import { type App, appWith } from '../../../helpers/dashboard/app.ts'
@@ -116,18 +117,18 @@ test('states and events in a simulation have simulated times', () => {
     info: apiInfo({ ...simulatedReading.info, SystemTime: new Date(NOW + ms).toISOString() }),
     nodes: [
       apiManager('m1', { isLeader: true }),
-      { ...apiNode({ name: 'w1', state }), UpdatedAt: timeAgo(5 * SECOND - ms) },
+      { ...apiNode({ name: 'w1', state }), UpdatedAt: timeAgo(5 * SECOND_MS - ms) },
     ],
   })
   const app = openSimulation({ speed: 100 }, after(0, 'ready'))
-  app.readNext(after(100 * SECOND, 'down'))
+  app.readNext(after(100 * SECOND_MS, 'down'))
   const { statusTimes, journal } = app.state.swarm
   assert.equal(statusTimes.leader?.since, NOW)
   const down = Object.values(statusTimes.nodes).find(node => node.state === 'down')
-  assert.equal(down?.stateSince, NOW + 100 * SECOND)
+  assert.equal(down?.stateSince, NOW + 100 * SECOND_MS)
   assert.deepEqual(
     journal.map(({ at }) => at),
-    [NOW + 95 * SECOND],
+    [NOW + 95 * SECOND_MS],
   )
 })
 

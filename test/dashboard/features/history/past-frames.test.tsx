@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { lookBack, onMomentFound, withPast } from '../../../../source/dashboard/features/history/seek.ts'
 import { withSwarm, withUi } from '../../../../source/dashboard/state/change-state.ts'
 import type { PastOutline } from '../../../../source/dashboard/state/observations.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
-import { apiManager, apiNode, apiReading, MINUTE, NOW, SECOND } from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiReading, NOW } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { simulatedReading } from '../../../helpers/builders/simulation.ts'
 import { AppWithMoments, replayOf } from '../../../helpers/dashboard/app-with-moments.ts'
@@ -20,20 +21,20 @@ const SIZES = [
 /** Forty minutes with a period of each kind. */
 const outline: PastOutline = {
   clock: [],
-  from: NOW - 30 * MINUTE,
-  to: NOW + 10 * MINUTE,
+  from: NOW - 30 * MINUTE_MS,
+  to: NOW + 10 * MINUTE_MS,
   periods: [
-    { kind: 'below-desired', from: NOW - 25 * MINUTE, to: NOW - 22 * MINUTE },
-    { kind: 'election', from: NOW - 11 * MINUTE, to: NOW - 10 * MINUTE },
-    { kind: 'no-quorum', from: NOW - 10 * MINUTE, to: NOW - 5 * MINUTE },
-    { kind: 'no-answer', from: NOW - 3 * MINUTE, to: NOW - 2 * MINUTE },
-    { kind: 'unseen', from: NOW + 4 * MINUTE, to: NOW + 6 * MINUTE },
+    { kind: 'below-desired', from: NOW - 25 * MINUTE_MS, to: NOW - 22 * MINUTE_MS },
+    { kind: 'election', from: NOW - 11 * MINUTE_MS, to: NOW - 10 * MINUTE_MS },
+    { kind: 'no-quorum', from: NOW - 10 * MINUTE_MS, to: NOW - 5 * MINUTE_MS },
+    { kind: 'no-answer', from: NOW - 3 * MINUTE_MS, to: NOW - 2 * MINUTE_MS },
+    { kind: 'unseen', from: NOW + 4 * MINUTE_MS, to: NOW + 6 * MINUTE_MS },
   ],
   events: [
-    { at: NOW - 25 * MINUTE, weight: 'danger' },
-    { at: NOW - 15 * MINUTE, weight: 'warning' },
-    { at: NOW - 10 * MINUTE, weight: 'danger' },
-    { at: NOW + 8 * MINUTE, weight: 'info' },
+    { at: NOW - 25 * MINUTE_MS, weight: 'danger' },
+    { at: NOW - 15 * MINUTE_MS, weight: 'warning' },
+    { at: NOW - 10 * MINUTE_MS, weight: 'danger' },
+    { at: NOW + 8 * MINUTE_MS, weight: 'info' },
   ],
 }
 
@@ -64,7 +65,7 @@ const replayInSize = (columns: number, rows: number) => withSize(replayOf(record
 const lookBackInSize = (columns: number, rows: number) =>
   withSize(
     recordOutage()
-      .pass(4 * MINUTE)
+      .pass(4 * MINUTE_MS)
       .go(':')
       .type('at 12:00:02')
       .go('enter'),
@@ -105,7 +106,7 @@ describe('the frame of the past', () => {
 
   test('at a time without a quorum, and at a time without an answer', () => {
     const replay = replayOf(recordOutage()).go('right')
-    const since = replay.state.now - 40 * SECOND
+    const since = replay.state.now - 40 * SECOND_MS
     for (const [name, link] of [
       ['no-quorum', { kind: 'no-leader', phase: 'no-quorum', since }],
       [

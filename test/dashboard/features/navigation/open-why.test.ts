@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { progressFacts } from '../../../../source/dashboard/screens/service/progress-facts.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiService, apiTask, apiTasks, MINUTE, timeAgo } from '../../../helpers/builders/api.ts'
+import { apiService, apiTask, apiTasks, timeAgo } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { REPORTED_SWARMS } from '../../../helpers/builders/reported-swarms.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
@@ -20,7 +21,7 @@ const paused: Partial<ApiReading> = {
       previous: { image: 'web:1' },
       update: {
         State: 'paused',
-        StartedAt: timeAgo(5 * MINUTE),
+        StartedAt: timeAgo(5 * MINUTE_MS),
         Message: 'update paused due to failure or early termination of task bad',
       },
     }),

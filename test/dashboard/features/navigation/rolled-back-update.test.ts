@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { progressFacts } from '../../../../source/dashboard/screens/service/progress-facts.ts'
 import { slotFacts } from '../../../../source/dashboard/screens/slot/why.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiService, apiTask, MINUTE, SECOND, timeAgo } from '../../../helpers/builders/api.ts'
+import { apiService, apiTask, timeAgo } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
 import { textsUnder } from '../../../helpers/rendering/fact-lines.ts'
@@ -21,14 +22,14 @@ const readingAfterRollback = (...failed: readonly TaskFields[]): Partial<ApiRead
       replicas: 2,
       update: {
         State: 'rollback_completed',
-        StartedAt: timeAgo(5 * MINUTE),
-        CompletedAt: timeAgo(4 * MINUTE),
+        StartedAt: timeAgo(5 * MINUTE_MS),
+        CompletedAt: timeAgo(4 * MINUTE_MS),
         Message: 'rollback completed',
       },
     }),
   ],
   tasks: [
-    apiTask({ service: 'web', slot: 1, node: 'w1', image: 'web:1', createdAgoMs: 4.5 * MINUTE }),
+    apiTask({ service: 'web', slot: 1, node: 'w1', image: 'web:1', createdAgoMs: 4.5 * MINUTE_MS }),
     apiTask({ service: 'web', slot: 2, node: 'w2', image: 'web:1' }),
     ...failed.map((fields, index) =>
       apiTask({ id: `bad${index}`, service: 'web', slot: 1, node: 'w1', image: 'web:2', state: 'failed', ...fields }),
@@ -39,8 +40,8 @@ const readingAfterRollback = (...failed: readonly TaskFields[]): Partial<ApiRead
 const firstFailure = {
   error: 'task: non-zero exit (1)',
   exitCode: 1,
-  createdAgoMs: 5 * MINUTE - SECOND,
-  stateAgoMs: 5 * MINUTE - 2 * SECOND,
+  createdAgoMs: 5 * MINUTE_MS - SECOND_MS,
+  stateAgoMs: 5 * MINUTE_MS - 2 * SECOND_MS,
 }
 
 /** The cause on the progress page. */
@@ -48,7 +49,7 @@ const listCauses = (reading: Partial<ApiReading>): readonly string[] =>
   textsUnder(progressFacts(appWith(reading, {}, { screen: 'services' }).press('enter').state), 'cause')
 
 test('the task that caused a rollback is named afterwards', () => {
-  const later = { error: 'task: non-zero exit (143)', createdAgoMs: 4.9 * MINUTE, stateAgoMs: 4.6 * MINUTE }
+  const later = { error: 'task: non-zero exit (143)', createdAgoMs: 4.9 * MINUTE_MS, stateAgoMs: 4.6 * MINUTE_MS }
   assert.deepEqual(listCauses(readingAfterRollback(later, firstFailure)), [
     'web.1 failed on w1: task: non-zero exit (1)',
   ])
@@ -63,9 +64,9 @@ test('the task that caused a rollback is also named if the update kept the image
 
 test('a rollback has no cause if no task failed during its update', () => {
   assert.deepEqual(listCauses(readingAfterRollback()), [])
-  assert.deepEqual(listCauses(readingAfterRollback({ ...firstFailure, createdAgoMs: 6 * MINUTE })), [])
+  assert.deepEqual(listCauses(readingAfterRollback({ ...firstFailure, createdAgoMs: 6 * MINUTE_MS })), [])
   assert.deepEqual(
-    listCauses(readingAfterRollback({ ...firstFailure, createdAgoMs: 3 * MINUTE, stateAgoMs: 2 * MINUTE })),
+    listCauses(readingAfterRollback({ ...firstFailure, createdAgoMs: 3 * MINUTE_MS, stateAgoMs: 2 * MINUTE_MS })),
     [],
   )
 })
@@ -79,7 +80,7 @@ for (const keys of [['w'], [...':why', 'space', ...'web', 'enter']]) {
       .pass(0)
     assert.match(frameOf(app.state), /failed +once on w1.*log +Reading.*update +rolled back/s)
     assert.ok(app.effects.some(one => one.kind === 'fetch' && one.ref.kind === 'log-tail' && one.ref.taskId === 'bad0'))
-    assert.match(frameOf(app.pass(180 * MINUTE).state), /failed +once on w1/)
+    assert.match(frameOf(app.pass(180 * MINUTE_MS).state), /failed +once on w1/)
   })
 }
 
@@ -116,8 +117,8 @@ describe('a new task that exits with 0', () => {
         return { ...rest, tasks: tasks.map(task => (task.ID === 'bad0' ? { ...task, Spec } : task)) }
       }
       const open = () =>
-        openServices(read({ state: earlierState, stateAgoMs: createdAgoMs - 4 * SECOND })).readNext(
-          read({ state: 'complete', exitCode: 0, stateAgoMs: createdAgoMs - seconds * SECOND }),
+        openServices(read({ state: earlierState, stateAgoMs: createdAgoMs - 4 * SECOND_MS })).readNext(
+          read({ state: 'complete', exitCode: 0, stateAgoMs: createdAgoMs - seconds * SECOND_MS }),
         )
       const texts = [
         open().journal().join(),

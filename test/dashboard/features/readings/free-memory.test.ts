@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { DEFAULT_PREFERENCES } from '../../../../source/dashboard/state/initial-state.ts'
 import { liveStateOf } from '../../../../source/dashboard/state/live-state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiInfo, apiTask, MINUTE, NOW, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
+import { apiInfo, apiTask, NOW, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { logLines } from '../../../helpers/builders/log-lines.ts'
 import { AppWithMoments } from '../../../helpers/dashboard/app-with-moments.ts'
@@ -11,7 +12,7 @@ import { AppWithMoments } from '../../../helpers/dashboard/app-with-moments.ts'
 /** A reading with one task, which is a different one each minute. The clock of the swarm is an hour slow. */
 const readingAt = (minute: number): Partial<ApiReading> => ({
   ...wellReading,
-  info: apiInfo({ SystemTime: timeAgo((60 - minute) * MINUTE) }),
+  info: apiInfo({ SystemTime: timeAgo((60 - minute) * MINUTE_MS) }),
   tasks: [apiTask({ id: `t${minute}`, service: 'api', slot: 1, node: 'w1' })],
 })
 
@@ -20,7 +21,7 @@ function afterTenMinutes(): AppWithMoments {
   const app = new AppWithMoments({}, { preferences: { ...DEFAULT_PREFERENCES, timeZone: 'utc' } })
     .pass(0)
     .answerWith(readingAt(0))
-  for (let minute = 1; minute <= 10; minute += 1) app.pass(MINUTE).answerWith(readingAt(minute))
+  for (let minute = 1; minute <= 10; minute += 1) app.pass(MINUTE_MS).answerWith(readingAt(minute))
   app.effects = []
   return app
 }
@@ -43,7 +44,7 @@ describe('when memory runs low', () => {
     assert.deepEqual(listKeptTasks(app), ['t0', 't1', 't2', 't3', 't4', 't5', 't6', 't7', 't8', 't9'])
     reportLowMemory(app)
     assert.deepEqual(listKeptTasks(app), ['t4', 't5', 't6', 't7', 't8', 't9'])
-    assert.deepEqual(app.effects, [{ kind: 'forget', before: NOW + 5 * MINUTE }])
+    assert.deepEqual(app.effects, [{ kind: 'forget', before: NOW + 5 * MINUTE_MS }])
     assert.equal(app.notice, NOTICE)
     assert.equal(app.journal().at(-1), NOTICE)
   })

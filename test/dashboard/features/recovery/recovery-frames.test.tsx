@@ -1,8 +1,9 @@
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { findForcedCluster } from '../../../../source/swarm/cluster/recovery.ts'
-import { apiManager, apiNode, NOW, SECOND } from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, NOW } from '../../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../../helpers/builders/cluster.ts'
 import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/builders/simulation.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
@@ -27,8 +28,8 @@ const stateWithoutQuorum = (columns: number, rows: number, change: Parameters<ty
     columns,
     rows,
     reading: simulatedReading,
-    readAgoMs: 44 * SECOND,
-    link: { kind: 'no-leader', phase: 'no-quorum', since: NOW - 42 * SECOND },
+    readAgoMs: 44 * SECOND_MS,
+    link: { kind: 'no-leader', phase: 'no-quorum', since: NOW - 42 * SECOND_MS },
     ...change,
     change: {
       simulation: {
@@ -38,7 +39,7 @@ const stateWithoutQuorum = (columns: number, rows: number, change: Parameters<ty
         clock: null,
         lastAnsweredId: 1,
         isRequesting: false,
-        nextRequestAt: NOW + SECOND,
+        nextRequestAt: NOW + SECOND_MS,
       },
       ...change.change,
     },

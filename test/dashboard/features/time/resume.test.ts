@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { createSessionRecorder } from '../../../../source/dashboard/features/history/recorder/session-recorder.ts'
 import { entryRow } from '../../../../source/dashboard/screens/events/entry-row.ts'
 import { measureLeaderlessMs } from '../../../../source/dashboard/state/lost-quorum.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiInfo, apiManager, apiNode, apiService, MINUTE, NOW } from '../../../helpers/builders/api.ts'
+import { apiInfo, apiManager, apiNode, apiService, NOW } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { App, appWith } from '../../../helpers/dashboard/app.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
@@ -16,7 +17,7 @@ describe('after a pause', () => {
       .pass(2000)
     const requestId = app.state.swarm.polling.inFlight?.requestId ?? -1
     app.asked()
-    app.pause(MINUTE).happen({ kind: 'ping-answered', requestId })
+    app.pause(MINUTE_MS).happen({ kind: 'ping-answered', requestId })
     assert.deepEqual(app.asked(), ['abandon', 'unwatch', 'read 0'])
     assert.ok(app.state.swarm.polling.inFlight?.isFull)
     assert.match(frameOf(app.state), /Data is 63 s old.*connecting to m1/)
@@ -24,20 +25,20 @@ describe('after a pause', () => {
   })
 
   test('a silent connection is replaced before it counts as a missing leader', () => {
-    const app = appWith(wellReading).pause(MINUTE)
+    const app = appWith(wellReading).pause(MINUTE_MS)
     assert.deepEqual(app.pass(2000).answerPing().journal(), [])
     assert.deepEqual(app.pass(2000).answerPing().journal(), ['the swarm has no leader'])
   })
 
   for (const [pauseMs, leaderlessMs] of [
     [30_000, 80_000],
-    [2 * MINUTE, 1000],
+    [2 * MINUTE_MS, 1000],
   ] as const) {
     test(`of ${pauseMs} ms, an election of 79 s continues at ${leaderlessMs} ms`, () => {
       const app = appWith(wellReading)
         .refuse(80)
         .pause(pauseMs)
-        .refuse(pauseMs > MINUTE ? 2 : 1)
+        .refuse(pauseMs > MINUTE_MS ? 2 : 1)
       assert.equal(measureLeaderlessMs(app.state), leaderlessMs)
       assert.ok(!app.journal().includes('quorum lost'))
       assert.ok(app.refuse(90).journal().includes('quorum lost'))
@@ -54,7 +55,7 @@ describe('after a pause', () => {
     app.happen({ kind: 'operation-answered', requestId: sent.id, operation: sent.operation, outcome })
     assert.doesNotMatch(
       app
-        .pause(10 * MINUTE)
+        .pause(10 * MINUTE_MS)
         .answer(wellReading)
         .journal()
         .join(),
@@ -62,7 +63,7 @@ describe('after a pause', () => {
     )
     assert.match(
       app
-        .pass(10 * MINUTE)
+        .pass(10 * MINUTE_MS)
         .answer(wellReading)
         .journal()
         .join(),
@@ -73,16 +74,16 @@ describe('after a pause', () => {
   test('a yes that was still waiting has to be given again', () => {
     const app = askToDrain(appWith(wellReading)).pass(500).press('y')
     assert.ok(app.state.swarm.operations.question?.isConfirmed)
-    app.pause(MINUTE).answer(wellReading).consider()
+    app.pause(MINUTE_MS).answer(wellReading).consider()
     assert.ok(!app.asked().includes('operate 0'))
     assert.ok(app.press('y').asked().includes('operate 0'))
   })
 
   test('the history shows that time as unseen, also in an election', async () => {
     const app = new App()
-    const { observe, timeline, whenDone } = createSessionRecorder({ bytes: 1e6, ms: 60 * MINUTE })
+    const { observe, timeline, whenDone } = createSessionRecorder({ bytes: 1e6, ms: 60 * MINUTE_MS })
     app.observe = observe
-    app.pass(0).answer(wellReading).refuse(10).pause(MINUTE).answer(wellReading).readNext(wellReading)
+    app.pass(0).answer(wellReading).refuse(10).pause(MINUTE_MS).answer(wellReading).readNext(wellReading)
     await whenDone()
     const period = timeline.outline().periods.find(({ to }) => to > NOW + 30_000)
     assert.equal(period?.kind, 'unseen')
@@ -91,7 +92,7 @@ describe('after a pause', () => {
 
 describe('events of a pause', () => {
   /** The clock of the engine is an hour ahead. */
-  const timeAt = (second: number) => new Date(NOW + 60 * MINUTE + second * 1000).toISOString()
+  const timeAt = (second: number) => new Date(NOW + 60 * MINUTE_MS + second * 1000).toISOString()
   const readingAt = (second: number, fields: Partial<ApiReading>) => ({
     ...fields,
     info: { ...apiInfo(), SystemTime: timeAt(second) },
@@ -107,7 +108,7 @@ describe('events of a pause', () => {
 
   test('have their own time if Swarm has stored one; later events have the time of their reading', () => {
     const app = appWith(readingAt(0, { services: [apiService({ name: 'old' })] }))
-    app.pause(MINUTE).answer(readingAt(60, { services: [created('web')] }))
+    app.pause(MINUTE_MS).answer(readingAt(60, { services: [created('web')] }))
     assert.deepEqual(listEvents(app.readNext(readingAt(61, { services: [] }))), [
       '00:10 web created',
       'in pause old removed',
@@ -121,7 +122,7 @@ describe('events of a pause', () => {
     const drained = { ...apiNode({ name: 'w1', availability: 'drain' }), UpdatedAt: timeAt(40) }
     const resume = (leader: string) =>
       appWith(readingAt(0, { nodes: [...managers('m1'), apiNode({ name: 'w1' })] }))
-        .pause(MINUTE)
+        .pause(MINUTE_MS)
         .answer(readingAt(60, { nodes: [...managers(leader), drained] }))
     assert.match(listEvents(resume('m1')).join('\n'), /^00:40 .*w1/)
     assert.match(listEvents(resume('m2')).join('\n'), /^in pause .*w1.*\nin pause .*m2/)

@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { apiService, apiTask, nodeIdOf, SECOND, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { SECOND_MS } from '../../../../source/basics/time-units.ts'
+import { apiService, apiTask, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
 import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const services = [apiService({ name: 'api', replicas: 100 })]
 const runningTask = (slot: number, image: string, node: string) =>
-  apiTask({ id: `${image}-${slot}`, service: 'api', slot, node, image, createdAgoMs: SECOND })
+  apiTask({ id: `${image}-${slot}`, service: 'api', slot, node, image, createdAgoMs: SECOND_MS })
 const stoppedTask = (slot: number) =>
   apiTask({
     id: `api:1-${slot}`,
@@ -16,7 +17,7 @@ const stoppedTask = (slot: number) =>
     node: 'w1',
     image: 'api:1',
     state: 'shutdown',
-    stateAgoMs: SECOND,
+    stateAgoMs: SECOND_MS,
   })
 
 const SLOTS = Array.from({ length: 100 }, (_, index) => index + 1)

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS } from '../../../../source/basics/time-units.ts'
 import { defaultDocumentOptions } from '../../../../source/dashboard/screens/inspect/document.ts'
 import { withSwarm, withUi } from '../../../../source/dashboard/state/change-state.ts'
 import { type DocumentOptions, screenKey, type View } from '../../../../source/dashboard/state/screen.ts'
@@ -7,7 +8,7 @@ import type { SwarmState } from '../../../../source/dashboard/state/state.ts'
 import { newTrustRoot } from '../../../../source/simulator/state/root-certificate.ts'
 import type { ObjectKind, Ref, ResourceRef } from '../../../../source/swarm/api/references.ts'
 import type { EngineProblem } from '../../../../source/swarm/connection/engine-problem.ts'
-import { apiService, apiTask, HOUR, NOW, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
+import { apiService, apiTask, NOW, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { resourcesWith } from '../../../helpers/builders/resource.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
@@ -103,7 +104,7 @@ const volumes = {
       Driver: 'local',
       Scope: 'local',
       Mountpoint: '/var/lib/docker/volumes/data/_data',
-      CreatedAt: timeAgo(3 * HOUR),
+      CreatedAt: timeAgo(3 * HOUR_MS),
     },
     { Name: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855', Driver: 'local', Labels: { keep: '' } },
     { Name: HOSTILE, Driver: 'nfs', Scope: 'global', Mountpoint: HOSTILE },
@@ -111,8 +112,8 @@ const volumes = {
 }
 const secret = (ID: string, Name: string, fields: object = {}) => ({
   ID,
-  CreatedAt: timeAgo(50 * HOUR),
-  UpdatedAt: timeAgo(HOUR),
+  CreatedAt: timeAgo(50 * HOUR_MS),
+  UpdatedAt: timeAgo(HOUR_MS),
   Spec: { Name, Labels: {}, ...fields },
 })
 const secrets = [
@@ -127,8 +128,8 @@ const configs = [
 ]
 const swarm = {
   ID: 'jv3k8zbg0c1d2e3f4g5h6i7j8',
-  CreatedAt: timeAgo(24 * 40 * HOUR),
-  UpdatedAt: timeAgo(HOUR),
+  CreatedAt: timeAgo(24 * 40 * HOUR_MS),
+  UpdatedAt: timeAgo(HOUR_MS),
   Spec: {
     Name: 'default',
     Labels: { site: 'eu', [HOSTILE]: 'x' },
@@ -203,7 +204,7 @@ testFrames('swarm-bare', {
 })
 testFrames('swarm-expiring', {
   view: swarmView,
-  change: swarmWith({ ...swarm, TLSInfo: { TrustRoot: newTrustRoot('old', NOW - 7290 * 24 * HOUR).certificate } }),
+  change: swarmWith({ ...swarm, TLSInfo: { TrustRoot: newTrustRoot('old', NOW - 7290 * 24 * HOUR_MS).certificate } }),
 })
 test('swarm-tokens at 80x24', () => {
   const shown = stateOf({ columns: 80, rows: 24, reading, view: swarmView, change: swarmWith(swarm) })
@@ -220,7 +221,7 @@ const api: Ref<'service'> = { kind: 'service', id: serviceIdOf('api') }
 const apiObject = {
   ID: serviceIdOf('api'),
   Version: { Index: 21 },
-  CreatedAt: timeAgo(12 * HOUR),
+  CreatedAt: timeAgo(12 * HOUR_MS),
   Spec: {
     Name: 'api',
     Labels: { 'com.docker.stack.namespace': 'shop', 'traefik.password': 'hunter2', [HOSTILE]: HOSTILE },

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiTask, HOUR, MINUTE, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { HOUR_MS, MINUTE_MS } from '../../../../source/basics/time-units.ts'
+import { apiTask, serviceIdOf } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
@@ -48,9 +49,9 @@ test('the cursor moves to earlier tasks with their details, and the span moves t
   const slot = { service: 'api', slot: 1 }
   const crash = { state: 'failed', error: 'task: non-zero exit (137)', exitCode: 137 }
   const tasks = [
-    apiTask({ ...slot, node: 'w1', createdAgoMs: MINUTE }),
-    apiTask({ ...slot, node: 'w1', state: 'shutdown', createdAgoMs: 40 * MINUTE, stateAgoMs: MINUTE }),
-    apiTask({ ...slot, node: 'w2', ...crash, createdAgoMs: 2 * HOUR, stateAgoMs: 40 * MINUTE }),
+    apiTask({ ...slot, node: 'w1', createdAgoMs: MINUTE_MS }),
+    apiTask({ ...slot, node: 'w1', state: 'shutdown', createdAgoMs: 40 * MINUTE_MS, stateAgoMs: MINUTE_MS }),
+    apiTask({ ...slot, node: 'w2', ...crash, createdAgoMs: 2 * HOUR_MS, stateAgoMs: 40 * MINUTE_MS }),
   ]
   const app = appWith({ ...wellReading, tasks }).press('t', 'home')
   const before = frameOf(app.state)

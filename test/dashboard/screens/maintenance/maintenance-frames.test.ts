@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { createMaintenanceRun } from '../../../../source/dashboard/features/maintenance/maintenance-run.ts'
 import { goTo } from '../../../../source/dashboard/features/navigation/views.ts'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
@@ -13,21 +14,12 @@ import {
   proposeMaintenance,
 } from '../../../../source/operations/maintenance/maintenance.ts'
 import type { ApiNode } from '../../../../source/swarm/api/node.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTasks,
-  MINUTE,
-  NOW,
-  nodeIdOf,
-  serviceIdOf,
-} from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTasks, NOW, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { createFrameCheck, expectFrame } from '../../../helpers/rendering/expect-frame.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
-const STARTED = { by: 'ops@bastion', startedAt: NOW - 30 * MINUTE } as const
+const STARTED = { by: 'ops@bastion', startedAt: NOW - 30 * MINUTE_MS } as const
 const OUR_LOCK = { [LOCK_LABEL]: formatLockLabel(STARTED) }
 
 const nodesWith = (w1: Partial<Parameters<typeof apiNode>[0]> = {}): readonly ApiNode[] => [
@@ -86,7 +78,12 @@ const expectAtSize = createFrameCheck({ both: ['maintenance-in-hand'] })
 describe('the maintenance screen', () => {
   for (const size of SIZES) {
     const at = size.join('x')
-    const handedOver = { at: NOW - 9 * MINUTE, version: 10, sawDownAt: NOW - 4 * MINUTE, sawBackAt: NOW - MINUTE }
+    const handedOver = {
+      at: NOW - 9 * MINUTE_MS,
+      version: 10,
+      sawDownAt: NOW - 4 * MINUTE_MS,
+      sawBackAt: NOW - MINUTE_MS,
+    }
     const inHand = { step: 'in-hand', before: 'active', handedOver } as const
 
     test(`shows a proposed maintenance at ${at}`, () =>
@@ -100,7 +97,7 @@ describe('the maintenance screen', () => {
   }
 
   test('shows that the node is down while it is the turn of the user', () => {
-    const handedOver = { at: NOW - 9 * MINUTE, version: 10, sawDownAt: NOW - 4 * MINUTE, sawBackAt: null }
+    const handedOver = { at: NOW - 9 * MINUTE_MS, version: 10, sawDownAt: NOW - 4 * MINUTE_MS, sawBackAt: null }
     const frame = frameOf(
       openMaintenance({
         size: [120, 36],

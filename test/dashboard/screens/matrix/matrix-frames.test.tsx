@@ -1,17 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { parseFilter } from '../../../../source/dashboard/state/filter.ts'
 import type { View } from '../../../../source/dashboard/state/screen.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  MINUTE,
-  nodeIdOf,
-  serviceIdOf,
-} from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
 import { largeReading, strangeReading, troubledReading } from '../../../helpers/builders/readings.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { createFrameCheck, expectFrame } from '../../../helpers/rendering/expect-frame.ts'
@@ -60,8 +53,8 @@ const crowdedReading: Partial<ApiReading> = {
     ),
     apiTask({ service: 'api', slot: 1, node: 'worker-07' }),
     apiTask({ service: 'api', slot: 2, node: 'worker-07', state: 'starting' }),
-    apiTask({ service: 'api', slot: 3, node: 'worker-07', state: 'failed', createdAgoMs: MINUTE }),
-    apiTask({ service: 'api', slot: 4, node: 'worker-08', state: 'failed', createdAgoMs: 10 * MINUTE }),
+    apiTask({ service: 'api', slot: 3, node: 'worker-07', state: 'failed', createdAgoMs: MINUTE_MS }),
+    apiTask({ service: 'api', slot: 4, node: 'worker-08', state: 'failed', createdAgoMs: 10 * MINUTE_MS }),
     apiTask({ service: 'api', slot: 5, node: 'worker-08', desired: 'shutdown' }),
     apiTask({ service: 'api', slot: 6, state: 'pending' }),
     apiTask({ service: 'api', slot: 7, node: 'a-node-that-is-gone', state: 'ready', desired: 'ready' }),

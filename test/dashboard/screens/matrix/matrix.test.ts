@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { matrixColumns, matrixOf, NO_NODE } from '../../../../source/dashboard/screens/matrix/matrix.ts'
 import { layoutMatrix } from '../../../../source/dashboard/screens/matrix/matrix-layout.ts'
 import { findShownService } from '../../../../source/dashboard/screens/shown-service.ts'
 import { currentView, type View } from '../../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
 import { update } from '../../../../source/dashboard/update.ts'
-import { apiNode, apiService, apiTask, MINUTE, nodeIdOf, SECOND, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { apiNode, apiService, apiTask, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
 import { clusterOf } from '../../../helpers/builders/cluster.ts'
 import { largeReading } from '../../../helpers/builders/readings.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
@@ -21,9 +22,9 @@ describe('a cell of the matrix', () => {
     ['a task that waits for the restart delay', { state: 'ready', desired: 'ready' }, ['waiting']],
     ['a task that is shutting down', { desired: 'shutdown' }, ['stopping']],
     ['a stopped task', { state: 'shutdown', desired: 'shutdown' }, []],
-    ['a task that failed a minute ago', { state: 'failed', desired: 'shutdown', createdAgoMs: MINUTE }, ['failed']],
-    ['a task that failed 20 minutes ago', { state: 'failed', desired: 'shutdown', createdAgoMs: 20 * MINUTE }, []],
-    ['a rejected task', { state: 'rejected', createdAgoMs: SECOND }, ['failed']],
+    ['a task that failed a minute ago', { state: 'failed', desired: 'shutdown', createdAgoMs: MINUTE_MS }, ['failed']],
+    ['a task that failed 20 minutes ago', { state: 'failed', desired: 'shutdown', createdAgoMs: 20 * MINUTE_MS }, []],
+    ['a rejected task', { state: 'rejected', createdAgoMs: SECOND_MS }, ['failed']],
     ['a task on a node that is down', { node: 'dead' }, ['lost']],
     ['a task that should stop on a node that is down', { node: 'dead', desired: 'shutdown' }, []],
   ]

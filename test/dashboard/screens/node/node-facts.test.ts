@@ -1,18 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { nodeFacts } from '../../../../source/dashboard/screens/node/node-facts.ts'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  MINUTE,
-  NOW,
-  nodeIdOf,
-  serviceIdOf,
-} from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, NOW, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
 import { troubledReading } from '../../../helpers/builders/readings.ts'
 import type { StateChange } from '../../../helpers/builders/state.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
@@ -33,7 +25,7 @@ test('the page of a manager that is down shows the reason and the age of each st
 test('a node that was down before the first reading has an age, and its running tasks are in an unknown state', () => {
   const nodes = [
     apiManager('m1', { isLeader: true }),
-    apiNode({ name: 'w1', state: 'down', message: 'heartbeat failure', updatedAgoMs: 50 * MINUTE }),
+    apiNode({ name: 'w1', state: 'down', message: 'heartbeat failure', updatedAgoMs: 50 * MINUTE_MS }),
   ]
   const tasks = [
     apiTask({ service: 'api', slot: 1, node: 'w1' }),
@@ -49,7 +41,7 @@ test('a node that was down before the first reading has an age, and its running 
 })
 
 test('the age of a leader counts from the start of its leadership, not of its reachability', () => {
-  const leader = { nodeId: nodeIdOf('m1'), since: NOW - 5 * MINUTE, isExact: true }
+  const leader = { nodeId: nodeIdOf('m1'), since: NOW - 5 * MINUTE_MS, isExact: true }
   const state = stateOf({
     reading: troubledReading,
     view: { screen: { kind: 'node', ref: { kind: 'node', id: nodeIdOf('m1') } } },
@@ -61,7 +53,7 @@ test('the age of a leader counts from the start of its leadership, not of its re
 test('a drained node shows how many tasks are left on it', () => {
   const nodes = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', availability: 'drain' })]
   const stopping = apiTask({ service: 'api', slot: 1, node: 'w1', desired: 'shutdown' })
-  const gone = apiTask({ service: 'api', slot: 1, node: 'w1', state: 'shutdown', createdAgoMs: MINUTE })
+  const gone = apiTask({ service: 'api', slot: 1, node: 'w1', state: 'shutdown', createdAgoMs: MINUTE_MS })
   assert.match(
     textsUnder(factsOf('w1', { nodes, tasks: [stopping, gone] }), 'availability').join(),
     /^Draining, 1 stopping/,

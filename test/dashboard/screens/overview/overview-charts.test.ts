@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { layoutDashboard } from '../../../../source/dashboard/frame/layout-dashboard.ts'
 import { OVERVIEW_SCREEN } from '../../../../source/dashboard/screens/overview/overview.tsx'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
-import { apiService, MINUTE, NOW } from '../../../helpers/builders/api.ts'
+import { apiService, NOW } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { eventfulTrends, journalOf, trendsWithCpu } from '../../../helpers/builders/trend.ts'
@@ -47,7 +48,7 @@ test('running tasks are a line, which disappears when the change has left the ti
   const state = open({ trends: eventfulTrends })
   assert.deepEqual(listCharts(state), ['Running tasks last 15 min'])
   assert.doesNotMatch(frameOf(state), /⣿/)
-  assert.deepEqual(listCharts(withPreferences(state, { windowMs: 5 * MINUTE })), [])
+  assert.deepEqual(listCharts(withPreferences(state, { windowMs: 5 * MINUTE_MS })), [])
 })
 
 test('a chart beside the events gives way to an event that would be cut', () => {

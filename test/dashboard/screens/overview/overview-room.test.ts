@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
-import { SECOND } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
 import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
@@ -17,7 +17,7 @@ test('a quiet day has all five parts at 80x24', async t => {
   const program = await startDashboard(t, 'quiet-day', { columns: 200, rows: 50 })
   // The start, a crash in an update, more replicas, and a start-first update.
   for (const seconds of [0, 7, 35, 55]) {
-    await program.pass(seconds * SECOND)
+    await program.pass(seconds * SECOND_MS)
     const small = drawAt(program.state(), 80, 24)
     assert.match(readPanel(small, 'Problems').heading, /Quorum ★ node1 leader ● node2 ● node3 can lose 1$/)
     for (const title of ['Nodes', 'Services', 'Slots']) assert.ok(readPanel(small, title), small)
@@ -48,7 +48,7 @@ function watchSwarm(): AppOnSwarm {
   const swarm = simulatedSwarm({ images: { api: {}, agent: {} } })
   swarm.create(serviceSpec('api', { image: 'api:1', replicas: 4, memoryBytes: 1e9 }))
   swarm.create(serviceSpec('agent', { image: 'agent:1', replicas: 'global' }))
-  swarm.pass(600 * SECOND)
+  swarm.pass(600 * SECOND_MS)
   return new AppOnSwarm(swarm).pass(2)
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
-import { SECOND } from '../../../helpers/builders/api.ts'
 import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
@@ -26,7 +26,7 @@ test('after a drain, one look tells what is down, why, and which key undoes it',
   const { place } = readPanel(drawLarge(), 'Services')
   await program.enter(':drain prod-db-fsn1-01')
   await program.press('y')
-  await program.pass(15 * SECOND)
+  await program.pass(15 * SECOND_MS)
   const [cause, ...names] = readRows(program.screen(), 'Problems')
   assert.match(cause, /^▲ 9 services wait for prod-db-fsn1-01 \d+ s node is drained$/)
   assert.equal(names.join(' '), DATABASES.join(', '))
@@ -40,7 +40,7 @@ test('after a drain, one look tells what is down, why, and which key undoes it',
 
   await program.press('a')
   await program.press('y')
-  await program.pass(120 * SECOND)
+  await program.pass(120 * SECOND_MS)
   assert.match(readPanel(program.screen(), 'Problems').heading, /^Problems 0 /)
 })
 
@@ -49,7 +49,7 @@ const ON_NODE5 = { constraints: ['node.hostname == node5'] }
 function watch(services: Record<string, Parameters<typeof serviceSpec>[1]>): AppOnSwarm {
   const swarm = simulatedSwarm()
   for (const [name, options] of Object.entries(services)) swarm.create(serviceSpec(name, options))
-  swarm.pass(600 * SECOND)
+  swarm.pass(600 * SECOND_MS)
   return new AppOnSwarm(swarm).pass(2)
 }
 

@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { HOUR, timeAgo } from '../../../helpers/builders/api.ts'
+import { HOUR_MS } from '../../../../source/basics/time-units.ts'
+import { timeAgo } from '../../../helpers/builders/api.ts'
 import { resourcesWith } from '../../../helpers/builders/resource.ts'
 import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
-const value = [{ ID: 'q4n8', CreatedAt: timeAgo(3 * HOUR), UpdatedAt: timeAgo(2 * HOUR), Spec: { Name: 'shop_tls' } }]
+const value = [
+  { ID: 'q4n8', CreatedAt: timeAgo(3 * HOUR_MS), UpdatedAt: timeAgo(2 * HOUR_MS), Spec: { Name: 'shop_tls' } },
+]
 
 for (const [kind, title, command, other] of [
   ['secrets', 'Secrets', ':secret create', 'configs'],

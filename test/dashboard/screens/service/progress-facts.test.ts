@@ -1,18 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { progressFacts } from '../../../../source/dashboard/screens/service/progress-facts.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import type { ApiService } from '../../../../source/swarm/api/service.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  MINUTE,
-  SECOND,
-  serviceIdOf,
-  timeAgo,
-} from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
 import { troubledReading } from '../../../helpers/builders/readings.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { linesOf, textsUnder } from '../../../helpers/rendering/fact-lines.ts'
@@ -29,15 +21,15 @@ const factsOf = (service: ApiService, tasks: ApiReading['tasks']) =>
 
 const oldTask = (slot: number, node = 'm1') => apiTask({ service: 'api', slot, node })
 const newTask = (slot: number, node = 'w1') =>
-  apiTask({ service: 'api', slot, node, createdAgoMs: MINUTE, stateAgoMs: 50 * SECOND })
-const updating = { State: 'updating', StartedAt: timeAgo(2 * MINUTE), Message: 'update in progress' }
+  apiTask({ service: 'api', slot, node, createdAgoMs: MINUTE_MS, stateAgoMs: 50 * SECOND_MS })
+const updating = { State: 'updating', StartedAt: timeAgo(2 * MINUTE_MS), Message: 'update in progress' }
 
 test('an update shows its total progress, its message, the next steps and each slot', () => {
   const service = apiService({ name: 'api', replicas: 4, update: updating, parallelism: 2, updateDelayMs: 10_000 })
   const tasks = [
     newTask(1),
     newTask(2, 'w2'),
-    apiTask({ service: 'api', slot: 3, node: 'w1', state: 'preparing', createdAgoMs: 5 * SECOND }),
+    apiTask({ service: 'api', slot: 3, node: 'w1', state: 'preparing', createdAgoMs: 5 * SECOND_MS }),
     apiTask({ service: 'api', slot: 3, node: 'm1', state: 'running', desired: 'shutdown' }),
     oldTask(4),
   ]
@@ -74,12 +66,12 @@ test('a paused update shows the failed task, the error and what to do', () => {
       error: 'task: non-zero exit (137)',
       exitCode: 137,
       createdAgoMs,
-      stateAgoMs: createdAgoMs - 10 * SECOND,
+      stateAgoMs: createdAgoMs - 10 * SECOND_MS,
     })
   const facts = factsOf({ ...service, PreviousSpec: apiService({ name: 'api', image: 'api:0' }).Spec }, [
-    failed('t1', 40 * SECOND),
-    failed('t0', 70 * SECOND),
-    apiTask({ service: 'api', slot: 1, node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: SECOND }),
+    failed('t1', 40 * SECOND_MS),
+    failed('t0', 70 * SECOND_MS),
+    apiTask({ service: 'api', slot: 1, node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: SECOND_MS }),
     apiTask({ service: 'api', slot: 2, node: 'm1', image: 'api:0' }),
   ])
   assert.deepEqual(textsUnder(facts, 'cause'), [
@@ -106,8 +98,8 @@ test('an automatic rollback keeps the start time of its update, so tasks are com
   const update = { ...updating, State: 'rollback_started', Message: 'update rolled back due to failure' }
   const service = apiService({ name: 'api', image: 'api:1', replicas: 3, update })
   const facts = factsOf(service, [
-    apiTask({ service: 'api', slot: 1, node: 'w1', image: 'api:1', createdAgoMs: 10 * SECOND }),
-    apiTask({ service: 'api', slot: 2, node: 'w1', image: 'api:2', createdAgoMs: MINUTE }),
+    apiTask({ service: 'api', slot: 1, node: 'w1', image: 'api:1', createdAgoMs: 10 * SECOND_MS }),
+    apiTask({ service: 'api', slot: 2, node: 'w1', image: 'api:2', createdAgoMs: MINUTE_MS }),
     apiTask({ service: 'api', slot: 3, node: 'm1', image: 'api:1' }),
   ])
   assert.deepEqual(textsUnder(facts, 'progress'), ['[67] 2 new, 1 old'])
@@ -116,8 +108,8 @@ test('an automatic rollback keeps the start time of its update, so tasks are com
 test('a service without an update shows the result of the last one and the slots that do not run', () => {
   const update = {
     State: 'completed',
-    StartedAt: timeAgo(5 * MINUTE),
-    CompletedAt: timeAgo(3 * MINUTE),
+    StartedAt: timeAgo(5 * MINUTE_MS),
+    CompletedAt: timeAgo(3 * MINUTE_MS),
     Message: 'update completed',
   }
   const service = apiService({ name: 'api', replicas: 2, update, status: [1, 2] })
@@ -126,7 +118,7 @@ test('a service without an update shows the result of the last one and the slots
     slot: 2,
     state: 'pending',
     error: 'no suitable node',
-    createdAgoMs: MINUTE,
+    createdAgoMs: MINUTE_MS,
   })
   assert.deepEqual(linesOf(factsOf(service, [oldTask(1), pending])), [
     '# Below target  no update running',
@@ -145,9 +137,9 @@ test('a job shows the number of completed, running and failed tasks', () => {
   const service = apiService({ name: 'api', mode, jobIteration: 1, status: [1, 2, 2] })
   const ofRun = { service: 'api', node: 'w1', jobIteration: 1, desired: 'complete' }
   const facts = factsOf(service, [
-    apiTask({ ...ofRun, slot: 0, state: 'complete', createdAgoMs: 5 * MINUTE }),
-    apiTask({ ...ofRun, slot: 1, state: 'complete', createdAgoMs: 4 * MINUTE }),
-    apiTask({ ...ofRun, slot: 2, state: 'running', createdAgoMs: MINUTE }),
+    apiTask({ ...ofRun, slot: 0, state: 'complete', createdAgoMs: 5 * MINUTE_MS }),
+    apiTask({ ...ofRun, slot: 1, state: 'complete', createdAgoMs: 4 * MINUTE_MS }),
+    apiTask({ ...ofRun, slot: 2, state: 'running', createdAgoMs: MINUTE_MS }),
     apiTask({
       ...ofRun,
       slot: 2,
@@ -155,9 +147,9 @@ test('a job shows the number of completed, running and failed tasks', () => {
       desired: 'shutdown',
       error: 'boom',
       exitCode: 1,
-      createdAgoMs: 2 * MINUTE,
+      createdAgoMs: 2 * MINUTE_MS,
     }),
-    apiTask({ ...ofRun, slot: 3, state: 'failed', desired: 'shutdown', jobIteration: 0, createdAgoMs: 9 * MINUTE }),
+    apiTask({ ...ofRun, slot: 3, state: 'failed', desired: 'shutdown', jobIteration: 0, createdAgoMs: 9 * MINUTE_MS }),
   ])
   assert.deepEqual(linesOf(facts).slice(0, 6), [
     '# Running  run 2',

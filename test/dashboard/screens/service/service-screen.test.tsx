@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiManager, apiService, apiTask, MINUTE, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
+import { apiManager, apiService, apiTask, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
 import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/rendering/render-screen.tsx'
 
 const service = (name: string, fields: StateFields = {}) =>
@@ -38,10 +39,10 @@ test('a service that is not in the swarm is reported as not found', () => {
 const nodes = [apiManager('m1', { isLeader: true })]
 
 test('a service that crashes after its update does not read as completed', () => {
-  const update = { State: 'completed', StartedAt: timeAgo(5 * MINUTE), CompletedAt: timeAgo(4 * MINUTE) }
+  const update = { State: 'completed', StartedAt: timeAgo(5 * MINUTE_MS), CompletedAt: timeAgo(4 * MINUTE_MS) }
   const tasks = [
     apiTask({ service: 'web', slot: 1, node: 'm1', state: 'ready', desired: 'ready', createdAgoMs: 0 }),
-    apiTask({ service: 'web', slot: 1, node: 'm1', state: 'failed', createdAgoMs: MINUTE }),
+    apiTask({ service: 'web', slot: 1, node: 'm1', state: 'failed', createdAgoMs: MINUTE_MS }),
   ]
   const reading = { nodes, services: [apiService({ name: 'web', update })], tasks }
   assert.match(renderScreen(service('web', { reading }), 16)[2], /^│ failing after the update 4 minutes ago/)

@@ -1,19 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import type { JournalEntry } from '../../../../source/dashboard/state/observations.ts'
 import type { View } from '../../../../source/dashboard/state/screen.ts'
 import { NO_TASK_HISTORY, updateTaskHistory } from '../../../../source/dashboard/state/task-history.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  MINUTE,
-  NOW,
-  SECOND,
-  serviceIdOf,
-} from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, NOW, serviceIdOf } from '../../../helpers/builders/api.ts'
 import { clusterOf } from '../../../helpers/builders/cluster.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { createFrameCheck } from '../../../helpers/rendering/expect-frame.ts'
@@ -41,8 +33,8 @@ const crashes = Array.from({ length: 9 }, (_, index) =>
     id: `crash${index}`.padEnd(25, 'x'),
     slot: 2,
     node: index % 2 === 0 ? 'w1' : 'w2',
-    createdAgoMs: (index + 1) * 40 * SECOND,
-    stateAgoMs: (index + 1) * 40 * SECOND - 30 * SECOND,
+    createdAgoMs: (index + 1) * 40 * SECOND_MS,
+    stateAgoMs: (index + 1) * 40 * SECOND_MS - 30 * SECOND_MS,
     ...OUT_OF_MEMORY,
   }),
 )
@@ -62,14 +54,14 @@ const reading: Partial<ApiReading> = {
     apiService({ name: 'web', replicas: 1, status: [1, 1] }),
   ],
   tasks: [
-    api({ slot: 1, node: 'm1', reservations: NEEDS, createdAgoMs: 90 * MINUTE, stateAgoMs: 89 * MINUTE }),
+    api({ slot: 1, node: 'm1', reservations: NEEDS, createdAgoMs: 90 * MINUTE_MS, stateAgoMs: 89 * MINUTE_MS }),
     api({
       id: 'next'.padEnd(25, 'x'),
       slot: 2,
       node: 'w1',
       state: 'ready',
       desired: 'ready',
-      createdAgoMs: 10 * SECOND,
+      createdAgoMs: 10 * SECOND_MS,
     }),
     ...crashes.slice(0, 4),
     api({
@@ -77,11 +69,11 @@ const reading: Partial<ApiReading> = {
       state: 'pending',
       reservations: NEEDS,
       error: 'no suitable node (2 nodes not available for new tasks; insufficient resources on 2 nodes)',
-      createdAgoMs: 4 * MINUTE,
+      createdAgoMs: 4 * MINUTE_MS,
     }),
-    api({ slot: 4, node: 'w1', reservations: NEEDS, createdAgoMs: 8 * MINUTE, stateAgoMs: 430 * SECOND }),
-    api({ slot: 4, node: 'w2', state: 'shutdown', createdAgoMs: 60 * MINUTE, stateAgoMs: 470 * SECOND }),
-    api({ slot: 5, node: 'w3', createdAgoMs: 12 * MINUTE, stateAgoMs: 11 * MINUTE }),
+    api({ slot: 4, node: 'w1', reservations: NEEDS, createdAgoMs: 8 * MINUTE_MS, stateAgoMs: 430 * SECOND_MS }),
+    api({ slot: 4, node: 'w2', state: 'shutdown', createdAgoMs: 60 * MINUTE_MS, stateAgoMs: 470 * SECOND_MS }),
+    api({ slot: 5, node: 'w3', createdAgoMs: 12 * MINUTE_MS, stateAgoMs: 11 * MINUTE_MS }),
     apiTask({ service: 'web', slot: 1, node: 'm1' }),
   ],
 }
@@ -116,7 +108,7 @@ const journal: readonly JournalEntry[] = (
   ] as const
 ).map((happening, index) => ({
   number: index + 1,
-  at: NOW - (4 - index) * MINUTE,
+  at: NOW - (4 - index) * MINUTE_MS,
   kind: 'happening',
   happening: { at: 0, ...happening },
 }))

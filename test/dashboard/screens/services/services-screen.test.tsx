@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiService, apiTask, apiTasks, MINUTE, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
+import { apiService, apiTask, apiTasks, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { troubledReading } from '../../../helpers/builders/readings.ts'
 import { renderScreen, type StateFields, stateOn } from '../../../helpers/rendering/render-screen.tsx'
@@ -33,11 +34,11 @@ for (const [State, words] of [
   ['rollback_completed', 'rolled back'],
 ] as const) {
   test(`a service that crashes after its update is ${State} reads "${words}"`, () => {
-    const update = { State, StartedAt: timeAgo(5 * MINUTE), CompletedAt: timeAgo(4 * MINUTE) }
+    const update = { State, StartedAt: timeAgo(5 * MINUTE_MS), CompletedAt: timeAgo(4 * MINUTE_MS) }
     const reading = {
       ...wellReading,
       services: [apiService({ name: 'web', update })],
-      tasks: [apiTask({ service: 'web', slot: 1, node: 'w1', state: 'failed', createdAgoMs: MINUTE })],
+      tasks: [apiTask({ service: 'web', slot: 1, node: 'w1', state: 'failed', createdAgoMs: MINUTE_MS })],
     }
     assert.equal(renderScreen(services({ reading }), 4)[2], `┃ › web ▲ 0/1 ✗ web:1 ${words} ┃`)
   })

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import { resourceKey } from '../../../../source/dashboard/state/resource.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import type { ApiTask, ApiTaskSpec } from '../../../../source/swarm/api/task.ts'
 import type { EngineProblem } from '../../../../source/swarm/connection/engine-problem.ts'
 import { createLogTail } from '../../../../source/swarm/logs/tail.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, serviceIdOf } from '../../../helpers/builders/api.ts'
 import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 import { AppWithMoments, replayOf } from '../../../helpers/dashboard/app-with-moments.ts'
 import { openScreenAt } from '../../../helpers/dashboard/every-screen.ts'
@@ -18,7 +19,7 @@ const leader = apiManager('m1', { isLeader: true })
 /** A higher number is a later attempt. */
 const attempt = (number: number, fields: Partial<Parameters<typeof apiTask>[0]> = {}): ApiTask =>
   apiTask({
-    ...{ service: 'api', slot: 1, node: 'w1', id: `t${number}`, createdAgoMs: (60 - number) * SECOND },
+    ...{ service: 'api', slot: 1, node: 'w1', id: `t${number}`, createdAgoMs: (60 - number) * SECOND_MS },
     ...{ state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1 },
     ...fields,
   })
@@ -173,7 +174,7 @@ describe('the log of a failed task is requested', () => {
   })
 
   test('only while the page shows its failure', () => {
-    const tasks = [attempt(1, { createdAgoMs: 7200 * SECOND }), apiTask({ service: 'api', slot: 1, node: 'w1' })]
+    const tasks = [attempt(1, { createdAgoMs: 7200 * SECOND_MS }), apiTask({ service: 'api', slot: 1, node: 'w1' })]
     assert.deepEqual(requested(openWhy(readingOf([], { tasks }))), [])
   })
 

@@ -1,19 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { textOfFact } from '../../../../source/dashboard/components/facts/fact.ts'
 import { slotFacts } from '../../../../source/dashboard/screens/slot/why.ts'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import {
-  apiManager,
-  apiNode,
-  apiService,
-  apiTask,
-  HOUR,
-  MINUTE,
-  SECOND,
-  serviceIdOf,
-} from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, serviceIdOf } from '../../../helpers/builders/api.ts'
 import { resourcesWith } from '../../../helpers/builders/resource.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 
@@ -51,7 +43,7 @@ function explainSlot({ service = {}, tasks = [], slot = '1', more = {} }: SlotFi
 const pending = (error: string, fields: Partial<TaskFields> = {}): TaskFields => ({
   state: 'pending',
   error,
-  createdAgoMs: 40 * SECOND,
+  createdAgoMs: 40 * SECOND_MS,
   ...fields,
 })
 
@@ -61,8 +53,8 @@ const crash = (index: number, fields: Partial<TaskFields> = {}): TaskFields => (
   state: 'failed',
   error: 'task: non-zero exit (137)',
   exitCode: 137,
-  createdAgoMs: (index + 1) * 12 * SECOND,
-  stateAgoMs: (index + 1) * 12 * SECOND - 7 * SECOND,
+  createdAgoMs: (index + 1) * 12 * SECOND_MS,
+  stateAgoMs: (index + 1) * 12 * SECOND_MS - 7 * SECOND_MS,
   ...fields,
 })
 
@@ -75,22 +67,24 @@ describe('a slot that runs', () => {
   })
 
   test('still lists a recent failure, but not one from hours ago', () => {
-    const [now, failures] = explainSlot({ tasks: [{ node: 'w1', createdAgoMs: SECOND }, crash(0)] })
+    const [now, failures] = explainSlot({ tasks: [{ node: 'w1', createdAgoMs: SECOND_MS }, crash(0)] })
     assert.equal(now, 'now: api.1 is running on w1, but failed recently')
     assert.match(
       failures ?? '',
       /^failed: once on w1: task: non-zero exit \(137\), killed \(SIGKILL\), often out of memory/,
     )
-    const before = crash(0, { createdAgoMs: 20 * MINUTE, stateAgoMs: 19 * MINUTE })
+    const before = crash(0, { createdAgoMs: 20 * MINUTE_MS, stateAgoMs: 19 * MINUTE_MS })
     assert.equal(explainSlot({ tasks: [{ node: 'w1' }, before] })[0], 'now: api.1 is running on w1')
-    const old = crash(0, { createdAgoMs: 3 * HOUR, stateAgoMs: 2 * HOUR })
+    const old = crash(0, { createdAgoMs: 3 * HOUR_MS, stateAgoMs: 2 * HOUR_MS })
     assert.equal(explainSlot({ tasks: [{ node: 'w1' }, old] }).length, 2)
   })
 })
 
 describe('a slot whose tasks keep exiting without an error', () => {
   const ended = (index: number) => crash(index, { state: 'complete', error: '', exitCode: 0 })
-  const slot: SlotFields = { tasks: [{ node: 'w1', state: 'starting', createdAgoMs: 2 * SECOND }, ended(0), ended(1)] }
+  const slot: SlotFields = {
+    tasks: [{ node: 'w1', state: 'starting', createdAgoMs: 2 * SECOND_MS }, ended(0), ended(1)],
+  }
 
   test('shows how often they exited, and that the next one is starting', () => {
     assert.deepEqual(explainSlot(slot), [
@@ -209,7 +203,7 @@ describe('a slot without a suitable node', () => {
 
 describe('a slot that fails', () => {
   test('shows how often and where it failed, and when the next attempt starts', () => {
-    const waits = { id: 'waits', node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: 2 * SECOND }
+    const waits = { id: 'waits', node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: 2 * SECOND_MS }
     assert.deepEqual(explainSlot({ tasks: [waits, ...[0, 1, 2, 3].map(index => crash(index))] }), [
       'now: api.1 is not running. It keeps crashing',
       'failed: 4 × in 36 s on m1, w1: task: non-zero exit (137), killed (SIGKILL), often out of memory; last 5 s ago, about every 12 s',
@@ -250,7 +244,7 @@ describe('a slot that fails', () => {
 })
 
 describe('a slot on a node that is down', () => {
-  const onW3 = { node: 'w3', createdAgoMs: HOUR }
+  const onW3 = { node: 'w3', createdAgoMs: HOUR_MS }
 
   test('may still be running there while Swarm starts a replacement', () => {
     assert.deepEqual(explainSlot({ tasks: [onW3] }), [
@@ -285,8 +279,8 @@ test('a paused update names the slot whose task failed', () => {
 
 test('a slot that takes minutes to start shows the usual causes', () => {
   const last = (stateAgoMs: number) => explainSlot({ tasks: [{ node: 'w1', state: 'preparing', stateAgoMs }] })[1]
-  assert.equal(last(10 * SECOND), 'next: Starting')
-  assert.match(last(2 * MINUTE) ?? '', /^cause: Usually a large image, a slow registry/)
+  assert.equal(last(10 * SECOND_MS), 'next: Starting')
+  assert.match(last(2 * MINUTE_MS) ?? '', /^cause: Usually a large image, a slow registry/)
 })
 
 test('a network that is not in the list may be the host network, so other causes are shown too', () => {
@@ -294,7 +288,7 @@ test('a network that is not in the list may be the host network, so other causes
   const reading = {
     nodes,
     services: [{ ...service, Spec: { ...service.Spec, Networks: [{ Target: 'predefined' }] } }],
-    tasks: [apiTask({ service: 'api', slot: 1, state: 'new', stateAgoMs: MINUTE })],
+    tasks: [apiTask({ service: 'api', slot: 1, state: 'new', stateAgoMs: MINUTE_MS })],
   }
   const view = {
     screen: { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } },

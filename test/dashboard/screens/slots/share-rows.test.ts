@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { HOUR_MS, MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { fitSlots, shareRows } from '../../../../source/dashboard/screens/slots/share-rows.ts'
-import { apiService, apiTask, HOUR, MINUTE, timeAgo } from '../../../helpers/builders/api.ts'
+import { apiService, apiTask, timeAgo } from '../../../helpers/builders/api.ts'
 import { serviceNamed, wellReading } from '../../../helpers/builders/cluster.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
@@ -9,8 +10,8 @@ import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 type Fields = { readonly agoMs?: number; readonly brokenSlot?: number; readonly isUpdating?: boolean }
 
-function service(name: string, replicas: number, { agoMs = HOUR, brokenSlot, isUpdating }: Fields = {}) {
-  const update = isUpdating ? { State: 'updating', StartedAt: timeAgo(MINUTE) } : undefined
+function service(name: string, replicas: number, { agoMs = HOUR_MS, brokenSlot, isUpdating }: Fields = {}) {
+  const update = isUpdating ? { State: 'updating', StartedAt: timeAgo(MINUTE_MS) } : undefined
   const tasks = Array.from({ length: replicas }, (_, index) => {
     const fields = index + 1 === brokenSlot ? { state: 'pending', error: 'no suitable node' } : { node: 'w1' }
     return apiTask({ service: name, slot: index + 1, createdAgoMs: agoMs, ...fields })
@@ -36,7 +37,7 @@ function choose(room: number, ...others: readonly ReturnType<typeof service>[]):
 }
 
 test('services keep the order of their names if all slots fit, and the last change comes first otherwise', () => {
-  const services = [service('db', 2), service('web', 2, { agoMs: MINUTE })]
+  const services = [service('db', 2), service('web', 2, { agoMs: MINUTE_MS })]
   assert.equal(choose(4, ...services), 'db 1,2 web 1,2')
   assert.equal(choose(3, ...services), 'web 1,2 db (2)')
   assert.equal(choose(0, ...services), '')
@@ -45,7 +46,7 @@ test('services keep the order of their names if all slots fit, and the last chan
 test('a broken service comes before an update, and an update before the last change', () => {
   const services = [
     service('cache', 1),
-    service('db', 1, { agoMs: MINUTE }),
+    service('db', 1, { agoMs: MINUTE_MS }),
     service('mailer', 1, { isUpdating: true }),
     service('web', 1, { brokenSlot: 1 }),
   ]
@@ -60,7 +61,7 @@ test('a large update gets more than six rows and the folded one only after the o
 })
 
 test('each service with news gets a row before the healthy slots of a broken one', () => {
-  assert.equal(choose(2, service('db', 3, { brokenSlot: 2 }), service('web', 2, { agoMs: MINUTE })), 'db 2 web (2)')
+  assert.equal(choose(2, service('db', 3, { brokenSlot: 2 }), service('web', 2, { agoMs: MINUTE_MS })), 'db 2 web (2)')
 })
 
 test('a broken slot is never folded', () => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiInfo, apiService, apiTasks, MINUTE, SECOND, timeAgo } from '../../../helpers/builders/api.ts'
+import { MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
+import { apiInfo, apiService, apiTasks, timeAgo } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
 import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
@@ -80,15 +81,15 @@ test('a slot that a scale has removed stays while it is in the time span', () =>
     services: [apiService({ name: 'api', replicas: 2 })],
     tasks: tasks.slice(0, 2),
   })
-  const app = appWith({ ...wellReading, tasks }).readNext(scaled(SECOND))
+  const app = appWith({ ...wellReading, tasks }).readNext(scaled(SECOND_MS))
   const listSlots = () => rowsOf(app.state, 'slots').map(({ name }) => name)
   assert.deepEqual(listSlots(), ['api.1', 'api.2', 'api.3'])
   assert.match(readPanel(frameOf(app.state), 'Slots').rows[2] ?? '', /^ *3 w2 .*━■ +Removed/)
   app
     .press('>')
-    .pass(4 * MINUTE)
-    .answer(scaled(4 * MINUTE))
+    .pass(4 * MINUTE_MS)
+    .answer(scaled(4 * MINUTE_MS))
   assert.deepEqual(listSlots(), ['api.1', 'api.2', 'api.3'])
-  app.pass(2 * MINUTE).answer(scaled(6 * MINUTE))
+  app.pass(2 * MINUTE_MS).answer(scaled(6 * MINUTE_MS))
   assert.deepEqual(listSlots(), ['api.1', 'api.2'])
 })

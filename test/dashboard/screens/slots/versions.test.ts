@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { HOUR_MS, MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { versionsOf } from '../../../../source/dashboard/screens/slots/versions.ts'
 import type { ApiService } from '../../../../source/swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../../../source/swarm/api/task.ts'
-import { apiService, apiTask, HOUR, MINUTE, timeAgo } from '../../../helpers/builders/api.ts'
+import { apiService, apiTask, timeAgo } from '../../../helpers/builders/api.ts'
 import { clusterOf, serviceNamed } from '../../../helpers/builders/cluster.ts'
 import { observeTasks } from '../../../helpers/rendering/slot-pictures.ts'
 
@@ -13,7 +14,7 @@ type TaskFields = Partial<Parameters<typeof apiTask>[0]>
 function listVersions(service: Partial<Parameters<typeof apiService>[0]>, ...tasks: readonly TaskFields[]) {
   const entry = serviceNamed(clusterOf({ services: [apiService({ name: 'api', ...service })] }), 'api')
   const observed = tasks.flatMap((fields, index) =>
-    observeTasks([apiTask({ service: 'api', slot: index + 1, createdAgoMs: (index + 1) * HOUR, ...fields })]),
+    observeTasks([apiTask({ service: 'api', slot: index + 1, createdAgoMs: (index + 1) * HOUR_MS, ...fields })]),
   )
   const { versionOf } = versionsOf(entry.service, new Map([['1', observed]]))
   return observed.map(({ task }) => `${versionOf(task).name} (${versionOf(task).age})`)
@@ -58,7 +59,7 @@ describe('the versions come from the specs', () => {
   ) {
     const entry = serviceNamed(clusterOf({ services: [service(apiService({ name: 'api' }))] }), 'api')
     const observed = specs.flatMap(([Env, more], index) => {
-      const task = apiTask({ service: 'api', slot: index + 1, createdAgoMs: (index + 1) * HOUR })
+      const task = apiTask({ service: 'api', slot: index + 1, createdAgoMs: (index + 1) * HOUR_MS })
       return observeTasks([{ ...task, Spec: withSpec(task.Spec, Env, more) }])
     })
     const { versionOf } = versionsOf(entry.service, new Map([['1', observed]]))
@@ -77,7 +78,7 @@ describe('the versions come from the specs', () => {
   })
 
   test('after an automatic rollback, whose failed tasks are the newer ones', () => {
-    const UpdateStatus = { State: 'rollback_completed', StartedAt: timeAgo(HOUR), CompletedAt: timeAgo(MINUTE) }
+    const UpdateStatus = { State: 'rollback_completed', StartedAt: timeAgo(HOUR_MS), CompletedAt: timeAgo(MINUTE_MS) }
     assert.deepEqual(listAges(wanting(['A=1'], { UpdateStatus }), [['A=bad']], [['A=1']]), [1, 0])
   })
 
@@ -95,7 +96,7 @@ describe('the versions come from the specs', () => {
       ...plain,
       Spec: { ...plain.Spec, EndpointSpec: { Ports: [{ TargetPort: 80 }] } },
       PreviousSpec: plain.Spec ?? {},
-      UpdateStatus: { State: 'completed', StartedAt: timeAgo(90 * MINUTE) },
+      UpdateStatus: { State: 'completed', StartedAt: timeAgo(90 * MINUTE_MS) },
     })
     assert.deepEqual(listAges(withPorts, [[]], [[]]), [0, 1])
   })

@@ -1,7 +1,7 @@
 import { test } from 'node:test'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import type { View } from '../../../../source/dashboard/state/screen.ts'
-import { MINUTE } from '../../../helpers/builders/api.ts'
 import { largeReading, strangeReading, troubledReading } from '../../../helpers/builders/readings.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { eventfulTrends, measure, measuredShop, trendSample } from '../../../helpers/builders/trend.ts'
@@ -41,7 +41,7 @@ for (const [columns, rows] of SIZES) {
 
 test('trends-strange-names at 120x36, with a range of one minute', () => {
   const state = stateOf({ ...measure(strangeReading), view: trends })
-  const ofMinute = withUi(state, { preferences: { ...state.ui.preferences, windowMs: MINUTE } })
+  const ofMinute = withUi(state, { preferences: { ...state.ui.preferences, windowMs: MINUTE_MS } })
   expectFrame('trends-strange-names.120x36', ofMinute)
 })
 

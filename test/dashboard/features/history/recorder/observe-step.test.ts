@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../../../../source/basics/time-units.ts'
 import { observeStep } from '../../../../../source/dashboard/features/history/recorder/observe-step.ts'
 import type { ConnectionStatus } from '../../../../../source/recording/entry.ts'
 import type { ApiSimulation } from '../../../../../source/swarm/api/simulation.ts'
-import { apiReading, NOW, SECOND } from '../../../../helpers/builders/api.ts'
+import { apiReading, NOW } from '../../../../helpers/builders/api.ts'
 import { wellReading } from '../../../../helpers/builders/cluster.ts'
 import { apiSimulation, simulatedReading } from '../../../../helpers/builders/simulation.ts'
 import { stateOf } from '../../../../helpers/builders/state.ts'
@@ -47,8 +48,8 @@ test('the host of a reading is recorded', () => {
 function secondsWithLink(link: ConnectionStatus, seconds: number): readonly number[] {
   const state = stateOf({ link })
   return Array.from({ length: seconds }, (_, index) => index + 1).filter(second => {
-    const at = (passed: number) => ({ ...state, now: NOW + passed * SECOND })
-    const now = NOW + second * SECOND
+    const at = (passed: number) => ({ ...state, now: NOW + passed * SECOND_MS })
+    const now = NOW + second * SECOND_MS
     const seen = observeStep({ kind: 'ticked', now }, at(second - 1), at(second))
     assert.deepEqual(seen?.link?.link ?? link, link)
     return seen !== null

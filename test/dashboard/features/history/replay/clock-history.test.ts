@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { SECOND_MS } from '../../../../../source/basics/time-units.ts'
 import { createTimeline } from '../../../../../source/dashboard/features/history/replay/timeline.ts'
 import { toDisplayTime } from '../../../../../source/dashboard/state/display-clock.ts'
 import type { RecordedLine } from '../../../../../source/recording/line.ts'
-import { NOW, SECOND } from '../../../../helpers/builders/api.ts'
+import { NOW } from '../../../../helpers/builders/api.ts'
 import { headerLine } from '../../../../helpers/builders/recording.ts'
 import { simulatedReading } from '../../../../helpers/builders/simulation.ts'
 import { recordingOf } from '../../../../helpers/builders/timed-recording.ts'
 
-const headerAt = (seconds: number) => headerLine({ at: NOW + seconds * SECOND, begunAt: NOW + seconds * SECOND })
+const headerAt = (seconds: number) => headerLine({ at: NOW + seconds * SECOND_MS, begunAt: NOW + seconds * SECOND_MS })
 
 /** A reading of a simulation at `seconds` of the recording, when its clock showed `shownSeconds`. */
 function readAt(seconds: number, shownSeconds: number, pace: number): RecordedLine {
@@ -16,14 +17,14 @@ function readAt(seconds: number, shownSeconds: number, pace: number): RecordedLi
   read(seconds, simulatedReading, { pace })
   const [full] = lines
   assert.ok(full?.kind === 'full')
-  const SystemTime = new Date(NOW + shownSeconds * SECOND).toISOString()
+  const SystemTime = new Date(NOW + shownSeconds * SECOND_MS).toISOString()
   return { ...full, state: { ...full.state, info: { ...full.state.info, SystemTime } } }
 }
 
 const quorumLost = (seconds: number, shownSeconds: number): RecordedLine => ({
   kind: 'told',
-  at: NOW + seconds * SECOND,
-  entries: [{ kind: 'quorum-lost', at: NOW + shownSeconds * SECOND }],
+  at: NOW + seconds * SECOND_MS,
+  entries: [{ kind: 'quorum-lost', at: NOW + shownSeconds * SECOND_MS }],
 })
 
 /** The times that the clock shows at these seconds, in seconds. */
@@ -31,7 +32,7 @@ function shownIn(lines: readonly RecordedLine[], ...seconds: readonly number[]):
   const timeline = createTimeline()
   for (const line of lines) timeline.append(line)
   const { clock } = timeline.outline()
-  return seconds.map(second => (toDisplayTime(clock, NOW + second * SECOND) - NOW) / SECOND)
+  return seconds.map(second => (toDisplayTime(clock, NOW + second * SECOND_MS) - NOW) / SECOND_MS)
 }
 
 describe('the clock of a recording', () => {

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
+import { SECOND_MS } from '../../../../../source/basics/time-units.ts'
 import {
   type LoadOptions,
   loadTimeline,
 } from '../../../../../source/dashboard/features/history/replay/load-timeline.ts'
-import { NOW, SECOND } from '../../../../helpers/builders/api.ts'
+import { NOW } from '../../../../helpers/builders/api.ts'
 import {
   emptyState,
   folderWith,
@@ -20,7 +21,7 @@ const LINES = 5000
 function nightWith(context: TestContext, headers: number): string {
   const padding = 'x'.repeat(900)
   const lines = Array.from({ length: LINES }, (_, index) => {
-    const at = NOW + index * SECOND
+    const at = NOW + index * SECOND_MS
     const patch = { set: { info: { set: { Name: { is: `${index}${padding}` } } } } }
     const isStart = index % (LINES / headers) === 0
     if (isStart) return [headerLine({ at }), fullLine(emptyState, at)]
@@ -57,8 +58,8 @@ test('a recording that fills the memory while it is loaded starts later, with a 
   const loaded = await loadTimeline(nightWith(context, 1), { memory, checkEvery: 300_000 })
   assert.ok(loaded.ok)
   const { from, to } = loaded.timeline.outline()
-  assert.equal(to, NOW + (LINES - 1) * SECOND)
-  assert.ok(from > NOW + 100 * SECOND && from < to, String(from - NOW))
+  assert.equal(to, NOW + (LINES - 1) * SECOND_MS)
+  assert.ok(from > NOW + 100 * SECOND_MS && from < to, String(from - NOW))
   assert.deepEqual(loaded.notices, [notEnoughFrom(from)])
   assert.equal(loaded.timeline.momentAt(NOW).at, from)
 })
@@ -78,8 +79,8 @@ test('a recording that is far too large starts at a later header, and a notice c
   })
   assert.ok(loaded.ok)
   const { from, to } = loaded.timeline.outline()
-  assert.equal(to, NOW + (LINES - 1) * SECOND)
-  assert.ok(from > NOW && (from - NOW) % (SECOND * (LINES / 10)) === 0, String(from - NOW))
+  assert.equal(to, NOW + (LINES - 1) * SECOND_MS)
+  assert.ok(from > NOW && (from - NOW) % (SECOND_MS * (LINES / 10)) === 0, String(from - NOW))
   assert.deepEqual(notices, [notEnoughFrom(from)])
   assert.deepEqual(loaded.notices, notices)
 })
