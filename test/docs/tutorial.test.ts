@@ -5,6 +5,7 @@ import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { formatKey } from '../../source/dashboard/state/key-groups.ts'
 import { openKeyboard } from '../end-to-end/walkthroughs/by-keys/keyboard.ts'
 import { readText, requireSome } from '../helpers/project-files.ts'
+import { sweepCases } from '../helpers/sweeps.ts'
 import { readBlocks } from './markdown.ts'
 import { readCommands } from './read-commands.ts'
 
@@ -17,7 +18,7 @@ const READERS = [
   { size: { columns: 120, rows: 36 }, pauseMs: 40_000 },
 ]
 
-for (const { size, pauseMs } of READERS) {
+for (const { size, pauseMs } of sweepCases(READERS)) {
   test(`the tutorial works at ${size.columns}x${size.rows}, with pauses of ${pauseMs / 1000} s`, async t => {
     const { press, pass, until, screen } = await openKeyboard(t, readScenario(), size)
     for (const [index, { language, text }] of requireSome('steps', STEPS).entries()) {

@@ -47,7 +47,7 @@ async function main(): Promise<number> {
   const found = findTests(paths)
   if (!found.ok) return end(found.text, 2)
   // The command that repeats a failure has a name, and must find every case of a sweep.
-  if (values.all || values.name !== undefined) process.env.EVERY_EXIT = '1'
+  if (values.all || values.name !== undefined) process.env.WHOLE_SWEEPS = '1'
 
   if (values.properties) process.env.SEED ||= String(randomInt(1, MAX_SEED))
   const seedNotes = process.env.SEED ? [`The property tests use SEED=${process.env.SEED}.`] : []

@@ -9,11 +9,12 @@ import { onSockets, simulate, swarmtop } from '../../helpers/built-program.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { waitFor } from '../../helpers/process/wait-for.ts'
+import { IS_WHOLE_SWEEP } from '../../helpers/sweeps.ts'
 import { openTerminal, type Terminal } from '../../helpers/terminal/terminal.ts'
 
 /*
  * After the program ends, the terminal has its old modes, and no process or temporary file is left. Each place is tested
- * with the most important ways to end it. `EVERY_EXIT=1`, which `test:all` sets, tests all ways in all places.
+ * with the most important ways to end it. A whole sweep tests all ways in all places.
  */
 
 type Session = {
@@ -292,7 +293,7 @@ for (const [where, isInPager] of [
 const WAIT_FOR_JOB = 'while jobs %1 >/dev/null 2>&1; do read -t 0.1 < /dev/tty; done'
 
 function waysOutOf({ by, notBy = [] }: Place): readonly WayName[] {
-  if (process.env.EVERY_EXIT !== '1') return by
+  if (!IS_WHOLE_SWEEP) return by
   const everywhere = (Object.keys(WAYS) as WayName[]).filter(name => name !== 'q' && !notBy.includes(name))
   return [...new Set([...by, ...everywhere])]
 }

@@ -18,6 +18,7 @@ import {
   setHistoryLimit,
   simulatedSwarm,
 } from '../../helpers/simulated-swarm.ts'
+import { sweepRuns } from '../../helpers/sweeps.ts'
 
 const exitsWith = (code: number, chance: number, maxMs: number) => ({
   exit: { chance, afterMs: [1000, maxMs] as const, code },
@@ -230,6 +231,7 @@ function checkHistory(context: TestContext, settings, history, met: Set<string>)
 
 /** Too rare in random histories. */
 const ROLLBACK = [{ seed: 1, historyLimit: 5 }, [[{ service: 'web', image: 'missing:1' }, 15]]]
+const LOST_MANAGER = [{ seed: 1, historyLimit: 5 }, [[{ node: 'node1', action: 'kill' }, 20]]]
 const BLOCKED_UPDATE = [
   { seed: 1, historyLimit: 5 },
   [
@@ -243,8 +245,8 @@ test('the screen, the doctor, status, watch and reports agree in random historie
   fc.assert(
     fc.property(swarms, histories, (settings, history) => checkHistory(context, settings, history, met)),
     {
-      ...seeded(22),
-      examples: [ROLLBACK, BLOCKED_UPDATE],
+      ...seeded(sweepRuns(24)),
+      examples: [ROLLBACK, LOST_MANAGER, BLOCKED_UPDATE],
       endOnFailure: true,
     },
   )
@@ -300,6 +302,6 @@ test('a rolling update of a healthy swarm raises no alarm', context => {
         isDone = web.update === 'completed' && web.stopping === 0
       }
     }),
-    { ...seeded(20), endOnFailure: true },
+    { ...seeded(sweepRuns(20)), endOnFailure: true },
   )
 })

@@ -17,6 +17,7 @@ import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
 import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import { SIGNS } from '../../helpers/rendering/slot-pictures.ts'
 import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec, setHistoryLimit } from '../../helpers/simulated-swarm.ts'
+import { sweepRuns } from '../../helpers/sweeps.ts'
 
 /** Compares the slots of a dashboard with the containers that really ran in the simulator, second by second. */
 
@@ -386,6 +387,6 @@ test('the slots have every task that was listed for two intervals, with a low hi
       const wrong = compare(played, 'watcher', {})
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
-    { ...seeded(10), endOnFailure: true },
+    { ...seeded(sweepRuns(10)), endOnFailure: true },
   )
 })

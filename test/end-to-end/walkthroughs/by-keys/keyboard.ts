@@ -4,6 +4,7 @@ import { type TestContext, test } from 'node:test'
 import type { TerminalSize } from '../../../../source/dashboard/state/terminal-size.ts'
 import type { ClusterService } from '../../../../source/swarm/cluster/cluster.ts'
 import { startDashboard } from '../../../helpers/start-dashboard.ts'
+import { sweepCases } from '../../../helpers/sweeps.ts'
 import type { Section } from '../walkthrough.ts'
 
 const SIZES = [
@@ -12,14 +13,14 @@ const SIZES = [
 ] as const
 
 /**
- * Plays a story in a small and in a large terminal, on simulated time. The story can only press keys, wait, and look at
- * the screen and at the last reading. A section is skipped if an earlier one has failed.
+ * Plays a story on simulated time in a small terminal, and in a whole sweep in a large one too. The story can only press
+ * keys, wait, and look at the screen and at the last reading. A section is skipped if an earlier one has failed.
  */
 export function walkthroughByKeys(
   { scenario, skip = false }: { readonly scenario: string; readonly skip?: string | false },
   story: (keyboard: Keyboard, section: Section, t: TestContext) => Promise<void>,
 ): void {
-  for (const size of SIZES) {
+  for (const size of sweepCases(SIZES)) {
     test(`${basename(scenario, '.yaml')} by keys at ${size.columns}x${size.rows}`, { skip }, async t => {
       let failed: string | null = null
       const section: Section = (title, run) =>
