@@ -1,3 +1,4 @@
+import { lazy } from '../../basics/memoize.ts'
 import { type Bitmap, UNPAINTED } from './paint-tiles.ts'
 
 /*
@@ -70,12 +71,18 @@ const MAX_BLOCK_BYTES = 255
 const toBytes = (number: number): readonly number[] => [number & 0xff, number >> 8]
 
 const CODE_COUNT = 4096
+const MAX_COLOURS = 256
+
+/** All frames share it. A new table of 2 MB for each frame makes V8 collect the whole heap again and again. */
+const getCodeTable = lazy(() => new Uint16Array(MAX_COLOURS * CODE_COUNT))
 
 /** LZW with codes of growing length, as in appendix F. `bits`: of an index in the palette. */
 function compress(pixels: Uint8Array, bits: number): Uint8Array {
   const [clearCode, endCode] = [2 ** bits, 2 ** bits + 1]
   // The code for each known sequence with one more pixel, at `pixel * CODE_COUNT + code`; 0 if it has none.
-  const longerCodes = new Uint16Array(clearCode * CODE_COUNT)
+  const longerCodes = getCodeTable()
+    .subarray(0, clearCode * CODE_COUNT)
+    .fill(0)
   const bytes: number[] = []
   let [pending, pendingBits] = [0, 0]
   let lastCode = endCode
