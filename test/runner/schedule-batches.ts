@@ -33,7 +33,7 @@ function batchInProcess(files: readonly string[], processors: number): readonly 
   return [...deal(others, processors), ...deal(components, Math.ceil(processors / 2))]
 }
 
-/** These take longest in their phase. The long runs also count what their process has open. */
+/** The long runs count what their process has open. Among the extra files, these take longest and begin first. */
 const ALONE = /^test\/end-to-end\/(program\/installation|long-runs\/)/
 const WAITS_FOR_PROGRAMS = /^test\/(end-to-end\/(program|docker-and-ssh)|runner)\//
 
