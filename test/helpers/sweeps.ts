@@ -1,5 +1,5 @@
 /**
- * A sweep repeats one check for many sizes, ways or random histories. `.ci/run` tries the first of them, and
+ * A sweep repeats one check for many sizes, ways or random histories. `.ci/run` tries a part of them, and
  * `npm run test:all` tries all.
  */
 export const IS_WHOLE_SWEEP = process.env.WHOLE_SWEEPS === '1'
