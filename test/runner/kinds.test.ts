@@ -39,9 +39,17 @@ test('a batch has the limits of its slowest kind', () => {
   assert.ok(limitsOf([LAB]).hangMs > limitsOf(['test/import-rules.test.ts']).hangMs)
 })
 
-for (const processors of [1, 2, 16]) {
-  test(`on ${processors} processors every file runs once, and real engines run beside no other tests`, () => {
-    const phases = schedulePhases(FILES, processors).map(({ batches }) => batches.flat())
+test('two batches share their files from opposite ends, and a third batch has its own', () => {
+  const files = FILES.filter(file => kindOf(file) === 'fast' && file.endsWith('.ts')).slice(0, 30)
+  const [first, second, third] = schedulePhases(files, 3)[0].batches
+  assert.deepEqual(second, first.toReversed())
+  assert.deepEqual([first.length, third.length], [20, 10])
+  assert.deepEqual([...first, ...third].toSorted(), files)
+})
+
+for (const processors of [1, 2, 3, 16]) {
+  test(`on ${processors} processors every file is in one phase, and real engines run beside no other tests`, () => {
+    const phases = schedulePhases(FILES, processors).map(({ batches }) => [...new Set(batches.flat())])
     assert.deepEqual(phases.flat().toSorted(), FILES)
     for (const files of phases) assert.equal(files.some(needsEngines), files.every(needsEngines))
     assert.deepEqual(

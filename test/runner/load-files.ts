@@ -1,6 +1,6 @@
 import { after, afterEach, beforeEach, describe } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import { ALWAYS_SELECTED, sendMessage } from './messages.ts'
+import { ALWAYS_SELECTED, claimFile, sendMessage } from './messages.ts'
 import { collectReactWarnings } from './react-warnings.ts'
 
 /*
@@ -25,7 +25,7 @@ const flushResults = (): Promise<void> => new Promise(resolve => setImmediate(re
 // Node cancels all tests if the event loop is empty, as it is while a test awaits a process or a timer after `unref()`.
 const keepAlive = setInterval(() => {}, 60_000)
 for (const file of process.argv.slice(2)) {
-  sendMessage({ kind: 'file-began', file })
+  if (!claimFile(file)) continue
   await runFile(file)
   await flushResults()
   sendMessage({ kind: 'file-ended' })

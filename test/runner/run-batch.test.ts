@@ -13,7 +13,7 @@ import { KILL_DELAY_MS, runBatch } from './run-batch.ts'
 const PASSES = "test('passes', () => {})"
 
 /** Runs each code as a test file, with the runner's clock held. The files are `0.mjs`, `1.mjs` and so on. */
-function start(t: TestContext, codes: readonly string[], name?: string, extension = 'mjs') {
+function start(t: TestContext, codes: readonly string[], { name, extension = 'mjs', isPair = false } = {}) {
   t.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] })
   const folder = temporaryFolder(t)
   writeFileSync(join(folder, 'package.json'), '{"type":"module"}')
@@ -28,7 +28,9 @@ function start(t: TestContext, codes: readonly string[], name?: string, extensio
   }
   const output = new Output({ write }, { fileCount: files.length, isVerbose: true, hasTimes: false })
   const stop = new AbortController()
-  const ended = runBatch(files, { name, output, signal: stop.signal }).then(() => {
+  const settings = { name, output, signal: stop.signal, waitingFiles: new Set(files) }
+  const batches = isPair ? [files, files.toReversed()] : [files]
+  const ended = Promise.all(batches.map(batch => runBatch(batch, settings))).then(() => {
     const hasPassed = output.close(['A note.'])
     return { hasPassed, text, counts: text.trimEnd().split('\n').at(-1) }
   })
@@ -72,7 +74,7 @@ for (const [name, hasPassed, counts] of [
   ['is skipped', false, '0 passed, 0 failed, 1 skipped'],
 ] as const) {
   test(`a run with the name "${name}" ${hasPassed ? 'passes' : 'fails, because no test ran'}`, async t => {
-    const ended = await start(t, [PASSES, "test('--a (b)', () => {}); test.skip('is skipped')", PASSES], name).ended
+    const ended = await start(t, [PASSES, "test('--a (b)', () => {}); test.skip('is skipped')", PASSES], { name }).ended
     assert.deepEqual([ended.hasPassed, ended.counts], [hasPassed, counts])
     assert.equal(ended.text.includes('No test ran.'), !hasPassed)
   })
@@ -92,26 +94,36 @@ for (const [what, code, reason] of [
   })
 }
 
+test('while one batch of a pair is busy, the other runs each remaining file once, also after a crash', async t => {
+  const mark = join(temporaryFolder(t), 'mark')
+  const waits = `import { existsSync } from 'node:fs'
+    test('waits for the next file', async () => { while (!existsSync('${mark}')) await new Promise(setImmediate) })`
+  const marks = `import { writeFileSync } from 'node:fs'; test('marks', () => writeFileSync('${mark}', ''))`
+  const { text, counts } = await start(t, [waits, marks, 'process.exit(0)', PASSES], { isPair: true }).ended
+  assert.match(text, /Failures:\n✖ 2\.mjs\n.*Ran 4\/4 files/s)
+  assert.equal(counts, '3 passed, 1 failed, 0 skipped')
+})
+
 test('a warning of React fails the test of a component that causes it', async t => {
   const code = `import { createElement } from '${import.meta.resolve('react')}'
     import { Box, renderToString } from '${import.meta.resolve('ink')}'
     const render = keys => void renderToString(createElement(Box, null, keys.map(key => createElement(Box, { key }))))
     test('repeats a key', () => render(['a', 'a']))
     test('has unique keys', () => render(['a', 'b']))`
-  const { text, counts } = await start(t, [code], undefined, 'tsx').ended
+  const { text, counts } = await start(t, [code], { extension: 'tsx' }).ended
   assert.match(text, /repeats a key\n.*React warns: Encountered two children with the same key/)
   assert.equal(counts, '1 passed, 1 failed, 0 skipped')
 })
 
 test('the name of its suite selects one of two tests with the same name', async t => {
   const code = `for (const name of ['keys', 'other keys']) describe(name, () => test('work', () => console.log(name)))`
-  const { text, counts } = await start(t, [code], 'keys work').ended
+  const { text, counts } = await start(t, [code], { name: 'keys work' }).ended
   assert.deepEqual([text.split('\n')[0], counts], ['keys', '1 passed, 0 failed, 0 skipped'])
 })
 
 test('a name runs no hooks of other files, and does not hide a file that cannot be loaded', async t => {
   const other = "before(() => console.log('a lab starts')); test('other', () => {})"
-  const { text, counts } = await start(t, [PASSES, other, "throw new Error('no module')"], 'passes').ended
+  const { text, counts } = await start(t, [PASSES, other, "throw new Error('no module')"], { name: 'passes' }).ended
   assert.match(text, /^✖ 2\.mjs\n {2}Error: no module/)
   assert.equal(counts, '1 passed, 1 failed, 0 skipped')
 })

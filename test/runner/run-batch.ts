@@ -1,14 +1,21 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import type { Readable } from 'node:stream'
+import type { Readable, Writable } from 'node:stream'
 import { releaseProcess, signalGroup } from '../../source/engine/stop-process.ts'
 import { type FailedTest, formatCommand, listFailures } from './format-failures.ts'
 import { type Limits, limitsOf, testsComponent } from './kinds.ts'
-import { ALWAYS_SELECTED, MESSAGE_DESCRIPTOR, type Message, readMessages } from './messages.ts'
+import {
+  ALWAYS_SELECTED,
+  ANSWER_DESCRIPTOR,
+  answerClaim,
+  MESSAGE_DESCRIPTOR,
+  type Message,
+  readMessages,
+} from './messages.ts'
 import type { Output } from './output.ts'
 
-/** Test files that one process runs, one after the other. */
+/** Test files that one process runs, one after the other. It skips those that another batch has claimed. */
 export type Batch = readonly string[]
 
 export type Settings = {
@@ -16,24 +23,27 @@ export type Settings = {
   readonly name: string | undefined
   readonly signal: AbortSignal
   readonly output: Output
+  /** The files of the run that no batch has claimed yet. */
+  readonly waitingFiles: Set<string>
 }
 
 /** If a file hangs or ends its process, it fails, and the files after it run in a new process. */
 export async function runBatch(batch: Batch, settings: Settings): Promise<void> {
-  const { signal, output } = settings
-  if (batch.length === 0 || signal.aborted) return
+  const { signal, output, waitingFiles } = settings
+  const hasWaitingFiles = (): boolean => batch.some(file => waitingFiles.has(file))
+  if (!hasWaitingFiles() || signal.aborted) return
   const progress = new BatchProgress(output)
   const fault = await runProcess(batch, limitsOf(batch), settings, progress)
-  const { file, test, begunFiles, lastText } = progress
+  const { file, test, lastText } = progress
   progress.endFile()
   if (signal.aborted) return
   if (file !== null) {
     const place = test === null ? 'before its first test' : `in or after the test "${test}"`
     const reason = `The file ${fault ?? 'ended its process'}, ${place}.\n${lastText}`
     output.onFailure({ title: file, reason, command: formatCommand([file]) })
-    return runBatch(batch.slice(begunFiles), settings)
+    return runBatch(batch, settings)
   }
-  if (fault !== null || begunFiles < batch.length) {
+  if (fault !== null || hasWaitingFiles()) {
     const reason = `The batch ${fault ?? 'ended its process'}.\n${lastText}`
     output.onFailure({ title: 'a failure outside of the tests', reason, command: formatCommand(batch) })
   }
@@ -49,7 +59,7 @@ export const KILL_DELAY_MS = 5_000
 async function runProcess(
   batch: Batch,
   { waitMs, hangMs }: Limits,
-  { name, signal }: Settings,
+  { name, signal, waitingFiles }: Settings,
   progress: BatchProgress,
 ): Promise<string | null> {
   const names = name === undefined ? [] : [name, ALWAYS_SELECTED]
@@ -61,7 +71,7 @@ async function runProcess(
       SWARMTOP_TEST_WAIT_MS: String(waitMs),
       ...(batch.some(testsComponent) && { NODE_ENV: 'development' }),
     },
-    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe', 'pipe'],
     detached: true,
   })
   let killTimer: NodeJS.Timeout | undefined
@@ -76,8 +86,15 @@ async function runProcess(
     stream?.setEncoding('utf8').on('data', text => progress.onText(text))
   // Ends the programs that the tests have left running.
   const exited = once(child, 'exit').then(() => signalGroup(child, 'SIGKILL'))
+  // A write fails only if the process has ended, which is reported below.
+  const answers = (child.stdio[ANSWER_DESCRIPTOR] as Writable).on('error', () => {})
   for await (const message of readMessages(child.stdio[MESSAGE_DESCRIPTOR] as Readable)) {
     hangTimer.refresh()
+    if (message.kind === 'file-claimed') {
+      const isGranted = waitingFiles.delete(message.file)
+      answerClaim(answers, isGranted)
+      if (!isGranted) continue
+    }
     progress.onMessage(message)
   }
   await exited
@@ -100,7 +117,6 @@ class BatchProgress {
   /** The file that runs, and the last of its tests that began. */
   file: string | null = null
   test: string | null = null
-  begunFiles = 0
   hasFailed = false
   lastText = ''
   readonly #output: Output
@@ -117,9 +133,8 @@ class BatchProgress {
 
   onMessage(message: Message): void {
     switch (message.kind) {
-      case 'file-began':
+      case 'file-claimed':
         this.file = message.file
-        this.begunFiles += 1
         this.#output.onFileBegan(message.file)
         break
       case 'test-began':

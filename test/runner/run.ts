@@ -67,7 +67,8 @@ async function main(): Promise<number> {
     output.onFailure({ title: 'required tests', reason: `Can't run ${reason}.`, command: formatCommand(files) })
   }
   const signal = abortOnSignals()
-  if (await prepareProgram(files, output)) await runFiles(files, { name: values.name, signal, output })
+  const settings = { name: values.name, signal, output, waitingFiles: new Set(files) }
+  if (await prepareProgram(files, output)) await runFiles(files, settings)
 
   const hasPassed = output.close([
     ...(files.some(needsEngines) ? [describeEngine()] : []),

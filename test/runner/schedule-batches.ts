@@ -12,8 +12,8 @@ export type Phase = { readonly batches: readonly Batch[]; readonly processes: nu
 export function schedulePhases(files: readonly string[], processors: number): readonly Phase[] {
   const { fast = [], steady = [], lab = [], extra = [] } = Object.groupBy(files, kindOf)
   const phases = [
-    { batches: batchInProcess(fast, processors), processes: processors * 2 },
-    { batches: batchSteady(steady, processors), processes: processors * 2 + 1 },
+    { batches: batchByWork(fast, processors, 1), processes: processors * 2 },
+    { batches: batchByWork(steady, processors, processors + 1), processes: processors * 2 + 1 },
     { batches: batchEngines(lab), processes: 1 },
     { batches: batchExtra(extra.filter(file => !needsEngines(file))), processes: processors * 2 },
     { batches: batchEngines(extra.filter(needsEngines)), processes: processors },
@@ -26,7 +26,7 @@ export function schedulePhases(files: readonly string[], processors: number): re
  * is one for each processor, and tests of components get their own for the other build of React.
  */
 function batchInProcess(files: readonly string[], processors: number): readonly Batch[] {
-  const deal = (some: readonly string[], most: number) => dealOut(some, Math.min(most, Math.ceil(some.length / 8)))
+  const deal = (some: readonly string[], most: number) => dealToPairs(some, Math.min(most, Math.ceil(some.length / 8)))
   const { components = [], others = [] } = Object.groupBy(files, file =>
     testsComponent(file) ? 'components' : 'others',
   )
@@ -35,9 +35,10 @@ function batchInProcess(files: readonly string[], processors: number): readonly 
 
 /** The long runs count what their process has open. Among the extra files, these take longest and begin first. */
 const ALONE = /^test\/end-to-end\/(program\/installation|long-runs\/)/
-const WAITS_FOR_PROGRAMS = /^test\/(end-to-end\/(program|docker-and-ssh)|runner)\//
+const WAITS_FOR_PROGRAMS = /^test\/(end-to-end\/(program|docker-and-ssh)|runner|helpers|engine\/run-program)[/.]/
 
-function batchSteady(files: readonly string[], processors: number): readonly Batch[] {
+/** Files that wait for programs get their own batches, so that no processor is idle meanwhile. */
+function batchByWork(files: readonly string[], processors: number, programBatches: number): readonly Batch[] {
   const {
     alone = [],
     programs = [],
@@ -46,7 +47,7 @@ function batchSteady(files: readonly string[], processors: number): readonly Bat
     ALONE.test(file) ? 'alone' : WAITS_FOR_PROGRAMS.test(file) ? 'programs' : 'inProcess',
   )
   return [
-    ...dealOut(programs, Math.min(processors + 1, programs.length)),
+    ...dealOut(programs, Math.min(programBatches, programs.length)),
     ...batchInProcess(inProcess, processors),
     ...alone.map(file => [file]),
   ]
@@ -55,6 +56,22 @@ function batchSteady(files: readonly string[], processors: number): readonly Bat
 function batchExtra(files: readonly string[]): readonly Batch[] {
   const { alone = [], others = [] } = Object.groupBy(files, file => (ALONE.test(file) ? 'alone' : 'others'))
   return [...alone.toReversed().map(file => [file]), ...dealOut(others, Math.ceil(others.length / 4))]
+}
+
+/**
+ * Two batches get the same files in opposite orders, and end together where they meet. With one queue for all, chance
+ * would decide which files run before a file in its process. Here, there are only two such orders.
+ */
+function dealToPairs(files: readonly string[], count: number): readonly Batch[] {
+  const shares = dealOut(files, count)
+  return shares.map((_, index) => {
+    const first = index - (index % 2)
+    const ofPair = shares
+      .slice(first, first + 2)
+      .flat()
+      .toSorted()
+    return index === first ? ofPair : ofPair.toReversed()
+  })
 }
 
 /** Neighbours come into different batches, because the files of a folder often take long together. */
