@@ -8,11 +8,13 @@ import type { PlanWorker } from '../dashboard/runtime/planner.ts'
 import type { Observe } from '../dashboard/runtime/program.ts'
 import { createInitialState, DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
 import type { Preferences } from '../dashboard/state/state.ts'
+import type { ReadLogin } from '../engine/registry/read-login.ts'
 import { createPlanMessageHandler, type PlanWorkerMessage } from '../planning/worker-messages.ts'
 import { createMemorySockets } from '../simulator/server/memory-sockets.ts'
 import { serveSimulation } from '../simulator/server/serve.ts'
 import type { Simulator } from '../simulator/simulator.ts'
 import type { Scenario } from '../simulator/state/scenario.ts'
+import { explainMissingLogin } from '../swarm/connection/image-lookup.ts'
 import { withDemoDeploys } from './deploy-on-simulator.ts'
 import { createVirtualClock } from './virtual-clock.ts'
 import { startVirtualTimeProgram, type VirtualTimeProgram } from './virtual-time-program.ts'
@@ -64,6 +66,7 @@ export async function startProgramOnSimulator(options: {
     connect: sockets.connect,
     // A stack file must not show the variables of this machine, nor use its docker configuration.
     environment: { PATH: process.env.PATH, HOME: '/nonexistent' },
+    readLogin: reportMissingLogin,
     startPlanWorker: () => createSynchronousPlanWorker(() => planMessageCount++),
   }
   const program = startVirtualTimeProgram({
@@ -94,6 +97,9 @@ export async function startProgramOnSimulator(options: {
   })
   return { ...program, simulator }
 }
+
+/** A demo has no logins. It reads no file for them, because virtual time would pass meanwhile. */
+const reportMissingLogin: ReadLogin = async image => ({ ok: false, text: explainMissingLogin(image) })
 
 /** The path of the simulated sockets. They exist only in memory. */
 const SOCKET_DIRECTORY = '/swarm'

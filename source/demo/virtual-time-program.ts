@@ -186,6 +186,7 @@ const MAY_NEED_TIME: ReadonlySet<Effect['kind']> = new Set([
   'operate',
   'fetch',
   'request-plan',
+  'look-up-image',
   'look-up-references',
   'look-up-secrets',
   'read-usage',

@@ -1,7 +1,7 @@
 import type { Clock } from '../../basics/clock.ts'
 import { type EngineResult, okResult } from '../../engine/engine.ts'
 import { lookUpImage } from '../../engine/registry/look-up-image.ts'
-import { readLogin } from '../../engine/registry/read-login.ts'
+import type { ReadLogin } from '../../engine/registry/read-login.ts'
 import { type Outcome, refusedOutcome } from '../../operations/changes/calls.ts'
 import { LOGIN_SWITCH } from '../../operations/changes/image-resolution.ts'
 import type { ImageOperation } from '../../operations/questions/image-question.ts'
@@ -12,17 +12,17 @@ import type { Engines } from './engines.ts'
 /** Logins exist only within these calls. Each has a client of its own, which keeps its headers until it is closed. */
 export type RegistryContext = {
   readonly engines: Engines
-  readonly environment: NodeJS.ProcessEnv
+  readonly readLogin: ReadLogin
   readonly clock: Clock
 }
 
 export function performImageLookup(
   { host, image, sendsLogin }: Effect & { readonly kind: 'look-up-image' },
-  { engines, environment, clock }: RegistryContext,
+  { engines, readLogin, clock }: RegistryContext,
   signal: AbortSignal,
 ): Promise<ImageLookup> {
   const { askRegistry, close } = engines.openAgain(host)
-  const options = { askRegistry, readLogin: () => readLogin(image, environment, signal), sendsLogin, clock, signal }
+  const options = { askRegistry, readLogin: () => readLogin(image, signal), sendsLogin, clock, signal }
   return lookUpImage(image, options).finally(close)
 }
 
@@ -30,12 +30,12 @@ export function performImageLookup(
 export async function performWithLogin(
   host: number,
   operation: ImageOperation,
-  { engines, environment }: RegistryContext,
+  { engines, readLogin }: RegistryContext,
   signal: AbortSignal,
 ): Promise<EngineResult<Outcome>> {
   const engine = engines.openAgain(host)
   try {
-    const login = await readLogin(operation.image, environment, signal)
+    const login = await readLogin(operation.image, signal)
     return login.ok
       ? await engine.performOperation(operation, signal, login.credentials)
       : okResult(refusedOutcome({ kind: 'not-run', text: `${LOGIN_SWITCH} needs a login, but ${login.text}` }))

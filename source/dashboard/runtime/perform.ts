@@ -5,6 +5,7 @@ import { runInSteps } from '../../basics/steps.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
+import { type ReadLogin, readLogin as readDockerLogin } from '../../engine/registry/read-login.ts'
 import { listFolder } from '../../files/list-folder.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
@@ -38,6 +39,7 @@ export type PerformDependencies = {
   readonly startPlanWorker?: StartPlanWorker
   /** For the commands that the user runs. */
   readonly environment?: NodeJS.ProcessEnv
+  readonly readLogin?: ReadLogin
   readonly nodeRules?: readonly NodeRule[]
 }
 
@@ -60,6 +62,7 @@ export function createPerform(
     connect,
     startPlanWorker = startWorker,
     environment = process.env,
+    readLogin = (image, signal) => readDockerLogin(image, environment, signal),
     nodeRules: rules = [],
   }: PerformDependencies = {},
 ): Perform {
@@ -73,6 +76,7 @@ export function createPerform(
   let nodes: Promise<NodePerformer> | null = null
   let contextChanges = 0
   const commandContext = { engines, environment, clock, startPlanWorker }
+  const registryContext = { engines, readLogin, clock }
 
   return async (effect, dispatchAlways) => {
     const contextAtStart = contextChanges
@@ -92,7 +96,7 @@ export function createPerform(
         engines.findHosts(effect.host, effect.managers, effect.isSimulated)
         return dispatch({ kind: 'hosts-found', connection: engines.connectionSettings() })
       case 'operate':
-        return operate(effect, commandContext, dispatch)
+        return operate(effect, registryContext, dispatch)
       case 'look-up-image':
         return askRegistry(effect, dispatch)
       case 'cancel-image-lookup':
@@ -238,7 +242,7 @@ export function createPerform(
     imageLookup?.abort()
     imageLookup = new AbortController()
     const { signal } = imageLookup
-    const lookup = await performImageLookup(effect, commandContext, signal)
+    const lookup = await performImageLookup(effect, registryContext, signal)
     if (!signal.aborted) dispatch({ kind: 'image-looked-up', requestId: effect.requestId, lookup })
   }
 

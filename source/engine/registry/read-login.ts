@@ -14,6 +14,8 @@ export type LoginResult =
   | { readonly ok: true; readonly credentials: string }
   | { readonly ok: false; readonly text: string }
 
+export type ReadLogin = (image: string, signal: AbortSignal) => Promise<LoginResult>
+
 /** In the words of the Engine API. Empty fields are not sent. */
 type Login = Readonly<Partial<Record<'username' | 'password' | 'identitytoken' | 'registrytoken', string>>>
 
