@@ -13,6 +13,7 @@ export function visibleText(text: string, isAscii = false): string {
     .replace(THAI_AM, splitAm)
     .replace(LETTER_DIVIDER, '')
     .replace(INVISIBLE, writeInvisible)
+    .replace(ISOLATED_JAMO, escapeCharacter)
     .replace(JOINED_LETTERS, '\u200c')
     .replace(ISOLATED_MARK, '◌')
 }
@@ -65,12 +66,14 @@ const LETTER_DIVIDER = new RegExp(`(?<=${LINKER}\\p{Mark}{0,3})\\u200c`, 'gu')
 const THAI_AM = /[\u0e33\u0eb3]/g
 const splitAm = (vowel: string): string => (vowel === '\u0e33' ? '\u0e4d\u0e32' : '\u0ecd\u0eb2')
 
-/**
- * A mark without a letter would combine with the character before it, such as the border of a panel. Terminals also
- * treat the vowels and final consonants of Korean syllables as marks.
- */
-const ISOLATED_MARK =
-  /(?<=^| )(?=[\p{Mark}\u06de])|(?<![\u1100-\u11ff\ua960-\ua97c\uac00-\ud7fb◌])(?=[\u1160-\u11ff\ud7b0-\ud7fb])/gu
+/** A mark without a letter would combine with the character before it, such as the border of a panel. */
+const ISOLATED_MARK = /(?<=^| )(?=[\p{Mark}\u06de])/gu
+
+/** The parts of Korean syllables. Outside a syllable, a vowel or final is measured as one cell but drawn in none. */
+const INITIAL = '[\\u1100-\\u115f\\ua960-\\ua97c]'
+const VOWEL = '[\\u1160-\\u11a7\\ud7b0-\\ud7c6]'
+const FINAL = '[\\u11a8-\\u11ff\\ud7cb-\\ud7fb]'
+const ISOLATED_JAMO = new RegExp(`(?<!${INITIAL})${VOWEL}|(?<!${INITIAL}${VOWEL}|[\\uac00-\\ud7a3])${FINAL}`, 'gu')
 
 const NOT_ASCII = /[^\x20-\x7e]/gu
 

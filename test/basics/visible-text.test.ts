@@ -8,6 +8,8 @@ import { anyCharacter, hostileText } from '../helpers/texts/hostile-text.ts'
 
 const CASES: readonly (readonly [title: string, text: string, shown: string, inAscii: string])[] = [
   ['plain text', 'web.1 ready', 'web.1 ready', 'web.1 ready'],
+  ['a Korean syllable in parts', '\u1112\u1161\u11ab', '\u1112\u1161\u11ab', '\\u1112\\u1161\\u11ab'],
+  ['Korean parts after a whole syllable', '국\u1161\u11ab', '국\\u1161\\u11ab', '\\uad6d\\u1161\\u11ab'],
   ['an escape sequence', '\u001b[31mred', '␛[31mred', '\\x1b[31mred'],
   ['a window title that ends with a bell', '\u001b]0;x\u0007', '␛]0;x␇', '\\x1b]0;x\\x07'],
   ['a line break and a tab', 'a\r\n\tb', 'a␍␊␉b', 'a\\x0d\\x0a\\x09b'],
@@ -35,7 +37,7 @@ const CASES: readonly (readonly [title: string, text: string, shown: string, inA
   ['two letters of one syllable', 'क्ष', 'क्\u200cष', '\\u0915\\u094d\\u0937'],
   ['a syllable that was cut after its first letter', 'क्\u200c…', 'क्…', '\\u0915\\u094d\\u200c...'],
   ['a vowel that combines a mark and a letter', 'นำ', 'น\u0e4d\u0e32', '\\u0e19\\u0e33'],
-  ['a Korean vowel without a consonant', 'a\u1161', 'a◌\u1161', 'a\\u1161'],
+  ['a Korean vowel without a consonant', 'a\u1161', 'a\\u1161', 'a\\u1161'],
   ['signs of the dashboard', 'm1 → m2 ≥ 2 …', 'm1 → m2 ≥ 2 …', 'm1 -> m2 >= 2 ...'],
 ]
 
