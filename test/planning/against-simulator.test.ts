@@ -196,6 +196,14 @@ function assertPlanMatches(plan: Plan, first: Slots, last: Slots): void {
       `${move.task} came up on ${newTask.NodeID} instead of ${possibleNodeIds}`,
     )
   }
+  // If services compete for room, chance decides which one gets it. The moves then show only one of the outcomes.
+  const ranges = plan.shortages.filter(one => one.leastRunningAfter < one.mostRunningAfter)
+  for (const { serviceId, service, leastRunningAfter, mostRunningAfter, isPermanent } of ranges) {
+    const [before, after] = [countRunning(first, serviceId), countRunning(last, serviceId)]
+    assert.ok(after >= leastRunningAfter && after <= mostRunningAfter, `${service} has ${after} tasks`)
+    assert.ok(after >= before || isPermanent, `the plan does not say that ${service} can stay short`)
+  }
+  if (ranges.length > 0) return
   const planned = new Map(
     plan.moves.map(({ serviceId, slot, change }): [string, Effect] => [
       `${serviceId} ${slot}`,
@@ -222,6 +230,9 @@ function assertPlanMatches(plan: Plan, first: Slots, last: Slots): void {
 const isPending = ({ Status }: ApiTask): boolean => Status?.State === 'pending'
 const assignedIn = (slots: Slots, key: string) => (slots.get(key) ?? []).filter(task => !isPending(task))
 const pendingIn = (slots: Slots, key: string) => (slots.get(key) ?? []).filter(isPending)
+const countRunning = (slots: Slots, serviceId: string) =>
+  [...slots.values()].flat().filter(({ ServiceID, Status }) => ServiceID === serviceId && Status?.State === 'running')
+    .length
 const hasPending = (slots: Slots, key: string) => pendingIn(slots, key).length > 0
 
 /** If chance decides which tasks of a service are pending, only their number is compared. */

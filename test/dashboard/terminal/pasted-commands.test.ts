@@ -287,8 +287,10 @@ test('a command from a recording does the same, or nothing if one of its values 
     const operations = Object.values(operationsOn(names))
     const recorded = operations.map(([operation]) => maskTextStrictly(formatDockerCommand(operation, cluster)))
     const wrong = runInBash(recorded.map(command => `(${command})`)).flatMap((started, index) => {
-      const [, ...programs] = operations[index] ?? assert.fail()
+      const [{ kind }, ...programs] = operations[index] ?? assert.fail()
       const command = recorded[index] ?? ''
+      // Such a name looks like an option with a password, so all arguments are removed.
+      if (kind === 'deploy' && names.stack.startsWith('-') && command === 'docker') return []
       const isRight = command.includes(MASKED_VALUE) ? started.length < programs.length : hasStarted(started, programs)
       return isRight ? [] : [{ command, started, programs }]
     })

@@ -258,6 +258,7 @@ function createJudge({ seconds, successors, wrongClockId }: Played, listed: read
   function isWrong(cell: Cell): boolean {
     const { at, moment, life, slot, tasks } = cell
     if (!hasWatched && tasks.some(({ nodeId }) => hasUnprovenClock(nodeId))) return false
+    if (moment === 'unknown' && isStoppedAtStart(cell)) return false
     if (moment === 'unknown' || moment === 'lost') {
       const around = between(at - TOLERANCE_S, at + (moment === 'lost' ? HEARTBEATS_S : TOLERANCE_S))
       return hasWatched && !around.some(second => isSilent(cell)(second) || !second.isAnswered)
@@ -277,6 +278,12 @@ function createJudge({ seconds, successors, wrongClockId }: Played, listed: read
     const runsOn = (second: Second, index: number, all: readonly Second[]) =>
       tasks.some(({ id }) => second.runningTasks.has(id) && all[index + 1]?.runningTasks.has(id) !== false)
     return near(cell).every(runsOn) && !(hasWatched && near(cell).some(isSilent(cell)))
+  }
+
+  /** A task was started and released between two readings. The release overwrites the time of the start. */
+  function isStoppedAtStart({ at, life: { start, task } }: Cell): boolean {
+    const times = [start?.earliest, task.sighting.releasedAt]
+    return times.every(time => time != null && Math.abs((time - EPOCH_MS) / 1000 - at) <= 1)
   }
 
   function isUnnoticedLoss(cell: Cell): boolean {

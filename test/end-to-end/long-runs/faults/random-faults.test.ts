@@ -18,6 +18,9 @@ const DRAWN_ONCE_IN = 10
 const NAMED =
   /^(● live(, +\d+ s old)? in|○ (connecting|no answer for|electing a leader|no quorum|no swarm|failed for)) +\d+ /
 
+/** The name of the program gives way to long tabs. */
+const HEADER = /^ (swarmtop +)?\[?1\b/
+
 test(`${FAULTS} faults do no harm`, async t => {
   const random = seedRandom(SEED)
   const warnings: Error[] = []
@@ -36,7 +39,7 @@ test(`${FAULTS} faults do no harm`, async t => {
     await person.act()
     await pass(drawBelow(random, 2000))
     assert.match(standing(), NAMED)
-    if (drawBelow(random, DRAWN_ONCE_IN) === 0) assert.match(screen(), /^ swarmtop /)
+    if (drawBelow(random, DRAWN_ONCE_IN) === 0) assert.match(screen(), HEADER)
     person.checkChanges()
   }
 
