@@ -55,6 +55,8 @@ export const LIMITS = {
     imageLookup: 20 * SECOND_MS,
     /** ssh gives up after 30 s without a connection, and reports the reason. */
     nodeLogin: 45 * SECOND_MS,
+    /** The login, and then an engine that is starting. */
+    machineStatus: 90 * SECOND_MS,
     nodeRead: 45 * SECOND_MS,
     /** Measurements on the connected engine wait for the readings of the swarm. */
     sharedNodeRead: 5 * MINUTE_MS,
@@ -94,6 +96,8 @@ export const LIMITS = {
   keptOutputBytes: 256 * KIB,
   /** The end of a failed task's log. More lines are read than shown, because blank ones are dropped. */
   logTail: { lines: 20, lineLength: 500 },
+  /** The end of the output of a command on a node. */
+  nodeOutput: { lines: 1000, lineLength: 300 },
   /** From SIGTERM to SIGKILL. swarmtop ends within a second of Ctrl+C. */
   stopGraceMs: 500,
   /** From the end of a program to the end of its output, which a busy machine relays late. */

@@ -2,6 +2,7 @@ import { SECOND_MS } from '../basics/time-units.ts'
 import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options, SourceOptions } from '../dashboard/runtime/options.ts'
+import { maskWorkCommand, type WorkSettings } from '../operations/maintenance/node-work.ts'
 
 /**
  * The settings in use, as JSON, with the names of the configuration file. Of TLS certificates and keys, only their use
@@ -31,10 +32,21 @@ export function formatConfig(options: Options, source: Source): string {
     columns,
     keys: listChangedKeys(options),
     nodes: Object.fromEntries(options.nodeRules.map(({ pattern, url }) => [pattern, url])),
+    maintenance: options.work && formatWorkSettings(options.work),
     record:
       options.record === null ? null : { file: options.record.file, mebibytes: options.record.sizeBytes / 2 ** 20 },
   }
   return `${JSON.stringify(config, null, 2)}\n`
+}
+
+function formatWorkSettings({ commands, limitMs, reboot }: WorkSettings): object {
+  return {
+    commands: Object.fromEntries(Object.entries(commands).map(([name, text]) => [name, maskWorkCommand(text)])),
+    timeout: limitMs / SECOND_MS,
+    reboot: reboot.command === '' ? null : maskWorkCommand(reboot.command),
+    bootId: maskWorkCommand(reboot.bootIdCommand),
+    rebootTimeout: reboot.limitMs / SECOND_MS,
+  }
 }
 
 function formatSimulation(source: SourceOptions) {

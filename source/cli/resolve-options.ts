@@ -42,6 +42,7 @@ export function resolveOptions(
     },
     bindings: configuration.bindings ?? null,
     nodeRules: configuration.nodeRules ?? [],
+    ...(configuration.work && { work: configuration.work }),
   }
 }
 

@@ -20,9 +20,10 @@ import { dropRevealedValues } from './features/inspect/drop-revealed-values.ts'
 import { onProgramClosed } from './features/inspect/inspect-keys.ts'
 import { onLogReceived, onLogStreamsChanged } from './features/logs/follow-log.ts'
 import { onFileSaved } from './features/logs/log-keys.ts'
-import { advanceMaintenance, onMaintenanceSaved } from './features/maintenance/advance-maintenance.ts'
+import { advanceMaintenance, onMaintenanceSaved, selectNodeInTurn } from './features/maintenance/advance-maintenance.ts'
 import { onMaintenanceLoaded } from './features/maintenance/maintenance-file.ts'
 import { onNodePlanned } from './features/maintenance/plan-maintenance.ts'
+import { onWorkEvent } from './features/maintenance/work-on-nodes.ts'
 import { onImagesListed } from './features/nodes/prune-command.ts'
 import { onNodeAnswered, readAfterPrune } from './features/nodes/read-nodes.ts'
 import { onShellCommandCopied, onShellEnded } from './features/nodes/shell.ts'
@@ -94,7 +95,7 @@ function handleLive(before: State, event: AppEvent): Step {
   const next = dispatch(state, event)
   if (next.state.past !== null) return next
   const advanced = [advanceSequences, advanceMaintenance, cancelUnwantedPlan].reduce(andThen, next)
-  const cancelled = andThen(advanced, next => cancelUnwantedLookup(next, state))
+  const cancelled = andThen(advanced, next => cancelUnwantedLookup(selectNodeInTurn(next, state), state))
   const read = andThen(cancelled, next => readNeededNodes(next, state, event))
   return andThen(read, next => ringIfWorse(next, state))
 }
@@ -178,6 +179,11 @@ function dispatch(state: State, event: AppEvent): Step {
       return stay(onMaintenanceLoaded(state, event.clusterId, event.found, event.error))
     case 'maintenance-saved':
       return stay(onMaintenanceSaved(state, event.requestId, event.error))
+    case 'machine-read':
+    case 'machine-output':
+    case 'unlock-answered':
+    case 'maintenance-planned':
+      return stay(onWorkEvent(state, event))
     case 'program-closed':
       return stay(onProgramClosed(state, event.program, event.problem))
     case 'spec-edited':

@@ -50,9 +50,12 @@ const PROGRAM = /^\s*(?:[\w./+-]+(?:\s+|$))?/
 const VISIBLE_STARTS: Readonly<Record<string, RegExp>> = {
   exec: /^\S*\s*(?:--(?:\s+|$))?(?:[\w./+-]+(?:\s+|$))?/,
   plan: /^(?:--(?:\s+|$))?(?:docker(?: +[a-z]+){0,2}(?:\s+|$)|[\w./+-]+(?:\s+|$))?/,
+  maintenance: /^(?:[\w.=-]+(?:\s+|$))*?(?:--(?:if)?(?:[\s=]+|$)(?:[\w./+-]+(?:\s+|$))?|$)/,
   create: NOTHING,
   update: /^(?:\w[\w.-]*(?:\s+|$))?/,
 }
+
+export const redactArguments = (command: string): string => keepStart(command, PROGRAM)
 
 function keepStart(text: string, visible: RegExp): string {
   const [start = ''] = visible.exec(text) ?? []

@@ -3,11 +3,13 @@ import { isFormPrompt } from '../dashboard/features/forms/form.ts'
 import { RecordedSwarm } from '../dashboard/features/history/replay/recorded-swarm.ts'
 import { withNavigation, withSwarm, withUi } from '../dashboard/state/change-state.ts'
 import type { LogChunk } from '../dashboard/state/log.ts'
+import type { MaintenanceRun } from '../dashboard/state/maintenance.ts'
 import type { Resource } from '../dashboard/state/observations.ts'
 import type { OpenQuestion } from '../dashboard/state/operations.ts'
 import { currentView } from '../dashboard/state/screen.ts'
 import type { Navigation, State } from '../dashboard/state/state.ts'
 import type { Consequence } from '../operations/consequences/consequence.ts'
+import { mapWorkCommands } from '../operations/maintenance/node-work.ts'
 import { summariseQuestion } from '../operations/questions/summary.ts'
 import { RECORDERS } from '../recording/allowed-fields.ts'
 import { recordState } from '../recording/record-state.ts'
@@ -18,14 +20,14 @@ import type { LogTail } from '../swarm/logs/tail.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
-import { fixPreview, redactPrompt } from './redact-prompt.ts'
+import { fixPreview, redactArguments, redactPrompt } from './redact-prompt.ts'
 
 /**
  * Replaces data that a recording of the swarm does not contain either: commands and their arguments, environment
  * variables, health checks, the content of configs and log lines. `maskTexts` masks the passwords in other texts.
  */
 export function redactState(state: State): State {
-  const { reading, resources, inspectBaseline, log, operations } = state.swarm
+  const { reading, resources, inspectBaseline, log, operations, maintenance } = state.swarm
   const { screen } = currentView(state)
   const { prompt } = state.ui.navigation
   return withSwarm(prompt === null ? state : withNavigation(state, { prompt: redactPrompt(prompt) }), {
@@ -37,9 +39,22 @@ export function redactState(state: State): State {
         ? inspectBaseline
         : { ...inspectBaseline, value: redactObject(inspectBaseline.value, screen.ref.kind) },
     log: log === null ? null : { ...log, chunks: log.chunks.map(redactLogChunk) },
+    maintenance: { ...maintenance, run: maintenance.run && redactMaintenance(maintenance.run) },
     operations: { ...operations, question: operations.question === null ? null : redactQuestion(operations.question) },
   })
 }
+
+const redactMaintenance = memoize((run: MaintenanceRun): MaintenanceRun => {
+  const { maintenance, session } = run
+  const { output } = session
+  if (maintenance.work === undefined) return run
+  const runs = (output?.runs ?? []).map(one => ({ command: redactArguments(one.command), lines: hideList(one.lines) }))
+  return {
+    ...run,
+    maintenance: { ...maintenance, work: mapWorkCommands(maintenance.work, redactArguments) },
+    session: output === null ? session : { ...session, output: { ...output, runs }, scrolledRows: 0 },
+  }
+})
 
 const redactCluster = memoize((cluster: Cluster): Cluster => {
   const services = cluster.services.map(redactService)
@@ -140,7 +155,7 @@ function maskForm(prompt: NonNullable<Navigation['prompt']>): NonNullable<Naviga
   const { form } = prompt
   if (form === undefined) return prompt
   // The form shows the length of the text.
-  if (form.kind === 'content') return { ...prompt, form: { ...form, hiddenText: '' } }
+  if ('hiddenText' in form) return { ...prompt, form: { ...form, hiddenText: '' } }
   const values = Object.fromEntries(Object.entries(form.values).map(([name, text]) => [name, maskTypedText(text)]))
   return { ...prompt, form: { ...form, values, isMasked: true } }
 }

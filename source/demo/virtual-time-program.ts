@@ -197,6 +197,9 @@ const MAY_NEED_TIME: ReadonlySet<Effect['kind']> = new Set([
   'force-new-cluster',
   'change-membership',
   'leave-swarm',
+  'read-machine',
+  'run-on-machine',
+  'unlock-machine',
   'watch',
 ])
 

@@ -4,7 +4,7 @@ import type { EngineClient } from './client.ts'
 import type { EngineResult } from './engine.ts'
 import { requestObject, requestText } from './request.ts'
 
-/* Source: docker/cli cli/command/swarm/{init,join,leave}.go */
+/* Source: docker/cli cli/command/swarm/{init,join,leave,unlock}.go */
 
 const LISTEN_ADDRESS = '0.0.0.0:2377'
 
@@ -34,4 +34,8 @@ export function requestLeave(
   signal: AbortSignal,
 ): Promise<EngineResult<string>> {
   return requestText(client, { method: 'POST', path: '/swarm/leave', query: { force: isForced }, signal })
+}
+
+export function requestUnlock(client: EngineClient, key: string, signal: AbortSignal): Promise<EngineResult<string>> {
+  return requestText(client, { method: 'POST', path: '/swarm/unlock', body: { UnlockKey: key }, signal })
 }

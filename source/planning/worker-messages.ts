@@ -1,5 +1,6 @@
 import { assertNever } from '../basics/assert-never.ts'
 import type { CommandPlan } from '../operations/commands/command-plan.ts'
+import type { MaintenancePlan, MaintenancePlanRequest } from '../operations/maintenance/maintenance-plan.ts'
 import type { Operation } from '../operations/operation.ts'
 import type { Plan } from '../operations/plan/plan.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
@@ -7,6 +8,7 @@ import type { CommandEnd } from './commands/build-command-plan.ts'
 import { type CommandCopy, openCommandCopy } from './commands/command-copy.ts'
 import type { CopyAnswer, CopyRequest } from './commands/command-trial.ts'
 import type { ExistingIds, InitialSwarm } from './initial-swarm.ts'
+import { planMaintenance } from './plan-maintenance.ts'
 import { planOperations } from './plan-operations.ts'
 
 export type ReadingList = 'nodes' | 'services' | 'tasks'
@@ -24,6 +26,7 @@ export type PlanWorkerMessage =
       readonly operations: readonly Operation[]
       readonly existingIds: ExistingIds | null
     }
+  | { readonly kind: 'plan-maintenance'; readonly request: MaintenancePlanRequest }
   /** The calls of a `CommandCopy`. */
   | { readonly kind: 'open-copy'; readonly objects: Omit<InitialSwarm, 'reading'> }
   | { readonly kind: 'answer'; readonly request: CopyRequest; readonly pausedMs: number }
@@ -37,7 +40,7 @@ type ReadingLists = { [List in ReadingList]: ApiReading[List][number][] }
 
 /** Handles the messages to the worker. The last reading is kept for further plans. */
 export function createPlanMessageHandler(
-  answer: (answer: PlanWorkerAnswer | CopyWorkerAnswer) => void,
+  answer: (answer: PlanWorkerAnswer | CopyWorkerAnswer | MaintenancePlan) => void,
 ): (message: PlanWorkerMessage) => void {
   let header: ReadingHeader = { info: {}, version: {} }
   let lists: ReadingLists = { nodes: [], services: [], tasks: [] }
@@ -60,6 +63,8 @@ export function createPlanMessageHandler(
           plan: planOperations({ reading: { ...header, ...lists }, operations, existingIds }),
         })
       }
+      case 'plan-maintenance':
+        return answer(planMaintenance({ ...header, ...lists }, message.request))
       case 'open-copy':
         copy = openCommandCopy({ ...message.objects, reading: { ...header, ...lists } })
         return

@@ -32,7 +32,16 @@ export type SequenceResult =
  * same as data, if the reason is an operation or a change by another user.
  */
 export type MaintenanceEvent = {
-  readonly what: 'begun' | 'gone-on' | 'handed-over' | 'held' | 'done' | 'skipped' | 'over'
+  readonly what:
+    | 'begun'
+    | 'gone-on'
+    | 'handed-over'
+    | 'command-started'
+    | 'reboot-started'
+    | 'held'
+    | 'done'
+    | 'skipped'
+    | 'over'
   readonly nodes: readonly string[]
   readonly skipped: readonly string[]
   readonly reason: string

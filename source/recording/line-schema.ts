@@ -364,6 +364,8 @@ const currentEntry = unionOf<RecordedEntry>({
       begun: true,
       'gone-on': true,
       'handed-over': true,
+      'command-started': true,
+      'reboot-started': true,
       held: true,
       done: true,
       skipped: true,

@@ -13,6 +13,7 @@ import {
   nonEmptyText,
   textSchema,
 } from '../../files/yaml-values.ts'
+import { parseWorkLimitMs, WORK_LIMIT_HINT } from '../../operations/maintenance/node-work.ts'
 import { DASHBOARD_NAMES } from './dashboard-names.ts'
 import { readKey } from './read-key.ts'
 
@@ -42,6 +43,17 @@ const nodeUrls = z.preprocess(
   mapByName(nonEmptyText.transform(url => (parseBoolean(url) === false ? OFF : url))),
 )
 
+const workLimit = textSchema(WORK_LIMIT_HINT, parseWorkLimitMs)
+const command = textSchema('a command for sh', text => (text.trim() === '' ? null : text.trim()))
+
+const maintenance = mapWithKeys({
+  commands: mapByName(command).default({}),
+  timeout: workLimit.optional(),
+  reboot: command.optional(),
+  'boot-id': command.optional(),
+  'reboot-timeout': workLimit.optional(),
+})
+
 /** Does not check the names of panels, columns and bindings. */
 export const configurationSchema = mapWithKeys({
   interval: interval.optional(),
@@ -58,6 +70,7 @@ export const configurationSchema = mapWithKeys({
   keys: mapByName(keys).default({}),
   /** By hostname, or by a pattern for hostnames. */
   nodes: nodeUrls.default({}),
+  maintenance: maintenance.optional(),
   'read-only': booleanText.optional(),
   ascii: booleanText.optional(),
   color: booleanText.optional(),

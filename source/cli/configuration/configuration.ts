@@ -1,6 +1,7 @@
 import type { KeyBinding } from '../../dashboard/state/key-bindings.ts'
 import type { Preferences } from '../../dashboard/state/state.ts'
 import type { NodeRule } from '../../engine/nodes/node-rules.ts'
+import type { WorkSettings } from '../../operations/maintenance/node-work.ts'
 
 /** The settings in a configuration file. Settings that it does not contain are left out. */
 export type Configuration = {
@@ -17,6 +18,7 @@ export type Configuration = {
   /** All bindings, if the file changes any. */
   readonly bindings?: readonly KeyBinding[]
   readonly nodeRules?: readonly NodeRule[]
+  readonly work?: WorkSettings
   readonly isReadOnly?: boolean
   readonly isAscii?: boolean
   readonly hasColour?: boolean

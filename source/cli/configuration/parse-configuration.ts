@@ -1,5 +1,6 @@
 import { parseYaml, type YamlProblem } from '../../files/yaml.ts'
 import { explainSchemaIssue, formatProblems, type ProblemAtPath } from '../../files/yaml-problems.ts'
+import { DEFAULT_WORK_SETTINGS, type WorkSettings } from '../../operations/maintenance/node-work.ts'
 import { checkConfiguration } from './check-configuration.ts'
 import type { Configuration } from './configuration.ts'
 import { type ConfigurationText, configurationSchema } from './configuration-schema.ts'
@@ -41,10 +42,24 @@ function toConfiguration({ keys, columns, nodes, ...text }: ConfigurationText): 
     columns: Object.keys(columns).length === 0 ? undefined : columns,
     bindings: Object.keys(keys).length === 0 ? undefined : rebindKeys(DASHBOARD_NAMES.bindings, keys),
     nodeRules: nodeRules.length === 0 ? undefined : nodeRules,
+    work: text.maintenance && toWorkSettings(text.maintenance),
     isReadOnly: text['read-only'],
     isAscii: text.ascii,
     hasColour: text.color,
   })
+}
+
+function toWorkSettings(text: NonNullable<ConfigurationText['maintenance']>): WorkSettings {
+  const { limitMs, reboot } = DEFAULT_WORK_SETTINGS
+  return {
+    commands: text.commands,
+    limitMs: text.timeout ?? limitMs,
+    reboot: {
+      command: text.reboot ?? reboot.command,
+      bootIdCommand: text['boot-id'] ?? reboot.bootIdCommand,
+      limitMs: text['reboot-timeout'] ?? reboot.limitMs,
+    },
+  }
 }
 
 type WithMissing<T> = { readonly [K in keyof T]-?: T[K] | undefined }

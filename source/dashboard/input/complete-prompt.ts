@@ -50,6 +50,12 @@ function completeCommand(state: State, text: string): Completion {
 
 function completeArgument(state: State, command: PromptCommand, text: string, start: number): Completion {
   const argument = text.slice(start)
+  if (command.listNextWords !== undefined) {
+    const words = argument.split(/\s+/)
+    const typed = words.pop() ?? ''
+    const candidates = command.listNextWords(state, words).filter(word => word.startsWith(typed))
+    return { start: text.length - typed.length, candidates, suffix: '' }
+  }
   const value = completeValueAfterName(state, command, argument)
   if (value !== null) return { ...value, start: start + value.start }
   const subcommands = command.subcommands?.map(({ name }) => name) ?? []

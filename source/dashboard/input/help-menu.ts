@@ -253,7 +253,9 @@ function listCommandCells(state: State, group: keyof typeof OBJECT_COMMANDS): re
   return OBJECT_COMMANDS[group].flatMap(([name, label]) => {
     const [command] = findCommands(name)
     if (command === undefined || command.whyNot?.(state, '') != null) return []
-    return { entry: { ...commandEntry(command), choice: { command: name } }, keys: `:${name}`, label, isPossible: true }
+    // Without an argument, this command would do the same as its key.
+    const choice = name === 'maint' ? { typed: `${command.name} ` } : { command: name }
+    return { entry: { ...commandEntry(command), choice }, keys: `:${name}`, label, isPossible: true }
   })
 }
 
@@ -269,6 +271,7 @@ function listSecretCells(state: State): readonly HelpCell[] {
 const OBJECT_COMMANDS = {
   node: [
     ['graceful', 'drain gently'],
+    ['maint', 'run a command'],
     ['prune', 'unused images'],
   ],
   service: [['edit', 'edit as YAML']],

@@ -1,11 +1,16 @@
+import { BORDER_ROWS } from '../components/area.ts'
 import { findAgain } from '../features/history/past-keys.ts'
 import { foldSelected, goToInspectHit, shiftInspect } from '../features/inspect/inspect-keys.ts'
 import { goToLogHit, scrollLog } from '../features/logs/log-keys.ts'
+import { changeWorkSession } from '../features/maintenance/maintenance-run.ts'
 import { moveInLane } from '../features/navigation/open-history.ts'
 import { openSelected } from '../features/navigation/open-item.ts'
 import { scrollFocusedDetail } from '../features/navigation/scroll-details.ts'
 import { moveFocus, moveSelection } from '../features/navigation/views.ts'
+import { measureWork } from '../screens/maintenance/maintenance.tsx'
+import { layOutWork } from '../screens/maintenance/work-panel.tsx'
 import { matrixColumns } from '../screens/matrix/matrix.ts'
+import { measureBody } from '../screens/place-panels.ts'
 import { notify, withView } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { keyHint } from '../state/key-hints.ts'
@@ -16,7 +21,8 @@ import { isEventSearch } from './search.ts'
 /** Moves the selection of the panel in focus. Logs and details have no selection, so they scroll. */
 export function move(state: State, by: 'row' | 'page' | 'end', direction: 1 | -1): Step {
   if (currentView(state).focus === 'logs') return stay(scrollLog(state, by, direction))
-  return stay(scrollFocusedDetail(state, by, direction) ?? moveSelection(state, by, direction))
+  const paged = by === 'page' ? scrollWorkPanel(state, direction) : null
+  return stay(paged ?? scrollFocusedDetail(state, by, direction) ?? moveSelection(state, by, direction))
 }
 
 /** Moves between the parts of a row, or to the next panel if rows have no parts. */
@@ -51,4 +57,15 @@ function moveInMatrix(state: State, direction: 1 | -1): State {
   const leftmost = nodes[Math.min(Math.max(0, target), nodes.length - visibleNodes)]
   if (leftmost === undefined || visibleNodes === nodes.length) return state
   return withView(state, { selectedParts: { ...currentView(state).selectedParts, matrix: leftmost.node.id } })
+}
+
+/** Scrolls the plan or the output of a maintenance with commands. `null` if the screen has neither. */
+function scrollWorkPanel(state: State, direction: 1 | -1): State | null {
+  const { run } = state.swarm.maintenance
+  if (currentView(state).focus !== 'maintenance' || run?.maintenance.work === undefined) return null
+  const body = measureBody(state)
+  const area = { ...body, height: measureWork(state, body) }
+  const { scrolledRows, output } = run.session
+  const wanted = scrolledRows + (output === null ? direction : -direction) * Math.max(0, area.height - BORDER_ROWS)
+  return changeWorkSession(state, { scrolledRows: layOutWork(state, run, area, Math.max(0, wanted)).scrolledRows })
 }

@@ -40,7 +40,7 @@ export function pressPromptKey(state: State, prompt: Prompt, key: string, isBatc
 
 /** Pastes text. Its line breaks become blanks. A line of a command that ends with `\` continues, as in a shell. */
 export function typeIntoPrompt(state: State, prompt: Prompt, text: string): Step {
-  if (prompt.form?.kind === 'content') return stay(pasteHiddenText(state, prompt.form, text))
+  if (isFormPrompt(prompt) && 'hiddenText' in prompt.form) return stay(pasteHiddenText(state, prompt.form, text))
   if (isFormPrompt(prompt) && fillForm(state, prompt).focused?.choices !== undefined) return stay(state)
   const joined = prompt.kind === 'command' ? text.replace(/\\(?:\r\n?|\n)/g, '') : text
   const pasted = joined.replace(/[\r\n\t]+/g, ' ').trimEnd()

@@ -6,6 +6,7 @@ import { withOperations } from '../features/operations/send-operation.ts'
 import { trackedOperations } from '../screens/operations/tracked-operations.ts'
 import { notify, withUi } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
+import { explainUnfinishedWork } from '../state/maintenance.ts'
 import type { RunningSequence } from '../state/operations.ts'
 import type { State } from '../state/state.ts'
 import { isTerminalTooSmall } from '../state/terminal-size.ts'
@@ -44,6 +45,7 @@ function explainUnfinished(state: State): string {
   ]
   const sequences = tracked.flatMap(({ sequence }) => sequence ?? [])
   return [
+    ...explainUnfinishedWork(state.swarm.maintenance),
     ...sequences.map(formatUnfinishedSequence),
     ...(operations.length === 0 ? [] : [`${formatList(operations)} will continue in the background`]),
   ].join('; ')

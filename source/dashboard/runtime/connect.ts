@@ -68,7 +68,7 @@ export function connect(options: {
   readonly startPlanWorker?: StartPlanWorker
 }): EngineConnection {
   const { source, ui = NO_USER_INTERFACE, observe, recorder = null, hasHistory = true } = options
-  const { intervalMs, isReadOnly, preferences, record, nodeRules } = options.options
+  const { intervalMs, isReadOnly, preferences, record, nodeRules, work } = options.options
   const { logic, view, bindings, terminal, columns, rows } = ui
   const engines = openEngines(source, terminal === NO_TERMINAL ? { loginPauseMs: UNATTENDED_LOGIN_PAUSE_MS } : {})
   const settings = {
@@ -84,6 +84,7 @@ export function connect(options: {
       ? {}
       : { recording: { file: record.file, startedAt: null, stopReason: null, stoppedAt: null } }),
     bindings,
+    ...(work && { work }),
   }
   const initialState = createInitialState({
     settings,

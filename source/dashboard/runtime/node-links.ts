@@ -5,6 +5,7 @@ import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Endpoint, SshEndpoint } from '../../engine/endpoint.ts'
 import type { EngineResult } from '../../engine/engine.ts'
 import { createApiLink, type NodeEngineInfo, type NodeLink, openSshLink } from '../../engine/nodes/node-link.ts'
+import { findNodeRule, OFF } from '../../engine/nodes/node-rules.ts'
 import type { SharedLogin } from '../../engine/shared-login.ts'
 import { inheritIdentity } from '../../engine/ssh-configuration.ts'
 import { MIN_NODE_VERSION, type NodeCommandLine, type NodeResult } from '../../swarm/nodes/node-problem.ts'
@@ -20,9 +21,14 @@ export type NodeRoute = {
   readonly commandLine: NodeCommandLine
 }
 
+type SshRoute = NodeRoute & { readonly endpoint: SshEndpoint }
+
 /** The connections to the engines of nodes: at most one for each node, opened on first use. */
 export type NodeLinks = {
   readonly findRoute: (target: NodeTarget) => Promise<NodeResult<NodeRoute>>
+  /** The way to the node's shell. The connected manager needs a rule too, unless its connection is ssh. */
+  readonly findSshRoute: (target: NodeTarget) => Promise<NodeResult<SshRoute>>
+  readonly loginsOf: (endpoint: SshEndpoint) => NodeLogins
   /** Calls `work` after the engine has confirmed that it is this node. The link stays open until `work` ends. */
   readonly use: <T>(
     target: NodeTarget,
@@ -70,6 +76,18 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
     const endpoint = found.value
     const sharedLogin = endpoint.kind === 'ssh' && (node.isSelf || endpoint.jump !== undefined) ? logins : null
     return { ok: true, value: { endpoint, sharedLogin, commandLine: describeCommandLine(endpoint, isNamed) } }
+  }
+
+  async function findSshRoute(target: NodeTarget): Promise<NodeResult<SshRoute>> {
+    const { host, node } = target
+    if (findNodeRule(access.rules, node)?.url === OFF) return { ok: false, problem: { kind: 'off' } }
+    const isSelf = node.isSelf && engines.endpointAt(host).kind === 'ssh'
+    const route = await findRoute({ ...target, node: { ...node, isSelf } })
+    if (!route.ok) return route
+    const { endpoint } = route.value
+    return endpoint.kind === 'ssh'
+      ? { ok: true, value: { ...route.value, endpoint } }
+      : { ok: false, problem: { kind: 'no-ssh' } }
   }
 
   function openLink({ host, node }: NodeTarget, { endpoint, sharedLogin }: NodeRoute): NodeLink {
@@ -121,6 +139,8 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
 
   return {
     findRoute,
+    findSshRoute,
+    loginsOf,
     use: async (target, work) => {
       const { id, engineVersion: version } = target.node
       if (isTooOld(version)) return { ok: false, problem: { kind: 'too-old', version } }

@@ -1,4 +1,5 @@
 import type { NodeRule } from '../../engine/nodes/node-rules.ts'
+import type { WorkSettings } from '../../operations/maintenance/node-work.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
 import type { Preferences } from '../state/state.ts'
 
@@ -20,6 +21,8 @@ export type Options = {
   /** All actions, each with the keys of this user. Null: the user has changed no key. */
   readonly bindings: readonly KeyBinding[] | null
   readonly nodeRules: readonly NodeRule[]
+  /** Omitted: the defaults. */
+  readonly work?: WorkSettings
 }
 
 /** Options from the command line and NO_COLOR. `resolveOptions` adds the configuration and the defaults. */

@@ -5,6 +5,7 @@ import { formatShellCommand } from '../../basics/shell-command.ts'
 import { requestLeave } from '../../engine/change-membership.ts'
 import { okResult } from '../../engine/engine.ts'
 import { listUnusedImages, markPulledImages, readHealth } from '../../engine/nodes/read-health.ts'
+import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
 import { performOperation } from '../../engine/perform-operation.ts'
 import { refusedOutcome } from '../../operations/changes/calls.ts'
 import type { NodeReport } from '../../recording/line.ts'
@@ -16,7 +17,10 @@ import type { NodeAccess } from './node-endpoint.ts'
 import { createNodeLinks } from './node-links.ts'
 import { openShell } from './open-shell.ts'
 import { explainMembershipProblem } from './perform-membership.ts'
+import { performWork } from './perform-work.ts'
 import type { Event } from './program.ts'
+import { createSimulatedMachines } from './simulated-machines.ts'
+import { createSshMachines } from './ssh-machines.ts'
 import type { ProgramTerminal } from './terminal-port.ts'
 
 export type NodePerformer = {
@@ -33,9 +37,12 @@ export function createNodePerformer(
   terminal: ProgramTerminal,
   access: NodeAccess,
   clock: Clock,
+  connect?: ConnectUnixSocket,
 ): NodePerformer {
   const links = createNodeLinks(engines, access, clock)
   const closed = new AbortController()
+  const sshMachines = createSshMachines(links, engines, clock, closed.signal)
+  const simulatedMachines = createSimulatedMachines(links, engines, clock, closed.signal, connect)
   let awaitedCall = new AbortController()
 
   const within = <T>(limitMs: number, call: (signal: AbortSignal) => Promise<T>): Promise<T> =>
@@ -132,6 +139,10 @@ export function createNodePerformer(
           return awaitedCall.abort()
         case 'copy-shell-command':
           return dispatch(await copyShellCommand(effect))
+        case 'read-machine':
+        case 'run-on-machine':
+        case 'unlock-machine':
+          return performWork(effect, effect.target.isSimulated ? simulatedMachines : sshMachines, clock, dispatch)
         default:
           return assertNever(effect)
       }

@@ -103,6 +103,8 @@ export function createPerform(
         return imageLookup?.abort()
       case 'request-plan':
         return planner.plan(effect, dispatch, signal => readExistingIds(engineOf(effect.host), effect, signal, clock))
+      case 'plan-maintenance':
+        return planner.planMaintenance(effect, dispatch)
       case 'plan-command':
         return planCommand(effect, dispatch)
       case 'cancel-command-plan':
@@ -142,6 +144,9 @@ export function createPerform(
       case 'open-shell':
       case 'cancel-node-call':
       case 'copy-shell-command':
+      case 'read-machine':
+      case 'run-on-machine':
+      case 'unlock-machine':
         nodes ??= loadNodePerformer()
         return (await nodes).perform(effect, dispatch)
       case 'allow-logins':
@@ -221,7 +226,7 @@ export function createPerform(
       nodes = null
     })
     const { createNodePerformer } = await import('./perform-nodes.ts')
-    return createNodePerformer(engines, terminal, { rules, environment }, clock)
+    return createNodePerformer(engines, terminal, { rules, environment }, clock, connect)
   }
 
   function engineOf(host: number): Engine {

@@ -3,6 +3,7 @@ import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Engine } from '../../engine/engine.ts'
+import type { MaintenancePlan, MaintenancePlanRequest } from '../../operations/maintenance/maintenance-plan.ts'
 import type { ExistingIds } from '../../planning/initial-swarm.ts'
 import type { PlanWorkerAnswer, PlanWorkerMessage, ReadingList } from '../../planning/worker-messages.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
@@ -43,6 +44,11 @@ type Planner = {
     dispatch: (event: Event) => void,
     readExistingIds?: ReadExistingIds,
   ) => Promise<void>
+  /** Uses a worker of its own, so that the plan of a question neither waits for it nor replaces it. */
+  readonly planMaintenance: (
+    effect: Effect & { kind: 'plan-maintenance' },
+    dispatch: (event: Event) => void,
+  ) => Promise<void>
   /** Drops all readings and requests, because the hosts have changed. */
   readonly reset: () => void
 }
@@ -67,6 +73,7 @@ export function createPlanner(clock: Clock = SYSTEM_CLOCK, startPlanWorker: Star
   let sentReading: ApiReading | null = null
   let current: PendingPlan | null = null
   let next: PendingPlan | null = null
+  let maintenancePlan = new AbortController()
   let idleTimer = { cancel: () => {} }
 
   return {
@@ -88,7 +95,17 @@ export function createPlanner(clock: Clock = SYSTEM_CLOCK, startPlanWorker: Star
           if (current === null) startNext()
         }
       }),
+    planMaintenance: async ({ requestId, host, request }, dispatch) => {
+      maintenancePlan.abort()
+      maintenancePlan = new AbortController()
+      const { signal } = maintenancePlan
+      const reading = readings.get(host)
+      const result =
+        reading === undefined ? 'no data yet' : await planInOwnWorker(startPlanWorker(), reading, request, signal)
+      if (!signal.aborted) dispatch({ kind: 'maintenance-planned', requestId, result })
+    },
     reset: () => {
+      maintenancePlan.abort()
       readings.clear()
       settleAll()
       endWorker()
@@ -165,6 +182,22 @@ export function createPlanner(clock: Clock = SYSTEM_CLOCK, startPlanWorker: Star
     worker = null
     current = null
   }
+}
+
+/** Resolves with the reason if there is no plan. */
+async function planInOwnWorker(
+  worker: PlanWorker,
+  reading: ApiReading,
+  request: MaintenancePlanRequest,
+  signal: AbortSignal,
+): Promise<MaintenancePlan | string> {
+  const { promise, resolve } = Promise.withResolvers<MaintenancePlan | string>()
+  worker.on('message', (answer: unknown) => resolve(answer as MaintenancePlan))
+  worker.on('error', ({ message }) => resolve(message))
+  signal.addEventListener('abort', () => resolve('it was cancelled'))
+  await sendReading(worker, reading)
+  worker.postMessage({ kind: 'plan-maintenance', request } satisfies PlanWorkerMessage)
+  return promise.finally(() => void worker.terminate())
 }
 
 function planFailed({ requestId }: PlanEffect, text: string): Event {

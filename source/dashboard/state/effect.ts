@@ -1,5 +1,6 @@
 import type { UserCommand } from '../../operations/commands/user-command.ts'
 import type { Maintenance } from '../../operations/maintenance/maintenance.ts'
+import type { MaintenancePlanRequest } from '../../operations/maintenance/maintenance-plan.ts'
 import type { LeaveSwarm, MembershipChange } from '../../operations/membership/membership-change.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Prune } from '../../operations/prune.ts'
@@ -15,6 +16,7 @@ import type { AppEvent } from './event.ts'
 import type { EditDraft } from './form.ts'
 import type { ManagerAddress } from './hosts.ts'
 import type { NodeTarget, ShellRequest } from './node-requests.ts'
+import type { WorkEffect } from './node-work.ts'
 import type { SeekTarget } from './observations.ts'
 import type { SecretEffect } from './secret-request.ts'
 import type { State } from './state.ts'
@@ -118,6 +120,13 @@ export type Effect =
       readonly isTakeover: boolean
     }
   | { readonly kind: 'remove-maintenance'; readonly file: string }
+  /** Simulates a whole maintenance. Replaces an earlier request of this kind. */
+  | {
+      readonly kind: 'plan-maintenance'
+      readonly requestId: number
+      readonly host: number
+      readonly request: MaintenancePlanRequest
+    }
   /** Finds a moment of this session's history, or of the replayed recording. Replaces an earlier request. */
   | { readonly kind: 'seek'; readonly requestId: number; readonly target: SeekTarget }
   /** Frees the memory for the history before this time. */
@@ -151,6 +160,7 @@ type NodeRequest = { readonly requestId: number; readonly target: NodeTarget }
 
 /** Effects on the engine of a node. `neededImages`: those that the swarm needs, which never count as unused. */
 export type NodeEffect =
+  | WorkEffect
   | (NodeRequest & {
       readonly kind: 'read-usage'
       readonly tasks: readonly { readonly taskId: string; readonly containerId: string }[]

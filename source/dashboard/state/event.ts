@@ -21,6 +21,7 @@ import type { EditDraft, EditorResult } from './form.ts'
 import type { FollowedLogStream } from './log.ts'
 import type { StoredMaintenance } from './maintenance.ts'
 import type { ShellEnd } from './node-requests.ts'
+import type { WorkEvent } from './node-work.ts'
 import type { PastMoment, PastOutline } from './observations.ts'
 import type { SecretEvent } from './secret-request.ts'
 import type { ConnectionSettings } from './state.ts'
@@ -149,6 +150,7 @@ export type AppEvent = { readonly now: number } & (
   /** The pager or editor was closed. `problem`: a sentence that says why it could not be opened. */
   | { readonly kind: 'program-closed'; readonly program: 'pager' | 'editor'; readonly problem: string | null }
   | SecretEvent
+  | WorkEvent
   | {
       readonly kind: 'folder-listed'
       readonly names: readonly string[]

@@ -21,6 +21,10 @@ type FormSubject =
   | { readonly kind: 'service' | 'init' | 'join' }
   | { readonly kind: 'edit'; readonly service: FormService }
   | { readonly kind: 'content'; readonly request: ContentRequest; readonly hiddenText: string }
+  | { readonly kind: 'unlock'; readonly name: string; readonly hiddenText: string }
+
+/** A form whose only field shows nothing of its text. */
+export type HiddenForm = Extract<OpenForm, { readonly hiddenText: string }>
 
 export type ContentForm = OpenForm & { readonly kind: 'content' }
 

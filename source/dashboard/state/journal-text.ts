@@ -115,6 +115,10 @@ function describeMaintenance({ what, nodes, skipped, reason }: RecordedEntry & {
       return info(`maintenance of ${name} started`)
     case 'gone-on':
       return info(`maintenance of ${name} continued`)
+    case 'command-started':
+      return info(`${name} is empty: command started`)
+    case 'reboot-started':
+      return info(`reboot of ${name} started`)
     case 'handed-over':
       return warning(`${name} is empty: your turn`)
     case 'held':

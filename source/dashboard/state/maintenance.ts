@@ -1,7 +1,9 @@
+import type { MachineStatus } from '../../operations/maintenance/check-access.ts'
 import type { Maintenance } from '../../operations/maintenance/maintenance.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { OperationResult } from '../../recording/entry.ts'
+import type { WorkSession } from './node-work.ts'
 
 export type MaintenanceState = {
   /** The cluster whose file was requested; `null` before the first request. */
@@ -11,7 +13,7 @@ export type MaintenanceState = {
   readonly run: MaintenanceRun | null
   /** A sentence about a file that could not be read. */
   readonly fileError: string | null
-  /** The ID of the last request to save the maintenance. */
+  /** The ID of the last request: to save the maintenance, to plan it, or to a machine. */
   readonly lastRequestId: number
 }
 
@@ -36,6 +38,7 @@ export type MaintenanceRun = {
   readonly waitReason: string
   /** The plan for taking down the current node. */
   readonly planRequest: NodePlanRequest | null
+  readonly session: WorkSession
   /** Whether the user is asked to confirm that the maintenance is aborted. */
   readonly isConfirmingAbort: boolean
   /** The session that runs the maintenance, for the phase `elsewhere`: `process 4711 on bastion`. */
@@ -77,3 +80,19 @@ export type StoredMaintenance = { readonly maintenance: Maintenance; readonly ot
 /** Whether the maintenance has started and is not over, in this session or in another one. */
 export const isUnderWay = (run: MaintenanceRun | null): boolean =>
   run !== null && run.phase !== 'proposed' && run.phase !== 'over'
+
+export const findMachineStatus = ({ session }: MaintenanceRun, nodeId: string): MachineStatus | null =>
+  session.machines.get(nodeId)?.status ?? null
+
+/** Includes a command whose connection was lost. */
+export function isCommandRunning(run: MaintenanceRun, nodeId: string): boolean {
+  const { command } = run.session
+  const status = findMachineStatus(run, nodeId)
+  return (command?.nodeId === nodeId && command.requestId !== null) || (status?.kind === 'reached' && status.isBusy)
+}
+
+/** A clause about the effect of leaving this swarm. Only a maintenance with commands continues without the user. */
+export function explainUnfinishedWork({ run }: MaintenanceState): readonly string[] {
+  if (run?.phase !== 'going' || run.maintenance.work === undefined) return []
+  return [`the maintenance would stop${run.session.command?.requestId == null ? '' : ', but not its command'}`]
+}

@@ -1,3 +1,4 @@
+import type { WorkSettings } from '../../operations/maintenance/node-work.ts'
 import type { SecretContent } from '../../operations/secrets/create-secret.ts'
 import type { ValueRequest } from '../../operations/values/value-request.ts'
 import type { RecordedEntry } from '../../recording/entry.ts'
@@ -99,6 +100,8 @@ export type Settings = ConnectionSettings & {
   readonly recording?: RecordingStatus
   /** The user as shown to other sessions: `ops@bastion`. */
   readonly operator?: string
+  /** For the commands of a maintenance. Omitted: the defaults. */
+  readonly work?: WorkSettings
   /** All actions, each with the keys of this user. */
   readonly bindings: readonly KeyBinding[]
 }

@@ -51,6 +51,8 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'operation-failed',
   'plan-received',
   'plan-failed',
+  'maintenance-planned',
+  'unlock-answered',
   'clock-changed',
   'clock-refused',
   'fault-injected',

@@ -1,12 +1,15 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { EXIT_OK } from '../../basics/exit-codes.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { findForeignLock } from './lock.ts'
 import {
   changeMaintainedNode,
+  changeWorkProgress,
   findCurrentNode,
   isNodeUp,
   type MaintainedNode,
   type Maintenance,
+  workProgressOf,
 } from './maintenance.ts'
 
 /**
@@ -59,19 +62,28 @@ export function isCheckSkippable(maintenance: Maintenance, cluster: Cluster): bo
   if (node === null) return false
   if (held !== null) return held.accepts.length > 0
   const entry = cluster.nodeById.get(node.nodeId)
-  return node.step === 'checks' || (node.step === 'returning' && entry !== undefined && isNodeUp(entry))
+  // With commands, the reading may be older than the reboot.
+  const isBack = maintenance.work === undefined ? entry !== undefined && isNodeUp(entry) : node.steadySince !== null
+  return node.step === 'checks' || node.step === 'recovering' || (node.step === 'returning' && isBack)
 }
 
 function continueMaintenance(maintenance: Maintenance, cluster: Cluster): Maintenance | string {
   const node = findCurrentNode(maintenance, cluster)
   if (node === null) return 'Nothing left to do'
-  if (maintenance.held !== null) return { ...maintenance, held: null }
+  const { held, work } = maintenance
+  if (held?.by === 'command') return changeWorkProgress({ ...maintenance, held: null }, node, { attempt: null })
+  if (held !== null) return { ...maintenance, held: null }
   switch (node.step) {
+    case 'confirming':
+      return work === undefined ? maintenance : { ...maintenance, work: { ...work, isConfirmed: true } }
     case 'in-hand':
       return changeMaintainedNode(maintenance, node.nodeId, { step: 'returning', steadySince: null })
     case 'spreading':
       return changeMaintainedNode(maintenance, node.nodeId, { step: 'over' })
     case 'returning':
+    case 'testing':
+    case 'working':
+    case 'recovering':
     case 'checks':
     case 'waiting':
     case 'moving':
@@ -93,13 +105,23 @@ function skipCheck(maintenance: Maintenance, cluster: Cluster): Maintenance | st
       : 'No check can be skipped now'
   }
   const { held } = maintenance
-  if (held !== null)
-    return changeMaintainedNode({ ...maintenance, held: null }, node.nodeId, addSkippedChecks(node, held.accepts))
+  const free = { ...maintenance, held: null }
+  if (node.step === 'recovering') return changeMaintainedNode(free, node.nodeId, { step: 'confirming' })
+  if (held?.by === 'command') return countAsSuccess(free, node)
+  if (held?.by === 'access')
+    return { ...free, nodes: free.nodes.map(other => ({ ...other, ...addSkippedChecks(other, held.accepts) })) }
+  if (held !== null) return changeMaintainedNode(free, node.nodeId, addSkippedChecks(node, held.accepts))
   return changeMaintainedNode(
     maintenance,
     node.nodeId,
     node.step === 'returning' ? { step: 'activating' } : addSkippedChecks(node, ['updates', 'services']),
   )
+}
+
+function countAsSuccess(maintenance: Maintenance, node: MaintainedNode): Maintenance {
+  return workProgressOf(node).stage === 'reboot'
+    ? changeWorkProgress(maintenance, node, { stage: 'done', attempt: null })
+    : changeWorkProgress(maintenance, node, { attempt: { kind: 'exited', exitCode: EXIT_OK } })
 }
 
 const addSkippedChecks = (
@@ -112,10 +134,13 @@ const addSkippedChecks = (
 function skipNode(maintenance: Maintenance, nodeId: string, cluster: Cluster): Maintenance | string {
   const node = maintenance.nodes.find(candidate => candidate.nodeId === nodeId)
   if (node === undefined) return 'Select a node of the maintenance to skip it'
-  if (node.step === 'over') return `${node.name} is already finished`
-  // Before a node starts, only one check can hold the maintenance: whether the node is still in the swarm.
+  const isRestored = RESTORED_STEPS.has(node.step) && cluster.nodeById.has(nodeId)
+  if (node.step === 'over' || isRestored) return `${node.name} is already finished`
+  // Before a node starts, two checks can hold the maintenance: the access, and whether the node is still in the swarm.
   const isHoldOver =
-    node.step !== 'waiting' || (maintenance.held?.by === 'check' && findCurrentNode(maintenance, cluster) === node)
+    node.step !== 'waiting' ||
+    maintenance.held?.by === 'access' ||
+    (maintenance.held?.by === 'check' && findCurrentNode(maintenance, cluster) === node)
   return changeMaintainedNode(
     isHoldOver ? { ...maintenance, held: null } : maintenance,
     nodeId,
@@ -123,10 +148,13 @@ function skipNode(maintenance: Maintenance, nodeId: string, cluster: Cluster): M
   )
 }
 
+const RESTORED_STEPS: ReadonlySet<MaintainedNode['step']> = new Set(['recovering', 'confirming'])
+
 /** Nothing is restored on a removed node. As long as `before` is `null`, nothing was changed. */
 const endEarly = (node: MaintainedNode, { nodeById }: Cluster): Partial<MaintainedNode> => ({
-  step: node.before === null || !nodeById.has(node.nodeId) ? 'over' : 'activating',
-  outcome: node.step === 'spreading' || node.step === 'activating' ? node.outcome : 'skipped',
+  step: node.before === null || RESTORED_STEPS.has(node.step) || !nodeById.has(node.nodeId) ? 'over' : 'activating',
+  outcome:
+    node.step === 'spreading' || node.step === 'activating' || RESTORED_STEPS.has(node.step) ? node.outcome : 'skipped',
   renewing: null,
   steadySince: null,
 })

@@ -59,7 +59,7 @@ const listChecks = memoizeLast(
     ...checkRisks(entry, cluster, plan),
     checkServices(entry, cluster),
     checkUpdates(entry, cluster),
-    ...checkConnection(entry, otherHostCount),
+    ...checkConnection(entry, maintenance, otherHostCount),
     ...checkApiVersion(entry, maintenance, cluster, apiVersion),
     ...(maintenance.manner === 'graceful' ? checkGraceful(entry, cluster) : []),
   ],
@@ -147,8 +147,14 @@ function checkUpdates(entry: ClusterNode, cluster: Cluster): NodeCheck {
 }
 
 /** While the node that swarmtop is connected to is off, swarmtop needs another host. */
-function checkConnection({ isSelf, name }: ClusterNode, otherHosts: number): readonly NodeCheck[] {
+function checkConnection(
+  { isSelf, name }: ClusterNode,
+  { work }: Maintenance,
+  otherHosts: number,
+): readonly NodeCheck[] {
   if (!isSelf) return []
+  if (otherHosts === 0 && work !== undefined)
+    return [{ kind: 'way', verdict: 'good', text: `You are connected to ${name}: swarmtop waits while it is off` }]
   return [
     otherHosts > 0
       ? {

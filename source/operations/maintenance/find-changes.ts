@@ -54,7 +54,7 @@ function listConflicts(
   ]
 }
 
-const STEPS_WITHOUT_TASKS: ReadonlySet<string> = new Set(['in-hand', 'returning'])
+const STEPS_WITHOUT_TASKS: ReadonlySet<string> = new Set(['in-hand', 'working', 'returning'])
 
 /** Ignores the availability of the current node, because the maintenance itself changes it. */
 function listNodeChanges(

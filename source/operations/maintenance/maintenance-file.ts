@@ -2,6 +2,7 @@ import { isInteger } from '../../basics/exact-json.ts'
 import { isJsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { CHECK_KINDS, MAINTENANCE_STEPS, type MaintainedNode, type Maintenance } from './maintenance.ts'
+import { ATTEMPT_KINDS, maskWork, WORK_STAGES } from './node-work.ts'
 
 /** The session that wrote the file. Another session uses this to check whether it is still running. */
 export type MaintenanceSession = {
@@ -13,14 +14,17 @@ export type MaintenanceSession = {
 
 /** Returns the content of the file. Texts are masked, because an error message in `held` may contain a password. */
 export function formatMaintenanceFile(maintenance: Maintenance, session: MaintenanceSession): string {
-  const { held } = maintenance
-  const stored = held === null ? maintenance : { ...maintenance, held: { ...held, cause: undefined } }
-  return `${JSON.stringify({ version: VERSION, session, maintenance: stored }, maskText, 2)}\n`
+  const { held, work } = maintenance
+  const stored = { ...maintenance, held: held && { ...held, cause: undefined }, work: work && maskWork(work) }
+  const version = work === undefined ? VERSION : VERSION_WITH_WORK
+  return `${JSON.stringify({ version, session, maintenance: stored }, maskText, 2)}\n`
 }
 
 const maskText = (_: string, value: unknown): unknown => (typeof value === 'string' ? maskTextStrictly(value) : value)
 
 const VERSION = 1
+/** A swarmtop that reads only version 1 would continue without the commands. */
+const VERSION_WITH_WORK = 2
 
 type ReadResult =
   | { readonly ok: true; readonly maintenance: Maintenance; readonly session: MaintenanceSession }
@@ -31,8 +35,11 @@ type ReadResult =
 export function parseMaintenanceFile(content: string): ReadResult {
   const value = parseJsonOrNull(content)
   if (!isJsonObject(value)) return { ok: false, reason: 'it is not a JSON object' }
-  if (value.version !== VERSION) {
-    return { ok: false, reason: `it has version ${String(value.version)}, and this swarmtop reads version ${VERSION}` }
+  if (value.version !== VERSION && value.version !== VERSION_WITH_WORK) {
+    return {
+      ok: false,
+      reason: `it has version ${String(value.version)}, and this swarmtop reads up to version ${VERSION_WITH_WORK}`,
+    }
   }
   const invalidField = findInvalidField(value, FILE, '')
   return invalidField === null
@@ -72,6 +79,14 @@ const NODE: Readonly<Record<keyof MaintainedNode, Shape>> = {
   handedOver: { orNull: { at: number, version: number, sawDownAt: numberOrNull, sawBackAt: numberOrNull } },
   steadySince: numberOrNull,
   outcome: oneOf(['done', 'skipped']),
+  work: {
+    orMissing: {
+      stage: oneOf(WORK_STAGES),
+      attempt: { orNull: { kind: oneOf(ATTEMPT_KINDS), exitCode: { orMissing: number } } },
+      bootId: { orNull: string },
+      missingBefore: [{ serviceId: string, count: number }],
+    },
+  },
 }
 
 const MAINTENANCE: Readonly<Record<keyof Maintenance, Shape>> = {
@@ -80,7 +95,23 @@ const MAINTENANCE: Readonly<Record<keyof Maintenance, Shape>> = {
   startedAt: number,
   manner: oneOf(['plain', 'graceful']),
   nodes: [NODE],
-  held: { orNull: { by: oneOf(['person', 'check', 'failure']), reason: string, accepts: [oneOf(CHECK_KINDS)] } },
+  held: {
+    orNull: {
+      by: oneOf(['person', 'check', 'failure', 'access', 'command']),
+      reason: string,
+      accepts: [oneOf(CHECK_KINDS)],
+    },
+  },
+  work: {
+    orMissing: {
+      condition: string,
+      command: string,
+      limitMs: number,
+      reboot: { orNull: { command: string, bootIdCommand: string, limitMs: number } },
+      isConfirmed: boolean,
+      isMasked: boolean,
+    },
+  },
   standing: {
     orMissing: {
       nodes: [

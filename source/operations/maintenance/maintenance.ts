@@ -3,6 +3,7 @@ import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
 import type { CommandRemedy } from '../consequences/consequence.ts'
 import { formatResultDetail, type ResultDetail } from '../progress/result-detail.ts'
+import { NO_WORK_PROGRESS, type NodeWork, type WorkProgress } from './node-work.ts'
 
 /**
  * The maintenance of one or more nodes, one after the other. It is stored in a file, so that another session can
@@ -20,6 +21,8 @@ export type Maintenance = {
   readonly held: Hold | null
   /** Missing in files of older versions. */
   readonly standing?: SwarmBaseline
+  /** Omitted if the user works on the nodes. */
+  readonly work?: NodeWork
 }
 
 /** The state of the swarm when the file was written. The next session compares it with the current state. */
@@ -48,10 +51,12 @@ export type MaintainedNode = {
   /** The service that is force updated now to move its tasks, with its `ForceUpdate` counter before the update. */
   readonly renewing: { readonly serviceId: string; readonly name: string; readonly forceUpdate: Integer } | null
   readonly handedOver: Handover | null
-  /** In the step `returning`: since when the node has been up; `null` while it is not. */
+  /** In `returning` and `recovering`: since when the node or the services have been up; `null` while they are not. */
   readonly steadySince: number | null
   /** The result that the node has when it is over. */
   readonly outcome: 'done' | 'skipped'
+  /** Omitted until swarmtop works on the node. */
+  readonly work?: WorkProgress
 }
 
 /**
@@ -65,6 +70,9 @@ export type MaintainedNode = {
  * - `activating`: its previous availability is restored.
  * - `spreading`: the user may rebalance services.
  * - `over`: done or skipped.
+ *
+ * With commands, `testing` runs the condition before `checks`, and `working` replaces `in-hand`. Two steps replace
+ * `spreading`: `recovering` waits for the services, and `confirming` for the user, after the first node.
  */
 export type MaintenanceStep = (typeof MAINTENANCE_STEPS)[number]
 
@@ -79,6 +87,10 @@ export const MAINTENANCE_STEPS = [
   'activating',
   'spreading',
   'over',
+  'testing',
+  'working',
+  'recovering',
+  'confirming',
 ] as const
 
 /**
@@ -94,10 +106,10 @@ export type Handover = {
 
 /**
  * `by`: what has put the maintenance on hold. `accepts`: the checks that the user may skip to continue. `cause`: the
- * cause as data, for the journal. It is not stored in the file.
+ * cause as data, for the journal. It is not stored in the file. Only the end of a hold by `command` repeats a command.
  */
 export type Hold = {
-  readonly by: 'person' | 'check' | 'failure'
+  readonly by: 'person' | 'check' | 'failure' | 'access' | 'command'
   readonly reason: string
   readonly accepts: readonly CheckKind[]
   readonly cause?: HoldCause
@@ -142,12 +154,20 @@ export const CHECK_KINDS = [
   'api-version',
   'disk',
   'clock',
+  'access',
+  'sudo',
+  'command',
 ] as const
+
+/** A node must stay up for this time before it gets tasks again. */
+export const STEADY_MS = 15_000
+
+export const OPERATION_FOR_AVAILABILITY = { active: 'activate', pause: 'pause', drain: 'drain' } as const
 
 /** Creates a maintenance that has not started: workers first, then managers, the leader last. */
 export function proposeMaintenance(
   nodes: readonly ClusterNode[],
-  settings: Pick<Maintenance, 'clusterId' | 'by' | 'startedAt' | 'manner'>,
+  settings: Pick<Maintenance, 'clusterId' | 'by' | 'startedAt' | 'manner' | 'work'>,
 ): Maintenance {
   const ordered = nodes.toSorted((one, other) => rankOf(one) - rankOf(other))
   return {
@@ -195,6 +215,14 @@ export function changeMaintainedNode(
     nodes: maintenance.nodes.map(node => (node.nodeId === nodeId ? { ...node, ...change } : node)),
   }
 }
+
+export const workProgressOf = ({ work }: MaintainedNode): WorkProgress => work ?? NO_WORK_PROGRESS
+
+export const changeWorkProgress = (
+  maintenance: Maintenance,
+  node: MaintainedNode,
+  change: Partial<WorkProgress>,
+): Maintenance => changeMaintainedNode(maintenance, node.nodeId, { work: { ...workProgressOf(node), ...change } })
 
 /** Whether the node is Ready, and Reachable if it is a manager. */
 export const isNodeUp = ({ node }: ClusterNode): boolean =>

@@ -5,7 +5,6 @@ import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import type { NodeAvailability } from '../../swarm/rules/node-spec.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findNextRuns, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import type { Operation } from '../operation.ts'
@@ -13,7 +12,9 @@ import { followUpdate } from '../progress/follow-update.ts'
 import { formatResultDetail, type ResultDetail } from '../progress/result-detail.ts'
 import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { gracefulDrain, type LeftToDrain } from '../questions/graceful-drain.ts'
-import { type CheckInput, checkNode, checkQuorumWithoutNode } from './check-node.ts'
+import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
+import { awaitRecovery, limitWait, listMissingTasks } from './await-recovery.ts'
+import { checkNode, checkQuorumWithoutNode } from './check-node.ts'
 import { addLockLabel, findForeignLock, formatLockLabel, REMOVE_LOCK_LABEL, readLock } from './lock.ts'
 import {
   changeMaintainedNode,
@@ -25,40 +26,26 @@ import {
   isNodeUp,
   type MaintainedNode,
   type Maintenance,
+  OPERATION_FOR_AVAILABILITY,
+  STEADY_MS,
+  workProgressOf,
 } from './maintenance.ts'
-
-/** `readAt`: the time of the last reading, in milliseconds since 1970 on this computer's clock. */
-export type MaintenanceInput = CheckInput & {
-  readonly cluster: Cluster
-  readonly readAt: number
-  /** Names of the services that a rebalance would suggest. */
-  readonly unevenServices: readonly string[]
-}
-
-/**
- * - `changed`: the maintenance has a new state. It must be stored in the file before anything else is done.
- * - `do`: the operation to start.
- * - `waits`: nothing to do. `text` says what the maintenance waits for. It is empty if it waits for the user.
- */
-export type NextAction =
-  | { readonly kind: 'changed'; readonly maintenance: Maintenance }
-  | { readonly kind: 'do'; readonly operation: Operation }
-  | { readonly kind: 'waits'; readonly text: string }
-
-/** A node must stay up for this time before it gets tasks again. */
-export const STEADY_MS = 15_000
+import { MASKED_WORK } from './node-work.ts'
+import { awaitAccess, awaitEngine, testCondition, type WorkTurn, workOnNode } from './work-steps.ts'
 
 /** The same input always gives the same result. A new session can therefore continue a maintenance from its file. */
 export function decideNextAction(maintenance: Maintenance, input: MaintenanceInput): NextAction {
-  if (maintenance.held !== null) return waitFor('')
+  if (maintenance.held !== null) return keepWaiting('')
   const node = findCurrentNode(maintenance, input.cluster)
-  if (node === null) return waitFor('')
+  if (node === null) return keepWaiting('')
   const entry = input.cluster.nodeById.get(node.nodeId)
   if (entry === undefined) {
     const cause = { name: null, detail: { kind: 'node-removed', node: node.name } } as const
-    return hold(maintenance, 'check', `${node.name} is no longer in the swarm: skip it`, [], cause)
+    return putOnHold(maintenance, 'check', `${node.name} is no longer in the swarm: skip it`, [], cause)
   }
-  return advanceNode(maintenance, node, entry, input)
+  const { work } = maintenance
+  const next = work === undefined ? null : advanceWork({ maintenance, work, node, entry, input })
+  return limitWait(maintenance, input, next ?? advanceNode(maintenance, node, entry, input))
 }
 
 /** Puts the maintenance on hold because its operation is impossible, was refused or has failed. */
@@ -83,6 +70,35 @@ export function holdAfterFailure(
 
 const DRAIN_MOVES_IT = 'if you continue, the drain moves it'
 
+/** The steps that differ if swarmtop runs commands on the nodes. `null` for the others. */
+function advanceWork(turn: WorkTurn): NextAction | null {
+  const { maintenance, work, node, entry } = turn
+  // An abort needs no command.
+  if (work.isMasked && node.step !== 'activating') return putOnHold(maintenance, 'check', MASKED_WORK)
+  switch (node.step) {
+    case 'waiting':
+      return awaitAccess(turn) ?? changeStep(maintenance, node, { step: 'testing' })
+    case 'testing':
+      return testCondition(turn)
+    case 'checks':
+      return awaitAccess(turn)
+    case 'working':
+      return holdIfChangedByOthers(maintenance, node, entry) ?? workOnNode(turn)
+    case 'returning':
+      return holdIfChangedByOthers(maintenance, node, entry) ?? awaitEngine(turn)
+    case 'recovering':
+      return awaitRecovery(turn)
+    case 'confirming':
+      return work.isConfirmed || node.outcome === 'skipped' || !hasWaitingNodes(maintenance)
+        ? changeStep(maintenance, node, { step: 'over' })
+        : keepWaiting('')
+    default:
+      return null
+  }
+}
+
+const hasWaitingNodes = ({ nodes }: Maintenance): boolean => nodes.some(({ step }) => step === 'waiting')
+
 function advanceNode(
   maintenance: Maintenance,
   node: MaintainedNode,
@@ -91,7 +107,7 @@ function advanceNode(
 ): NextAction {
   switch (node.step) {
     case 'waiting':
-      return changeNode(maintenance, node, { step: 'checks' })
+      return changeStep(maintenance, node, { step: 'checks' })
     case 'checks':
       return runChecks(maintenance, node, entry, input)
     case 'moving':
@@ -107,9 +123,13 @@ function advanceNode(
     case 'activating':
       return restoreNode(maintenance, node, entry)
     case 'spreading':
-      return input.unevenServices.length === 0 ? changeNode(maintenance, node, { step: 'over' }) : waitFor('')
+      return input.unevenServices.length === 0 ? changeStep(maintenance, node, { step: 'over' }) : keepWaiting('')
+    case 'testing':
+    case 'working':
+    case 'recovering':
+    case 'confirming':
     case 'over':
-      return waitFor('')
+      return keepWaiting('')
     default:
       return assertNever(node.step)
   }
@@ -128,13 +148,14 @@ function runChecks(
   const [first] = bad.toSorted((one, other) => Number(other.verdict === 'refused') - Number(one.verdict === 'refused'))
   if (first !== undefined) {
     const accepts = bad.flatMap(({ kind, verdict }) => (verdict === 'bad' ? [kind] : []))
-    return hold(maintenance, 'check', bad.map(({ text }) => text).join('. '), accepts)
+    return putOnHold(maintenance, 'check', bad.map(({ text }) => text).join('. '), accepts)
   }
   const [waiting] = unmet
-  if (waiting !== undefined) return waitFor(waiting.text)
+  if (waiting !== undefined) return keepWaiting(waiting.text)
   const isGraceful = maintenance.manner === 'graceful' && entry.node.availability !== 'drain'
   const before = node.before ?? entry.node.availability
-  return changeNode(maintenance, node, { step: isGraceful ? 'moving' : 'draining', before })
+  const work = maintenance.work && { work: { ...workProgressOf(node), missingBefore: listMissingTasks(input.cluster) } }
+  return changeStep(maintenance, node, { step: isGraceful ? 'moving' : 'draining', before, ...work })
 }
 
 /** Repeats the most important checks, since a manager may have failed or another user may have locked the node. */
@@ -145,9 +166,9 @@ function holdIfUnsafe(
   { cluster }: MaintenanceInput,
 ): NextAction | null {
   const { verdict, text } = checkQuorumWithoutNode(entry, cluster)
-  if (verdict !== 'good') return hold(maintenance, 'check', text)
+  if (verdict !== 'good') return putOnHold(maintenance, 'check', text)
   const lock = node.accepted.includes('lock') ? null : findForeignLock(entry.node, maintenance)
-  return lock === null ? null : hold(maintenance, 'check', `${entry.name} is in maintenance by ${lock.by}`)
+  return lock === null ? null : putOnHold(maintenance, 'check', `${entry.name} is in maintenance by ${lock.by}`)
 }
 
 /**
@@ -160,9 +181,9 @@ function holdIfChangedByOthers(maintenance: Maintenance, node: MaintainedNode, e
   if (availability === 'drain' && lock === null) return null
   const isBack = lock === null && node.step === 'returning' && isNodeUp(entry)
   const next = changeMaintainedNode(maintenance, node.nodeId, { step: isBack ? 'activating' : 'draining' })
-  if (lock !== null) return hold(next, 'check', `${entry.name} was taken over by ${lock.by}`)
+  if (lock !== null) return putOnHold(next, 'check', `${entry.name} was taken over by ${lock.by}`)
   const detail = { kind: 'availability-changed', node: entry.name, availability } as const
-  return hold(next, 'check', formatResultDetail(detail), [], { name: null, detail })
+  return putOnHold(next, 'check', formatResultDetail(detail), [], { name: null, detail })
 }
 
 /**
@@ -178,7 +199,7 @@ function moveNextService(
   const { cluster } = input
   const { renewing } = node
   if (maintenance.manner === 'plain' || entry.node.availability === 'drain') {
-    return changeNode(maintenance, node, { step: 'draining', renewing: null })
+    return changeStep(maintenance, node, { step: 'draining', renewing: null })
   }
   if (renewing !== null) return forceUpdateService(maintenance, node, renewing, cluster)
   const { moved, left } = gracefulDrain(entry, cluster)
@@ -188,7 +209,7 @@ function moveNextService(
     return startOperation({ kind: 'pause', nodeId: node.nodeId, name: entry.name, labels: addLockLabel(maintenance) })
   }
   const { id: serviceId, name, forceUpdate } = next.service
-  return changeNode(maintenance, node, { renewing: { serviceId, name, forceUpdate } })
+  return changeStep(maintenance, node, { renewing: { serviceId, name, forceUpdate } })
 }
 
 /**
@@ -198,11 +219,11 @@ function startDrain(maintenance: Maintenance, node: MaintainedNode, left: readon
   const obstacles = left.filter(({ isObstacle }) => isObstacle)
   const [first] = obstacles
   if (first === undefined || node.accepted.includes('graceful'))
-    return changeNode(maintenance, node, { step: 'draining' })
+    return changeStep(maintenance, node, { step: 'draining' })
   const updating = obstacles.find(({ service }) => isUpdateRunning(service.service))
-  if (updating !== undefined) return waitFor(`${updating.service.service.name}: ${updating.reason}`)
+  if (updating !== undefined) return keepWaiting(`${updating.service.service.name}: ${updating.reason}`)
   const text = `${first.service.service.name} can't move gracefully: ${first.reason}; ${DRAIN_MOVES_IT}`
-  return hold(maintenance, 'check', text, ['graceful'])
+  return putOnHold(maintenance, 'check', text, ['graceful'])
 }
 
 function forceUpdateService(
@@ -212,14 +233,14 @@ function forceUpdateService(
   cluster: Cluster,
 ): NextAction {
   const service = cluster.serviceById.get(renewing.serviceId)
-  if (service === undefined) return changeNode(maintenance, node, { renewing: null })
+  if (service === undefined) return changeStep(maintenance, node, { renewing: null })
   const { forceUpdate } = service.service
   const operation = { kind: 'force-update', serviceId: renewing.serviceId, name: renewing.name } as const
   if (forceUpdate <= renewing.forceUpdate) {
     // Since the checks, swarmtop may have changed to an older manager.
     const [risk] = node.accepted.includes('api-version') ? [] : explainNewerManager([operation], cluster)
     return risk?.weight === 'danger'
-      ? hold(maintenance, 'check', risk.text, ['api-version'])
+      ? putOnHold(maintenance, 'check', risk.text, ['api-version'])
       : startOperation(operation)
   }
   const progress = followUpdate(service, cluster, {
@@ -228,15 +249,15 @@ function forceUpdateService(
     isRollback: false,
     hasBegun: true,
   })
-  if (progress.kind === 'running') return waitFor(`${renewing.name}: ${progress.text}`)
+  if (progress.kind === 'running') return keepWaiting(`${renewing.name}: ${progress.text}`)
   return progress.kind === 'converged'
-    ? changeNode(maintenance, node, { renewing: null })
+    ? changeStep(maintenance, node, { renewing: null })
     : { kind: 'changed', maintenance: holdAfterFailure(maintenance, operation, progress.detail, cluster) }
 }
 
 function drainNode(maintenance: Maintenance, node: MaintainedNode, entry: ClusterNode): NextAction {
   return entry.node.availability === 'drain' && hasOurLock(entry, maintenance)
-    ? changeNode(maintenance, node, { step: 'emptying' })
+    ? changeStep(maintenance, node, { step: 'emptying' })
     : startOperation({ kind: 'drain', nodeId: node.nodeId, name: entry.name, labels: addLockLabel(maintenance) })
 }
 
@@ -251,15 +272,17 @@ function waitUntilEmpty(
   const nextRuns = findNextRuns(entry, cluster).map(({ task }) => task)
   const left = findUnfinishedTasks(entry, cluster).filter(task => !jobs.includes(task) && !nextRuns.includes(task))
   const formatTaskNames = (tasks: readonly Task[]) => formatNames(tasks.map(task => formatTaskName(task, cluster)))
-  if (left.length > 0) return waitFor(`${formatCount(left.length, 'task')} still stopping: ${formatTaskNames(left)}`)
+  if (left.length > 0)
+    return keepWaiting(`${formatCount(left.length, 'task')} still stopping: ${formatTaskNames(left)}`)
   if (jobs.length > 0 && !node.accepted.includes('jobs')) {
     const text = `${formatCount(jobs.length, 'task')} of jobs still running, which a drain does not stop: ${formatTaskNames(jobs)}`
-    return hold(maintenance, 'check', text, ['jobs'])
+    return putOnHold(maintenance, 'check', text, ['jobs'])
   }
   const { verdict, text } = checkQuorumWithoutNode(entry, cluster)
-  if (verdict !== 'good') return hold(maintenance, 'check', text)
+  if (verdict !== 'good') return putOnHold(maintenance, 'check', text)
+  if (maintenance.work !== undefined) return changeStep(maintenance, node, { step: 'working' })
   const handedOver = { at: readAt, version: entry.node.version, sawDownAt: null, sawBackAt: null }
-  return changeNode(maintenance, node, { step: 'in-hand', handedOver })
+  return changeStep(maintenance, node, { step: 'in-hand', handedOver })
 }
 
 const findUnfinishedTasks = ({ tasks }: ClusterNode, cluster: Cluster): readonly Task[] =>
@@ -276,14 +299,14 @@ function recordRestart(
   const handedOver = node.handedOver ?? { at: readAt, version: entry.node.version, sawDownAt: null, sawBackAt: null }
   const isDown = !isNodeUp(entry)
   if (isDown && (handedOver.sawDownAt === null || handedOver.sawBackAt !== null)) {
-    return changeNode(maintenance, node, {
+    return changeStep(maintenance, node, {
       handedOver: { ...handedOver, sawDownAt: findDownSince(entry, input, handedOver), sawBackAt: null },
     })
   }
   if (!isDown && handedOver.sawDownAt !== null && handedOver.sawBackAt === null) {
-    return changeNode(maintenance, node, { handedOver: { ...handedOver, sawBackAt: readAt } })
+    return changeStep(maintenance, node, { handedOver: { ...handedOver, sawBackAt: readAt } })
   }
-  return waitFor('')
+  return keepWaiting('')
 }
 
 /**
@@ -305,19 +328,19 @@ function waitUntilSteady(
 ): NextAction {
   const { steadySince } = node
   if (!isNodeUp(entry)) {
-    if (steadySince !== null) return changeNode(maintenance, node, { steadySince: null })
-    return waitFor(
+    if (steadySince !== null) return changeStep(maintenance, node, { steadySince: null })
+    return keepWaiting(
       entry.node.state === 'ready'
         ? `${entry.name} is Ready, but the other managers can't reach it`
         : `${entry.name} is not Ready${entry.node.stateMessage === '' ? '' : ` (${entry.node.stateMessage})`}`,
     )
   }
   // The stored time is in the future if the clock was set back.
-  if (steadySince === null || steadySince > readAt) return changeNode(maintenance, node, { steadySince: readAt })
+  if (steadySince === null || steadySince > readAt) return changeStep(maintenance, node, { steadySince: readAt })
   const leftMs = STEADY_MS - (readAt - steadySince)
   return leftMs <= 0
-    ? changeNode(maintenance, node, { step: 'activating' })
-    : waitFor(`${entry.name} is back, ${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`)
+    ? changeStep(maintenance, node, { step: 'activating' })
+    : keepWaiting(`${entry.name} is back, ${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`)
 }
 
 /** Restores the previous availability and removes the lock in one update of the node. */
@@ -328,32 +351,16 @@ function restoreNode(maintenance: Maintenance, node: MaintainedNode, entry: Clus
     const labels = isOurs ? REMOVE_LOCK_LABEL : { set: {}, unset: [] }
     return startOperation({ kind: OPERATION_FOR_AVAILABILITY[before], nodeId: node.nodeId, name: entry.name, labels })
   }
-  const step = node.outcome === 'done' && before === 'active' ? 'spreading' : 'over'
-  return changeNode(maintenance, node, { step, steadySince: null })
+  return changeStep(maintenance, node, { step: chooseLastStep(maintenance, node), steadySince: null })
 }
 
-const OPERATION_FOR_AVAILABILITY = { active: 'activate', pause: 'pause', drain: 'drain' } as const satisfies Record<
-  NodeAvailability,
-  Operation['kind']
->
+/** The drain of a skipped node has moved tasks too, so the next node waits for them. */
+function chooseLastStep(maintenance: Maintenance, { outcome, before }: MaintainedNode): MaintainedNode['step'] {
+  if (maintenance.work !== undefined) return outcome === 'done' || hasWaitingNodes(maintenance) ? 'recovering' : 'over'
+  return outcome === 'done' && (before ?? 'active') === 'active' ? 'spreading' : 'over'
+}
 
 const hasOurLock = ({ node }: ClusterNode, maintenance: Maintenance): boolean =>
   readLock(node)?.text === formatLockLabel(maintenance)
 
-function changeNode(maintenance: Maintenance, { nodeId }: MaintainedNode, change: Partial<MaintainedNode>): NextAction {
-  return { kind: 'changed', maintenance: changeMaintainedNode(maintenance, nodeId, change) }
-}
-
-function hold(
-  maintenance: Maintenance,
-  by: Hold['by'],
-  reason: string,
-  accepts: Hold['accepts'] = [],
-  cause?: HoldCause,
-): NextAction {
-  const held = { by, reason, accepts, ...(cause !== undefined && { cause }) }
-  return { kind: 'changed', maintenance: { ...maintenance, held } }
-}
-
 const startOperation = (operation: Operation): NextAction => ({ kind: 'do', operation })
-const waitFor = (text: string): NextAction => ({ kind: 'waits', text })

@@ -34,6 +34,8 @@ export type NodeProblem =
   | { readonly kind: 'bad-name'; readonly field: 'hostname' | 'address' }
   | { readonly kind: 'too-old'; readonly version: string }
   | { readonly kind: 'other-node'; readonly url: string }
+  /** A maintenance can't run its commands on this node. */
+  | { readonly kind: 'no-ssh' | 'no-timeout' | 'no-boot-id' }
   /** Another node has refused the same ssh user, with `problem`. */
   | { readonly kind: 'not-tried'; readonly refusedBy: string; readonly problem: NodeProblem }
   | { readonly kind: 'engine'; readonly problem: EngineProblem; readonly commandLine: NodeCommandLine }
@@ -63,6 +65,12 @@ export function explainNodeProblem(name: string, problem: NodeProblem): NodeAdvi
       )
     case 'other-node':
       return advise(`${problem.url} is not the engine of ${name}: correct "nodes:" in the configuration`)
+    case 'no-ssh':
+      return advise(`Commands need ssh: give ${name} an ssh:// URL under "nodes:" in the configuration`)
+    case 'no-timeout':
+      return advise(`"timeout -k" does not work on ${name}: install coreutils there`)
+    case 'no-boot-id':
+      return advise(`Can't read the boot ID of ${name}: set "boot-id:" under "maintenance:" in the configuration`)
     case 'not-tried':
       return {
         text: `${name} was not tried, because ${findFailedJumpHost(problem.problem) ?? problem.refusedBy} refused your ssh login`,
@@ -97,7 +105,7 @@ const findJumpHost = ({ login: [option, host] }: NodeCommandLine): string | null
   option === '-J' ? (host ?? null) : null
 
 /** Returns the jump host if the login there has failed, so that the node was never contacted. */
-function findFailedJumpHost(failure: NodeProblem): string | null {
+export function findFailedJumpHost(failure: NodeProblem): string | null {
   if (failure.kind !== 'engine' || failure.problem.kind !== 'ssh') return null
   const { problem, commandLine } = failure
   // Without a shared login, the ssh for the jump host prints its error, and the one for the node adds this line.

@@ -1,3 +1,4 @@
+import type { NextAction } from '../../../source/operations/maintenance/action.ts'
 import { formatLockLabel, LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
 import {
   changeMaintainedNode,
@@ -5,7 +6,7 @@ import {
   type Maintenance,
   proposeMaintenance,
 } from '../../../source/operations/maintenance/maintenance.ts'
-import { decideNextAction, type NextAction } from '../../../source/operations/maintenance/next-action.ts'
+import { decideNextAction } from '../../../source/operations/maintenance/next-action.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
 import { apiNode, apiTasks, NOW, nodeIdOf } from '../../helpers/builders/api.ts'
@@ -52,6 +53,7 @@ export const createInput = (
   otherHostCount: 1,
   nodePlan: null,
   unevenServices: [],
+  session: { findStatus: () => null, command: 'none', waitedMs: 0, isReadingFresh: true },
   ...more,
 })
 
@@ -68,6 +70,7 @@ function formatAction(maintenance: Maintenance, result: NextAction): string {
             : ''
     return `do ${result.operation.kind} ${result.operation.name}${lock}`
   }
+  if (result.kind === 'run') return `run ${result.command.text}`
   if (result.kind === 'waits') return `waits ${result.text}`.trim()
   const { held, nodes } = result.maintenance
   if (held !== null) return `held ${held.reason}${held.accepts.length > 0 ? ` [${held.accepts}]` : ''}`

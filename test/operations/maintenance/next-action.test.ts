@@ -5,8 +5,9 @@ import {
   type MaintainedNode,
   type Maintenance,
   proposeMaintenance,
+  STEADY_MS,
 } from '../../../source/operations/maintenance/maintenance.ts'
-import { decideNextAction, holdAfterFailure, STEADY_MS } from '../../../source/operations/maintenance/next-action.ts'
+import { decideNextAction, holdAfterFailure } from '../../../source/operations/maintenance/next-action.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
 import { apiManager, apiService, apiTask, apiTasks, NOW, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'

@@ -1,4 +1,5 @@
 import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { COMMAND_ENV } from './commands.ts'
@@ -15,6 +16,9 @@ export type SshServers = {
   /** Sets the host key that the client expects from the machine. */
   readonly setKnownKey: (machine: string, key: 'own' | 'none' | 'other') => void
   readonly stop: (machine: string) => void
+  /** Also ends the logins, as a reboot does. */
+  readonly kill: (machine: string) => Promise<void>
+  readonly start: (machine: string) => Promise<void>
   readonly stopAll: () => void
 }
 
@@ -53,6 +57,16 @@ export async function startSshServers(machines: readonly Machine[], directory: s
       writeKnownKeys()
     },
     stop: name => void servers.get(name)?.sshd.kill(),
+    kill: async name => {
+      const { sshd } = servers.get(name) ?? {}
+      if (sshd?.pid === undefined) throw new Error(`${name} has no sshd`)
+      killWithChildren(sshd.pid)
+      await once(sshd, 'exit')
+      sshd.stderr.destroy()
+    },
+    start: async name => {
+      for (const machine of machines) if (machine.name === name) servers.set(name, await startSshd(machine, directory))
+    },
     stopAll: () => {
       for (const { sshd } of servers.values()) {
         sshd.kill()
@@ -60,6 +74,16 @@ export async function startSshServers(machines: readonly Machine[], directory: s
         sshd.stderr.destroy()
       }
     },
+  }
+}
+
+function killWithChildren(pid: number): void {
+  try {
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []
+    process.kill(pid, 'SIGKILL')
+    for (const child of children) killWithChildren(Number(child))
+  } catch {
+    // The process has ended by itself.
   }
 }
 
@@ -81,7 +105,7 @@ async function startSshd({ name, namespace, socket }: Machine, directory: string
   const config = [
     `HostKey ${directory}/${name}`,
     `AuthorizedKeysFile ${directory}/client.pub`,
-    `SetEnv DOCKER_HOST=unix://${socket} PATH=${COMMAND_ENV.PATH}`,
+    `SetEnv LAB_MACHINE=${name} DOCKER_HOST=unix://${socket} PATH=${COMMAND_ENV.PATH}`,
     'PasswordAuthentication no',
     'KbdInteractiveAuthentication no',
     'UsePAM no',

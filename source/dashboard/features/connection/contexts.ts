@@ -6,6 +6,7 @@ import { selectedRow } from '../../screens/registry.ts'
 import { notify, withSwarm, withUi } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { createInitialState } from '../../state/initial-state.ts'
+import { explainUnfinishedWork } from '../../state/maintenance.ts'
 import { explainReadOnlyPast } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
 import type { ConnectionSettings, State } from '../../state/state.ts'
@@ -90,6 +91,7 @@ function explainLoss(state: State): string {
   const more = others.length === 0 ? '' : ` and ${others.length} more`
   const { pendingMembership: pending } = state.swarm.operations
   const losses = [
+    ...explainUnfinishedWork(state.swarm.maintenance),
     ...(pending === null ? [] : [`the result of the ${pending.action} of ${pending.name} would be lost`]),
     ...(first === undefined ? [] : [`${first.name}${more} would no longer be tracked`]),
     ...(settings.source.kind === 'simulator' ? ['the simulation would stop'] : []),

@@ -2,7 +2,7 @@ import { formatContent, toSecretContent } from '../../../operations/secrets/crea
 import { findSecretVersions } from '../../../operations/secrets/secret-versions.ts'
 import { isSameSecretName, SECRET_KINDS } from '../../../swarm/rules/secret-rules.ts'
 import { readSecretList } from '../../../swarm/snapshot/secret.ts'
-import type { ContentForm } from '../../state/form.ts'
+import type { ContentForm, HiddenForm } from '../../state/form.ts'
 import { findResource } from '../../state/resource.ts'
 import type { ContentRequest } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
@@ -50,7 +50,7 @@ function explainWrongName(state: State, { action, kind, name }: ContentRequest):
  * Edits the hidden text at its end. `null` for the keys that close the form. `isBatched`: the key may be pasted by a
  * terminal that does not mark pastes. A line break must then not submit the form, or the next lines would run as keys.
  */
-export function pressHiddenKey(state: State, form: ContentForm, key: string, isBatched: boolean): State | null {
+export function pressHiddenKey(state: State, form: HiddenForm, key: string, isBatched: boolean): State | null {
   const { hiddenText: text } = form
   if (isBatched && (key === 'enter' || key === 'tab')) return pasteHiddenText(state, form, key === 'tab' ? '\t' : '\n')
   if (key === 'enter' || key === 'esc') return null
@@ -58,5 +58,5 @@ export function pressHiddenKey(state: State, form: ContentForm, key: string, isB
 }
 
 /** Terminals send a pasted line feed as a carriage return. */
-export const pasteHiddenText = (state: State, form: ContentForm, text: string): State =>
+export const pasteHiddenText = (state: State, form: HiddenForm, text: string): State =>
   showForm(state, { ...form, hiddenText: form.hiddenText + text.replace(/\r(?!\n)/g, '\n') })

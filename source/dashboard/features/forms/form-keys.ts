@@ -1,6 +1,6 @@
 import { withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import type { FormValues, OpenForm } from '../../state/form.ts'
+import type { FormValues, HiddenForm, OpenForm } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { State } from '../../state/state.ts'
 import { createContentForm, pressHiddenKey } from './content-form.ts'
@@ -9,8 +9,9 @@ import { type FormDefinition, type FormField, type FormPrompt, readValues, selec
 import { INIT_FORM } from './init-form.ts'
 import { JOIN_FORM } from './join-form.ts'
 import { SERVICE_FORM } from './service-form.ts'
+import { createUnlockForm, findUnlockKey } from './unlock-form.ts'
 
-const FORMS: Readonly<Record<Exclude<OpenForm['kind'], 'edit' | 'content'>, FormDefinition>> = {
+const FORMS: Readonly<Record<Exclude<OpenForm['kind'], 'edit' | 'content' | 'unlock'>, FormDefinition>> = {
   service: SERVICE_FORM,
   init: INIT_FORM,
   join: JOIN_FORM,
@@ -39,12 +40,14 @@ export function fillForm(state: State, prompt: FormPrompt): FilledForm {
 
 function findDefinition(form: OpenForm): FormDefinition {
   if (form.kind === 'content') return createContentForm(form)
+  if (form.kind === 'unlock') return createUnlockForm(form)
   return form.kind === 'edit' ? createEditForm(form.service) : FORMS[form.kind]
 }
 
 /** Handles a key in a form. `null` if the key edits the text of the field. */
 export function pressFormKey(state: State, prompt: FormPrompt, key: string, isBatched: boolean): Step | null {
-  const hidden = prompt.form.kind === 'content' ? pressHiddenKey(state, prompt.form, key, isBatched) : null
+  const hidden =
+    'hiddenText' in prompt.form ? pressHiddenKey(state, prompt.form, key, isBatched && !isComplete(prompt.form)) : null
   if (hidden !== null) return stay(hidden)
   const filled = fillForm(state, prompt)
   const { definition, fields, focused, values, isCopyOnly } = filled
@@ -64,6 +67,10 @@ export function pressFormKey(state: State, prompt: FormPrompt, key: string, isBa
   const choice = findNeighbour(focused.choices, values[focused.name], focusStep ?? CHOICE_STEPS.get(key) ?? 0)
   return stay(showForm(state, { ...form, focus: focused.name, values: { ...values, [focused.name]: choice ?? '' } }))
 }
+
+/** A password manager types the unlock key and Enter at once. */
+const isComplete = ({ kind, hiddenText }: HiddenForm): boolean =>
+  kind === 'unlock' && findUnlockKey(hiddenText) === hiddenText
 
 /** Letters are text in a form. */
 export const COPY_KEY = 'ctrl+y'

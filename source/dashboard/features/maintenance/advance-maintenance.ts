@@ -1,28 +1,47 @@
 import { assertNever } from '../../../basics/assert-never.ts'
+import { keepWaiting, type NextAction } from '../../../operations/maintenance/action.ts'
+import { limitWait } from '../../../operations/maintenance/await-recovery.ts'
 import { createSwarmBaseline } from '../../../operations/maintenance/find-changes.ts'
-import { isMaintenanceOver, type Maintenance } from '../../../operations/maintenance/maintenance.ts'
-import { decideNextAction, holdAfterFailure, type NextAction } from '../../../operations/maintenance/next-action.ts'
+import { findCurrentNode, isMaintenanceOver, type Maintenance } from '../../../operations/maintenance/maintenance.ts'
+import { decideNextAction, holdAfterFailure } from '../../../operations/maintenance/next-action.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import { maintenanceInputOf } from '../../screens/maintenance/maintenance-inputs.ts'
-import { withSwarm } from '../../state/change-state.ts'
+import { findNodeInTurn } from '../../screens/maintenance/maintenance-rows.ts'
+import { describeWait, isOperationWatched } from '../../screens/maintenance/maintenance-wait.ts'
+import { withView } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { Reading } from '../../state/observations.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { readNow } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { findObstacle, findReasonToWait, sendOperation } from '../operations/send-operation.ts'
 import { loadMaintenanceIfDue, maintenanceFileOf } from './maintenance-file.ts'
 import { addMaintenanceToJournal } from './maintenance-journal.ts'
-import { setMaintenanceRun } from './maintenance-run.ts'
-import { planNodeIfDue } from './plan-maintenance.ts'
+import { setMaintenanceRun, takeRequestId } from './maintenance-run.ts'
+import { planNodeIfDue, planWorkIfDue } from './plan-maintenance.ts'
+import { setUnlockNeed } from './unlock-manager.ts'
+import { readMachinesIfDue, runOnMachine, trackWait } from './work-on-nodes.ts'
 
 /** Continues a running maintenance as far as possible. Each change is saved before the next step starts. */
 export function advanceMaintenance(state: State): Step {
-  return andThen(andThen(loadMaintenanceIfDue(state), planNodeIfDue), continueRun)
+  return [planNodeIfDue, planWorkIfDue, continueRun, readMachinesIfDue].reduce(andThen, loadMaintenanceIfDue(state))
 }
 
-function continueRun(state: State): Step {
+/** The selection follows a maintenance with commands, so that the key which skips a node acts on the one that failed. */
+export function selectNodeInTurn(state: State, before: State): State {
+  const [run, earlier] = [state, before].map(({ swarm }) => swarm.maintenance.run)
+  const { screen, selection } = currentView(state)
+  if (screen.kind !== 'maintenance' || run?.maintenance.work === undefined) return state
+  const nodeId = findNodeInTurn(state)
+  const isSame = nodeId === findNodeInTurn(before) && run.maintenance.held === earlier?.maintenance.held
+  if (nodeId === null || (isSame && screen === currentView(before).screen)) return state
+  return withView(state, { selection: { ...selection, maintenance: nodeId } })
+}
+
+function continueRun(before: State): Step {
+  const state = trackWait(before)
   const { run } = state.swarm.maintenance
   const { reading } = state.swarm
   if (run === null || reading === null || run.phase !== 'going' || run.saving !== null) return stay(state)
@@ -30,7 +49,19 @@ function continueRun(state: State): Step {
   if (run.operation?.result != null) return onOperationDone(state, run, reading)
   if (run.maintenance !== run.saved) return saveMaintenance(state, run)
   if (isMaintenanceOver(run.maintenance)) return finishMaintenance(state, run)
-  return run.operation === null ? takeNextAction(state, run, reading) : stay(state)
+  return run.operation === null ? takeNextAction(state, run, reading) : awaitOperation(state, run, reading)
+}
+
+/** A drain never converges if a task has no room. After the user has accepted that, commands wait only for the node. */
+function awaitOperation(state: State, run: MaintenanceRun, reading: Reading): Step {
+  const { maintenance } = run
+  if (maintenance.work === undefined || !isOperationWatched(state, run)) return stay(state)
+  const node = findCurrentNode(maintenance, reading.cluster)
+  const isDrained =
+    node?.step === 'draining' && reading.cluster.nodeById.get(node.nodeId)?.node.availability === 'drain'
+  if (isDrained && node.accepted.includes('room')) return stay(setMaintenanceRun(state, { ...run, operation: null }))
+  const next = limitWait(maintenance, maintenanceInputOf(state, reading), keepWaiting(describeWait(state, run)))
+  return next.kind === 'changed' ? changeMaintenance(state, run, next.maintenance) : stay(state)
 }
 
 /** An operation that is no longer tracked counts as done: the next reading shows its effect. */
@@ -52,15 +83,20 @@ function takeNextAction(state: State, run: MaintenanceRun, reading: Reading): St
   const next = decideNextAction(run.maintenance, maintenanceInputOf(state, reading))
   switch (next.kind) {
     case 'changed':
-      return changeMaintenance(state, run, next.maintenance)
+      return changeMaintenance(state, permitCommand(run, next.permittedNodeId), next.maintenance)
+    case 'run':
+      return andThen(runOnMachine(state, run, next), sent => stay(trackWait(sent)))
     case 'do':
       return startOperation(state, run, next)
     case 'waits':
-      return stay(setWaitReason(state, run, next.text))
+      return stay(setUnlockNeed(setWaitReason(state, run, next.text), next.needsUnlockKey === true))
     default:
       return assertNever(next)
   }
 }
+
+const permitCommand = (run: MaintenanceRun, nodeId: string | undefined): MaintenanceRun =>
+  nodeId === undefined ? run : { ...run, session: { ...run.session, command: { nodeId, requestId: null } } }
 
 function startOperation(state: State, run: MaintenanceRun, { operation }: NextAction & { readonly kind: 'do' }): Step {
   const waitReason = findReasonToWait(state, operation)
@@ -91,7 +127,7 @@ function setWaitReason(state: State, run: MaintenanceRun, text: string): State {
 /** Applies a change. The next step starts after the change is saved. */
 function changeMaintenance(state: State, run: MaintenanceRun, maintenance: Maintenance): Step {
   const changed = setMaintenanceRun(state, { ...run, maintenance, waitReason: '', changedAt: state.now })
-  return continueRun(addMaintenanceToJournal(changed, run.maintenance, maintenance))
+  return continueRun(addMaintenanceToJournal(setUnlockNeed(changed, false), run.maintenance, maintenance))
 }
 
 function saveMaintenance(state: State, run: MaintenanceRun): Step {
@@ -99,10 +135,9 @@ function saveMaintenance(state: State, run: MaintenanceRun): Step {
   const file = maintenanceFileOf(state, maintenance.clusterId)
   if (file === null) return continueRun(setMaintenanceRun(state, { ...run, saved: maintenance }))
   if (failedSave?.maintenance === maintenance) return stay(state)
-  const requestId = state.swarm.maintenance.lastRequestId + 1
-  const saving = setMaintenanceRun(state, { ...run, saving: { requestId, maintenance }, failedSave: null })
+  const { state: numbered, requestId } = takeRequestId(state)
   return {
-    state: withSwarm(saving, { maintenance: { ...saving.swarm.maintenance, lastRequestId: requestId } }),
+    state: setMaintenanceRun(numbered, { ...run, saving: { requestId, maintenance }, failedSave: null }),
     effects: [
       {
         kind: 'save-maintenance',

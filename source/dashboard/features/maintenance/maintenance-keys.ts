@@ -1,57 +1,24 @@
 import { assertNever } from '../../../basics/assert-never.ts'
-import { formatNames } from '../../../basics/name-lists.ts'
 import { READ_ONLY } from '../../../operations/guard-operation.ts'
 import { applyMaintenanceCommand, type MaintenanceCommand } from '../../../operations/maintenance/apply-command.ts'
-import { type Maintenance, proposeMaintenance } from '../../../operations/maintenance/maintenance.ts'
+import { checkAccess } from '../../../operations/maintenance/check-access.ts'
+import { findCurrentNode, type Maintenance, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
 import { canSkipCheck, describeWait, isOperationWatched } from '../../screens/maintenance/maintenance-wait.ts'
 import { selectedId } from '../../screens/registry.ts'
-import type { Action, PromptCommand } from '../../state/action.ts'
+import type { Action } from '../../state/action.ts'
 import { notify, withNavigation } from '../../state/change-state.ts'
-import { type Step, stay } from '../../state/effect.ts'
+import { andThen, type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
-import { isUnderWay, type MaintenanceRun } from '../../state/maintenance.ts'
-import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { findMachineStatus, isCommandRunning, type MaintenanceRun } from '../../state/maintenance.ts'
+import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
-import { activeKeyGroups } from '../navigation/active-keys.ts'
-import { goBack, goTo, push } from '../navigation/views.ts'
-import { targetNodes } from '../operations/targets.ts'
+import { goBack } from '../navigation/views.ts'
 import { addMaintenanceEvents, addMaintenanceToJournal, maintainedNodeNames } from './maintenance-journal.ts'
-import { createMaintenanceRun, setMaintenanceRun } from './maintenance-run.ts'
+import { createMaintenanceRun, dropMachineStatus, setMaintenanceRun } from './maintenance-run.ts'
+import { openUnlockForm } from './unlock-manager.ts'
 
 /** An action on the maintenance screen. Its effect depends on the phase of the maintenance. */
 type MaintenanceAction = 'go-on' | 'skip-check' | 'change-manner' | 'hold' | 'skip' | 'take-over' | 'give-up' | 'leave'
-
-/** Proposes a maintenance of the selected node, or returns to the one that is under way. */
-export const OPEN_MAINTENANCE: Action = {
-  name: 'maintenance',
-  menuLabel: 'maintenance',
-  keys: ['M'],
-  overviewKeys: ['M'],
-  group: 'node',
-  description: 'maintenance: one node at a time, with checks',
-  barLabel: 'maintain',
-  effect: 'starts the maintenance of a node',
-  run: state => {
-    const isReturn = hasMaintenance(state) && !activeKeyGroups(state).includes('node')
-    return openMaintenance(state, isReturn ? [] : targetNodes(state))
-  },
-  isUseful: state =>
-    hasMaintenance(state) ||
-    (canChangeSwarm(state) && targetNodes(state).some(id => state.swarm.reading?.cluster.nodeById.has(id))),
-  isUrgent: hasMaintenance,
-  whyNot: explainNoChangeNow,
-}
-
-function hasMaintenance(state: State): boolean {
-  return isUnderWay(state.swarm.maintenance.run)
-}
-
-/** For the command that opens the screen. */
-export const MAINTENANCE_COMMAND: Pick<PromptCommand, 'run' | 'runOn' | 'whyNot'> = {
-  run: state => openMaintenance(state, activeKeyGroups(state).includes('node') ? targetNodes(state) : []),
-  runOn: (state, { id }) => openMaintenance(state, [id]),
-  whyNot: explainNoChangeNow,
-}
 
 export const MAINTENANCE_KEYS: readonly Action[] = [
   maintenanceKey('go-on', {
@@ -59,6 +26,7 @@ export const MAINTENANCE_KEYS: readonly Action[] = [
     keys: ['enter'],
     description: 'start, or continue',
     barLabel: 'next',
+    formatBarLabel: ({ swarm }) => (swarm.maintenance.run?.maintenance.held?.by === 'command' ? 'run again' : 'next'),
     isUseful: ({ phase }) => phase !== 'elsewhere',
   }),
   maintenanceKey('skip-check', {
@@ -115,7 +83,7 @@ function maintenanceKey(
   {
     isUseful = () => true,
     ...key
-  }: Pick<Action, 'name' | 'keys' | 'description' | 'barLabel' | 'menuLabel'> & {
+  }: Pick<Action, 'name' | 'keys' | 'description' | 'barLabel' | 'formatBarLabel' | 'menuLabel'> & {
     readonly isUseful?: (run: MaintenanceRun, state: State) => boolean
   },
 ): Action {
@@ -130,41 +98,6 @@ function maintenanceKey(
       return press(state, run, action).state.swarm !== state.swarm
     },
   }
-}
-
-/**
- * Proposes a maintenance of these nodes and shows it. It starts only when the user says so. If another one is running,
- * shows that one.
- */
-function openMaintenance(state: State, nodeIds: readonly string[]): Step {
-  const { run } = state.swarm.maintenance
-  if (run !== null && isUnderWay(run)) return stay(showOther(state, run, nodeIds))
-  const cluster = state.swarm.reading?.cluster
-  const nodes = nodeIds.flatMap(id => cluster?.nodeById.get(id) ?? [])
-  if (state.settings.isReadOnly || cluster === undefined || nodes.length === 0) {
-    return stay(goTo(state, { kind: 'maintenance' }))
-  }
-  const proposed = proposeMaintenance(nodes, {
-    clusterId: cluster.snapshot.clusterId,
-    by: state.settings.operator ?? 'someone',
-    startedAt: state.now,
-    manner: run?.maintenance.manner ?? 'plain',
-  })
-  return stay(
-    push(setMaintenanceRun(state, createMaintenanceRun(proposed, 'proposed', state.now)), { kind: 'maintenance' }),
-  )
-}
-
-function showOther(state: State, { maintenance }: MaintenanceRun, nodeIds: readonly string[]): State {
-  const shown = goTo(state, { kind: 'maintenance' })
-  const isOfThese = nodeIds.every(id => maintenance.nodes.some(({ nodeId }) => nodeId === id))
-  return isOfThese
-    ? shown
-    : notify(
-        shown,
-        'warning',
-        `Finish or abort the maintenance of ${formatNames(maintainedNodeNames(maintenance))} first`,
-      )
 }
 
 /** A key this soon after a change was meant for the previous step. */
@@ -210,8 +143,10 @@ function pressProposed(state: State, run: MaintenanceRun, action: MaintenanceAct
   const { maintenance } = run
   switch (action) {
     case 'go-on': {
+      if (run.session.plan?.result === null)
+        return stay(notify(state, 'info', 'The plan is not ready yet: read it, then press the key again'))
       const begun = { ...maintenance, startedAt: state.now }
-      return stay(
+      return retryMachines(
         addMaintenanceEvents(start(clearNodeMarks(state), run, begun), [
           { what: 'begun', nodes: maintainedNodeNames(maintenance) },
         ]),
@@ -270,7 +205,19 @@ const start = (state: State, run: MaintenanceRun, maintenance: Maintenance): Sta
   setMaintenanceRun(state, {
     ...createMaintenanceRun(maintenance, 'going', state.now),
     otherSession: run.otherSession,
+    session: { ...run.session, scrolledRows: 0 },
   })
+
+/** Reads the current machine again, and those that have failed the access check. Only the user repeats a login. */
+function retryMachines(state: State): Step {
+  const { run } = state.swarm.maintenance
+  if (run?.maintenance.work === undefined) return stay(state)
+  const nodeIds = run.maintenance.nodes.flatMap(({ nodeId, name, step }) => {
+    const { verdict } = checkAccess(name, findMachineStatus(run, nodeId))
+    return step === 'working' || verdict === 'bad' || verdict === 'refused' ? nodeId : []
+  })
+  return { state: dropMachineStatus(state, nodeIds), effects: [{ kind: 'allow-logins' }] }
+}
 
 function pressGoing(state: State, run: MaintenanceRun, action: MaintenanceAction): Step {
   switch (action) {
@@ -281,7 +228,7 @@ function pressGoing(state: State, run: MaintenanceRun, action: MaintenanceAction
     case 'hold':
       return sendCommand(state, run, { kind: run.maintenance.held?.by === 'person' ? 'go-on' : 'hold' })
     case 'skip':
-      return sendCommand(state, run, { kind: 'skip', nodeId: selectedId(state, 'maintenance') ?? '' })
+      return skipSelectedNode(state, run)
     case 'change-manner':
       return sendCommand(state, run, { kind: 'change-manner' })
     case 'take-over':
@@ -300,13 +247,27 @@ function pressGoing(state: State, run: MaintenanceRun, action: MaintenanceAction
 function continueMaintenance(state: State, run: MaintenanceRun): Step {
   if (run.failedSave !== null) return stay(setMaintenanceRun(state, { ...run, failedSave: null }))
   const { held, nodes } = run.maintenance
+  if (held !== null) return andThen(sendCommand(state, run, { kind: 'go-on' }), retryMachines)
+  if (run.session.unlock?.requestId === null) return stay(openUnlockForm(state))
   const isForPerson = nodes.some(({ step }) => step === 'in-hand' || step === 'spreading')
   const waitsFor = describeWait(state, run)
-  if (held === null && (isOperationWatched(state, run) || (!isForPerson && waitsFor !== ''))) {
+  if (isOperationWatched(state, run) || (!isForPerson && waitsFor !== '')) {
     const skip = canSkipCheck(state, run) ? keyHint(state, 'skip-check', key => `; ${key} skips the wait`) : ''
     return stay(notify(state, 'warning', `Still waiting: ${waitsFor}${skip}`))
   }
   return sendCommand(state, run, { kind: 'go-on' })
+}
+
+/** A node that is about to restart must not get tasks, and no other manager may go down with it. */
+function skipSelectedNode(state: State, run: MaintenanceRun): Step {
+  const { nodes, held } = run.maintenance
+  const nodeId = selectedId(state, 'maintenance') ?? ''
+  const node = nodes.find(other => other.nodeId === nodeId && other.step !== 'waiting' && other.step !== 'over')
+  const isAwaited =
+    node?.step === 'working' && workProgressOf(node).attempt !== null && (held?.by ?? 'person') === 'person'
+  return node !== undefined && (isAwaited || isCommandRunning(run, nodeId))
+    ? stay(notify(state, 'warning', `${node.name} is still at work: wait for it, or abort`))
+    : sendCommand(state, run, { kind: 'skip', nodeId })
 }
 
 function skipCheck(state: State, run: MaintenanceRun): Step {
@@ -338,7 +299,9 @@ function sendCommand(state: State, run: MaintenanceRun, command: MaintenanceComm
   if (cluster === undefined) return stay(state)
   const result = applyMaintenanceCommand(run.maintenance, command, cluster)
   if (typeof result === 'string') return stay(notify(state, 'info', result))
-  const isUndone = command.kind === 'skip' || command.kind === 'take-over'
+  const isCurrentSkipped =
+    command.kind === 'skip' && command.nodeId === findCurrentNode(run.maintenance, cluster)?.nodeId
+  const isUndone = isCurrentSkipped || command.kind === 'take-over'
   const next = { ...run, maintenance: result, changedAt: state.now, ...(isUndone ? { operation: null } : {}) }
   return stay(addMaintenanceToJournal(setMaintenanceRun(state, next), run.maintenance, result))
 }

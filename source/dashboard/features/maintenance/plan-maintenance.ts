@@ -1,3 +1,4 @@
+import { isBeforeDrain } from '../../../operations/maintenance/check-access.ts'
 import { findCurrentNode, type MaintainedNode } from '../../../operations/maintenance/maintenance.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import type { Plan } from '../../../operations/plan/plan.ts'
@@ -8,7 +9,7 @@ import type { MaintenanceRun, NodePlanRequest } from '../../state/maintenance.ts
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { withOperations } from '../operations/send-operation.ts'
-import { setMaintenanceRun } from './maintenance-run.ts'
+import { changeWorkSession, setMaintenanceRun, takeRequestId } from './maintenance-run.ts'
 
 /** The swarm changes while the user decides, so the plan is renewed. */
 const REPLAN_AFTER_MS = 5_000
@@ -52,7 +53,7 @@ export function planNodeIfDue(state: State): Step {
 function findUndecidedNode(run: MaintenanceRun, cluster: Cluster): MaintainedNode | null {
   if (run.phase !== 'proposed' && run.phase !== 'going') return null
   const node = findCurrentNode(run.maintenance, cluster)
-  return node !== null && (node.step === 'waiting' || node.step === 'checks') ? node : null
+  return node !== null && isBeforeDrain(node) ? node : null
 }
 
 /** While nothing continues automatically, the plan is only needed on the maintenance screen. */
@@ -90,3 +91,28 @@ export function onNodePlanned(state: State, requestId: number, plan: Plan | null
   if (run?.planRequest?.requestId !== requestId) return state
   return setMaintenanceRun(state, { ...run, planRequest: { ...run.planRequest, requestId: null, plan } })
 }
+
+/** Requests the plan of a whole maintenance with commands, while the user decides whether to start it. */
+export function planWorkIfDue(before: State): Step {
+  const { maintenance, reading } = before.swarm
+  const { run } = maintenance
+  if (run?.phase !== 'proposed' || run.maintenance.work === undefined || reading === null) return stay(before)
+  const { manner } = run.maintenance
+  const { plan } = run.session
+  const nodes = run.maintenance.nodes.flatMap(({ nodeId, name, step }) => (step === 'over' ? [] : { nodeId, name }))
+  // Nodes can leave a proposal, but not join it.
+  const current = plan?.request.manner === manner && plan.request.nodes.length === nodes.length ? plan : null
+  const isOld = current?.requestId === null && Math.abs(before.now - current.answeredAt) >= REPLAN_WORK_AFTER_MS
+  if ((current !== null && !isOld) || !isPlanNeeded(before, run)) return stay(before)
+  const { state, requestId } = takeRequestId(before)
+  const request = { manner, nodes }
+  return {
+    state: changeWorkSession(state, {
+      plan: { request, requestId, answeredAt: 0, result: current?.result ?? null },
+      ...(current === null && { scrolledRows: 0 }),
+    }),
+    effects: [{ kind: 'plan-maintenance', requestId, host: reading.host, request }],
+  }
+}
+
+const REPLAN_WORK_AFTER_MS = 30_000

@@ -87,6 +87,7 @@ function moveMaintenanceBack(maintenance: MaintenanceState, byMs: number): Maint
     requestedAt: maintenance.requestedAt - byMs,
     run: run && {
       ...run,
+      session: { ...run.session, wait: { ...run.session.wait, since: run.session.wait.since - byMs } },
       changedAt: run.changedAt - byMs,
       planRequest: planRequest && { ...planRequest, requestedAt: planRequest.requestedAt - byMs },
     },

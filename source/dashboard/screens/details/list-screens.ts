@@ -4,7 +4,7 @@ import type { State } from '../../state/state.ts'
 import { CONTEXTS, describeContext } from '../contexts/contexts.tsx'
 import { DOCTOR } from '../doctor/doctor.tsx'
 import { CHECKED, explainDoctorRow } from '../doctor/explanation.ts'
-import { MAINTENANCE } from '../maintenance/maintenance.tsx'
+import { hasWork, MAINTENANCE } from '../maintenance/maintenance.tsx'
 import { MATRIX } from '../matrix/matrix-panel.tsx'
 import { NETWORKS, networkRowFacts } from '../networks/networks.tsx'
 import { nodeDetails } from '../node/node-details.ts'
@@ -73,7 +73,9 @@ export const OPERATIONS_SCREEN = screenWithDetails(OPERATIONS_PANEL, (state, row
   ...objectDetails(state, OPERATIONS_PANEL.opens?.(row, state)),
 ])
 
-export const MAINTENANCE_SCREEN = screenWithDetails(MAINTENANCE, (state, { entry }) => nodeDetails(state, entry))
+export const MAINTENANCE_SCREEN = screenWithDetails(MAINTENANCE, (state, { entry }) =>
+  hasWork(state) ? [] : nodeDetails(state, entry),
+)
 
 /** The node or the service that an operation changes. */
 function objectDetails(state: State, screen: ScreenRef | null | undefined): readonly Detail[] {

@@ -1,13 +1,16 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
+import type { MaintenanceInput, WorkInput } from '../../../operations/maintenance/action.ts'
+import { isBeforeDrain } from '../../../operations/maintenance/check-access.ts'
 import type { CheckedHealth } from '../../../operations/maintenance/check-health.ts'
 import type { NodePlan } from '../../../operations/maintenance/check-node.ts'
-import type { MaintenanceInput } from '../../../operations/maintenance/next-action.ts'
+import { findCurrentNode } from '../../../operations/maintenance/maintenance.ts'
 import { suggestRebalance } from '../../../operations/rebalance/suggest-rebalance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { listReachableHosts } from '../../state/hosts.ts'
 import { findNodeProblem } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
+import { NO_WORK_SESSION } from '../../state/node-work.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 
@@ -22,11 +25,25 @@ export function maintenanceInputOf(state: State, { cluster, receivedAt }: Readin
     nodePlan: findNodePlan(state),
     health: findCheckedHealth(state),
     unevenServices: isSpreading ? findUnevenServices(cluster) : [],
+    session: workInputOf(state, cluster, receivedAt),
+  }
+}
+
+function workInputOf({ swarm: { maintenance, polling }, now }: State, cluster: Cluster, readAt: number): WorkInput {
+  const { run } = maintenance
+  const { machines, command, wait } = run?.session ?? NO_WORK_SESSION
+  const isCurrent =
+    run !== null && command !== null && command.nodeId === findCurrentNode(run.maintenance, cluster)?.nodeId
+  return {
+    findStatus: nodeId => machines.get(nodeId)?.status ?? null,
+    command: isCurrent ? (command.requestId === null ? 'permitted' : 'running') : 'none',
+    waitedMs: now - wait.since,
+    isReadingFresh: polling.link.kind === 'live' && readAt > wait.since,
   }
 }
 
 /** The services that a rebalance selects by default. */
-const findUnevenServices = memoize((cluster: Cluster): readonly string[] =>
+export const findUnevenServices = memoize((cluster: Cluster): readonly string[] =>
   suggestRebalance(cluster).rows.flatMap(({ isChosen, entry }) => (isChosen ? [entry.service.name] : [])),
 )
 
@@ -44,7 +61,7 @@ function findNodePlan({ swarm: { maintenance }, now }: State): NodePlan | null {
 /** The nodes whose health the checks use: those that wait for their maintenance, then those that may get their tasks. */
 export function listNodesToCheck({ swarm: { reading, maintenance } }: State): readonly string[] {
   const nodes = maintenance.run?.maintenance.nodes ?? []
-  const waiting = nodes.flatMap(({ nodeId, step }) => (step === 'checks' || step === 'waiting' ? nodeId : []))
+  const waiting = nodes.filter(isBeforeDrain).map(({ nodeId }) => nodeId)
   if (reading === null || waiting.length === 0) return []
   const { cluster } = reading
   const active = cluster.nodes.flatMap(({ node }) => (node.availability === 'active' ? node.id : []))

@@ -1,9 +1,10 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { type Lock, readLock } from '../../../operations/maintenance/lock.ts'
-import type { MaintainedNode } from '../../../operations/maintenance/maintenance.ts'
+import { findCurrentNode, type MaintainedNode } from '../../../operations/maintenance/maintenance.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { State } from '../../state/state.ts'
+import { findFailedAccess } from './work-text.ts'
 
 /** A node of the maintenance. Without a maintenance: a node that someone else has locked. */
 export type MaintenanceRow = {
@@ -39,4 +40,13 @@ function runRows({ maintenance }: MaintenanceRun, { nodeById }: Cluster): readon
     const lock = entry === null ? null : readLock(entry.node)
     return { nodeId: node.nodeId, name: entry?.name ?? node.name, entry, node, lock }
   })
+}
+
+/** The current node, or the one whose access keeps the maintenance from starting. */
+export function findNodeInTurn({ swarm: { reading, maintenance } }: State): string | null {
+  const { run } = maintenance
+  if (reading === null || run === null) return null
+  const current = findCurrentNode(run.maintenance, reading.cluster)
+  const isChecked = run.maintenance.work !== undefined && (current?.step === 'waiting' || current?.step === 'checks')
+  return ((isChecked ? findFailedAccess(run)?.node : null) ?? current)?.nodeId ?? null
 }

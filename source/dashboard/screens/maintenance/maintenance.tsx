@@ -1,12 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { capitalise } from '../../../basics/text.ts'
-import {
-  type CheckKind,
-  findCurrentNode,
-  isNodeUp,
-  type NodeCheck,
-} from '../../../operations/maintenance/maintenance.ts'
+import { type CheckKind, isNodeUp, type NodeCheck } from '../../../operations/maintenance/maintenance.ts'
 import { formatAvailability } from '../../../swarm/cluster/docker-format.ts'
 import { type Area, BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -38,14 +33,11 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { listNodesToCheck } from './maintenance-inputs.ts'
-import { listMaintainedNodes, type MaintenanceRow } from './maintenance-rows.ts'
-import {
-  findMaintenanceChecks,
-  formatMaintenanceStep,
-  LINE_LOOKS,
-  listMaintenanceSteps,
-  maintenanceLines,
-} from './maintenance-text.ts'
+import { toMaintenancePassage } from './maintenance-line.ts'
+import { findNodeInTurn, listMaintainedNodes, type MaintenanceRow } from './maintenance-rows.ts'
+import { findMaintenanceChecks, formatMaintenanceStep, listMaintenanceSteps } from './maintenance-steps.ts'
+import { maintenanceLines } from './maintenance-text.ts'
+import { WorkPanel } from './work-panel.tsx'
 
 /** The nodes of a maintenance, and below them what the user has to do and the checks of the selected node. */
 export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
@@ -53,7 +45,11 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
   title: 'Maintenance',
   isCounted: true,
   hasFixedColumns: true,
-  command: { aliases: ['maint'], argument: ['node'], description: 'maintenance of a node or of the marked nodes' },
+  command: {
+    aliases: ['maint'],
+    argument: ['node'],
+    description: 'one at a time: NODES [--if TEST] [--reboot] [-- COMMAND]',
+  },
   keys: ['maintenance'],
   rows: listMaintainedNodes,
   idOf: ({ nodeId }) => nodeId,
@@ -127,17 +123,13 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
   Component: Maintenance,
 }
 
-function findNodeInTurn({ swarm: { reading, maintenance } }: State): string | null {
-  const { run } = maintenance
-  return reading === null || run === null ? null : (findCurrentNode(run.maintenance, reading.cluster)?.nodeId ?? null)
-}
-
 /** The table is as high as its rows need, up to half of the screen. */
 function Maintenance(pane: PaneProps): ReactNode {
   const state = useDashboardState()
   const { run } = state.swarm.maintenance
   const lowerHeight = pane.hasDetails ? measureNow(state, pane) : pane.height - measureTable(state, pane)
   const table = useTable(MAINTENANCE, pane, { below: lowerHeight })
+  const workHeight = run?.maintenance.work === undefined ? 0 : measureWork(state, pane)
   const manner = run?.maintenance.manner === 'graceful' ? 'graceful' : 'plain'
   const note = run === null ? '' : `${manner} drain, by ${run.maintenance.by}`
   return (
@@ -145,15 +137,33 @@ function Maintenance(pane: PaneProps): ReactNode {
       <Panel {...pane} height={pane.height - lowerHeight} note={note} position={table.position}>
         <Table {...table} />
       </Panel>
-      <Panel width={pane.width} height={lowerHeight} title="Now">
-        <Passages passages={describeNow(state)} maxRows={lowerHeight - BORDER_ROWS} />
+      <Panel width={pane.width} height={lowerHeight - workHeight} title="Now">
+        <Passages passages={describeNow(state)} maxRows={lowerHeight - workHeight - BORDER_ROWS} />
       </Panel>
+      {run !== null && workHeight > 0 && <WorkPanel run={run} width={pane.width} height={workHeight} />}
     </Box>
   )
 }
 
 const measureTable = (state: State, { height }: Area): number =>
-  Math.min(measureList(state, MAINTENANCE), Math.floor(height / 2))
+  Math.min(measureList(state, MAINTENANCE), Math.floor(height * (hasWork(state) ? 0.4 : 0.5)))
+
+export const hasWork = ({ swarm }: State): boolean => swarm.maintenance.run?.maintenance.work !== undefined
+
+/** The panel gets the room that "Now" leaves. It may cut the checks there, but not the instructions. */
+export function measureWork(state: State, area: Area): number {
+  const { width } = area
+  const height = area.height - measureTable(state, area)
+  const { layOut } = typesetterOf(state)
+  const leftBy = (passages: readonly Passage[]): number =>
+    height - BORDER_ROWS - Math.max(MIN_NOW_ROWS, layOut(passages, width - BORDER_COLUMNS).length)
+  const least = Math.min(BORDER_ROWS + MIN_WORK_ROWS, leftBy(listInstructions(state)))
+  const left = Math.max(least, leftBy(describeNow(state)))
+  return left > BORDER_ROWS ? left : 0
+}
+
+const MIN_NOW_ROWS = 3
+const MIN_WORK_ROWS = 4
 
 /** The height changes in steps, because the checks change with each step of the maintenance. */
 function measureNow(state: State, { width }: Area): number {
@@ -172,7 +182,7 @@ function stepLook({ node }: MaintenanceRow): Look {
   if (node === null) return WARNING
   if (node.step === 'waiting') return QUIET
   if (node.step === 'over') return node.outcome === 'done' ? GOOD : QUIET
-  return node.step === 'in-hand' ? KEY : PLAIN
+  return node.step === 'in-hand' || node.step === 'confirming' ? KEY : PLAIN
 }
 
 /** The names of the checks that are not good. If a node is off, only the other nodes are checked. */
@@ -194,13 +204,18 @@ const formatCheckName = (kind: CheckKind): string => (kind === 'way' ? 'hosts' :
 function describeNow(state: State): readonly Passage[] {
   const { glyphs } = typesetterOf(state)
   const row = findSelectedRow(state, MAINTENANCE)
-  const lines = maintenanceLines(state).filter(({ text }) => text !== '')
   const held = state.swarm.maintenance.run?.maintenance.held?.reason
   const checks = (row === null ? [] : findMaintenanceChecks(state, row)).map(check =>
     check.text === held ? { ...check, text: 'as above' } : check,
   )
+  if (row !== null && hasWork(state)) {
+    const isInReason = state.swarm.maintenance.run?.maintenance.held?.by === 'check' && row.node?.step === 'checks'
+    const failed = isInReason ? [] : checks.filter(({ verdict }) => verdict === 'bad' || verdict === 'refused')
+    const steps = state.swarm.maintenance.run?.phase === 'going' ? describeSteps(state, row) : []
+    return [...listInstructions(state), ...failed.flatMap(check => describeCheck(check, glyphs)), ...steps]
+  }
   return [
-    ...lines.map(({ weight, text }) => ({ text, look: LINE_LOOKS[weight] })),
+    ...listInstructions(state),
     ...(row === null
       ? []
       : [
@@ -210,6 +225,9 @@ function describeNow(state: State): readonly Passage[] {
         ]),
   ]
 }
+
+const listInstructions = (state: State): readonly Passage[] =>
+  maintenanceLines(state).flatMap(line => (line.text === '' ? [] : toMaintenancePassage(line)))
 
 /** Open checks come first, so that their remedies are visible. */
 const openFirst = (checks: readonly NodeCheck[]): readonly NodeCheck[] =>
@@ -237,6 +255,9 @@ function describeCheck(
   const look = { good: isUnchecked ? QUIET : PLAIN, waits: WARNING, bad: WARNING, refused: DANGER }[verdict]
   return [
     { text, look, sign: `${sign} ${formatCheckName(kind).padEnd(9)} ` },
-    ...remedies.flatMap(remedy => [{ text: remedy.text, sign: '  ' }, { command: remedy.command }]),
+    ...remedies.flatMap(remedy => [
+      ...(remedy.text === '' ? [] : [{ text: remedy.text, sign: '  ' }]),
+      { command: remedy.command },
+    ]),
   ]
 }

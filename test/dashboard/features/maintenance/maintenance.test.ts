@@ -6,8 +6,8 @@ import {
 } from '../../../../source/dashboard/features/maintenance/maintenance-run.ts'
 import { goTo } from '../../../../source/dashboard/features/navigation/views.ts'
 import { isUseful } from '../../../../source/dashboard/input/key-actions.ts'
+import { listMaintenanceSteps } from '../../../../source/dashboard/screens/maintenance/maintenance-steps.ts'
 import {
-  listMaintenanceSteps,
   maintenanceLines,
   maintenanceReminder,
   needsUser,

@@ -1,0 +1,27 @@
+import { formatCount } from '../../../basics/text.ts'
+import { UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
+import type { OpenForm } from '../../state/form.ts'
+import { sendUnlockKey } from '../maintenance/unlock-manager.ts'
+import type { FormDefinition } from './form.ts'
+
+/** Asks for the key of a locked manager. The user may paste all that `docker swarm unlock-key` prints. */
+export function createUnlockForm({ name, hiddenText }: OpenForm & { readonly kind: 'unlock' }): FormDefinition {
+  const hint = hiddenText === '' ? 'type or paste it; it stays hidden' : formatCount(hiddenText.length, 'character')
+  return {
+    title: `${name} is locked`,
+    submitLabel: 'unlock',
+    hasCommand: false,
+    listFields: () => [{ name: 'key', label: 'Unlock key', hint }],
+    preview: () =>
+      `The key goes only to ${name}, and is not stored. On another manager, ${UNLOCK_KEY_COMMAND} prints it.`,
+    submit: state => {
+      const key = findUnlockKey(hiddenText)
+      return key === undefined
+        ? { error: 'An unlock key begins with SWMKEY-1-: enter it again' }
+        : sendUnlockKey(state, key)
+    },
+  }
+}
+
+/** The last one, because the user can't see an earlier attempt in the field. */
+export const findUnlockKey = (text: string): string | undefined => /^.*(SWMKEY-1-\S+)/s.exec(text)?.[1]

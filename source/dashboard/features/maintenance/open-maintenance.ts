@@ -1,0 +1,162 @@
+import { formatNames } from '../../../basics/name-lists.ts'
+import { suggestWord } from '../../../basics/text.ts'
+import { READ_ONLY } from '../../../operations/guard-operation.ts'
+import { proposeMaintenance } from '../../../operations/maintenance/maintenance.ts'
+import {
+  DEFAULT_WORK_SETTINGS,
+  haveSameCommands,
+  maskWork,
+  type NodeWork,
+} from '../../../operations/maintenance/node-work.ts'
+import {
+  findNodeGroup,
+  MAINTENANCE_FLAGS,
+  NODE_GROUPS,
+  parseMaintenanceArguments,
+} from '../../../operations/maintenance/parse-arguments.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import type { Action, PromptCommand } from '../../state/action.ts'
+import { notify } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import { isUnderWay, type MaintenanceRun } from '../../state/maintenance.ts'
+import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
+import type { State } from '../../state/state.ts'
+import { activeKeyGroups } from '../navigation/active-keys.ts'
+import { explainAmbiguity, findByName, listNamed } from '../navigation/find-by-name.ts'
+import { goTo, push } from '../navigation/views.ts'
+import { NO_DATA_YET } from '../operations/send-operation.ts'
+import { targetNodes } from '../operations/targets.ts'
+import { maintainedNodeNames } from './maintenance-journal.ts'
+import { createMaintenanceRun, setMaintenanceRun } from './maintenance-run.ts'
+
+/** Proposes a maintenance of the selected node, or returns to the one that is under way. */
+export const OPEN_MAINTENANCE: Action = {
+  name: 'maintenance',
+  menuLabel: 'maintenance',
+  keys: ['M'],
+  overviewKeys: ['M'],
+  group: 'node',
+  description: 'maintenance: one node at a time, with checks',
+  barLabel: 'maintain',
+  effect: 'starts the maintenance of a node',
+  run: state => {
+    const isReturn = hasMaintenance(state) && !activeKeyGroups(state).includes('node')
+    return openMaintenance(state, isReturn ? [] : targetNodes(state))
+  },
+  isUseful: state =>
+    hasMaintenance(state) ||
+    (canChangeSwarm(state) && targetNodes(state).some(id => state.swarm.reading?.cluster.nodeById.has(id))),
+  isUrgent: hasMaintenance,
+  whyNot: explainNoChangeNow,
+}
+
+function hasMaintenance(state: State): boolean {
+  return isUnderWay(state.swarm.maintenance.run)
+}
+
+/** For the command that opens the screen. */
+export const MAINTENANCE_COMMAND: Pick<PromptCommand, 'run' | 'runWith' | 'listNextWords' | 'whyNot'> = {
+  run: state => openMaintenance(state, listSelectedNodes(state)),
+  runWith: runMaintenanceCommand,
+  listNextWords,
+  whyNot: explainNoChangeNow,
+}
+
+const listSelectedNodes = (state: State): readonly string[] =>
+  activeKeyGroups(state).includes('node') ? targetNodes(state) : []
+
+function runMaintenanceCommand(state: State, argument: string): Step {
+  const { settings, swarm } = state
+  const warn = (text: string): Step => stay(notify(state, 'warning', text))
+  if (swarm.reading === null) return warn(NO_DATA_YET)
+  const { cluster } = swarm.reading
+  // A name may contain blanks.
+  const name = [argument, argument.trimEnd()].find(text => findByName(state, 'node', text).length > 0)
+  const parsed =
+    name === undefined
+      ? parseMaintenanceArguments(argument, settings.work ?? DEFAULT_WORK_SETTINGS)
+      : { nodes: [name], work: null }
+  if (typeof parsed === 'string') return warn(parsed)
+  if (parsed.work !== null && settings.isReadOnly) return warn(READ_ONLY)
+  const found = parsed.nodes.map(word => findNodes(state, cluster, word))
+  const problem = found.find(result => typeof result === 'string')
+  if (problem !== undefined) return warn(problem)
+  const nodeIds = found.length === 0 ? listSelectedNodes(state) : [...new Set(found.flat())]
+  if (nodeIds.length === 0 && !hasMaintenance(state))
+    return warn('Name the nodes first: all, workers, managers, LABEL=VALUE or their names')
+  return openMaintenance(state, nodeIds, parsed.work)
+}
+
+/** A whole name comes before a group, and a group before the start of a name. Returns IDs, or a sentence. */
+function findNodes(state: State, cluster: Cluster, word: string): readonly string[] | string {
+  const named = findByName(state, 'node', word)
+  const group = named.some(({ name }) => name === word) ? null : findNodeGroup(word, cluster)
+  if (group?.length === 0)
+    return NODE_GROUPS.includes(word) ? `This swarm has no ${word}` : `No node has the label ${word}`
+  if (group !== null) return group.map(({ node }) => node.id)
+  if (named.length > 0) return explainAmbiguity(named, word) ?? named.map(({ id }) => id)
+  const advice = suggestWord(word, listNodeWords(state), 'use :maintenance NODE NODE -- COMMAND')
+  return `There is no node "${word}": ${advice}`
+}
+
+const listNodeWords = (state: State): readonly string[] => [
+  ...new Set([...listNamed(state, 'node').map(({ name }) => name), ...NODE_GROUPS]),
+]
+
+function listNextWords(state: State, words: readonly string[]): readonly string[] {
+  const last = words.at(-1)
+  if (words.slice(0, -1).includes('--') || last === '--timeout') return []
+  if (last === '--' || last === '--if') return Object.keys(state.settings.work?.commands ?? {})
+  const flags = last === undefined ? [] : ['--', ...MAINTENANCE_FLAGS]
+  return [...flags, ...(words.includes('--if') ? [] : listNodeWords(state))].filter(word => !words.includes(word))
+}
+
+/**
+ * Proposes a maintenance of these nodes and shows it. It starts only when the user says so. If another one is running,
+ * shows that one.
+ */
+function openMaintenance(state: State, nodeIds: readonly string[], work: NodeWork | null = null): Step {
+  const { run } = state.swarm.maintenance
+  if (run !== null && isUnderWay(run)) return stay(unmaskWork(state, run, work) ?? showOther(state, run, nodeIds, work))
+  const cluster = state.swarm.reading?.cluster
+  const nodes = nodeIds.flatMap(id => cluster?.nodeById.get(id) ?? [])
+  if (state.settings.isReadOnly || cluster === undefined || nodes.length === 0) {
+    return stay(goTo(state, { kind: 'maintenance' }))
+  }
+  const proposed = proposeMaintenance(nodes, {
+    clusterId: cluster.snapshot.clusterId,
+    by: state.settings.operator ?? 'someone',
+    startedAt: state.now,
+    manner: run?.maintenance.manner ?? 'plain',
+    ...(work && { work }),
+  })
+  return stay(
+    push(setMaintenanceRun(state, createMaintenanceRun(proposed, 'proposed', state.now)), { kind: 'maintenance' }),
+  )
+}
+
+function showOther(
+  state: State,
+  { maintenance }: MaintenanceRun,
+  nodeIds: readonly string[],
+  work: NodeWork | null,
+): State {
+  const shown = goTo(state, { kind: 'maintenance' })
+  const isOfThese = nodeIds.every(id => maintenance.nodes.some(({ nodeId }) => nodeId === id))
+  return isOfThese && work === null
+    ? shown
+    : notify(
+        shown,
+        'warning',
+        `Finish or abort the maintenance of ${formatNames(maintainedNodeNames(maintenance))} first`,
+      )
+}
+
+/** The file of a maintenance has no passwords, so the user types a command with one again. */
+function unmaskWork(state: State, run: MaintenanceRun, typed: NodeWork | null): State | null {
+  const { work } = run.maintenance
+  if (typed === null || !work?.isMasked || !haveSameCommands(work, maskWork(typed))) return null
+  const maintenance = { ...run.maintenance, work: { ...typed, isConfirmed: work.isConfirmed } }
+  const shown = goTo(setMaintenanceRun(state, { ...run, maintenance }), { kind: 'maintenance' })
+  return notify(shown, 'info', 'The command is complete: you can continue the maintenance')
+}

@@ -1,0 +1,163 @@
+import { assertNever } from '../../../basics/assert-never.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
+import type { NextAction } from '../../../operations/maintenance/action.ts'
+import { isBeforeDrain } from '../../../operations/maintenance/check-access.ts'
+import {
+  changeMaintainedNode,
+  changeWorkProgress,
+  findCurrentNode,
+  type MaintainedNode,
+  workProgressOf,
+} from '../../../operations/maintenance/maintenance.ts'
+import type { NodeWork } from '../../../operations/maintenance/node-work.ts'
+import { andThen, type Step, stay } from '../../state/effect.ts'
+import type { MaintenanceRun } from '../../state/maintenance.ts'
+import type { WorkEvent } from '../../state/node-work.ts'
+import type { State } from '../../state/state.ts'
+import { addMaintenanceEvents } from './maintenance-journal.ts'
+import {
+  changeWorkSession,
+  createMachineTarget,
+  dropMachineStatus,
+  setMaintenanceRun,
+  takeRequestId,
+} from './maintenance-run.ts'
+import { onUnlockAnswered } from './unlock-manager.ts'
+
+/** Reads each machine once before the first drain, and the current one while the maintenance waits for it. */
+export function readMachinesIfDue(state: State): Step {
+  const { run } = state.swarm.maintenance
+  const { work } = run?.maintenance ?? {}
+  const cluster = state.swarm.reading?.cluster
+  if (run === null || work === undefined || work.isMasked || state.settings.isReadOnly) return stay(state)
+  if (cluster?.snapshot.clusterId !== run.maintenance.clusterId) return stay(state)
+  if (run.phase !== 'proposed' && run.phase !== 'going') return stay(state)
+  const pending = [...run.session.machines.values()].filter(({ requestId }) => requestId !== null)
+  return run.maintenance.nodes
+    .filter(node => cluster.nodeById.has(node.nodeId) && isReadDue(state, run, node))
+    .slice(0, MAX_PENDING_READS - pending.length)
+    .reduce((step, node) => andThen(step, next => readMachine(next, node, work)), stay(state))
+}
+
+/** sshd drops logins above 10 at a time. */
+const MAX_PENDING_READS = 6
+
+/** Each read is a login, and `ufw limit` blocks an address at its sixth one in 30 s. */
+const READ_INTERVAL_MS = 8 * SECOND_MS
+
+function isReadDue({ now }: State, { session, maintenance }: MaintenanceRun, node: MaintainedNode): boolean {
+  const isAway = node.step === 'working' || node.step === 'returning'
+  const isInUse =
+    (session.command?.nodeId === node.nodeId && session.command.requestId !== null) || session.unlock?.requestId != null
+  if (isInUse || !(isAway || isBeforeDrain(node))) return false
+  const known = session.machines.get(node.nodeId)
+  if (known === undefined) return true
+  const { requestId, status, answeredAt } = known
+  if (requestId !== null || Math.abs(now - answeredAt) < READ_INTERVAL_MS) return false
+  if (status?.kind === 'unusable') return isAway && !status.needsManualRetry
+  return status?.kind === 'reached' && (status.isBusy || (isAway && maintenance.held === null))
+}
+
+function readMachine(before: State, node: MaintainedNode, work: NodeWork): Step {
+  const { state, requestId } = takeRequestId(before)
+  const target = createMachineTarget(state, node.nodeId)
+  if (target === null) return stay(before)
+  const machines = new Map(state.swarm.maintenance.run?.session.machines)
+  machines.set(node.nodeId, { status: null, answeredAt: 0, ...machines.get(node.nodeId), requestId })
+  return {
+    state: changeWorkSession(state, { machines }),
+    effects: [{ kind: 'read-machine', requestId, target, work, checksSudo: isBeforeDrain(node) }],
+  }
+}
+
+export function runOnMachine(
+  before: State,
+  run: MaintenanceRun,
+  { nodeId, command }: NextAction & { kind: 'run' },
+): Step {
+  const { state, requestId } = takeRequestId(before)
+  const target = createMachineTarget(state, nodeId)
+  if (target === null || state.settings.isReadOnly) return stay(before)
+  const { name } = target.node
+  const earlier = run.session.output?.nodeId === nodeId ? run.session.output.runs.slice(-MAX_EARLIER_RUNS) : []
+  const output = { nodeId, name, runs: [...earlier, { command: command.text, lines: [] }] }
+  const sent = changeWorkSession(state, { command: { nodeId, requestId }, output, scrolledRows: 0 })
+  const { stage } = command
+  return {
+    state: stage === 'condition' ? sent : addMaintenanceEvents(sent, [{ what: `${stage}-started`, nodes: [name] }]),
+    effects: [{ kind: 'run-on-machine', requestId, target, command }],
+  }
+}
+
+const MAX_EARLIER_RUNS = 3
+
+/** Starts the time of a wait again with each step, command and hold. */
+export function trackWait(state: State): State {
+  const { maintenance, reading } = state.swarm
+  const { run } = maintenance
+  const node = run?.maintenance.work && reading && findCurrentNode(run.maintenance, reading.cluster)
+  if (run?.phase !== 'going' || !node) return state
+  const { command, wait, unlock } = run.session
+  const parts = [node.nodeId, node.step, workProgressOf(node).stage, node.renewing?.serviceId, command?.requestId]
+  const subject = [...parts, run.maintenance.held === null, unlock === null].join()
+  if (subject === wait.subject) return state
+  const tracked = changeWorkSession(state, { wait: { subject, since: state.now } })
+  // The access may have been checked hours before the node's turn.
+  return node.step === 'emptying' ? dropMachineStatus(tracked, [node.nodeId]) : tracked
+}
+
+/** Answers to earlier requests are dropped. */
+export function onWorkEvent(state: State, event: WorkEvent): State {
+  const { run } = state.swarm.maintenance
+  if (run === null) return state
+  const { machines, command, unlock, plan } = run.session
+  switch (event.kind) {
+    case 'machine-read':
+      return machines.get(event.nodeId)?.requestId === event.requestId ? onMachineRead(state, run, event) : state
+    case 'machine-output':
+      return command?.requestId === event.requestId ? onOutput(state, run, event) : state
+    case 'unlock-answered':
+      return unlock?.requestId === event.requestId ? onUnlockAnswered(state, event.error) : state
+    case 'maintenance-planned':
+      return plan?.requestId === event.requestId
+        ? changeWorkSession(state, { plan: { ...plan, requestId: null, answeredAt: state.now, result: event.result } })
+        : state
+    default:
+      return assertNever(event)
+  }
+}
+
+/** The node on which swarmtop runs is left out: its reboot would end the maintenance. */
+function onMachineRead(
+  state: State,
+  run: MaintenanceRun,
+  { nodeId, status }: WorkEvent & { kind: 'machine-read' },
+): State {
+  const machines = new Map(run.session.machines).set(nodeId, { requestId: null, status, answeredAt: state.now })
+  const node = run.maintenance.nodes.find(other => other.nodeId === nodeId)
+  if (status.kind !== 'local' || node?.before !== null) return changeWorkSession(state, { machines })
+  const work = { ...workProgressOf(node), stage: 'local' } as const
+  const maintenance = changeMaintainedNode(run.maintenance, nodeId, { step: 'over', outcome: 'skipped', work })
+  return setMaintenanceRun(state, { ...run, maintenance, session: { ...run.session, machines } })
+}
+
+function onOutput(
+  state: State,
+  run: MaintenanceRun,
+  { lines, attempt }: WorkEvent & { kind: 'machine-output' },
+): State {
+  const { output } = run.session
+  const node = run.maintenance.nodes.find(({ nodeId }) => nodeId === output?.nodeId)
+  const last = output?.runs.at(-1)
+  if (output === null || node === undefined || last === undefined) return state
+  const addedLines = run.session.scrolledRows === 0 ? 0 : lines.length - last.lines.length
+  const session = {
+    ...run.session,
+    output: { ...output, runs: output.runs.with(-1, { ...last, lines }) },
+    scrolledRows: Math.max(0, run.session.scrolledRows + addedLines),
+  }
+  if (attempt === null) return setMaintenanceRun(state, { ...run, session })
+  const maintenance = changeWorkProgress(run.maintenance, node, { attempt })
+  const ended = setMaintenanceRun(state, { ...run, maintenance, session: { ...session, command: null } })
+  return node.step === 'testing' && attempt.kind === 'exited' ? ended : dropMachineStatus(ended, [node.nodeId])
+}

@@ -1,0 +1,156 @@
+import { formatDuration, formatShortDuration } from '../../../basics/durations.ts'
+import { formatNames } from '../../../basics/name-lists.ts'
+import { capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
+import { listOpenAccessChecks, type OpenAccessCheck } from '../../../operations/maintenance/check-access.ts'
+import { type MaintainedNode, type Maintenance, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
+import { formatMaintenanceShortage } from '../../../operations/maintenance/maintenance-plan.ts'
+import {
+  chooseRebootCommand,
+  MASKED_WORK,
+  mayReboot,
+  type WorkProgress,
+} from '../../../operations/maintenance/node-work.ts'
+import { findMachineStatus, isCommandRunning, type MaintenanceRun } from '../../state/maintenance.ts'
+import { isSimulated } from '../../state/simulation.ts'
+import type { State } from '../../state/state.ts'
+import { keyLine, type MaintenanceLine, weightedLine } from './maintenance-line.ts'
+
+/** The commands and their effects, for the decision to start or to continue. */
+export function listWorkPlanLines(run: MaintenanceRun): readonly MaintenanceLine[] {
+  const { work } = run.maintenance
+  if (work === undefined) return []
+  const { condition, command, reboot, limitMs } = work
+  const isRoot = [...run.session.machines.values()].some(({ status }) => status?.kind === 'reached' && status.isRoot)
+  const commands = { if: condition, run: command, reboot: reboot === null ? '' : chooseRebootCommand(reboot, isRoot) }
+  const isRebootHidden = reboot === null && mayReboot(command)
+  return [
+    ...Object.entries(commands).flatMap(([label, text]) => splitCommand('plain', label.padEnd(8), text)),
+    weightedLine(
+      'warning',
+      isRebootHidden ? 'The command seems to reboot: use --reboot, which waits for the node' : '',
+    ),
+    ...listShortageLines(run),
+    weightedLine(
+      'quiet',
+      condition !== '' && run.session.plan !== null ? 'The plan presumes that --if skips no node' : '',
+    ),
+    weightedLine('quiet', `Each command may take ${formatDuration(limitMs)}`),
+  ].filter(({ text }) => text !== '')
+}
+
+/** A command from the configuration can have several lines. */
+const splitCommand = (weight: MaintenanceLine['weight'], label: string, command: string): readonly MaintenanceLine[] =>
+  command.split('\n').map((text, index) => ({ weight, text, sign: index === 0 ? label : ' '.repeat(label.length) }))
+
+function listShortageLines({ session: { plan } }: MaintenanceRun): readonly MaintenanceLine[] {
+  if (plan === null) return []
+  const { result } = plan
+  if (result === null) return [weightedLine('quiet', AWAITED_PLAN)]
+  if (typeof result === 'string') return [weightedLine('warning', `The effects are unknown: ${result}`)]
+  const { shortages, failing, untriedCount } = result
+  const lines = [
+    ...(untriedCount === 0
+      ? []
+      : [
+          weightedLine(
+            'warning',
+            `The copy did not get to ${formatCount(untriedCount, 'node')}: their effects are unknown`,
+          ),
+        ]),
+    ...shortages.map(one =>
+      weightedLine(one.lowestRunning === 0 ? 'danger' : 'warning', formatMaintenanceShortage(one)),
+    ),
+    ...(failing.length === 0
+      ? []
+      : [weightedLine('warning', `Not predicted, because tasks keep failing: ${formatNames(failing)}`)]),
+  ]
+  return lines.length > 0 ? lines : [weightedLine('good', 'No service will be short or down')]
+}
+
+/** `2 services down, 5 services short`, for a plan that does not fit on the screen. */
+export function summariseWorkPlan({ session: { plan } }: MaintenanceRun): string {
+  const shortages = typeof plan?.result === 'string' ? [] : (plan?.result?.shortages ?? [])
+  const groups = Map.groupBy(shortages, ({ lowestRunning }) => (lowestRunning === 0 ? 'down' : 'short'))
+  return Array.from(groups, ([word, { length }]) => `${formatCount(length, 'service')} ${word}`).join(', ')
+}
+
+const AWAITED_PLAN = 'Trying the maintenance on a copy of the swarm…'
+
+export function listOutputOfWork({ session: { output } }: MaintenanceRun): readonly MaintenanceLine[] {
+  return (output?.runs ?? []).flatMap(({ command, lines }) => [
+    ...splitCommand('key', '$ ', command),
+    // Wrapping would drop the indent.
+    ...lines.map(text => ({ ...weightedLine('plain', text), sign: /^ {0,20}/.exec(text)?.[0] ?? '' })),
+  ])
+}
+
+/** Facts that the user must see before the start, even if the plan does not fit on the screen. */
+export function listWorkNotes(state: State, { maintenance }: MaintenanceRun): readonly MaintenanceLine[] {
+  const { work } = maintenance
+  if (work === undefined) return []
+  return [
+    ...listLeftOutLines(maintenance),
+    weightedLine('warning', work.isMasked ? capitaliseFirstLetter(MASKED_WORK) : ''),
+    weightedLine('quiet', isSimulated(state) ? 'This swarm is simulated: commands are only shown, and never run' : ''),
+  ]
+}
+
+export const listLeftOutLines = (maintenance: Maintenance): readonly MaintenanceLine[] => {
+  const names = formatNames(listNodesAtStage(maintenance, 'local'))
+  return names === '' ? [] : [weightedLine('warning', `Left out, because swarmtop runs there: ${names}`)]
+}
+
+export const listNodesAtStage = ({ nodes }: Maintenance, stage: WorkProgress['stage']): readonly string[] =>
+  nodes.flatMap(node => (workProgressOf(node).stage === stage ? node.name : []))
+
+/** The first node that fails the access check. */
+export const findFailedAccess = (run: MaintenanceRun): OpenAccessCheck | undefined =>
+  listOpenAccessChecks(run.maintenance, nodeId => findMachineStatus(run, nodeId))
+    .filter(({ check }) => check.verdict !== 'waits')
+    .toSorted((one, other) => Number(one.check.verdict === 'bad') - Number(other.check.verdict === 'bad'))[0]
+
+/** The lines for the steps that only a maintenance with commands has. `null` for the others. */
+export function listWorkingLines(
+  state: State,
+  run: MaintenanceRun,
+  node: MaintainedNode,
+): readonly MaintenanceLine[] | null {
+  const { unlock, wait } = run.session
+  if (unlock?.requestId != null) return [weightedLine('plain', `Unlocking ${node.name}`)]
+  if (unlock !== null)
+    return [weightedLine('warning', run.waitReason), keyLine(state, ['go-on', 'enter the key'], ['give-up', 'abort'])]
+  if (isAskingToContinue(run)) {
+    const { length } = run.maintenance.nodes.filter(({ step }) => step === 'waiting')
+    return [
+      weightedLine(
+        'good',
+        `${node.name} is finished. Go on with ${formatCount(length, 'more node')}? This is asked only once.`,
+      ),
+      keyLine(state, ['go-on', 'go on'], ['give-up', 'abort']),
+    ]
+  }
+  if (node.step !== 'working' && node.step !== 'testing') return null
+  return [
+    weightedLine(
+      'plain',
+      `${run.waitReason || `Working on ${node.name}`} (${formatShortDuration(state.now - wait.since)})`,
+    ),
+    keyLine(state, ['hold', 'hold after this'], ['give-up', 'abort']),
+  ]
+}
+
+export const isAskingToContinue = ({ maintenance: { nodes, work } }: MaintenanceRun): boolean =>
+  work?.isConfirmed === false &&
+  nodes.some(({ step, outcome }) => step === 'confirming' && outcome === 'done') &&
+  nodes.some(({ step }) => step === 'waiting')
+
+/** Says whether a command runs on the node, where the user can't see that from the result. */
+export function formatCommandActivity(run: MaintenanceRun, node: MaintainedNode): string {
+  const { kind = 'exited' } = workProgressOf(node).attempt ?? {}
+  if (isCommandRunning(run, node.nodeId)) return `The command runs on ${node.name} until its end or its time limit`
+  if (kind === 'exited') return ''
+  if (kind === 'timed-out') return `The command was stopped. Check ${node.name} for processes that it has left.`
+  return findMachineStatus(run, node.nodeId)?.kind === 'reached'
+    ? `The command does not run on ${node.name} now`
+    : `The command may still run on ${node.name}`
+}

@@ -1,0 +1,150 @@
+import { createHash, randomUUID } from 'node:crypto'
+import type { Duplex } from 'node:stream'
+import { EXIT_NOT_EXECUTABLE, EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
+import type { SshEndpoint } from '../endpoint.ts'
+import type { LoginGuard } from '../login-guard.ts'
+import { OutputTail, RELAY } from '../program-output.ts'
+import type { SharedLogin } from '../shared-login.ts'
+import { createSshArguments, listDockerOptions } from '../ssh-arguments.ts'
+import { SshError, startSsh } from '../ssh-connection.ts'
+import { NO_FORWARDING } from './node-session.ts'
+
+/** The way to the shell of a node. It works while the node's engine does not. */
+export type RemoteMachine = {
+  readonly nodeId: string
+  readonly endpoint: SshEndpoint
+  readonly guard: LoginGuard
+  readonly sharedLogin: SharedLogin | null
+}
+
+/** `output`: both streams, cut at the start. */
+export type RemoteEnd = { readonly output: string } & (
+  | { readonly kind: 'exited'; readonly exitCode: number }
+  | { readonly kind: 'lost' | 'unreached'; readonly error: Error }
+)
+
+/** `onOutput` gets a function, so that output which is never shown is never decoded. */
+type RemoteOptions = { readonly signal: AbortSignal; readonly onOutput?: (read: () => string) => void }
+
+/**
+ * Runs a command of the user. Neither `signal` nor a lost connection ends it, because half an upgrade can break the
+ * machine. So the node itself applies the time limit.
+ */
+export function runRemoteCommand(
+  machine: RemoteMachine,
+  { text, limitMs }: { readonly text: string; readonly limitMs: number },
+  options: RemoteOptions,
+): Promise<RemoteEnd> {
+  return runScript(machine, COMMAND_SCRIPT, [text, String(Math.ceil(limitMs / SECOND_MS)), machine.nodeId], options)
+}
+
+/** By the variable in the arguments of `timeout`, `STATUS_SCRIPT` finds a command that still runs. */
+const COMMAND_SCRIPT = `sh -n -c "$1" || exit ${EXIT_NOT_EXECUTABLE}; timeout -k 10 "$2" env "SWARMTOP_NODE_ID=$3" sh -c "$1"`
+
+/** The key goes through the standard input, because other users can read the arguments of a process. */
+export const unlockRemoteEngine = (machine: RemoteMachine, key: string, signal: AbortSignal): Promise<RemoteEnd> =>
+  runScript(machine, 'docker "$@" swarm unlock', listDockerOptions(machine.endpoint), { signal }, `${key}\n`)
+
+/** `bootIdCommand`: `''` if no boot ID is needed. A failed sudo is logged as an incident, so it is tried on demand. */
+export type StatusRequest = { readonly bootIdCommand: string; readonly testsSudo: 'always' | 'unless-root' | 'never' }
+
+export type RemoteStatus = {
+  readonly isRoot: boolean
+  readonly hasTimeout: boolean
+  readonly isBusy: boolean
+  readonly sudo: 'works' | 'fails' | 'untested'
+  readonly bootId: string | null
+  /** A locked engine has no node ID. Both are `''` if the engine does not answer. */
+  readonly nodeId: string
+  readonly swarmState: string
+  readonly dockerError: string
+}
+
+/** Changes nothing on the node. */
+export async function readRemoteStatus(
+  machine: RemoteMachine,
+  { bootIdCommand, testsSudo }: StatusRequest,
+  signal: AbortSignal,
+): Promise<RemoteStatus | Error> {
+  const words = [machine.nodeId, testsSudo, bootIdCommand, ...listDockerOptions(machine.endpoint)]
+  const end = await runScript(machine, STATUS_SCRIPT, words, { signal })
+  if (end.kind !== 'exited') return end.error
+  const facts = new Map(Array.from(end.output.matchAll(/^#(\w+) ?(.*)$/gm), ([, name, value = '']) => [name, value]))
+  const [nodeId = '', swarmState = ''] = facts.get('engine')?.split(':') ?? []
+  const bootId = facts.get('boot') ?? ''
+  return {
+    isRoot: facts.get('user') === '0',
+    hasTimeout: facts.has('timeout'),
+    isBusy: facts.has('busy'),
+    sudo: facts.has('sudo') ? (facts.get('sudo') === '0' ? 'works' : 'fails') : 'untested',
+    bootId: bootId === '' ? null : hashBootId(bootId),
+    nodeId,
+    swarmState,
+    dockerError: facts.get('error') ?? '',
+  }
+}
+
+/** A manager without a quorum answers 20 s after its start. Unquoted, the lines of an output become one. */
+const STATUS_SCRIPT = [
+  'exec 2>/dev/null',
+  'user=$(id -u); echo "#user $user"',
+  'timeout -k 1 9 true && echo "#timeout"',
+  'grep -qsw "SWARMTOP_NODE_ID[=]$1" /proc/[0-9]*/cmdline && echo "#busy"',
+  'case $2$user in never*|unless-root0) ;; *) sudo -n true; echo "#sudo $?";; esac',
+  'set -f; boot=$(timeout 10 sh -c "$3") && echo "#boot" $boot',
+  'shift 3; error=$(timeout 25 docker "$@" version 2>&1 >/dev/null) || { echo "#error" $error; exit; }',
+  'echo "#engine" $(timeout 25 docker "$@" info --format "{{.Swarm.NodeID}}:{{.Swarm.LocalNodeState}}")',
+].join('; ')
+
+/** The output of a configured command is not stored. */
+export const hashBootId = (text: string): string => createHash('sha256').update(text.trim()).digest('hex').slice(0, 12)
+
+/**
+ * Two marks enclose the output. They tell a script's exit code 255 from that of ssh, and end the call even if a daemon
+ * that the script has started keeps the output open.
+ */
+async function runScript(
+  machine: RemoteMachine,
+  script: string,
+  words: readonly string[],
+  { signal, onOutput }: RemoteOptions,
+  input = '',
+): Promise<RemoteEnd> {
+  if (signal.aborted) return { kind: 'unreached', error: TIMED_OUT, output: '' }
+  const mark = `#${randomUUID()}`
+  const [startMark, endMark] = [`${mark}\n`, new RegExp(`${mark} (\\d+)\n`)]
+  const marked = `{ echo "${mark}"; (${script}); echo "${mark} $?"; } 2>&1 | { ${RELAY}; } 2>/dev/null`
+  const ssh = connect(machine, ['sh', '-c', marked, 'sh', ...words])
+  const { promise, resolve } = Promise.withResolvers<RemoteEnd>()
+  const tail = new OutputTail()
+  const read = (): string => (hasStarted ? (tail.toString().split(startMark).at(-1)?.split(mark)[0] ?? '') : '')
+  const fail = (error: Error): void => resolve({ kind: hasStarted ? 'lost' : 'unreached', error, output: read() })
+  const onAbort = (): void => fail(TIMED_OUT)
+  let hasStarted = false
+  let recent = ''
+  ssh.on('data', (chunk: Buffer) => {
+    tail.append(chunk)
+    recent = recent.slice(-2 * mark.length) + chunk.toString('latin1')
+    hasStarted ||= recent.includes(startMark)
+    const [, exitCode] = endMark.exec(recent) ?? []
+    if (exitCode === undefined) onOutput?.(read)
+    else resolve({ kind: 'exited', exitCode: Number(exitCode), output: read() })
+  })
+  ssh.on('error', fail).on('close', () => fail(new SshError('it ended before the command', EXIT_SSH_FAILED)))
+  signal.addEventListener('abort', onAbort)
+  ssh.end(input)
+  try {
+    return await promise
+  } finally {
+    signal.removeEventListener('abort', onAbort)
+    ssh.removeAllListeners('data').destroy()
+  }
+}
+
+const TIMED_OUT = new SshError('timed out', EXIT_SSH_FAILED)
+
+function connect({ endpoint, guard, sharedLogin }: RemoteMachine, words: readonly string[]): Duplex {
+  const command = { options: ['-T', ...NO_FORWARDING], words }
+  return guard.connect(() => sharedLogin?.connect(endpoint, command) ?? startSsh(createSshArguments(endpoint, command)))
+}

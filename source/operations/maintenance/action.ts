@@ -1,0 +1,70 @@
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Operation } from '../operation.ts'
+import type { FindMachineStatus } from './check-access.ts'
+import type { CheckInput } from './check-node.ts'
+import {
+  changeMaintainedNode,
+  type Hold,
+  type HoldCause,
+  type MaintainedNode,
+  type Maintenance,
+} from './maintenance.ts'
+import type { CommandStage } from './node-work.ts'
+
+/** `readAt`: the time of the last reading, in milliseconds since 1970 on this computer's clock. */
+export type MaintenanceInput = CheckInput & {
+  readonly cluster: Cluster
+  readonly readAt: number
+  /** Names of the services that a rebalance would suggest. */
+  readonly unevenServices: readonly string[]
+  readonly session: WorkInput
+}
+
+/** The facts for commands that only this session has. */
+export type WorkInput = {
+  /** A status is dropped when a command may have changed it. */
+  readonly findStatus: FindMachineStatus
+  /** `permitted`: this session has stored the start of the current command, and has not sent it yet. */
+  readonly command: 'none' | 'permitted' | 'running'
+  /** The time since the last step, command or hold. */
+  readonly waitedMs: number
+  /** Whether the swarm answers, and was read within that time. */
+  readonly isReadingFresh: boolean
+}
+
+/**
+ * - `changed`: the maintenance has a new state. It must be stored in the file before anything else is done. After
+ *   that, this session may send a command to `permittedNodeId`.
+ * - `do`: the operation to start.
+ * - `run`: the command to run on a node.
+ * - `waits`: nothing to do. `text` says what the maintenance waits for. It is empty if it waits for the user.
+ */
+export type NextAction =
+  | { readonly kind: 'changed'; readonly maintenance: Maintenance; readonly permittedNodeId?: string }
+  | { readonly kind: 'do'; readonly operation: Operation }
+  | { readonly kind: 'run'; readonly nodeId: string; readonly command: NodeCommand }
+  | { readonly kind: 'waits'; readonly text: string; readonly needsUnlockKey?: true }
+
+export type NodeCommand = { readonly stage: CommandStage; readonly text: string; readonly limitMs: number }
+
+export function changeStep(
+  maintenance: Maintenance,
+  { nodeId }: MaintainedNode,
+  change: Partial<MaintainedNode>,
+): NextAction {
+  return { kind: 'changed', maintenance: changeMaintainedNode(maintenance, nodeId, change) }
+}
+
+/** Recordings keep the reason, so it must not quote a command or its output. */
+export function putOnHold(
+  maintenance: Maintenance,
+  by: Hold['by'],
+  reason: string,
+  accepts: Hold['accepts'] = [],
+  cause?: HoldCause,
+): NextAction {
+  const held = { by, reason, accepts, ...(cause !== undefined && { cause }) }
+  return { kind: 'changed', maintenance: { ...maintenance, held } }
+}
+
+export const keepWaiting = (text: string): NextAction => ({ kind: 'waits', text })

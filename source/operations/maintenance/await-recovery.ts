@@ -1,0 +1,67 @@
+import { formatDuration } from '../../basics/durations.ts'
+import { formatNames } from '../../basics/name-lists.ts'
+import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
+import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
+import { hasFailed } from '../../swarm/life/outcome.ts'
+import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
+import { findCurrentNode, type Maintenance, workProgressOf } from './maintenance.ts'
+import type { WorkProgress } from './node-work.ts'
+import { AWAITED_READING, type WorkTurn } from './work-steps.ts'
+
+/** Waits until each service has as many tasks as before the drain, and keeps them. */
+export function awaitRecovery({ maintenance, node, input }: WorkTurn): NextAction {
+  const { cluster, readAt, session } = input
+  const { steadySince } = node
+  const obstacle = session.isReadingFresh ? explainUnrecovered(cluster, workProgressOf(node)) : AWAITED_READING
+  if (obstacle !== null)
+    return steadySince === null ? keepWaiting(obstacle) : changeStep(maintenance, node, { steadySince: null })
+  if (steadySince === null || steadySince > readAt) return changeStep(maintenance, node, { steadySince: readAt })
+  return readAt - steadySince < RECOVERED_MS
+    ? keepWaiting('Checking that the services keep running')
+    : changeStep(maintenance, node, { step: 'confirming', steadySince: null })
+}
+
+/** As long as the docker CLI watches a service that has converged. */
+const RECOVERED_MS = 5 * SECOND_MS
+
+/** After an election, nodes are `unknown` until they register again, and get no tasks. */
+function explainUnrecovered({ services, nodes }: Cluster, { missingBefore }: WorkProgress): string | null {
+  const allowed = new Map(missingBefore.map(({ serviceId, count }) => [serviceId, count]))
+  const names = [
+    ...services
+      .filter(entry => countMissing(entry) > (allowed.get(entry.service.id) ?? 0))
+      .map(({ service, running, desired }) => `${service.name} ${running}/${desired}`),
+    ...nodes.flatMap(({ node, name }) => (node.state === 'unknown' ? name : [])),
+  ]
+  return names.length === 0 ? null : `Waiting for the recovery of ${formatNames(names)}`
+}
+
+const countMissing = ({ kind, desired, running }: ClusterService): number => (kind === 'server' ? desired - running : 0)
+
+/** A slot in a crash loop counts as missing, even if its task runs at this moment. */
+export function listMissingTasks({ services, snapshot }: Cluster): WorkProgress['missingBefore'] {
+  const isLooping = ({ isRunning, tasks }: Slot): boolean =>
+    isRunning && tasks.filter(task => hasFailed(task) && snapshot.takenAt - task.stateAt < CRASH_LOOP_MS).length > 1
+  return services.flatMap(entry => {
+    const count = countMissing(entry) + entry.slots.filter(isLooping).length
+    return count > 0 ? { serviceId: entry.service.id, count } : []
+  })
+}
+
+const CRASH_LOOP_MS = 2 * MINUTE_MS
+
+/** The user may not be watching, so a long wait becomes a hold. Commands and reboots have their own limits. */
+export function limitWait(
+  maintenance: Maintenance,
+  { cluster, session }: MaintenanceInput,
+  next: NextAction,
+): NextAction {
+  if (maintenance.work === undefined || maintenance.held !== null || session.waitedMs < MAX_WAIT_MS) return next
+  if (next.kind !== 'waits' || next.text === '' || next.needsUnlockKey) return next
+  const { step, steadySince } = findCurrentNode(maintenance, cluster) ?? {}
+  if (step === 'testing' || step === 'working' || steadySince !== null) return next
+  const reason = `this step has taken ${formatDuration(MAX_WAIT_MS)}. ${next.text}`
+  return putOnHold(maintenance, 'check', reason, step === 'recovering' ? ['services'] : [])
+}
+
+const MAX_WAIT_MS = 10 * MINUTE_MS

@@ -1,0 +1,111 @@
+import { parseDuration } from '../../basics/durations.ts'
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
+import { maskCommandPasswords } from '../../swarm/masking/find-passwords.ts'
+import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+
+/** The commands that a maintenance runs on each node in place of the user. It is stored with the maintenance. */
+export type NodeWork = {
+  /** A node on which this command fails is skipped; `''` if no node is. */
+  readonly condition: string
+  /** `''` if the nodes are only rebooted. */
+  readonly command: string
+  /** For each run of a command. */
+  readonly limitMs: number
+  readonly reboot: RebootSettings | null
+  /** Whether the user has agreed to continue after the first node. */
+  readonly isConfirmed: boolean
+  /** Passwords were removed for the file, so these commands must not run. */
+  readonly isMasked: boolean
+}
+
+/** `command`: `''` for the default, which depends on the user. `limitMs`: for the new boot ID. */
+export type RebootSettings = { readonly command: string; readonly bootIdCommand: string; readonly limitMs: number }
+
+/** `maintenance:` in the configuration. `commands`: by name. */
+export type WorkSettings = {
+  readonly commands: Readonly<Record<string, string>>
+  readonly limitMs: number
+  readonly reboot: RebootSettings
+}
+
+export const BOOT_ID_FILE = '/proc/sys/kernel/random/boot_id'
+
+export const DEFAULT_WORK_SETTINGS: WorkSettings = {
+  commands: {},
+  limitMs: 30 * MINUTE_MS,
+  reboot: { command: '', bootIdCommand: `cat ${BOOT_ID_FILE}`, limitMs: 15 * MINUTE_MS },
+}
+
+/** It is apart from the node's step, so that a second drain repeats no command. */
+export type WorkProgress = {
+  /** The command that is next or under way. The node is skipped as `not-needed` by the condition, or as `local`. */
+  readonly stage: (typeof WORK_STAGES)[number]
+  /** The run of that command. Only the user sets it back to `null`. */
+  readonly attempt: CommandAttempt | null
+  /** A hash of the boot ID before the reboot. */
+  readonly bootId: string | null
+  /** The tasks that were missing or failing before the drain. The maintenance does not wait for them. */
+  readonly missingBefore: readonly { readonly serviceId: string; readonly count: number }[]
+}
+
+export const WORK_STAGES = ['condition', 'command', 'reboot', 'done', 'not-needed', 'local'] as const
+
+export type CommandStage = Extract<WorkProgress['stage'], 'condition' | 'command' | 'reboot'>
+
+export const NO_WORK_PROGRESS: WorkProgress = { stage: 'condition', attempt: null, bootId: null, missingBefore: [] }
+
+/**
+ * - `started`: stored before the command is sent. It stays if swarmtop ends before the command.
+ * - `lost`: the connection ended before the command.
+ * - `unreached`: ssh failed before the node reported the start.
+ */
+export type CommandAttempt = { readonly kind: (typeof ATTEMPT_KINDS)[number]; readonly exitCode?: number }
+
+export const ATTEMPT_KINDS = ['started', 'exited', 'timed-out', 'lost', 'unreached'] as const
+
+/** The time limit of a command is in whole seconds, and a day at most. */
+export function parseWorkLimitMs(text: string): number | null {
+  const ms = parseDuration(text)
+  return ms !== null && ms >= SECOND_MS && ms <= DAY_MS ? Math.round(ms / SECOND_MS) * SECOND_MS : null
+}
+
+export const WORK_LIMIT_HINT = 'a time from 1s to 24h, like 45m'
+
+/** A machine on which root logs in may have no sudo. */
+export const chooseRebootCommand = ({ command }: RebootSettings, isRoot: boolean): string =>
+  command || (isRoot ? 'reboot' : 'sudo -n reboot')
+
+export function needsSudo({ condition, command, reboot }: NodeWork, isRoot: boolean): boolean {
+  const ofReboot = reboot === null ? [] : [chooseRebootCommand(reboot, isRoot), reboot.bootIdCommand]
+  return [condition, command, ...ofReboot].some(text => /(?<![\w.-])sudo\s/.test(text))
+}
+
+export const mayReboot = (command: string): boolean =>
+  /(?:^|[;&|(\n]|\b(?:sudo(?: -\w+)*|systemctl|then) )\s*(?:\S*bin\/)?(?:reboot|shutdown)(?![\w./-])/.test(command)
+
+/** Applies a change to each command. */
+export function mapWorkCommands(work: NodeWork, change: (command: string) => string): NodeWork {
+  const { condition, command, reboot } = work
+  return {
+    ...work,
+    condition: change(condition),
+    command: change(command),
+    reboot: reboot && { ...reboot, command: change(reboot.command), bootIdCommand: change(reboot.bootIdCommand) },
+  }
+}
+
+/** The work as its file has it. */
+export function maskWork(work: NodeWork): NodeWork {
+  const masked = mapWorkCommands(work, maskWorkCommand)
+  return haveSameCommands(masked, work) ? work : { ...masked, isMasked: true }
+}
+
+export const maskWorkCommand = (command: string): string => maskTextStrictly(maskCommandPasswords(command))
+
+export const haveSameCommands = (one: NodeWork, other: NodeWork): boolean =>
+  one.condition === other.condition &&
+  one.command === other.command &&
+  one.reboot?.command === other.reboot?.command &&
+  one.reboot?.bootIdCommand === other.reboot?.bootIdCommand
+
+export const MASKED_WORK = 'a command may have a password, so it was not stored: type the same :maintenance line again'

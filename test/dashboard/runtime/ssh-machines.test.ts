@@ -1,0 +1,167 @@
+import assert from 'node:assert/strict'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
+import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
+import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
+import { createNodePerformer } from '../../../source/dashboard/runtime/perform-nodes.ts'
+import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
+import { BOOT_ID_FILE } from '../../../source/operations/maintenance/node-work.ts'
+import { atEnd } from '../../helpers/process/at-end.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
+import { putSshOnPath, SSH_ENDPOINT } from '../../helpers/servers/fake-ssh.ts'
+import { enginesAt } from '../../helpers/start-dashboard.ts'
+
+const ID = `node${process.pid}`
+const options = { skip: process.platform !== 'linux' }
+
+/** An ssh that runs its command in a folder of this machine, with its own `docker` and `sudo`. */
+function openMachine(t, { hosts = [SSH_ENDPOINT], rules = [], node = {} } = {}) {
+  const folder = temporaryFolder(t)
+  const write = (name, script) => writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+  write('docker', `echo ${ID}:active`)
+  write('sudo', 'exit 1')
+  write('login', 'echo Welcome')
+  const ssh = putSshOnPath(t, `cd ${folder}; . ./login; for last; do :; done; PATH=${folder}:$PATH exec sh -c "$last"`)
+  const engines = openEngines(enginesAt(hosts))
+  const performer = createNodePerformer(engines, NO_TERMINAL, { rules, environment: {} }, SYSTEM_CLOCK)
+  atEnd(t, engines.close)
+  atEnd(t, performer.close)
+  const address = { id: ID, name: 'w1', hostname: 'w1.test', address: '192.0.2.77', isSelf: false, ...node }
+  const events = []
+  const perform = async (effect, host = 0) => {
+    const target = { host, node: address, isSimulated: false, controlSocket: null }
+    await performer.perform({ ...effect, requestId: 1, target }, event => events.push(event))
+    return events.at(-1)
+  }
+  return {
+    folder,
+    write,
+    ssh,
+    events,
+    perform,
+    read: async (work = {}, host = 0) =>
+      (
+        await perform(
+          { kind: 'read-machine', checksSudo: true, work: { condition: '', command: 'a', reboot: null, ...work } },
+          host,
+        )
+      ).status,
+    run: (text, limitMs = MINUTE_MS) =>
+      perform({ kind: 'run-on-machine', command: { stage: 'command', text, limitMs } }),
+  }
+}
+
+const withBootId = bootIdCommand => ({ reboot: { command: 'true', bootIdCommand } })
+
+test('a command reaches the shell as typed, and reports both streams and its exit code', options, async t => {
+  const { read, run } = openMachine(t)
+  await read()
+  const { lines, attempt } = await run(`cat; echo "it's" $SWARMTOP_NODE_ID\nprintf 'a\\r\\nb' >&2; exit 255`)
+  assert.deepEqual([lines, attempt], [[`it's ${ID}`, 'a', 'b'], { kind: 'exited', exitCode: 255 }])
+  assert.equal((await run('echo "')).attempt.exitCode, 126)
+  const long = (await run('seq 200000')).lines
+  assert.deepEqual([long.length, long.at(-1)], [1000, '200000'])
+})
+
+test('the node stops a command at its time limit', options, async t => {
+  const { read, run } = openMachine(t)
+  await read()
+  assert.deepEqual((await run('sleep 600', SECOND_MS)).attempt, { kind: 'timed-out' })
+  assert.equal((await read()).isBusy, false)
+})
+
+test('a daemon that keeps the output open does not keep the command running', options, async t => {
+  const { read, run, folder } = openMachine(t)
+  await read()
+  assert.equal((await run(`while [ -d ${folder} ]; do sleep 0.1; done &`)).attempt.exitCode, 0)
+  assert.equal((await read()).isBusy, false)
+})
+
+test('a command survives the loss of its connection, and is found while it runs', options, async t => {
+  const { read, run, write, folder, events, ssh } = openMachine(t)
+  await read()
+  const running = run('echo begun; until [ -e release ]; do sleep 0.05; done; seq 100000 && touch ended')
+  await waitFor('output', () => events.at(-1).lines?.[0] === 'begun')
+  ssh.started.at(-1).kill('SIGKILL')
+  assert.deepEqual((await running).attempt, { kind: 'lost' })
+  assert.equal((await read()).isBusy, true)
+  write('release', '')
+  await waitFor('the end', async () => !(await read()).isBusy)
+  assert.ok(existsSync(join(folder, 'ended')))
+})
+
+test('nothing runs until the engine has confirmed the node, which may then lose its engine', options, async t => {
+  const { read, run, write } = openMachine(t)
+  const stopped = 'echo Cannot connect to the Docker daemon >&2; exit 1'
+  for (const [docker, text] of [
+    ['echo other:active', /is not the engine of w1/],
+    [stopped, /Docker does not run on w1/],
+  ]) {
+    write('docker', docker)
+    assert.match((await read()).advice.text, text)
+    assert.equal((await run('true')).attempt.kind, 'unreached')
+  }
+  write('docker', `echo ${ID}:active`)
+  assert.equal((await read()).engine, 'active')
+  write('docker', stopped)
+  assert.equal((await read()).engine, 'absent')
+})
+
+test('sudo and the boot ID are tried if the work needs them', options, async t => {
+  const { read, write } = openMachine(t)
+  assert.equal((await read()).sudo, 'untested')
+  assert.equal((await read({ command: 'sudo a' })).sudo, 'fails')
+  write('sudo', '[ "$*" = "-n true" ]')
+  assert.equal((await read({ command: 'sudo a' })).sudo, 'works')
+  assert.notEqual((await read(withBootId('echo 1'))).bootId, (await read(withBootId('echo 2'))).bootId)
+  assert.match((await read(withBootId('echo 1; false'))).advice.text, /Can't read the boot ID of w1/)
+})
+
+test('a refused login is not repeated', options, async t => {
+  const { read, write, ssh } = openMachine(t)
+  write('login', 'echo "Permission denied (publickey)." >&2; exit 255')
+  assert.deepEqual([(await read()).needsManualRetry, (await read()).needsManualRetry], [true, true])
+  assert.equal(ssh.started.length, 1)
+})
+
+test('the route changes to another manager only if its jump host fails', options, async t => {
+  const { read, write, ssh } = openMachine(t, { hosts: [SSH_ENDPOINT, { ...SSH_ENDPOINT, host: 'm2' }] })
+  const findJumpHost = () => /-- (m\d)/.exec(ssh.started.at(-1).spawnargs.join(' '))[1]
+  await read()
+  await read({}, 1)
+  assert.equal(findJumpHost(), 'm1')
+  const error = 'ssh: connect to host m1 port 22: No route to host\nConnection closed by UNKNOWN'
+  write('login', `case "$*" in *"-- m1"*) echo "${error}" >&2; exit 255;; esac`)
+  assert.equal((await read({}, 1)).kind, 'reached')
+  assert.equal(findJumpHost(), 'm2')
+})
+
+test('the unlock key is input, and no argument', options, async t => {
+  const { read, write, perform, folder, ssh } = openMachine(t)
+  write('docker', '[ "$*" = "swarm unlock" ] && cat > received; echo :locked')
+  assert.equal((await read()).engine, 'locked')
+  assert.equal((await perform({ kind: 'unlock-machine', key: 'SWMKEY-1-abc' })).error, null)
+  assert.equal(readFileSync(join(folder, 'received'), 'utf8'), 'SWMKEY-1-abc\n')
+  assert.doesNotMatch(ssh.started.at(-1).spawnargs.join(), /SWMKEY/)
+})
+
+const self = { isSelf: true }
+const rulesOf = url => [{ pattern: '*', url }]
+
+for (const [name, machine, work, expected] of [
+  ['our hostname', { node: { hostname: hostname() } }, {}, /^local$/],
+  ['our kernel', {}, withBootId(`cat ${BOOT_ID_FILE}`), /^local$/],
+  ['our socket', { node: self, hosts: ['/var/run/docker.sock'] }, {}, /^local$/],
+  ['a tunnel and a rule', { node: self, hosts: ['/tunnel.sock'], rules: rulesOf('ssh://{address}') }, {}, /^reached$/],
+  ['a rule without ssh', { rules: rulesOf('unix:///w1.sock') }, {}, /Commands need ssh/],
+  ['the connection, but no access', { node: self, rules: rulesOf('off') }, {}, /Access to w1 is off/],
+]) {
+  test(`a node with ${name}`, options, async t => {
+    const status = await openMachine(t, machine).read(work)
+    assert.match(status.advice?.text ?? status.kind, expected)
+  })
+}
