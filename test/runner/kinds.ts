@@ -50,6 +50,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/input/keys-fit-selection',
     'dashboard/runtime/kept-passwords',
     'dashboard/runtime/planner',
+    'dashboard/runtime/ssh-machines',
     'dashboard/screens/details/details',
     'dashboard/screens/overview/overview-meters',
     'dashboard/screens/overview/overview-room',

@@ -35,6 +35,8 @@ import type { Machines } from './perform-work.ts'
 
 type MachineRoute = RemoteMachine & { readonly commandLine: NodeCommandLine }
 
+type MachineQuery = StatusRequest & { readonly isAccessCheck: boolean }
+
 /** Runs commands over ssh, and only where the engine has confirmed that it is the node. */
 export function createSshMachines(links: NodeLinks, engines: Engines, clock: Clock, closed: AbortSignal): Machines {
   /** A route outlasts a change of the connected manager: the others may be unable to lead to that manager. */
@@ -50,7 +52,7 @@ export function createSshMachines(links: NodeLinks, engines: Engines, clock: Clo
     return { ok: true, value: { ...route.value, guard, nodeId: target.node.id } }
   }
 
-  async function readStatus(target: NodeTarget, request: StatusRequest): Promise<NodeResult<RemoteStatus>> {
+  async function readStatus(target: NodeTarget, request: MachineQuery): Promise<NodeResult<RemoteStatus>> {
     const { node } = target
     const known = confirmedRoutes.get(node.id)
     const first = known === undefined ? null : await readAt(known, node, request)
@@ -61,33 +63,42 @@ export function createSshMachines(links: NodeLinks, engines: Engines, clock: Clo
     return first !== null && isSame ? first : readAt(route.value, node, request)
   }
 
-  const readAt = (route: MachineRoute, node: NodeAddress, request: StatusRequest): Promise<NodeResult<RemoteStatus>> =>
+  const readAt = (route: MachineRoute, node: NodeAddress, request: MachineQuery): Promise<NodeResult<RemoteStatus>> =>
     links.loginsOf(route.endpoint).attempt(node, async () => {
       const status = await within(LIMITS.callsMs.machineStatus, signal => readRemoteStatus(route, request, signal))
       if (status instanceof Error) return { ok: false, problem: await diagnose(status, route) }
-      const problem = await checkIdentity(route, status)
+      const problem = await checkIdentity(route, status, request)
       if (problem !== null) return { ok: false, problem }
       confirmedRoutes.set(node.id, route)
       return { ok: true, value: status }
     })
 
-  /** A stopped or locked engine reports no node ID. A new session must still be able to unlock a manager. */
-  async function checkIdentity(route: MachineRoute, status: RemoteStatus): Promise<NodeProblem | null> {
+  /** A stopped or locked engine reports no node ID. A new session must still be able to unlock a drained manager. */
+  async function checkIdentity(
+    route: MachineRoute,
+    status: RemoteStatus,
+    { isAccessCheck }: MachineQuery,
+  ): Promise<NodeProblem | null> {
     const { nodeId, swarmState, dockerError, hasTimeout } = status
     if (!hasTimeout) return { kind: 'no-timeout' }
-    const isTrusted = confirmedRoutes.get(route.nodeId) === route || swarmState === 'locked'
+    const isTrusted = confirmedRoutes.get(route.nodeId) === route || (swarmState === 'locked' && !isAccessCheck)
     if (nodeId === route.nodeId || (nodeId === '' && isTrusted)) return null
+    if (swarmState === 'locked') return { kind: 'locked' }
     return swarmState === ''
       ? diagnose(new SshError(dockerError || 'docker does not answer', EXIT_FAILED), route)
       : { kind: 'other-node', url: route.endpoint.name }
   }
 
   return {
-    read: async ({ target, work, checksSudo }) => {
+    read: async ({ target, work, isAccessCheck }) => {
       const { node, host } = target
       if (isThisMachine(node, engines.endpointAt(host))) return { kind: 'local' }
-      const testsSudo = checksSudo ? chooseSudoTest(work) : 'never'
-      const read = await readStatus(target, { bootIdCommand: work.reboot?.bootIdCommand ?? '', testsSudo })
+      const testsSudo = isAccessCheck ? chooseSudoTest(work) : 'never'
+      const read = await readStatus(target, {
+        bootIdCommand: work.reboot?.bootIdCommand ?? '',
+        testsSudo,
+        isAccessCheck,
+      })
       if (!read.ok) return describeProblem(node, read.problem)
       const { isRoot, isBusy, sudo, bootId, swarmState } = read.value
       if (work.reboot !== null && bootId === null) return describeProblem(node, { kind: 'no-boot-id' })

@@ -57,7 +57,7 @@ export type MachineTarget = NodeTarget & { readonly controlSocket: string | null
 
 /** Effects on the machine of a node. */
 export type WorkEffect = { readonly requestId: number; readonly target: MachineTarget } & (
-  | { readonly kind: 'read-machine'; readonly work: NodeWork; readonly checksSudo: boolean }
+  | { readonly kind: 'read-machine'; readonly work: NodeWork; readonly isAccessCheck: boolean }
   | { readonly kind: 'run-on-machine'; readonly command: NodeCommand }
   | { readonly kind: 'unlock-machine'; readonly key: string }
 )

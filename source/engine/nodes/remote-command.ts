@@ -36,11 +36,24 @@ export function runRemoteCommand(
   { text, limitMs }: { readonly text: string; readonly limitMs: number },
   options: RemoteOptions,
 ): Promise<RemoteEnd> {
-  return runScript(machine, COMMAND_SCRIPT, [text, String(Math.ceil(limitMs / SECOND_MS)), machine.nodeId], options)
+  const words = [text, String(Math.ceil(limitMs / SECOND_MS)), machine.nodeId, ...listDockerOptions(machine.endpoint)]
+  return runScript(machine, COMMAND_SCRIPT, words, options)
 }
 
-/** By the variable in the arguments of `timeout`, `STATUS_SCRIPT` finds a command that still runs. */
-const COMMAND_SCRIPT = `sh -n -c "$1" || exit ${EXIT_NOT_EXECUTABLE}; timeout -k 10 "$2" env "SWARMTOP_NODE_ID=$3" sh -c "$1"`
+/** A manager without a quorum answers 20 s after its start. */
+const READ_ENGINE = 'timeout 25 docker "$@" info --format "{{.Swarm.NodeID}}:{{.Swarm.LocalNodeState}}" 2>/dev/null'
+
+const COMMAND_SCRIPT = [
+  'text=$1 seconds=$2 id=$3; shift 3',
+  `sh -n -c "$text" || exit ${EXIT_NOT_EXECUTABLE}`,
+  // One name can lead to several machines.
+  `case $(${READ_ENGINE}) in "$id":*) ;; ?*:*) echo "Not run: this is another node"; exit ${EXIT_NOT_EXECUTABLE};; esac`,
+  // By the variable in the arguments of `timeout`, `STATUS_SCRIPT` finds a command that still runs.
+  'setsid timeout -k 10 "$seconds" env "SWARMTOP_NODE_ID=$id" sh -c "$text" & group=$! ; exec 2>/dev/null',
+  'wait $group; code=$?; case $code in 124|137|143) ;; *) exit $code;; esac',
+  // BusyBox signals only the shell, and GNU does not wait for the shell's children.
+  'kill -TERM -$group; for second in $(seq 10); do kill -0 -$group && sleep 1; done; kill -KILL -$group; exit $code',
+].join('; ')
 
 /** The key goes through the standard input, because other users can read the arguments of a process. */
 export const unlockRemoteEngine = (machine: RemoteMachine, key: string, signal: AbortSignal): Promise<RemoteEnd> =>
@@ -85,16 +98,16 @@ export async function readRemoteStatus(
   }
 }
 
-/** A manager without a quorum answers 20 s after its start. Unquoted, the lines of an output become one. */
+/** Unquoted, the lines of an output become one. */
 const STATUS_SCRIPT = [
   'exec 2>/dev/null',
   'user=$(id -u); echo "#user $user"',
-  'timeout -k 1 9 true && echo "#timeout"',
+  'setsid timeout -k 1 9 true && echo "#timeout"',
   'grep -qsw "SWARMTOP_NODE_ID[=]$1" /proc/[0-9]*/cmdline && echo "#busy"',
   'case $2$user in never*|unless-root0) ;; *) sudo -n true; echo "#sudo $?";; esac',
   'set -f; boot=$(timeout 10 sh -c "$3") && echo "#boot" $boot',
   'shift 3; error=$(timeout 25 docker "$@" version 2>&1 >/dev/null) || { echo "#error" $error; exit; }',
-  'echo "#engine" $(timeout 25 docker "$@" info --format "{{.Swarm.NodeID}}:{{.Swarm.LocalNodeState}}")',
+  `echo "#engine" $(${READ_ENGINE})`,
 ].join('; ')
 
 /** The output of a configured command is not stored. */

@@ -4,15 +4,19 @@ import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { hasFailed } from '../../swarm/life/outcome.ts'
 import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
-import { findCurrentNode, type Maintenance, workProgressOf } from './maintenance.ts'
+import { formatBusyMachine } from './check-access.ts'
+import { findCurrentNode, hasUnknownResult, isNodeUp, type Maintenance, workProgressOf } from './maintenance.ts'
 import type { WorkProgress } from './node-work.ts'
 import { AWAITED_READING, type WorkTurn } from './work-steps.ts'
 
 /** Waits until each service has as many tasks as before the drain, and keeps them. */
-export function awaitRecovery({ maintenance, node, input }: WorkTurn): NextAction {
+export function awaitRecovery(turn: WorkTurn): NextAction {
+  const { maintenance, node, input } = turn
   const { cluster, readAt, session } = input
   const { steadySince } = node
-  const obstacle = session.isReadingFresh ? explainUnrecovered(cluster, workProgressOf(node)) : AWAITED_READING
+  const obstacle = session.isReadingFresh
+    ? (explainLostCommand(turn) ?? explainUnrecovered(cluster, workProgressOf(node)))
+    : AWAITED_READING
   if (obstacle !== null)
     return steadySince === null ? keepWaiting(obstacle) : changeStep(maintenance, node, { steadySince: null })
   if (steadySince === null || steadySince > readAt) return changeStep(maintenance, node, { steadySince: readAt })
@@ -23,6 +27,24 @@ export function awaitRecovery({ maintenance, node, input }: WorkTurn): NextActio
 
 /** As long as the docker CLI watches a service that has converged. */
 const RECOVERED_MS = 5 * SECOND_MS
+
+/** The command of a skipped node may still restart its engine. */
+function explainLostCommand({ node, entry, input }: WorkTurn): string | null {
+  if (!hasUnknownResult(node) || !isNodeUp(entry)) return null
+  const status = input.session.findStatus(node.nodeId)
+  if (status?.kind !== 'reached') return `A command may still run on ${node.name}, which can't be reached`
+  return status.isBusy ? formatBusyMachine(node.name) : null
+}
+
+/** An upgrade that breaks a machine after some minutes must not reach the other machines. */
+export function holdIfFinishedNodeIsDown({ maintenance, node, input: { cluster } }: WorkTurn): NextAction | null {
+  const names = maintenance.nodes.flatMap(({ nodeId, name, step, outcome }) =>
+    step === 'over' && outcome === 'done' && cluster.nodeById.get(nodeId)?.node.state === 'down' ? name : [],
+  )
+  return names.length === 0 || node.accepted.includes('finished')
+    ? null
+    : putOnHold(maintenance, 'check', `${formatNames(names)} went down after the maintenance`, ['finished'])
+}
 
 /** After an election, nodes are `unknown` until they register again, and get no tasks. */
 function explainUnrecovered({ services, nodes }: Cluster, { missingBefore }: WorkProgress): string | null {

@@ -30,6 +30,7 @@ export function checkAccess(name: string, status: MachineStatus | null): NodeChe
     const { text, command } = status.advice
     return { kind: 'access', verdict: 'refused', text, remedies: command === '' ? [] : [{ text: '', command }] }
   }
+  if (status.isBusy) return { kind: 'access', verdict: 'waits', text: formatBusyMachine(name) }
   if (status.sudo === 'fails')
     return { kind: 'sudo', verdict: 'bad', text: `"sudo -n true" fails on ${name}: allow sudo without a password` }
   return {
@@ -38,6 +39,8 @@ export function checkAccess(name: string, status: MachineStatus | null): NodeChe
     text: `${name} takes commands${status.sudo === 'works' ? ' with sudo' : ''}`,
   }
 }
+
+export const formatBusyMachine = (name: string): string => `An earlier command still runs on ${name}`
 
 export type OpenAccessCheck = { readonly node: MaintainedNode; readonly check: NodeCheck }
 

@@ -157,6 +157,7 @@ export const CHECK_KINDS = [
   'access',
   'sudo',
   'command',
+  'finished',
 ] as const
 
 /** A node must stay up for this time before it gets tasks again. */
@@ -217,6 +218,9 @@ export function changeMaintainedNode(
 }
 
 export const workProgressOf = ({ work }: MaintainedNode): WorkProgress => work ?? NO_WORK_PROGRESS
+
+export const hasUnknownResult = ({ work }: MaintainedNode): boolean =>
+  work?.attempt?.kind === 'lost' || work?.attempt?.kind === 'started'
 
 export const changeWorkProgress = (
   maintenance: Maintenance,

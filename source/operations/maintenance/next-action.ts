@@ -13,7 +13,7 @@ import { formatResultDetail, type ResultDetail } from '../progress/result-detail
 import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { gracefulDrain, type LeftToDrain } from '../questions/graceful-drain.ts'
 import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
-import { awaitRecovery, limitWait, listMissingTasks } from './await-recovery.ts'
+import { awaitRecovery, holdIfFinishedNodeIsDown, limitWait, listMissingTasks } from './await-recovery.ts'
 import { checkNode, checkQuorumWithoutNode } from './check-node.ts'
 import { addLockLabel, findForeignLock, formatLockLabel, REMOVE_LOCK_LABEL, readLock } from './lock.ts'
 import {
@@ -81,7 +81,7 @@ function advanceWork(turn: WorkTurn): NextAction | null {
     case 'testing':
       return testCondition(turn)
     case 'checks':
-      return awaitAccess(turn)
+      return holdIfFinishedNodeIsDown(turn) ?? awaitAccess(turn)
     case 'working':
       return holdIfChangedByOthers(maintenance, node, entry) ?? workOnNode(turn)
     case 'returning':

@@ -1,4 +1,5 @@
 import { getField } from '../../basics/objects.ts'
+import { splitShellCommand } from '../../basics/shell-command.ts'
 import { suggestWord } from '../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { splitTypedWords } from '../values/typed-words.ts'
@@ -24,12 +25,11 @@ export function parseMaintenanceArguments(text: string, settings: WorkSettings):
   const [condition = '', command = ''] = ['--if', '--'].map(flag => readCommand(parts.get(flag) ?? '', settings))
   const limitMs = parts.has('--timeout') ? parseWorkLimitMs(timeout ?? '') : settings.limitMs
   const reboot = parts.has('--reboot') ? settings.reboot : null
-  const [, lateFlag] = /\s(--reboot$|--if\s)/.exec(parts.get('--') ?? '') ?? []
+  const lateFlag = findLateFlag(parts.get('--') ?? '', settings)
   if (limitMs === null) return `--timeout needs ${WORK_LIMIT_HINT}`
   if (parts.has('--if') && condition === '') return '--if needs a command, as in --if test -f /var/run/reboot-required'
   if (command === '' && reboot === null) return 'There is nothing to run: end the line with -- COMMAND, or add --reboot'
-  if (lateFlag !== undefined && command === parts.get('--'))
-    return `${lateFlag.trim()} is part of the command here: put it before --, or quote the command`
+  if (lateFlag !== undefined) return `${lateFlag} is part of the command here: put it before --, or quote the command`
   return { nodes, work: { condition, command, limitMs, reboot, isConfirmed: false, isMasked: false } }
 }
 
@@ -49,6 +49,14 @@ function splitAtFlags(text: string): ReadonlyMap<string, string> | string {
     if (flag === '--') break
   }
   return parts.set(flag, text.slice(start).trim())
+}
+
+/** Many programs have a `--timeout` of their own, but a named command has no arguments. */
+function findLateFlag(text: string, { commands }: WorkSettings): string | undefined {
+  const [program = '', ...words] = splitShellCommand(text).map(({ source }) => source)
+  return MAINTENANCE_FLAGS.find(
+    flag => words.includes(flag) && (flag !== '--timeout' || Object.hasOwn(commands, program)),
+  )
 }
 
 /** The node's shell gets the text as typed, except for quotes around all of it. */

@@ -5,7 +5,7 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
-import { listOpenAccessChecks, type MachineStatus, type ReachedMachine } from './check-access.ts'
+import { formatBusyMachine, listOpenAccessChecks, type MachineStatus, type ReachedMachine } from './check-access.ts'
 import { checkQuorumWithoutNode } from './check-node.ts'
 import { changeWorkProgress, type MaintainedNode, type Maintenance, workProgressOf } from './maintenance.ts'
 import {
@@ -31,10 +31,11 @@ export function awaitAccess({ maintenance, input }: WorkTurn): NextAction | null
   const open = listOpenAccessChecks(maintenance, input.session.findStatus).filter(({ node }) =>
     input.cluster.nodeById.has(node.nodeId),
   )
-  const [pending, refused, withoutSudo] = ['waits', 'refused', 'bad'].map(verdict =>
+  const pending = open.find(({ check }) => check.verdict === 'waits')
+  const [refused, withoutSudo] = ['refused', 'bad'].map(verdict =>
     formatNames(open.flatMap(({ node, check }) => (check.verdict === verdict ? node.name : []))),
   )
-  if (pending !== '') return keepWaiting(`Checking the access to ${pending}`)
+  if (pending !== undefined) return keepWaiting(pending.check.text)
   if (refused !== '') return putOnHold(maintenance, 'access', `commands can't run on ${refused}`)
   return withoutSudo === '' ? null : putOnHold(maintenance, 'access', `sudo fails on ${withoutSudo}`, ['sudo'])
 }
@@ -97,14 +98,15 @@ const FAILED_REBOOT_WAIT_MS = 15 * SECOND_MS
  */
 function runOnce(turn: WorkTurn, stage: CommandStage, chooseText: (status: ReachedMachine) => string): NextAction {
   const { maintenance, work, node, input } = turn
-  const { command, findStatus } = input.session
+  const { command, findStatus, waitedMs } = input.session
   const { attempt } = workProgressOf(node)
   if (command === 'running') return keepWaiting(`Running ${STAGE_NAMES[stage]} on ${node.name}`)
   if (attempt !== null && command === 'none') return holdAfterAttempt(turn, stage, attempt)
   const status = findStatus(node.nodeId)
   if (status === null) return keepWaiting(`Connecting to ${node.name}`)
   if (status.kind !== 'reached') return holdForAccess(turn)
-  if (status.isBusy) return keepWaiting(formatBusyMachine(node.name))
+  const busy = formatBusyMachine(node.name)
+  if (status.isBusy) return waitedMs < work.limitMs ? keepWaiting(busy) : putOnHold(maintenance, 'check', busy)
   const wait = stage === 'condition' ? null : awaitQuorum(turn, status)
   if (wait !== null) return wait
   if (attempt !== null)
@@ -118,8 +120,6 @@ const STAGE_NAMES: Readonly<Record<CommandStage, string>> = {
   command: 'the command',
   reboot: 'the reboot command',
 }
-
-const formatBusyMachine = (name: string): string => `An earlier command still runs on ${name}`
 
 /** Another manager may have failed during a long command. A restart of the leader's engine causes an election. */
 function awaitQuorum(turn: WorkTurn, status: ReachedMachine): NextAction | null {

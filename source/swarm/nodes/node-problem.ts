@@ -35,7 +35,7 @@ export type NodeProblem =
   | { readonly kind: 'too-old'; readonly version: string }
   | { readonly kind: 'other-node'; readonly url: string }
   /** A maintenance can't run its commands on this node. */
-  | { readonly kind: 'no-ssh' | 'no-timeout' | 'no-boot-id' }
+  | { readonly kind: 'no-ssh' | 'no-timeout' | 'no-boot-id' | 'locked' }
   /** Another node has refused the same ssh user, with `problem`. */
   | { readonly kind: 'not-tried'; readonly refusedBy: string; readonly problem: NodeProblem }
   | { readonly kind: 'engine'; readonly problem: EngineProblem; readonly commandLine: NodeCommandLine }
@@ -68,7 +68,9 @@ export function explainNodeProblem(name: string, problem: NodeProblem): NodeAdvi
     case 'no-ssh':
       return advise(`Commands need ssh: give ${name} an ssh:// URL under "nodes:" in the configuration`)
     case 'no-timeout':
-      return advise(`"timeout -k" does not work on ${name}: install coreutils there`)
+      return advise(`"setsid timeout -k" does not work on ${name}: install util-linux and coreutils there`)
+    case 'locked':
+      return advise(`The engine at the address of ${name} is locked: run docker swarm unlock there`)
     case 'no-boot-id':
       return advise(`Can't read the boot ID of ${name}: set "boot-id:" under "maintenance:" in the configuration`)
     case 'not-tried':

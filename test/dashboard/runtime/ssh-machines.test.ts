@@ -8,6 +8,7 @@ import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
 import { createNodePerformer } from '../../../source/dashboard/runtime/perform-nodes.ts'
 import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
+import { findProgram } from '../../../source/engine/run-program.ts'
 import { BOOT_ID_FILE } from '../../../source/operations/maintenance/node-work.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
@@ -46,7 +47,7 @@ function openMachine(t, { hosts = [SSH_ENDPOINT], rules = [], node = {} } = {}) 
     read: async (work = {}, host = 0) =>
       (
         await perform(
-          { kind: 'read-machine', checksSudo: true, work: { condition: '', command: 'a', reboot: null, ...work } },
+          { kind: 'read-machine', isAccessCheck: true, work: { condition: '', command: 'a', reboot: null, ...work } },
           host,
         )
       ).status,
@@ -67,12 +68,17 @@ test('a command reaches the shell as typed, and reports both streams and its exi
   assert.deepEqual([long.length, long.at(-1)], [1000, '200000'])
 })
 
-test('the node stops a command at its time limit', options, async t => {
-  const { read, run } = openMachine(t)
-  await read()
-  assert.deepEqual((await run('sleep 600', SECOND_MS)).attempt, { kind: 'timed-out' })
-  assert.equal((await read()).isBusy, false)
-})
+for (const maker of ['GNU', 'BusyBox']) {
+  const skip = options.skip || (maker === 'BusyBox' && findProgram('busybox', process.env) === null)
+  test(`the time limit stops all processes of a command, with the timeout of ${maker}`, { skip }, async t => {
+    const { read, run, write, folder } = openMachine(t)
+    if (maker === 'BusyBox') write('timeout', 'exec busybox timeout "$@"')
+    write('upgrade', "trap ': > stopped; exit' TERM; sleep 600 & wait")
+    await read()
+    assert.deepEqual((await run('upgrade && true', 2 * SECOND_MS)).attempt, { kind: 'timed-out' })
+    assert.ok(existsSync(join(folder, 'stopped')))
+  })
+}
 
 test('a daemon that keeps the output open does not keep the command running', options, async t => {
   const { read, run, folder } = openMachine(t)
@@ -99,6 +105,7 @@ test('nothing runs until the engine has confirmed the node, which may then lose 
   const stopped = 'echo Cannot connect to the Docker daemon >&2; exit 1'
   for (const [docker, text] of [
     ['echo other:active', /is not the engine of w1/],
+    ['echo :locked', /is locked/],
     [stopped, /Docker does not run on w1/],
   ]) {
     write('docker', docker)
@@ -109,6 +116,9 @@ test('nothing runs until the engine has confirmed the node, which may then lose 
   assert.equal((await read()).engine, 'active')
   write('docker', stopped)
   assert.equal((await read()).engine, 'absent')
+  assert.deepEqual((await run('echo ran')).lines, ['ran'])
+  write('docker', 'echo other:active')
+  assert.deepEqual((await run('echo ran')).lines, ['Not run: this is another node'])
 })
 
 test('sudo and the boot ID are tried if the work needs them', options, async t => {
@@ -141,9 +151,12 @@ test('the route changes to another manager only if its jump host fails', options
 })
 
 test('the unlock key is input, and no argument', options, async t => {
-  const { read, write, perform, folder, ssh } = openMachine(t)
+  const { write, perform, folder, ssh } = openMachine(t)
   write('docker', '[ "$*" = "swarm unlock" ] && cat > received; echo :locked')
-  assert.equal((await read()).engine, 'locked')
+  assert.equal(
+    (await perform({ kind: 'read-machine', isAccessCheck: false, work: { reboot: null } })).status.engine,
+    'locked',
+  )
   assert.equal((await perform({ kind: 'unlock-machine', key: 'SWMKEY-1-abc' })).error, null)
   assert.equal(readFileSync(join(folder, 'received'), 'utf8'), 'SWMKEY-1-abc\n')
   assert.doesNotMatch(ssh.started.at(-1).spawnargs.join(), /SWMKEY/)

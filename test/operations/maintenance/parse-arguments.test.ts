@@ -19,6 +19,7 @@ const LINES = [
   [`all --if 'grep -- --reboot x' -- "a \\"b\\" --reboot"`, ['all'], 'grep -- --reboot x', 'a "b" --reboot', false],
   ['"zone=a b" --if=due -- upgrade', ['zone=a b'], 'test -f /due', 'sudo apt upgrade', false],
   [`-- 'a' && 'b'`, [], '', `'a' && 'b'`, false],
+  ['-- a --timeout 5', [], '', 'a --timeout 5', false],
   ['all -- constructor', ['all'], '', 'constructor', false],
 ]
 
@@ -38,6 +39,7 @@ for (const [line, message] of [
   ['all --timeout 0 -- a', /--timeout needs a time/],
   ['all --if a --if b -- c', /--if is given twice/],
   ["all --if 'a -- b", /quote ' is not closed/],
+  ['all -- upgrade --timeout 1h', /put it before --/],
   ['all -- upgrade --reboot', /put it before --/],
 ]) {
   test(`:maintenance ${line} is refused`, () => assert.match(parse(line), message))

@@ -117,7 +117,8 @@ function listNextWords(state: State, words: readonly string[]): readonly string[
  */
 function openMaintenance(state: State, nodeIds: readonly string[], work: NodeWork | null = null): Step {
   const { run } = state.swarm.maintenance
-  if (run !== null && isUnderWay(run)) return stay(unmaskWork(state, run, work) ?? showOther(state, run, nodeIds, work))
+  if (run !== null && isUnderWay(run))
+    return stay(unmaskWork(state, run, nodeIds, work) ?? showOther(state, run, nodeIds, work))
   const cluster = state.swarm.reading?.cluster
   const nodes = nodeIds.flatMap(id => cluster?.nodeById.get(id) ?? [])
   if (state.settings.isReadOnly || cluster === undefined || nodes.length === 0) {
@@ -153,10 +154,16 @@ function showOther(
 }
 
 /** The file of a maintenance has no passwords, so the user types a command with one again. */
-function unmaskWork(state: State, run: MaintenanceRun, typed: NodeWork | null): State | null {
-  const { work } = run.maintenance
+function unmaskWork(
+  state: State,
+  run: MaintenanceRun,
+  nodeIds: readonly string[],
+  typed: NodeWork | null,
+): State | null {
+  const { work, nodes } = run.maintenance
+  if (nodeIds.length > 0 && nodes.some(({ nodeId, step }) => step !== 'over' && !nodeIds.includes(nodeId))) return null
   if (typed === null || !work?.isMasked || !haveSameCommands(work, maskWork(typed))) return null
   const maintenance = { ...run.maintenance, work: { ...typed, isConfirmed: work.isConfirmed } }
   const shown = goTo(setMaintenanceRun(state, { ...run, maintenance }), { kind: 'maintenance' })
-  return notify(shown, 'info', 'The command is complete: you can continue the maintenance')
+  return notify(shown, 'info', 'Check the command in the plan, then continue the maintenance')
 }

@@ -1,11 +1,12 @@
 import { assertNever } from '../../../basics/assert-never.ts'
-import { SECOND_MS } from '../../../basics/time-units.ts'
+import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import type { NextAction } from '../../../operations/maintenance/action.ts'
 import { isBeforeDrain } from '../../../operations/maintenance/check-access.ts'
 import {
   changeMaintainedNode,
   changeWorkProgress,
   findCurrentNode,
+  hasUnknownResult,
   type MaintainedNode,
   workProgressOf,
 } from '../../../operations/maintenance/maintenance.ts'
@@ -46,7 +47,8 @@ const MAX_PENDING_READS = 6
 const READ_INTERVAL_MS = 8 * SECOND_MS
 
 function isReadDue({ now }: State, { session, maintenance }: MaintenanceRun, node: MaintainedNode): boolean {
-  const isAway = node.step === 'working' || node.step === 'returning'
+  const isAway =
+    node.step === 'working' || node.step === 'returning' || (node.step === 'recovering' && hasUnknownResult(node))
   const isInUse =
     (session.command?.nodeId === node.nodeId && session.command.requestId !== null) || session.unlock?.requestId != null
   if (isInUse || !(isAway || isBeforeDrain(node))) return false
@@ -66,7 +68,7 @@ function readMachine(before: State, node: MaintainedNode, work: NodeWork): Step 
   machines.set(node.nodeId, { status: null, answeredAt: 0, ...machines.get(node.nodeId), requestId })
   return {
     state: changeWorkSession(state, { machines }),
-    effects: [{ kind: 'read-machine', requestId, target, work, checksSudo: isBeforeDrain(node) }],
+    effects: [{ kind: 'read-machine', requestId, target, work, isAccessCheck: isBeforeDrain(node) }],
   }
 }
 
@@ -97,13 +99,15 @@ export function trackWait(state: State): State {
   const { run } = maintenance
   const node = run?.maintenance.work && reading && findCurrentNode(run.maintenance, reading.cluster)
   if (run?.phase !== 'going' || !node) return state
-  const { command, wait, unlock } = run.session
+  const { command, wait, unlock, machines } = run.session
   const parts = [node.nodeId, node.step, workProgressOf(node).stage, node.renewing?.serviceId, command?.requestId]
   const subject = [...parts, run.maintenance.held === null, unlock === null].join()
   if (subject === wait.subject) return state
   const tracked = changeWorkSession(state, { wait: { subject, since: state.now } })
-  // The access may have been checked hours before the node's turn.
-  return node.step === 'emptying' ? dropMachineStatus(tracked, [node.nodeId]) : tracked
+  // The access may have been checked hours before the node's turn, and a reboot needs the present boot ID.
+  const { status = null, answeredAt = 0 } = machines.get(node.nodeId) ?? {}
+  const isOld = node.step === 'waiting' && status?.kind === 'reached' && state.now - answeredAt > MINUTE_MS
+  return isOld || node.step === 'emptying' ? dropMachineStatus(tracked, [node.nodeId]) : tracked
 }
 
 /** Answers to earlier requests are dropped. */

@@ -210,7 +210,9 @@ function describeNow(state: State): readonly Passage[] {
   )
   if (row !== null && hasWork(state)) {
     const isInReason = state.swarm.maintenance.run?.maintenance.held?.by === 'check' && row.node?.step === 'checks'
-    const failed = isInReason ? [] : checks.filter(({ verdict }) => verdict === 'bad' || verdict === 'refused')
+    const failed = isInReason
+      ? checks.flatMap(check => (check.remedies?.length ? { ...check, text: 'as above' } : []))
+      : checks.filter(({ verdict }) => verdict === 'bad' || verdict === 'refused')
     const steps = state.swarm.maintenance.run?.phase === 'going' ? describeSteps(state, row) : []
     return [...listInstructions(state), ...failed.flatMap(check => describeCheck(check, glyphs)), ...steps]
   }

@@ -22,13 +22,8 @@ export function listWorkPlanLines(run: MaintenanceRun): readonly MaintenanceLine
   const { condition, command, reboot, limitMs } = work
   const isRoot = [...run.session.machines.values()].some(({ status }) => status?.kind === 'reached' && status.isRoot)
   const commands = { if: condition, run: command, reboot: reboot === null ? '' : chooseRebootCommand(reboot, isRoot) }
-  const isRebootHidden = reboot === null && mayReboot(command)
   return [
     ...Object.entries(commands).flatMap(([label, text]) => splitCommand('plain', label.padEnd(8), text)),
-    weightedLine(
-      'warning',
-      isRebootHidden ? 'The command seems to reboot: use --reboot, which waits for the node' : '',
-    ),
     ...listShortageLines(run),
     weightedLine(
       'quiet',
@@ -89,11 +84,14 @@ export function listWorkNotes(state: State, { maintenance }: MaintenanceRun): re
   const { work } = maintenance
   if (work === undefined) return []
   return [
+    weightedLine('danger', work.reboot === null && mayReboot(work.command) ? HIDDEN_REBOOT : ''),
     ...listLeftOutLines(maintenance),
     weightedLine('warning', work.isMasked ? capitaliseFirstLetter(MASKED_WORK) : ''),
     weightedLine('quiet', isSimulated(state) ? 'This swarm is simulated: commands are only shown, and never run' : ''),
   ]
 }
+
+const HIDDEN_REBOOT = 'The command seems to reboot, so several nodes may be off at once: use --reboot instead'
 
 export const listLeftOutLines = (maintenance: Maintenance): readonly MaintenanceLine[] => {
   const names = formatNames(listNodesAtStage(maintenance, 'local'))

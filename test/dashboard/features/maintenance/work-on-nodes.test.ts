@@ -182,9 +182,10 @@ describe('a failure', () => {
       world.end({ kind: 'lost' })
       assert.match(session.pass(1).press('x').app.notice, /still at work/)
       session.press(key).pass(10)
+      assert.match(skipMinutes(session, 30).held, /still runs on node4/)
       assert.equal(world.runs.length, 1)
       world.statuses.node4 = {}
-      session.passUntil('the next command', () => world.runs.length === 2)
+      session.press('enter').passUntil('the next command', () => world.runs.length === 2)
     }
   })
 })
@@ -271,6 +272,41 @@ test('the next node waits for the services, except those that were short before'
   untilStep(session.press('enter'), 'node4 confirming')
 })
 
+describe('the next node is not drained', () => {
+  for (const [name, change, reason] of [
+    ['if a finished node is down', world => changeMachine(world, 'node4', 'kill'), /node4 went down after/],
+    ['if its access has ended', world => Object.assign(world.statuses, { node5: UNUSABLE }), /can't run on node5/],
+  ]) {
+    test(name, () => {
+      const world = createWorld()
+      const session = untilUser(world.start('workers -- up'))
+      change(world)
+      assert.match(untilUser(skipMinutes(session, 2).press('enter')).held, reason)
+      assert.ok(!session.sent.includes('drain node5'))
+    })
+  }
+
+  test('while an earlier command runs on a later node', () => {
+    const session = createWorld({ statuses: { node3: { isBusy: true } } })
+      .start('managers --reboot')
+      .pass(10)
+    assert.match(screenOf(session), /An earlier command still runs on node3/)
+    assert.deepEqual(session.sent, [])
+  })
+
+  test('while the command of a skipped node may run', () => {
+    const world = createWorld({ results: { 'node2 command': null } })
+    const session = untilStep(world.start('managers -- up'), 'node2 working').pass(3)
+    world.statuses.node2 = UNUSABLE
+    world.end({ kind: 'lost' })
+    session.pass(1).press('x').pass(15)
+    world.statuses.node2 = { isBusy: true }
+    assert.deepEqual(session.pass(20).sent, ['drain node2', 'activate node2'])
+    world.statuses.node2 = {}
+    untilStep(session, 'node3 working')
+  })
+})
+
 describe('secrets', () => {
   const castOf = ({ app }) => frameOf(redactState(maskUserSecrets(app.state)))
 
@@ -306,7 +342,8 @@ describe('secrets', () => {
     world.start('node4 -- up --password hunter22')
     const session = untilUser(world.open({ session: 'two' }).press('enter'))
     assert.doesNotMatch(JSON.stringify([...world.files]), /hunter22/)
-    assert.match(propose(session, 'node4 -- other').press('enter').pass(2).held, /type the same :maintenance line/)
+    for (const line of ['node4 -- other', 'node5 -- up --password other'])
+      assert.match(propose(session, line).press('enter').pass(2).held, /type the same :maintenance line/)
     untilStep(propose(session, 'node4 -- up --password hunter22').press('enter'), 'node4 returning')
     assert.deepEqual(world.texts, ['up --password hunter22'])
   })
