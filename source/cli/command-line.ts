@@ -140,7 +140,6 @@ function findManualPage(name: string): ManualPage | undefined {
 const PAGE_BY_TITLE_WORD: ReadonlyMap<string, ManualPage> = new Map([
   ['connect', 'install'],
   ['configuration', 'keys'],
-  ['maintenance', 'operations'],
   ['recordings', 'recording'],
   ['demos', 'recording'],
 ])

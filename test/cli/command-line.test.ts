@@ -304,7 +304,8 @@ test('a page of the manual is found by its name, its title, its file or its comm
   const table = [
     ['manual', null],
     ['manual troubleshooting', 'troubleshooting'],
-    ['manual maintenance', 'operations'],
+    ['manual maintenance', 'maintenance'],
+    ['manual configuration', 'keys'],
     ['manual Plan.md#limits', 'plan'],
     ['manual watch', 'scripts'],
     ['help security', 'security'],
