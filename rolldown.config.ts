@@ -21,7 +21,14 @@ const START_FILES = {
   main: ['cli/main.ts'],
   // For the help, which needs no connection.
   text: ['dashboard/components/text/wrap.ts'],
-  connection: ['cli/run-configured-command.ts', 'cli/run-status.ts', 'cli/run-watch.ts', 'dashboard/state/state.ts'],
+  connection: [
+    'cli/run-configured-command.ts',
+    'cli/run-status.ts',
+    'cli/run-watch.ts',
+    // For the configuration.
+    'dashboard/state/state.ts',
+    'operations/maintenance/node-work.ts',
+  ],
   dashboard: ['cli/start-dashboard.ts'],
 }
 
