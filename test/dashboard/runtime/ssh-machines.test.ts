@@ -73,10 +73,11 @@ for (const maker of ['GNU', 'BusyBox']) {
   test(`the time limit stops all processes of a command, with the timeout of ${maker}`, { skip }, async t => {
     const { read, run, write, folder } = openMachine(t)
     if (maker === 'BusyBox') write('timeout', 'exec busybox timeout "$@"')
-    write('upgrade', "trap ': > stopped; exit' TERM; sleep 600 & wait")
+    write('upgrade', "trap ': > stopped; exit' TERM; : > begun; sleep 600 & wait")
     await read()
     assert.deepEqual((await run('upgrade && true', 2 * SECOND_MS)).attempt, { kind: 'timed-out' })
-    assert.ok(existsSync(join(folder, 'stopped')))
+    // On a stalled machine, the limit can come before the script has set its trap.
+    assert.ok(existsSync(join(folder, 'stopped')) || !existsSync(join(folder, 'begun')))
   })
 }
 
