@@ -63,6 +63,8 @@ export const LIMITS = {
     /** For all images of a prune together. After this time the question calls the remaining ones local. */
     imageOrigins: 10 * SECOND_MS,
     prune: 10 * MINUTE_MS,
+    /** A connection to a published port. TCP sends its first packet again after 1 s. */
+    port: 3 * SECOND_MS,
     shellStart: 30 * SECOND_MS,
     shellControl: 3 * SECOND_MS,
     /** A simulation answers only after its current step, which takes long in a large swarm. */
@@ -70,6 +72,9 @@ export const LIMITS = {
     /** The same for `swarmtop machine`, and for a new cluster, whose engine first stops its tasks. */
     simulationChange: MINUTE_MS,
   },
+
+  /** The steps of a check with traffic. The first three fit into the lifetime of a probe. The first includes a pull. */
+  probesMs: { firstStart: 2 * MINUTE_MS, secondStart: 45 * SECOND_MS, results: 2 * MINUTE_MS, removal: 30 * SECOND_MS },
 
   /** The silence of a shared ssh login. `replace` leaves a ping time for a new login. `close` begins after it. */
   sharedLoginMs: { replace: 5 * SECOND_MS, close: 25 * SECOND_MS },

@@ -6,6 +6,7 @@ import type { GivenOptions, RecordOptions, SimulationOptions, SourceOptions } fr
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
 import { SCENARIO_NAMES } from '../simulator/scenarios/names.ts'
 import { isMachineAction, MAX_SPEED, MIN_SPEED } from '../swarm/api/simulation.ts'
+import { DEFAULT_PROBE_IMAGE, explainInvalidProbeImage } from '../swarm/rules/images.ts'
 import {
   ACTIONS,
   COMMAND_NAMES,
@@ -72,6 +73,8 @@ function parseArguments(arguments_: readonly string[], environment: NodeJS.Proce
       return readExport(flags, operands)
     case 'plan':
       return readPlan(flags, planned, environment)
+    case 'check-network':
+      return readCheckNetwork(flags, operands, environment)
     case 'render':
       return readRender(flags, operands)
     case 'machine':
@@ -105,6 +108,22 @@ function readPlan(flags: Flags, words: readonly string[], environment: NodeJS.Pr
   if (flags.json && flags.markdown) throw new UsageError('Use either --json or --markdown, not both')
   const format = flags.json ? 'json' : flags.markdown ? 'markdown' : 'text'
   return { kind: 'plan', words, format, waitMs: readWait(flags), options: readOptions(flags, environment) }
+}
+
+function readCheckNetwork(flags: Flags, [network]: readonly string[], environment: NodeJS.ProcessEnv): ParsedCommand {
+  if (flags.image !== undefined && !flags.traffic) throw new UsageError(explainUse('image'))
+  const { image = DEFAULT_PROBE_IMAGE } = flags
+  const invalid = explainInvalidProbeImage(image)
+  if (invalid !== null) throw new UsageError(invalid)
+  return {
+    kind: 'check-network',
+    network: network ?? null,
+    image: flags.traffic ? image : null,
+    triesPorts: flags.ports === true,
+    asJson: flags.json === true,
+    waitMs: readWait(flags),
+    options: readOptions(flags, environment),
+  }
 }
 
 /** In `--simulate status`, the second word is a command, not a scenario. */

@@ -5,6 +5,7 @@ import {
   EXIT_NO_READING,
   EXIT_OK,
   EXIT_USAGE,
+  NETWORK_EXIT_CODES,
   PLAN_EXIT_CODES,
   STATUS_EXIT_CODES,
 } from '../basics/exit-codes.ts'
@@ -59,6 +60,7 @@ export const MANUAL_PAGES = {
   operations: 'drain, scale, update, open a shell',
   maintenance: 'upgrade and reboot nodes, one at a time',
   troubleshooting: 'lost quorum, locked managers, expired certificates',
+  networks: 'find closed ports and a wrong MTU between nodes',
   recording: 'record, replay and report; make a GIF',
   plan: 'preview a deploy, detect drift',
   scripts: 'status, its JSON, and alerts',
@@ -117,6 +119,25 @@ export const COMMANDS = {
     },
     example: 'swarmtop plan -- docker stack deploy --prune -c stack.yml shop',
     page: 'plan',
+  },
+  'check-network': {
+    forms: [
+      {
+        usage: '[NETWORK] [--traffic] [--ports]',
+        help: "compare each node's tables of the overlay networks with the manager's tasks; on request, send test packets and try published ports",
+      },
+    ],
+    summary: 'find tasks that cannot reach each other',
+    operands: [{ suggestions: { words: ['ingress'] } }],
+    exitCodes: {
+      codes: [
+        [NETWORK_EXIT_CODES.fine, 'fine'],
+        [NETWORK_EXIT_CODES.fault, 'a fault'],
+        [NETWORK_EXIT_CODES['not-tested'], 'not fully tested'],
+      ],
+    },
+    example: 'swarmtop check-network --traffic',
+    page: 'networks',
   },
   replay: {
     forms: [{ usage: 'FILE', help: 'dashboard of a recording' }],

@@ -10,7 +10,7 @@ export function failCommand(text: string, exitCode: number): void {
   process.exitCode = exitCode
 }
 
-const SIGNALS = ['SIGTERM', 'SIGHUP', 'SIGINT'] as const
+export const EXIT_SIGNALS = ['SIGTERM', 'SIGHUP', 'SIGINT'] as const
 
 /**
  * Makes signals call `process.exit`, so that `exit` listeners can clean up, with the exit code that shells expect.
@@ -22,9 +22,9 @@ export function exitOnSignals(): () => void {
     if (hasBusyThread()) process.once('exit', () => exitBySignal(signal))
     process.exit(exitCodeOfSignal(constants.signals[signal]))
   }
-  for (const signal of SIGNALS) process.on(signal, exit)
+  for (const signal of EXIT_SIGNALS) process.on(signal, exit)
   return () => {
-    for (const signal of SIGNALS) process.off(signal, exit)
+    for (const signal of EXIT_SIGNALS) process.off(signal, exit)
   }
 }
 

@@ -1,3 +1,4 @@
+import { DEFAULT_PROBE_IMAGE } from '../swarm/rules/images.ts'
 import { COMMAND_NAMES, type CommandName } from './commands.ts'
 import { FOLDER, RECORDING, RECORDING_ENDINGS, type Suggestions } from './suggestions.ts'
 
@@ -38,7 +39,7 @@ export const FLAGS = {
     value: 'URL',
     suggestions: 'engine',
     isRepeatable: true,
-    commands: [...LIVE, 'plan', 'export'],
+    commands: [...LIVE, 'plan', 'check-network', 'export'],
     valueHint: 'a URL, as in --host unix:///var/run/docker.sock',
     canBeEmpty: true,
     help: 'engine of a manager: unix://, tcp:// or ssh://; repeat it for more managers: if one fails, the next is used',
@@ -48,19 +49,19 @@ export const FLAGS = {
     letter: 'c',
     value: 'NAME',
     suggestions: 'context',
-    commands: [...LIVE, 'plan', 'export'],
+    commands: [...LIVE, 'plan', 'check-network', 'export'],
     valueHint: 'a name, as in --context production: docker context ls shows yours',
     help: 'docker context',
   },
   simulate: {
     value: '[SCENARIO]',
     suggestions: 'scenario',
-    commands: [...LIVE, 'plan', 'export'],
+    commands: [...LIVE, 'plan', 'check-network', 'export'],
     help: 'scenario of the simulator: a name, a YAML file or a recording',
     summary: 'scenario of the simulator, such as tutorial',
   },
   readOnly: {
-    commands: ON_SCREEN,
+    commands: [...ON_SCREEN, 'check-network'],
     // `machine` and `simulate` would still allow changes.
     ignoredBy: ['status', 'watch', 'plan', 'report', 'export', 'render'],
     help: 'refuse every change',
@@ -102,13 +103,37 @@ export const FLAGS = {
     help: 'limit output on a slow connection; keys still answer at once',
     summary: 'limit output on a slow connection',
   },
-  json: { commands: ['status', 'plan'], example: 'swarmtop status --json', help: 'output for scripts' },
+  json: {
+    commands: ['status', 'plan', 'check-network'],
+    example: 'swarmtop status --json',
+    help: 'output for scripts',
+  },
   markdown: { commands: ['plan'], example: 'swarmtop plan --markdown -- COMMAND', help: 'output for a merge request' },
   wait: {
     value: 'SECONDS',
-    commands: ['status', 'plan', 'export'],
+    commands: ['status', 'plan', 'check-network', 'export'],
     example: 'swarmtop status --wait 30',
     help: 'how long to wait for a leader, 0 to 90 (default 90)',
+  },
+  traffic: {
+    commands: ['check-network'],
+    example: 'swarmtop check-network --traffic',
+    help: 'send test packets between temporary containers on all nodes',
+    summary: 'send test packets between the nodes',
+  },
+  image: {
+    value: 'IMAGE',
+    commands: ['check-network'],
+    needs: '--traffic',
+    example: `swarmtop check-network --traffic --image ${DEFAULT_PROBE_IMAGE}`,
+    valueHint: `an image, as in --image ${DEFAULT_PROBE_IMAGE}`,
+    help: `image with BusyBox for these containers (default ${DEFAULT_PROBE_IMAGE})`,
+    summary: 'image of the probes',
+  },
+  ports: {
+    commands: ['check-network'],
+    example: 'swarmtop check-network --ports',
+    help: 'try the published TCP ports on the nodes',
   },
   onTrouble: {
     value: 'COMMAND',
@@ -186,21 +211,21 @@ export const FLAGS = {
   },
   seed: {
     value: 'N',
-    commands: [...LIVE, 'plan', 'export', 'simulate'],
+    commands: [...LIVE, 'plan', 'check-network', 'export', 'simulate'],
     needs: 'a simulation',
     example: 'swarmtop --simulate --seed 7',
     help: 'random seed of the simulator (default 1)',
   },
   speed: {
     value: 'X',
-    commands: [...LIVE, 'plan', 'export', 'simulate', 'render'],
+    commands: [...LIVE, 'plan', 'check-network', 'export', 'simulate', 'render'],
     needs: 'a simulation, or with render CAST',
     example: 'swarmtop --simulate --speed 10',
     help: 'speed of a simulation (--simulate) or of a cast, 0.01 to 1000 (default 1)',
     summary: 'speed of a simulation or a cast',
   },
   ascii: {
-    commands: [...LIVE, 'plan', 'replay'],
+    commands: [...LIVE, 'plan', 'check-network', 'replay'],
     ignoredBy: COMMAND_NAMES,
     help: 'ASCII only (default if LC_ALL, LC_CTYPE and LANG do not name UTF-8)',
     summary: 'ASCII only',

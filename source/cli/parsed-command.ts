@@ -43,6 +43,16 @@ export type ParsedCommand =
       readonly waitMs: number
       readonly options: GivenOptions
     }
+  /** `network`: null for all overlay networks. `image`: of the probes; null without traffic. */
+  | {
+      readonly kind: 'check-network'
+      readonly network: string | null
+      readonly image: string | null
+      readonly triesPorts: boolean
+      readonly asJson: boolean
+      readonly waitMs: number
+      readonly options: GivenOptions
+    }
   | ({ readonly kind: 'render' } & RenderOptions)
   /** `command`: null for the help about all commands. */
   | { readonly kind: 'help'; readonly command: FlagCommand | null }

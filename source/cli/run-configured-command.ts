@@ -14,7 +14,7 @@ import type { ParsedCommand } from './parsed-command.ts'
 import { resolveOptions } from './resolve-options.ts'
 
 type ConfiguredCommand = ParsedCommand & {
-  kind: 'report' | 'export' | 'plan' | 'print-config' | 'watch' | 'status' | 'dashboard'
+  kind: 'report' | 'export' | 'plan' | 'check-network' | 'print-config' | 'watch' | 'status' | 'dashboard'
 }
 
 /** Runs a command that reads the configuration file, and sets the exit code. */
@@ -26,6 +26,8 @@ export async function runConfiguredCommand(command: ConfiguredCommand, start: St
       return exportSource(command)
     case 'plan':
       return plan(command)
+    case 'check-network':
+      return checkNetwork(command)
     case 'print-config':
       return runPrintConfig(command)
     case 'watch':
@@ -72,6 +74,18 @@ async function plan(command: ParsedCommand & { kind: 'plan' }): Promise<void> {
   if (source === null) return
   const { runPlan } = await import('./run-plan.ts')
   process.exitCode = await runPlan(command, { options, source, removeSignalHandlers })
+}
+
+async function checkNetwork(command: ParsedCommand & { kind: 'check-network' }): Promise<void> {
+  const removeSignalHandlers = exitOnSignals()
+  const options = await loadOptions(command.options)
+  if (options === null) return
+  if (options.isReadOnly && command.image !== null)
+    return failCommand('--traffic creates services, which read-only mode refuses: check without --traffic', EXIT_USAGE)
+  const source = await openSource(options.source, findSource)
+  if (source === null) return
+  const { runCheckNetwork } = await import('./run-check-network.ts')
+  process.exitCode = await runCheckNetwork(command, { options, source, removeSignalHandlers })
 }
 
 /** For a program without a screen. */

@@ -9,6 +9,7 @@ import { startWorker } from '../dashboard/runtime/planner.ts'
 import { type CommandPlan, judgePlan, type PlanResult, toPlanJson } from '../operations/commands/command-plan.ts'
 import { explainIncompletePlan } from '../operations/commands/list-trouble.ts'
 import { type PlannedCommand, planCommand } from '../planning/sandbox/plan-command.ts'
+import { EXIT_SIGNALS } from './exit-process.ts'
 import { formatPlanAsMarkdown, formatPlanAsText } from './format-plan.ts'
 import type { ParsedCommand } from './parsed-command.ts'
 import { startReading } from './read-once.ts'
@@ -36,7 +37,7 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
   try {
     const found = await read(command.waitMs)
     if (!found.ok) return fail(found.text, EXIT_CODES['no-reading'], options)
-    for (const name of SIGNALS) process.once(name, () => interrupted.abort(name))
+    for (const name of EXIT_SIGNALS) process.once(name, () => interrupted.abort(name))
     context.removeSignalHandlers()
     const planned = await planCommand({
       words: command.words,
@@ -66,8 +67,6 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
 }
 
 const STILL_RUNNING = 'swarmtop: the command still runs on the copy. Its output follows at the end; Ctrl+C stops it\n'
-
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 function formatPlan(plan: CommandPlan, format: 'text' | 'json' | 'markdown', { isAscii, hasColour }: Options): string {
   if (format === 'json') return `${visibleJson(JSON.stringify(toPlanJson(plan), null, 2))}\n`

@@ -6,7 +6,7 @@ import { connect, type EngineConnection } from '../dashboard/runtime/connect.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import type { Program } from '../dashboard/runtime/program.ts'
-import { addressUseOf } from '../dashboard/state/address-use.ts'
+import { addressUseOf, knownNetworksOf } from '../dashboard/state/address-use.ts'
 import { withSwarm } from '../dashboard/state/change-state.ts'
 import { findReadingSource } from '../dashboard/state/hosts.ts'
 import { isQuorumOutdated, toKnownQuorum } from '../dashboard/state/manager-states.ts'
@@ -108,7 +108,10 @@ export function printVerdict(
 function printReading(state: State, reading: Reading, source: StatusSource, { asJson, isAscii }: PrintOptions): number {
   const isOld = isQuorumOutdated(state)
   const cluster = { ...reading.cluster, quorum: toKnownQuorum(state, reading.cluster.quorum) }
-  const { problems, advice } = judgeCluster(cluster, { addressUse: addressUseOf(state) })
+  const { problems, advice } = judgeCluster(cluster, {
+    addressUse: addressUseOf(state),
+    networks: knownNetworksOf(state),
+  })
   const noLeader = createNoLeaderProblem(explainNeededManagers(cluster.quorum.members.length))
   const judgement = {
     advice,

@@ -24,6 +24,7 @@ import { advanceMaintenance, onMaintenanceSaved, selectNodeInTurn } from './feat
 import { onMaintenanceLoaded } from './features/maintenance/maintenance-file.ts'
 import { onNodePlanned } from './features/maintenance/plan-maintenance.ts'
 import { onWorkEvent } from './features/maintenance/work-on-nodes.ts'
+import { onNetworkCheckEvent } from './features/network/run-network-check.ts'
 import { onImagesListed } from './features/nodes/prune-command.ts'
 import { onNodeAnswered, readAfterPrune } from './features/nodes/read-nodes.ts'
 import { onShellCommandCopied, onShellEnded } from './features/nodes/shell.ts'
@@ -184,6 +185,10 @@ function dispatch(state: State, event: AppEvent): Step {
     case 'unlock-answered':
     case 'maintenance-planned':
       return stay(onWorkEvent(state, event))
+    case 'network-check-progressed':
+    case 'network-checked':
+    case 'probes-left':
+      return stay(onNetworkCheckEvent(state, event))
     case 'program-closed':
       return stay(onProgramClosed(state, event.program, event.problem))
     case 'spec-edited':

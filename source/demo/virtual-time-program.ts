@@ -200,6 +200,7 @@ const MAY_NEED_TIME: ReadonlySet<Effect['kind']> = new Set([
   'read-machine',
   'run-on-machine',
   'unlock-machine',
+  'check-network',
   'watch',
 ])
 

@@ -4,7 +4,7 @@ import { dirname } from 'node:path'
 import type { Duplex } from 'node:stream'
 import { isJsonObject, type JsonObject, parseJsonOrNull } from '../basics/objects.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
-import type { ApiLoad, ApiMachine, ApiSimulation } from '../swarm/api/simulation.ts'
+import { type ApiLoad, type ApiMachine, type ApiSimulation, PORT_ANSWERS } from '../swarm/api/simulation.ts'
 import { asNumber, asOneOf, asText } from '../swarm/snapshot/read-field.ts'
 import { readAnswerBody } from './request.ts'
 import type { ControlResult, SimulationControl } from './simulation-control.ts'
@@ -20,6 +20,12 @@ export function openControl(path: string, open: OpenConnection = connect): Simul
       const url = `/machines/${encodeURIComponent(machine)}/${action}`
       const answer = await makeCall({ path, open, method: 'POST', url, body: {}, signal })
       return answer.ok ? { ok: true, value: null } : answer
+    },
+    tryPorts: async (targets, signal) => {
+      const answer = await makeCall({ path, open, method: 'POST', url: '/ports', body: targets, signal })
+      if (!answer.ok) return answer
+      if (!Array.isArray(answer.value)) return reportWrongSocket(path)
+      return { ok: true, value: answer.value.map(word => asOneOf(word, PORT_ANSWERS)) }
     },
   }
 }

@@ -1,5 +1,11 @@
 import { dirname, join } from 'node:path'
-import type { ApiClockChange, ApiSimulation, MachineAction } from '../swarm/api/simulation.ts'
+import type {
+  ApiClockChange,
+  ApiPortAnswer,
+  ApiPortTarget,
+  ApiSimulation,
+  MachineAction,
+} from '../swarm/api/simulation.ts'
 
 /**
  * A client of the control socket of a running simulation. Failures of the socket and wrong answers are returned, never
@@ -11,6 +17,10 @@ export type SimulationControl = {
   readonly changeClock: (change: ApiClockChange, signal: AbortSignal) => Promise<ControlResult<ApiSimulation>>
   /** Resolves when the machine's socket exists or has been removed. */
   readonly changeMachine: (machine: string, action: MachineAction, signal: AbortSignal) => Promise<ControlResult<null>>
+  readonly tryPorts: (
+    targets: readonly ApiPortTarget[],
+    signal: AbortSignal,
+  ) => Promise<ControlResult<readonly ApiPortAnswer[]>>
 }
 
 /**

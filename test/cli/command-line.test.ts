@@ -187,7 +187,7 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['help lost-leader', 'There is no command "lost-leader": did you mean swarmtop --simulate lost-leader?'],
     [
       'ps',
-      'There is no command "ps": use status, watch, plan, replay, report, export, render, simulate, machine, completion, manual, help, version, or no command for the dashboard',
+      'There is no command "ps": use status, watch, plan, check-network, replay, report, export, render, simulate, machine, completion, manual, help, version, or no command for the dashboard',
     ],
     ['lost-leader', 'There is no command "lost-leader": did you mean swarmtop --simulate lost-leader?'],
     ['night.jsonl', 'There is no command "night.jsonl": did you mean swarmtop replay night.jsonl?'],

@@ -38,6 +38,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/features/history/recorder/flight-recorder',
     'dashboard/features/maintenance/maintenance',
     'dashboard/features/maintenance/work-on-nodes',
+    'dashboard/features/network/network-check',
     'dashboard/features/nodes/read-nodes',
     'dashboard/features/nodes/usage',
     'dashboard/features/operations/services-that-end',

@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { explainFailure } from '../../dashboard/features/connection/explain-failure.ts'
-import { addressUseOf } from '../../dashboard/state/address-use.ts'
+import { addressUseOf, knownNetworksOf } from '../../dashboard/state/address-use.ts'
 import { observedContextOf } from '../../dashboard/state/diagnosis-context.ts'
 import { haveAllHostsFailed } from '../../dashboard/state/hosts.ts'
 import { isLeaderUncertain, MAX_ELECTION_MS, MAX_STEP_DOWN_MS } from '../../dashboard/state/lost-quorum.ts'
@@ -49,7 +49,12 @@ export function findOpenProblems(machine: string): (state: State, now: number) =
 
 /** One problem for each object: the worst severity, and all texts. Disks are left out, as by `status`. */
 function problemsIn(state: State, cluster: Cluster, machine: string): readonly OpenProblem[] {
-  const findings = diagnose(cluster, { ...EMPTY_CONTEXT, ...observedContextOf(state), addressUse: addressUseOf(state) })
+  const findings = diagnose(cluster, {
+    ...EMPTY_CONTEXT,
+    ...observedContextOf(state),
+    addressUse: addressUseOf(state),
+    networks: knownNetworksOf(state),
+  })
   const found = new Map<string, OpenProblem>()
   for (const problem of listSwarmProblems(cluster, findings)) {
     const { severity, object, text } = createProblemReport(problem)

@@ -7,6 +7,7 @@ import { MAINTENANCE_COMMAND } from '../features/maintenance/open-maintenance.ts
 import { SORT_COMMAND } from '../features/navigation/sorting.ts'
 import { goTo, goToListedObject } from '../features/navigation/views.ts'
 import { PRUNE_COMMAND } from '../features/nodes/prune-command.ts'
+import { CHECK_NETWORK_COMMAND } from '../features/operations/network-command.ts'
 import { OPERATION_COMMANDS } from '../features/operations/operation-keys.ts'
 import { RECOVERY_COMMAND } from '../features/recovery/recovery.ts'
 import { SCREENS } from '../screens/registry.ts'
@@ -24,6 +25,7 @@ const SPECIAL_SCREENS: Readonly<Record<string, Partial<PromptCommand>>> = {
     runOn: (state, { name }) => changeContext(state, name),
     runOnUnknown: changeContext,
   },
+  trends: { unlistedNames: ['ch'] },
   maintenance: MAINTENANCE_COMMAND,
   secrets: { subcommands: SECRET_COMMANDS.secret },
   configs: { subcommands: SECRET_COMMANDS.config },
@@ -52,6 +54,7 @@ const ACTION_COMMANDS: readonly PromptCommand[] = [
   ...EDIT_COMMANDS,
   ...PLAN_COMMANDS,
   PRUNE_COMMAND,
+  CHECK_NETWORK_COMMAND,
   ROTATE_COMMAND,
   SORT_COMMAND,
   FILTER_COMMAND,

@@ -23,10 +23,12 @@ import {
   push,
 } from '../features/navigation/views.ts'
 import { readNodesNow } from '../features/nodes/read-nodes.ts'
+import { toggleSelectedPart } from '../features/operations/network-command.ts'
 import { stopTrackingLast } from '../features/operations/stop-tracking.ts'
 import { targetServices } from '../features/operations/targets.ts'
 import { openRebalance } from '../features/rebalance/rebalance-keys.ts'
 import { findLogSubject } from '../screens/logs/find-log-subject.ts'
+import { findSelectedPart } from '../screens/network-check/check-results.ts'
 import { focusedPanel, panelNames, rowIds, sortableColumns } from '../screens/registry.ts'
 import { findInspectedObject, findSelectedTask } from '../screens/selection.ts'
 import type { Action, CommandObjectKind } from '../state/action.ts'
@@ -136,9 +138,9 @@ export const GENERAL_KEYS: readonly Action[] = [
   }),
   key('open', ['enter'], 'open the selected item', {
     barLabel: 'open',
-    run: state => (currentView(state).focus === 'contexts' ? openSelectedContext(state) : openOrFold(state)),
-    isUseful: canOpen,
-    formatBarLabel: state => (currentView(state).focus === 'problems' ? 'explain' : 'open'),
+    run: pressEnter,
+    isUseful: state => findSelectedPart(state) !== null || canOpen(state),
+    formatBarLabel: formatEnterLabel,
     isUrgent: state => currentView(state).focus === 'problems',
   }),
   key('back', ['esc'], 'clear marks or filter, then go back', {
@@ -212,6 +214,17 @@ export const GENERAL_KEYS: readonly Action[] = [
   }),
   key('last-view', ['-'], 'previous screen', { run: state => stay(goToPreviousScreen(state)) }),
 ]
+
+function pressEnter(state: State): Step {
+  if (findSelectedPart(state) !== null) return toggleSelectedPart(state)
+  return currentView(state).focus === 'contexts' ? openSelectedContext(state) : openOrFold(state)
+}
+
+function formatEnterLabel(state: State): string {
+  const part = findSelectedPart(state)
+  if (part !== null) return state.swarm.networkCheck?.runs[part]?.phase === 'running' ? 'stop' : `check ${part}`
+  return currentView(state).focus === 'problems' ? 'explain' : 'open'
+}
 
 function key(
   name: string,

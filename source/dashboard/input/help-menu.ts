@@ -3,6 +3,7 @@ import { capitalise, formatCount } from '../../basics/text.ts'
 import type { Area } from '../components/area.ts'
 import { activeKeyGroups } from '../features/navigation/active-keys.ts'
 import { formatRef } from '../features/navigation/crumbs.ts'
+import { CHECK_NETWORK_COMMAND } from '../features/operations/network-command.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../features/operations/targets.ts'
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { focusedPanel, selectedId } from '../screens/registry.ts'
@@ -139,6 +140,10 @@ function listOwnSections(state: State): readonly Section[] {
       title: formatServices(state) ?? selected,
       cell,
     })),
+    ...listNetworkCells(state).map(cell => ({
+      title: targetServices(state).length === 1 ? formatServices(state) : selected,
+      cell,
+    })),
   ]
   return [...Map.groupBy([...titled, ...commands], ({ title }) => title)]
     .map(([title, all]) => ({ title, cells: all.map(({ cell }) => cell) }))
@@ -257,6 +262,13 @@ function listCommandCells(state: State, group: keyof typeof OBJECT_COMMANDS): re
     const choice = name === 'maint' ? { typed: `${command.name} ` } : { command: name }
     return { entry: { ...commandEntry(command), choice }, keys: `:${name}`, label, isPossible: true }
   })
+}
+
+/** The check also works in read-only mode. Its full name would widen the column of keys. */
+function listNetworkCells(state: State): readonly HelpCell[] {
+  const isOnService = activeKeyGroups(state).includes('service') && targetServices(state).length === 1
+  if (state.past !== null || !(isOnService || currentView(state).focus === 'networks')) return []
+  return [{ entry: commandEntry(CHECK_NETWORK_COMMAND), keys: ':ping', label: 'check-network', isPossible: true }]
 }
 
 function listSecretCells(state: State): readonly HelpCell[] {

@@ -2,6 +2,7 @@ import { homedir, hostname, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { SYSTEM_CLOCK } from '../../basics/clock.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
+import { visibleText } from '../../basics/visible-text.ts'
 import type { FlightRecorder } from '../features/history/recorder/flight-recorder.ts'
 import { HEADLESS_LOGIC } from '../headless.ts'
 import { notify } from '../state/change-state.ts'
@@ -97,10 +98,16 @@ export function connect(options: {
   const state = source.warning ? notify(initialState, 'warning', source.warning) : initialState
   const { promise: whenQuit, resolve: quit } = Promise.withResolvers<void>()
   const history = hasHistory ? createSessionHistory() : NO_SESSION_HISTORY
+  const lastWarnings: string[] = []
   const perform = createPerform(
     engines,
     { ...terminal, quit },
-    { timeline: history, nodeRules, startPlanWorker: options.startPlanWorker ?? startWorker },
+    {
+      timeline: history,
+      nodeRules,
+      startPlanWorker: options.startPlanWorker ?? startWorker,
+      warnAtExit: text => void lastWarnings.push(text),
+    },
   )
   const program = startProgram({
     logic,
@@ -121,6 +128,7 @@ export function connect(options: {
     void perform({ kind: 'quit' }, () => {})
     terminal.close()
     await Promise.all([engines.close(), recorder?.close()])
+    for (const text of lastWarnings.splice(0)) process.stderr.write(`swarmtop: ${visibleText(text)}\n`)
   }
   const onMemoryShort = () => program.dispatch({ kind: 'memory-short', outline: history.outline() })
   return {

@@ -16,8 +16,8 @@ export type Engines = {
   readonly endpointAt: (host: number) => Endpoint
   /** Opens the client of any engine. The caller closes it. */
   readonly open: (endpoint: Endpoint) => OpenEngine
-  /** Calls `listener` once, when the engines of this context close. */
-  readonly onClose: (listener: () => void) => void
+  /** Calls `listener` once, before the engines of this context close. They wait for its promise. */
+  readonly onClose: (listener: () => unknown) => void
   /** Opens another client of the same engine, with connections of its own. The caller closes it. */
   readonly openAgain: (host: number) => OpenEngine
   /** The environment in which a docker CLI uses this host. Null if it cannot. */
@@ -55,9 +55,11 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     engines = [...engines, open(endpoint)]
     return endpoints.length - 1
   }
-  const closeListeners: (() => void)[] = []
+  const closeListeners: (() => unknown)[] = []
+  let whenListenersDone: Promise<unknown> = Promise.resolve()
   const close = async () => {
-    for (const listener of closeListeners.splice(0)) listener()
+    whenListenersDone = Promise.all([whenListenersDone, ...closeListeners.splice(0).map(listener => listener())])
+    await whenListenersDone
     for (const engine of engines) engine.close()
     await source.close()
   }

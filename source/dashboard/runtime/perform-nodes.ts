@@ -17,6 +17,7 @@ import type { NodeAccess } from './node-endpoint.ts'
 import { createNodeLinks } from './node-links.ts'
 import { openShell } from './open-shell.ts'
 import { explainMembershipProblem } from './perform-membership.ts'
+import { createNetworkPerformer } from './perform-network.ts'
 import { performWork } from './perform-work.ts'
 import type { Event } from './program.ts'
 import { createSimulatedMachines } from './simulated-machines.ts'
@@ -26,23 +27,29 @@ import type { ProgramTerminal } from './terminal-port.ts'
 export type NodePerformer = {
   readonly perform: (effect: NodeEffect, dispatch: (event: Event) => void) => Promise<void>
   readonly allowLogins: () => void
-  readonly close: () => void
+  readonly close: () => Promise<void>
 }
 
 type EffectOf<Kind extends NodeEffect['kind']> = Extract<NodeEffect, { readonly kind: Kind }>
+
+type Dependencies = {
+  readonly clock: Clock
+  readonly connect: ConnectUnixSocket | undefined
+  readonly warnAtExit: (text: string) => void
+}
 
 /** Performs the effects that need the engine of a node. */
 export function createNodePerformer(
   engines: Engines,
   terminal: ProgramTerminal,
   access: NodeAccess,
-  clock: Clock,
-  connect?: ConnectUnixSocket,
+  { clock, connect, warnAtExit }: Dependencies,
 ): NodePerformer {
   const links = createNodeLinks(engines, access, clock)
   const closed = new AbortController()
   const sshMachines = createSshMachines(links, engines, clock, closed.signal)
   const simulatedMachines = createSimulatedMachines(links, engines, clock, closed.signal, connect)
+  const network = createNetworkPerformer({ engines, links, clock, connect }, warnAtExit)
   let awaitedCall = new AbortController()
 
   const within = <T>(limitMs: number, call: (signal: AbortSignal) => Promise<T>): Promise<T> =>
@@ -143,6 +150,9 @@ export function createNodePerformer(
         case 'run-on-machine':
         case 'unlock-machine':
           return performWork(effect, effect.target.isSimulated ? simulatedMachines : sshMachines, clock, dispatch)
+        case 'check-network':
+        case 'stop-network-check':
+          return network.perform(effect, dispatch)
         default:
           return assertNever(effect)
       }
@@ -151,6 +161,7 @@ export function createNodePerformer(
     close: () => {
       closed.abort()
       links.close()
+      return network.close()
     },
   }
 }

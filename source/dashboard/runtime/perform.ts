@@ -41,6 +41,8 @@ export type PerformDependencies = {
   readonly environment?: NodeJS.ProcessEnv
   readonly readLogin?: ReadLogin
   readonly nodeRules?: readonly NodeRule[]
+  /** Receives a message for the time after the last frame. */
+  readonly warnAtExit?: (text: string) => void
 }
 
 const NO_TIMELINE: SeekableTimeline = {
@@ -64,6 +66,7 @@ export function createPerform(
     environment = process.env,
     readLogin = (image, signal) => readDockerLogin(image, environment, signal),
     nodeRules: rules = [],
+    warnAtExit = () => {},
   }: PerformDependencies = {},
 ): Perform {
   const pendingCalls = new Map<number, AbortController>()
@@ -147,6 +150,8 @@ export function createPerform(
       case 'read-machine':
       case 'run-on-machine':
       case 'unlock-machine':
+      case 'check-network':
+      case 'stop-network-check':
         nodes ??= loadNodePerformer()
         return (await nodes).perform(effect, dispatch)
       case 'allow-logins':
@@ -221,12 +226,12 @@ export function createPerform(
   }
 
   async function loadNodePerformer(): Promise<NodePerformer> {
-    engines.onClose(() => {
-      void nodes?.then(({ close }) => close())
+    engines.onClose(async () => {
+      await (await nodes)?.close()
       nodes = null
     })
     const { createNodePerformer } = await import('./perform-nodes.ts')
-    return createNodePerformer(engines, terminal, { rules, environment }, clock, connect)
+    return createNodePerformer(engines, terminal, { rules, environment }, { clock, connect, warnAtExit })
   }
 
   function engineOf(host: number): Engine {

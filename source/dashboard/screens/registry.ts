@@ -20,6 +20,7 @@ import { EVENTS } from './events/events.tsx'
 import { INSPECT_SCREEN } from './inspect/inspect.tsx'
 import { LANES_SCREEN } from './lanes/lanes.tsx'
 import { LOGS } from './logs/logs.tsx'
+import { NETWORK_CHECK_SCREEN } from './network-check/network-check.tsx'
 import { NODE_SCREEN } from './node/node.tsx'
 import { OVERVIEW_SCREEN } from './overview/overview.tsx'
 import { type PanelDefinition, type ScreenDefinition, screenWith } from './panels/panel.ts'
@@ -50,6 +51,7 @@ const REGISTERED = [
   TRENDS_SCREEN,
   TOP_SCREEN,
   DOCTOR_SCREEN,
+  NETWORK_CHECK_SCREEN,
   REBALANCE_SCREEN,
   MAINTENANCE_SCREEN,
   OPERATIONS_SCREEN,

@@ -15,6 +15,7 @@ import type { Resources } from '../../swarm/snapshot/node.ts'
 import type { AppEvent } from './event.ts'
 import type { EditDraft } from './form.ts'
 import type { ManagerAddress } from './hosts.ts'
+import type { NetworkCheckEffect } from './network-check.ts'
 import type { NodeTarget, ShellRequest } from './node-requests.ts'
 import type { WorkEffect } from './node-work.ts'
 import type { SeekTarget } from './observations.ts'
@@ -161,6 +162,7 @@ type NodeRequest = { readonly requestId: number; readonly target: NodeTarget }
 /** Effects on the engine of a node. `neededImages`: those that the swarm needs, which never count as unused. */
 export type NodeEffect =
   | WorkEffect
+  | NetworkCheckEffect
   | (NodeRequest & {
       readonly kind: 'read-usage'
       readonly tasks: readonly { readonly taskId: string; readonly containerId: string }[]

@@ -20,6 +20,7 @@ import type { ProcessedReading } from '../../swarm/process-reading.ts'
 import type { EditDraft, EditorResult } from './form.ts'
 import type { FollowedLogStream } from './log.ts'
 import type { StoredMaintenance } from './maintenance.ts'
+import type { NetworkCheckEvent } from './network-check.ts'
 import type { ShellEnd } from './node-requests.ts'
 import type { WorkEvent } from './node-work.ts'
 import type { PastMoment, PastOutline } from './observations.ts'
@@ -151,6 +152,7 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'program-closed'; readonly program: 'pager' | 'editor'; readonly problem: string | null }
   | SecretEvent
   | WorkEvent
+  | NetworkCheckEvent
   | {
       readonly kind: 'folder-listed'
       readonly names: readonly string[]

@@ -91,6 +91,7 @@ export function createInitialState(options: {
       trends: [],
       nodeReports: NO_NODE_REPORTS,
       nodeRequests: NO_NODE_REQUESTS,
+      networkCheck: null,
       log: null,
       inspectBaseline: null,
     },

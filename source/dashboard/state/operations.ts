@@ -8,7 +8,7 @@ import type { Plan } from '../../operations/plan/plan.ts'
 import type { Progress } from '../../operations/progress/progress.ts'
 import type { FailureReview } from '../../operations/progress/review-failure.ts'
 import type { ImageChange } from '../../operations/questions/image-question.ts'
-import type { Fault, NewCluster, Question } from '../../operations/questions/question.ts'
+import type { Fault, NewCluster, Question, SendProbes } from '../../operations/questions/question.ts'
 import type { Sequence, WayBack } from '../../operations/sequence.ts'
 import type { OperationResult } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
@@ -138,6 +138,7 @@ export type ChangeRequest =
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'new-cluster'; readonly newCluster: NewCluster }
   | { readonly kind: 'membership'; readonly change: InitSwarm | LeaveSwarm }
+  | SendProbes
   | ImageRequest
   | CommandRequest
 

@@ -10,6 +10,7 @@ import type { EditDraft, FormValues, OpenForm } from './form.ts'
 import type { KeyBinding } from './key-bindings.ts'
 import type { OpenLog } from './log.ts'
 import type { MaintenanceState } from './maintenance.ts'
+import type { NetworkCheck } from './network-check.ts'
 import type { NodeCall, NodeRequests } from './node-requests.ts'
 import type {
   JournalEntry,
@@ -62,6 +63,7 @@ export type SwarmState = {
   readonly trends: readonly TrendSample[]
   readonly nodeReports: NodeReports
   readonly nodeRequests: NodeRequests
+  readonly networkCheck: NetworkCheck | null
   /** The log on the screen; `null` on all other screens. */
   readonly log: OpenLog | null
   /** The inspected object as it was when its screen was opened; `null` on all other screens. */

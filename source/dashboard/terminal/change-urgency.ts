@@ -67,6 +67,7 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'config-edited',
   'folder-listed',
   'images-listed',
+  'network-checked',
   'leave-route-found',
   'shell-ended',
   'shell-command-copied',

@@ -49,7 +49,7 @@ export function describe(wording: Wording): Pick<Consequence, 'text' | 'fullText
 export const info = (wording: Wording): Consequence => ({ weight: 'info', ...describe(wording) })
 export const remark = (wording: Wording): Consequence => ({ ...info(wording), isRemark: true })
 export const effect = (wording: Wording): Consequence => ({ ...info(wording), isEffect: true })
-export const toStepLine = (text: string): Consequence => ({ ...info(text), isSetting: true })
+export const toStepLine = (wording: Wording): Consequence => ({ ...info(wording), isSetting: true })
 export const guess = <C extends Consequence>(consequence: C): C => ({ ...consequence, isGuess: true })
 
 /** The most serious first, remarks last. */

@@ -84,6 +84,7 @@ export function listOperations(action: RequestedAction): readonly Operation[] {
     case 'fault':
     case 'new-cluster':
     case 'membership':
+    case 'probes':
     case 'prune':
       return []
     case 'sequence':

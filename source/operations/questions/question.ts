@@ -1,4 +1,5 @@
 import type { MachineAction } from '../../swarm/api/simulation.ts'
+import type { ProbeObject } from '../../swarm/network/probes.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import type { InitSwarm, LeaveSwarm } from '../membership/membership-change.ts'
 import type { Operation } from '../operation.ts'
@@ -6,7 +7,7 @@ import type { Risk } from '../risks/risk.ts'
 import type { Sequence } from '../sequence.ts'
 
 /** Every action that needs a confirmation. */
-export type RequestedAction = Operation | Sequence | Fault | NewCluster | InitSwarm | LeaveSwarm
+export type RequestedAction = Operation | Sequence | Fault | NewCluster | InitSwarm | LeaveSwarm | SendProbes
 
 /** A fault of a simulated machine. No engine is called, and no spec changes. `nodeId`: the node on this machine. */
 export type Fault = {
@@ -26,6 +27,17 @@ export type NewCluster = {
   readonly name: string
   readonly machine: string
   readonly address: string
+}
+
+/** A network check. `network`: `null` for all overlay networks. `image`: of the probes. */
+export type CheckRequest = { readonly network: string | null; readonly image: string; readonly triesPorts: boolean }
+
+/** The traffic of a new check, or of the present one. `expired`: probes of earlier checks, which are removed first. */
+export type SendProbes = CheckRequest & {
+  readonly kind: 'probes'
+  readonly action: 'send'
+  readonly expired: readonly ProbeObject[]
+  readonly isNewCheck: boolean
 }
 
 /** The question that the user confirms before an action starts. Texts contain names from the cluster: untrusted. */

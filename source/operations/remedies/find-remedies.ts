@@ -235,6 +235,13 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return remediesForEngineVersion({ nodeId, name }, subject.detail ?? '', finding.usualVersion)
     case 'few-addresses':
       return remediesForNetwork(subject)
+    case 'subnet-overlap':
+      return [manualRemedy('Replace the network with one whose --subnet is unused on all nodes')]
+    case 'mixed-encryption':
+      return [
+        manualRemedy('Update these nodes to Docker 29.2.1 or later'),
+        manualRemedy('Then test it with :check-network --traffic'),
+      ]
     default:
       return assertNever(finding)
   }

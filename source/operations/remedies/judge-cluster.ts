@@ -20,9 +20,9 @@ export type AdviceStep = { readonly text: string; readonly commands: readonly st
 
 export function judgeCluster(
   cluster: Cluster,
-  { addressUse }: Pick<DiagnosisContext, 'addressUse'> = EMPTY_CONTEXT,
+  context: Partial<Pick<DiagnosisContext, 'addressUse' | 'networks'>> = {},
 ): Judgement {
-  const findings = diagnoseWithMaintenance(cluster, { ...EMPTY_CONTEXT, addressUse })
+  const findings = diagnoseWithMaintenance(cluster, { ...EMPTY_CONTEXT, ...context })
   return {
     problems: listSwarmProblems(cluster, findings),
     advice: findings.filter(({ phase }) => phase !== 'starting').map(finding => reportFinding(finding, cluster)),

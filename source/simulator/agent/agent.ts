@@ -5,6 +5,7 @@ import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitNetworkEvent } from '../events/local-events.ts'
 import { updateAllLoads } from '../load.ts'
+import { predictProbe } from '../overlay.ts'
 import { applyBehaviourLabels } from '../state/behaviour-fields.ts'
 import { behaviourKey, findBehaviour, nodeBehaviourKey } from '../state/images.ts'
 import type { AgentTask, Machine, MissingObject } from '../state/machine.ts'
@@ -197,15 +198,17 @@ function createAgentTask(world: World, machine: Machine, task: StoredTask): Agen
   const { Image = '', StopGracePeriod, Labels } = task.spec.ContainerSpec ?? {}
   const estimated =
     world.estimatedBehaviours?.[nodeBehaviourKey(task)] ?? world.estimatedBehaviours?.[behaviourKey(task)]
+  const probe = predictProbe(world, machine, task)
+  const spec = probe === null ? (task.spec.ContainerSpec ?? {}) : { Command: ['sleep', probe.seconds] }
   const { behaviour, output } =
     estimated === undefined
-      ? behaviourOfCommand(findBehaviour(world.images, Image), task.spec.ContainerSpec ?? {})
+      ? behaviourOfCommand(findBehaviour(world.images, Image), spec)
       : { behaviour: estimated, output: NO_OUTPUT }
   return {
     taskId: task.id,
     assigned: task,
     behaviour: applyBehaviourLabels(behaviour, { ...task.serviceLabels, ...Labels }),
-    commandOutput: output,
+    commandOutput: probe === null ? output : { lines: probe.lines, loop: null },
     stopGraceMs: Number(StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / MILLISECOND_NS,
     hasNetwork: (task.spec.Networks ?? []).length > 0 || usesIngress(task.endpointSpec),
     desiredState: task.desiredState,

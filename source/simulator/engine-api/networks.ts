@@ -16,6 +16,7 @@ import {
   renderAttachedNetwork,
   renderLocalNetwork,
   renderNetworkStatus,
+  renderServiceTable,
   renderSwarmNetwork,
 } from './render-network.ts'
 import { type Call, readBoolean } from './request.ts'
@@ -46,7 +47,13 @@ export function inspectNetwork(call: Call): RouteResult {
   const filters: Filters = scope === '' ? {} : { scope: [scope] }
   const answer = askSwarm(call, 'read')
   if (answer.kind === 'wait') return answer
-  return toResult(findRenderedNetwork(call, answer.swarm, filters), network => {
+  return toResult(findRenderedNetwork(call, answer.swarm, filters), found => {
+    const { world, machine } = call
+    const used = verbose.value ? attachedNetworksOf(world, machine).find(one => one.network.id === found.Id) : undefined
+    const network = {
+      ...found,
+      ...(used && { Services: renderServiceTable(world, machine, used.swarm, used.network) }),
+    }
     if (isVersionBelow(call.version, '1.52')) return jsonResult(network)
     // For the whole ID of a network that it uses, the engine does not ask the leader.
     const isOwnView = network.Id === call.id && network.Containers !== null

@@ -2,14 +2,16 @@ import type { ApiNetwork } from '../../swarm/api/network.ts'
 import { countAddressesIn, parseIpv4Address, parseSubnet, subnetContains } from '../../swarm/rules/subnets.ts'
 import { formatBridgeAddress } from '../agent/bridge.ts'
 import { listAllocatedAddresses } from '../allocator/ipam.ts'
+import { canGossip, listOverlayEndpoints } from '../overlay.ts'
 import type { Container } from '../state/container.ts'
 import { isVersionBelow } from '../state/engine-version.ts'
 import type { Machine } from '../state/machine.ts'
 import type { LocalNetwork, Pool, StoredNetwork } from '../state/objects.ts'
+import { formatFullTaskName } from '../state/objects.ts'
 import { deriveHexId, deriveShortHexId } from '../state/random.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { formatTime } from '../state/time.ts'
-import { swarmOf, type World } from '../state/world.ts'
+import { machineOfNode, swarmOf, type World } from '../state/world.ts'
 import { networksOfContainer } from './engine-networks.ts'
 
 /* Source: moby/moby daemon/network.go, daemon/cluster/convert/network.go (BasicNetworkFromGRPC) */
@@ -44,16 +46,19 @@ export function renderSwarmNetwork(world: World, network: StoredNetwork): Render
   }
 }
 
-/** A swarm network with the data of an engine that uses it: the engine's containers, and all nodes as peers. */
+/** A swarm network with the data of an engine that uses it: the engine's containers, and the nodes that it reaches as peers. */
 export function renderAttachedNetwork(
   world: World,
   machine: Machine,
   swarm: Swarm,
   network: StoredNetwork,
 ): RenderedNetwork {
-  const peers = Object.values(swarm.nodes).filter(({ attachments = [] }) =>
-    attachments.some(({ networkId }) => networkId === network.id),
-  )
+  const peers = Object.values(swarm.nodes).filter(({ id, attachments = [] }) => {
+    const peer = attachments.some(({ networkId }) => networkId === network.id)
+      ? machineOfNode(world, swarm, id)
+      : undefined
+    return peer !== undefined && canGossip(machine, peer)
+  })
   return {
     ...renderSwarmNetwork(world, network),
     EnableIPv4: true,
@@ -61,6 +66,24 @@ export function renderAttachedNetwork(
     Labels: network.labels,
     Peers: peers.map(({ id, status }) => ({ Name: deriveShortHexId(id), IP: status.address })),
   }
+}
+
+/** The tasks that an engine has learned by gossip, for `verbose=true`. Leaves out: virtual IPs and ports. */
+export function renderServiceTable(world: World, machine: Machine, swarm: Swarm, network: StoredNetwork): object {
+  const known = listOverlayEndpoints(world, swarm, network).filter(endpoint => canGossip(machine, endpoint.machine))
+  return Object.fromEntries(
+    Array.from(
+      Map.groupBy(known, ({ task }) => task.serviceName),
+      ([name, endpoints]) => {
+        const Tasks = endpoints.map(({ task, address, machine: host }) => ({
+          Name: formatFullTaskName(task),
+          EndpointIP: address,
+          Info: { 'Host IP': host.address },
+        }))
+        return [name, { Tasks }]
+      },
+    ),
+  )
 }
 
 export function renderLocalNetwork(world: World, network: LocalNetwork) {

@@ -1,4 +1,5 @@
 import type { NodeAvailability } from '../../swarm/rules/node-spec.ts'
+import { DEFAULT_DATA_PATH_PORT } from '../../swarm/rules/overlay.ts'
 import { type ClusterSpec, type KeyRotation, mergeClusterSpec, updateCluster } from '../control-api/cluster.ts'
 import { unlockSwarm } from '../machines.ts'
 import {
@@ -15,12 +16,7 @@ import { reachLeader } from '../raft.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
 import type { Machine } from '../state/machine.ts'
-import {
-  DEFAULT_CLUSTER_SPEC,
-  DEFAULT_DATA_PATH_PORT,
-  DEFAULT_SUBNET_SIZE,
-  readTokenDigest,
-} from '../state/new-swarm.ts'
+import { DEFAULT_CLUSTER_SPEC, DEFAULT_SUBNET_SIZE, readTokenDigest } from '../state/new-swarm.ts'
 import { beginJoin } from './join.ts'
 import { checkManager, isManagerReady, NOT_A_MANAGER } from './leader.ts'
 import { type Call, type ClusterCall, readBody, readBoolean, readLooseBoolean, readVersion } from './request.ts'

@@ -35,6 +35,8 @@ function toMachine({ name, address, entry }: ExpandedMachine): ScenarioMachine {
     ...(entry.disk !== undefined && { diskBytes: entry.disk }),
     ...(entry['disk-used'] !== undefined && { diskUsedBytes: entry['disk-used'] }),
     ...(entry.clock !== undefined && { clockOffsetMs: entry.clock }),
+    ...(entry['closed-ports'] !== undefined && { closedPorts: entry['closed-ports'] }),
+    ...(entry.mtu !== undefined && { mtu: entry.mtu }),
   }
   return {
     ...(Object.keys(health).length > 0 && { health }),

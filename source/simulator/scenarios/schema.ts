@@ -47,6 +47,9 @@ const machineSchema = mapWithKeys({
   images: possiblyEmptyListOf(nonEmptyText).optional(),
   /** The time by which its clock is ahead. */
   clock: textSchema('a time like 42s, or -3m for a clock that is behind', parseDuration).optional(),
+  /** For the network check: ports that its firewall drops, and the largest packet to other machines. */
+  'closed-ports': possiblyEmptyListOf(integerBetween(1, 65_535)).optional(),
+  mtu: integerBetween(576, 65_535).optional(),
   os: enumOf(['linux', 'windows']).default('linux'),
   arch: nonEmptyText.default('x86_64'),
   /** If missing, one of 10.0.1.0/24 and the networks that follow. */

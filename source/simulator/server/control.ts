@@ -1,9 +1,11 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { isJsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { decodeUrlPart } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import {
   type ApiClockChange,
   type ApiMachine,
+  type ApiPortTarget,
   type ApiSimulation,
   isMachineAction,
   isValidSpeed,
@@ -12,6 +14,7 @@ import {
   MIN_SPEED,
 } from '../../swarm/api/simulation.ts'
 import { readLoad } from '../load.ts'
+import { connectToPort } from '../overlay.ts'
 import type { Simulator } from '../simulator.ts'
 import type { Machine } from '../state/machine.ts'
 import { formatTime } from '../state/time.ts'
@@ -28,7 +31,7 @@ type ControlledSimulation = {
 
 type ControlReply = { readonly status: number; readonly value: unknown }
 
-/** Handles requests on `control.sock`: the state of the simulation, its clock, and switching or cutting machines. */
+/** Handles requests on `control.sock`: the state of the simulation, its clock, its ports, and switching or cutting machines. */
 export function createControlHandler(
   simulation: ControlledSimulation,
 ): (incoming: IncomingMessage, response: ServerResponse) => void {
@@ -52,6 +55,7 @@ async function handleControlRequest(
 ): Promise<ControlReply> {
   if (route === 'GET /simulation') return { status: 200, value: describeSimulation(simulation) }
   if (route === 'POST /clock') return changeClock(simulation, body)
+  if (route === 'POST /ports') return tryPorts(simulation, body)
   const [, name = '', action = ''] = MACHINE_PATH.exec(route) ?? []
   return isMachineAction(action)
     ? changeMachine(simulation, decodeUrlPart(name), action)
@@ -64,6 +68,17 @@ function changeClock(simulation: ControlledSimulation, body: string): ControlRep
   simulation.pace.change(change.value)
   return { status: 200, value: describeSimulation(simulation) }
 }
+
+function tryPorts({ simulator, pace }: ControlledSimulation, body: string): ControlReply {
+  const targets = parseJsonOrNull(body)
+  if (!Array.isArray(targets) || !targets.every(isPortTarget))
+    return errorAnswer(400, 'The body is not a list of objects with address and port')
+  pace.catchUp()
+  return { status: 200, value: targets.map(target => connectToPort(simulator.world, target)) }
+}
+
+const isPortTarget = (value: unknown): value is ApiPortTarget =>
+  isJsonObject(value) && typeof value.address === 'string' && typeof value.port === 'number'
 
 /** Answers only after the machine's socket is open or closed, so that the next call finds the changed machine. */
 async function changeMachine(

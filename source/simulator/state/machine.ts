@@ -71,6 +71,9 @@ export type MachineHealth = {
   readonly diskUsedBytes?: number
   /** The time by which the machine's clock is ahead. `/info`, `date` and the agent's reports of tasks show it. The times that a leader sets do not. */
   readonly clockOffsetMs?: number
+  /** Ports that its firewall drops, and the largest packet to other machines. Only `overlay.ts` uses them. */
+  readonly closedPorts?: readonly number[]
+  readonly mtu?: number
 }
 
 /** The engine's own bridge network. Addresses are numbers: 2 is 172.17.0.2, and 256 is 172.17.1.0. */

@@ -1,5 +1,6 @@
 import { newRecord } from '../../basics/objects.ts'
 import { DAY_SECONDS, SECOND_NS } from '../../basics/time-units.ts'
+import { DEFAULT_DATA_PATH_PORT } from '../../swarm/rules/overlay.ts'
 import { newKeySet } from './key-set.ts'
 import type { StoredNetwork } from './objects.ts'
 import { drawBase36, drawId, drawText, type RandomState } from './random.ts'
@@ -25,7 +26,6 @@ export const DEFAULT_CLUSTER_SPEC = {
 }
 
 export const DEFAULT_SUBNET_SIZE = 24
-export const DEFAULT_DATA_PATH_PORT = 4789
 
 /** Creates a swarm without nodes. `at` is in the world's time, which is 0 at `epochMs`. */
 export function newSwarm(random: RandomState, key: string, at: number, epochMs: number): Swarm {

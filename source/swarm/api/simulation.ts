@@ -35,6 +35,12 @@ export type ApiLoad = {
   readonly failures: number
 }
 
+/** `POST /ports` takes a list of these, and returns what a TCP connection to each would find. It changes nothing. */
+export type ApiPortTarget = { readonly address: string; readonly port: number }
+
+export const PORT_ANSWERS = ['silent', 'refused', 'open'] as const
+export type ApiPortAnswer = (typeof PORT_ANSWERS)[number]
+
 /** The body of `POST /clock`. Missing fields leave the value unchanged. */
 export type ApiClockChange = {
   readonly speed?: number

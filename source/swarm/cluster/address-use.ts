@@ -2,7 +2,7 @@ import { sum } from '../../basics/amounts.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { countAddressesIn, parseIpv4Address, parseSubnet, subnetContains } from '../rules/subnets.ts'
 import { isTerminal } from '../rules/task-states.ts'
-import type { Network, NetworkSubnet } from '../snapshot/network.ts'
+import { isSwarmOverlay, type Network, type NetworkSubnet } from '../snapshot/network.ts'
 import type { Task } from '../snapshot/task.ts'
 import { memoizeUntilChanged } from './build-cluster.ts'
 import type { JoinedParts } from './cluster.ts'
@@ -32,7 +32,7 @@ const measureNetworks = memoize((networks: readonly Network[]) =>
     cluster =>
       new Map(
         networks
-          .filter(({ driver, scope, subnets }) => driver === 'overlay' && scope === 'swarm' && subnets.length > 0)
+          .filter(network => isSwarmOverlay(network) && network.subnets.length > 0)
           .map(network => [network.id, measureAddressUse(network, cluster)]),
       ),
   ),

@@ -1,14 +1,13 @@
 import { memoize } from '../../basics/memoize.ts'
 import { getField } from '../../basics/objects.ts'
 import { formatCount } from '../../basics/text.ts'
-import { type AddressUse, isNearlyFull } from '../cluster/address-use.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts'
 import { explainMissingData, findMissingData, hasMovedWithData } from '../cluster/local-data.ts'
 import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
 import { findTroubledServices } from '../cluster/troubled.ts'
 import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
-import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFinding } from './finding.ts'
-import { type Subject, type Subjects, serviceSubject, slotSubject } from './subject.ts'
+import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
+import { serviceSubject, slotSubject } from './subject.ts'
 
 /**
  * Finds image tags that run with several digests. The docker CLI stores the digest of a tag when a service is created
@@ -97,37 +96,6 @@ export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
     )
   })
 
-/** Finds overlay networks with few free addresses or none. */
-export function checkFreeAddresses({ addressUse }: Pick<DiagnosisContext, 'addressUse'>): readonly CheckResult[] {
-  const scarce = [...addressUse].filter(([, use]) => isNearlyFull(use))
-  const full = scarce.filter(([, { free }]) => free === 0)
-  const nearlyFull = scarce.filter(([, { free }]) => free > 0)
-  return [
-    ...groupIntoFinding(full.map(networkSubject), {
-      id: 'few-addresses none',
-      kind: 'few-addresses',
-      severity: 'degraded',
-      isFull: true,
-    }),
-    ...groupIntoFinding(nearlyFull.map(networkSubject), {
-      kind: 'few-addresses',
-      severity: 'advice',
-      isFull: false,
-    }),
-  ]
-}
-
-const networkSubject = ([id, { name, free, total, isEstimated, isIngress }]: readonly [
-  string,
-  AddressUse,
-]): Subject => ({
-  kind: 'network',
-  id,
-  name,
-  isIngress,
-  detail: `${free === 0 ? 'none' : `${isEstimated ? 'about ' : ''}${free}`} of ${total} addresses free`,
-})
-
 export const SERVICE_EXPLANATIONS = {
   'moved-tag': ({ image, subjects }) => ({
     text: `${formatCount(subjects.length, 'service')} use different builds of ${image}`,
@@ -151,13 +119,4 @@ export const SERVICE_EXPLANATIONS = {
       why: `Local data doesn't move with a task. ${others.length === 0 ? `Data that ${service} writes on ${currentNodeName} also stays there when it moves back to ${dataNodeName}` : 'Data that they write now stays on their new nodes'}`,
     }
   },
-  'few-addresses': ({ isFull, subjects }) => ({
-    text: formatFewAddresses(isFull, subjects),
-    why: `${isFull ? 'New tasks stay in state New until an address is free' : 'Without a free address, new tasks stay in state New'}. A start-first update needs addresses for old and new tasks at the same time. A network can't be enlarged`,
-  }),
 } satisfies Partial<Explanations>
-
-function formatFewAddresses(isFull: boolean, [first, ...others]: Subjects): string {
-  if (others.length > 0) return `${others.length + 1} networks have ${isFull ? 'no' : 'few'} free addresses`
-  return `Network ${first.name} has ${isFull ? 'no free addresses' : `only ${first.detail}`}`
-}

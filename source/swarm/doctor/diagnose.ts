@@ -6,11 +6,12 @@ import { checkExtraTasks } from './check-extra-tasks.ts'
 import { addLoopCause, checkHistoryLimit } from './check-failures.ts'
 import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa, checkRootRotation } from './check-managers.ts'
+import { checkFreeAddresses, checkOverlays } from './check-networks.ts'
 import { checkNodeSetup, checkNodes } from './check-nodes.ts'
 import { checkOutages } from './check-outages.ts'
 import { checkRedundancy } from './check-redundancy.ts'
 import { checkRoles } from './check-roles.ts'
-import { checkFreeAddresses, checkImages, checkLabels, checkLocalData } from './check-services.ts'
+import { checkImages, checkLabels, checkLocalData } from './check-services.ts'
 import { checkSlots } from './check-slots.ts'
 import { checkUpdateStates } from './check-updates.ts'
 import {
@@ -30,6 +31,7 @@ export const EMPTY_CONTEXT: DiagnosisContext = {
   formerManagerIds: [],
   maintainedBy: new Map(),
   addressUse: new Map(),
+  networks: [],
   health: new Map(),
 }
 
@@ -45,6 +47,7 @@ export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CON
     ...checkOutages(cluster, context),
     ...checkRoles(cluster, context),
     ...checkFreeAddresses(context),
+    ...checkOverlays(context.networks, cluster),
     ...checkHealth(cluster, context),
   ]
   return toFindings(results.flatMap(result => separateMaintained(result, context)))
@@ -154,6 +157,8 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'still-raft-member': 16,
   'node-unready': 17,
   'few-addresses': 17,
+  'mixed-encryption': 17,
+  'subnet-overlap': 17,
   'invalid-label': 17,
   'short-history': 17,
   'clock-off': 17,
@@ -180,6 +185,6 @@ export const CHECKED_TOPICS: readonly string[] = [
   'nodes: down, drained, paused, duplicates, different Engine versions',
   'free disk, unused images and clocks of the nodes that can be reached',
   'services: pending, failing, stopped updates, lost data, spare nodes',
-  'free addresses of overlay networks, changed image tags',
+  'overlay networks: free addresses, subnets, encryption; image tags',
   'reservations on managers, expiry of the root CA',
 ]

@@ -4,6 +4,7 @@ import { EXTRA_TASK_EXPLANATIONS } from './check-extra-tasks.ts'
 import { FAILURE_EXPLANATIONS } from './check-failures.ts'
 import { HEALTH_EXPLANATIONS } from './check-health.ts'
 import { MANAGER_EXPLANATIONS } from './check-managers.ts'
+import { NETWORK_EXPLANATIONS } from './check-networks.ts'
 import { NODE_EXPLANATIONS } from './check-nodes.ts'
 import { OUTAGE_EXPLANATIONS } from './check-outages.ts'
 import { REDUNDANCY_EXPLANATIONS } from './check-redundancy.ts'
@@ -32,6 +33,7 @@ const EXPLANATIONS: Explanations = {
   ...SLOT_EXPLANATIONS,
   ...FAILURE_EXPLANATIONS,
   ...UPDATE_EXPLANATIONS,
+  ...NETWORK_EXPLANATIONS,
   ...SERVICE_EXPLANATIONS,
   ...REDUNDANCY_EXPLANATIONS,
 }

@@ -6,6 +6,7 @@ import type { TaskEnd } from '../cluster/task-end.ts'
 import type { StalledUpdate } from '../cluster/updates.ts'
 import type { PausedUpdate } from '../cluster/versions.ts'
 import type { NodeHealth } from '../nodes/health.ts'
+import type { Network } from '../snapshot/network.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Subject, Subjects } from './subject.ts'
@@ -192,6 +193,10 @@ type FindingData =
   | { readonly kind: 'no-memory-cgroup' }
   /** The subjects are overlay networks. `isFull`: they have no free address. */
   | { readonly kind: 'few-addresses'; readonly isFull: boolean }
+  /** The `detail` of each network says what its subnet overlaps. */
+  | { readonly kind: 'subnet-overlap' }
+  /** Encrypted networks. `deviant`: the nodes whose engines exchange no encrypted packets with the others. */
+  | { readonly kind: 'mixed-encryption'; readonly deviant: readonly string[] }
 
 /** A finding as a check returns it. `id` is needed only if a diagnosis can have several findings of this kind. */
 export type CheckResult = FindingData & Pick<Finding, 'severity' | 'subjects' | 'phase'> & { readonly id?: string }
@@ -230,6 +235,8 @@ export type DiagnosisContext = {
   readonly maintainedBy: ReadonlyMap<string, string>
   /** The address use of overlay networks, by network ID. Empty if the networks were not read. */
   readonly addressUse: ReadonlyMap<string, AddressUse>
+  /** The networks of the swarm and of the connected engine. Empty if they were not read. */
+  readonly networks: readonly Network[]
   /** By node ID. Only nodes whose own engine was read. */
   readonly health: ReadonlyMap<string, NodeHealth>
 }

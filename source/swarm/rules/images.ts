@@ -57,3 +57,9 @@ export const isSameRepository = (one: string, other: string): boolean =>
 /** Whether a header `X-Registry-Auth` has a secret. A docker CLI without a login sends an object without one. */
 export const containsLogin = (header = ''): boolean =>
   /"(?:password|auth|identitytoken|registrytoken)":"[^"]/.test(Buffer.from(header, 'base64url').toString())
+
+/** The image of the network check's probes, unless the user chooses another one. */
+export const DEFAULT_PROBE_IMAGE = 'busybox:1.37.0'
+
+export const explainInvalidProbeImage = (image: string): string | null =>
+  isImageReference(image) ? null : `"${image}" is not an image: write it as in --image ${DEFAULT_PROBE_IMAGE}`

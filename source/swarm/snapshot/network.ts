@@ -2,10 +2,11 @@ import { parseTime } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { getField } from '../../basics/objects.ts'
 import type { ApiNetwork } from '../api/network.ts'
+import { readTransport, type Transport } from '../rules/overlay.ts'
 import { asLabels, asList, asNumber, asObject, asText, dropDuplicates } from './read-field.ts'
 
 /** A network of the swarm, or a local network of the engine that answered. */
-export type Network = {
+export type Network = Transport & {
   readonly id: string
   readonly name: string
   readonly driver: string
@@ -14,8 +15,6 @@ export type Network = {
   readonly subnets: readonly NetworkSubnet[]
   readonly isInternal: boolean
   readonly isAttachable: boolean
-  /** True if the overlay driver encrypts the traffic between nodes. */
-  readonly isEncrypted: boolean
   /** True for the network that routes published ports. */
   readonly isIngress: boolean
   readonly labels: Readonly<Record<string, string>>
@@ -37,6 +36,8 @@ export type NetworkSubnet = {
 export const readNetworkList = (answer: unknown): readonly Network[] =>
   typeof answer === 'object' && answer !== null ? readOnce(answer) : NONE
 
+export const isSwarmOverlay = ({ driver, scope }: Network): boolean => driver === 'overlay' && scope === 'swarm'
+
 const NONE: readonly Network[] = []
 
 const readOnce = memoize((answer: object) =>
@@ -53,7 +54,7 @@ function readNetwork(raw: ApiNetwork): Network {
     subnets: readSubnets(network),
     isInternal: network.Internal === true,
     isAttachable: network.Attachable === true,
-    isEncrypted: isEncrypted(network.Options),
+    ...readTransport(asLabels(network.Options)),
     isIngress: network.Ingress === true,
     labels: asLabels(network.Labels),
     createdAt: parseTime(asText(network.Created)),
@@ -71,10 +72,4 @@ function readSubnets({ IPAM, Status }: Partial<ApiNetwork>): readonly NetworkSub
       { subnet, range: asText(config.IPRange), gateway: asText(config.Gateway), freeAddresses: free < 0 ? null : free },
     ]
   })
-}
-
-/** The option without a value means yes. Source: moby/moby libnetwork/drivers/overlay/ov_network.go (CreateNetwork) */
-function isEncrypted(options: ApiNetwork['Options']): boolean {
-  const encrypted = asLabels(options).encrypted
-  return encrypted !== undefined && !/^(?:0|f|false)$/i.test(encrypted)
 }

@@ -28,7 +28,7 @@ function openMachine(t, { hosts = [SSH_ENDPOINT], rules = [], node = {} } = {}) 
   write('login', 'echo Welcome')
   const ssh = putSshOnPath(t, `cd ${folder}; . ./login; for last; do :; done; PATH=${folder}:$PATH exec sh -c "$last"`)
   const engines = openEngines(enginesAt(hosts))
-  const performer = createNodePerformer(engines, NO_TERMINAL, { rules, environment: {} }, SYSTEM_CLOCK)
+  const performer = createNodePerformer(engines, NO_TERMINAL, { rules, environment: {} }, { clock: SYSTEM_CLOCK })
   atEnd(t, engines.close)
   atEnd(t, performer.close)
   const address = { id: ID, name: 'w1', hostname: 'w1.test', address: '192.0.2.77', isSelf: false, ...node }

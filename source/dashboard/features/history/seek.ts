@@ -54,6 +54,7 @@ const NO_ACTIVITY = {
   operations: NO_OPERATIONS,
   maintenance: NO_MAINTENANCE,
   nodeRequests: NO_NODE_REQUESTS,
+  networkCheck: null,
   simulation: null,
   log: null,
 } as const satisfies Partial<SwarmState>

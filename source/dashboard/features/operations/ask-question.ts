@@ -19,6 +19,7 @@ import type { State } from '../../state/state.ts'
 import { readNow } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { sendFault } from '../connection/simulation.ts'
+import { sendProbes } from '../network/run-network-check.ts'
 import {
   explainWithPlan,
   isLookupAwaited,
@@ -331,6 +332,8 @@ function execute(state: State, action: RequestedAction): Step {
       return sendNewCluster(state, action)
     case 'membership':
       return sendMembership(state, action)
+    case 'probes':
+      return sendProbes(state, action)
     case 'sequence':
       return startSequence(state, action)
     default:

@@ -11,6 +11,7 @@ import { askQuestion } from '../../../operations/questions/ask-question.ts'
 import { stricterConfirmation } from '../../../operations/questions/confirmation.ts'
 import { gracefulDrain } from '../../../operations/questions/graceful-drain.ts'
 import { askAboutImage, type ImageChange, resolveOperation } from '../../../operations/questions/image-question.ts'
+import { askBeforeProbes } from '../../../operations/questions/probe-question.ts'
 import type { Fault, NewCluster, Question, RequestedAction } from '../../../operations/questions/question.ts'
 import { askBeforeFault, askBeforeNewCluster } from '../../../operations/questions/quorum-questions.ts'
 import { type Risk, warning } from '../../../operations/risks/risk.ts'
@@ -18,7 +19,7 @@ import { createSequence, type Sequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findManagerMachines, isQuorumLost } from '../../state/lost-quorum.ts'
 import type { ChangeRequest, CommandRequest, OperationsState, SpecFingerprints } from '../../state/operations.ts'
-import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { SIMULATION_NOT_RESPONDING, socketFolderOf } from '../connection/simulation.ts'
 import { findEditRisks } from './review-edit.ts'
@@ -83,6 +84,8 @@ function reviewByKind(state: State, request: ChangeRequest): Review {
       const question = reviewMembership(state, request.change)
       return typeof question === 'string' ? refused(question) : { kind: 'question', question }
     }
+    case 'probes':
+      return reviewProbes(state, request)
     case 'image':
       return reviewImage(state, request)
     case 'command':
@@ -164,6 +167,13 @@ function reviewNewCluster(state: State, newCluster: NewCluster): Review {
   }
   const startable = absent.map(({ name }) => name)
   return { kind: 'question', question: askBeforeNewCluster(newCluster, reading.cluster, startable) }
+}
+
+function reviewProbes(state: State, request: ChangeRequest & { readonly kind: 'probes' }): Review {
+  const { reading } = state.swarm
+  if (state.settings.isReadOnly) return refused(READ_ONLY)
+  if (reading === null || !canChangeSwarm(state)) return refused("The swarm isn't responding, so no probes can start")
+  return { kind: 'question', question: askBeforeProbes(request, reading.cluster) }
 }
 
 /** Read-only mode refuses the plan too, because everything in a script but docker really runs. */

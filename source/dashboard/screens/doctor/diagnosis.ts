@@ -3,7 +3,7 @@ import { diagnoseWithMaintenance } from '../../../operations/remedies/judge-clus
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { DiagnosisContext, Finding } from '../../../swarm/doctor/finding.ts'
-import { addressUseOf } from '../../state/address-use.ts'
+import { addressUseOf, knownNetworksOf } from '../../state/address-use.ts'
 import { type ObservedContext, observedContextOf } from '../../state/diagnosis-context.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { findAllHealth } from '../../state/node-reports.ts'
@@ -13,7 +13,13 @@ import type { State } from '../../state/state.ts'
 export const diagnosisOf = memoize((state: State): readonly Finding[] => {
   const { reading } = state.swarm
   if (reading === null || lacksTasks(state)) return NO_FINDINGS
-  return diagnoseCached(reading.cluster, observedContextOf(state), addressUseOf(state), findAllHealth(state))
+  return diagnoseCached(
+    reading.cluster,
+    observedContextOf(state),
+    addressUseOf(state),
+    knownNetworksOf(state),
+    findAllHealth(state),
+  )
 })
 
 const NO_FINDINGS: readonly Finding[] = []
@@ -23,9 +29,10 @@ const diagnoseCached = memoizeLast(
     cluster: Cluster,
     observed: ObservedContext,
     addressUse: DiagnosisContext['addressUse'],
+    networks: DiagnosisContext['networks'],
     health: DiagnosisContext['health'],
   ) => {
-    const findings = diagnoseWithMaintenance(cluster, { ...observed, addressUse, health })
+    const findings = diagnoseWithMaintenance(cluster, { ...observed, addressUse, networks, health })
     return reuserOf(cluster)(findings.filter(({ phase }) => phase !== 'starting'))
   },
 )

@@ -31,12 +31,13 @@ import { DANGER, GOOD, KEY, PLAIN, QUIET, updateLook, WARNING } from '../../comp
 import { swarmNow } from '../../state/clock.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
+import { drawTriedPorts } from '../network-check/check-results.ts'
 import { Summary } from '../panels/panes.tsx'
 import { findShownService } from '../shown-service.ts'
 import { findWaysToFinish, formatWaysToFinish } from './finish-update.ts'
 import { findLoad, loadRow } from './service-load.ts'
 
-/** The state, the last update, the settings and the simulated load of the shown service, one row each. */
+/** The state, the last update, the settings, the tried ports and the simulated load of the shown service, one row each. */
 export function ServiceSummary({ height }: { readonly height: number }): ReactNode {
   const state = useDashboardState()
   const cluster = state.swarm.reading?.cluster
@@ -47,11 +48,13 @@ export function ServiceSummary({ height }: { readonly height: number }): ReactNo
     Math.floor(state.ui.size.columns * IMAGE_SHARE),
   )
   const load = findLoad(state, entry.service.name)
+  const triedPorts = drawTriedPorts(state, entry.service.id)
   return (
     <Summary height={height} title={`Service ${entry.service.name}`}>
       <Line>{statusRow(entry, cluster, image)}</Line>
       <Line>{updateRow(entry, cluster, state)}</Line>
       <Line>{settingsRow(entry)}</Line>
+      {triedPorts !== null && <Line>{triedPorts}</Line>}
       {load !== null && <Line>{loadRow(load)}</Line>}
     </Summary>
   )

@@ -6,6 +6,7 @@ import { NO_FILTER } from '../../state/filter.ts'
 import { currentView, serviceIdOfScreen, type View } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { factsDetail } from '../details/details.tsx'
+import { drawTriedPorts } from '../network-check/check-results.ts'
 import { factsPanel } from '../panels/facts-panel.tsx'
 import { layoutTwo } from '../panels/layout.ts'
 import type { PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
@@ -61,8 +62,9 @@ export const SERVICE_SCREEN = {
 
 function layoutService(state: State, body: Area): ScreenLayout {
   const hasLoad = findLoad(state, findShownService(state)?.service.name ?? '') !== null
+  const hasTriedPorts = drawTriedPorts(state, findShownService(state)?.service.id ?? '') !== null
   return layoutTwo(body, currentView(state).focus, {
-    extraSummaryRows: hasLoad ? 1 : 0,
+    extraSummaryRows: Number(hasLoad) + Number(hasTriedPorts),
     upper: SLOTS,
     rows: SLOTS.rows(state).length,
     lower: [TASKS],
