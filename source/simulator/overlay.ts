@@ -1,7 +1,7 @@
 import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiPort, ApiServiceSpec } from '../swarm/api/service.ts'
 import type { ApiPortAnswer, ApiPortTarget } from '../swarm/api/simulation.ts'
-import { formatProbeLine, type Measurement, PROBE_COMMAND, SYNC_SECONDS } from '../swarm/rules/network-probe.ts'
+import { formatProbeResult, type Measurement, PROBE_COMMAND, SYNC_SECONDS } from '../swarm/rules/network-probe.ts'
 import { countOverheadBytes, GOSSIP_PORT, isEncryptionIncompatible, readTransport } from '../swarm/rules/overlay.ts'
 import type { TimedLine } from './state/container.ts'
 import type { Machine } from './state/machine.ts'
@@ -52,13 +52,13 @@ export function predictProbe(
   if (swarm === undefined || network === undefined) return null
   const [seconds = '0', ...addresses] = Args ?? []
   const endpoints = addresses.length === 0 ? [] : listOverlayEndpoints(world, swarm, network)
-  const lines = addresses.map(address => {
+  const results = addresses.map(address => {
     const target = endpoints.find(endpoint => endpoint.address === address)?.machine
-    const measurement = measurePath(swarm, network, machine, target)
-    const afterMs = (measurement.kind === 'answered' && measurement.lost.length === 0 ? 1 : SYNC_SECONDS) * SECOND_MS
-    return { afterMs, text: formatProbeLine({ address, measurement }) }
+    return { address, measurement: measurePath(swarm, network, machine, target) }
   })
-  return { seconds, lines: lines.toSorted((one, other) => one.afterMs - other.afterMs) }
+  const hasLosses = results.some(({ measurement }) => measurement.kind !== 'answered' || measurement.lost.length > 0)
+  const afterMs = (hasLosses ? SYNC_SECONDS : 1) * SECOND_MS
+  return { seconds, lines: [{ afterMs, text: results.map(formatProbeResult).join(', ') }] }
 }
 
 function measurePath(swarm: Swarm, network: StoredNetwork, from: Machine, to: Machine | undefined): Measurement {

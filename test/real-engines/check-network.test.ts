@@ -19,7 +19,7 @@ import { startSshServers } from './lab/ssh-servers.ts'
 const TRAFFIC = ['--traffic', '--image', 'swarmtop-lab:1']
 
 test('a healthy swarm has no fault during a rolling update, in five runs', async t => {
-  const { docker, check, waitUntilClean } = await prepare(t)
+  const { docker, check, waitUntilClean } = await prepare(t, true)
   await docker('service create --name api --replicas 9 --update-delay 1s', ...IN_BACK, 'swarmtop-lab:1')
   for (let round = 0; round < 5; round++) {
     await docker(
@@ -158,10 +158,16 @@ function assertFault({ code, faults }, kind: string, node: string, cause: RegExp
 }
 
 /** Three nodes, each with a task of `web` in the network `back`. */
-async function prepare(t: TestContext) {
-  const lab = await newSwarm({ nodes: 3, managers: 1 })
+async function prepare(t: TestContext, hasIngress = false) {
+  const lab = await newSwarm({ nodes: 3, managers: 1, hasIngress })
   const docker = (words: string, ...more: string[]) => lab.docker('node1', ...words.split(' '), ...more)
   await docker('network create --driver overlay back')
+  // An engine that leaves the swarm keeps the networks of its last tasks.
+  atEnd(t, async () => {
+    await docker('service rm', ...(await docker('service ls --quiet')).split('\n'))
+    for (const { name } of lab.machines)
+      await waitFor('the end of the tasks', async () => (await lab.docker(name, 'ps', '--all', '--quiet')) === '')
+  })
   await docker(
     'service create --name web --mode global --stop-grace-period 1s --publish mode=host,target=80,published=8080',
     ...IN_BACK,

@@ -31,7 +31,9 @@ export function createNetworkPerformer(
     const signal = AbortSignal.any([controller.signal, closed.signal])
     const onProgress = (text: string): void => dispatch({ kind: 'network-check-progressed', requestId, part, text })
     const onLeft = (objects: readonly ProbeObject[]): void =>
-      closed.signal.aborted ? warnAtExit(explainLeftProbes(objects)) : dispatch({ kind: 'probes-left', objects })
+      closed.signal.aborted
+        ? warnAtExit(`${dependencies.engines.at(request.host).name}: ${explainLeftProbes(objects)}`)
+        : dispatch({ kind: 'probes-left', objects })
     const running = runCheckPart(request, { ...dependencies, signal, onProgress, onLeft })
     if (part === 'traffic') whenProbesRemoved = Promise.allSettled([whenProbesRemoved, running]).then(() => {})
     const result = await running

@@ -7,6 +7,7 @@ import {
   EXIT_OUTPUT,
   EXIT_SIGINT,
 } from '../../basics/exit-codes.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 import { toPrintableCommand } from '../components/text/command.ts'
 import { explainFailure } from '../features/connection/explain-failure.ts'
@@ -175,8 +176,14 @@ function handleSignals(
     process.off('SIGWINCH', onResize)
     process.off('SIGINT', onInterrupt)
     process.off('SIGTSTP', externalPrograms.suspendProcess)
-    // Lets the user stop the wait for a disk that does not respond.
-    process.once('SIGINT', () => process.exit(EXIT_SIGINT))
+    // Lets the user stop the wait for a disk that does not respond, but not the removal of probes.
+    const hasProbes = liveStateOf(program.state()).swarm.networkCheck?.runs.traffic?.phase === 'running'
+    const protectedUntil = performance.now() + (hasProbes ? LIMITS.probesMs.removal : 0)
+    process.on('SIGINT', () =>
+      performance.now() < protectedUntil
+        ? process.stderr.write('swarmtop: removing the probes\n')
+        : process.exit(EXIT_SIGINT),
+    )
     process.off('uncaughtException', onCrash)
     process.on('uncaughtException', exitOnCrash)
     process.off('unhandledRejection', onCrash)

@@ -1,9 +1,10 @@
 import { sleep } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
-import { EMPTY_PART, groupGaps, notTested, type PartResult } from '../../swarm/network/network-check.ts'
+import { type CheckGap, EMPTY_PART, groupGaps, notTested, type PartResult } from '../../swarm/network/network-check.ts'
 import type { NetworkNode } from '../../swarm/network/network-fault.ts'
 import {
+  explainUnservedPorts,
   isFailedPort,
   judgePorts,
   listNodePorts,
@@ -11,6 +12,7 @@ import {
   type TriedPort,
 } from '../../swarm/network/published-ports.ts'
 import type { NetworkTopology } from '../../swarm/network/topology.ts'
+import { isUpdatingState } from '../../swarm/rules/update-states.ts'
 import type { DialPorts } from './dial-ports.ts'
 import { callWithin, managerFailed, type PartContext, readTopology } from './part-context.ts'
 
@@ -37,7 +39,7 @@ export async function checkPorts(
   onProgress(`connecting from ${origin.name}`)
   const first = await tryPorts(listNodePorts(topology, scope), context, origin)
   if (typeof first === 'string') return notTested(first)
-  if (!first.some(isFailedPort)) return toResult(first, origin)
+  if (!first.some(isFailedPort)) return toResult(first, explainUnservedPorts(topology, scope), origin)
 
   await sleep(clock, RETRY_MS, signal)
   const read = await readTopology(context)
@@ -46,8 +48,15 @@ export async function checkPorts(
   const remaining = first.filter(port => !isFailedPort(port) || expected.has(keyOf(port)))
   const second = await tryPorts(remaining.filter(isFailedPort), context, origin)
   if (typeof second === 'string') return notTested(second)
-  return toResult([...new Map([...remaining, ...second].map(port => [keyOf(port), port])).values()], origin)
+  // A new task without a health check counts as running before it listens.
+  const judged = second.map(
+    (port): TriedPort => (port.answer === 'refused' && isInUpdate(port) ? { ...port, answer: 'not-tested' } : port),
+  )
+  const all = new Map([...remaining, ...judged].map(port => [keyOf(port), port]))
+  return toResult([...all.values()], explainUnservedPorts(read.value, scope), origin)
 }
+
+const isInUpdate = ({ service: { update } }: NodePort): boolean => isUpdatingState(update?.state)
 
 const keyOf = ({ service, port, node }: NodePort): string => `${service.id} ${port} ${node.id}`
 
@@ -73,12 +82,18 @@ async function tryPorts(
   return [...tried.values()]
 }
 
-function toResult(tried: readonly TriedPort[], { name, isInSwarm }: PortOrigin): PartResult {
+function toResult(
+  tried: readonly TriedPort[],
+  unserved: readonly CheckGap[],
+  { name, isInSwarm }: PortOrigin,
+): PartResult {
   const answers = new Set(tried.map(({ answer }) => answer))
   if (!isInSwarm && answers.has('silent') && !answers.has('open') && !answers.has('refused'))
     return notTested(`No node answers ${name}: connect to a manager with ssh://, so that it tries the ports`)
-  const reasons = tried
-    .filter(({ answer }) => answer === 'not-tested')
-    .map(({ node }) => [node, node.state === 'ready' ? `the address can't be tried from ${name}` : node.state] as const)
-  return { ...EMPTY_PART, ...judgePorts(tried, name), gaps: groupGaps(reasons) }
+  const explain = (port: TriedPort): string => {
+    if (port.node.state !== 'ready') return port.node.state
+    return isInUpdate(port) ? `${port.service.name} is being updated` : `the address can't be tried from ${name}`
+  }
+  const reasons = tried.filter(({ answer }) => answer === 'not-tested').map(port => [port.node, explain(port)] as const)
+  return { ...EMPTY_PART, ...judgePorts(tried, name), gaps: [...groupGaps(reasons), ...unserved] }
 }

@@ -6,7 +6,7 @@ import type { ApiInfo } from '../../swarm/api/info.ts'
 import {
   type ApiNetworkTable,
   compareTable,
-  differenceKey,
+  findLastingDifferences,
   readNetworkTable,
   type TableDifference,
 } from '../../swarm/network/compare-tables.ts'
@@ -87,9 +87,10 @@ class TableReader {
       ({ members, network }) => members.has(node) && (last?.value.some(one => one.networkId === network.id) ?? true),
     )
     const read = await this.#askNode(node, client => this.#compareAll(client, node, overlays, topology))
-    const keys = last && new Set(last.value.map(differenceKey))
-    const isLasting = (difference: TableDifference): boolean => keys?.has(differenceKey(difference)) ?? true
-    this.readings.set(node.id, read.ok ? { ok: true, value: read.value.filter(isLasting) } : read)
+    this.readings.set(
+      node.id,
+      read.ok && last ? { ok: true, value: findLastingDifferences(last.value, read.value) } : read,
+    )
   }
 
   listDiffering({ nodes }: NetworkTopology): readonly NetworkNode[] {

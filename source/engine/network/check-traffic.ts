@@ -24,7 +24,7 @@ import {
   type ProbeSetup,
 } from '../../swarm/network/probes.ts'
 import { type NetworkTopology, readTaskAddresses } from '../../swarm/network/topology.ts'
-import { parseProbeLine } from '../../swarm/rules/network-probe.ts'
+import { parseProbeResult } from '../../swarm/rules/network-probe.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
 import { asList, asObject } from '../../swarm/snapshot/read-field.ts'
 import { readTask, type Task } from '../../swarm/snapshot/task.ts'
@@ -42,7 +42,8 @@ export type TrafficOptions = {
 }
 
 const POLL_MS = SECOND_MS
-const MAX_LOG_ATTEMPTS = 3
+/** For reading tasks and logs, so that an election does not end the test. */
+const MAX_ATTEMPTS = 3
 
 /** Sends packets between the nodes, through the manager alone. Resolves after the removal of the probes. */
 export async function checkTraffic(
@@ -162,8 +163,9 @@ class ProbeRun {
     const listener: LogListener = {
       onOpen: () => {},
       onLines: lines => {
-        for (const { text, origin } of lines) {
-          const { address = '', measurement } = parseProbeLine(text) ?? {}
+        const results = lines.flatMap(({ text, origin }) => text.split(',').map(part => ({ part, origin })))
+        for (const { part, origin } of results) {
+          const { address = '', measurement } = parseProbeResult(part) ?? {}
           const [from, to] = [nodeById.get(origin.nodeId), targets.get(address)]
           if (from && to && measurement)
             this.#measured.set(pairKey(from, to), { from, to, measurement, test: this.#test })
@@ -183,17 +185,21 @@ class ProbeRun {
       const senders = await this.#readProbes(id)
       this.#dropNodes(node => this.#explainState(senders.get(node.id)))
       onProgress(`sending (${formatTransport(this.#test)}); lost packets take up to 90 s`)
-      return endCount >= MAX_LOG_ATTEMPTS || this.#listAwaited().length === 0
+      return endCount >= MAX_ATTEMPTS || this.#listAwaited().length === 0
     })
     ended.abort()
   }
 
   /** By node ID. */
-  async #readProbes(serviceId: string): Promise<ReadonlyMap<string, Probe>> {
+  async #readProbes(serviceId: string, attempt = 1): Promise<ReadonlyMap<string, Probe>> {
     const query = { filters: { service: [serviceId] } }
     const answer = await callWithin(this.#context, LIMITS.callsMs.fetch, signal =>
       requestJson(this.#context.manager.client, { method: 'GET', path: '/tasks', query, signal }),
     )
+    if (!answer.ok && attempt < MAX_ATTEMPTS) {
+      await sleep(this.#context.clock, POLL_MS, this.#context.signal)
+      return this.#readProbes(serviceId, attempt + 1)
+    }
     if (!answer.ok) this.#fail(answer.problem)
     const probes = asList(answer.ok ? (answer.value as readonly ApiTask[]) : []).map(raw => {
       const [address = ''] = readTaskAddresses(asObject(raw)).values()

@@ -57,11 +57,12 @@ export const createSshDialer =
     }
     const lines = new Set(output.split('\n'))
     const answers = targets.flatMap(
-      ({ address, port }) => PORT_ANSWERS.find(word => lines.has(`${address} ${port} ${word}`)) ?? [],
+      ({ address, port }) => SCRIPT_ANSWERS.find(word => lines.has(`${address} ${port} ${word}`)) ?? [],
     )
     return answers.length === targets.length ? answers : 'it needs a shell with bash and timeout, or with nc -z'
   }
 
+const SCRIPT_ANSWERS = [...PORT_ANSWERS, 'not-tested'] as const
 const SECONDS = LIMITS.callsMs.port / SECOND_MS
 
 /** One line, because some login shells refuse line breaks in quotes. */
@@ -71,7 +72,8 @@ const SCRIPT = [
   `elif nc -h 2>&1 | grep -q -e -z; then dial() { nc -vnz -w ${SECONDS} "$@"; };`,
   'else exit 0; fi;',
   'while [ $# -gt 1 ]; do',
-  '{ error=$(dial "$1" "$2" 2>&1); case "$? $error" in 0*) word=open;; *refused*) word=refused;; *) word=silent;; esac;',
+  '{ error=$(dial "$1" "$2" 2>&1); case "$? $error" in 0*) word=open;; *refused*) word=refused;;',
+  '*Network*unreachable*|*denied*|*such*file*) word=not-tested;; *) word=silent;; esac;',
   'echo "$1 $2 $word"; } & shift 2;',
   'done; wait',
 ].join(' ')

@@ -72,11 +72,9 @@ function writeDelivery({ head, text, encoding, isLast }: Delivery, response: Ser
   if (head !== undefined) {
     response.writeHead(head.status, isLast ? completeHeaders(head.status, head.headers, text) : head.headers)
   }
-  // The client has had no time to read the new data, which may be a long log.
-  const isStalled = response.writableLength > LARGEST_BACKLOG_BYTES
   if (text !== '') response.write(Buffer.from(text, encoding))
   if (isLast) response.end()
-  else if (isStalled) response.destroy()
+  else if (response.writableLength > LARGEST_BACKLOG_BYTES) response.destroy()
 }
 
 /** Complete answers get a Content-Length, as from an engine. A 204 has no body. */

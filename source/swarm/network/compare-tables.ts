@@ -43,9 +43,27 @@ export type TableDifference = {
   readonly task: { readonly id: string; readonly label: string; readonly service: string } | null
 }
 
-/** Equal for the same difference in a later reading of the same node. */
-export const differenceKey = ({ kind, networkId, nodeId, task }: TableDifference): string =>
-  `${kind} ${networkId} ${task?.id ?? nodeId}`
+/**
+ * The differences that continue those of the last reading of the same node. A missing table stands for its peers, and a
+ * missing peer for its tasks: after a port has opened, the peers return long before their tasks.
+ */
+export function findLastingDifferences(
+  last: readonly TableDifference[],
+  next: readonly TableDifference[],
+): readonly TableDifference[] {
+  const keys = new Set(
+    last.flatMap(({ kind, networkId, nodeId, task }) => ['', nodeId, task?.id].map(id => `${kind} ${networkId} ${id}`)),
+  )
+  return next.filter(({ kind, networkId, nodeId, task }) => {
+    const had = (earlier: TableDifference['kind'], id: string): boolean => keys.has(`${earlier} ${networkId} ${id}`)
+    return (
+      had(kind, task?.id ?? nodeId) ||
+      had('no-table', '') ||
+      (kind === 'missing-task' && had('missing-peer', nodeId)) ||
+      (kind === 'missing-peer' && had('missing-task', nodeId))
+    )
+  })
+}
 
 /**
  * `advertised`: the addresses that nodes report for themselves, by node ID. The manager has only the address from which

@@ -1,8 +1,8 @@
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import type { Port, Service } from '../snapshot/service.ts'
-import type { CheckScope, PartResult, PortAnswer, PortResult } from './network-check.ts'
+import type { CheckGap, CheckScope, PartResult, PortAnswer, PortResult } from './network-check.ts'
 import { listSortedNodes, type NetworkFault, type NetworkNode } from './network-fault.ts'
-import { isServing, type NetworkTopology } from './topology.ts'
+import { isServing, type NetworkTask, type NetworkTopology } from './topology.ts'
 
 /** A TCP port that should answer at the address of this node. */
 export type NodePort = { readonly service: Service; readonly port: number; readonly node: NetworkNode }
@@ -10,13 +10,9 @@ export type NodePort = { readonly service: Service; readonly port: number; reado
 export type TriedPort = NodePort & { readonly answer: PortAnswer }
 
 /** Ingress ports are on all nodes, and host ports on the nodes of their tasks. A service without a task has none. */
-export function listNodePorts(
-  { nodes, tasks, overlays }: NetworkTopology,
-  { network }: CheckScope,
-): readonly NodePort[] {
-  const serving = (network === null ? tasks : overlays.flatMap(overlay => [...overlay.tasks.values()])).filter(
-    isServing,
-  )
+export function listNodePorts(topology: NetworkTopology, scope: CheckScope): readonly NodePort[] {
+  const { nodes } = topology
+  const serving = listTasks(topology, scope).filter(isServing)
   return [...Map.groupBy(serving, ({ service }) => service)]
     .toSorted(([one], [other]) => compareNaturally(one.name, other.name))
     .flatMap(([service, own]) => [
@@ -24,6 +20,20 @@ export function listNodePorts(
       ...own.flatMap(({ task, node }) => listNumbers(task.ports, 'host').map(port => ({ service, port, node }))),
     ])
 }
+
+/** The services with TCP ports that should have a running task, but have none. */
+export function explainUnservedPorts(topology: NetworkTopology, scope: CheckScope): readonly CheckGap[] {
+  const isAwaited = ({ task }: NetworkTask): boolean => task.desired === 'running' || task.desired === 'ready'
+  return [...Map.groupBy(listTasks(topology, scope), ({ service }) => service)]
+    .filter(
+      ([{ ports }, own]) =>
+        ports.some(({ protocol }) => protocol === 'tcp') && own.some(isAwaited) && !own.some(isServing),
+    )
+    .map(([{ name }]) => ({ nodes: [], text: `${name} has no running task`, command: '' }))
+}
+
+const listTasks = ({ tasks, overlays }: NetworkTopology, { network }: CheckScope): readonly NetworkTask[] =>
+  network === null ? tasks : overlays.flatMap(overlay => [...overlay.tasks.values()])
 
 const listNumbers = (ports: readonly Port[], wanted: Port['mode']): readonly number[] =>
   [

@@ -61,14 +61,23 @@ export function buildTopology(reading: ApiReading, networks: readonly Network[],
       .filter(network => isSwarmOverlay(network) && isChecked(network))
       .toSorted((one, other) => compareNaturally(one.name, other.name))
       .map(network => buildOverlay(network, nodes, tasks))
-      .filter(({ members }) => members.size > 0 || scope.network !== null),
+      .filter(
+        ({ network, tasks: own }) =>
+          own.size > 0 || network.isIngress || network.isAttachable || scope.network !== null,
+      ),
     tasks,
   }
 }
 
 /** A task enters the tables when it is healthy, and leaves them before it stops. */
 export const isServing = (placed: NetworkTask): placed is NetworkTask & { readonly node: NetworkNode } =>
-  placed.task.state === 'running' && placed.task.desired === 'running' && placed.node?.state === 'ready'
+  isAttached(placed) && placed.task.state === 'running'
+
+/** A task that waits for its health check uses the network too, and may wait because of it. */
+const isAttached = (placed: NetworkTask): placed is NetworkTask & { readonly node: NetworkNode } =>
+  ['starting', 'running'].includes(placed.task.state) &&
+  placed.task.desired === 'running' &&
+  placed.node?.state === 'ready'
 
 /** By network ID, without the prefix length. */
 export function readTaskAddresses({ NetworksAttachments }: Partial<ApiTask>): ReadonlyMap<string, string> {
@@ -88,7 +97,9 @@ export function listServicesBetween(
 ): readonly string[] {
   const names = overlays.flatMap(({ members, tasks }) => {
     const ends = new Set(pairs.flatMap(({ from, to }) => (members.has(from) && members.has(to) ? [from, to] : [])))
-    return [...tasks.values()].filter(task => isServing(task) && ends.has(task.node)).map(({ service }) => service.name)
+    return [...tasks.values()]
+      .filter(task => isAttached(task) && ends.has(task.node))
+      .map(({ service }) => service.name)
   })
   return [...new Set(names)].toSorted(compareNaturally)
 }
@@ -108,7 +119,7 @@ function placeTasks({ services, tasks }: ApiReading, nodes: readonly NetworkNode
 /** Every node is part of the ingress network. */
 function buildOverlay(network: Network, nodes: readonly NetworkNode[], all: readonly NetworkTask[]): Overlay {
   const tasks = all.filter(({ addressByNetwork }) => addressByNetwork.has(network.id))
-  const used = new Set(tasks.filter(isServing).map(({ node }) => node))
+  const used = new Set(tasks.filter(isAttached).map(({ node }) => node))
   return {
     network,
     members: new Set(nodes.filter(node => (network.isIngress ? node.state === 'ready' : used.has(node)))),

@@ -3,7 +3,7 @@ export const SYNC_SECONDS = 45
 
 /**
  * The command of a probe's container. Its arguments are its lifetime in seconds, and the addresses of the probes to
- * test. It prints one line for each address, and answers other probes until its lifetime ends.
+ * test. It prints the results in one line, separated by commas, and answers other probes until its lifetime ends.
  *
  * - The tools are tried on the loopback interface first, so that an unfit image does not look like a broken network.
  * - `traceroute` sends the UDP packets, because some builds of BusyBox have no `nc -u`. It matches replies by port.
@@ -41,10 +41,10 @@ measure() {
 to=127.0.0.1 port=33000
 read full </sys/class/net/eth0/mtu && cd /dev/shm && echo >small && head -c $((2 * full)) /dev/zero >full &&
   httpd -p 8000 && try icmp 64 && try udp 64 && try tcp full || exit 127
-for to; do
+echo $(for to; do
   port=$((port + 10))
-  echo "$to $(measure)" &
-done
+  echo "$to $(measure)," &
+done) &
 wait $lifetime`,
   'probe',
 ]
@@ -63,11 +63,11 @@ export type Measurement =
       readonly lost: readonly PacketKind[]
     }
 
-export type ProbeLine = { readonly address: string; readonly measurement: Measurement }
+export type ProbeResult = { readonly address: string; readonly measurement: Measurement }
 
-/** `10.0.3.4 silent` or `10.0.3.4 1350/1450 full-udp full-tcp`. Returns `null` for any other line. */
-export function parseProbeLine(line: string): ProbeLine | null {
-  const [address = '', result = '', ...words] = line.trim().split(' ')
+/** `10.0.3.4 silent` or `10.0.3.4 1350/1450 full-udp full-tcp`. Returns `null` for any other text. */
+export function parseProbeResult(text: string): ProbeResult | null {
+  const [address = '', result = '', ...words] = text.trim().split(' ')
   const lost = PACKET_KINDS.filter(kind => words.includes(kind))
   if (!/^[\d.]{7,15}$/.test(address) || lost.length !== words.length) return null
   if (result === 'unknown' || result === 'silent') return { address, measurement: { kind: result } }
@@ -76,7 +76,7 @@ export function parseProbeLine(line: string): ProbeLine | null {
   return { address, measurement: { kind: 'answered', largestBytes, fullBytes, lost } }
 }
 
-export function formatProbeLine({ address, measurement }: ProbeLine): string {
+export function formatProbeResult({ address, measurement }: ProbeResult): string {
   if (measurement.kind !== 'answered') return `${address} ${measurement.kind}`
   return [address, `${measurement.largestBytes}/${measurement.fullBytes}`, ...measurement.lost].join(' ')
 }

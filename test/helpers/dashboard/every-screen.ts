@@ -8,6 +8,7 @@ import type { App } from './app.ts'
 /** One screen of each kind, about objects that the readings of the tests contain. */
 export const EVERY_SCREEN: readonly ScreenRef[] = [
   ...FIRST_SCREENS.map(kind => ({ kind })),
+  { kind: 'check-network' },
   { kind: 'node', ref: { kind: 'node', id: nodeIdOf('m1') } },
   { kind: 'service', ref: { kind: 'service', id: serviceIdOf('api') } },
   { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } },

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
 import { isJsonObject, parseJsonOrNull } from '../../../source/basics/objects.ts'
-import { compareTable, readNetworkTable } from '../../../source/swarm/network/compare-tables.ts'
+import { compareTable, findLastingDifferences, readNetworkTable } from '../../../source/swarm/network/compare-tables.ts'
 import { explainNetworkFault } from '../../../source/swarm/network/explain-fault.ts'
 import { judgeTables } from '../../../source/swarm/network/judge-tables.ts'
 import { judgeTraffic, listTrafficTests } from '../../../source/swarm/network/judge-traffic.ts'
@@ -10,7 +10,7 @@ import { createCheckScope, EMPTY_PART, notTested } from '../../../source/swarm/n
 import { createNetworkReport, formatCheckScope } from '../../../source/swarm/network/network-report.ts'
 import { chooseProbeSubnet } from '../../../source/swarm/network/probes.ts'
 import { buildTopology } from '../../../source/swarm/network/topology.ts'
-import { formatProbeLine, parseProbeLine } from '../../../source/swarm/rules/network-probe.ts'
+import { formatProbeResult, parseProbeResult } from '../../../source/swarm/rules/network-probe.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
 import { apiNode, apiReading, apiService, apiTask } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
@@ -86,7 +86,7 @@ function measure({ topology }, answer) {
     nodes.flatMap(from =>
       nodes.flatMap(to => {
         const text = (from !== to && answer([from.name[1], to.name[1]].sort().join(''), test, from.name)) || '1450/1450'
-        const line = parseProbeLine(`198.18.0.2 ${text}`)
+        const line = parseProbeResult(`198.18.0.2 ${text}`)
         return line === null ? [] : { from, to, test, measurement: line.measurement }
       }),
     ),
@@ -121,6 +121,12 @@ describe('tables', () => {
     ['of the manager alone', {}, [table([1, 3]), null, null], /^No .* between n2 and n1; .*$/],
     ['without a running task', {}, [withoutTask, whole, whole], /^Missing in the tables of n1: web.2 \(10.0.1.2\);.*$/],
     ['with or without a starting task', { state: 'starting' }, [withoutTask, whole, whole], /^fine$/],
+    [
+      'of a lone node whose task never gets healthy',
+      { state: 'starting' },
+      [table([1, 3]), table([2], []), table([1, 3])],
+      /n2 .*7946/,
+    ],
     ['with or without a stopping task', { desired: 'shutdown' }, [withoutTask, whole, whole], /^fine$/],
     [
       'with an ended task',
@@ -166,6 +172,19 @@ describe('tables', () => {
     const swarm = build()
     const tables = readTables(swarm, [behindNat, behindNat, behindNat], new Map([['node-n2', '192.0.2.77']]))
     assert.equal(summarise(swarm, { tables }), 'fine')
+  })
+
+  test('stay wrong if a peer returns without its task, but not if another task is missing', () => {
+    const { nodes, overlays } = build().topology
+    const compare = answer =>
+      compareTable(nodes[0], overlays[0], readNetworkTable(answer), { nodes, advertised: new Map() })
+    const count = (last, next) => findLastingDifferences(compare(last), compare(next)).length
+    const earlier = [withoutTask, table([1, 3]), {}, table([1, 2]), table([1, 2, 3], [entry(1), entry(2)])]
+    assert.deepEqual(
+      earlier.map(last => count(last, withoutTask)),
+      [1, 1, 1, 0, 0],
+    )
+    assert.equal(count(withoutTask, table([1, 3])), 1)
   })
 
   test('are read from any JSON object', () => {
@@ -234,10 +253,10 @@ describe('traffic', () => {
     assert.deepEqual([verdict, ...rows[0].cells], ['not-tested', 'self', 'not-tested', 'not-tested'])
   })
 
-  test('is reported in lines that are read completely or not at all', () => {
+  test('is reported in results that are read completely or not at all', () => {
     const read = text => {
-      const line = parseProbeLine(text)
-      assert.deepEqual(line && parseProbeLine(formatProbeLine(line)), line)
+      const line = parseProbeResult(text)
+      assert.deepEqual(line && parseProbeResult(formatProbeResult(line)), line)
     }
     fc.assert(fc.property(damagedText(['198.18.0.2 silent', '198.18.0.2 1350/1450 full-udp full-tcp']), read), seeded())
   })

@@ -114,6 +114,19 @@ test('a drained node and a dead one are not tested', async t => {
   assert.match(screen(), /node1 +\\ +● +● +\? +\?.*Result: not fully tested.*node4: drained.*node5: down/s)
 })
 
+test('the ports of a service without a task, and refusals during an update, are not tested', async t => {
+  const { enter, pass, screen, swarm } = await open(t, 'split-network', { rows: 36 })
+  swarm.create(serviceSpec('lost', { ports: [81], constraints: ['node.hostname == none'] }))
+  swarm.changeService('proxy', spec => ({
+    ...spec,
+    UpdateConfig: { Parallelism: 1, Delay: 60e9 },
+    TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: 1 },
+  }))
+  await enter(':check-network --ports')
+  await pass(3000)
+  assert.match(screen(), /443 does not answer on node6.*node5: proxy is being updated.*lost has no running task/s)
+})
+
 for (const count of [20, 90]) {
   test(`the last of ${count} nodes is found and shown`, async t => {
     const machines = `[{ name: node1, role: manager }, { name: worker, count: ${count - 2} }, { name: zone-b, closed-ports: [4789] }]`
