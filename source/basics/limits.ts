@@ -74,7 +74,13 @@ export const LIMITS = {
   },
 
   /** The steps of a check with traffic. The first three fit into the lifetime of a probe. The first includes a pull. */
-  probesMs: { firstStart: 2 * MINUTE_MS, secondStart: 45 * SECOND_MS, results: 2 * MINUTE_MS, removal: 30 * SECOND_MS },
+  probesMs: {
+    firstStart: 2 * MINUTE_MS,
+    secondStart: 45 * SECOND_MS,
+    results: 2 * MINUTE_MS,
+    removal: 30 * SECOND_MS,
+    stop: 8 * SECOND_MS,
+  },
 
   /** The silence of a shared ssh login. `replace` leaves a ping time for a new login. `close` begins after it. */
   sharedLoginMs: { replace: 5 * SECOND_MS, close: 25 * SECOND_MS },

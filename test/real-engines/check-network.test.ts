@@ -117,6 +117,7 @@ test('nothing is left after Ctrl+C, in the command and in the dashboard', async 
   await waitForSenders()
   child.kill('SIGINT')
   assert.deepEqual(await once(child, 'exit'), [130, null])
+  assert.doesNotMatch((await docker('service ls')) + (await docker('network ls')), /swarmtop-probe/)
   await waitUntilClean()
 
   const dashboard = swarmtop(onSockets(lab.socket('node1'))).open(t)

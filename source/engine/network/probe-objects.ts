@@ -41,10 +41,24 @@ export class ProbeObjects {
   }
 
   /** Resolves with the objects that are left. */
-  remove(): Promise<readonly ProbeObject[]> {
-    return removeProbes(this.#created, this.#context)
+  async remove(): Promise<readonly ProbeObject[]> {
+    const left = await removeProbes(this.#created, this.#context)
+    const network = this.#created.find(({ kind }) => kind === 'network')
+    if (left.length === 0 && network !== undefined) await this.#waitUntilGone(network)
+    return left
+  }
+
+  /** An engine lists a removed network until its own probes have stopped. */
+  #waitUntilGone(network: ProbeObject): Promise<void> {
+    const { manager, clock } = this.#context
+    return withTimeout(clock, LIMITS.probesMs.stop, async signal => {
+      const call = { method: 'GET', path: pathOf(network), signal } as const
+      while (!signal.aborted && (await requestText(manager.client, call)).ok) await sleep(clock, RETRY_MS, signal)
+    })
   }
 }
+
+const pathOf = ({ kind, id }: ProbeObject): string => `/${kind}s/${encodeURIComponent(id)}`
 
 const RETRY_MS = 250
 
@@ -57,8 +71,7 @@ export function removeProbes(
     const left = new Set(objects)
     while (left.size > 0 && !signal.aborted) {
       for (const object of left) {
-        const path = `/${object.kind}s/${encodeURIComponent(object.id)}`
-        const answer = await requestText(manager.client, { method: 'DELETE', path, signal })
+        const answer = await requestText(manager.client, { method: 'DELETE', path: pathOf(object), signal })
         if (answer.ok || hasHttpStatus(answer.problem, 404)) left.delete(object)
       }
       if (left.size > 0) await sleep(clock, RETRY_MS, signal)

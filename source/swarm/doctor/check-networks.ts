@@ -77,12 +77,7 @@ function checkSubnets(
       const parts = [
         ...(inside.length === 0
           ? []
-          : [
-              `contains the address of ${formatList(
-                inside.map(node => node.hostname),
-                3,
-              )}`,
-            ]),
+          : [`contains the address of ${formatList(inside.map(node => node.hostname).toSorted(), 3)}`]),
         ...(others.length === 0
           ? []
           : [
