@@ -28,6 +28,8 @@ const START_FILES = {
     // For the configuration.
     'dashboard/state/state.ts',
     'operations/maintenance/node-work.ts',
+    // For the simulator.
+    'swarm/rules/network-probe.ts',
   ],
   dashboard: ['cli/start-dashboard.ts'],
 }
