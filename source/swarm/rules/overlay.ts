@@ -6,7 +6,7 @@ export const GOSSIP_PORT = 7946
 export const DEFAULT_DATA_PATH_PORT = 4789
 
 export const MTU_OPTION = 'com.docker.network.driver.mtu'
-export const DEFAULT_MTU = 1500
+const DEFAULT_MTU = 1500
 
 /** The options that decide which packets travel between the nodes. `mtu`: the size of the largest one. */
 export type Transport = { readonly mtu: number; readonly isEncrypted: boolean }

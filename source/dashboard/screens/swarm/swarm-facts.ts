@@ -8,6 +8,7 @@ import { findJoinAddress, formatJoinCommand } from '../../../operations/membersh
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { findUnrotatedNodes } from '../../../swarm/cluster/root-rotation.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
+import { DEFAULT_DATA_PATH_PORT } from '../../../swarm/rules/overlay.ts'
 import { type RootCertificate, readSwarmSettings, type SwarmSettings } from '../../../swarm/snapshot/swarm-settings.ts'
 import { commandLine, type Fact, type FactPart, heading } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
@@ -216,7 +217,7 @@ function networkFacts({ addressPools, subnetSize, dataPathPort }: SwarmSettings)
     heading('Networks'),
     fact('pools', 'address pools', span(pools.join(' ')), span(addressPools.length === 0 ? ' (default)' : '', QUIET)),
     fact('subnets', 'subnet size', span(`/${subnetSize || 24} per network`)),
-    fact('port', 'data path port', span(`${dataPathPort || 4789}/udp`)),
+    fact('port', 'data path port', span(`${dataPathPort || DEFAULT_DATA_PATH_PORT}/udp`)),
   ]
 }
 
