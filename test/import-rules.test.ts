@@ -93,6 +93,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'inspect',
     'network',
     'operations',
+    'what-if',
     'nodes',
     'maintenance',
     'rebalance',

@@ -99,6 +99,7 @@ function writeInAscii(character: string): string {
 const ASCII_SPELLINGS: Readonly<Record<string, string>> = {
   '→': '->',
   '✗': 'x',
+  '✓': '+',
   '←': '<-',
   '↑': 'Up',
   '↓': 'Down',

@@ -28,7 +28,7 @@ import {
   refuseMisplaced,
   UsageError,
 } from './parse-flags.ts'
-import type { ParsedCommand } from './parsed-command.ts'
+import type { OutputFormat, ParsedCommand } from './parsed-command.ts'
 import { readDuration, readNumber } from './read-amount.ts'
 
 const DEFAULT_SCENARIO = 'quiet-day'
@@ -73,6 +73,8 @@ function parseArguments(arguments_: readonly string[], environment: NodeJS.Proce
       return readExport(flags, operands)
     case 'plan':
       return readPlan(flags, planned, environment)
+    case 'what-if':
+      return readWhatIf(flags, operands, environment)
     case 'check-network':
       return readCheckNetwork(flags, operands, environment)
     case 'render':
@@ -105,9 +107,30 @@ function separatePlannedCommand(arguments_: readonly string[]): {
 const PLAN_USAGE = 'plan needs a command after --: swarmtop plan -- docker stack deploy -c stack.yml shop'
 
 function readPlan(flags: Flags, words: readonly string[], environment: NodeJS.ProcessEnv): ParsedCommand {
-  if (flags.json && flags.markdown) throw new UsageError('Use either --json or --markdown, not both')
-  const format = flags.json ? 'json' : flags.markdown ? 'markdown' : 'text'
-  return { kind: 'plan', words, format, waitMs: readWait(flags), options: readOptions(flags, environment) }
+  return {
+    kind: 'plan',
+    words,
+    format: readFormat(flags),
+    hasWhatIf: flags.whatIf === true,
+    waitMs: readWait(flags),
+    options: readOptions(flags, environment),
+  }
+}
+
+function readWhatIf(flags: Flags, words: readonly string[], environment: NodeJS.ProcessEnv): ParsedCommand {
+  return {
+    kind: 'what-if',
+    words,
+    format: readFormat(flags),
+    measuresMemory: flags.measure === true,
+    waitMs: readWait(flags),
+    options: readOptions(flags, environment),
+  }
+}
+
+function readFormat({ json, markdown }: Flags): OutputFormat {
+  if (json && markdown) throw new UsageError('Use either --json or --markdown, not both')
+  return json ? 'json' : markdown ? 'markdown' : 'text'
 }
 
 function readCheckNetwork(flags: Flags, [network]: readonly string[], environment: NodeJS.ProcessEnv): ParsedCommand {
@@ -187,7 +210,7 @@ function checkOperands(command: CommandName, given: readonly string[]): void {
   const { operands }: CommandRow = COMMANDS[command]
   if (command === 'render' && given.length === 2)
     throw new UsageError(`render reads one file: did you mean --output ${given[1]}?`)
-  refuseSurplus(command, given[operands.length])
+  if (!operands.at(-1)?.isRepeatable) refuseSurplus(command, given[operands.length])
   const absent = operands.find(({ valueHint }, index) => valueHint !== undefined && (given[index] ?? '') === '')
   if (absent !== undefined) throw new UsageError(`${command} needs ${absent.valueHint}`)
 }

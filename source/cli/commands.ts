@@ -8,6 +8,7 @@ import {
   NETWORK_EXIT_CODES,
   PLAN_EXIT_CODES,
   STATUS_EXIT_CODES,
+  WHAT_IF_EXIT_CODES,
 } from '../basics/exit-codes.ts'
 import { MACHINE_ACTIONS } from '../swarm/api/simulation.ts'
 import { RECORDING, type Suggestions } from './suggestions.ts'
@@ -28,6 +29,7 @@ type Operand = {
   readonly suggestions: Suggestions
   /** The end of the message without it: `a recording: swarmtop replay FILE`. */
   readonly valueHint?: string
+  readonly isRepeatable?: true
 }
 
 /** `about`: a condition, or another command with the same codes. */
@@ -63,6 +65,7 @@ export const MANUAL_PAGES = {
   networks: 'find closed ports and a wrong MTU between nodes',
   recording: 'record, replay and report; make a GIF',
   plan: 'preview a deploy, detect drift',
+  'what-if': 'see what the loss of a node or a zone would do',
   scripts: 'status, its JSON, and alerts',
   simulator: 'scenarios, and the docker CLI on a simulated swarm',
   security: 'read-only access, masking, files and limits',
@@ -119,6 +122,25 @@ export const COMMANDS = {
     },
     example: 'swarmtop plan -- docker stack deploy --prune -c stack.yml shop',
     page: 'plan',
+  },
+  'what-if': {
+    forms: [
+      {
+        usage: '[NODE|LABEL=VALUE...]',
+        help: 'switch off each node and each zone in a simulated copy of the swarm, or the named nodes together, and print what would stay down',
+      },
+    ],
+    summary: 'show what a failed node or zone would do',
+    operands: [{ suggestions: { words: ['zone='] }, isRepeatable: true }],
+    exitCodes: {
+      codes: [
+        [WHAT_IF_EXIT_CODES.survives, 'no case is harmful'],
+        [WHAT_IF_EXIT_CODES.harmful, 'a case is harmful'],
+        [EXIT_NO_READING, 'no data'],
+      ],
+    },
+    example: 'swarmtop what-if zone=a',
+    page: 'what-if',
   },
   'check-network': {
     forms: [

@@ -1,23 +1,24 @@
-import { styleText } from 'node:util'
 import { textWidth } from '../basics/cells.ts'
 import { formatList } from '../basics/name-lists.ts'
 import { capitaliseFirstLetter, shortenText } from '../basics/text.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import { span, textOfRow } from '../dashboard/components/text/row.ts'
-import { wrapRow } from '../dashboard/components/text/wrap.ts'
 import { type CommandPlan, hasError, judgePlan, type PlanResult } from '../operations/commands/command-plan.ts'
 import { explainCommandPlan, UNKNOWNS_TITLE } from '../operations/commands/explain-command-plan.ts'
 import { formatObjectName, type PlanEntry } from '../operations/commands/explain-planned-object.ts'
 import { formatTrouble, listUnplannedOutput } from '../operations/commands/list-trouble.ts'
 import { listOutputLines } from '../swarm/masking/docker-output.ts'
+import { formatComparisonAsMarkdown, formatComparisonAsText } from './format-what-if.ts'
+import {
+  createPrinter,
+  joinParagraphs,
+  type Printer,
+  type TextColour,
+  type TextOptions,
+  toMarkdown,
+} from './printer.ts'
 
-/** `columns`: infinite for a file or a pipe. */
-type TextOptions = { readonly isAscii: boolean; readonly hasColour: boolean; readonly columns: number }
-
-type Colour = 'red' | 'green' | 'yellow' | 'cyan' | 'dim' | 'bold'
-
-const SIGN_COLOURS: Readonly<Record<PlanEntry['sign'], Colour>> = { '+': 'green', '~': 'cyan', '-': 'yellow' }
-const RESULT_COLOURS: Readonly<Record<PlanResult, Colour>> = {
+const SIGN_COLOURS: Readonly<Record<PlanEntry['sign'], TextColour>> = { '+': 'green', '~': 'cyan', '-': 'yellow' }
+const RESULT_COLOURS: Readonly<Record<PlanResult, TextColour>> = {
   unchanged: 'green',
   changes: 'cyan',
   harmful: 'red',
@@ -28,7 +29,6 @@ const TROUBLE_SIGNS = { danger: '✗', warning: '!' } as const
 /** A longer name gets a row of its own. */
 const MAX_NAME_COLUMNS = 32
 const MAX_NAMES = 20
-const MIN_TEXT_COLUMNS = 30
 const INDENT = '    '
 /** The errors of a longer plan have left the screen when its verdict appears. */
 const SCREEN_ROWS = 20
@@ -48,6 +48,7 @@ export function formatPlanAsText(plan: CommandPlan, options: TextOptions): strin
       ? []
       : [UNKNOWNS_TITLE, ...plan.unknowns.flatMap(text => layOut('  ', text, INDENT))]
     ).map(row => paint('dim', row)),
+    ...(plan.whatIf === undefined ? [] : formatComparisonAsText(plan.whatIf, printer)),
   ]
   const failing =
     body.flat().length + notes.length < SCREEN_ROWS ? [] : plan.objects.filter(hasError).map(formatObjectName)
@@ -62,29 +63,6 @@ export function formatPlanAsText(plan: CommandPlan, options: TextOptions): strin
       ),
     ],
   ])
-}
-
-type Printer = {
-  readonly columns: number
-  readonly show: (text: string) => string
-  readonly paint: (colour: Colour, text: string) => string
-  /** Wraps an untrusted text behind its label. `indent`: for the later rows; as wide as the label if left out. */
-  readonly layOut: (label: string, text: string, indent?: string) => readonly string[]
-}
-
-function createPrinter({ isAscii, hasColour, columns }: TextOptions): Printer {
-  const show = (text: string): string => visibleText(text, isAscii)
-  return {
-    columns,
-    show,
-    paint: (colour, text) => (hasColour ? styleText(colour, text, { validateStream: false }) : text),
-    layOut: (label, text, indent = ' '.repeat(label.length)) => {
-      const whole = show(label + text)
-      if (textWidth(whole) <= columns) return [whole]
-      const rows = wrapRow([span(show(text))], Math.max(MIN_TEXT_COLUMNS, columns - indent.length))
-      return rows.map((row, index) => (index === 0 ? show(label) : indent) + textOfRow(row))
-    },
-  }
 }
 
 /** A table if every change fits beside the names. Otherwise the changes stand below their name, and have the whole width. */
@@ -106,9 +84,6 @@ function formatEntries(entries: readonly PlanEntry[], { columns, show, paint, la
   })
 }
 
-const joinParagraphs = (paragraphs: readonly (readonly string[])[]): string =>
-  paragraphs.flatMap(lines => (lines.length === 0 ? [] : `${lines.join('\n')}\n`)).join('\n')
-
 /** For GitHub and GitLab. Texts of the swarm can neither add markup nor mention people. */
 export function formatPlanAsMarkdown(plan: CommandPlan): string {
   const { trouble, entries, unchanged, notes, verdict, counts } = explainCommandPlan(plan)
@@ -126,6 +101,7 @@ export function formatPlanAsMarkdown(plan: CommandPlan): string {
     rows.length === 0 ? [] : ['| | object | change |', '| --- | --- | --- |', ...rows],
     unchanged === '' && notes.length === 0 ? [] : [`${[unchanged, ...notes].filter(Boolean).join('. ')}.`],
     plan.unknowns.length === 0 ? [] : [UNKNOWNS_TITLE, '', ...plan.unknowns.map(text => `- ${toMarkdown(text)}`)],
+    ...(plan.whatIf === undefined ? [] : formatComparisonAsMarkdown(plan.whatIf)),
     toCodeBlock([shortenText(plan.command, MAX_COMMAND_LENGTH)]),
     output === ''
       ? []
@@ -136,12 +112,6 @@ export function formatPlanAsMarkdown(plan: CommandPlan): string {
 /** GitHub refuses a comment of more than 65,536 characters. */
 const MAX_OUTPUT_LENGTH = 20_000
 const MAX_COMMAND_LENGTH = 1_000
-
-/** Words with `@` or `#` become code, because an escaped one still mentions a person or an issue. */
-const toMarkdown = (text: string): string =>
-  visibleText(text).replace(/\S*[@#]\S*|[\\`*_[\]<>|~&$]/g, found =>
-    /[@#]/.test(found) ? `\`${found.replaceAll('`', "'").replaceAll('|', '\\|')}\`` : `\\${found}`,
-  )
 
 function toCodeBlock(lines: readonly string[]): readonly string[] {
   const longest = Math.max(2, ...lines.flatMap(line => line.match(/`+/g) ?? []).map(({ length }) => length))

@@ -39,7 +39,17 @@ export type ParsedCommand =
   | {
       readonly kind: 'plan'
       readonly words: readonly string[]
-      readonly format: 'text' | 'json' | 'markdown'
+      readonly format: OutputFormat
+      readonly hasWhatIf: boolean
+      readonly waitMs: number
+      readonly options: GivenOptions
+    }
+  /** `words`: nodes and labels; empty for each node and zone in turn. */
+  | {
+      readonly kind: 'what-if'
+      readonly words: readonly string[]
+      readonly format: OutputFormat
+      readonly measuresMemory: boolean
       readonly waitMs: number
       readonly options: GivenOptions
     }
@@ -63,6 +73,8 @@ export type ParsedCommand =
   /** Prints the names of the docker contexts, for the completion scripts. */
   | { readonly kind: 'context-names' }
   | { readonly kind: 'usage'; readonly text: string }
+
+export type OutputFormat = 'text' | 'json' | 'markdown'
 
 /** Null: the flag is not given. */
 export type RenderOptions = {

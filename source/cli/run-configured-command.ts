@@ -14,7 +14,7 @@ import type { ParsedCommand } from './parsed-command.ts'
 import { resolveOptions } from './resolve-options.ts'
 
 type ConfiguredCommand = ParsedCommand & {
-  kind: 'report' | 'export' | 'plan' | 'check-network' | 'print-config' | 'watch' | 'status' | 'dashboard'
+  kind: 'report' | 'export' | 'plan' | 'what-if' | 'check-network' | 'print-config' | 'watch' | 'status' | 'dashboard'
 }
 
 /** Runs a command that reads the configuration file, and sets the exit code. */
@@ -26,6 +26,8 @@ export async function runConfiguredCommand(command: ConfiguredCommand, start: St
       return exportSource(command)
     case 'plan':
       return plan(command)
+    case 'what-if':
+      return whatIf(command)
     case 'check-network':
       return checkNetwork(command)
     case 'print-config':
@@ -74,6 +76,16 @@ async function plan(command: ParsedCommand & { kind: 'plan' }): Promise<void> {
   if (source === null) return
   const { runPlan } = await import('./run-plan.ts')
   process.exitCode = await runPlan(command, { options, source, removeSignalHandlers })
+}
+
+async function whatIf(command: ParsedCommand & { kind: 'what-if' }): Promise<void> {
+  exitOnSignals()
+  const options = await loadOptions(command.options)
+  if (options === null) return
+  const source = await openSource(options.source, findSource)
+  if (source === null) return
+  const { runWhatIf } = await import('./run-what-if.ts')
+  process.exitCode = await runWhatIf(command, options, source)
 }
 
 async function checkNetwork(command: ParsedCommand & { kind: 'check-network' }): Promise<void> {

@@ -8,11 +8,13 @@ import { openCopyInWorker } from '../dashboard/runtime/perform-commands.ts'
 import { startWorker } from '../dashboard/runtime/planner.ts'
 import { type CommandPlan, judgePlan, type PlanResult, toPlanJson } from '../operations/commands/command-plan.ts'
 import { explainIncompletePlan } from '../operations/commands/list-trouble.ts'
-import { type PlannedCommand, planCommand } from '../planning/sandbox/plan-command.ts'
+import { type PlannedCommand, planCommand, type RemoteCopy } from '../planning/sandbox/plan-command.ts'
 import { EXIT_SIGNALS } from './exit-process.ts'
 import { formatPlanAsMarkdown, formatPlanAsText } from './format-plan.ts'
-import type { ParsedCommand } from './parsed-command.ts'
+import type { OutputFormat, ParsedCommand } from './parsed-command.ts'
+import { readTextOptions } from './printer.ts'
 import { startReading } from './read-once.ts'
+import { createProgressLine } from './render-progress.ts'
 
 const EXIT_CODES = {
   ...PLAN_EXIT_CODES,
@@ -39,12 +41,16 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
     if (!found.ok) return fail(found.text, EXIT_CODES['no-reading'], options)
     for (const name of EXIT_SIGNALS) process.once(name, () => interrupted.abort(name))
     context.removeSignalHandlers()
+    const whatIf = command.hasWhatIf ? { zoneLabel: options.preferences.zoneLabel } : undefined
     const planned = await planCommand({
       words: command.words,
       environment: process.env,
       engine: connection.engines.at(found.shown.host),
       reading: found.reading,
-      openCopy: initial => openCopyInWorker(worker, initial, interrupted.signal),
+      openCopy: async initial => {
+        const copy = await openCopyInWorker(worker, initial, interrupted.signal, whatIf)
+        return command.hasWhatIf ? announceWhatIf(copy) : copy
+      },
       onSlow: () => process.stderr.write(STILL_RUNNING),
       signal: interrupted.signal,
       // The output is shown at the end, so the user could not see what a prompt asks for.
@@ -66,17 +72,22 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
   }
 }
 
+/** In a large swarm, the failures take much longer than the plan itself. */
+const announceWhatIf = (copy: RemoteCopy): RemoteCopy => ({
+  ...copy,
+  finish: end => {
+    const showProgress = createProgressLine(process.stderr)
+    showProgress('Simulating failures before and after the change')
+    return Promise.resolve(copy.finish(end)).finally(() => showProgress(null))
+  },
+})
+
 const STILL_RUNNING = 'swarmtop: the command still runs on the copy. Its output follows at the end; Ctrl+C stops it\n'
 
-function formatPlan(plan: CommandPlan, format: 'text' | 'json' | 'markdown', { isAscii, hasColour }: Options): string {
+function formatPlan(plan: CommandPlan, format: OutputFormat, options: Options): string {
   if (format === 'json') return `${visibleJson(JSON.stringify(toPlanJson(plan), null, 2))}\n`
   if (format === 'markdown') return formatPlanAsMarkdown(plan)
-  const { isTTY, columns } = process.stdout
-  return formatPlanAsText(plan, {
-    isAscii,
-    hasColour: hasColour && isTTY === true && process.stdout.hasColors(),
-    columns: isTTY && columns > 0 ? columns : Number.POSITIVE_INFINITY,
-  })
+  return formatPlanAsText(plan, readTextOptions(options))
 }
 
 function fail(text: string, exitCode: number, { isAscii }: Options): number {

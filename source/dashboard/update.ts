@@ -43,6 +43,7 @@ import { onSecretAnswered, onSecretEvent } from './features/secrets/ask-about-se
 import { onResumed } from './features/time/resume.ts'
 import { setClock } from './features/time/set-clock.ts'
 import { nextDueAt, runDueTimers } from './features/time/timers.ts'
+import { onWhatIfEvent } from './features/what-if/what-if-command.ts'
 import { readNeededNodes } from './frame/find-node-needs.ts'
 import { onPasted, pressKey, resolveAltKey } from './input/key-press.ts'
 import { onClicked, onWheeled } from './input/mouse.ts'
@@ -189,6 +190,10 @@ function dispatch(state: State, event: AppEvent): Step {
     case 'network-checked':
     case 'probes-left':
       return stay(onNetworkCheckEvent(state, event))
+    case 'cases-found':
+    case 'what-if-failed':
+    case 'copy-ended':
+      return stay(onWhatIfEvent(state, event))
     case 'program-closed':
       return stay(onProgramClosed(state, event.program, event.problem))
     case 'spec-edited':

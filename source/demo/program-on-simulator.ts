@@ -5,6 +5,7 @@ import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import { openEngines } from '../dashboard/runtime/engines.ts'
 import { createPerform } from '../dashboard/runtime/perform.ts'
 import type { PlanWorker } from '../dashboard/runtime/planner.ts'
+import { playOutage } from '../dashboard/runtime/play-outage.ts'
 import type { Observe } from '../dashboard/runtime/program.ts'
 import { createInitialState, DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
 import type { Preferences } from '../dashboard/state/state.ts'
@@ -69,7 +70,7 @@ export async function startProgramOnSimulator(options: {
     readLogin: reportMissingLogin,
     startPlanWorker: () => createSynchronousPlanWorker(() => planMessageCount++),
   }
-  const program = startVirtualTimeProgram({
+  const program: VirtualTimeProgram = startVirtualTimeProgram({
     clock,
     state: createInitialState({
       settings: {
@@ -85,8 +86,20 @@ export async function startProgramOnSimulator(options: {
       columns,
       rows,
     }),
-    perform: terminal =>
-      withDemoDeploys(createPerform(engines, terminal, dependencies), { ...dependencies, engines, simulator }),
+    perform: terminal => {
+      const perform = createPerform(engines, terminal, {
+        ...dependencies,
+        playOutage: (outage, reading) =>
+          playOutage(outage, reading, {
+            ...dependencies,
+            program: program.loop,
+            adapt: program.adapt,
+            terminal,
+            sockets,
+          }),
+      })
+      return withDemoDeploys(perform, { ...dependencies, engines, simulator })
+    },
     activityCount: () => sockets.activityCount() + planMessageCount,
     observe: (event, before, after) => {
       history.observe(event, before, after)

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import type { Clock } from '../basics/clock.ts'
-import { type Event, type Observe, type Perform, type Program, startProgram } from '../dashboard/runtime/program.ts'
+import { type Event, type Observe, type Perform, startProgram } from '../dashboard/runtime/program.ts'
+import { type SwitchedProgram, switchPrograms } from '../dashboard/runtime/switch-programs.ts'
 import type { ProgramTerminal } from '../dashboard/runtime/terminal-port.ts'
 import type { Effect } from '../dashboard/state/effect.ts'
 import type { State } from '../dashboard/state/state.ts'
@@ -15,8 +16,10 @@ import type { VirtualClock } from './virtual-clock.ts'
  */
 export type VirtualTimeProgram = {
   /** The running loop and its clock, for a view that draws its own frames. */
-  readonly loop: Program
+  readonly loop: SwitchedProgram
   readonly clock: Clock
+  /** Prepares the effects of a second program for the virtual time. */
+  readonly adapt: (perform: Perform) => Perform
   readonly state: () => State
   /** The virtual time, milliseconds since 1970. */
   readonly now: () => number
@@ -66,14 +69,16 @@ export function startVirtualTimeProgram(options: {
       program.stop()
     },
   }
-  const effects = trackEffects(withoutLocalFiles(options.perform(terminal)))
-  const program = startProgram({
+  const effects = trackEffects()
+  const adapt = (perform: Perform): Perform => effects.track(withoutLocalFiles(perform))
+  const main = startProgram({
     logic: DASHBOARD_LOGIC,
     state,
     clock,
-    perform: effects.perform,
+    perform: adapt(options.perform(terminal)),
     ...(observe === undefined ? {} : { observe }),
   })
+  const program = switchPrograms(main)
   const settle = async () => {
     await waitUntilQuiet(
       () => effects.areRunning(),
@@ -84,6 +89,7 @@ export function startVirtualTimeProgram(options: {
 
   return {
     loop: program,
+    adapt,
     clock,
     state: program.state,
     now: clock.now,
@@ -145,18 +151,18 @@ function withoutLocalFiles(perform: Perform): Perform {
 }
 
 type TrackedEffects = {
-  readonly perform: Perform
+  readonly track: (perform: Perform) => Perform
   /** Whether effects are running that end without a change of the virtual time. */
   readonly areRunning: () => boolean
   /** Grows when an effect starts, ends or dispatches an event. */
   readonly activityCount: () => number
 }
 
-function trackEffects(perform: Perform): TrackedEffects {
+function trackEffects(): TrackedEffects {
   let running = 0
   let activityCount = 0
   return {
-    perform: async (effect, dispatch) => {
+    track: perform => async (effect, dispatch) => {
       const endsAtOnce = !MAY_NEED_TIME.has(effect.kind)
       if (endsAtOnce) running += 1
       activityCount += 1

@@ -11,20 +11,25 @@ import type { SwarmCopy } from './copy-swarm.ts'
 import { findKindInCopy } from './service-kinds.ts'
 
 /** The copy as the dashboard would see it now. Without a leader, the cluster is empty. `serviceId`: only the tasks of this service are read. */
-export function readCluster({ world, swarm }: SwarmCopy, serviceId?: string): Cluster {
+export const readCluster = (copy: SwarmCopy, serviceId?: string): Cluster =>
+  buildCluster(readSnapshot({ ...readCopy(copy, serviceId), info: {}, version: {} }))
+
+/** The answers of the copy's leader. */
+export function readCopy({ world, swarm }: SwarmCopy, serviceId?: string): ApiReading {
   const machine = machineOfNode(world, swarm, swarm.raft.leaderId)?.name
-  const list = (path: string) => {
+  const get = (path: string) => {
     const reply =
       machine === undefined
         ? null
         : createSimulator(world).handle({ machine, method: 'GET', path, headers: {}, body: '' })
-    return reply?.kind === 'answer' && reply.status === 200 ? JSON.parse(reply.body) : []
+    return reply?.kind === 'answer' && reply.status === 200 ? JSON.parse(reply.body) : null
   }
+  const list = (path: string) => get(path) ?? []
   const filter =
     serviceId === undefined ? '' : `?filters=${encodeURIComponent(JSON.stringify({ service: [serviceId] }))}`
   const lists = { nodes: list('/nodes'), services: list('/services'), tasks: list(`/tasks${filter}`) }
   const volumes = swarm.hasUnknownVolumes ? {} : { clusterVolumes: renderClusterVolumes(world, swarm) }
-  return buildCluster(readSnapshot({ info: {}, version: {}, ...lists, ...volumes } satisfies ApiReading))
+  return { info: get('/info') ?? {}, version: get('/version') ?? {}, ...lists, ...volumes }
 }
 
 /**

@@ -201,7 +201,7 @@ function isNodeSettled({ role, spec, status }: StoredNode): boolean {
 }
 
 /** A task that has completed as it should ends the failures of its slot. The tasks are stored oldest first. */
-function countRecentFailures(swarm: Swarm): SlotFailures {
+export function countRecentFailures(swarm: Swarm): SlotFailures {
   const failures: SlotFailures = new Map()
   for (const task of Object.values(swarm.tasks)) {
     if (task.status.at <= -RECENT_MS) continue

@@ -14,6 +14,7 @@ import { benchReplay } from './bench-replay.ts'
 import { benchScreens } from './bench-screens.ts'
 import { benchSimulator } from './bench-simulator.ts'
 import { benchSsh } from './bench-ssh.ts'
+import { benchWhatIf } from './bench-what-if.ts'
 import { benchWorlds } from './bench-worlds.ts'
 import type { Bench, Figure } from './figures.ts'
 import { printCurves, printFigure } from './print.ts'
@@ -34,6 +35,7 @@ const WHEN_NAMED: Readonly<Record<string, Bench>> = {
     await benchReplay(report)
   },
   plan: benchPlan,
+  'what-if': benchWhatIf,
   render: benchRender,
   screens: benchScreens,
   logs: benchLogs,

@@ -16,10 +16,11 @@ export async function startSimulation(
   world: World,
   timeline: readonly string[] = [],
   settingsOf: SettingsOf = () => ({}),
+  zoneCount = 0,
 ): Promise<Simulation> {
   const folder = mkdtempSync(join(tmpdir(), 'swarmtop-bench-'))
   const file = join(folder, 'bench.yaml')
-  writeFileSync(file, scenarioOf(world, timeline, settingsOf))
+  writeFileSync(file, scenarioOf(world, timeline, settingsOf, zoneCount))
   const child = spawn(process.execPath, ['dist/cli.js', 'simulate', file, '--listen', join(folder, 'sockets')], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
@@ -37,12 +38,12 @@ async function isReady({ stdout }: ChildProcess): Promise<void> {
 }
 
 /** So old that the ages on the screen stand still. */
-function scenarioOf(world: World, timeline: readonly string[], settingsOf: SettingsOf): string {
+function scenarioOf(world: World, timeline: readonly string[], settingsOf: SettingsOf, zoneCount: number): string {
   const replicas = world.tasks / world.services
   return [
     'machines:',
     '  - { name: m, count: 3, role: manager }',
-    `  - { name: w, count: ${world.nodes - 3} }`,
+    ...listWorkers(world.nodes - 3, zoneCount),
     'history: 3h',
     'services:',
     ...serviceNames(world).map(
@@ -51,6 +52,15 @@ function scenarioOf(world: World, timeline: readonly string[], settingsOf: Setti
     ...(timeline.length === 0 ? [] : ['timeline:', ...timeline.map(step => `  - ${step}`)]),
     '',
   ].join('\n')
+}
+
+function listWorkers(count: number, zoneCount: number): readonly string[] {
+  if (zoneCount === 0) return [`  - { name: w, count: ${count} }`]
+  return Array.from(
+    { length: zoneCount },
+    (_, zone) =>
+      `  - { name: z${zone}-w, count: ${Math.floor((count + zone) / zoneCount)}, labels: { zone: z${zone} } }`,
+  )
 }
 
 export const serviceNames = ({ services }: Pick<World, 'services'>): readonly string[] =>

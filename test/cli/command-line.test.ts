@@ -187,14 +187,14 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['help lost-leader', 'There is no command "lost-leader": did you mean swarmtop --simulate lost-leader?'],
     [
       'ps',
-      'There is no command "ps": use status, watch, plan, check-network, replay, report, export, render, simulate, machine, completion, manual, help, version, or no command for the dashboard',
+      'There is no command "ps": use status, watch, plan, what-if, check-network, replay, report, export, render, simulate, machine, completion, manual, help, version, or no command for the dashboard',
     ],
     ['lost-leader', 'There is no command "lost-leader": did you mean swarmtop --simulate lost-leader?'],
     ['night.jsonl', 'There is no command "night.jsonl": did you mean swarmtop replay night.jsonl?'],
     ['ssh://m1', 'There is no command "ssh://m1": did you mean swarmtop --host ssh://m1?'],
     ['status extra', 'Unexpected argument "extra": see swarmtop help status'],
-    ['--json', '--json only works with status, plan and check-network: swarmtop status --json'],
-    ['--wait 5', '--wait only works with status, plan, check-network and export: swarmtop status --wait 30'],
+    ['--json', '--json only works with status, plan, what-if and check-network: swarmtop status --json'],
+    ['--wait 5', '--wait only works with status, plan, what-if, check-network and export: swarmtop status --wait 30'],
     ['status --wait 91', '--wait must be a duration from 0s to 90s, like 30s or 1m30s, not "91"'],
     ['status --wait soon', '--wait must be a duration from 0s to 90s, like 30s or 1m30s, not "soon"'],
     ['export a -o b --wait 5', "--wait doesn't work with export FILE: see swarmtop help export"],
@@ -204,7 +204,10 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['watch --for soon', '--for must be a duration from 0s to 24h, like 30s or 1m30s, not "soon"'],
     ['watch --for -5s', '--for must be a duration from 0s to 24h, like 30s or 1m30s, not "-5s"'],
     ['watch --for=-5s', '--for must be a duration from 0s to 24h, like 30s or 1m30s, not "-5s"'],
-    ['watch --wait 5', '--wait only works with status, plan, check-network and export: swarmtop status --wait 30'],
+    [
+      'watch --wait 5',
+      '--wait only works with status, plan, what-if, check-network and export: swarmtop status --wait 30',
+    ],
     ['--interval 0', '--interval must be a duration from 0.1s to 1h, like 30s or 1m30s, not "0"'],
     ['--interval soon', '--interval must be a duration from 0.1s to 1h, like 30s or 1m30s, not "soon"'],
     [
@@ -221,7 +224,7 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['simulate a b --listen /s', 'Unexpected argument "b": see swarmtop help simulate'],
     [
       'simulate --listen /s --host unix:///a',
-      '--host only works with the dashboard, status, watch, plan, check-network and export',
+      '--host only works with the dashboard, status, watch, plan, what-if, check-network and export',
     ],
     ['simulate --listen /s --read-only', '--read-only only works with the dashboard, replay and check-network'],
     ['simulate --listen /s --speed 5000', '--speed must be 0.01 to 1000 times real time, not "5000"'],
@@ -240,7 +243,7 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['replay a b', 'Unexpected argument "b": see swarmtop help replay'],
     [
       'replay a --host unix:///a',
-      '--host only works with the dashboard, status, watch, plan, check-network and export',
+      '--host only works with the dashboard, status, watch, plan, what-if, check-network and export',
     ],
     ['replay a --record b', '--record only works with the dashboard: swarmtop --record FILE'],
     ['report', 'report needs a recording: swarmtop report FILE'],

@@ -44,6 +44,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/features/operations/services-that-end',
     'dashboard/features/operations/short-question',
     'dashboard/features/secrets/rotation',
+    'dashboard/features/what-if/what-if',
     'dashboard/frame/mouse-target',
     'dashboard/input/bar-keys',
     'dashboard/input/help-menu',

@@ -64,9 +64,17 @@ export function linkRow(state: State): Row {
 
 /**
  * The banner below the header: why there is no new reading and how old the last one is, or why another host than the
- * preferred one is in use. `null` if there is nothing to report.
+ * preferred one is in use. `null` if there is nothing to report. A copy always says that it is one.
  */
 export function bannerRow(state: State): Row | null {
+  const { playedOutage } = state.settings
+  if (playedOutage === undefined) return connectionRow(state)
+  const silence = state.swarm.polling.link.kind === 'failed' ? ': no manager answers' : ''
+  const exit = keyHint(state, 'back', key => `; ${key} returns to your swarm`)
+  return [span('Simulated copy', WARNING), span(` without ${playedOutage}${silence}${exit}`)]
+}
+
+function connectionRow(state: State): Row | null {
   const { link } = state.swarm.polling
   if (link.kind === 'live')
     return recoveryStepsRow(state) ?? otherHostRow(state) ?? engineStateRow(state) ?? restartRow(state)

@@ -129,12 +129,13 @@ function nameParts(state: State): readonly Part[] {
 function simulationRow(state: State): Row {
   const { speed = 1, isPaused = false } = state.swarm.simulation?.status ?? {}
   const paused = isPaused && state.swarm.polling.link.kind !== 'live' ? ' paused' : ''
-  return [
-    span(`SIMULATION${paused}${speed === 1 ? '' : ` ${typesetterOf(state).glyphs.times}${speed}`}`, SIMULATION_LOOK),
-  ]
+  const text = `SIMULATION${paused}${speed === 1 ? '' : ` ${typesetterOf(state).glyphs.times}${speed}`}`
+  return [state.settings.playedOutage === undefined ? span(text, SIMULATION_LOOK) : span(` ${text} `, COPY_LOOK)]
 }
 
 const SIMULATION_LOOK: Look = { role: 'series-4' }
+/** A copy has the names of the user's swarm, so it could be taken for it. */
+const COPY_LOOK: Look = { ...SIMULATION_LOOK, bold: true, inverse: true }
 
 /** The name from the command line or the context; the host while a fallback host answers. */
 function sourceNameSpan({ settings, swarm: { polling } }: State): Span {

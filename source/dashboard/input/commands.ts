@@ -10,6 +10,7 @@ import { PRUNE_COMMAND } from '../features/nodes/prune-command.ts'
 import { CHECK_NETWORK_COMMAND } from '../features/operations/network-command.ts'
 import { OPERATION_COMMANDS } from '../features/operations/operation-keys.ts'
 import { RECOVERY_COMMAND } from '../features/recovery/recovery.ts'
+import { WHAT_IF_COMMAND } from '../features/what-if/what-if-command.ts'
 import { SCREENS } from '../screens/registry.ts'
 import type { NamedRef, PromptCommand } from '../state/action.ts'
 import { stay } from '../state/effect.ts'
@@ -55,6 +56,7 @@ const ACTION_COMMANDS: readonly PromptCommand[] = [
   ...PLAN_COMMANDS,
   PRUNE_COMMAND,
   CHECK_NETWORK_COMMAND,
+  WHAT_IF_COMMAND,
   ROTATE_COMMAND,
   SORT_COMMAND,
   FILTER_COMMAND,

@@ -27,6 +27,7 @@ import { toggleSelectedPart } from '../features/operations/network-command.ts'
 import { stopTrackingLast } from '../features/operations/stop-tracking.ts'
 import { targetServices } from '../features/operations/targets.ts'
 import { openRebalance } from '../features/rebalance/rebalance-keys.ts'
+import { leaveCopy, playSelectedOutage, repeatShownWhatIf } from '../features/what-if/what-if-command.ts'
 import { findLogSubject } from '../screens/logs/find-log-subject.ts'
 import { findSelectedPart } from '../screens/network-check/check-results.ts'
 import { focusedPanel, panelNames, rowIds, sortableColumns } from '../screens/registry.ts'
@@ -94,6 +95,7 @@ export const GENERAL_KEYS: readonly Action[] = [
     isUrgent: isWhyUrgent,
     command: {
       name: 'why',
+      unlistedNames: ['w', 'wh'],
       argument: ['service', 'task'],
       description: "why a slot isn't running",
       runOn: (state, named) => stay(openWhyOf(state, named)),
@@ -147,10 +149,10 @@ export const GENERAL_KEYS: readonly Action[] = [
     barLabel: 'back',
     run: state => (isHome(state) ? leaveHome(state) : stay(goBack(state))),
     formatBarLabel: state => (hasSomethingToClear(state) ? 'clear' : 'back'),
-    isUseful: state => !isHome(state),
+    isUseful: state => !isHome(state) || leaveCopy(state) !== null,
   }),
   key('leave', ['q'], 'go back; on the first screen, quit', {
-    run: state => leaveScreen(state) ?? (state.past?.live ? goToNow(state) : quit(state)),
+    run: state => leaveScreen(state) ?? (state.past?.live ? goToNow(state) : (leaveCopy(state) ?? quit(state))),
   }),
   key('quit', ['ctrl+c'], 'quit', {
     run: quit,
@@ -209,7 +211,10 @@ export const GENERAL_KEYS: readonly Action[] = [
   }),
   key('read-now', ['R', 'f5'], 'refresh', {
     run: state =>
-      [readNow, fetchNow, readNodesNow].reduce<Step>(andThen, { state, effects: [{ kind: 'allow-logins' }] }),
+      [readNow, fetchNow, readNodesNow, repeatShownWhatIf].reduce<Step>(andThen, {
+        state,
+        effects: [{ kind: 'allow-logins' }],
+      }),
     whyNot: explainReadOnlyPast,
   }),
   key('last-view', ['-'], 'previous screen', { run: state => stay(goToPreviousScreen(state)) }),
@@ -217,12 +222,14 @@ export const GENERAL_KEYS: readonly Action[] = [
 
 function pressEnter(state: State): Step {
   if (findSelectedPart(state) !== null) return toggleSelectedPart(state)
+  if (currentView(state).focus === 'what-if') return playSelectedOutage(state)
   return currentView(state).focus === 'contexts' ? openSelectedContext(state) : openOrFold(state)
 }
 
 function formatEnterLabel(state: State): string {
   const part = findSelectedPart(state)
   if (part !== null) return state.swarm.networkCheck?.runs[part]?.phase === 'running' ? 'stop' : `check ${part}`
+  if (currentView(state).focus === 'what-if') return 'play on a copy'
   return currentView(state).focus === 'problems' ? 'explain' : 'open'
 }
 
@@ -250,7 +257,7 @@ function canOpen(state: State): boolean {
   return (focus !== 'events' || screen.kind === 'events') && findTarget(state, focus) !== null
 }
 
-const PANELS_WITH_OWN_ENTER: ReadonlySet<string> = new Set(['contexts', 'doctor', 'problems'])
+const PANELS_WITH_OWN_ENTER: ReadonlySet<string> = new Set(['contexts', 'doctor', 'problems', 'what-if'])
 
 function hasSomethingToClear(state: State): boolean {
   const { focus, filter, marks, logOptions } = currentView(state)
@@ -275,9 +282,9 @@ function isWhyUrgent(state: State): boolean {
   return hasFailedOrWasLost(task) || (task.desired === 'running' && task.state !== 'running')
 }
 
-/** On the first screen, Esc stops tracking the last operation. In the past, it returns to the present. */
+/** On the first screen, Esc leaves a copy, or stops tracking the last operation. In the past, it returns to the present. */
 function leaveHome(state: State): Step {
-  if (state.past === null) return stopTrackingLast(state)
+  if (state.past === null) return leaveCopy(state) ?? stopTrackingLast(state)
   if (state.past.live !== null) return goToNow(state)
   return stay(notify(state, 'info', `This is a recording${keyHint(state, 'leave', key => `: ${key} quits`)}`))
 }

@@ -6,6 +6,7 @@ import { formatRef } from '../features/navigation/crumbs.ts'
 import { CHECK_NETWORK_COMMAND } from '../features/operations/network-command.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../features/operations/targets.ts'
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
+import { WHAT_IF_COMMAND } from '../features/what-if/what-if-command.ts'
 import { focusedPanel, selectedId } from '../screens/registry.ts'
 import { listSecretActions } from '../screens/secrets/secret-actions.ts'
 import { findInspectedObject } from '../screens/selection.ts'
@@ -135,7 +136,10 @@ function listOwnSections(state: State): readonly Section[] {
       title: cell.keys === ':remove' ? (formatMarks(state) ?? selected) : selected,
       cell,
     })),
-    ...listCommandCells(state, 'node').map(cell => ({ title: formatNodes(state) ?? selected, cell })),
+    ...[...listCommandCells(state, 'node'), ...listWhatIfCells(state)].map(cell => ({
+      title: formatNodes(state) ?? selected,
+      cell,
+    })),
     ...(targetServices(state).length === 1 ? listCommandCells(state, 'service') : []).map(cell => ({
       title: formatServices(state) ?? selected,
       cell,
@@ -269,6 +273,11 @@ function listNetworkCells(state: State): readonly HelpCell[] {
   const isOnService = activeKeyGroups(state).includes('service') && targetServices(state).length === 1
   if (state.past !== null || !(isOnService || currentView(state).focus === 'networks')) return []
   return [{ entry: commandEntry(CHECK_NETWORK_COMMAND), keys: ':ping', label: 'check-network', isPossible: true }]
+}
+
+function listWhatIfCells(state: State): readonly HelpCell[] {
+  if (!activeKeyGroups(state).includes('node') || WHAT_IF_COMMAND.whyNot?.(state, '') != null) return []
+  return [{ entry: commandEntry(WHAT_IF_COMMAND), keys: ':what-if', label: 'a node fails', isPossible: true }]
 }
 
 function listSecretCells(state: State): readonly HelpCell[] {

@@ -18,6 +18,7 @@ import { createPerform } from './perform.ts'
 import { type StartPlanWorker, startWorker } from './planner.ts'
 import { type Observe, type Program, startProgram } from './program.ts'
 import { createSessionHistory, NO_SESSION_HISTORY } from './session-history.ts'
+import { switchPrograms } from './switch-programs.ts'
 import { NO_TERMINAL, type TerminalPort } from './terminal-port.ts'
 
 /** A running program and the resources that it uses. */
@@ -68,7 +69,14 @@ export function connect(options: {
   readonly hasHistory?: boolean
   readonly startPlanWorker?: StartPlanWorker
 }): EngineConnection {
-  const { source, ui = NO_USER_INTERFACE, observe, recorder = null, hasHistory = true } = options
+  const {
+    source,
+    ui = NO_USER_INTERFACE,
+    observe,
+    recorder = null,
+    hasHistory = true,
+    startPlanWorker = startWorker,
+  } = options
   const { intervalMs, isReadOnly, preferences, record, nodeRules, work } = options.options
   const { logic, view, bindings, terminal, columns, rows } = ui
   const engines = openEngines(source, terminal === NO_TERMINAL ? { loginPauseMs: UNATTENDED_LOGIN_PAUSE_MS } : {})
@@ -105,11 +113,15 @@ export function connect(options: {
     {
       timeline: history,
       nodeRules,
-      startPlanWorker: options.startPlanWorker ?? startWorker,
+      startPlanWorker,
+      playOutage: async (outage, reading) => {
+        const { playOutage } = await import('./play-outage.ts')
+        await playOutage(outage, reading, { program, terminal, clock: SYSTEM_CLOCK, startPlanWorker })
+      },
       warnAtExit: text => void lastWarnings.push(text),
     },
   )
-  const program = startProgram({
+  const main = startProgram({
     logic,
     state,
     clock: SYSTEM_CLOCK,
@@ -120,6 +132,7 @@ export function connect(options: {
       observe?.(event, before, after)
     },
   })
+  const program = switchPrograms(main)
   void recorder?.whenFirstWritten.then(() => program.dispatch({ kind: 'recording-started' }))
   void recorder?.whenStopped.then(text => program.dispatch({ kind: 'recording-stopped', recorder: 'record', text }))
   const close = async () => {

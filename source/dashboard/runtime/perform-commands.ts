@@ -9,6 +9,7 @@ import { acceptedOutcome, type Outcome, refusedOutcome } from '../../operations/
 import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
 import type { CommandPlan } from '../../operations/commands/command-plan.ts'
 import { type UserCommand, wordsOf } from '../../operations/commands/user-command.ts'
+import type { WhatIfOptions } from '../../planning/commands/command-copy.ts'
 import type { CopyAnswer } from '../../planning/commands/command-trial.ts'
 import type { InitialSwarm } from '../../planning/initial-swarm.ts'
 import {
@@ -78,6 +79,7 @@ export async function openCopyInWorker(
   worker: PlanWorker,
   { reading, ...objects }: InitialSwarm,
   signal: AbortSignal,
+  whatIf?: WhatIfOptions,
 ): Promise<RemoteCopy> {
   const waiting: ((answer: unknown) => void)[] = []
   const ended = Promise.withResolvers<never>()
@@ -94,7 +96,7 @@ export async function openCopyInWorker(
   worker.postMessage({ kind: 'open-copy', objects } satisfies PlanWorkerMessage)
   return {
     answer: (request, pausedMs) => ask({ kind: 'answer', request, pausedMs }) as Promise<CopyAnswer | null>,
-    finish: end => ask({ kind: 'finish', end }) as Promise<CommandPlan>,
+    finish: end => ask({ kind: 'finish', end, whatIf }) as Promise<CommandPlan>,
   }
 }
 

@@ -8,6 +8,7 @@ import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
 import { type ReadLogin, readLogin as readDockerLogin } from '../../engine/registry/read-login.ts'
 import { listFolder } from '../../files/list-folder.ts'
 import type { Operation } from '../../operations/operation.ts'
+import type { Outage } from '../../operations/what-if/outage.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { buildEarlyCluster } from '../../swarm/cluster/early-cluster.ts'
 import { processReading } from '../../swarm/process-reading.ts'
@@ -41,6 +42,8 @@ export type PerformDependencies = {
   readonly environment?: NodeJS.ProcessEnv
   readonly readLogin?: ReadLogin
   readonly nodeRules?: readonly NodeRule[]
+  /** Shows the dashboard on a copy. Omitted by programs that cannot. */
+  readonly playOutage?: (outage: Outage, reading: ApiReading) => Promise<void>
   /** Receives a message for the time after the last frame. */
   readonly warnAtExit?: (text: string) => void
 }
@@ -66,6 +69,7 @@ export function createPerform(
     environment = process.env,
     readLogin = (image, signal) => readDockerLogin(image, environment, signal),
     nodeRules: rules = [],
+    playOutage,
     warnAtExit = () => {},
   }: PerformDependencies = {},
 ): Perform {
@@ -108,6 +112,16 @@ export function createPerform(
         return planner.plan(effect, dispatch, signal => readExistingIds(engineOf(effect.host), effect, signal, clock))
       case 'plan-maintenance':
         return planner.planMaintenance(effect, dispatch)
+      case 'what-if':
+        return planner.findCases(effect, dispatch)
+      case 'play-outage': {
+        const reading = planner.readingOf(effect.host)
+        const fail = ({ message }: Error) => dispatch({ kind: 'copy-ended', error: message })
+        return reading && playOutage?.(effect.outage, reading).catch(fail)
+      }
+      // The dashboard on a copy handles this itself.
+      case 'leave-copy':
+        return
       case 'plan-command':
         return planCommand(effect, dispatch)
       case 'cancel-command-plan':

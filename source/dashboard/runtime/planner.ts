@@ -4,6 +4,7 @@ import { LIMITS } from '../../basics/limits.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { MaintenancePlan, MaintenancePlanRequest } from '../../operations/maintenance/maintenance-plan.ts'
+import type { WhatIfPart, WhatIfRequest } from '../../operations/what-if/what-if-case.ts'
 import type { ExistingIds } from '../../planning/initial-swarm.ts'
 import type { PlanWorkerAnswer, PlanWorkerMessage, ReadingList } from '../../planning/worker-messages.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
@@ -49,6 +50,9 @@ type Planner = {
     effect: Effect & { kind: 'plan-maintenance' },
     dispatch: (event: Event) => void,
   ) => Promise<void>
+  /** Uses a worker of its own too. */
+  readonly findCases: (effect: Effect & { kind: 'what-if' }, dispatch: (event: Event) => void) => Promise<void>
+  readonly readingOf: (host: number) => ApiReading | undefined
   /** Drops all readings and requests, because the hosts have changed. */
   readonly reset: () => void
 }
@@ -74,6 +78,7 @@ export function createPlanner(clock: Clock = SYSTEM_CLOCK, startPlanWorker: Star
   let current: PendingPlan | null = null
   let next: PendingPlan | null = null
   let maintenancePlan = new AbortController()
+  let whatIf = new AbortController()
   let idleTimer = { cancel: () => {} }
 
   return {
@@ -104,7 +109,20 @@ export function createPlanner(clock: Clock = SYSTEM_CLOCK, startPlanWorker: Star
         reading === undefined ? 'no data yet' : await planInOwnWorker(startPlanWorker(), reading, request, signal)
       if (!signal.aborted) dispatch({ kind: 'maintenance-planned', requestId, result })
     },
+    findCases: async ({ requestId, host, request }, dispatch) => {
+      whatIf.abort()
+      whatIf = new AbortController()
+      const reading = readings.get(host)
+      const onPart = (part: WhatIfPart) => dispatch({ kind: 'cases-found', requestId, part })
+      const text =
+        reading === undefined
+          ? 'no data yet'
+          : await findCasesInWorker(startPlanWorker(), reading, request, onPart, whatIf.signal)
+      if (text !== null) dispatch({ kind: 'what-if-failed', requestId, text })
+    },
+    readingOf: host => readings.get(host),
     reset: () => {
+      whatIf.abort()
       maintenancePlan.abort()
       readings.clear()
       settleAll()
@@ -197,6 +215,27 @@ async function planInOwnWorker(
   signal.addEventListener('abort', () => resolve('it was cancelled'))
   await sendReading(worker, reading)
   worker.postMessage({ kind: 'plan-maintenance', request } satisfies PlanWorkerMessage)
+  return promise.finally(() => void worker.terminate())
+}
+
+/** Ends the worker after the last part, or when `signal` aborts. Resolves with its error, or with null. */
+export async function findCasesInWorker(
+  worker: PlanWorker,
+  reading: ApiReading,
+  request: WhatIfRequest,
+  onPart: (part: WhatIfPart) => void,
+  signal?: AbortSignal,
+): Promise<string | null> {
+  const { promise, resolve } = Promise.withResolvers<string | null>()
+  worker.on('message', (answer: unknown) => {
+    const part = answer as WhatIfPart
+    onPart(part)
+    if (part.presumptions !== null) resolve(null)
+  })
+  worker.on('error', ({ message }) => resolve(message))
+  signal?.addEventListener('abort', () => resolve(null))
+  await sendReading(worker, reading)
+  worker.postMessage({ kind: 'what-if', request } satisfies PlanWorkerMessage)
   return promise.finally(() => void worker.terminate())
 }
 

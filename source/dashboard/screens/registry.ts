@@ -32,6 +32,7 @@ import { STACK_SCREEN } from './stack/stack.tsx'
 import { SWARM_FACTS } from './swarm/swarm.tsx'
 import { TOP_SCREEN } from './top/top.tsx'
 import { TRENDS_SCREEN } from './trends/trends.tsx'
+import { WHAT_IF_SCREEN } from './what-if/what-if.tsx'
 
 /** All screens. The commands to open them are offered in this order. */
 const REGISTERED = [
@@ -52,6 +53,7 @@ const REGISTERED = [
   TOP_SCREEN,
   DOCTOR_SCREEN,
   NETWORK_CHECK_SCREEN,
+  WHAT_IF_SCREEN,
   REBALANCE_SCREEN,
   MAINTENANCE_SCREEN,
   OPERATIONS_SCREEN,

@@ -22,6 +22,7 @@ import type { SeekTarget } from './observations.ts'
 import type { SecretEffect } from './secret-request.ts'
 import type { State } from './state.ts'
 import type { TerminalSize } from './terminal-size.ts'
+import type { WhatIfEffect } from './what-if.ts'
 
 /** A request to the outside world, as data. `perform.ts` carries it out and dispatches an event with the answer. */
 export type Effect =
@@ -156,6 +157,7 @@ export type Effect =
   | { readonly kind: 'quit' }
   | NodeEffect
   | SecretEffect
+  | WhatIfEffect
 
 type NodeRequest = { readonly requestId: number; readonly target: NodeTarget }
 

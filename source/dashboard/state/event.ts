@@ -27,6 +27,7 @@ import type { PastMoment, PastOutline } from './observations.ts'
 import type { SecretEvent } from './secret-request.ts'
 import type { ConnectionSettings } from './state.ts'
 import type { Terminal } from './terminal.ts'
+import type { WhatIfEvent } from './what-if.ts'
 
 /**
  * Everything that can happen to the program. `now`: this machine's clock at that time, milliseconds since 1970. The
@@ -153,6 +154,7 @@ export type AppEvent = { readonly now: number } & (
   | SecretEvent
   | WorkEvent
   | NetworkCheckEvent
+  | WhatIfEvent
   | {
       readonly kind: 'folder-listed'
       readonly names: readonly string[]

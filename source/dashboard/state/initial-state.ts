@@ -92,6 +92,7 @@ export function createInitialState(options: {
       nodeReports: NO_NODE_REPORTS,
       nodeRequests: NO_NODE_REQUESTS,
       networkCheck: null,
+      whatIf: null,
       log: null,
       inspectBaseline: null,
     },

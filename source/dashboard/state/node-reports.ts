@@ -68,6 +68,18 @@ export const findTaskUsage = (state: State, task: Task): Usage =>
 export const readTaskUsage = (usage: NodeUsage | null, { id }: Task): Usage =>
   usage !== null && Object.hasOwn(usage.tasks, id) ? (usage.tasks[id] ?? NOT_REPORTED) : NOT_REPORTED
 
+/** The bytes of each task at the last measurement of its node, if that was in the last minutes. By task ID. */
+export function findMeasuredMemory({ swarm, now }: State): ReadonlyMap<string, number> {
+  const latest = [...swarm.nodeReports.usage.values()]
+    .map(all => all.at(-1))
+    .filter(last => isRecent(last, now, KEPT_MS))
+  return new Map(
+    latest
+      .flatMap(({ value }) => Object.entries(value.tasks))
+      .flatMap(([id, { memoryBytes }]) => (memoryBytes === null ? [] : [[id, memoryBytes]])),
+  )
+}
+
 /** The health of all nodes that were read in the last minutes, by node ID. */
 export const findAllHealth = ({ swarm, now }: State): ReadonlyMap<string, NodeHealth> =>
   listValidHealth(swarm.nodeReports.health, swarm.nodeReports.health.size === 0 ? 0 : now - (now % MINUTE_MS))

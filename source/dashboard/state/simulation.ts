@@ -7,7 +7,7 @@ export function isSimulated({ settings, swarm: { simulation, reading } }: State)
   )
 }
 
-/** Whether the user may pause the simulation or change its speed. */
+/** Whether the user may pause the simulation or change its speed. The copy of a what-if has no other user. */
 export function canControlClock(state: State): boolean {
-  return isSimulated(state) && !state.settings.isReadOnly
+  return isSimulated(state) && (!state.settings.isReadOnly || state.settings.playedOutage !== undefined)
 }

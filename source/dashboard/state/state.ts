@@ -29,6 +29,7 @@ import type { View } from './screen.ts'
 import type { TaskHistory } from './task-history.ts'
 import type { Terminal } from './terminal.ts'
 import type { TerminalSize } from './terminal-size.ts'
+import type { WhatIf } from './what-if.ts'
 
 /** Everything that a frame is drawn from: equal states draw equal frames. Times are milliseconds since 1970. */
 export type State = {
@@ -64,6 +65,7 @@ export type SwarmState = {
   readonly nodeReports: NodeReports
   readonly nodeRequests: NodeRequests
   readonly networkCheck: NetworkCheck | null
+  readonly whatIf: WhatIf | null
   /** The log on the screen; `null` on all other screens. */
   readonly log: OpenLog | null
   /** The inspected object as it was when its screen was opened; `null` on all other screens. */
@@ -104,6 +106,8 @@ export type Settings = ConnectionSettings & {
   readonly operator?: string
   /** For the commands of a maintenance. Omitted: the defaults. */
   readonly work?: WorkSettings
+  /** In the dashboard on a copy of the user's swarm: the name of the outage that it plays. */
+  readonly playedOutage?: string
   /** All actions, each with the keys of this user. */
   readonly bindings: readonly KeyBinding[]
 }

@@ -68,6 +68,7 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'folder-listed',
   'images-listed',
   'network-checked',
+  'copy-ended',
   'leave-route-found',
   'shell-ended',
   'shell-command-copied',

@@ -2,6 +2,7 @@ import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Tolerance } from '../consequences/tolerance.ts'
 import type { Risk } from '../risks/risk.ts'
 import type { EditedService } from '../service-edit/edit-risks.ts'
+import type { WhatIfComparison } from '../what-if/what-if-case.ts'
 
 /**
  * The effects of a command, found by running it on a simulated copy of the swarm. Values of variables and secrets are
@@ -37,6 +38,8 @@ export type CommandPlan = {
   /** Everything that the plan cannot predict, each in one phrase. */
   readonly unknowns: readonly string[]
   readonly advice: readonly PlanAdvice[]
+  /** Only with `--what-if`. `null` if the command fails or leaves no quorum. */
+  readonly whatIf?: WhatIfComparison | null
   /** The dashboard measures the tasks of these services. `toPlanJson` leaves them out. */
   readonly loweredLimits?: readonly EditedService[]
 }
@@ -146,6 +149,7 @@ export function judgePlan(plan: CommandPlan): PlanResult {
   const hasFailed = (exitCode ?? 0) !== 0 || exceededLimit !== null
   if (hasFailed || requestCount === 0 || unansweredRequests.length + refusedCalls.length > 0) return 'failed'
   if (!isSettled || exitCode === null || objects.some(hasError)) return 'harmful'
+  if (plan.whatIf?.cases.some(({ hasNewHarm }) => hasNewHarm)) return 'harmful'
   return objects.some(isAffected) ? 'changes' : 'unchanged'
 }
 

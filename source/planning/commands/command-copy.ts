@@ -1,17 +1,21 @@
 import { decodeUrlPart } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
-import type { CommandPlan } from '../../operations/commands/command-plan.ts'
+import { type CommandPlan, judgePlan } from '../../operations/commands/command-plan.ts'
 import { findService } from '../../simulator/control-api/find.ts'
 import type { StoredService } from '../../simulator/state/objects.ts'
 import { seedRandom } from '../../simulator/state/random.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
-import { readUpdateState } from '../read-copy.ts'
+import { readCopy, readUpdateState } from '../read-copy.ts'
 import { FIRST_SEED, limitRuns, sampleRuns } from '../sample-runs.ts'
+import { findWorsenedCases } from '../what-if/compare-cases.ts'
 import { buildCommandPlan, type CommandEnd } from './build-command-plan.ts'
 import { type CommandRun, type CopyAnswer, type CopyRequest, startCommandTrial } from './command-trial.ts'
 import { addRacedNodes } from './race-for-nodes.ts'
 import { toRealAnswer, toSimulatedRequest, withJson } from './translate-api.ts'
 import { recordWrite, replayWrites, routeOf, type Write } from './writes.ts'
+
+/** Adds the outages that the command makes worse to its plan. */
+export type WhatIfOptions = { readonly zoneLabel: string }
 
 /** The copy of a swarm on which a command runs. */
 export type CommandCopy = {
@@ -21,7 +25,7 @@ export type CommandCopy = {
    */
   readonly answer: (request: CopyRequest, pausedMs: number) => CopyAnswer | null
   /** Lets the swarm settle after the end of the command, and compares it with the reading. */
-  readonly finish: (end: CommandEnd) => CommandPlan
+  readonly finish: (end: CommandEnd, whatIf?: WhatIfOptions) => CommandPlan
   readonly writes: readonly Write[]
 }
 
@@ -110,7 +114,7 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
     return found?.ok ? found.value : null
   }
 
-  function finish(end: CommandEnd): CommandPlan {
+  function finish(end: CommandEnd, whatIf?: WhatIfOptions): CommandPlan {
     const { maxRuns, maxRepeats } = limitRuns(initial.reading)
     // The first replay has a fixed order, so that the plan does not depend on the order that the CLI has drawn.
     const replayed = isSettled && maxRuns > 0 ? replay(FIRST_SEED) : null
@@ -122,7 +126,7 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
     const runs = [addRacedNodes(shown), ...others.map(addRacedNodes)] as const
     const [{ copy }] = runs
     const baseline = copy.isIdle ? null : runWithoutCommand(copy.world.now)
-    return buildCommandPlan({
+    const plan = buildCommandPlan({
       reading: initial.reading,
       runs,
       baseline,
@@ -132,6 +136,12 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
       isSampled: replays > 0,
       end,
     })
+    if (whatIf === undefined) return plan
+    if (judgePlan(plan) === 'failed' || plan.quorum.after.canLose < 0 || copy.swarm.raft.leaderId === '')
+      return { ...plan, whatIf: null }
+    const after = [readCopy(copy), ...others.slice(0, MAX_OTHER_PLACEMENTS).map(run => readCopy(run.copy))] as const
+    const before = baseline === null ? initial.reading : readCopy(baseline.copy)
+    return { ...plan, whatIf: findWorsenedCases(before, after, whatIf.zoneLabel) }
   }
 
   function replay(seed: number): CommandRun | null {
@@ -156,3 +166,4 @@ const MAX_LOOP_MS = 30_000
 /** Together about half a second. */
 const STEPS_FOR_REPLAYS = 12_000
 const MAX_REPLAYS = 30
+const MAX_OTHER_PLACEMENTS = 7

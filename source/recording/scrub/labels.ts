@@ -1,5 +1,6 @@
 import { parseTime } from '../../basics/durations.ts'
 import { LOCK_LABEL } from '../../operations/maintenance/lock.ts'
+import { ACCEPT_RISK_LABEL } from '../../operations/what-if/what-if-case.ts'
 import { ZONE_LABELS } from '../../swarm/cluster/quorum.ts'
 import { CRON_LABEL, KEEPS_RUNNING_LABEL, PROXY_LABEL } from '../../swarm/cluster/service-kind.ts'
 import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
@@ -17,6 +18,7 @@ const KNOWN_LABELS: ReadonlySet<string> = new Set([
   ...ZONE_LABELS,
   STACK_LABEL,
   LOCK_LABEL,
+  ACCEPT_RISK_LABEL,
   KEEPS_RUNNING_LABEL,
   CRON_LABEL,
   PROXY_LABEL,

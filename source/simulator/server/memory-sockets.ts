@@ -3,7 +3,7 @@ import { Duplex } from 'node:stream'
 import type { SocketBackend, SocketListener, UpgradeListener } from './unix-sockets.ts'
 
 /** Sockets inside this process. They transfer data in the same order in every run. */
-type MemorySockets = {
+export type MemorySockets = {
   readonly backend: SocketBackend
   /** Opens a connection and returns it immediately. It fails with `ENOENT` if no server listens at `path`. */
   readonly connect: (path: string) => Duplex

@@ -40,7 +40,12 @@ export function explainPendingTasks(service: Service, tasks: readonly Task[], cl
   const firstObstacles = (available.length > 0 ? available : rejected).flatMap(({ node, obstacles: [obstacle] }) =>
     obstacle === undefined ? [] : [{ name: node.name, obstacle }],
   )
-  const groups = [...Map.groupBy(firstObstacles, ({ obstacle }) => identifyCause(obstacle)).values()]
+  return formatNamedObstacles(firstObstacles)
+}
+
+/** Each cause once, with its nodes. `null` for an empty list. */
+export function formatNamedObstacles(obstacles: readonly NamedObstacle[]): string | null {
+  const groups = [...Map.groupBy(obstacles, ({ obstacle }) => identifyCause(obstacle)).values()]
   return groups.length === 0 ? null : groups.map(group => formatCause(group, groups.length === 1)).join('; ')
 }
 

@@ -20,7 +20,7 @@ import { judgeVotes } from './votes.ts'
  * Source: moby/swarmkit manager/state/raft/raft.go (GetMemberlist, CanRemoveMember).
  */
 export function assessQuorum(nodes: readonly ClusterNode[], zoneLabel: string): Quorum {
-  const zoneLabels = zoneLabel === '' ? ZONE_LABELS : [zoneLabel]
+  const zoneLabels = listZoneLabels(zoneLabel)
   const members = listMembers(nodes, zoneLabels)
   const reachable = members.filter(member => member.canVote).length
   const toleratedLosses = faultToleranceOf(members.length, reachable)
@@ -116,7 +116,10 @@ export const ZONE_LABELS = [
   'region',
 ] as const
 
-function findZone(node: Node, zoneLabels: readonly string[]): string {
+export const listZoneLabels = (zoneLabel: string): readonly string[] => (zoneLabel === '' ? ZONE_LABELS : [zoneLabel])
+
+/** `''` if the node has none of the labels. */
+export function findZone(node: Node, zoneLabels: readonly string[]): string {
   for (const labels of [node.labels, node.engineLabels]) {
     const label = zoneLabels.find(name => Object.hasOwn(labels, name) && labels[name] !== '')
     if (label !== undefined) return labels[label] ?? ''

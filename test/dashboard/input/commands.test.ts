@@ -24,7 +24,7 @@ const SHORTEST_FORMS = `
   overview=ho,ov,pu pause=cor,pa plan=pl promote=pr prune=pru quit=ex,q,qui rebalance=rb,reb,sp recovery=quo,rec
   remove=del,rem,rm resume=conti,resu revert=rev rollback=ro,und rotate=rot scale=sc secrets=sec services=ser,sv
   sort=or,so stacks=st swarm=sw tasks=ps,ta theme=sk,th time=lan,time top=to trends=ch,tr update=up utc=ut
-  volumes=v why=w check-network=che,pi
+  volumes=v why=w check-network=che,pi what-if=wha
 `
 
 const enter = (app: App, line: string): App => app.press(':').type(line).press('enter')

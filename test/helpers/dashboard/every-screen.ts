@@ -9,6 +9,7 @@ import type { App } from './app.ts'
 export const EVERY_SCREEN: readonly ScreenRef[] = [
   ...FIRST_SCREENS.map(kind => ({ kind })),
   { kind: 'check-network' },
+  { kind: 'what-if' },
   { kind: 'node', ref: { kind: 'node', id: nodeIdOf('m1') } },
   { kind: 'service', ref: { kind: 'service', id: serviceIdOf('api') } },
   { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } },

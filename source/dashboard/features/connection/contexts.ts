@@ -60,6 +60,7 @@ export function changeContext(state: State, name: string): Step {
   const { contexts, contextChange } = state.ui
   const readOnlyReason = state.past?.live === null ? 'A recording has no contexts' : explainReadOnlyPast(state)
   if (readOnlyReason !== null) return warn(state, readOnlyReason)
+  if (state.settings.playedOutage !== undefined) return warn(state, NO_CONTEXT_IN_COPY)
   const listed = contexts?.list?.find(context => context.name === name)
   if (contextChange?.kind === 'under-way') return warn(state, `Still opening the context "${contextChange.name}"`)
   if (listed === undefined && contexts?.list != null) {
@@ -84,6 +85,8 @@ export function changeContext(state: State, name: string): Step {
     effects: [{ kind: 'change-context', requestId, name }],
   }
 }
+
+export const NO_CONTEXT_IN_COPY = 'This is a copy: leave it to change the context'
 
 function explainLoss(state: State): string {
   const { settings } = state

@@ -12,6 +12,11 @@ import { withPolling } from './polling.ts'
 /** The ID becomes part of a command line, so it has to be one. */
 export const hasContainer = ({ state, containerId }: Task): boolean => state === 'running' && /^\w+$/.test(containerId)
 
+export const listTaskContainers = ({
+  tasks,
+}: ClusterNode): readonly { readonly taskId: string; readonly containerId: string }[] =>
+  tasks.filter(hasContainer).map(({ id, containerId }) => ({ taskId: id, containerId }))
+
 /** Starts a call that the user waits for. Until its answer, keys reach neither the dashboard nor the node. */
 export function startNodeCall(
   state: State,

@@ -17,7 +17,7 @@ import { addNodeReport } from '../../state/node-reports.ts'
 import type { NodeAttempt, NodeNeeds, NodeTopic, RequestsToNode } from '../../state/node-requests.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
-import { hasContainer } from '../connection/node-calls.ts'
+import { listTaskContainers } from '../connection/node-calls.ts'
 import { withPolling } from '../connection/polling.ts'
 
 const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = { usage: 10_000, health: 2 * MINUTE_MS }
@@ -76,8 +76,7 @@ function createEffect(
 ): Effect {
   const request = { requestId, target: createNodeTarget(state, entry) }
   if (topic === 'health') return { kind: 'read-health', ...request, neededImages: listNeededImages(cluster.snapshot) }
-  const tasks = entry.tasks.filter(hasContainer).map(({ id, containerId }) => ({ taskId: id, containerId }))
-  return { kind: 'read-usage', ...request, tasks, capacity: entry.node.capacity }
+  return { kind: 'read-usage', ...request, tasks: listTaskContainers(entry), capacity: entry.node.capacity }
 }
 
 /** Stores the answer, and lets the next node have its turn. Late answers are dropped. */

@@ -1,0 +1,92 @@
+import { splitTypedWords } from '../../../operations/values/typed-words.ts'
+import { listNodeLabels, listWorkingNodes, selectOutages } from '../../../operations/what-if/outage.ts'
+import { selectedRow } from '../../screens/registry.ts'
+import type { PromptCommand } from '../../state/action.ts'
+import { notify, withSwarm, withView } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import { findMeasuredMemory } from '../../state/node-reports.ts'
+import { explainMissingTasks } from '../../state/read-only-reason.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import type { WhatIfEvent } from '../../state/what-if.ts'
+import { goTo } from '../navigation/views.ts'
+import { explainNoReading } from '../operations/review-membership.ts'
+
+export const WHAT_IF_COMMAND: PromptCommand = {
+  name: 'what-if',
+  unlistedNames: ['whatif'],
+  description: 'what if a node or a zone fails? [NODE|LABEL=VALUE…]',
+  argument: 'text',
+  run: state => startWhatIf(state, []),
+  runWith: (state, argument) => startWhatIf(state, splitTypedWords(argument)),
+  listNextWords: ({ swarm: { reading } }, words) =>
+    reading === null
+      ? []
+      : [...listWorkingNodes(reading.cluster).map(({ name }) => name), ...listNodeLabels(reading.cluster)].filter(
+          word => !words.includes(word),
+        ),
+  whyNot: explainNoCopy,
+}
+
+/** Handles the key that refreshes. */
+export const repeatShownWhatIf = (state: State): Step =>
+  currentView(state).focus === 'what-if' ? startWhatIf(state, state.swarm.whatIf?.words ?? []) : stay(state)
+
+/** Handles Enter on a case. */
+export function playSelectedOutage(state: State): Step {
+  const [row, { reading }] = [selectedRow(state, 'what-if'), state.swarm]
+  if (row === null || reading === null) return stay(state)
+  const refusal =
+    state.settings.playedOutage === undefined
+      ? explainNoCopy(state)
+      : 'This is a copy already: leave it to play another case'
+  if (refusal !== null) return stay(notify(state, 'warning', refusal))
+  return {
+    state: notify(state, 'info', 'Copying the swarm'),
+    effects: [{ kind: 'play-outage', host: reading.host, outage: row.outage }],
+  }
+}
+
+/** `null` unless this dashboard shows a copy. */
+export const leaveCopy = (state: State): Step | null =>
+  state.settings.playedOutage === undefined ? null : { state, effects: [{ kind: 'leave-copy' }] }
+
+export function onWhatIfEvent(state: State, event: WhatIfEvent): State {
+  if (event.kind === 'copy-ended')
+    return event.error === null
+      ? notify(state, 'info', 'The copy is closed: keys act on your swarm again')
+      : notify(state, 'warning', `Can't play this case: ${event.error}`)
+  const { whatIf } = state.swarm
+  if (whatIf?.requestId !== event.requestId) return state
+  if (event.kind === 'what-if-failed') return withSwarm(state, { whatIf: { ...whatIf, error: event.text } })
+  return withSwarm(state, { whatIf: { ...whatIf, ...event.part, cases: [...whatIf.cases, ...event.part.cases] } })
+}
+
+/** The last reading of a swarm without a leader would still show all managers. */
+function explainNoCopy(state: State): string | null {
+  if (state.past !== null)
+    return 'Only a live swarm can be copied. For a recording, use swarmtop what-if --simulate FILE'
+  const isStale = ['no-leader', 'failed'].includes(state.swarm.polling.link.kind)
+  return (
+    explainNoReading(state) ??
+    explainMissingTasks(state) ??
+    (isStale ? 'The data is old: try again when a manager answers' : null)
+  )
+}
+
+function startWhatIf(state: State, words: readonly string[]): Step {
+  const { reading, operations } = state.swarm
+  if (reading === null) return stay(state)
+  const outages = explainNoCopy(state) ?? selectOutages(words, reading.cluster, state.ui.preferences.zoneLabel)
+  if (typeof outages === 'string') return stay(notify(state, 'warning', outages))
+  const requestId = operations.lastId + 1
+  const started = withSwarm(state, {
+    operations: { ...operations, lastId: requestId },
+    whatIf: { requestId, words, outages, readAt: reading.receivedAt, cases: [], presumptions: null, error: null },
+  })
+  const request = { outages, memoryByTask: findMeasuredMemory(state) }
+  return {
+    state: withView(goTo(started, { kind: 'what-if' }), { selection: {} }),
+    effects: [{ kind: 'what-if', requestId, host: reading.host, request }],
+  }
+}

@@ -1,0 +1,198 @@
+import { sum } from '../../basics/amounts.ts'
+import { compareNaturally } from '../../basics/text.ts'
+import { toleranceWithoutHosts } from '../../operations/consequences/tolerance.ts'
+import type { Outage } from '../../operations/what-if/outage.ts'
+import {
+  type CauseAndRemedy,
+  isHarmful,
+  judgeCase,
+  type MemoryImpact,
+  measureMemoryShare,
+  type QuorumImpact,
+  readAcceptance,
+  SERVICE_EFFECTS,
+  type ServiceImpact,
+  type WhatIfCase,
+} from '../../operations/what-if/what-if-case.ts'
+import type { StoredTask } from '../../simulator/state/objects.ts'
+import { tasksOfNode } from '../../simulator/state/store.ts'
+import type { Cluster, Quorum } from '../../swarm/cluster/cluster.ts'
+import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { formatNodeName } from '../../swarm/snapshot/task.ts'
+import type { Baseline } from './baseline.ts'
+import { explainFate, explainLeftData, type FateContext } from './explain-fate.ts'
+import { countOpenNodes } from './limit-work.ts'
+import { listLostTasks, type OutageRun, type SlotFate, simulateOutage } from './simulate-outage.ts'
+
+/** The swarm, or several placements of its tasks that a planned command may lead to. */
+export type Baselines = readonly [Baseline, ...Baseline[]]
+
+/** Simulates an outage with each seed on each baseline. Every service and node gets the worst of its results. */
+export function buildCase(baselines: Baselines, outage: Outage, seeds: readonly number[]): WhatIfCase {
+  const nodeIds = outage.nodes.map(({ nodeId }) => nodeId)
+  const quorum = findQuorumImpact(baselines[0].cluster, nodeIds)
+  const impacts = baselines.flatMap(baseline =>
+    seeds.map(seed => {
+      const run = quorum.hasQuorum ? simulateOutage(baseline, nodeIds, seed) : abandonTasks(baseline, nodeIds)
+      return { services: listServiceImpacts(baseline, run, quorum), memory: listMemoryImpacts(baseline, run) }
+    }),
+  )
+  const services = keepWorstOfServices(impacts.map(impact => impact.services))
+  return {
+    kind: outage.kind,
+    name: outage.name,
+    lost: outage.nodes.map(({ name }) => name),
+    result: judgeCase({ quorum, services }),
+    quorum,
+    services,
+    memory: keepFullestOfNodes(impacts.map(({ memory }) => memory)),
+    sampledFrom: [],
+  }
+}
+
+/** Without a quorum, the other tasks keep running and Swarm changes nothing. */
+const abandonTasks = (baseline: Baseline, nodeIds: readonly string[]): OutageRun => ({
+  world: baseline.world,
+  swarm: baseline.swarm,
+  lostIds: nodeIds,
+  fates: listLostTasks(baseline, nodeIds).map(lost => ({ lost, kind: 'abandoned' })),
+})
+
+function findQuorumImpact(cluster: Cluster, nodeIds: readonly string[]): QuorumImpact {
+  const lost = cluster.quorum.members.filter(({ nodeId }) => nodeIds.includes(nodeId))
+  const { canLose, ...counts } = toleranceWithoutHosts(cluster.quorum, lost)
+  const hasQuorum = canLose >= 0
+  return {
+    hasQuorum,
+    ...counts,
+    losesLeader: lost.some(({ isLeader }) => isLeader),
+    isAccepted: !hasQuorum && lost.length > 0 && lost.every(({ nodeId }) => isNodeAccepted(nodeId, cluster)),
+    cause: hasQuorum
+      ? ''
+      : `${counts.reachable === 0 ? 'no manager is left' : `Swarm needs ${counts.majority}`} to replace tasks`,
+    remedy: hasQuorum ? '' : suggestManagers(cluster.quorum),
+  }
+}
+
+function suggestManagers({ members, reachable }: Quorum): string {
+  if (reachable < members.length) return 'Bring back the managers that are unreachable now, or replace them'
+  return members.length < 3
+    ? 'Run three managers'
+    : 'Spread the managers so that fewer than half can fail together, as over three zones'
+}
+
+const isNodeAccepted = (nodeId: string, { nodeById }: Cluster): boolean =>
+  readAcceptance(nodeById.get(nodeId)?.node.labels ?? {}) === 'true'
+
+function listServiceImpacts(baseline: Baseline, run: OutageRun, quorum: QuorumImpact): readonly ServiceImpact[] {
+  const { cluster, tasksByService } = baseline
+  return [...Map.groupBy(run.fates, ({ lost }) => lost.serviceId)].flatMap(([id, fates]) => {
+    const entry = cluster.serviceById.get(id)
+    if (entry === undefined) return []
+    const { service } = entry
+    const hasData = findNodeLocalMounts(service).length > 0
+    const counts = countTasks(tasksByService.get(id) ?? [], fates, run)
+    const effect = findEffect(counts, fates, hasData)
+    if (effect === null) return []
+    const nodeIds = [...new Set(fates.map(({ lost }) => lost.nodeId))]
+    const lostOn = nodeIds.map(nodeId => formatNodeName(nodeId, cluster))
+    const explained = quorum.hasQuorum
+      ? explainEffect(effect, fates, { service, cluster, swarm: run.swarm, lostOn })
+      : { cause: 'no task is replaced without a quorum', remedy: quorum.remedy }
+    // An accepted loss of the quorum covers only the services that could move with one.
+    const isAccepted =
+      (quorum.isAccepted && !hasData && countOpenNodes(entry, cluster, run.lostIds) > 0) ||
+      readAcceptance(service.labels) === 'true' ||
+      nodeIds.every(nodeId => isNodeAccepted(nodeId, cluster))
+    return { name: service.name, effect, ...counts, isCertain: true, isAccepted, ...explained }
+  })
+}
+
+type TaskCounts = Pick<ServiceImpact, 'before' | 'after' | 'downMs'>
+
+/** A spared task that is still starting serves only from the moment at which it runs. */
+function countTasks(tasks: readonly StoredTask[], fates: readonly SlotFate[], { world, swarm }: OutageRun): TaskCounts {
+  const lostTasks = new Set(fates.map(({ lost }) => lost))
+  const findStartTime = (task: StoredTask): number => {
+    const { status } = isRunning(task) ? task : (swarm.tasks[task.id] ?? task)
+    return status.state === 'running' ? status.at : world.now
+  }
+  const spared = tasks.filter(task => !lostTasks.has(task))
+  const remaining = [...spared, ...fates.flatMap(fate => (fate.kind === 'replaced' ? fate.successor : []))]
+  const counts = { before: tasks.length, after: remaining.length }
+  if (remaining.length === 0) return { ...counts, downMs: null }
+  const isUndisturbed = spared.some(isRunning) || (spared.length > 0 && !tasks.some(isRunning))
+  return { ...counts, downMs: isUndisturbed ? 0 : Math.max(0, Math.min(...remaining.map(findStartTime))) }
+}
+
+const isRunning = ({ status }: StoredTask): boolean => status.state === 'running'
+
+/** A global service is meant to have fewer tasks on fewer nodes. */
+function findEffect(
+  { before, after, downMs }: TaskCounts,
+  fates: readonly SlotFate[],
+  hasData: boolean,
+): ServiceImpact['effect'] | null {
+  if (after === 0) return 'stays-down'
+  if (fates.some(({ lost }) => lost.isBound)) return null
+  if (hasData && fates.some(({ kind }) => kind === 'replaced')) return 'without-data'
+  if (after < before) return 'stays-short'
+  return downMs === 0 ? null : 'interrupted'
+}
+
+function explainEffect(
+  effect: ServiceImpact['effect'],
+  fates: readonly SlotFate[],
+  context: FateContext,
+): CauseAndRemedy {
+  const fate = fates.reduce((worst, other) => (worst.kind === 'replaced' ? other : worst))
+  if (effect !== 'without-data') return explainFate(fate, context)
+  const { cause, remedy } = explainLeftData(context)
+  return { cause: fate.kind === 'replaced' ? cause : `${cause}; ${explainFate(fate, context).cause}`, remedy }
+}
+
+function listMemoryImpacts({ swarm, cluster, memoryBytesOf }: Baseline, { fates }: OutageRun): readonly MemoryImpact[] {
+  const moves = fates.flatMap(fate =>
+    fate.kind === 'replaced' ? { nodeId: fate.successor.nodeId, bytes: memoryBytesOf(fate.lost) } : [],
+  )
+  return [...Map.groupBy(moves, ({ nodeId }) => nodeId)].flatMap(([nodeId, received]) => {
+    const addedBytes = sum(received.map(({ bytes }) => bytes))
+    const totalBytes = swarm.nodes[nodeId]?.description.memoryBytes ?? 0
+    if (addedBytes === 0 || totalBytes === 0) return []
+    const running = tasksOfNode(swarm, nodeId).filter(isRunning)
+    return {
+      node: formatNodeName(nodeId, cluster),
+      addedBytes,
+      usedBytes: addedBytes + sum(running.map(memoryBytesOf)),
+      totalBytes,
+      isCertain: true,
+    }
+  })
+}
+
+function keepWorstOfServices(runs: readonly (readonly ServiceImpact[])[]): readonly ServiceImpact[] {
+  return [...Map.groupBy(runs.flat(), ({ name }) => name).values()]
+    .map(impacts => {
+      const worst = impacts.reduce((one, other) => (compareRuns(one, other) <= 0 ? one : other))
+      const equal = impacts.filter(({ effect, after }) => effect === worst.effect && after === worst.after)
+      return { ...worst, isCertain: equal.length === runs.length }
+    })
+    .toSorted((one, other) => compareEffects(one, other) || compareNaturally(one.name, other.name))
+}
+
+const compareEffects = (one: ServiceImpact, other: ServiceImpact): number =>
+  Number(isHarmful(other)) - Number(isHarmful(one)) ||
+  SERVICE_EFFECTS.indexOf(one.effect) - SERVICE_EFFECTS.indexOf(other.effect)
+
+const compareRuns = (one: ServiceImpact, other: ServiceImpact): number =>
+  compareEffects(one, other) || one.after - other.after || (other.downMs ?? 0) - (one.downMs ?? 0)
+
+function keepFullestOfNodes(runs: readonly (readonly MemoryImpact[])[]): readonly MemoryImpact[] {
+  const sorted = runs.flat().toSorted((one, other) => measureMemoryShare(other) - measureMemoryShare(one))
+  return [...Map.groupBy(sorted, ({ node }) => node).values()].flatMap(ofNode =>
+    ofNode.slice(0, 1).map(fullest => ({
+      ...fullest,
+      isCertain: ofNode.filter(({ addedBytes }) => addedBytes === fullest.addedBytes).length === runs.length,
+    })),
+  )
+}

@@ -1,0 +1,125 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { formatRoundedDuration } from '../../basics/durations.ts'
+import { formatList } from '../../basics/name-lists.ts'
+import { formatMounts } from '../../operations/data/explain-data-loss.ts'
+import type { CauseAndRemedy } from '../../operations/what-if/what-if-case.ts'
+import { restartDelayMs } from '../../simulator/orchestrator/restart.ts'
+import { prepareFilters } from '../../simulator/scheduler/filters.ts'
+import { getNodeUsage } from '../../simulator/scheduler/node-info.ts'
+import type { StoredTask } from '../../simulator/state/objects.ts'
+import { listObjects } from '../../simulator/state/store.ts'
+import type { Swarm } from '../../simulator/state/swarm.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { formatNamedObstacles } from '../../swarm/cluster/pending-tasks.ts'
+import { maskMessage } from '../../swarm/masking/mask-message.ts'
+import type { PlacementObstacle } from '../../swarm/rules/scheduler-filters.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
+import { formatNodeName } from '../../swarm/snapshot/task.ts'
+import { MAX_OUTAGE_MS, type SlotFate } from './simulate-outage.ts'
+
+/** `swarm`: at the end of the run. `lostOn`: the names of the lost nodes that had tasks of the service. */
+export type FateContext = {
+  readonly service: Service
+  readonly cluster: Cluster
+  readonly swarm: Swarm
+  readonly lostOn: readonly string[]
+}
+
+/** Explains why a slot has no running task, for a time or for good. The cause follows the name of the service. */
+export function explainFate(fate: SlotFate, context: FateContext): CauseAndRemedy {
+  switch (fate.kind) {
+    case 'replaced':
+      return explainInterruption(context)
+    case 'pending':
+      return explainNoNode(fate.successor, context)
+    case 'abandoned':
+      return fate.lost.isBound ? explainNoNode(fate.lost, context) : explainNoRestart(fate.lost)
+    case 'failing':
+      return {
+        cause: `new tasks fail (${maskMessage(fate.successor.status.error) || 'they exit'})`,
+        remedy: 'Fix or roll back the service: a new task gets its present spec',
+      }
+    case 'late':
+      return restartDelayMs(fate.lost) > MAX_OUTAGE_MS / 2
+        ? {
+            cause: `its restart delay is ${formatRoundedDuration(restartDelayMs(fate.lost))}`,
+            remedy: 'Shorten the restart delay',
+          }
+        : {
+            cause: `no new task runs after ${formatRoundedDuration(MAX_OUTAGE_MS)}`,
+            remedy: 'Play the case in the dashboard with :what-if, and look at the task',
+          }
+    default:
+      return assertNever(fate)
+  }
+}
+
+export function explainLeftData({ service, lostOn }: FateContext): CauseAndRemedy {
+  const mounts = findNodeLocalMounts(service)
+  const mayBeShared = mounts.every(({ dataAfterMove }) => dataAfterMove === 'path')
+  return {
+    cause: `${formatMounts(mounts)} ${mounts.length === 1 ? 'stays' : 'stay'} on ${formatList(lostOn)}${mayBeShared ? ', unless the nodes share it' : ''}`,
+    remedy: `${SHARE_DATA}, or tie the service to its node so that it never starts empty`,
+  }
+}
+
+const SHARE_DATA = 'Keep the data on shared storage or replicate it'
+
+function explainInterruption({ service: { mode }, lostOn }: FateContext): CauseAndRemedy {
+  if (mode.kind === 'replicated' && mode.replicas === 1)
+    return { cause: 'it has one replica', remedy: 'Run a second replica, if the program allows that' }
+  return {
+    cause: `all its tasks are on ${lostOn.length === 1 ? lostOn[0] : 'the lost nodes'}`,
+    remedy:
+      lostOn.length === 1
+        ? 'Spread the tasks with a force update, or limit the replicas per node'
+        : 'Spread the tasks with a placement preference',
+  }
+}
+
+const explainNoRestart = ({ spec }: StoredTask): CauseAndRemedy =>
+  spec.RestartPolicy?.Condition === 'none'
+    ? { cause: 'its restart condition is none', remedy: 'Set the restart condition to any' }
+    : { cause: 'its restart attempts are used up', remedy: 'Remove the limit of restart attempts, or give it a window' }
+
+/** Another node would not have the data, so a service with data gets no advice to allow one. */
+function explainNoNode(task: StoredTask, context: FateContext): CauseAndRemedy {
+  const { cause, kind } = findObstacles(task, context)
+  const hasData = findNodeLocalMounts(context.service).length > 0
+  return { cause, remedy: hasData ? `${SHARE_DATA}, before you let another node run the service` : REMEDIES[kind] }
+}
+
+function findObstacles(
+  task: StoredTask,
+  { swarm, cluster }: FateContext,
+): { readonly cause: string; readonly kind: PlacementObstacle['kind'] } {
+  const { listObstacles } = prepareFilters(task, swarm)
+  const checked = listObjects(swarm.nodes)
+    .filter(({ status }) => status.state !== 'down')
+    .map(node => ({
+      name: formatNodeName(node.id, cluster),
+      obstacles: listObstacles({ node, usage: getNodeUsage(swarm.leaderMemory.scheduler, node.id) }),
+    }))
+  const allowed = checked.filter(({ obstacles }) => !obstacles.some(({ kind }) => kind === 'constraint'))
+  if (allowed.length === 0)
+    return { kind: 'constraint', cause: `it needs ${(task.spec.Placement?.Constraints ?? []).join(' and ')}` }
+  const named = allowed.flatMap(({ name, obstacles: [obstacle] }) => (obstacle === undefined ? [] : { name, obstacle }))
+  const active = named.filter(({ obstacle }) => obstacle.kind !== 'availability' && obstacle.kind !== 'state')
+  const shown = active.length > 0 ? active : named
+  return { kind: shown[0]?.obstacle.kind ?? 'state', cause: formatNamedObstacles(shown) ?? 'no other node runs it' }
+}
+
+const REMEDIES: Readonly<Record<PlacementObstacle['kind'], string>> = {
+  state: 'Add a node that can run the service',
+  availability: 'Activate a node that can run the service',
+  cpu: 'Add a node, or reserve less CPU',
+  memory: 'Add a node, or reserve less memory',
+  generic: 'Add a node with that resource',
+  plugin: 'Install the plugin on another node',
+  constraint: 'Let another node meet the constraints, or relax them',
+  platform: 'Add a node of that platform, or build the image for the others',
+  port: 'Add a node, or publish the port through the routing mesh',
+  'max-replicas': 'Add a node, or raise the limit of replicas per node',
+  volume: 'Use a volume that another node can attach while the lost one holds it',
+}
