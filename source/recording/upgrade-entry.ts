@@ -8,7 +8,7 @@ export function upgradeEntry(entry: unknown): unknown {
   if (!isJsonObject(entry)) return entry
   switch (entry.kind) {
     case 'operation':
-      return { ...entry, result: upgradeResult(entry.result, 'detail') }
+      return { ...entry, operation: repairLabels(entry.operation), result: upgradeResult(entry.result, 'detail') }
     case 'sequence': {
       const result = upgradeResult(entry.result, 'stop')
       if (typeof entry.name !== 'string') return { ...entry, result }
@@ -20,6 +20,17 @@ export function upgradeEntry(entry: unknown): unknown {
     default:
       return entry
   }
+}
+
+/**
+ * Some versions stored the label changes of a maintenance as two texts. The added label is lost there, but the command
+ * of the entry has it.
+ */
+function repairLabels(operation: unknown): unknown {
+  if (!isJsonObject(operation) || !isJsonObject(operation.labels)) return operation
+  const { set, unset } = operation.labels
+  if (set !== '[object Object]' || typeof unset !== 'string') return operation
+  return { ...operation, labels: { set: {}, unset: unset === '' ? [] : unset.split(',') } }
 }
 
 function upgradeResult(result: unknown, field: 'detail' | 'stop'): unknown {

@@ -234,6 +234,19 @@ const RECORDINGS: readonly Recording[] = [
     ],
     services: ['api shop/api:1.9 4 of 4 tasks run', 'edge shop/edge:1 2 of 2 tasks run'],
   },
+  {
+    file: '960e0389/shop.jsonl',
+    segments: ['960e0389/shop.jsonl'],
+    moments: 196,
+    nodes: [
+      'm1 manager ready active 4 tasks zone=a',
+      'm2 manager ready active 3 tasks zone=a',
+      'm3 manager ready active 3 tasks zone=a',
+      'w1 worker ready active 3 tasks zone=b',
+      'w2 worker ready active 2 tasks zone=b',
+    ],
+    services: ['api shop/api:1.9 3 of 9 tasks run', 'mailer shop/mailer:2 2 of 6 tasks run'],
+  },
 ]
 
 for (const { file, segments, moments: count, nodes, services } of RECORDINGS) {
@@ -366,6 +379,7 @@ for (const [file, page] of [
   ['c10f333/every.jsonl.gz', 'c10f333/every.md'],
   ['c10f333/shop-scrubbed.jsonl', 'c10f333/shop-scrubbed.md'],
   ['5b5a130e/shop.jsonl', '5b5a130e/shop.md'],
+  ['960e0389/shop.jsonl', '960e0389/shop.md'],
 ] as const) {
   test(`the report of ${file} names at each time what it named then`, async () => {
     const reported = await runReport(stored(file), { from: null, to: null }, 'utc')
@@ -397,6 +411,8 @@ for (const name of [
   '5b5a130e/maintenance-held.json',
   '5b5a130e/maintenance-moving.json',
   '5b5a130e/maintenance-in-hand.json',
+  '960e0389/maintenance-rebooting.json',
+  '960e0389/maintenance-asking.json',
 ]) {
   test(`${name} can be continued`, async () => {
     // What cannot be read is put aside under another name.
@@ -496,6 +512,22 @@ test('5b5a130e/shop.jsonl has its measurements, its shells and its deploy in a r
   assert.ok([...health.values()].some(({ value }) => Math.round((value.clock?.offsetMs ?? 0) / 1000) === 42))
   const events = last.journal.map(entry => describeEntry(entry).text).join('\n')
   for (const event of [/shell in api\.1/, /command in api\.2/, /stack deploy .*shop/, /spare left/]) {
+    assert.match(events, event)
+  }
+})
+
+test('960e0389/shop.jsonl has its edit, its rotation and each step of its maintenance in a replay', async () => {
+  const opened = await openReplay(stored('960e0389/shop.jsonl'))
+  assert.ok(opened.ok)
+  const { journal } = opened.replay.timeline.seek({ kind: 'last' })
+  const events = journal.map(entry => describeEntry(entry).text).join('\n')
+  for (const event of [
+    /--limit-memory 1G/,
+    /rotate db-password: done/,
+    /--availability drain --label-add 'swarmtop.maintenance=ops@bastion .*' w1/,
+    /reboot of w1/,
+    /--availability active --label-rm swarmtop.maintenance w2/,
+  ]) {
     assert.match(events, event)
   }
 })

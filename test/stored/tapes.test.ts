@@ -7,14 +7,15 @@ import { startSimulatedProgram } from '../helpers/simulated-program.ts'
 
 /** The tapes name their files relative to the folder. */
 const SHIPPED = [
-  ['5b5a130e', 'media/*.tape'],
-  ['50421569/media/demos', '*.tape'],
+  ['5b5a130e', 'media/*.tape', 10],
+  ['50421569/media/demos', '*.tape', 10],
+  ['960e0389/media/demos', '*.tape', 17],
 ]
 
-for (const [folder, pattern] of SHIPPED) {
+for (const [folder, pattern, count] of SHIPPED) {
   const cwd = join(import.meta.dirname, folder)
   const tapes = globSync(pattern, { cwd }).toSorted()
-  assert.equal(tapes.length, 10)
+  assert.equal(tapes.length, count)
   describe(folder, () => {
     for (const tape of tapes) {
       test(`${tape} runs to its end`, async () => {

@@ -128,14 +128,20 @@ function mask(value: unknown): unknown {
   return Object.fromEntries(
     Object.entries(value).map(([name, inner]) => [
       name,
-      (name === 'set' || name === 'labels') && isJsonObject(inner) ? maskLabels(inner) : mask(inner),
+      (name === 'set' || name === 'labels') && isLabels(inner) ? maskLabels(inner) : mask(inner),
     ]),
   )
 }
 
-const maskLabels = (labels: Readonly<Record<string, unknown>>) =>
+type Labels = Readonly<Record<string, string>>
+
+/** A field named `labels` can also hold a change of labels. */
+const isLabels = (value: unknown): value is Labels =>
+  isJsonObject(value) && Object.values(value).every(inner => typeof inner === 'string')
+
+const maskLabels = (labels: Labels): Labels =>
   Object.fromEntries(
-    Object.entries(labels).map(([name, value]) => [name, limitLength(maskSettingStrictly(name, String(value)))]),
+    Object.entries(labels).map(([name, value]) => [name, limitLength(maskSettingStrictly(name, value))]),
   )
 
 const maskText = (text: string): string => limitLength(maskTextStrictly(text))

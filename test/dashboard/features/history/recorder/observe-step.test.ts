@@ -44,6 +44,15 @@ test('the host of a reading is recorded', () => {
   assert.deepEqual(names, ['tcp://m2'])
 })
 
+test('the label changes of a drain are recorded as data, without secret values', () => {
+  const labels = { set: { 'swarmtop.maintenance': 'ops@bastion', password: 'hunter2' }, unset: ['zone'] }
+  const operation = { kind: 'drain', nodeId: 'w1', name: 'w1', labels }
+  const before = stateOf({})
+  const after = { ...before, newJournalEntries: [{ at: NOW, kind: 'operation', operation }] }
+  const [entry] = observeStep({ kind: 'ticked', now: NOW }, before, after).entries
+  assert.deepEqual(entry.operation.labels, { ...labels, set: { ...labels.set, password: '•••' } })
+})
+
 /** The seconds in which the connection is recorded while nothing but the clock changes. */
 function secondsWithLink(link: ConnectionStatus, seconds: number): readonly number[] {
   const state = stateOf({ link })
