@@ -14,6 +14,7 @@ import type { SimulationRun } from './simulate-operations.ts'
 import {
   findLastTasks,
   isCrashLooping,
+  isServiceSettled,
   keepsFailing,
   latestReplicaCount,
   measureShortage,
@@ -207,7 +208,7 @@ function findShortages(
     }
     const baselineSummary = summariseBaseline(history, baseline)
     const isPermanent =
-      leastRunningAfter < desired &&
+      runs.some((run, index) => (summaries[index]?.running ?? 0) < desired && !endsDuringUpdate(run, serviceId)) &&
       (leastRunningAfter < baselineSummary.running ||
         desired > baselineSummary.desired ||
         hasLostNewTask(runs[0], serviceId))
@@ -240,6 +241,10 @@ function findShortages(
     (one, other) => shortageLengthMs(other) - shortageLengthMs(one) || compareNaturally(one.service, other.service),
   )
 }
+
+/** A run does not wait for an update that the operations leave alone. Its missing tasks will still start. */
+const endsDuringUpdate = ({ copy: { swarm }, end, failures }: SimulationRun, serviceId: string): boolean =>
+  end.kind === 'converged' && serviceId in swarm.leaderMemory.updates && !isServiceSettled(swarm, serviceId, failures)
 
 /** Whether a task that the operations have started fails and is not replaced. Its slot may have been empty before, too. */
 function hasLostNewTask({ copy, changedServiceIds, failedTasks }: SimulationRun, serviceId: string): boolean {

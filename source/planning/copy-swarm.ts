@@ -198,7 +198,9 @@ export function resumeLeader(world: World, swarm: Swarm): void {
     failures[`${serviceId} ${specVersion}`] = byNode
     byNode[nodeId] = [...(byNode[nodeId] ?? []), status.at]
   }
+  swarm.leaderMemory.isResuming = true
   initialiseControllers(world, swarm)
+  delete swarm.leaderMemory.isResuming
   initialiseRoles(world, swarm)
   updateLeadership(world, swarm)
 }

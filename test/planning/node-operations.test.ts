@@ -22,6 +22,20 @@ test('the tasks of a drained node move to the nodes with the fewest tasks', () =
   assert.deepEqual(plan.end.kind, 'converged')
 })
 
+test('a drain during an update counts only the slot that the update has begun, and none as missing for good', () => {
+  const swarm = swarmWith({ managers: 1, workers: 5 }, { api: { replicas: 6 } })
+  swarm.changeService('api', spec => ({ ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: 1 } }))
+  for (const ms of [1, 200]) {
+    swarm.pass(ms)
+    const shortages = [1, 2, 3, 4, 5, 6].flatMap(n => rehearseOn(swarm, [onNode(swarm, 'drain', `node${n}`)]).shortages)
+    assert.equal(Math.min(...shortages.map(({ lowestRunning }) => lowestRunning)), 4)
+    assert.deepEqual(
+      shortages.filter(({ isPermanent }) => isPermanent),
+      [],
+    )
+  }
+})
+
 test('a leader that is listed as Down answers calls, and stays Down', () => {
   // The IDs of an engine have no hyphens.
   const reading = JSON.parse(

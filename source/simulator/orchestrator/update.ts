@@ -71,8 +71,21 @@ export function startUpdate(
     isMonitoring: false,
   }
   leaderMemory.updates[service.id] = update
+  if (leaderMemory.isResuming && isUpdatingState(state)) awaitBegunSlots(swarm, service, slots, update)
   markUpdateStarted(world, swarm, service.id)
   startNextSlots(world, swarm, service.id, update)
+}
+
+/** Gives a worker to each slot whose old task is already shut down, and whose new task is still starting. */
+function awaitBegunSlots(swarm: Swarm, service: StoredService, slots: readonly TaskSlot[], update: Update): void {
+  for (const task of slots.filter(slot => !isSlotDirty(swarm, service, slot)).flatMap(({ tasks }) => tasks)) {
+    if (!isLiveTask(task) || !isTaskBefore(task, 'running') || task.status.error !== '') continue
+    const previous = tasksOfSlot(swarm, slotKey(task)).findLast(({ id }) => id !== task.id)
+    if (previous === undefined || !isTaskDirty(service, previous, swarm.nodes[previous.nodeId])) continue
+    update.awaitedTasks[task.id] = 'running'
+    update.newTasks[task.id] = { oldTaskIds: [], noticedAt: null, hasFailed: false }
+    update.busyWorkers++
+  }
 }
 
 /** Advances the running updates when tasks start or end. */

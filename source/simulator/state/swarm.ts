@@ -92,6 +92,8 @@ export type LeaderMemory = {
   restartHistory: Record<string, { specVersion: number; at: number[] }>
   updates: Record<string, Update>
   updateSerial: number
+  /** Set while a copy of a swarm starts. Unlike a new leader, it waits for the slots that its updates have begun. */
+  isResuming?: true
   scheduler: SchedulerMemory
   /** Timers that became due while the leader had no majority. They run when it has one again. */
   heldTimers: LeaderTimerEvent[]
