@@ -1,6 +1,6 @@
 import type { GivenOptions, Options } from '../dashboard/runtime/options.ts'
 import type { Preferences } from '../dashboard/state/state.ts'
-import { isUtf8Locale } from '../dashboard/terminal/capabilities.ts'
+import { isOverSsh, isUtf8Locale } from '../dashboard/terminal/capabilities.ts'
 import type { LoadedConfiguration } from './load-configuration.ts'
 
 const DEFAULT_INTERVAL_MS = 1000
@@ -33,9 +33,11 @@ export function resolveOptions(
     preferences: {
       ...defaults,
       theme: theme ?? (hasLightBackground(environment) ? 'light' : defaults.theme),
+      ...(theme !== undefined && { isThemeChosen: true }),
       timeZone: timeZone ?? defaults.timeZone,
       zoneLabel: zoneLabel ?? defaults.zoneLabel,
       hasBell: hasBell ?? defaults.hasBell,
+      // Mouse reports load a slow connection, and prevent selecting text in the terminal.
       hasMouse: hasMouse ?? !isOverSsh(environment),
       isMeasuring: isMeasuring ?? defaults.isMeasuring,
       columns: columns ?? defaults.columns,
@@ -45,12 +47,6 @@ export function resolveOptions(
     ...(configuration.work && { work: configuration.work }),
   }
 }
-
-/**
- * Over SSH the mouse is off by default: its reports load a slow connection and prevent selecting text in the terminal.
- */
-const isOverSsh = ({ SSH_CONNECTION = '', SSH_TTY = '' }: NodeJS.ProcessEnv): boolean =>
-  SSH_CONNECTION !== '' || SSH_TTY !== ''
 
 /**
  * Some terminals set COLORFGBG to the colours of their text and background, as in `0;15`. 0 to 6 and 8 are dark.

@@ -24,10 +24,11 @@ import { advanceMaintenance, onMaintenanceSaved, selectNodeInTurn } from './feat
 import { onMaintenanceLoaded } from './features/maintenance/maintenance-file.ts'
 import { onNodePlanned } from './features/maintenance/plan-maintenance.ts'
 import { onWorkEvent } from './features/maintenance/work-on-nodes.ts'
+import { onCopied } from './features/navigation/copy.ts'
 import { onNetworkCheckEvent } from './features/network/run-network-check.ts'
 import { onImagesListed } from './features/nodes/prune-command.ts'
 import { onNodeAnswered, readAfterPrune } from './features/nodes/read-nodes.ts'
-import { onShellCommandCopied, onShellEnded } from './features/nodes/shell.ts'
+import { onShellEnded } from './features/nodes/shell.ts'
 import { onPlanFailed, onPlanReceived } from './features/operations/ask-question.ts'
 import { onLeaveRouteFound } from './features/operations/leave-swarm.ts'
 import { cancelUnwantedLookup, onImageLookedUp } from './features/operations/resolve-image.ts'
@@ -47,6 +48,7 @@ import { onWhatIfEvent } from './features/what-if/what-if-command.ts'
 import { readNeededNodes } from './frame/find-node-needs.ts'
 import { onPasted, pressKey, resolveAltKey } from './input/key-press.ts'
 import { onClicked, onWheeled } from './input/mouse.ts'
+import { onBackgroundReported } from './input/preferences.ts'
 import { onFolderListed } from './input/prompt.ts'
 import { addToJournal } from './state/add-to-journal.ts'
 import { withUi } from './state/change-state.ts'
@@ -112,6 +114,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return stay(withUi(state, { size: { columns: event.columns, rows: event.rows } }))
     case 'terminal-detected':
       return stay(withUi(state, { terminal: event.terminal }))
+    case 'background-reported':
+      return stay(onBackgroundReported(state, event.isLight))
     case 'installation-changed':
       return stay(withUi(state, { isProgramReplaced: event.isReplaced }))
     case 'key-pressed':
@@ -169,8 +173,8 @@ function dispatch(state: State, event: AppEvent): Step {
       )
     case 'shell-ended':
       return stay(onShellEnded(state, event.requestId, event.end))
-    case 'shell-command-copied':
-      return stay(onShellCommandCopied(state, event.command, event.runsOn))
+    case 'copied':
+      return stay(onCopied(state, event.isConfirmed, event.notice))
     case 'log-received':
       return onLogReceived(state, event)
     case 'log-streams-changed':

@@ -4,7 +4,7 @@ import { lacksTasks } from '../dashboard/state/live-state.ts'
 import type { State } from '../dashboard/state/state.ts'
 import { pinColumns } from '../dashboard/terminal/pin-columns.ts'
 import { explainFileError, explainWriteError } from '../files/file-error.ts'
-import { type CastEvent, createLastEvent, formatCastEvent, formatCastHeader } from './cast/cast.ts'
+import { type CastEvent, type CastHeader, createLastEvent, formatCastEvent, formatCastHeader } from './cast/cast.ts'
 import { createFrameEncoder } from './cast/frame-encoder.ts'
 import { createMarkerTracker } from './cast-markers.ts'
 import { drawFrame } from './draw-frame.tsx'
@@ -54,10 +54,18 @@ export async function openCast(options: {
     onStop(`The cast has stopped: ${explainFileError(error)}. ${file} has everything up to now`)
   }
   const output = createOutput(opened, stop)
+  let held: { readonly header: Omit<CastHeader, 'isLight'>; readonly frames: string[] } | null = null
 
   function start(): void {
     startedAt = performance.now()
-    output.write(formatCastHeader({ ...size, title: 'swarmtop', isLight, startedAt: Date.now() }))
+    held = { header: { ...size, title: 'swarmtop', startedAt: Date.now() }, frames: [] }
+    setTimeout(writeHeader, HEADER_DELAY_MS).unref()
+  }
+
+  function writeHeader(): void {
+    if (held === null) return
+    for (const text of [formatCastHeader({ ...held.header, isLight }), ...held.frames]) output.write(text)
+    held = null
   }
 
   async function recordPending(): Promise<void> {
@@ -80,7 +88,10 @@ export async function openCast(options: {
     }
     const data = pinColumns(frameEncoder.encode(await drawFrame(redactState(state))), size.columns)
     if (data !== '') events.push({ at: recorded.at, kind: 'output', data })
-    if (events.length > 0) output.write(events.map(formatCastEvent).join(''))
+    if (events.length === 0) return
+    const text = events.map(formatCastEvent).join('')
+    if (held !== null) held.frames.push(text)
+    else output.write(text)
   }
 
   const recorder: CastRecorder = {
@@ -106,6 +117,7 @@ export async function openCast(options: {
       if (startedAt === null) start()
       await lastFrame
       await recordPending().catch(stop)
+      writeHeader()
       if (!hasStopped) output.write(formatCastEvent(createLastEvent(castTime(), size.rows)))
       hasStopped = true
       await output.close()
@@ -127,6 +139,9 @@ const hasLightTheme = (state: State): boolean => state.ui.preferences.theme === 
 
 /** The terminal's own frame is drawn first. States that follow within this time share one frame of the cast. */
 const FRAME_DELAY_MS = 30
+
+/** Other players take their colours from the header, so it waits for the terminal to report its background. */
+const HEADER_DELAY_MS = 500
 
 /** Returns a message if the file cannot be created. */
 async function createFile(file: string): Promise<FileHandle | string> {

@@ -57,8 +57,9 @@ export function startVirtualTimeProgram(options: {
   let hasQuit = false
   const shell = createDemoShell()
   const terminal = {
-    copy: (text: string) => {
+    copy: async (text: string) => {
       clipboard = text
+      return true
     },
     ring: () => {},
     open: async () => "A demo can't open other programs",

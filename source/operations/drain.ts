@@ -12,7 +12,7 @@ import { formatTolerance, toleranceWithoutHosts } from './consequences/tolerance
 import { findDataLeftBehind } from './data/data-effect.ts'
 import type { OperationDefinition } from './definition.ts'
 import { followDrain } from './progress/follow-drain.ts'
-import { danger, isRisk, SWARM, warning } from './risks/risk.ts'
+import { danger, isRisk, note, SWARM, sideNote, warning } from './risks/risk.ts'
 
 export type Drain = { readonly kind: 'drain' } & AvailabilityChange
 
@@ -61,7 +61,7 @@ export function explainDrains(nodes: readonly ClusterNode[], cluster: Cluster): 
     ...explainShutdown(nodes, cluster).map(one => (isRisk(one) ? { ...one, assumesShutdown: true } : one)),
     ...nodes
       .flatMap(({ node }) => explainRepeatedJobs(node.id, cluster))
-      .map(risk => ({ ...risk, assumesShutdown: true })),
+      .map(risk => ({ ...risk, weight: 'info' as const, assumesShutdown: true })),
     remark(max => `Containers started outside the swarm keep running on ${formatList(names, max)}`),
   ]
 }
@@ -123,7 +123,11 @@ function explainShutdown(nodes: readonly ClusterNode[], cluster: Cluster): reado
     ...nodes
       .filter(({ isSelf }) => isSelf)
       .map(node =>
-        warning('connected', node, `You are connected to ${node.name}: if you switch it off, you need another manager`),
+        sideNote(
+          'connected',
+          node,
+          `You are connected to ${node.name}: if you switch it off, you need another manager`,
+        ),
       ),
   ]
 }
@@ -135,21 +139,27 @@ function explainMembers(members: readonly QuorumMember[], { quorum }: Cluster): 
   const stays = `${formatList(members.map(({ name }) => name))} ${isOne ? 'stays a manager' : 'stay managers'}`
   if (quorum.members.length === 1) {
     return [
-      danger('quorum-if-off', SWARM, `${stays}, the only one: while it is off, you can't see or change the swarm`),
+      warning('quorum-if-off', SWARM, `${stays}, the only one: while it is off, you can't see or change the swarm`),
     ]
   }
   const after = toleranceWithoutHosts(quorum, members)
   const them = isOne ? 'it' : 'them all'
-  const isLost = after.canLose < 0
-  const text = `${stays}. ${isLost ? `Switching ${them} off loses the quorum` : `If you switch ${them} off`}: ${formatTolerance(after)}`
-  const risk = { ...danger('quorum-if-off', SWARM, text), size: isLost ? 1 : 0 }
-  if (isLost) return [risk]
+  if (after.canLose < 0)
+    return [
+      warning('quorum-if-off', SWARM, `${stays}. Switching ${them} off loses the quorum: ${formatTolerance(after)}`),
+    ]
+  const tolerance = `If you switch ${them} off: ${formatTolerance(after)}`
   return [
-    after.canLose === 0 ? risk : info(text),
+    note(
+      'stays-manager',
+      members.map(({ nodeId: id, name }) => ({ id, name })),
+      stays,
+    ),
+    after.canLose === 0 ? sideNote('quorum-if-off', SWARM, tolerance) : remark(tolerance),
     ...members
       .filter(({ isLeader }) => isLeader)
       .map(({ nodeId: id, name }) =>
-        warning(
+        sideNote(
           'leader-change',
           { id, name },
           `${name} is the leader: if you switch it off, the swarm has no leader for 10 to 20 s`,

@@ -16,7 +16,7 @@ import type { OnNode } from './changes/node-operation.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged } from './progress/progress.ts'
-import { danger } from './risks/risk.ts'
+import { warning } from './risks/risk.ts'
 
 /** Deletes these images from a node. `docker`: the words that start a docker command there. */
 export type Prune = OnNode & {
@@ -50,7 +50,7 @@ export function explainDeletion({ nodeId, name, images }: Prune): readonly Conse
     ...(localCount === 0
       ? []
       : [
-          danger(
+          warning(
             'images-deleted',
             { id: nodeId, name },
             `${which} may be in no registry, so you may not get them back`,

@@ -14,7 +14,7 @@ import type { OperationDefinition } from './definition.ts'
 import { demoteNode, explainDemotion, guardDemotion } from './demote.ts'
 import { LOCK_LABEL } from './maintenance/lock.ts'
 import { AWAITING_READING, converged } from './progress/progress.ts'
-import { danger, type Risk, warning } from './risks/risk.ts'
+import { danger, note, type Risk, warning } from './risks/risk.ts'
 
 /** `isForced`: removes even a Ready node, which is not notified. A node that is Down needs no force. */
 export type RemoveNode = { readonly kind: 'remove-node'; readonly isForced: boolean } & OnNode
@@ -81,7 +81,7 @@ function explainRemoval({ isForced }: RemoveNode, entry: ClusterNode, cluster: C
     ...(isMember ? [info(`Demotes ${name} first`), ...explainDemotion(entry, cluster)] : []),
     ...(labels.length === 0
       ? []
-      : [warning('labels-deleted', entry, max => `Deletes the labels of ${name}: ${formatNames(labels, max)}`)]),
+      : [note('labels-deleted', entry, max => `Deletes the labels of ${name}: ${formatNames(labels, max)}`)]),
   ]
 }
 

@@ -28,7 +28,7 @@ import {
   type WatchedOperation,
 } from './progress/progress.ts'
 import { describeSlot, formatSlotState, hasEnded, isUnlikelyToRun } from './progress/slot-state.ts'
-import { danger, type Risk, warning } from './risks/risk.ts'
+import { danger, note, type Risk, warning } from './risks/risk.ts'
 import { formatPresentValues, parseCount } from './values/typed-value.ts'
 
 /** `replicas`: for a job, the number of completions. */
@@ -113,7 +113,7 @@ export function explainFewReplicas(replicas: number, entry: ClusterService): rea
       ? [warning('misses-run', entry, `${name} does not run again until you scale it up`)]
       : []),
     ...(replicas === 1 && entry.kind === 'server'
-      ? [warning('one-replica', entry, 'One replica: if its node fails, the service is down')]
+      ? [note('one-replica', entry, 'One replica: if its node fails, the service is down')]
       : []),
   ]
 }

@@ -15,6 +15,7 @@ import {
   findPreviousTask,
   isUnschedulable,
 } from './compare-slots.ts'
+import { createCauseFinder } from './placement-obstacles.ts'
 import type { SimulationRun } from './simulate-operations.ts'
 
 export type SimulationRuns = readonly [SimulationRun, ...SimulationRun[]]
@@ -43,6 +44,7 @@ export function findMoves(
     )
   const counts = countMoves(runs, changesByRun)
   const findAlternatives = createAlternativesFinder(runs, changesByRun, nodeNames)
+  const findCause = createCauseFinder(runs[0].copy.swarm, id => nodeNames.get(id) ?? id)
   const moves = shownChanges.flatMap(({ slot, change, fails, name }): readonly PlannedMove[] => {
     if (change === null) return []
     const { possibleTasks, from, to } = findAlternatives(slot, change)
@@ -59,12 +61,13 @@ export function findMoves(
           {
             ...name,
             reason: pendingTask.status.error,
+            cause: findCause(pendingTask),
             wasPending: false,
             possibleTasks: findAlternatives(slot, 'waits').possibleTasks,
           },
         ]
       }),
-      ...findStillPending(runs[0], changesByRun[0], nodeNames),
+      ...findStillPending(runs[0], changesByRun[0], nodeNames, findCause),
     ],
   }
 }
@@ -180,6 +183,7 @@ function findStillPending(
   { copy, changedServiceIds }: SimulationRun,
   changes: SlotChanges | undefined,
   nodeNames: NodeNames,
+  findCause: (task: StoredTask) => string | null,
 ): Plan['pendingTasks'] {
   const pendingTasks = [...changedServiceIds]
     .flatMap(id => tasksOfService(copy.swarm, id))
@@ -187,7 +191,13 @@ function findStillPending(
   return pendingTasks
     .map(task => {
       const name = describeSlot(task, nodeNames)
-      return { ...name, reason: task.status.error, wasPending: true, possibleTasks: [name.task] as const }
+      return {
+        ...name,
+        reason: task.status.error,
+        cause: findCause(task),
+        wasPending: true,
+        possibleTasks: [name.task] as const,
+      }
     })
     .toSorted((one, other) => compareNaturally(one.task, other.task))
 }

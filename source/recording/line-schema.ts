@@ -115,7 +115,7 @@ const happening = unionOf<SwarmEvent>({
     exitCode: count.nullable(),
     isProbablyUnhealthy,
   },
-  'task-pending': { at: timeSchema, task: text, error: text },
+  'task-pending': { at: timeSchema, task: text, error: text, cause: text.exactOptional() },
   'tasks-started': taskCount,
   'tasks-stopped': taskCount,
   'tasks-finished': taskCount,
@@ -205,6 +205,7 @@ const slotState: z.ZodType<SlotState> = z.object({
   }),
   node: text,
   at: timeSchema,
+  cause: text.exactOptional(),
 })
 
 const callRefusal = unionOf<CallRefusal>({ refused: { text }, forbidden: { problem } })

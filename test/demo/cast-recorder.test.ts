@@ -224,3 +224,11 @@ for (const [first, last, paper] of [
     assert.equal(/<rect [^>]*fill:(#\w+)/.exec((await renderOrFail(cast.file, ['a.svg'])).files[0].content)[1], paper)
   })
 }
+
+test('the header has the theme that the terminal reports right after the start', async t => {
+  t.mock.timers.enable({ apis: ['setTimeout'] })
+  const cast = await record(t, stateOf())
+  cast.recordFrame(withUi(stateOf(), { preferences: { ...stateOf().ui.preferences, theme: 'light' } }))
+  await cast.close()
+  assert.equal(JSON.parse(readFileSync(cast.file, 'utf8').split('\n')[0]).theme.bg, '#ffffff')
+})

@@ -64,7 +64,7 @@ describe('the question', () => {
     assert.deepEqual(readQuestion(onNode('demote', 'm2')), [
       'Demote m2 to worker?',
       "!! Managers 3 → 2, majority 2 → 2, can lose 1 → 0: if one fails, you can't change the swarm",
-      '! 2 managers are no safer than 1. Use an odd number.',
+      '2 managers are no safer than 1. Use an odd number.',
       'Enter: no',
     ])
   })
@@ -90,9 +90,9 @@ describe('the question', () => {
   test('says that an unreachable manager no longer counts', () => {
     assert.deepEqual(readQuestion(onNode('demote', 'm3'), { nodes: [leader, ...managers('m2'), ...dead('m3')] }), [
       'Demote m3 to worker?',
-      "!! Managers 3 → 2, majority 2 → 2, can lose 0 → 0: if one fails, you can't change the swarm",
-      '! 2 managers are no safer than 1. Use an odd number.',
+      "! Managers 3 → 2, majority 2 → 2, can lose 0 → 0: if one fails, you can't change the swarm",
       'm3 is unreachable. Once demoted, it no longer counts.',
+      '2 managers are no safer than 1. Use an odd number.',
       'Enter: no',
     ])
   })

@@ -47,12 +47,12 @@ describe('only a worker can be promoted', () => {
 describe('the question', () => {
   const control = 'w1 gets full control of the swarm, including its secrets'
 
-  test('warns that four managers are no safer than three', () => {
+  test('notes that four managers are no safer than three', () => {
     assert.deepEqual(readQuestion(promote), [
       'Promote w1 to manager?',
-      '! 4 managers are no safer than 3. Use an odd number.',
       'Managers 3 → 4, majority 2 → 3, can lose 1 → 1',
       control,
+      '4 managers are no safer than 3. Use an odd number.',
       'Enter: yes',
     ])
   })
@@ -60,9 +60,9 @@ describe('the question', () => {
   test('warns that two managers are no safer than one', () => {
     assert.deepEqual(readQuestion(promote, { nodes: [leader, ...workers] }), [
       'Promote w1 to manager?',
-      "!! Managers 1 → 2, majority 1 → 2, can lose 0 → 0: if one fails, you can't change the swarm",
-      '! 2 managers are no safer than 1. Use an odd number.',
+      "! Managers 1 → 2, majority 1 → 2, can lose 0 → 0: if one fails, you can't change the swarm",
       control,
+      '2 managers are no safer than 1. Use an odd number.',
       'Enter: no',
     ])
   })

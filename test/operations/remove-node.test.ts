@@ -67,7 +67,7 @@ describe('the question', () => {
       'Force w1 out of the swarm?',
       '!! Removes w1. To return, it must join again.',
       '!! w1 is Ready: run docker swarm leave on it first. A forced removal does not notify it.',
-      '! Deletes the labels of w1: zone, db-password',
+      'Deletes the labels of w1: zone, db-password',
       'type: w1',
     ])
   })

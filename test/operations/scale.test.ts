@@ -50,11 +50,11 @@ describe('the question', () => {
     assert.deepEqual(ask(5), ['Scale api to 5?', 'Replicas: 3 → 5', 'Enter: yes'])
   })
 
-  test('warns of a single replica', () => {
+  test('notes a single replica', () => {
     assert.deepEqual(ask(1), [
       'Scale api to 1?',
-      '! One replica: if its node fails, the service is down',
       'Replicas: 3 → 1',
+      'One replica: if its node fails, the service is down',
       'Enter: no',
     ])
   })

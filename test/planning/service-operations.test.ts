@@ -279,7 +279,7 @@ describe('an update that paused because its first task failed', () => {
 test('pending tasks are still pending after a forced update', () => {
   const swarm = swarmWith({ replicas: 2, constraints: ['node.labels.gpu==yes'] })
   assert.deepEqual(explain(rehearseOn(swarm, [forceUpdate(swarm, 'api')], { defaults: BEHAVIOURS })), [
-    'api: 2 tasks are still pending: no suitable node (scheduling constraints not satisfied on 3 nodes); its update waits for a suitable node',
+    'api: 2 tasks are still pending: no node meets node.labels.gpu==yes; its update waits for a suitable node',
   ])
 })
 

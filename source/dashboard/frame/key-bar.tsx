@@ -76,9 +76,14 @@ function Keys({ keys, back }: { readonly keys: readonly BarKey[]; readonly back:
   const fixed = [...back, ...listFixedKeys(state)]
   const rights = fixed.map((_, dropped) => [GAP, ...keyHintsRow(fixed.slice(dropped))])
   const right = rights.find(row => measure(row) + measure(joinRows(pinned.map(drawKey), GAP)) <= width) ?? []
-  const names = pinned.length > 0 && width >= MIN_WIDTH_WITH_NAMES ? nameSubjects(state) : { node: [], service: [] }
+  const hasNames = pinned.length > 0 && width >= MIN_WIDTH_WITH_NAMES
+  const kept = keys.slice(0, keys.findLastIndex(outranksNames) + 1)
+  const nameRoom = width - measure(right) - measure(joinRows(kept.map(drawKey), GAP))
+  const names = hasNames ? nameSubjects(state, nameRoom) : { node: [], service: [] }
   const room = width - measure(right) - measure([...names.node, ...names.service])
-  const shown = keys.slice(0, countFitting(keys.map(drawKey), GAP, room))
+  const ranked = hasNames ? [...new Set([...keys.filter(outranksNames), ...keys])] : keys
+  const fitting = ranked.slice(0, countFitting(ranked.map(drawKey), GAP, room))
+  const shown = keys.filter(key => fitting.includes(key))
   const drawGroup = (subject: BarKey['subject']): readonly Row[] => {
     const own = shown.filter(key => (pinned.length === 0 ? null : key.subject) === subject).map(drawKey)
     return own.length === 0 ? [] : [[...(subject === null ? [] : names[subject]), ...joinRows(own, GAP)]]
@@ -92,6 +97,8 @@ function Keys({ keys, back }: { readonly keys: readonly BarKey[]; readonly back:
   )
 }
 
+const outranksNames = ({ isPinned, cutsNames = false }: BarKey): boolean => isPinned || cutsNames
+
 /** Fits `: command  ? help`. */
 const MIN_RIGHT_WIDTH = 19
 
@@ -100,23 +107,23 @@ const drawKey = ({ hint, isPossible }: BarKey): Row =>
 
 const MIN_WIDTH_WITH_NAMES = 110
 const MAX_NAME_WIDTH = 18
+const MIN_NAME_WIDTH = 9
+const AFTER_NAME = ': '
 
-function nameSubjects(state: State): Readonly<Record<'node' | 'service', Row>> {
-  const { fitDomain, keepName } = typesetterOf(state)
-  const draw = (names: readonly string[], noun: string): Row => {
-    const name = names.length > 1 ? formatCount(names.length, noun) : textOfRow(fitDomain([span(names[0] ?? '')], 0))
-    return name === '' ? [] : [span(`${keepName(name, MAX_NAME_WIDTH)}: `, STRONG)]
+/** Each name gets half of `width`, and the room that the other one leaves. */
+function nameSubjects(state: State, width: number): Readonly<Record<'node' | 'service', Row>> {
+  const { fitDomain, keepName, measure } = typesetterOf(state)
+  const format = (names: readonly string[], noun: string): string =>
+    names.length > 1 ? formatCount(names.length, noun) : textOfRow(fitDomain([span(names[0] ?? '')], 0))
+  const nodes = targetNodes(state).map(id => nodeTarget(state, id).name)
+  const services = targetServices(state).map(id => serviceTarget(state, id).name)
+  const [node, service] = [format(nodes, 'node'), format(services, 'service')]
+  const room = width - 2 * AFTER_NAME.length
+  const draw = (name: string, other: string): Row => {
+    const own = Math.max(MIN_NAME_WIDTH, Math.floor(room / 2), room - measure(other))
+    return name === '' ? [] : [span(keepName(name, Math.min(MAX_NAME_WIDTH, own)) + AFTER_NAME, STRONG)]
   }
-  return {
-    node: draw(
-      targetNodes(state).map(id => nodeTarget(state, id).name),
-      'node',
-    ),
-    service: draw(
-      targetServices(state).map(id => serviceTarget(state, id).name),
-      'service',
-    ),
-  }
+  return { node: draw(node, service), service: draw(service, node) }
 }
 
 const GAP = span('  ')

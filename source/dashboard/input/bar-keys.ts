@@ -1,4 +1,5 @@
 import type { KeyHint } from '../components/key-hints.tsx'
+import { isClockPaused } from '../features/history/past-keys.ts'
 import { activeKeyGroups, findActiveBinding } from '../features/navigation/active-keys.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
 import { formatKey, type KeyGroup } from '../state/key-groups.ts'
@@ -14,22 +15,34 @@ export type BarKey = {
   readonly subject: 'node' | 'service' | null
   readonly isPinned: boolean
   readonly isPossible: boolean
+  /** Long names are cut to make room for this key. */
+  readonly cutsNames?: boolean
 }
 
 /**
  * The keys that have an effect at present, the most important first. A narrow bar drops them from the end. The overview
  * always has its pinned keys, unless nothing can be changed at all. The list ends with the first key beyond `maxWidth`.
+ * While time runs, it has one key for time.
  */
 export function listBarKeys(state: State, maxWidth = Number.POSITIVE_INFINITY): readonly BarKey[] {
   const keys = listPastKeys(state).map(toBarKey)
   let width = 0
+  let hasTimeKey = false
   for (const { binding, key, isPinned } of listCandidates(state)) {
     // Finding out whether a key is useful can take as long as running it.
     if (width > maxWidth) break
+    if (binding.group === 'time' && hasTimeKey && !isClockPaused(state)) continue
     const isPossible = isUseful(state, binding)
     if (!isPossible && !isPinned) continue
     const hint = toKeyHint(state, binding, key)
-    keys.push({ hint, subject: SUBJECTS[binding.group] ?? null, isPinned, isPossible })
+    keys.push({
+      hint,
+      subject: SUBJECTS[binding.group] ?? null,
+      isPinned,
+      isPossible,
+      cutsNames: binding.name === EDIT,
+    })
+    hasTimeKey ||= binding.group === 'time'
     width += `${hint[0]} ${hint[1]}  `.length
   }
   return keys
@@ -52,7 +65,7 @@ function listCandidates(state: State): readonly Candidate[] {
       const key = binding.keys.slice(0, isPinned ? undefined : 1).find(own => findActiveBinding(state, own) === binding)
       return key === undefined
         ? []
-        : { binding, key, isPinned, rank: isPinned ? PINNED_RANK : rankInBar(state, binding) }
+        : { binding, key, isPinned, rank: isPinned ? PINNED_RANK : rankInBar(state, binding, isOverview) }
     })
     .toSorted((one, other) => one.rank - other.rank)
 }
@@ -66,6 +79,7 @@ function isInOverviewBar(state: State, binding: KeyBinding): boolean {
 
 export const toBarKey = (hint: KeyHint): BarKey => ({ hint, subject: null, isPinned: false, isPossible: true })
 
+const EDIT = 'change-image'
 const PINNED_RANK = -3
 const SUBJECTS: Readonly<Partial<Record<KeyGroup, BarKey['subject']>>> = {
   node: 'node',
@@ -74,8 +88,10 @@ const SUBJECTS: Readonly<Partial<Record<KeyGroup, BarKey['subject']>>> = {
 }
 
 /** Urgent keys come first, then those of the screen or the node, then the keys of `COMMON_ORDER`. */
-function rankInBar(state: State, binding: KeyBinding): number {
-  return actionOf(binding).isUrgent?.(state) === true ? -2 : COMMON_ORDER.indexOf(binding.name)
+function rankInBar(state: State, binding: KeyBinding, isOverview: boolean): number {
+  if (actionOf(binding).isUrgent?.(state) === true) return -2
+  // The names in the overview's bar leave less room, so the edit takes the rank of the force update, which is pinned there.
+  return COMMON_ORDER.indexOf(isOverview && binding.name === EDIT ? 'force-update' : binding.name)
 }
 
 const COMMON_ORDER: readonly string[] = [

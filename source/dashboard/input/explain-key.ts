@@ -13,13 +13,12 @@ import type { State } from '../state/state.ts'
 import { explainForeignKey, explainForeignRefusal, explainTakenKey } from './foreign-keys.ts'
 import { actionOf, isUseful } from './key-actions.ts'
 
-/** Adds the key for the meaning in other tools to the prompt or the notice that a key has caused. */
+/** Adds the key for the meaning in other tools to the notice that a key has caused. */
 export function addOtherMeaning(state: State, key: string, action: Action): State {
   const hint = explainTakenKey(state, key, action)
-  const { prompt, notice } = state.ui.navigation
-  if (hint === null) return state
-  if (prompt !== null) return notify(state, 'info', `Wrong key? Esc cancels, ${hint}.`)
-  return notice === null ? state : notify(state, notice.weight, `${notice.text.replace(/\.$/, '')}. ${hint}.`)
+  const { notice } = state.ui.navigation
+  if (hint === null || notice === null) return state
+  return notify(state, notice.weight, `${notice.text.replace(/\.$/, '')}. ${hint}.`)
 }
 
 /**

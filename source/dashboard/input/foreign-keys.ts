@@ -38,7 +38,7 @@ const PHRASES = {
 
 /**
  * Keys of other tools. `runs`: a harmless action that the key runs where it is free. `names`: the actions that a notice
- * names instead. `isTaken`: the key has another meaning here, whose prompt or notice names them too.
+ * names instead. `isTaken`: the key has another meaning here, whose notice names them too.
  */
 type ForeignKey = { readonly keys: readonly string[] } & (
   | { readonly runs: string }

@@ -2,6 +2,7 @@ import { REVERT_DEPLOY } from '../features/deploy/revert-deploy.ts'
 import { EDIT_SERVICE } from '../features/forms/edit-form.ts'
 import { INIT_SWARM } from '../features/forms/init-form.ts'
 import { JOIN_SWARM } from '../features/forms/join-form.ts'
+import { PROMOTE_OR_CHOOSE } from '../features/forms/promote-form.ts'
 import { CREATE_SERVICE } from '../features/forms/service-form.ts'
 import { PAST_KEYS, TIME_KEYS } from '../features/history/past-keys.ts'
 import { INSPECT_KEYS } from '../features/inspect/inspect-keys.ts'
@@ -14,6 +15,7 @@ import { SHELL_KEYS } from '../features/nodes/shell.ts'
 import { LEAVE_SWARM } from '../features/operations/leave-swarm.ts'
 import { MACHINE_KEYS } from '../features/operations/machine-keys.ts'
 import {
+  DEMOTE_NODE,
   NODE_EDIT_KEYS,
   NODE_STATE_KEYS,
   SERVICE_SPEC_KEYS,
@@ -35,6 +37,8 @@ export const KEY_ACTIONS: readonly Action[] = [
   INIT_SWARM,
   CREATE_SERVICE,
   ...NODE_STATE_KEYS,
+  PROMOTE_OR_CHOOSE,
+  DEMOTE_NODE,
   OPEN_MAINTENANCE,
   ...NODE_EDIT_KEYS,
   JOIN_SWARM,

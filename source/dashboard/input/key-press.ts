@@ -1,6 +1,7 @@
 import { pressKeyDuringCall } from '../features/connection/node-calls.ts'
 import { pressSwitchKey } from '../features/deploy/plan-command.ts'
 import { withdrawAbort } from '../features/maintenance/maintenance-keys.ts'
+import { pressMaintenanceKey } from '../features/maintenance/open-maintenance.ts'
 import { findActiveBinding } from '../features/navigation/active-keys.ts'
 import { OWN_ALT_KEYS } from '../features/navigation/line-edit.ts'
 import { storeSelections } from '../features/navigation/views.ts'
@@ -26,7 +27,7 @@ import { actionOf } from './key-actions.ts'
 import { pressPromptKey, typeIntoPrompt } from './prompt.ts'
 import { quit } from './quit.ts'
 import { runTypedCommand } from './run-command.ts'
-import { searchHelp } from './search.ts'
+import { reopenPrompt, searchHelp } from './search.ts'
 
 /**
  * Sends a key to the top layer: the question, the prompt, the help, the recovery card, or the screen. A key that has no
@@ -43,7 +44,12 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
   if (key === 'ctrl+c' || (key === 'q' && isTerminalTooSmall(state.ui.size))) return quit(state)
   if (isTerminalTooSmall(state.ui.size)) return stay(state)
   if (operations.question !== null)
-    return pressSwitchKey(state, key) ?? pressLoginKey(state, key) ?? answerQuestion(state, key, isBatched)
+    return (
+      pressSwitchKey(state, key) ??
+      pressLoginKey(state, key) ??
+      pressMaintenanceKey(state, key, isBatched) ??
+      answerQuestion(state, key, isBatched)
+    )
   if (navigation.isHelpOpen) return pressInHelp(state, key)
   if (navigation.prompt !== null) return pressPromptKey(state, navigation.prompt, key, isBatched)
   const card = visibleRecoveryCard(state)
@@ -109,7 +115,7 @@ function pressInHelp(state: State, key: string): Step {
   const action = findGeneralAction(state, key)
   const closed = withNavigation(state, { isHelpOpen: false })
   if (action?.name === 'command' || action?.name === 'quit') return pressKey(closed, key)
-  if (action?.name === 'filter') return stay(withNavigation(state, { prompt: { kind: 'search', text: helpSearch } }))
+  if (action?.name === 'filter') return stay(reopenPrompt(state, 'search', helpSearch))
   if (key === 'esc' && helpSearch !== '') return stay(searchHelp(state, ''))
   if (action?.name === 'help' || ['esc', 'q', 'enter'].includes(key)) return stay(closed)
   if (key === 'tab' || key === 'shift+tab') return stay(switchHelpPage(state))

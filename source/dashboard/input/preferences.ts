@@ -5,6 +5,7 @@ import type { PromptCommand } from '../state/action.ts'
 import { notify, withUi } from '../state/change-state.ts'
 import { swarmNow } from '../state/clock.ts'
 import { stay } from '../state/effect.ts'
+import { DEFAULT_PREFERENCES } from '../state/initial-state.ts'
 import { isMeasuring } from '../state/node-reports.ts'
 import { type Preferences, type State, THEME_NAMES } from '../state/state.ts'
 import { fixedWindowMs, formatTimeWindow } from '../state/time-window.ts'
@@ -37,7 +38,13 @@ function changeTheme(state: State, name: string): State {
   const theme = THEME_NAMES.find(known => known === name) ?? (matching.length === 1 ? matching[0] : undefined)
   return theme === undefined
     ? notify(state, 'warning', `There is no theme "${name}": use ${THEME_NAMES.join(', ')}`)
-    : withPreferences(state, { theme })
+    : withPreferences(state, { theme, isThemeChosen: true })
+}
+
+export function onBackgroundReported(state: State, isLight: boolean): State {
+  const { preferences } = state.ui
+  const theme = isLight ? 'light' : DEFAULT_PREFERENCES.theme
+  return preferences.isThemeChosen || preferences.theme === theme ? state : withPreferences(state, { theme })
 }
 
 /** Turns mouse support on, or leaves the mouse to the terminal. */

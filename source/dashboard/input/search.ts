@@ -34,10 +34,13 @@ export const searchHelp = (state: State, text: string): State =>
 export function openSearchOrFilter(state: State): State {
   const { focus, filter } = currentView(state)
   if (isEventSearch(state)) return withNavigation(state, { prompt: { kind: 'find', text: '' } })
-  if (!isSearchPanel(state)) return withNavigation(state, { prompt: { kind: 'filter', text: filter.text } })
-  const text = focus === 'logs' ? logSearch(state) : inspectSearch(state)
-  return withNavigation(state, { prompt: { kind: 'search', text } })
+  if (!isSearchPanel(state)) return reopenPrompt(state, 'filter', filter.text)
+  return reopenPrompt(state, 'search', focus === 'logs' ? logSearch(state) : inspectSearch(state))
 }
+
+/** Selects the old text, so that typing replaces it. */
+export const reopenPrompt = (state: State, kind: 'filter' | 'search', text: string): State =>
+  withNavigation(state, { prompt: { kind, text, ...(text !== '' && { selectionStart: 0 }) } })
 
 /** Does what `/` does. */
 export const FILTER_COMMAND: PromptCommand = {

@@ -116,8 +116,8 @@ export function createNodePerformer(
     const route = await links.findRoute(target)
     const docker = route.ok ? listDockerWords(route.value.commandLine, ['-t']) : ['docker']
     const command = formatShellCommand([...docker, 'exec', '-it', containerId.slice(0, 12), shell])
-    terminal.copy(command)
-    return { kind: 'shell-command-copied', command, runsOn: route.ok ? '' : target.node.name }
+    const text = ` the command for a shell${route.ok ? '' : `; run it on ${target.node.name}`}`
+    return { kind: 'copied', isConfirmed: await terminal.copy(command), notice: { weight: 'info', text, command } }
   }
 
   return {

@@ -203,7 +203,7 @@ export function createPerform(
       case 'change-context':
         return changeContext(effect, dispatchAlways)
       case 'copy':
-        return terminal.copy(effect.text)
+        return dispatch({ kind: 'copied', isConfirmed: await terminal.copy(effect.text), notice: effect.notice })
       case 'ring':
         return terminal.ring()
       case 'open-elsewhere': {

@@ -29,8 +29,8 @@ export type SavedFile = { readonly text: string; readonly bytes: Uint8Array; rea
 
 /** What effects can do with the terminal of this process. */
 export type TerminalPort = {
-  /** Copies the text to the clipboard of the terminal. */
-  readonly copy: (text: string) => void
+  /** Copies the text to the clipboard. Resolves with false if only the terminal was asked, which may ignore that. */
+  readonly copy: (text: string) => Promise<boolean>
   readonly ring: () => void
   /**
    * Opens the file in the user's pager or editor. Resolves when that is closed, with a sentence if it could not run.
@@ -45,7 +45,7 @@ export type TerminalPort = {
 
 /** For programs that draw nothing. */
 export const NO_TERMINAL: TerminalPort = {
-  copy: () => {},
+  copy: async () => false,
   ring: () => {},
   open: async () => 'There is no terminal to open a program in',
   edit: async () => 'There is no terminal to open a program in',

@@ -20,7 +20,7 @@ import type { NodeTarget, ShellRequest } from './node-requests.ts'
 import type { WorkEffect } from './node-work.ts'
 import type { SeekTarget } from './observations.ts'
 import type { SecretEffect } from './secret-request.ts'
-import type { State } from './state.ts'
+import type { Notice, State } from './state.ts'
 import type { TerminalSize } from './terminal-size.ts'
 import type { WhatIfEffect } from './what-if.ts'
 
@@ -138,8 +138,8 @@ export type Effect =
   | { readonly kind: 'list-contexts' }
   /** Closes these engines and opens those of another docker context. */
   | { readonly kind: 'change-context'; readonly requestId: number; readonly name: string }
-  /** Copies a text to the clipboard of the user's terminal (OSC 52). */
-  | { readonly kind: 'copy'; readonly text: string }
+  /** Copies a text to the clipboard. The event `copied` returns `notice`. */
+  | { readonly kind: 'copy'; readonly text: string; readonly notice: Notice | null }
   /** Rings the terminal's bell. */
   | { readonly kind: 'ring' }
   /** Shows a text in the user's pager, or a copy of it in their editor, until they close it. `name`: the file name. */

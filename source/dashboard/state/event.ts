@@ -25,7 +25,7 @@ import type { ShellEnd } from './node-requests.ts'
 import type { WorkEvent } from './node-work.ts'
 import type { PastMoment, PastOutline } from './observations.ts'
 import type { SecretEvent } from './secret-request.ts'
-import type { ConnectionSettings } from './state.ts'
+import type { ConnectionSettings, Notice } from './state.ts'
 import type { Terminal } from './terminal.ts'
 import type { WhatIfEvent } from './what-if.ts'
 
@@ -40,6 +40,7 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'resized'; readonly columns: number; readonly rows: number }
   | { readonly kind: 'installation-changed'; readonly isReplaced: boolean }
   | { readonly kind: 'terminal-detected'; readonly terminal: Terminal }
+  | { readonly kind: 'background-reported'; readonly isLight: boolean }
   /**
    * `key`: as in the key table: `d`, `D`, `ctrl+d`, `enter`, `esc`, `up`, `pagedown`, `space`; or one of them
    * with Alt: `alt+b`. `isBatched`: the terminal sent it together with other characters.
@@ -124,7 +125,8 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'shell-ended'; readonly requestId: number; readonly end: ShellEnd }
   | { readonly kind: 'leave-route-found'; readonly requestId: number; readonly change: LeaveSwarm }
   /** `runsOn`: the node on which the user has to run the command; `''` for this machine. */
-  | { readonly kind: 'shell-command-copied'; readonly command: string; readonly runsOn: string }
+  /** `notice`: its text continues the word "Copied"; `null` for a form. `isConfirmed`: a clipboard program has the text. */
+  | { readonly kind: 'copied'; readonly isConfirmed: boolean; readonly notice: Notice | null }
   /**
    * Lines in order of time. `size`: in characters. `origins`: only new ones. `skipped`: how many lines were dropped
    * because too many came at once.

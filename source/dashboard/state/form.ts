@@ -9,8 +9,8 @@ export type OpenForm = FormSubject & {
   readonly focus: string
   /** By the name of the field. */
   readonly values: FormValues
-  /** The command was copied, and no key was pressed since. */
-  readonly isCopied?: true
+  /** The result of copying the command, until the next key. */
+  readonly copyNote?: string
   /** Hides the join token, for a cast. */
   readonly isMasked?: true
   /** Replaces the preview in a cast. */
@@ -18,7 +18,7 @@ export type OpenForm = FormSubject & {
 }
 
 type FormSubject =
-  | { readonly kind: 'service' | 'init' | 'join' }
+  | { readonly kind: 'service' | 'init' | 'join' | 'promote' }
   | { readonly kind: 'edit'; readonly service: FormService }
   | { readonly kind: 'content'; readonly request: ContentRequest; readonly hiddenText: string }
   | { readonly kind: 'unlock'; readonly name: string; readonly hiddenText: string }

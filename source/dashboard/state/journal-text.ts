@@ -216,7 +216,7 @@ function describeHappening(happening: SwarmEvent, where: string | null = null): 
     case 'task-ended':
       return danger(formatTaskEnd(happening, where ?? formatNodes(happening.node === '' ? [] : [happening.node])))
     case 'task-pending':
-      return warning(`${happening.task} pending: ${happening.error}`)
+      return warning(`${happening.task} pending: ${happening.cause ?? happening.error}`)
     case 'tasks-started':
     case 'tasks-stopped':
     case 'tasks-finished':

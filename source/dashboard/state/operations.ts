@@ -108,7 +108,12 @@ export type RejectedKey = {
 }
 
 /** `isHighlighted`: the user had read the question before, so the card highlights the new risks. */
-type NewRisks = { readonly at: number; readonly texts: readonly string[]; readonly isHighlighted: boolean }
+type NewRisks = {
+  readonly at: number
+  readonly texts: readonly string[]
+  readonly weight: 'warning' | 'danger'
+  readonly isHighlighted: boolean
+}
 
 /** The simulation of the operations that the question is about. */
 export type QuestionPlanRequest = {

@@ -158,6 +158,8 @@ export type Preferences = {
   readonly hasBell: boolean
   readonly hasMouse: boolean
   readonly theme: ThemeName
+  /** The user has set the theme, so the terminal's background does not change it. */
+  readonly isThemeChosen?: true
   /** The time span of time lines. `latest`: it follows the latest events. `null`: everything that is known. */
   readonly windowMs: number | 'latest' | null
   /** Whether the overview reads CPU and memory from the nodes. `null`: only in a small simulation. */

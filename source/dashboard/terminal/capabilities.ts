@@ -35,6 +35,9 @@ export function isUtf8Locale({ LC_ALL, LC_CTYPE, LANG }: NodeJS.ProcessEnv): boo
   return locale === '' || /utf-?8/i.test(locale)
 }
 
+export const isOverSsh = ({ SSH_CONNECTION = '', SSH_TTY = '' }: NodeJS.ProcessEnv): boolean =>
+  SSH_CONNECTION !== '' || SSH_TTY !== ''
+
 /** Says why the dashboard can't run on this terminal and how to correct that. Null if it can run. */
 export function explainUnusableTerminal({ TERM = '' }: NodeJS.ProcessEnv): string | null {
   if (TERM === 'dumb') {

@@ -11,17 +11,19 @@ type ButtonAction =
 
 /**
  * Wraps standard input, so that Ink receives whole keys and pastes, and `onMouse` the reports that Ink would drop. The
- * order is kept, because each `read` returns one token, and Ink handles it before it reads again.
+ * order is kept, because each `read` returns one token, and Ink handles it before it reads again. Tokens for which
+ * `intercept` returns true reach neither.
  */
 export function filterInput(
   stdin: NodeJS.ReadStream,
   clock: Clock,
   onMouse: (action: MouseAction) => void,
+  intercept: (token: string) => boolean = () => false,
 ): NodeJS.ReadStream {
   const queue: (string | MouseAction)[] = []
   let isRendered = true
   const splitter = new InputSplitter(clock, tokens => {
-    queue.push(...tokens)
+    tokens.forEach(enqueue)
     stdin.emit('readable')
   })
   // Ink stops reading at its end, and while another program uses the terminal.
@@ -31,7 +33,7 @@ export function filterInput(
 
   function read(): string | null {
     for (let chunk: unknown = stdin.read(); chunk !== null; chunk = stdin.read()) {
-      for (const token of splitter.push(String(chunk))) enqueue(parseMouseReport(token) ?? token)
+      splitter.push(String(chunk)).forEach(enqueue)
     }
     for (let input = queue[0]; input !== undefined; input = queue[0]) {
       if (typeof input !== 'string' && !isRendered) {
@@ -53,7 +55,9 @@ export function filterInput(
   }
 
   /** Wheel steps that arrive together become one action. */
-  function enqueue(input: string | MouseAction): void {
+  function enqueue(token: string): void {
+    if (intercept(token)) return
+    const input = parseMouseReport(token) ?? token
     const last = queue.at(-1)
     if (isWheel(input) && isWheel(last)) queue[queue.length - 1] = { ...input, steps: last.steps + input.steps }
     else queue.push(input)

@@ -36,10 +36,10 @@ export class InputSplitter {
     const now = this.#clock.monotonicNow()
     if (this.#pending === ESC && this.#escape === 'alt' && now - this.#receivedAt >= ALT_MS) this.#escape = 'key'
     this.#receivedAt = now
-    this.#pending += chunk
+    this.#pending += this.#pending === '' ? restoreAnswerStart(chunk) : chunk
     if (this.#escape === 'sent' && !LATE_SEQUENCE.test(this.#pending)) this.#take(ESC.length)
     const tokens = this.#takeUntil(isUnfinished)
-    if (UNFINISHED_SEQUENCE.test(this.#pending)) this.#startTimer()
+    if (UNFINISHED_SEQUENCE.test(this.#pending) && !UNFINISHED_ANSWER.test(this.#pending)) this.#startTimer()
     return tokens
   }
 
@@ -74,7 +74,8 @@ export class InputSplitter {
 
   /** Returns null for input that is dropped. */
   #takeToken(): string | null {
-    const whole = this.#takeMatch(TEXT) ?? this.#takeMatch(PASTE) ?? this.#takeMatch(SEQUENCE)
+    const whole =
+      this.#takeMatch(TEXT) ?? this.#takeMatch(PASTE) ?? this.#takeMatch(SEQUENCE) ?? this.#takeMatch(COLOUR_ANSWER)
     if (whole !== null) return whole
     if (this.#takeMatch(PARAMETERS) !== null) return null
     const meaning = this.#escape
@@ -98,17 +99,29 @@ export class InputSplitter {
 }
 
 const isUnfinished = (input: string): boolean =>
-  input.startsWith(`${ESC}[200~`) ? !PASTE.test(input) : UNFINISHED_SEQUENCE.test(input)
+  input.startsWith(`${ESC}[200~`)
+    ? !PASTE.test(input)
+    : UNFINISHED_SEQUENCE.test(input) || UNFINISHED_ANSWER.test(input)
+
+/** The first two characters of an answer can time out as keys. Its rest must not follow them. */
+function restoreAnswerStart(chunk: string): string {
+  if (chunk.startsWith('11;rgb')) return `${ESC}]${chunk}`
+  return /^\?\d+;[\d;]*c/.test(chunk) ? `${ESC}[${chunk}` : chunk
+}
 
 const TEXT = /^[^\u001b]+/
 const PASTE = /^\u001b\[200~.*?\u001b\[201~/s
 /** CSI with and without parameters, SS3, and the forms of rxvt and of the Linux console. */
 const SEQUENCE = /^\u001b(?:\[[0-?]+[@-~]|\[[A-Za-e]|O[\d;]*[A-Za-z]|\[[235-8]\$|\[\[(?:[A-E]|\d~))/
-const UNFINISHED_SEQUENCE = /^\u001b(?:\[[0-?]*|O[\d;]*|\[\[\d?)?$/
+const UNFINISHED_SEQUENCE = /^\u001b(?:\[[0-?]*|O[\d;]*|\[\[\d?|\])?$/
+/** The terminal's background colour. An answer without its end stops at the first character that no colour has. */
+const COLOUR_ANSWER = /^\u001b\]11;[\da-fgr:#/?]{0,32}(?:\u0007|\u001b\\)?/i
+/** The start of the background colour or of the device attributes. Nobody types it, so it has no time limit. */
+const UNFINISHED_ANSWER = /^\u001b(?:\]11?|\]11;[\da-fgr:#/?]{0,32}\u001b?|\[\?[\d;]*)$/i
 /** A sequence that has reached its parameters never becomes keys. */
 const PARAMETERS = /^\u001b\[[\d<][0-?]*/
 /** After Esc has timed out, only the usual starts of a sequence continue it. */
-const LATE_SEQUENCE = /^\u001b(?:[[O]$|\[[\d<[A-Z]|O[A-Z])/
+const LATE_SEQUENCE = /^\u001b(?:[[\]O]$|\]1|\[[\d<?[A-Z]|O[A-Z])/
 /** Alt with a character, Backspace, Left, Right or Delete. Before any other key, Esc is a key of its own. */
 const ALT_KEY = /^\u001b(?:[\P{Cc}\b\u007f]|\u001b(?:[[O][CD]|\[3~))/u
 

@@ -7,6 +7,7 @@ import type { FrameLimits } from '../runtime/options.ts'
 import type { Program } from '../runtime/program.ts'
 import { type ClickableRows, ClickableRowsContext } from '../screens/panels/use-list.ts'
 import type { State } from '../state/state.ts'
+import { type BackgroundQuery, createBackgroundQuery } from './background-query.ts'
 import { delayResize } from './delay-resize.ts'
 import { diffOutput } from './diff-output.ts'
 import type { ExternalPrograms } from './external-program.ts'
@@ -32,6 +33,10 @@ export async function showDashboard(options: ShowOptions): Promise<void> {
   const output = delayResize(diffOutput(process.stdout, frames.onShown), externalPrograms.isOpen)
   // Ink enables raw mode only after its first frame. Until then, the terminal would echo keys.
   process.stdin.setRawMode(true)
+  const background = createBackgroundQuery(SYSTEM_CLOCK, isLight =>
+    program.dispatch({ kind: 'background-reported', isLight }),
+  )
+  if (!program.state().ui.preferences.isThemeChosen) background.send(sequence => process.stdout.write(sequence))
   process.stdout.write(CLEAR_LINE)
   const { promise: whenFailed, reject: onError } = Promise.withResolvers<never>()
   const onResized = () => output.emitResize(screen.clear)
@@ -39,19 +44,22 @@ export async function showDashboard(options: ShowOptions): Promise<void> {
   const dashboard = (
     <ExitOnError onError={onError}>
       <ClickableRowsContext value={clickableRows}>
-        <LiveDashboard {...{ program, frames, externalPrograms, onResized }} />
+        <LiveDashboard {...{ program, frames, externalPrograms, background, onResized }} />
       </ClickableRowsContext>
     </ExitOnError>
   )
-  const stdin = filterInput(process.stdin, SYSTEM_CLOCK, action => dispatchMouseAction(program, clickableRows, action))
+  const onMouse = (action: MouseAction) => dispatchMouseAction(program, clickableRows, action)
+  const stdin = filterInput(process.stdin, SYSTEM_CLOCK, onMouse, background.intercept)
   const screen: Instance = restoreOnError(() => render(dashboard, { ...INK_OPTIONS, stdin, stdout: output.stream }))
   const whenStarted = screen.waitUntilRenderFlush().then(onStarted)
   try {
     await Promise.race([whenEnded, whenFailed, whenStarted.then(screen.waitUntilExit)])
   } finally {
     frames.stop()
-    restoreOnError(screen.unmount)
-    await screen.waitUntilExit()
+    await background.finishBefore(async () => {
+      restoreOnError(screen.unmount)
+      await screen.waitUntilExit()
+    })
   }
   await whenStarted
 }
@@ -106,20 +114,23 @@ export class ExitOnError extends Component<BoundaryProps, { readonly hasFailed: 
 
 type LiveProps = Pick<ShowOptions, 'program' | 'externalPrograms'> & {
   readonly frames: Frames
+  readonly background: BackgroundQuery
   /** Called after the first frame for a new size of the terminal. */
   readonly onResized: () => void
 }
 
 /** Renders the frames of the program, and sends it the keys. */
-export function LiveDashboard({ program, frames, externalPrograms, onResized }: LiveProps): ReactNode {
+export function LiveDashboard({ program, frames, externalPrograms, background, onResized }: LiveProps): ReactNode {
   const { state } = useSyncExternalStore(frames.subscribe, frames.latest)
   const { size } = state.ui
   const { suspendTerminal } = useApp()
   useEffect(() => {
     const mouse = syncMouseMode(program, sequence => process.stdout.write(sequence))
-    externalPrograms.setSuspendTerminal(run => mouse.suspendDuring(() => suspendTerminal(run)))
+    externalPrograms.setSuspendTerminal(run =>
+      mouse.suspendDuring(() => background.finishBefore(() => suspendTerminal(run))),
+    )
     return mouse.stop
-  }, [program, externalPrograms, suspendTerminal])
+  }, [program, externalPrograms, background, suspendTerminal])
   useEffect(() => () => clearScreen(externalPrograms), [externalPrograms])
   const [firstSize] = useState(size)
   useEffect(() => {

@@ -31,7 +31,7 @@ export type CastEvent =
 export type AddCastEvent = (event: CastEvent) => Promise<void>
 
 /** `startedAt`: milliseconds since 1970; `null` keeps the time out of the file. */
-type CastHeader = Pick<Cast, 'columns' | 'rows' | 'title' | 'isLight'> & { readonly startedAt: number | null }
+export type CastHeader = Pick<Cast, 'columns' | 'rows' | 'title' | 'isLight'> & { readonly startedAt: number | null }
 
 /**
  * Formats the first line of a cast file, with its line feed. `TERM` is the only environment variable in it. Source:

@@ -1,10 +1,10 @@
 import { formatMemory } from '../../basics/amounts.ts'
+import { isLightColour } from '../../basics/luminance.ts'
 import { isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { DAY_SECONDS, SECOND_MS } from '../../basics/time-units.ts'
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
 import { Utf8Converter } from '../../files/utf8-converter.ts'
-import { isLightColour } from '../picture/palette.ts'
 import { RenderFailed } from '../render-failed.ts'
 import { type CastEvent, isLastOutput } from './cast.ts'
 

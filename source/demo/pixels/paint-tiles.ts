@@ -1,5 +1,6 @@
+import { parseHex } from '../../basics/luminance.ts'
 import type { Box } from '../picture/character-boxes.ts'
-import { mixColours, parseHex } from '../picture/palette.ts'
+import { mixColours } from '../picture/palette.ts'
 
 /** A rectangle in two colours, as `#rrggbb`. `mask`: as in a glyph; null for plain paper. */
 export type Tile = Box & { readonly mask: Uint8Array | null; readonly ink: string; readonly paper: string }

@@ -72,7 +72,7 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
 const NO_PLAN = 'Nothing runs without a complete plan'
 
 const explainTrouble = (trouble: PlanTrouble): Consequence => ({
-  weight: trouble.weight,
+  weight: trouble.isNote ? 'info' : trouble.weight,
   ...describe(max => formatTrouble(trouble, max)),
   ...(trouble.isOutput && { recorded: NOT_RECORDED }),
 })

@@ -21,6 +21,8 @@ export type PlanTrouble = {
   readonly text: string
   /** The text is from the command's output, which files must not contain. */
   readonly isOutput?: true
+  /** A question shows it without a colour. */
+  readonly isNote?: true
 }
 
 /** The cause of a failure, then the errors, the warnings and the advice. Objects with the same text share an entry. Texts are untrusted. */
@@ -76,8 +78,12 @@ function explainAdvice(plan: CommandPlan): readonly PlanTrouble[] {
       weight: 'warning',
       names: advice.services,
       text: folded.has(advice) ? 'already failing or waiting' : advice.text,
+      ...(isHarmlessAdvice(advice) && { isNote: true }),
     }))
 }
+
+/** Whether the advice is about the stack file, and not about a harm that this deploy does. */
+export const isHarmlessAdvice = ({ kind }: PlanAdvice): boolean => kind === 'ignored-key' || kind === 'unpinned-volume'
 
 const MAX_PROBLEMS_ELSEWHERE = 5
 

@@ -8,7 +8,7 @@ import { impliesKind } from '../risks/risk-kinds.ts'
 import { type CommandPlan, isAffected, judgePlan, type PlannedObject, type PlannedProblem } from './command-plan.ts'
 import { explainCommandDuration } from './explain-command-plan.ts'
 import { explainPlannedObject, formatObjectName, type PlanEntry } from './explain-planned-object.ts'
-import { listDoubts } from './list-trouble.ts'
+import { isHarmlessAdvice, listDoubts } from './list-trouble.ts'
 
 /** The objects that a complete plan changes, and its duration. Texts are untrusted. */
 export function summariseCommandEffects(plan: CommandPlan): readonly Consequence[] {
@@ -40,10 +40,12 @@ export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
     ),
     ...listDoubts(plan).map(({ weight, text }) => (weight === 'danger' ? danger : warning)('unsettled', SWARM, text)),
     // The dashboard itself shows the problems of other services. The details of the question have them too.
-    ...plan.advice.flatMap(({ services, text }) =>
+    ...plan.advice.flatMap(advice =>
       plan.objects
-        .filter(({ kind, name }) => kind === 'service' && services.includes(name))
-        .map(object => createClauseRisk('warning', 'advice', toSubject(object), text)),
+        .filter(({ kind, name }) => kind === 'service' && advice.services.includes(name))
+        .map(object =>
+          createClauseRisk(isHarmlessAdvice(advice) ? 'info' : 'warning', 'advice', toSubject(object), advice.text),
+        ),
     ),
   ]
 }

@@ -3,7 +3,7 @@ import { type RiskKind, rankKind } from '../risks/risk-kinds.ts'
 
 /**
  * One effect of an operation, as a question lists it. A `Risk` is a consequence with data. `isGuess`: derived from the
- * last reading; a computed plan replaces it. `isRemark`: true for every operation of this kind, and listed last.
+ * last reading; a computed plan replaces it. `isRemark`: shown only in the details, and listed last.
  */
 export type Consequence = {
   readonly weight: 'info' | 'warning' | 'danger'
@@ -52,9 +52,15 @@ export const effect = (wording: Wording): Consequence => ({ ...info(wording), is
 export const toStepLine = (wording: Wording): Consequence => ({ ...info(wording), isSetting: true })
 export const guess = <C extends Consequence>(consequence: C): C => ({ ...consequence, isGuess: true })
 
-/** The most serious first, remarks last. */
+/** Dangers, warnings, effects, notes, remarks. */
 export const compareBySeverity = (one: Consequence, other: Consequence): number =>
   severityOf(other) - severityOf(one) || rankKind(one.kind) - rankKind(other.kind)
 
-const severityOf = ({ weight, isRemark }: Consequence): number =>
-  isRemark === true ? -1 : ['info', 'warning', 'danger'].indexOf(weight)
+function severityOf(consequence: Consequence): number {
+  if (consequence.isRemark === true) return -2
+  return isNote(consequence) ? -1 : rankWeight(consequence)
+}
+
+export const rankWeight = ({ weight }: Consequence): number => ['info', 'warning', 'danger'].indexOf(weight)
+
+export const isNote = ({ weight, kind }: Consequence): boolean => weight === 'info' && kind !== undefined

@@ -3,7 +3,7 @@ import { capitaliseFirstLetter } from '../../basics/text.ts'
 import type { Quorum, QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { checkManagerCount, faultToleranceOf, MAX_MANAGERS, majorityOf } from '../../swarm/rules/quorum.ts'
 import type { NodeState } from '../../swarm/snapshot/node.ts'
-import { danger, isRisk, type Risk, SWARM, warning } from '../risks/risk.ts'
+import { danger, isRisk, note, type Risk, SWARM, warning } from '../risks/risk.ts'
 import { type Consequence, guess, info } from './consequence.ts'
 
 /** How many managers a swarm can lose, now or after a change. `members`: the raft members. */
@@ -43,7 +43,7 @@ export function formatTolerance({ members, reachable, majority, canLose }: Toler
 export const formatToleranceChange = (before: Tolerance, after: Tolerance): string =>
   `managers ${before.members} → ${after.members}, majority ${before.majority} → ${after.majority}, can lose ${Math.max(0, before.canLose)} → ${Math.max(0, after.canLose)}`
 
-/** A danger if no manager can fail afterwards, unless that is an improvement. */
+/** A risk if no manager can fail afterwards, unless that is an improvement. */
 export function explainToleranceChange(before: Tolerance, after: Tolerance): Consequence {
   const change = capitaliseFirstLetter(formatToleranceChange(before, after))
   return after.canLose > Math.min(0, before.canLose) ? info(change) : describeNoSpareManager(change, before, after)
@@ -51,8 +51,8 @@ export function explainToleranceChange(before: Tolerance, after: Tolerance): Con
 
 /** `change`: the start of the sentence. */
 export function describeNoSpareManager(change: string, before: Tolerance, after: Tolerance): Risk {
-  const kind = before.canLose > 0 ? 'no-spare-manager' : 'still-no-spare-manager'
-  return danger(kind, SWARM, `${change}${explainNextLoss(after)}`)
+  const text = `${change}${explainNextLoss(after)}`
+  return before.canLose > 0 ? danger('no-spare-manager', SWARM, text) : warning('still-no-spare-manager', SWARM, text)
 }
 
 /** Returns the end of a sentence about managers that can't lose another one. */
@@ -71,7 +71,7 @@ export function explainManagerCount({ members }: Tolerance): readonly Risk[] {
     case 'even': {
       const text = `${members} managers are no safer than ${members - 1}. Use an odd number.`
       // Two managers can lose none.
-      return [{ ...warning('manager-count', SWARM, text), size: members === 2 ? 1 : 0 }]
+      return [{ ...note('manager-count', SWARM, text), size: members === 2 ? 1 : 0 }]
     }
     default:
       return []

@@ -83,13 +83,14 @@ function explainLeave({ entry, cluster, hasQuorum }: KnownNode): readonly Conseq
 function explainLostVote(member: QuorumMember, { quorum }: Cluster): Consequence {
   const after = toleranceWithoutHosts(quorum, [member])
   const tolerance = formatTolerance(after)
+  const createRisk = after.canLose === 0 && member.canVote ? danger : warning
   return after.canLose < 0
     ? danger(
         'quorum-lost',
         SWARM,
         `Loses the quorum (${tolerance}): you can't change the swarm any more. Demote ${member.name} first.`,
       )
-    : warning('missing-vote', SWARM, `${member.name} still counts as a manager (${tolerance}). Demote it first.`)
+    : createRisk('missing-vote', SWARM, `${member.name} still counts as a manager (${tolerance}). Demote it first.`)
 }
 
 const explainLostState = (name: string): Consequence =>

@@ -230,13 +230,16 @@ const uniqueNames = (nodes: readonly (NodeIdentity | null)[]): readonly string[]
 
 function formatPendingTasks(pending: readonly PlannedPendingTask[], isOnlyTask: boolean): readonly Part[] {
   return [
-    ...Map.groupBy(pending, ({ reason, wasPending }) => `${wasPending ? 'old' : 'new'} ${reason}`).values(),
+    ...Map.groupBy(
+      pending,
+      ({ reason, cause, wasPending }) => `${wasPending ? 'old' : 'new'} ${cause ?? reason}`,
+    ).values(),
   ].flatMap(group => {
     const [first] = group
     if (first === undefined) return []
     const format: Format = (subject, isMany) => {
       const verb = first.wasPending ? `${isMany ? 'are' : 'is'} still` : isMany ? 'stay' : 'stays'
-      return `${subject} ${verb} pending: ${first.reason}`
+      return `${subject} ${verb} pending: ${first.cause ?? first.reason}`
     }
     const text = format(formatCount(group.length, 'task'), group.length > 1)
     return [{ kind: 'pending', format: isOnlyTask ? format : () => text }]

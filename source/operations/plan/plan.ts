@@ -80,6 +80,8 @@ export type PlannedPendingTask = {
   readonly slot: string
   readonly task: string
   readonly reason: string
+  /** The plain reason; `null` if the nodes do not show it. */
+  readonly cause: string | null
   /** Whether the task was pending before the operations. */
   readonly wasPending: boolean
   /** All tasks that may be the pending one, since Swarm chooses between equal tasks. */

@@ -1,6 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
+import { findPendingCause } from '../../swarm/cluster/pending-tasks.ts'
 import { isAlwaysServer } from '../../swarm/cluster/service-kind.ts'
 import { findTaskThatStoppedUpdate, findUpdateStop } from '../../swarm/cluster/update-progress.ts'
 import { hasEndedByItself, hasFailedOrWasLost } from '../../swarm/life/outcome.ts'
@@ -220,7 +221,9 @@ function stateOfNewTask(slot: Slot, after: Cluster, isNew: RequestedUpdate['isNe
   const task = slot.tasks.find(candidate => isNew(candidate) && isLive(candidate.desired))
   if (task === undefined) return null
   const { state, error } = task
-  return { slot: slot.name, reason: { kind: 'new-task', state, error }, node: '', at: after.snapshot.takenAt }
+  const reason = { kind: 'new-task', state, error } as const
+  const cause = findPendingCause(task, after)
+  return { slot: slot.name, reason, node: '', at: after.snapshot.takenAt, ...(cause !== null && { cause }) }
 }
 
 /** An update of a job starts a new iteration, and has converged when this iteration is completed. */

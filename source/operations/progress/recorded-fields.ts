@@ -80,6 +80,8 @@ export type SlotState = {
   readonly reason: DownReason | NewTaskState
   readonly node: string
   readonly at: number
+  /** The plain reason for a pending task, if it is known. Scrubbed copies leave it out. */
+  readonly cause?: string
 }
 
 /** Why a call was refused. `text`: the engine's error message. `forbidden`: a proxy in front of the engine blocks it. */

@@ -1,19 +1,23 @@
 import type { Cluster, Slot } from '../../swarm/cluster/cluster.ts'
 import { explainDownReason } from '../../swarm/cluster/down-reason.ts'
+import { findPendingCause } from '../../swarm/cluster/pending-tasks.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import type { SlotState } from './recorded-fields.ts'
 
 /** `null` for a slot that runs. */
-export function describeSlot({ name, downReason }: Slot, cluster: Cluster): SlotState | null {
+export function describeSlot({ name, downReason, liveTask }: Slot, cluster: Cluster): SlotState | null {
   if (downReason === null) return null
   const node = 'nodeId' in downReason ? formatNodeName(downReason.nodeId, cluster) : ''
-  return { slot: name, reason: downReason, node, at: cluster.snapshot.takenAt }
+  const cause = findPendingCause(liveTask, cluster)
+  return { slot: name, reason: downReason, node, at: cluster.snapshot.takenAt, ...(cause !== null && { cause }) }
 }
 
-/** `api.2 pending 5 seconds: no suitable node (…)`: one line. Contains errors from the cluster: untrusted text. */
-export function formatSlotState({ slot, reason, node, at }: SlotState): string {
-  if (reason.kind === 'new-task') return `${slot} ${reason.state}${reason.error === '' ? '' : `: ${reason.error}`}`
-  const line = explainDownReason(reason, () => node, at)
+/** `api.2 pending 5 seconds: w1 is drained`: one line. Contains errors from the cluster: untrusted text. */
+export function formatSlotState({ slot, reason, node, at, cause }: SlotState): string {
+  if (reason.kind === 'new-task')
+    return `${slot} ${reason.state}${reason.error === '' ? '' : `: ${cause ?? reason.error}`}`
+  const plain = reason.kind === 'pending' ? { ...reason, error: cause ?? reason.error } : reason
+  const line = explainDownReason(plain, () => node, at)
   return `${slot} ${line.charAt(0).toLowerCase()}${line.slice(1)}`
 }
 

@@ -19,11 +19,14 @@ export function decideConfirmation(
   const after = toleranceNow(operations.reduce((changed, one) => predictCluster(one, changed), cluster).quorum).canLose
   if (cluster.quorum.hasQuorum && after < 0) return confirmByTypedName(operations)
   const isGrave =
-    risks.some(({ weight }) => weight === 'danger') ||
+    risks.some(({ weight, kind }) => weight === 'danger' || GRAVE_KINDS.includes(kind)) ||
     operations.some(operation => mayStopTasks(operation, cluster)) ||
     after < toleranceNow(cluster.quorum).canLose
   return { kind: isGrave ? 'default-no' : 'enter' }
 }
+
+/** The quorum is one step from its end, so Enter does not confirm these at any weight. */
+const GRAVE_KINDS: readonly Risk['kind'][] = ['quorum-if-off', 'still-no-spare-manager']
 
 function mayStopTasks(operation: Operation, cluster: Cluster): boolean {
   const subject = findSubject(operation, cluster)

@@ -12,7 +12,7 @@ import { explainDrains } from '../drain.ts'
 import { canForceUpdates, explainForceUpdate } from '../force-update.ts'
 import { explainLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
-import { isRisk, warning } from '../risks/risk.ts'
+import { isRisk, note, warning } from '../risks/risk.ts'
 import type { Sequence } from '../sequence.ts'
 
 /** A drain that first moves services with force updates. */
@@ -94,7 +94,7 @@ export function explainGracefulDrain(entry: ClusterNode, cluster: Cluster): read
       ),
     ),
     ...(moved.length === 0
-      ? [warning('needless', entry, 'Same as a plain drain: no service on this node can move more gracefully')]
+      ? [note('needless', entry, 'Same as a plain drain: no service on this node can move more gracefully')]
       : [
           info(
             max =>

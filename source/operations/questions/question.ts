@@ -65,7 +65,7 @@ export type Question = {
 export type QuestionSummary = {
   /** Phrases for one line, the most important first. */
   readonly effects: readonly Consequence[]
-  /** The dangers, then the warnings. They stand above the effects. */
+  /** Dangers and warnings stand above the effects, and notes below them. */
   readonly risks: readonly Consequence[]
 }
 

@@ -1,4 +1,4 @@
-import type { Consequence } from '../consequences/consequence.ts'
+import { type Consequence, isNote } from '../consequences/consequence.ts'
 import { formatOperationKind } from '../operation.ts'
 import { summariseRisks } from '../risks/summarise-risks.ts'
 import type { Question, QuestionSummary, RequestedAction } from './question.ts'
@@ -12,7 +12,7 @@ export function findEffects(consequences: readonly Consequence[]): readonly Cons
   const marked = consequences.filter(({ isEffect }) => isEffect)
   return marked.length > 0
     ? marked
-    : consequences.filter(({ weight, isRemark, isSetting }) => weight === 'info' && !isRemark && !isSetting).slice(0, 1)
+    : consequences.filter(one => one.weight === 'info' && !isNote(one) && !one.isRemark && !one.isSetting).slice(0, 1)
 }
 
 /** The word for the answer yes: `drain`, `roll back`, `kill`. */

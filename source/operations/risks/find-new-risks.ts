@@ -1,3 +1,4 @@
+import { rankWeight } from '../consequences/consequence.ts'
 import type { Risk } from './risk.ts'
 import { impliesKind } from './risk-kinds.ts'
 
@@ -23,7 +24,7 @@ export function dropImpliedRisks(risks: readonly Risk[]): readonly Risk[] {
 
 function covers(old: Risk, risk: Risk): boolean {
   if (old.kind !== risk.kind) return impliesKind(old.kind, risk.kind)
-  const isHeavier = old.weight === 'warning' && risk.weight === 'danger'
+  const isHeavier = rankWeight(risk) > rankWeight(old)
   // A plan that confirms a guess tells nothing new.
   const isSurer = old.isCertain === false && risk.isCertain === true && old.isGuess === risk.isGuess
   return !isHeavier && !isSurer && (risk.size ?? 0) <= (old.size ?? Number.POSITIVE_INFINITY)

@@ -70,7 +70,8 @@ function findCause(
     return moves.some(({ fails }) => fails !== 'never') ? FAILING_TASKS : null
   }
   const isTied = service !== undefined && drained.size > 0 && checkOtherNodes(service, drained, cluster) === 'none'
-  return isTied ? explainTie(drained.size) : { one: pending.reason, many: pending.reason }
+  const reason = pending.cause ?? pending.reason
+  return isTied ? explainTie(drained.size) : { one: reason, many: reason }
 }
 
 /** Covers tasks that move without an update. The risks of an update are found by the reading. */

@@ -79,6 +79,8 @@ type NodeRisk =
   /** The managers could not lose one before, either. */
   | 'still-no-spare-manager'
   | 'manager-count'
+  /** A drained manager keeps its vote, and the quorum survives its reboot. */
+  | 'stays-manager'
   | 'leader-change'
   | 'blocked-promotion'
   | 'missing-vote'

@@ -2,11 +2,13 @@ import type { ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts
 import { type Consequence, describe, type Wording } from '../consequences/consequence.ts'
 import type { RiskKind } from './risk-kinds.ts'
 
-/** A harm that a change may do. Decisions use its kind, subjects, weight and size. The texts are for people only. */
+/**
+ * A harm that a change may do. Decisions use its kind, subjects, weight and size. The texts are for people only. A danger
+ * is harm that the change does, and a warning is harm that it probably does. All other risks are notes, without a colour.
+ */
 export type Risk = Consequence & {
   readonly kind: RiskKind
   readonly subjects: readonly RiskSubject[]
-  readonly weight: 'warning' | 'danger'
   /** The extent of the harm, such as the number of missing tasks. Comparable only within a kind. */
   readonly size?: number
   /** For an outage. Left out if it is a moment. */
@@ -41,8 +43,12 @@ const createRisk =
     ...describe(wording),
   })
 
+export const note = createRisk('info')
 export const warning = createRisk('warning')
 export const danger = createRisk('danger')
+
+/** A note that only the details of a question show. */
+export const sideNote: typeof note = (...parts) => ({ ...note(...parts), isRemark: true })
 
 function toSubject(affected: Affected): RiskSubject {
   if ('node' in affected) return { id: affected.node.id, name: affected.name }

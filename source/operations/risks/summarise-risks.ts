@@ -1,7 +1,7 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import { formatList, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { capitaliseFirstLetter } from '../../basics/text.ts'
-import { type Consequence, compareBySeverity, describe } from '../consequences/consequence.ts'
+import { type Consequence, compareBySeverity, describe, rankWeight } from '../consequences/consequence.ts'
 import { dropImpliedRisks } from './find-new-risks.ts'
 import { listSubjects, type Risk, type RiskSubject } from './risk.ts'
 import type { RiskKind } from './risk-kinds.ts'
@@ -19,7 +19,7 @@ export function summariseRisks(risks: readonly Risk[]): readonly Consequence[] {
   return lines
     .toSorted(
       (one, other) =>
-        Number(other.line.weight === 'danger') - Number(one.line.weight === 'danger') ||
+        rankWeight(other.line) - rankWeight(one.line) ||
         one.position - other.position ||
         compareBySeverity(one.line, other.line),
     )

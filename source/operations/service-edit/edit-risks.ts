@@ -4,7 +4,7 @@ import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { ClusterService } from '../../swarm/cluster/cluster.ts'
 import { stackOf } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import { danger, type Risk, warning } from '../risks/risk.ts'
+import { danger, note, type Risk, warning } from '../risks/risk.ts'
 
 /** `memoryBytes`: the memory limit to check; 0 if there is none to check. */
 export type EditedService = { readonly serviceId: string; readonly memoryBytes: number }
@@ -39,7 +39,7 @@ export function findMemoryRisks(
 export function findStackRisks(entry: ClusterService): readonly Risk[] {
   const stack = stackOf(entry.service)
   const text = `The next deploy of ${stack} undoes this edit: change the stack file too`
-  return stack === '' ? [] : [warning('undone-by-deploy', entry, text)]
+  return stack === '' ? [] : [note('undone-by-deploy', entry, text)]
 }
 
 export const memoryLimitOf = (spec: ApiServiceSpec): number =>

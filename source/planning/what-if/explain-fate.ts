@@ -4,8 +4,6 @@ import { formatList } from '../../basics/name-lists.ts'
 import { formatMounts } from '../../operations/data/explain-data-loss.ts'
 import type { CauseAndRemedy } from '../../operations/what-if/what-if-case.ts'
 import { restartDelayMs } from '../../simulator/orchestrator/restart.ts'
-import { prepareFilters } from '../../simulator/scheduler/filters.ts'
-import { getNodeUsage } from '../../simulator/scheduler/node-info.ts'
 import type { StoredTask } from '../../simulator/state/objects.ts'
 import { listObjects } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
@@ -16,6 +14,7 @@ import { maskMessage } from '../../swarm/masking/mask-message.ts'
 import type { PlacementObstacle } from '../../swarm/rules/scheduler-filters.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
+import { findTaskObstacles, formatConstraints } from '../placement-obstacles.ts'
 import { MAX_OUTAGE_MS, type SlotFate } from './simulate-outage.ts'
 
 /** `swarm`: at the end of the run. `lostOn`: the names of the lost nodes that had tasks of the service. */
@@ -94,20 +93,14 @@ function findObstacles(
   task: StoredTask,
   { swarm, cluster }: FateContext,
 ): { readonly cause: string; readonly kind: PlacementObstacle['kind'] } {
-  const { listObstacles } = prepareFilters(task, swarm)
-  const checked = listObjects(swarm.nodes)
-    .filter(({ status }) => status.state !== 'down')
-    .map(node => ({
-      name: formatNodeName(node.id, cluster),
-      obstacles: listObstacles({ node, usage: getNodeUsage(swarm.leaderMemory.scheduler, node.id) }),
-    }))
-  const allowed = checked.filter(({ obstacles }) => !obstacles.some(({ kind }) => kind === 'constraint'))
-  if (allowed.length === 0)
-    return { kind: 'constraint', cause: `it needs ${(task.spec.Placement?.Constraints ?? []).join(' and ')}` }
-  const named = allowed.flatMap(({ name, obstacles: [obstacle] }) => (obstacle === undefined ? [] : { name, obstacle }))
-  const active = named.filter(({ obstacle }) => obstacle.kind !== 'availability' && obstacle.kind !== 'state')
-  const shown = active.length > 0 ? active : named
-  return { kind: shown[0]?.obstacle.kind ?? 'state', cause: formatNamedObstacles(shown) ?? 'no other node runs it' }
+  const nodes = listObjects(swarm.nodes).filter(({ status }) => status.state !== 'down')
+  const { obstacles, hasFreeNode } = findTaskObstacles(task, nodes, swarm, id => formatNodeName(id, cluster))
+  if (obstacles.length === 0 && !hasFreeNode)
+    return { kind: 'constraint', cause: `it needs ${formatConstraints(task)}` }
+  return {
+    kind: obstacles[0]?.obstacle.kind ?? 'state',
+    cause: formatNamedObstacles(obstacles) ?? 'no other node runs it',
+  }
 }
 
 const REMEDIES: Readonly<Record<PlacementObstacle['kind'], string>> = {

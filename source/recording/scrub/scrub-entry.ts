@@ -248,8 +248,11 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
           error: replaceSentences(happening.error),
         }
       }
-      case 'task-pending':
-        return { ...happening, task: replaceTask(happening.task), error: replaceSentences(happening.error) }
+      case 'task-pending': {
+        // The cause is left out, because it names nodes and labels.
+        const { at, kind, task, error } = happening
+        return { at, kind, task: replaceTask(task), error: replaceSentences(error) }
+      }
       case 'tasks-started':
       case 'tasks-stopped':
       case 'tasks-finished':

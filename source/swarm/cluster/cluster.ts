@@ -287,7 +287,8 @@ export type SwarmEvent = { readonly at: number } & (
       readonly exitCode: number | null
       readonly isProbablyUnhealthy?: true
     }
-  | { readonly kind: 'task-pending'; readonly task: string; readonly error: string }
+  /** `cause`: the plain reason for the scheduler's `error`, if it is known. */
+  | { readonly kind: 'task-pending'; readonly task: string; readonly error: string; readonly cause?: string }
   /** Tasks of one service that started, were stopped by Swarm, or ended without an error. */
   | {
       readonly kind: 'tasks-started' | 'tasks-stopped' | 'tasks-finished'

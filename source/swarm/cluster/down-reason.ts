@@ -172,7 +172,7 @@ export function explainDownReason(reason: DownReason, nodeName: (id: string) => 
     case 'failing':
       return reason.times === 1
         ? `Failed once${formatFailure(reason)} (on ${nodeName(reason.nodeId)})`
-        : `Failed ${reason.times} times${formatFailure(reason)} (within${formatTimeSince(reason, now)}, last on ${nodeName(reason.nodeId)})`
+        : `Failed ${reason.times} times${formatTimeSince(reason, now, 'in ')}${formatFailure(reason)} (last on ${nodeName(reason.nodeId)})`
     case 'ended':
       return `${capitalise(reason.state)}, not restarted${formatFailure(reason)} (${[formatTimeSince(reason, now, '', ' ago').trim(), `on ${nodeName(reason.nodeId)}`].filter(Boolean).join(' ')})`
     case 'no-task':

@@ -7,6 +7,7 @@ import { formatNodeName, formatTaskName, type NameLookup, type Task } from '../s
 import { diffTasks } from './build-cluster.ts'
 import type { ClusterNode, ClusterService, ComparableCluster, QuorumMember, SwarmEvent } from './cluster.ts'
 import { findDataLeftEvents } from './local-data.ts'
+import { findPendingCause } from './pending-tasks.ts'
 import { countsAsFailure, type ServiceKind } from './service-kind.ts'
 import { hasProbablyFailedHealthCheck } from './task-end.ts'
 import { findUpdateStop, readUpdateMessage } from './update-progress.ts'
@@ -202,7 +203,7 @@ function findTaskEvents(before: ComparableCluster, after: ComparableCluster): re
     if (!isOfService(current)) return
     // A completed task of a removed service is no failure.
     const kind = after.serviceById.get(current.serviceId)?.kind ?? 'job'
-    taskEvents.push(...compareTask(previous, current, kind, names))
+    taskEvents.push(...compareTask(previous, current, kind, names, after))
     if (current.state === 'running' && previous?.state !== 'running') started.push(current)
     if (previous === undefined || isTerminal(previous.state)) return
     if (current.state === 'complete' && kind !== 'server') finished.push(current)
@@ -236,6 +237,7 @@ function compareTask(
   current: Task,
   kind: ServiceKind,
   names: NameLookup,
+  after: ComparableCluster,
 ): readonly SwarmEvent[] {
   const { stateAt: at, error, exitCode } = current
   if (countsAsFailure(current, kind) && (previous === undefined || !countsAsFailure(previous, kind))) {
@@ -251,7 +253,8 @@ function compareTask(
   const isRejectedByScheduler = isUnassigned(current.state) && error !== '' && isLive(current.desired)
   const wasRejectedByScheduler = previous !== undefined && previous.error !== ''
   if (!isRejectedByScheduler || wasRejectedByScheduler) return []
-  return [{ at, kind: 'task-pending', task: formatTaskName(current, names), error }]
+  const cause = findPendingCause(current, after)
+  return [{ at, kind: 'task-pending', task: formatTaskName(current, names), error, ...(cause !== null && { cause }) }]
 }
 
 /** Creates one event for all tasks of a service. A removed service is only in the earlier reading. */

@@ -1,13 +1,41 @@
 import { formatCores, formatMemory } from '../../basics/amounts.ts'
+import { memoize } from '../../basics/memoize.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { type PlacementObstacle, preparePipeline } from '../rules/scheduler-filters.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { Cluster, ClusterNode } from './cluster.ts'
+import type { Cluster, ClusterNode, ComparableCluster, DownReason } from './cluster.ts'
 import { formatOsAndArchitecture, formatPlacementObstacle, formatPlatforms, formatPlugins } from './format-obstacle.ts'
-import { canTakeTasks, listNodesForTask } from './placement.ts'
+import { canTakeTasks, explainMissingNodes, listNodesForTask } from './placement.ts'
 import { readTaskNeeds, viewCluster } from './scheduler-view.ts'
+
+/**
+ * The plain reason why the scheduler has refused a task: `the limit of 1 replica per node is reached on w1 and w2`. `null` for
+ * other tasks, and if the reading does not show the reason. Untrusted text.
+ */
+export function findPendingCause(task: Task | null, cluster: ComparableCluster): string | null {
+  if (task?.state !== 'pending' || task.error === '') return null
+  const service = cluster.serviceById.get(task.serviceId)?.service
+  if (service === undefined) return null
+  const missing = explainMissingNodes(service, cluster.nodeById)
+  if (missing !== null || !hasTasksOnNodes(cluster)) return missing
+  const causes = causesIn(cluster)
+  const key = `${service.id} ${task.nodeId} ${task.error}`
+  if (!causes.has(key)) causes.set(key, explainPendingTasks(service, [task], cluster))
+  return causes.get(key) ?? null
+}
+
+/** Thousands of tasks can wait for the same reason, and each search examines all nodes. */
+const causesIn = memoize((_: Cluster) => new Map<string, string | null>())
+
+/** A report joins only parts of the swarm, so the room on its nodes is unknown. */
+const hasTasksOnNodes = (cluster: ComparableCluster): cluster is Cluster =>
+  'nodes' in cluster.snapshot && cluster.snapshot.tasks.length > 0
+
+/** Replaces the scheduler's message about this task with the plain reason. */
+export const withPendingCause = (reason: DownReason, task: Task | null, cluster: Cluster): DownReason =>
+  reason.kind === 'pending' ? { ...reason, error: findPendingCause(task, cluster) ?? reason.error } : reason
 
 /** `obstacles`: all of them, in the scheduler's order. */
 export type RejectedNode = { readonly node: ClusterNode; readonly obstacles: readonly PlacementObstacle[] }
@@ -75,7 +103,7 @@ export function findUnusedNode(task: Task, service: Service, cluster: Cluster): 
 /** The scheduler needs about a second. */
 const SCHEDULED_WITHIN_MS = 10_000
 
-type NamedObstacle = { readonly name: string; readonly obstacle: PlacementObstacle }
+export type NamedObstacle = { readonly name: string; readonly obstacle: PlacementObstacle }
 
 /** Nodes that differ only in the free amount of a resource have the same cause. */
 function identifyCause(obstacle: PlacementObstacle): string {

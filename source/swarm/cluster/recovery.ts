@@ -121,6 +121,7 @@ export function findForcedCluster(before: Cluster, after: Cluster): ForcedCluste
  */
 export function listRecoverySteps({ survivor, lost }: ForcedCluster, cluster: Cluster): readonly RecoveryStep[] {
   const { leader } = cluster.quorum
+  const areSeveralDown = lost.filter(({ nodeId }) => cluster.nodeById.get(nodeId)?.node.state === 'down').length > 1
   return [
     {
       id: 'leader',
@@ -128,12 +129,12 @@ export function listRecoverySteps({ survivor, lost }: ForcedCluster, cluster: Cl
       text: leader === null ? 'no leader yet' : `${leader.name} is the leader`,
       nodeId: leader?.nodeId ?? survivor.nodeId,
     },
-    ...lost.map(node => createNodeStep(node, cluster)),
+    ...lost.map(node => createNodeStep(node, cluster, areSeveralDown)),
     createManagerCountStep(cluster),
   ]
 }
 
-function createNodeStep({ nodeId, name }: NodeIdentity, cluster: Cluster): RecoveryStep {
+function createNodeStep({ nodeId, name }: NodeIdentity, cluster: Cluster, areSeveralDown: boolean): RecoveryStep {
   const entry = cluster.nodeById.get(nodeId)
   const step = (isDone: boolean, text: string): RecoveryStep => ({ id: `node ${nodeId}`, isDone, text, nodeId })
   if (entry === undefined) return step(true, `${name} is removed`)
@@ -142,7 +143,8 @@ function createNodeStep({ nodeId, name }: NodeIdentity, cluster: Cluster): Recov
   if (node.state === 'down') {
     const whenBack = node.role === 'manager' ? ' (it becomes a manager again)' : ''
     const start = locksOnRestart(entry, cluster) ? 'start and unlock' : 'start'
-    return step(false, `${entry.name} is down: ${start} it${whenBack}, or remove it with docker node rm`)
+    const how = areSeveralDown ? ' alone (several together can form a second swarm)' : whenBack
+    return step(false, `${entry.name} is down: ${start} it${how}, or remove it with docker node rm`)
   }
   if (node.state !== 'ready') return step(false, `Waiting for ${entry.name}`)
   if (node.role === 'worker') return step(true, `${entry.name} is a worker now`)

@@ -6,12 +6,10 @@ import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, ComparableCluster, DownReason, Slot } from './cluster.ts'
 import { findCurrentDownReason, findReplacementBlocker, formatStartupState, SLOW_STARTUP_MS } from './down-reason.ts'
-import { explainMissingNodes } from './placement.ts'
+import { findPendingCause } from './pending-tasks.ts'
 import type { StuckSlot } from './stuck-slots.ts'
 import { formatFailureReason, type TaskEnd } from './task-end.ts'
 import { isUpdateRunning } from './update-progress.ts'
-
-type ClusterParts = Pick<ComparableCluster, 'nodeById' | 'snapshot'>
 
 /** The slots that keep a service below its target, and are not simply starting. */
 export const findBrokenSlots = (entry: ClusterService, now: number): readonly Slot[] =>
@@ -63,13 +61,13 @@ export function formatShortage(name: string, { kind, running, desired, cause, la
  */
 export function formatShortageCause(
   { service, slots }: Pick<ClusterService, 'service' | 'slots'>,
-  cluster: ClusterParts,
+  cluster: ComparableCluster,
 ): string {
   const now = cluster.snapshot.takenAt
   const waiting: string[] = []
   for (const slot of slots) {
     const reason = findCurrentDownReason(slot, now)
-    const cause = reason === null ? '' : formatCause(slot.name, reason, service, cluster)
+    const cause = reason === null ? '' : formatCause(slot, reason, service, cluster)
     if (cause === '') continue
     if (reason?.kind !== 'under-way' && reason?.kind !== 'waiting-to-start' && reason?.kind !== 'stopping') return cause
     waiting.push(cause)
@@ -77,12 +75,17 @@ export function formatShortageCause(
   return waiting[0] ?? ''
 }
 
-function formatCause(name: string, reason: DownReason, service: Service, cluster: ClusterParts): string {
+function formatCause(
+  { name, liveTask }: Slot,
+  reason: DownReason,
+  service: Service,
+  cluster: ComparableCluster,
+): string {
   const isSlow = 'since' in reason && cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS
   switch (reason.kind) {
     case 'pending':
       if (reason.error === '') return isSlow ? 'no node has been chosen yet' : ''
-      return explainMissingNodes(service, cluster.nodeById) ?? reason.error
+      return findPendingCause(liveTask, cluster) ?? reason.error
     case 'under-way':
       return isSlow ? formatStuckTask({ name, downReason: reason }, cluster) : ''
     case 'waiting-to-start':

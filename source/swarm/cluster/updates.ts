@@ -9,11 +9,12 @@ import { longestHealthCheckMs, type UpdateSettings } from '../snapshot/service-s
 import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { formatUpdateState } from './docker-format.ts'
+import { findPendingCause } from './pending-tasks.ts'
 import { hasEndedUnexpectedly } from './service-kind.ts'
 import { findBlockedSlots } from './shortage.ts'
 import { countUpdatedSlots, findUpdateSlots, isUpdateRunning, type SlotProgress } from './update-progress.ts'
 
-/** The update of a service as shown in a list: `updating 1/4`, `stalled 1/4`, `completed 0/4`. */
+/** The update of a service as shown in a list: `updating 1/4`, `stalled 1/4`, `updated 0/4`. */
 export type UpdateDescription = {
   readonly text: string
   /** ` 1/4`: how many replicas run the new version. `''` if the number is unknown. */
@@ -23,10 +24,7 @@ export type UpdateDescription = {
 }
 
 /** `null` if the service was never updated. */
-export function describeUpdate(
-  entry: ClusterService,
-  cluster: Pick<Cluster, 'snapshot' | 'nodeById'>,
-): UpdateDescription | null {
+export function describeUpdate(entry: ClusterService, cluster: Cluster): UpdateDescription | null {
   const { update } = entry.service
   if (update === null) return null
   const progress = countUpdatedSlots(entry)
@@ -35,7 +33,8 @@ export function describeUpdate(
   if (stalled !== null) return { text: stalled.isRollback ? 'rollback stalled' : 'stalled', counts, problem: 'stalled' }
   if (isUpdateRunning(entry.service) && findBlockedSlots(entry).length > 0)
     return { text: 'blocked', counts, problem: 'blocked' }
-  const words = formatUpdateState(update)
+  // Beside a service, Docker's `completed` reads as if the service had ended.
+  const words = update.state === 'completed' ? 'updated' : formatUpdateState(update)
   return isFailingAfterUpdate(entry)
     ? { text: words, counts: ` ${entry.running}/${entry.desired}`, problem: 'failing' }
     : { text: words, counts, problem: null }
@@ -63,8 +62,10 @@ export type StalledUpdate = {
   readonly since: number
   readonly renewed: number
   readonly total: number
-  /** `web.2 is pending: no suitable node`; `''` if no task explains the delay. Untrusted text. */
+  /** `web.2 is pending: w1 is drained`; `''` if no task explains the delay. Untrusted text. */
   readonly cause: string
+  /** The same with Docker's own message, for `status --json`. */
+  readonly jsonCause: string
   /** No node accepts the new task, so another attempt would stall too. */
   readonly isUnplaced: boolean
 }
@@ -74,33 +75,32 @@ export type StalledUpdate = {
  * together with its node.
  * Source: moby/swarmkit manager/orchestrator/update/updater.go (updateTask)
  */
-export const findStalledUpdate = memoizeLast(
-  (entry: ClusterService, cluster: Pick<Cluster, 'snapshot' | 'nodeById'>): StalledUpdate | null => {
-    const { service, slots } = entry
-    const { state = null, startedAt = null } = service.update ?? {}
-    if (startedAt === null || !isUpdatingState(state)) return null
-    const { takenAt } = cluster.snapshot
-    const changedAt = Math.max(service.updatedAt, startedAt)
-    // Services can have thousands of tasks, so they are searched only if the update is old enough.
-    const progress = takenAt - changedAt < SLACK_MS ? null : countUpdatedSlots(entry)
-    if (progress === null) return null
-    const since = slots
-      .flatMap(slot => slot.tasks)
-      .reduce((latest, { createdAt, stateAt }) => Math.max(latest, createdAt, stateAt), changedAt)
-    const waiting = findUpdateSlots(entry).flatMap(findWaitingTasks)
-    if (takenAt - since < longestPauseMs(service, waiting)) return null
-    const [first] = waiting
-    return {
-      isRollback: state === 'rollback_started',
-      since,
-      ...progress,
-      cause: first === undefined ? '' : formatWaitingTask(first, cluster),
-      isUnplaced: first?.task.state === 'pending' && first.task.error !== '',
-    }
-  },
-)
+export const findStalledUpdate = memoizeLast((entry: ClusterService, cluster: Cluster): StalledUpdate | null => {
+  const { service, slots } = entry
+  const { state = null, startedAt = null } = service.update ?? {}
+  if (startedAt === null || !isUpdatingState(state)) return null
+  const { takenAt } = cluster.snapshot
+  const changedAt = Math.max(service.updatedAt, startedAt)
+  // Services can have thousands of tasks, so they are searched only if the update is old enough.
+  const progress = takenAt - changedAt < SLACK_MS ? null : countUpdatedSlots(entry)
+  if (progress === null) return null
+  const since = slots
+    .flatMap(slot => slot.tasks)
+    .reduce((latest, { createdAt, stateAt }) => Math.max(latest, createdAt, stateAt), changedAt)
+  const waiting = findUpdateSlots(entry).flatMap(findWaitingTasks)
+  if (takenAt - since < longestPauseMs(service, waiting)) return null
+  const [first] = waiting
+  return {
+    isRollback: state === 'rollback_started',
+    since,
+    ...progress,
+    cause: first === undefined ? '' : formatWaitingTask(first, cluster, findPendingCause(first.task, cluster)),
+    jsonCause: first === undefined ? '' : formatWaitingTask(first, cluster, null),
+    isUnplaced: first?.task.state === 'pending' && first.task.error !== '',
+  }
+})
 
-/** `no progress for 3 days, web.2 is pending: no suitable node`. */
+/** `no progress for 3 days, web.2 is pending: w1 is drained`. */
 export const formatNoProgress = ({ since, cause }: StalledUpdate, now: number): string =>
   `no progress for ${formatDockerDuration(now - since)}${cause && `, ${cause}`}`
 
@@ -148,7 +148,11 @@ const PULL_MS = HOUR_MS
 export const findActiveUpdateSettings = ({ settings, update }: Service): UpdateSettings =>
   update?.state.startsWith('rollback') ? settings.rollbackConfig : settings.updateConfig
 
-function formatWaitingTask({ name, task }: WaitingTask, names: Pick<NameLookup, 'nodeById'>): string {
+function formatWaitingTask(
+  { name, task }: WaitingTask,
+  names: Pick<NameLookup, 'nodeById'>,
+  cause: string | null,
+): string {
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, names)}`
-  return `${name} is ${task.state}${where}${task.error === '' ? '' : `: ${task.error}`}`
+  return `${name} is ${task.state}${where}${task.error === '' ? '' : `: ${cause ?? task.error}`}`
 }

@@ -197,6 +197,7 @@ function reportRecovery(
     ...(isBefore(latest.stateAt + JUST_FAILED_MS) && { phase: 'just-ended' as const }),
     service: service.name,
     times: all.length,
+    withinMs: latest.stateAt - (all.at(-1) ?? latest).stateAt,
     end: describeTaskEnd(latest, service),
     since: recovered.reduce((last, { slot }) => Math.max(last, findCurrentTask(slot)?.stateAt ?? 0), 0),
   })
@@ -218,8 +219,8 @@ export const FAILURE_EXPLANATIONS = {
       .filter(Boolean)
       .join('. '),
   }),
-  recovered: ({ service, times, end, since, subjects }, now) => ({
-    text: `${formatSubjects(subjects, 'slot', 'failed', `of ${service} failed`)} ${times === 1 ? 'once' : `${times} times`}, running for ${formatShortDuration(now - since)}`,
+  recovered: ({ service, times, withinMs, end, since, subjects }, now) => ({
+    text: `${formatSubjects(subjects, 'slot', 'failed', `of ${service} failed`)} ${times === 1 ? 'once' : `${times} times in ${formatShortDuration(withinMs)}`}, running for ${formatShortDuration(now - since)}`,
     why: `The last failure: ${formatFailureReason(end)}`,
   }),
   'short-history': ({ limit }) => ({

@@ -4,7 +4,7 @@ import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { formatStartupState, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { explainTaskState } from '../cluster/explain-state.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../cluster/jobs.ts'
-import { explainPendingTasks, findUnusedNode } from '../cluster/pending-tasks.ts'
+import { explainPendingTasks, findPendingCause, findUnusedNode } from '../cluster/pending-tasks.ts'
 import { evaluatePlacement, explainMissingNodes } from '../cluster/placement.ts'
 import { findBrokenSlots, formatShortage, formatShortageCause } from '../cluster/shortage.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
@@ -76,6 +76,8 @@ function findPending(service: ClusterService, cluster: Cluster): readonly CheckR
 
 function explainPendingSlots({ service }: ClusterService, slots: readonly Slot[], cluster: Cluster): string | null {
   const tasks = slots.flatMap(({ liveTask }) => liveTask ?? [])
+  // Only the tasks of a global service have different nodes to examine.
+  if (tasks[0]?.nodeId === '') return findPendingCause(tasks[0], cluster)
   return explainMissingNodes(service, cluster.nodeById) ?? explainPendingTasks(service, tasks, cluster)
 }
 

@@ -1,5 +1,6 @@
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../cluster/cluster.ts'
+import { findPendingCause } from '../cluster/pending-tasks.ts'
 import { explainMissingNodes } from '../cluster/placement.ts'
 import { findBlockedSlots } from '../cluster/shortage.ts'
 import { findIrregularServices } from '../cluster/troubled.ts'
@@ -55,8 +56,8 @@ function reportStalledUpdate(service: ClusterService, cluster: Cluster): readonl
 function reportBlockedUpdate(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const { service } = entry
   const blocked = findBlockedSlots(entry)
-  const error = blocked[0]?.liveTask?.error
-  if (error === undefined) return []
+  const task = blocked[0]?.liveTask
+  if (task == null) return []
   return groupIntoFinding(
     blocked.map(slot => slotSubject(entry, slot, { since: slot.liveTask?.createdAt ?? 0 })),
     {
@@ -64,7 +65,8 @@ function reportBlockedUpdate(entry: ClusterService, cluster: Cluster): readonly 
       kind: 'update-blocked',
       severity: 'degraded',
       service: service.name,
-      cause: explainMissingNodes(service, cluster.nodeById) ?? error,
+      cause: findPendingCause(task, cluster) ?? task.error,
+      jsonCause: explainMissingNodes(service, cluster.nodeById) ?? task.error,
     },
   )
 }

@@ -104,6 +104,7 @@ type FindingData =
       readonly kind: 'recovered'
       readonly service: string
       readonly times: number
+      readonly withinMs: number
       readonly end: TaskEnd
       readonly since: number
     }
@@ -143,7 +144,7 @@ type FindingData =
       readonly newTasks: PausedUpdate
     }
   /** Slots whose old task runs while no node accepts the new one. */
-  | { readonly kind: 'update-blocked'; readonly service: string; readonly cause: string }
+  | { readonly kind: 'update-blocked'; readonly service: string; readonly cause: string; readonly jsonCause: string }
   /** Swarm is rolling back a failed update, or has just done so. */
   | { readonly kind: 'update-rolled-back'; readonly message: string; readonly isDone: boolean }
   | ({ readonly kind: 'update-stalled' } & StalledUpdate)

@@ -174,7 +174,9 @@ function findJsonText(finding: Finding, { name, update }: Service): Pick<SwarmPr
       return { jsonText: `The ${finding.isRollback ? 'rollback' : 'update'} of ${name} is paused${cause}` }
     }
     case 'update-stalled':
-      return { jsonText: formatStalledUpdate(name, finding) }
+      return { jsonText: formatStalledUpdate(name, { ...finding, cause: finding.jsonCause }) }
+    case 'update-blocked':
+      return { jsonText: `The update of ${name} waits: ${finding.jsonCause}` }
     case 'crash-loop':
       return { jsonText: `${name} keeps failing: ${formatFailureReason(finding.end)}` }
     default:

@@ -56,12 +56,11 @@ describe('a key of k9s, lazygit or htop', () => {
     }
   })
 
-  test('s names the key for a shell above its prompt, until the user types', async t => {
+  test('s opens its prompt without a doubt, because the screen offers it', async t => {
     const program = await startDashboard(t, 'quiet-day', { columns: 80, rows: 24 })
     await program.press('3 s')
-    assert.match(program.screen(), /Wrong key\? Esc cancels, x opens a shell\. *\n Replicas of /)
-    await program.press('2')
-    assert.doesNotMatch(program.screen(), /Wrong key/)
+    assert.match(program.screen(), /\n Replicas of /)
+    assert.equal(program.state().ui.navigation.notice, null)
   })
 
   test("names the user's own key, and yields to it", () => {

@@ -63,7 +63,7 @@ test('the menu has the operations, in parentheses where they are impossible', ()
         'w (explain why)',
         'd drain',
         'a (activate)',
-        'p (promote)',
+        'p promote',
         'm demote',
         'M maintenance',
       ],

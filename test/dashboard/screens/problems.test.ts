@@ -56,7 +56,7 @@ type CaseWithData = Exclude<keyof typeof REPORTED_SWARMS, 'expired-certificate' 
 
 const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
   'moved-network': [
-    /^web 2 h no suitable node \(2 nodes not available/,
+    /^web 2 h (closet and office are down|no suitable node \(2 nodes not available)/,
     /^closet 60 min\+ node is down: heartbeat failure$/,
     /^office 60 min\+ answers, but is listed as Down: its address changed fr…$/,
   ],

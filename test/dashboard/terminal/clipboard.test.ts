@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { test } from 'node:test'
-import { clipboardSequence } from '../../../source/dashboard/terminal/terminal-port.ts'
+import { clipboardSequence, createClipboard } from '../../../source/dashboard/terminal/clipboard.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 
 const PLAIN = '\u001b]52;c;aMOp\u0007'
 
@@ -29,3 +32,28 @@ test('GNU screen receives the sequence in pieces that fit its buffer', () => {
 test('TERM=screen without TMUX or STY gets a sequence for both programs', () => {
   assert.equal(clipboardSequence('hé', { TERM: 'screen-256color' }), `${PLAIN}\u001bP${PLAIN}\u001b\\`)
 })
+
+for (const [where, platform, environment, exitCodes, expected] of [
+  ['on macOS', 'darwin', {}, { pbcopy: 0 }, 'pbcopy'],
+  ['under Wayland', 'linux', { WAYLAND_DISPLAY: 'w', DISPLAY: ':0' }, { 'wl-copy': 0, xclip: 0 }, 'wl-copy'],
+  ['under X11 without xclip', 'linux', { DISPLAY: ':0' }, { xsel: 0 }, 'xsel'],
+  ['in WSL', 'linux', { WSL_DISTRO_NAME: 'Debian' }, { 'clip.exe': 0 }, 'clip.exe'],
+  ['if the program fails', 'linux', { DISPLAY: ':0' }, { xclip: 1 }, null],
+  ['without a display', 'linux', {}, { xclip: 0 }, null],
+  ['over ssh', 'darwin', { SSH_TTY: '/dev/pts/1' }, { pbcopy: 0 }, null],
+]) {
+  test(`${where}, the terminal is asked, and ${expected ?? 'no program'} confirms the copy`, async t => {
+    const [PATH, results] = [temporaryFolder(t), temporaryFolder(t)]
+    for (const [name, code] of Object.entries(exitCodes))
+      writeFileSync(join(PATH, name), `#!/bin/sh\n${code === 0 ? `/bin/cat > '${results}/${name}'` : 'exit 1'}`, {
+        mode: 0o700,
+      })
+    const written = []
+    const copy = createClipboard(sequence => written.push(sequence), { ...environment, PATH }, platform)
+    assert.equal(await copy('hé\u001b'), expected !== null)
+    assert.deepEqual(written, [clipboardSequence('hé\u001b', {})])
+    assert.deepEqual(readdirSync(results), expected === null ? [] : [expected])
+    if (expected !== null)
+      assert.equal(readFileSync(join(results, expected), expected === 'clip.exe' ? 'utf16le' : 'utf8'), 'hé␛')
+  })
+}

@@ -3,6 +3,7 @@ import { PassThrough } from 'node:stream'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { render } from 'ink'
+import { createBackgroundQuery } from '../../../source/dashboard/terminal/background-query.ts'
 import { filterInput } from '../../../source/dashboard/terminal/filter-input.ts'
 import { useKeys } from '../../../source/dashboard/terminal/keyboard.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
@@ -25,9 +26,15 @@ async function receive(steps: readonly Step[]): Promise<readonly string[]> {
   const received: string[] = []
   const clock = new HeldClock()
   const terminal = Object.assign(new PassThrough(), { isTTY: true, setRawMode: () => {} })
-  const stdin = filterInput(terminal as unknown as NodeJS.ReadStream, clock, ({ column, row, ...action }) => {
-    received.push(`${action.kind === 'click' ? action.button : `wheel ${action.steps}`} at ${column},${row}`)
-  })
+  const background = createBackgroundQuery(clock, isLight => received.push(isLight ? 'light' : 'dark'))
+  const stdin = filterInput(
+    terminal as unknown as NodeJS.ReadStream,
+    clock,
+    ({ column, row, ...action }) => {
+      received.push(`${action.kind === 'click' ? action.button : `wheel ${action.steps}`} at ${column},${row}`)
+    },
+    background.intercept,
+  )
   const note = (input: string) => received.push(input)
   const app = render(<Listener note={note} />, {
     stdin,
@@ -128,4 +135,22 @@ for (const [sequence, ...received] of SEQUENCES) {
     assert.deepEqual(await receive([ESC, 10_000, sequence.slice(1)]), ['esc', ...received])
     assert.deepEqual(await receive([ESC, 10_000, ...sequence.slice(1)]), ['esc', ...received])
   })
+}
+
+const WHITE = `${ESC}]11;rgb:ffff/ffff/ffff${ESC}\\`
+const ATTRIBUTES = `${ESC}[?62;22c`
+
+for (const [what, steps, received] of [
+  ['between keys', [`a${WHITE}b${ATTRIBUTES}c`], ['a', 'light', 'b', 'c']],
+  ['with BEL and two digits', [`${ESC}]11;rgb:1E/1E/2E\u0007`], ['dark']],
+  ['with an alpha channel', [`${ESC}]11;rgba:fdfd/f6f6/e3e3/ffff\u0007`], ['light']],
+  ['without a colour', [`${ESC}]11;?\u0007${ATTRIBUTES}`], []],
+  ['without its end', [`${ESC}]11;rgb:ff`, 'q'], ['q']],
+  ['one character at a time', [...(WHITE + ATTRIBUTES)].flatMap(character => [character, 50]), ['light']],
+  ['that stalls', [WHITE.slice(0, 11), 60_000, WHITE.slice(11), `${ESC}[?6`, 60_000, '2;22c'], ['light']],
+  ['whose first character has timed out', [ESC, 1000, WHITE.slice(1)], ['esc', 'light']],
+  ['whose first two characters have timed out', [`${ESC}]`, 1000, WHITE.slice(2)], ['alt+]', 'light']],
+]) {
+  test(`an answer of the terminal ${what}`, async () =>
+    assert.deepEqual((await receive(steps)).toSorted(), received.toSorted()))
 }

@@ -106,7 +106,7 @@ test('SIGTERM during an open pager ends the dashboard and deletes the temporary 
 test('c copies the selected value with OSC 52', async t => {
   const { terminal } = await inspectNode(t, () => ({}))
   terminal.press('j c')
-  await terminal.waitForScreen(/Copied \w+/)
+  await terminal.waitForScreen(/(Copied|Asked the terminal to copy) \w+/)
   const [, copied = ''] = /\u001b\]52;c;([A-Za-z0-9+/=]+)\u0007/.exec(terminal.rawOutput()) ?? []
   const id = Buffer.from(copied, 'base64').toString()
   assert.match(id, /^[a-z0-9]{25}$/)

@@ -63,6 +63,7 @@ export class App {
     for (const effect of step.effects) {
       if (effect.kind === 'read-usage' || effect.kind === 'read-health') this.nodeReads.push(effect)
       else this.effects.push(effect)
+      if (effect.kind === 'copy') this.happen({ kind: 'copied', isConfirmed: true, notice: effect.notice })
     }
     return this
   }

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { setImmediate } from 'node:timers/promises'
 import { render } from 'ink-testing-library'
+import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
 import type { Program } from '../../../source/dashboard/runtime/program.ts'
+import { createBackgroundQuery } from '../../../source/dashboard/terminal/background-query.ts'
 import { createExternalPrograms } from '../../../source/dashboard/terminal/external-program.ts'
 import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
 import { LiveDashboard } from '../../../source/dashboard/terminal/live-dashboard.tsx'
@@ -29,7 +31,11 @@ export function renderLive(test: TestScope, simulated: RunningDashboard) {
   // While another program has the terminal, the dashboard does not clear the real screen at its end.
   const externalPrograms = { ...createExternalPrograms(), isOpen: () => true }
   const { stdin, lastFrame, unmount } = render(
-    <LiveDashboard {...{ program, frames, externalPrograms }} onResized={() => {}} />,
+    <LiveDashboard
+      {...{ program, frames, externalPrograms }}
+      background={createBackgroundQuery(SYSTEM_CLOCK, () => {})}
+      onResized={() => {}}
+    />,
   )
   atEnd(test, () => {
     frames.stop()

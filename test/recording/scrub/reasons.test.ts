@@ -137,7 +137,13 @@ test('a service keeps its own replacement if a node has the same name', () => {
   const happened = (happening: SwarmEvent): string => textInCopy({ kind: 'happening', at: 1, happening })
   const scaled = happened({ kind: 'service-scaled', at: 1, service: 'node1', from: 1, to: 2 })
   assert.match(scaled, /^service-\d scaled/)
-  const pending = happened({ kind: 'task-pending', at: 1, task: 'node1', error: 'service node1 not found' })
+  const pending = happened({
+    kind: 'task-pending',
+    at: 1,
+    task: 'node1',
+    error: 'service node1 not found',
+    cause: 'node1 is drained',
+  })
   assert.match(pending, /^service-\d .*service service-\d not found$/)
   assert.match(happened({ kind: 'node-removed', at: 1, node: 'node1' }), /node-\d/)
 })

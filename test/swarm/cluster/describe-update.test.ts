@@ -24,17 +24,14 @@ const retry = (slot: number) =>
   apiTask({ service: 'web', slot, node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: SECOND_MS })
 
 test('a completed update whose tasks keep ending shows how many replicas run', () => {
-  assert.equal(formatUpdate('completed', apiTasks('web', ['w1', 'w1'])), 'completed')
-  assert.equal(
-    formatUpdate('completed', [retry(1), ended('failed', 1), retry(2), ended('rejected', 2)]),
-    'completed 0/2',
-  )
-  assert.equal(formatUpdate('completed', [...apiTasks('web', ['w1']), retry(2), ended('complete', 2)]), 'completed 1/2')
+  assert.equal(formatUpdate('completed', apiTasks('web', ['w1', 'w1'])), 'updated')
+  assert.equal(formatUpdate('completed', [retry(1), ended('failed', 1), retry(2), ended('rejected', 2)]), 'updated 0/2')
+  assert.equal(formatUpdate('completed', [...apiTasks('web', ['w1']), retry(2), ended('complete', 2)]), 'updated 1/2')
   assert.equal(formatUpdate('rollback_completed', [retry(1), ended('failed', 1)]), 'rolled back 0/2')
 })
 
 test('a node that goes down after the update does not affect the text', () => {
-  assert.equal(formatUpdate('completed', apiTasks('web', ['w1', 'dead'])), 'completed')
+  assert.equal(formatUpdate('completed', apiTasks('web', ['w1', 'dead'])), 'updated')
 })
 
 test('an update without progress is shown as stalled', () => {

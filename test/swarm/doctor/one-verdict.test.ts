@@ -128,9 +128,17 @@ describe('a start-first update without room', () => {
   test('is a problem for everyone', async context => {
     const seen = start(context)
     assert.equal(seen.status().code, 1)
-    assert.match(seen.screen(), /▲ web .* update waits: no suitable node \(max replicas/)
+    assert.match(seen.screen(), /▲ web .* update waits: the limit of 1 replica per node is reached on node1 and node2/)
     assert.deepEqual(seen.alerts, ['begin degraded service web'])
     assert.match(await seen.report(), /degraded, .* not ended: `The update of web waits/)
+  })
+
+  test("keeps Docker's sentence in the problems of the JSON, also when it has stalled", context => {
+    const seen = start(context)
+    assert.match(seen.json().problems[0].text, /^The update of web waits: no suitable node \(max replicas/)
+    seen.pass(30 * 60, 60)
+    assert.match(seen.json().problems[0].text, /no progress.*pending: no suitable node \(max replicas/)
+    assert.doesNotMatch(seen.status().text, /no suitable node/)
   })
 
   test('gets stop-first or a higher limit as its remedy, and never a forced update', context => {
@@ -170,7 +178,7 @@ describe('a start-first update without room', () => {
         seen.swarm.create(web)
         setImage(seen.pass(10, 10), 'web', 'redis:9')
         apply(seen.pass(20, 20))
-        assert.match(seen.pass(90, 90).status().text, /healthy.*2\/2 .*redis:9 +completed/s)
+        assert.match(seen.pass(90, 90).status().text, /healthy.*2\/2 .*redis:9 +updated/s)
       }
     })
   }
@@ -341,7 +349,7 @@ describe('failures', () => {
     const seen = watch(context, serviceSpec('web', { image: 'shaky:1' })).pass(26)
     assert.match(seen.status().text, /web.1 keeps failing/)
     assertCalm(seen.pass(190))
-    assert.match(seen.screen(), /web\.1 failed 4 times, running for 3 min/)
+    assert.match(seen.screen(), /web\.1 failed 4 times in 22 s, running for 3 min/)
     assert.doesNotMatch(seen.status().text, /keeps failing/)
     const { helps, commands } = seen.json().advice.find(({ kind }) => kind === 'recovered')
     assert.deepEqual([helps, commands], [[], []])

@@ -9,7 +9,7 @@ import { Line } from '../../components/line.tsx'
 import { Passages, useCountRows } from '../../components/passages.tsx'
 import { BLANK_LINE, type Passage } from '../../components/text/passage.ts'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
-import { GOOD, KEY, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { KEY, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import type { FormField, FormPrompt } from './form.ts'
 import { fillForm } from './form-keys.ts'
 
@@ -62,9 +62,9 @@ const toRemark = (text: string): Passage => ({ text, look: QUIET, sign: '  ' })
 
 /** `null` if there is nothing to report. */
 function describeStatus({ error, form }: FormPrompt, warning: string): Passage | null {
-  const text = error ?? (form.isCopied ? '' : warning)
+  const text = error ?? (form.copyNote === undefined ? warning : '')
   if (text !== '') return { text, look: WARNING, sign: '▲ ' }
-  return form.isCopied ? { text: 'Copied', look: GOOD, sign: '  ' } : null
+  return form.copyNote === undefined ? null : { text: form.copyNote, sign: '  ' }
 }
 
 type FieldProps = {

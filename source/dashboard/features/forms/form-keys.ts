@@ -8,6 +8,7 @@ import { createEditForm } from './edit-form.ts'
 import { type FormDefinition, type FormField, type FormPrompt, readValues, selectText, showForm } from './form.ts'
 import { INIT_FORM } from './init-form.ts'
 import { JOIN_FORM } from './join-form.ts'
+import { PROMOTE_FORM } from './promote-form.ts'
 import { SERVICE_FORM } from './service-form.ts'
 import { createUnlockForm, findUnlockKey } from './unlock-form.ts'
 
@@ -15,6 +16,7 @@ const FORMS: Readonly<Record<Exclude<OpenForm['kind'], 'edit' | 'content' | 'unl
   service: SERVICE_FORM,
   init: INIT_FORM,
   join: JOIN_FORM,
+  promote: PROMOTE_FORM,
 }
 
 /** The open form with its present fields and values. */
@@ -91,8 +93,7 @@ function submit(state: State, form: OpenForm, { definition, values }: FilledForm
 function copyCommand(state: State, form: OpenForm, { definition, values }: FilledForm): Step {
   const preview = definition.preview(state, values)
   if (typeof preview === 'string') return stay(showForm(state, form, 'There is no command to copy yet'))
-  const prompt = { kind: 'form', text: values[form.focus] ?? '', form: { ...form, isCopied: true } } as const
-  return { state: withNavigation(state, { prompt }), effects: [{ kind: 'copy', text: preview.command }] }
+  return { state: showForm(state, form), effects: [{ kind: 'copy', text: preview.command, notice: null }] }
 }
 
 /** The keys for the last line of the screen. */

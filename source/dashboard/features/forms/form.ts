@@ -53,7 +53,7 @@ export function showForm(state: State, form: OpenForm, error?: string): State {
   })
 }
 
-export const withoutCopyNote = ({ isCopied: _, ...form }: OpenForm): OpenForm => form
+export const withoutCopyNote = ({ copyNote: _, ...form }: OpenForm): OpenForm => form
 
 /** Selects the text of the field in focus, if the field asks for that. */
 export function selectText(state: State, fields: readonly FormField[]): State {

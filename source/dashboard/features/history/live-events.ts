@@ -18,6 +18,8 @@ export const isPastEvent = ({ kind }: AppEvent): boolean => PAST_EVENTS.has(kind
 const PAST_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'resized',
   'terminal-detected',
+  'background-reported',
+  'copied',
   'installation-changed',
   'key-pressed',
   'clicked',

@@ -13,7 +13,7 @@ import { lookBack, seek, withPast } from './seek.ts'
 const canChangeTime = (state: State): boolean =>
   state.past !== null || (canControlClock(state) && state.swarm.simulation?.status != null)
 
-const isClockPaused = ({ swarm: { simulation } }: State): boolean => simulation?.status?.isPaused === true
+export const isClockPaused = ({ swarm: { simulation } }: State): boolean => simulation?.status?.isPaused === true
 
 export const TIME_KEYS: readonly Action[] = [
   {

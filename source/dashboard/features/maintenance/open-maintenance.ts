@@ -14,16 +14,19 @@ import {
   NODE_GROUPS,
   parseMaintenanceArguments,
 } from '../../../operations/maintenance/parse-arguments.ts'
+import { listOperations } from '../../../operations/plan/explain-plan.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { Action, PromptCommand } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
+import { findKeyBinding } from '../../state/key-bindings.ts'
 import { isUnderWay, type MaintenanceRun } from '../../state/maintenance.ts'
 import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { explainAmbiguity, findByName, listNamed } from '../navigation/find-by-name.ts'
 import { goTo, push } from '../navigation/views.ts'
+import { decline, isArmed, isTypedInto } from '../operations/ask-question.ts'
 import { NO_DATA_YET } from '../operations/send-operation.ts'
 import { targetNodes } from '../operations/targets.ts'
 import { maintainedNodeNames } from './maintenance-journal.ts'
@@ -48,6 +51,17 @@ export const OPEN_MAINTENANCE: Action = {
     (canChangeSwarm(state) && targetNodes(state).some(id => state.swarm.reading?.cluster.nodeById.has(id))),
   isUrgent: hasMaintenance,
   whyNot: explainNoChangeNow,
+}
+
+/** Leaves the question of a drain for the maintenance that it offers. `null` for other keys, and for typed text. */
+export function pressMaintenanceKey(state: State, key: string, isBatched: boolean): Step | null {
+  const open = state.swarm.operations.question
+  if (open === null || open.isConfirmed || isBatched || isTypedInto(open) || !isArmed(state)) return null
+  const { risks, action } = open.question
+  const isOffered = risks.some(({ kind }) => kind === 'stays-manager')
+  if (!isOffered || findKeyBinding(state.settings.bindings, key, ['node'])?.name !== OPEN_MAINTENANCE.name) return null
+  const nodeIds = listOperations(action).flatMap(operation => (operation.kind === 'drain' ? operation.nodeId : []))
+  return openMaintenance(decline(state), nodeIds)
 }
 
 function hasMaintenance(state: State): boolean {

@@ -14,7 +14,7 @@ import { notify, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
-import type { State } from '../../state/state.ts'
+import type { Notice, State } from '../../state/state.ts'
 
 /** The text for the clipboard, and its description in the notice: `api`, `3 names`. */
 type Copied = {
@@ -25,7 +25,7 @@ type Copied = {
 }
 
 /**
- * Copies the names of the marked or selected items through the terminal. A second press copies the ID instead. On a
+ * Copies the names of the marked or selected items. A second press copies the ID instead. On a
  * page it copies the selected line. In inspect it copies the part of the object at the selected line; on the first
  * line, the whole object.
  */
@@ -46,12 +46,23 @@ export function copySelected(state: State): Step {
   }
   const isMasked = copied.text.includes(MASK) || copied.text.includes(MASKED_VALUE)
   const remembered = withNavigation(state, { copiedName: copied.name ?? null })
-  const notified = notify(
-    remembered,
-    'info',
-    `Copied ${copied.label}${isMasked ? `; masked values stay masked${formatRevealHint(state, focus)}` : ''}`,
-  )
-  return { state: notified, effects: [{ kind: 'copy', text: copied.text }] }
+  const masks = isMasked ? `; masked values stay masked${formatRevealHint(state, focus)}` : ''
+  return copyText(remembered, copied.text, ` ${copied.label}${masks}`)
+}
+
+/** `ending`: the rest of the notice, after "Copied". */
+export const copyText = (state: State, text: string, ending: string, weight: Notice['weight'] = 'info'): Step => ({
+  state,
+  effects: [{ kind: 'copy', text, notice: { weight, text: ending } }],
+})
+
+/** Claims a copy only if it is confirmed, because some terminals ignore the request without an answer. */
+export function onCopied(state: State, isConfirmed: boolean, notice: Notice | null): State {
+  const verb = isConfirmed ? 'Copied' : 'Asked the terminal to copy'
+  if (notice !== null) return notify(state, notice.weight, verb + notice.text, notice.command)
+  const { prompt } = state.ui.navigation
+  if (prompt?.form === undefined) return state
+  return withNavigation(state, { prompt: { ...prompt, form: { ...prompt.form, copyNote: `${verb} the command` } } })
 }
 
 /** The key that shows masked values, if this panel has one. */

@@ -100,9 +100,6 @@ function copyShellCommand(state: State): Step {
   }
 }
 
-export const onShellCommandCopied = (state: State, command: string, runsOn: string): State =>
-  notify(state, 'info', `Copied the command for a shell${runsOn === '' ? '' : `; run it on ${runsOn}`}`, command)
-
 /** Returns a sentence if the task has no running container. */
 function findPlace(
   { swarm: { reading } }: State,

@@ -7,6 +7,7 @@ import { stricterConfirmation } from '../../../operations/questions/confirmation
 import { askAboutImage } from '../../../operations/questions/image-question.ts'
 import type { Fault, NewCluster, Question, RequestedAction } from '../../../operations/questions/question.ts'
 import { findNewRisks } from '../../../operations/risks/find-new-risks.ts'
+import type { Risk } from '../../../operations/risks/risk.ts'
 import { summariseRisks } from '../../../operations/risks/summarise-risks.ts'
 import type { Sequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -283,9 +284,13 @@ function updateQuestion(state: State, updated: OpenQuestion, cluster: Cluster, {
     selectedAnswer: isHighlighted || isStricter ? 'no' : updated.selectedAnswer,
     isConfirmed: false,
     rejectedKey: isConfirmed && !isTypedInto(updated) ? { kind: 'overtaken', key: 'y' } : rejectedKey,
-    newRisks: { at: state.now, texts, isHighlighted },
+    newRisks: { at: state.now, texts, weight: weighNews(added), isHighlighted },
   })
 }
+
+/** Even a new note withdraws a yes, so the user has to notice it. */
+const weighNews = (added: readonly Risk[]): 'warning' | 'danger' =>
+  added.some(({ weight }) => weight === 'danger') ? 'danger' : 'warning'
 
 /** The question with its plan. The confirmation never gets easier. */
 function addPlanResult({ baseQuestion, planRequest, question }: OpenQuestion, cluster: Cluster): Question {

@@ -59,26 +59,28 @@ export const NODE_STATE_KEYS: readonly Action[] = [
     effect: 'pauses a node',
     command: { aliases: ['cordon'], description: 'pause a node' },
   }),
-  nodeKey(target => ({ kind: 'promote', ...target }), {
-    name: 'promote',
-    keys: ['p'],
-    overviewKeys: ['p'],
-    isPinned: () => true,
-    description: 'promote to manager',
-    barLabel: 'promote',
-    effect: 'promotes a node',
-    command: { aliases: ['pr'], description: 'promote a node to a manager' },
-  }),
-  nodeKey(target => ({ kind: 'demote', ...target }), {
-    name: 'demote',
-    keys: ['m'],
-    overviewKeys: ['m'],
-    description: 'demote to worker',
-    barLabel: 'demote',
-    effect: 'demotes a manager',
-    command: { description: 'demote a node to a worker' },
-  }),
 ]
+
+export const PROMOTE_NODE: Action = nodeKey(target => ({ kind: 'promote', ...target }), {
+  name: 'promote',
+  keys: ['p'],
+  overviewKeys: ['p'],
+  isPinned: () => true,
+  description: 'promote to manager',
+  barLabel: 'promote',
+  effect: 'promotes a node',
+  command: { aliases: ['pr'], description: 'promote a node to a manager' },
+})
+
+export const DEMOTE_NODE: Action = nodeKey(target => ({ kind: 'demote', ...target }), {
+  name: 'demote',
+  keys: ['m'],
+  overviewKeys: ['m'],
+  description: 'demote to worker',
+  barLabel: 'demote',
+  effect: 'demotes a manager',
+  command: { description: 'demote a node to a worker' },
+})
 
 export const NODE_EDIT_KEYS: readonly Action[] = [
   valueKey('label-node', {

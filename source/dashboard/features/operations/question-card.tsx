@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
-import type { Consequence } from '../../../operations/consequences/consequence.ts'
+import { type Consequence, isNote } from '../../../operations/consequences/consequence.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import { summariseQuestion } from '../../../operations/questions/summary.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
@@ -18,7 +18,7 @@ import type { OpenQuestion } from '../../state/operations.ts'
 import { isLookupAwaited, isPlanAwaited } from './plan-question.ts'
 import { Answers, countAnswerRows } from './question-answers.tsx'
 import { questionRemarks } from './question-remarks.ts'
-import { countRiskRows, fitEffects, fitRisks, fitSettings } from './question-summary.ts'
+import { countRiskRows, fitEffects, fitNotes, fitRisks, fitSettings } from './question-summary.ts'
 import { fitCommands, NO_PLAN_PREFIX } from './scroll-question.ts'
 
 type Props = { readonly body: Area; readonly openQuestion: OpenQuestion }
@@ -56,13 +56,17 @@ function Summary({ question, planning, height }: TextProps): ReactNode {
   const width = useWidth()
   const count = useCountRows(width)
   const { cut } = useGlyphs()
-  const { effects, risks } = summariseQuestion(question)
+  const state = useDashboardState()
+  const { effects, risks: all } = summariseQuestion(question)
+  const risks = all.filter(risk => !isNote(risk))
   const effect = fitEffects(effects, count, cut)
   const riskRows = Math.max(2, Math.min(countRiskRows(risks, count), height - count(...effect, ...planning) - 2))
   const warnings = fitRisks(risks, riskRows, count)
   const [first = '', ...others] = question.commands
   const settingRows = height - count(...warnings, ...effect, ...planning, { command: first }) - 1
-  const text = [...warnings, ...fitSettings(question.consequences, settingRows), ...effect, ...planning]
+  const notes = fitNotes(state, all, settingRows - count(...fitSettings(question.consequences, 0)), count)
+  const settings = fitSettings(question.consequences, settingRows - count(...notes))
+  const text = [...warnings, ...settings, ...effect, ...notes, ...planning]
   const maxCommandRows = others.length === 0 ? height : Math.max(MAX_COMMAND_ROWS, count({ command: first }) + 1)
   const commands = listCommands(question.commands, Math.min(maxCommandRows, height - count(...text) - 1), width)
   return (

@@ -10,14 +10,14 @@ export function questionRemarks({ rejectedKey, newRisks, question }: OpenQuestio
   const isRefused = rejectedKey?.kind === 'overtaken'
   const [first = '', ...more] = newRisks?.texts ?? []
   const text = more.length === 0 ? first : `${first}, and ${more.length} more`
+  const news = (sentence: string): Consequence => ({ weight: newRisks?.weight ?? 'warning', text: sentence })
   return [
-    ...(isRefused ? [danger(`Not done yet, this is new: ${text}${isName ? '' : '. Press y again to confirm'}`)] : []),
-    ...(newRisks?.isHighlighted && !isRefused ? [danger(`New while you were reading: ${text}`)] : []),
+    ...(isRefused ? [news(`Not done yet, this is new: ${text}${isName ? '' : '. Press y again to confirm'}`)] : []),
+    ...(newRisks?.isHighlighted && !isRefused ? [news(`New while you were reading: ${text}`)] : []),
     ...(rejectedKey === null || isRefused ? [] : [warning(explainRejectedKey(rejectedKey, isName))]),
   ]
 }
 
-const danger = (text: string): Consequence => ({ weight: 'danger', text })
 const warning = (text: string): Consequence => ({ weight: 'warning', text })
 
 function explainRejectedKey({ kind, key }: RejectedKey, isName: boolean): string {

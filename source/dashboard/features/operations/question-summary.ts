@@ -1,8 +1,11 @@
 import { formatCount } from '../../../basics/text.ts'
-import type { Consequence } from '../../../operations/consequences/consequence.ts'
+import { type Consequence, isNote } from '../../../operations/consequences/consequence.ts'
+import { isRisk } from '../../../operations/risks/risk.ts'
 import type { CountRows } from '../../components/passages.tsx'
 import type { Passage } from '../../components/text/passage.ts'
 import { weightLook } from '../../components/theme/theme.ts'
+import { keyHint } from '../../state/key-hints.ts'
+import type { State } from '../../state/state.ts'
 
 /** Effects start in the same column as the text of a warning. */
 const INDENT = '  '
@@ -35,6 +38,31 @@ export function fitEffects(effects: readonly Consequence[], countRows: CountRows
     text = longer
   }
   return [{ text, sign: INDENT, maxRows: MAX_EFFECT_ROWS }, ...below]
+}
+
+/** The first notes among the risks, as far as they fit. The details have all of them. */
+export function fitNotes(
+  state: State,
+  risks: readonly Consequence[],
+  height: number,
+  countRows: CountRows,
+): readonly Passage[] {
+  const notes = risks
+    .filter(risk => isNote(risk) && risk.isRemark !== true)
+    .slice(0, MAX_NOTES)
+    .map(note => ({ text: note.text + formatRebootHint(state, note), sign: INDENT }))
+  return notes.filter((_, index) => countRows(...notes.slice(0, index + 1)) <= height)
+}
+
+const MAX_NOTES = 2
+
+function formatRebootHint(state: State, note: Consequence): string {
+  if (!isRisk(note) || note.kind !== 'stays-manager') return ''
+  return keyHint(
+    state,
+    'maintenance',
+    key => `. ${key} prepares ${note.subjects.length === 1 ? 'it' : 'them'} for a reboot.`,
+  )
 }
 
 /** A row for each changed setting. The last row counts those that do not fit. */

@@ -15,6 +15,7 @@ import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
+import { copyText } from '../navigation/copy.ts'
 import { moveSelection, push } from '../navigation/views.ts'
 import { askForSequence } from '../operations/ask-question.ts'
 import { NO_DATA_YET } from '../operations/send-operation.ts'
@@ -101,6 +102,5 @@ function copyCommands(state: State): Step {
   const sequence = rebalance === null ? null : createRebalanceSequence(rebalance)
   if (sequence === null || cluster === undefined) return stay(notify(state, 'info', explainNothingToDo(state)))
   const commands = sequence.operations.map(operation => formatDockerCommand(operation, cluster))
-  const notified = notify(state, 'info', `Copied ${formatCount(commands.length, 'command')}`)
-  return { state: notified, effects: [{ kind: 'copy', text: commands.join('\n') }] }
+  return copyText(state, commands.join('\n'), ` ${formatCount(commands.length, 'command')}`)
 }

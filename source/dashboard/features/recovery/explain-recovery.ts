@@ -93,7 +93,10 @@ function explainReturn({ members, majority, up, missing, neededCount, locked }: 
 
 function explainFollowUp({ otherManagers, survivor }: QuorumRecovery): string {
   const only = `After that, ${survivor?.name ?? 'it'} is the only manager.`
-  return otherManagers.length === 0
-    ? `${only} Promote nodes until you have three.`
-    : `${only} Old managers rejoin when they return. Remove lost ones with docker node rm. Promote nodes until you have three managers.`
+  if (otherManagers.length === 0) return `${only} Promote nodes until you have three.`
+  const returning =
+    otherManagers.length === 1
+      ? 'The old manager joins again when it returns. If it is lost, remove it'
+      : "Don't start several old managers together: they can form a second swarm. Remove lost ones"
+  return `${only} ${returning} with docker node rm. Promote nodes until you have three managers.`
 }

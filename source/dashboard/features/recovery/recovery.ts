@@ -19,6 +19,7 @@ import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { readNow } from '../connection/polling.ts'
 import { formatMachineUrl } from '../connection/simulation.ts'
+import { copyText } from '../navigation/copy.ts'
 import { goTo, push } from '../navigation/views.ts'
 import { askForFault, askForNewCluster } from '../operations/ask-question.ts'
 import { withRecovery } from '../operations/send-new-cluster.ts'
@@ -146,18 +147,15 @@ function openStep(state: State, step: RecoveryStep | null): State {
 function copyCommand(state: State, { command, survivor, otherManagers, locked }: QuorumRecovery): Step {
   if (locked !== null) {
     const unlock = formatUnlockCommand(state, locked)
-    const notified = notify(state, 'info', `Copied. Run it for each manager that has restarted: ${unlock}`)
-    return { state: notified, effects: [{ kind: 'copy', text: unlock }] }
+    return copyText(state, unlock, `. Run it for each manager that has restarted: ${unlock}`)
   }
-  const where = survivor?.name ?? 'one manager'
-  const notified = notify(
+  const condition = otherManagers.length === 0 ? 'it' : 'only if docker node ls fails on all managers, and'
+  return copyText(
     state,
+    command,
+    `. Run ${condition} only on ${survivor?.name ?? 'one manager'}: ${command}`,
     'warning',
-    otherManagers.length === 0
-      ? `Copied. Run it only on ${where}: ${command}`
-      : `Copied for ${where}. Run it only if docker node ls fails on all other managers: ${command}`,
   )
-  return { state: notified, effects: [{ kind: 'copy', text: command }] }
 }
 
 /** A simulated machine has no shell, so the command names its socket. */

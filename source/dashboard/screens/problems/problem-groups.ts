@@ -1,6 +1,7 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterNode, Slot } from '../../../swarm/cluster/cluster.ts'
-import { explainMissingNodes, findAwaitedNode, formatUnavailability } from '../../../swarm/cluster/placement.ts'
+import { findPendingCause } from '../../../swarm/cluster/pending-tasks.ts'
+import { findAwaitedNode, formatUnavailability } from '../../../swarm/cluster/placement.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { State } from '../../state/state.ts'
@@ -81,12 +82,13 @@ const OWN_CAUSES: ReadonlySet<Finding['kind']> = new Set([
 ])
 
 /** Failures have no blocker: two services that exit with 1 seldom do so for one reason. */
-function findBlocker({ downReason }: Slot, service: Service, { nodeById }: Cluster): Blocker | null {
+function findBlocker({ downReason, liveTask }: Slot, service: Service, cluster: Cluster): Blocker | null {
+  const { nodeById } = cluster
   if (downReason?.kind === 'unreported' || downReason?.kind === 'on-down-node') {
     const node = nodeById.get(downReason.nodeId)
     return node === undefined ? null : { key: node.node.id, node }
   }
   if (downReason?.kind !== 'pending' || downReason.error === '') return null
   const node = findAwaitedNode(service, nodeById)
-  return { key: node?.node.id ?? explainMissingNodes(service, nodeById) ?? downReason.error, node }
+  return { key: node?.node.id ?? findPendingCause(liveTask, cluster) ?? downReason.error, node }
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { findActivity } from '../../../swarm/cluster/find-activity.ts'
+import { findPendingCause, withPendingCause } from '../../../swarm/cluster/pending-tasks.ts'
 import { explainExitCode, hasProbablyFailedHealthCheck, PROBABLY_UNHEALTHY } from '../../../swarm/cluster/task-end.ts'
 import {
   explainStoppedUpdate,
@@ -251,7 +252,7 @@ function formatSlotProgress(progress: SlotProgress, cluster: Cluster, now: numbe
     case 'starting':
       if (slot.downReason?.kind === 'stopping')
         return `old, stopping on ${formatNodeName(slot.downReason.nodeId, cluster)}`
-      return `${state}${where} for ${age}${task.error === '' ? '' : `: ${task.error}`}`
+      return `${state}${where} for ${age}${task.error && `: ${findPendingCause(task, cluster) ?? task.error}`}`
     case 'failed':
       return formatTaskFailure(task, cluster)
     case 'old':
@@ -260,7 +261,13 @@ function formatSlotProgress(progress: SlotProgress, cluster: Cluster, now: numbe
 }
 
 const formatSlotDownReason = (slot: Slot, cluster: Cluster, now: number): string =>
-  slot.downReason === null ? '' : explainDownReason(slot.downReason, id => formatNodeName(id, cluster), now)
+  slot.downReason === null
+    ? ''
+    : explainDownReason(
+        withPendingCause(slot.downReason, slot.liveTask, cluster),
+        id => formatNodeName(id, cluster),
+        now,
+      )
 
 /** For a service without an update: the result of the last update, and the slots that are not running. */
 function idleFacts(entry: ClusterService, cluster: Cluster, now: number): readonly Fact[] {

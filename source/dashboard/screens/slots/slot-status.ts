@@ -1,6 +1,6 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
-import { capitalise, capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
+import { capitalise, capitaliseFirstLetter } from '../../../basics/text.ts'
 import { HOUR_MS, MINUTE_MS } from '../../../basics/time-units.ts'
 import { explainAbsence, findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterService, DownReason, Slot } from '../../../swarm/cluster/cluster.ts'
@@ -12,6 +12,7 @@ import {
   findReplacementBlocker,
 } from '../../../swarm/cluster/down-reason.ts'
 import { findActivity } from '../../../swarm/cluster/find-activity.ts'
+import { withPendingCause } from '../../../swarm/cluster/pending-tasks.ts'
 import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
 import { formatNodesOf, formatRunCount } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
@@ -37,6 +38,8 @@ export function slotStatusRow(
   const { back, cross, leaving, slot: signs } = typesetterOf(state).glyphs
   const now = findKnownUntil(state)
   const isNarrow = width < MIN_WIDTH_WITH_REASON
+  const explain = (reason: DownReason): string =>
+    explainDownReason(withPendingCause(reason, slot.liveTask, cluster), id => formatNodeName(id, cluster), now)
   const downReason = findDownReasonFromHistory(
     { ...slot, downReason: findCurrentDownReason(slot, now) },
     tasks.map(observed => observed.task),
@@ -55,9 +58,7 @@ export function slotStatusRow(
     return [span(text.length <= width ? text : lastKnown, QUIET)]
   }
   if (downReason !== null) {
-    const text = isNarrow
-      ? formatShortReason(downReason, now, width)
-      : explainDownReason(downReason, nodeId => formatNodeName(nodeId, cluster), now)
+    const text = isNarrow ? formatShortReason(downReason, now, width) : explain(downReason)
     return [span(text, downReasonLook(downReason))]
   }
   if (task === undefined) return [span('no task', QUIET)]
@@ -84,9 +85,7 @@ export function slotStatusRow(
   if (slot.liveTask !== null && slot.liveTask !== task) {
     const blocker = findReplacementBlocker(slot)
     const newTask =
-      blocker === null
-        ? formatTaskState(slot.liveTask, findActivity(slot.liveTask, cluster), now)
-        : explainDownReason(blocker, nodeId => formatNodeName(nodeId, cluster), now)
+      blocker === null ? formatTaskState(slot.liveTask, findActivity(slot.liveTask, cluster), now) : explain(blocker)
     if (isNarrow)
       return [
         span(
@@ -133,7 +132,7 @@ function formatShortReason(reason: DownReason, now: number, width: number): stri
     case 'on-down-node':
       return 'Node down'
     case 'failing':
-      return reason.times === 1 ? 'Failed once' : `Failed ${formatCount(reason.times, 'time')}`
+      return reason.times === 1 ? 'Failed once' : formatFailures(reason.times, now - reason.since, width)
     case 'ended':
       return reason.state === 'complete' ? 'Exited' : capitalise(reason.state)
     case 'no-task':
@@ -141,6 +140,17 @@ function formatShortReason(reason: DownReason, now: number, width: number): stri
     default:
       return assertNever(reason)
   }
+}
+
+/** The count can reach back much further than the time line beside it, so it never stands without its span. */
+function formatFailures(times: number, spanMs: number, width: number): string {
+  const within = `in ${formatShortDuration(spanMs)}`
+  const texts = [
+    `Failed ${times} times ${within}`,
+    `${times} fails ${within}`,
+    `${times} fails/${formatShortDuration(spanMs)}`,
+  ]
+  return texts.find(text => text.length <= width) ?? 'Keeps failing'
 }
 
 function withAge(taskState: TaskState | 'stopping', ageMs: number, width: number): string {

@@ -5,7 +5,7 @@ machines:
   - { name: node1, role: manager, labels: { zone: a } }
   - { name: node2, role: manager, labels: { zone: b } }
   - { name: node3, role: manager, labels: { zone: c } }
-  - { name: node4, labels: { zone: a } }
+  - { name: node4, labels: { zone: a, disk: ssd } }
   - { name: node5, labels: { zone: b } }
 
 images:
@@ -57,7 +57,7 @@ services:
     networks: [shop]
     replicas: 6
     reserve: { cpus: 0.25, memory: 256MiB }
-    update: { parallelism: 1, delay: 2s }
+    update: { parallelism: 1, delay: 2s, on-failure: continue }
     load: 120
   checkout:
     image: shop/checkout:4.1.1
@@ -85,7 +85,7 @@ services:
     stack: shop
     networks: [shop]
     secrets: [db-password]
-    constraints: [node.labels.zone == a, node.role == worker]
+    constraints: [node.labels.disk == ssd]
     reserve: { cpus: 1, memory: 2GiB }
 
 timeline:

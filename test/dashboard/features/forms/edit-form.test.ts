@@ -171,11 +171,11 @@ test('the question counts the tasks, measures their memory, and names the stack'
   const low = await ask('--limit-memory 100M')
   assert.match(low, /▲ shop_checkout\.\d uses \d+ MiB, above the new limit of 100 MiB/)
   assert.doesNotMatch(low, /New while/)
-  assert.match(low, /▲ The next deploy of shop undoes this edit.*Replaces \d tasks/s)
+  assert.match(low, /Replaces \d tasks.*┃ +The next deploy of shop undoes this edit/s)
   assert.doesNotMatch(await ask('--limit-memory 500M'), /above the new limit|not measured/)
   assert.match(await ask('--update-delay 7s'), /update delay: .*7 s.*No tasks are affected/s)
   assert.match(await ask('--constraint-add node.platform.os==linux'), /No tasks are affected/)
-  assert.match(await ask(`--image :${'3f9c2ab'.repeat(6)}`), /The next deploy of shop.*Replaces \d tasks/s)
+  assert.match(await ask(`--image :${'3f9c2ab'.repeat(6)}`), /Replaces \d tasks.*The next deploy of shop/s)
 })
 
 test('a global service has no replicas, and a job no update settings', async t => {

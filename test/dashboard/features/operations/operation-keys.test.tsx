@@ -61,7 +61,7 @@ test('f and y replace all tasks of the selected service, and no others', async t
   await passUntil(/force update web: 5 tasks replaced/)
   assert.equal(listRunningIds(swarm, 'web').filter(id => !before.web.includes(id)).length, 5)
   assert.deepEqual(listRunningIds(swarm, 'ping'), before.ping)
-  assert.match(frame(), /web +5\/5 .* completed/)
+  assert.match(frame(), /web +5\/5 .* updated/)
 })
 
 describe('Esc and n close the question and change nothing', () => {

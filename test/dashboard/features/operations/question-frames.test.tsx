@@ -180,6 +180,7 @@ testFrame('worse', dangerous, {
   newRisks: {
     at: NOW - 500,
     texts: ['web.1 stays pending: no suitable node', 'db is down for 14 s'],
+    weight: 'danger',
     isHighlighted: true,
   },
 })

@@ -73,7 +73,7 @@ describe('a new image', () => {
     const { app, plan, screen } = ask('image api :1.6.0')
     app.lookUp({ ...FOUND, platforms: [{ Architecture: 's390x', OS: 'linux' }] })
     plan()
-    assert.match(screen(), /▲ .*platform/)
+    assert.match(screen(), /▲ .*the image is for linux\/s390x/)
   })
 
   for (const [line, answer, login, expected] of [

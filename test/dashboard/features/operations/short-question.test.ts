@@ -32,8 +32,8 @@ const KEYS = [['2 G d', 'g'], ['2 g space space space d'], ['3 space space space
 
 /** The title, two rows for the effect, six for risks, three for commands, a blank one, the name to type, the keys. */
 const MAX_LINES = 15
-/** The title, two rows for the effect, the command, a blank row, the keys. */
-const MAX_HARMLESS_LINES = 6
+/** The title, two rows for the effect, a note, the command, a blank row, the keys. */
+const MAX_HARMLESS_LINES = 7
 
 for (const [scenario, afterMs, commands] of [
   ['quiet-day', 0, listCommands('node1', 'node5', 'orders-db')],

@@ -58,7 +58,7 @@ describe('without a quorum', () => {
     ]) {
       assert.match(lineAfter(show(app, columns, rows), 'No quorum for'), /First: unlock/)
     }
-    assert.deepEqual(app.press('c').effects.at(-1), { kind: 'copy', text: 'docker swarm unlock' })
+    assert.partialDeepStrictEqual(app.press('c').effects.at(-1), { kind: 'copy', text: 'docker swarm unlock' })
   })
 
   test('a host that answers that it is locked is named at once, until it answers otherwise', () => {

@@ -55,7 +55,7 @@ describe('the card about a lost quorum', () => {
     assert.equal(app.state.swarm.operations.question, null)
     assert.equal(
       app.notice,
-      'Copied for m1. Run it only if docker node ls fails on all other managers: docker swarm init --force-new-cluster --advertise-addr 10.0.0.1',
+      'Copied. Run only if docker node ls fails on all managers, and only on m1: docker swarm init --force-new-cluster --advertise-addr 10.0.0.1',
     )
   })
 
