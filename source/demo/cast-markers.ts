@@ -3,7 +3,7 @@ import { isRoutine, newestEntryNumber } from '../dashboard/state/journal.ts'
 import { describeEntry } from '../dashboard/state/journal-text.ts'
 import { liveStateOf } from '../dashboard/state/live-state.ts'
 import type { State } from '../dashboard/state/state.ts'
-import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
+import { maskTexts } from '../recording/mask-texts.ts'
 
 /**
  * Returns a function that is called with each state. It returns a label for each event since the previous state, in the
@@ -21,7 +21,7 @@ export function createMarkerTracker(): (state: State) => readonly string[] {
     if (reading !== null) markedUpTo = newest
     return journal
       .filter(entry => entry.number > since && !isRoutine(entry))
-      .map(entry => visibleText(maskTextStrictly(describeEntry(entry).text)))
+      .map(entry => visibleText(describeEntry(maskTexts(entry)).text))
       .slice(-MAX_NEW_MARKERS)
   }
 }

@@ -1,6 +1,6 @@
 import { previewEdit, readEditPrompt } from '../dashboard/features/forms/edit-fields.ts'
 import type { FormPrompt } from '../dashboard/features/forms/form.ts'
-import { findCommands, splitCommandLine } from '../dashboard/input/commands.ts'
+import { cutPossiblePassword, findCommands, splitCommandLine } from '../dashboard/input/commands.ts'
 import { isTyping } from '../dashboard/input/key-press.ts'
 import type { Prompt, State } from '../dashboard/state/state.ts'
 import { VARIABLES } from '../operations/service-edit/settings.ts'
@@ -37,6 +37,8 @@ function redactVariables(prompt: FormPrompt): Prompt {
 }
 
 function redactCommandLine(text: string): string {
+  const start = cutPossiblePassword(text)
+  if (start !== text) return start + MASK
   const { word, argument, argumentAt } = splitCommandLine(text)
   const [command, other] = findCommands(word)
   // A mistyped command may be one of these.

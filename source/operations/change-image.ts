@@ -12,6 +12,7 @@ import type { Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { resolvedImageOf, setImage, toImageArguments, UNRESOLVED, type WithImage } from './changes/image-resolution.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
+import { listDelayFlags, type WithDelay } from './changes/update-delay.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
 import { explainRenewal, mayReplaceTasks } from './consequences/renewal.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
@@ -20,11 +21,14 @@ import type { ValueOperationDefinition } from './definition.ts'
 import { followUpdate, hasBegun } from './progress/follow-update.ts'
 import { failed, type Progress, type WatchedOperation } from './progress/progress.ts'
 import { type Risk, warning } from './risks/risk.ts'
+import { specOf } from './service-edit/merge-specs.ts'
 import { imageOf } from './service-edit/update-flags.ts'
 import { acceptValue, type InitialText, type Parsed, rejectValue } from './values/typed-value.ts'
 
 /** `replaced`: the image that the user has seen in a form. No other one is overwritten. */
-export type ChangeImage = { readonly kind: 'change-image'; readonly replaced?: WithImage } & WithImage & OnService
+export type ChangeImage = { readonly kind: 'change-image'; readonly replaced?: WithImage } & WithImage &
+  WithDelay &
+  OnService
 
 export const changeImage: ValueOperationDefinition<ChangeImage> = {
   fields: {
@@ -33,6 +37,7 @@ export const changeImage: ValueOperationDefinition<ChangeImage> = {
     image: 'image',
     resolution: 'image-resolution',
     replaced: 'unrecorded',
+    addsDelay: 'flag?',
   },
   value: {
     label: targets => `Image of ${targets}`,
@@ -49,11 +54,14 @@ export const changeImage: ValueOperationDefinition<ChangeImage> = {
   },
   isDone: changesNothing,
   consequences: explainImage,
+  findUntriedSpec: (operation, { service }) => (resolvedImageOf(operation) === service.image ? null : service),
   data: (_, entry, { cluster }) => findDataEffectOfUpdate(entry.service, findDataOfService(entry, cluster), cluster),
   mayStopTasks: (_, service) => mayReplaceTasks(service),
   command: (operation, cluster) => {
     const { switches, image } = toImageArguments(operation)
-    return formatServiceCommand(['update', ...switches, '--image', image], operation.serviceId, cluster)
+    const { service } = cluster.serviceById.get(operation.serviceId) ?? {}
+    const delay = listDelayFlags(operation, service === undefined ? {} : specOf(service))
+    return formatServiceCommand(['update', ...switches, '--image', image, ...delay], operation.serviceId, cluster)
   },
   calls: operation =>
     updateService(operation, spec =>

@@ -1,4 +1,5 @@
 import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
+import type { Service } from '../swarm/snapshot/service.ts'
 import type { Calls } from './changes/calls.ts'
 import type { OnNode } from './changes/node-operation.ts'
 import type { OnService } from './changes/service-operation.ts'
@@ -29,6 +30,8 @@ export type OperationDefinition<Operation, Subject = SubjectOf<Operation>> = {
   readonly consequencesTogether?: (subjects: readonly Subject[], cluster: Cluster) => readonly Consequence[]
   /** Whether an update of a service returns to the previous spec, or leaves that spec alone. Left out: neither. */
   readonly keepsWayBack?: (operation: Operation, subject: Subject) => boolean
+  /** The service afterwards if all its tasks get a version that may fail, otherwise `null`. The operation has `addsDelay`. */
+  readonly findUntriedSpec?: (operation: Operation, subject: Subject, cluster: Cluster) => Service | null
   /** The data that tasks leave behind. Left out: none. `closed`: the IDs of nodes that take no new tasks afterwards. */
   readonly data?: (
     operation: Operation,

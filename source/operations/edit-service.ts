@@ -8,6 +8,7 @@ import { explainFailureAction, explainOtherImage } from './change-image.ts'
 import { formatServiceArgument } from './changes/docker-command.ts'
 import { setImage, type WithImage } from './changes/image-resolution.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
+import { listDelayFlags, type WithDelay } from './changes/update-delay.ts'
 import { formatServiceProgress, RUNS_COMMAND } from './commands/follow-services.ts'
 import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
@@ -37,6 +38,7 @@ export type EditService = {
   /** Flags that can contain secrets were removed. */
   readonly isPartial: boolean
 } & WithImage &
+  WithDelay &
   OnService
 
 export const editService: OperationDefinition<EditService> = {
@@ -49,11 +51,17 @@ export const editService: OperationDefinition<EditService> = {
     isPartial: 'flag',
     image: 'image',
     resolution: 'image-resolution',
+    addsDelay: 'flag?',
   },
   format: ({ name }) => `edit ${name}`,
   title: ({ name }) => `Edit the service ${name}?`,
   guard: guardEdit,
   consequences: explainEdit,
+  findUntriedSpec: (operation, entry, cluster) => {
+    const next = predictService(operation, entry)
+    const replaced = countReplacedTasks(entry, next, cluster)
+    return replaced > 1 && replaced >= Math.min(entry.desired, countReplicas(next, entry)) ? next : null
+  },
   data: (operation, entry, { cluster }) => {
     const next = predictService(operation, entry)
     const scaled = explainDataOfScaled(countReplicas(next, entry), entry, cluster)
@@ -121,7 +129,9 @@ function formatEditCommand(operation: EditService, cluster: Cluster): string {
   if (!operation.hasCommand) return `# edited spec of ${name}, through the API`
   const { service } = cluster.serviceById.get(operation.serviceId) ?? {}
   const spec = service === undefined ? {} : specOf(service)
-  return formatUpdateCommand(operation, name, spec)
+  // The last value of a flag counts, and that must be the user's.
+  const options = [...listDelayFlags(operation, spec), ...operation.options]
+  return formatUpdateCommand({ ...operation, options }, name, spec)
 }
 
 function explainEdit(operation: EditService, entry: ClusterService, cluster: Cluster): readonly Consequence[] {

@@ -27,7 +27,7 @@ import { type RunCommand, runCommand } from './run-command.ts'
 import { type Scale, scale } from './scale.ts'
 import { type CreateSecret, defineSecretCreation } from './secrets/create-secret.ts'
 import { defineSecretRemoval, type RemoveSecret } from './secrets/remove-secret.ts'
-import { defineSecretReplacement, type ReplaceSecret } from './secrets/replace-secret.ts'
+import { type ReplaceVersions, replaceVersions } from './secrets/replace-versions.ts'
 
 /** A change of the swarm that the user can request, as data. The ID decides what is changed; the name is for texts. */
 export type Operation =
@@ -51,8 +51,7 @@ export type Operation =
   | RemoveStack
   | CreateSecret<'secret'>
   | CreateSecret<'config'>
-  | ReplaceSecret<'secret'>
-  | ReplaceSecret<'config'>
+  | ReplaceVersions
   | RemoveSecret<'secret'>
   | RemoveSecret<'config'>
   | SetHistoryLimit
@@ -85,8 +84,7 @@ export const OPERATIONS = {
   'remove-stack': removeStack,
   'create-secret': defineSecretCreation('secret'),
   'create-config': defineSecretCreation('config'),
-  'replace-secret': defineSecretReplacement('secret'),
-  'replace-config': defineSecretReplacement('config'),
+  'replace-versions': replaceVersions,
   'remove-secret': defineSecretRemoval('secret'),
   'remove-config': defineSecretRemoval('config'),
   'set-history-limit': setHistoryLimit,

@@ -10,21 +10,32 @@ export type Sequence = {
   readonly operations: readonly [Operation, ...Operation[]]
   /** The operations that restore the previous state if the sequence stops early. Usually empty. */
   readonly undo: readonly Operation[]
-  /** Offered to the user if a rotation stops early. */
+  /** Offered to the user when a rotation has ended. */
   readonly wayBack?: WayBack
-  /** A sentence that is shown when the sequence is done. */
-  readonly reminder?: string
+  /** The IDs of failing services that the sequence must repair. Other services that fail at its start do not stop it. */
+  readonly repairs?: readonly string[]
+  /** The IDs of the services that an interrupted run has finished. They are watched like those of this run. */
+  readonly finishedEarlier?: readonly string[]
+  /** The names of the jobs that keep their old version, for the result. */
+  readonly leftOut?: readonly string[]
+  readonly reminder?: Reminder
 }
 
-/** `operations`: one for each service of the rotation, even if it was not reached. Their `to` is `''` if it is unknown. */
+/** The work that is left for the user when a sequence is done. `command`: `''` if there is none for it. */
+export type Reminder = { readonly text: string; readonly command: string }
+
+/**
+ * `operations`: one for each service of the rotation, even if it was not reached. A `to` is `''` if it is unknown.
+ * `failedBefore`: the IDs of the services that failed before the rotation.
+ */
 export type WayBack = {
   readonly title: SequenceTitle
-  readonly kind: SecretKind
-  readonly operations: readonly OperationOf<`replace-${SecretKind}`>[]
+  readonly operations: readonly OperationOf<'replace-versions'>[]
+  readonly failedBefore: readonly string[]
 }
 
 /**
- * `names`: the nodes or services that are changed, or the old and the new version of a rotation. `text`: the title is in
+ * `names`: the nodes or services that are changed, or the old and the new version of each file of a rotation. `text`: the title is in
  * `names`, as older recordings stored it.
  */
 export type SequenceTitle = {
@@ -45,8 +56,10 @@ function formatAction({ action, names, isUndo }: SequenceTitle): string {
     case 'rebalance':
       return `rebalance ${formatNames(names)}`
     case 'rotate-secret':
-    case 'rotate-config':
-      return `${isUndo ? 'the rotation of' : 'rotate'} ${names[0]}`
+    case 'rotate-config': {
+      const old = names.filter((_, index) => index % 2 === 0)
+      return `${isUndo ? 'the rotation of' : 'rotate'} ${formatList([...new Set(old)])}`
+    }
     case 'text':
       return names.join(', ')
     default: {

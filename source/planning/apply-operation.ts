@@ -23,8 +23,8 @@ export function performOnSimulator(
   { world, swarm }: Pick<SwarmCopy, 'world' | 'swarm'>,
   operation: Operation,
 ): Outcome | null {
-  if (operation.kind === 'replace-secret') addSecretIfMissing(swarm.secrets, operation.to)
-  if (operation.kind === 'replace-config') addSecretIfMissing(swarm.configs, operation.to)
+  if (operation.kind === 'replace-versions')
+    for (const { kind, to } of operation.changes) addSecretIfMissing(swarm[`${kind}s`], to)
   const calls = createCalls(operation.kind === 'edit-service' ? adaptEdit(operation, swarm) : operation)
   const untried = findServiceWithUntriedSpec(swarm, operation)
   let isAnswered = true
@@ -101,8 +101,7 @@ function findServiceWithUntriedSpec(
   { services, tasks }: SwarmCopy['swarm'],
   operation: Operation,
 ): StoredService | undefined {
-  if (operation.kind === 'edit-service' || operation.kind === 'replace-secret' || operation.kind === 'replace-config')
-    return services[operation.serviceId]
+  if (operation.kind === 'edit-service' || operation.kind === 'replace-versions') return services[operation.serviceId]
   if (operation.kind === 'roll-back') {
     const service = services[operation.serviceId]
     const { ContainerSpec, Resources } = service?.previous?.spec.TaskTemplate ?? {}

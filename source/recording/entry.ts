@@ -3,7 +3,7 @@ import type { MembershipChange } from '../operations/membership/membership-chang
 import type { Operation } from '../operations/operation.ts'
 import type { ResultDetail } from '../operations/progress/result-detail.ts'
 import type { Fault } from '../operations/questions/question.ts'
-import type { SequenceStop, SequenceTitle } from '../operations/sequence.ts'
+import type { Reminder, SequenceStop, SequenceTitle } from '../operations/sequence.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 
@@ -22,10 +22,25 @@ export type OperationResult =
   | { readonly kind: 'failed'; readonly detail: ResultDetail }
   | { readonly kind: 'left' }
 
-/** `done`, `of`: numbers of operations. */
+/**
+ * `failing`: services that failed before the sequence, and still do. `leftOut`: jobs that keep their old version. `done`,
+ * `of`: numbers of operations. `isAfterDone`: the result replaces the last success of the same sequence.
+ */
 export type SequenceResult =
-  | { readonly kind: 'converged'; readonly afterMs: number }
-  | { readonly kind: 'broken-off'; readonly stop: SequenceStop; readonly done: number; readonly of: number }
+  | {
+      readonly kind: 'converged'
+      readonly afterMs: number
+      readonly failing?: readonly string[]
+      readonly leftOut?: readonly string[]
+      readonly reminder?: Reminder
+    }
+  | {
+      readonly kind: 'broken-off'
+      readonly stop: SequenceStop
+      readonly done: number
+      readonly of: number
+      readonly isAfterDone?: true
+    }
 
 /**
  * `skipped`: nodes that a finished maintenance has left out. `reason`: why it is on hold; otherwise `''`. `cause`: the

@@ -15,6 +15,7 @@ import type { MachineAction } from '../swarm/api/simulation.ts'
 import type { StartupState, SwarmEvent, UpdateStop } from '../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import type { NodeAvailability, NodeRole } from '../swarm/rules/node-spec.ts'
+import { SECRET_KINDS } from '../swarm/rules/secret-rules.ts'
 import { TASK_STATES } from '../swarm/rules/task-states.ts'
 import type { UpdateState } from '../swarm/rules/update-states.ts'
 import type { NodeState } from '../swarm/snapshot/node.ts'
@@ -248,6 +249,7 @@ const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[
   count,
   integer: z.number().int(),
   flag: z.boolean(),
+  'flag?': z.boolean(),
   availability,
   role,
   labels: z.custom<RecordedTypes['labels']>(isTexts, 'should be texts by name'),
@@ -256,6 +258,7 @@ const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[
     set: z.custom<LabelChange['set']>(isTexts, 'should be texts by name'),
     unset: texts,
   }),
+  'version-changes': z.array(z.object({ kind: z.enum(SECRET_KINDS), from: text, to: text })),
   places: z.array(z.object({ name: text, count })),
   'engine-text': text,
   problem,
@@ -282,7 +285,7 @@ function unionFrom<Union>(kinds: Kinds): z.ZodType<Union> {
       ...Object.fromEntries(
         Object.entries(fields).map(([name, word]) => [
           name,
-          ['label-change', 'image-resolution', 'unrecorded'].includes(word)
+          ['flag?', 'label-change', 'image-resolution', 'unrecorded'].includes(word)
             ? z.exactOptional(FIELDS[word])
             : FIELDS[word],
         ]),
@@ -345,7 +348,12 @@ const currentEntry = unionOf<RecordedEntry>({
     at: timeSchema,
     title: z.object({ action, names: texts, isUndo: z.boolean() }),
     result: unionOf<SequenceResult>({
-      converged: { afterMs: span },
+      converged: {
+        afterMs: span,
+        failing: texts.exactOptional(),
+        leftOut: texts.exactOptional(),
+        reminder: z.object({ text, command: text }).exactOptional(),
+      },
       'broken-off': {
         stop: unionOf<SequenceStop>({
           failed: { name: text, detail },
@@ -356,6 +364,7 @@ const currentEntry = unionOf<RecordedEntry>({
         }),
         done: count,
         of: count,
+        isAfterDone: z.literal(true).exactOptional(),
       },
     }),
   },

@@ -1,4 +1,5 @@
 import { isJsonObject, type JsonObject } from '../basics/objects.ts'
+import { SECRET_KINDS } from '../swarm/rules/secret-rules.ts'
 
 /**
  * Converts an entry of an older recording to the present format. Older versions stored sentences for the result of an
@@ -8,9 +9,13 @@ export function upgradeEntry(entry: unknown): unknown {
   if (!isJsonObject(entry)) return entry
   switch (entry.kind) {
     case 'operation':
-      return { ...entry, operation: repairLabels(entry.operation), result: upgradeResult(entry.result, 'detail') }
+      return {
+        ...entry,
+        operation: upgradeReplacement(repairLabels(entry.operation)),
+        result: upgradeResult(entry.result, 'detail'),
+      }
     case 'sequence': {
-      const result = upgradeResult(entry.result, 'stop')
+      const result = upgradeStop(upgradeResult(entry.result, 'stop'))
       if (typeof entry.name !== 'string') return { ...entry, result }
       const { name, ...rest } = entry
       return { ...rest, title: { action: 'text', names: [name], isUndo: false }, result }
@@ -31,6 +36,19 @@ function repairLabels(operation: unknown): unknown {
   const { set, unset } = operation.labels
   if (set !== '[object Object]' || typeof unset !== 'string') return operation
   return { ...operation, labels: { set: {}, unset: unset === '' ? [] : unset.split(',') } }
+}
+
+/** Some versions had one kind of operation for a single secret, and one for a single config. */
+function upgradeReplacement(operation: unknown): unknown {
+  if (!isJsonObject(operation)) return operation
+  const { from, to, ...rest } = operation
+  const kind = SECRET_KINDS.find(one => operation.kind === `replace-${one}`)
+  return kind === undefined ? operation : { ...rest, kind: 'replace-versions', changes: [{ kind, from, to }] }
+}
+
+function upgradeStop(result: unknown): unknown {
+  if (!isJsonObject(result) || !isJsonObject(result.stop) || result.stop.kind !== 'impossible') return result
+  return { ...result, stop: { ...result.stop, operation: upgradeReplacement(result.stop.operation) } }
 }
 
 function upgradeResult(result: unknown, field: 'detail' | 'stop'): unknown {

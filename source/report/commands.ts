@@ -1,10 +1,11 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
-import { describeEntry, formatOperationResult } from '../dashboard/state/journal-text.ts'
+import { describeEntry, type EntryText, formatOperationResult } from '../dashboard/state/journal-text.ts'
 import type { RecordedEntry } from '../recording/line.ts'
+import { maskTexts } from '../recording/mask-texts.ts'
 import type { ReportFacts, SentCommand } from './facts.ts'
-import { codeSpan, commandSpan, type TimeFormat } from './markdown.ts'
+import { codeSpan, commandSpan, maskedSpan, type TimeFormat } from './markdown.ts'
 
 /** Matches commands with their results. `from`: the start of the span. Commands that ended earlier are left out. */
 export function trackCommands(from: number) {
@@ -48,7 +49,7 @@ export function formatSentCommands({ commands, journalEntries }: ReportFacts, ti
       at: command.sentAt,
       text: `${commandSpan(command.command)}: ${formatOutcome(command, time)}`,
     })),
-    ...journalEntries.map(({ at, entry }) => ({ at, text: codeSpan(describeEntry(entry).text) })),
+    ...journalEntries.map(({ at, entry }) => ({ at, text: maskedSpan(describeMaskedEntry(entry).text) })),
   ].toSorted((one, other) => one.at - other.at)
   if (lines.length === 0) return []
   const hiddenCount = lines.length - MAX_LINES
@@ -61,6 +62,9 @@ export function formatSentCommands({ commands, journalEntries }: ReportFacts, ti
 }
 
 const MAX_LINES = 200
+
+/** Masks the data and not the sentence, in which `db_password: done` would look like a password. */
+export const describeMaskedEntry = (entry: RecordedEntry): EntryText => describeEntry(maskTexts(entry))
 
 function formatOutcome({ sentAt, outcome }: SentCommand, time: TimeFormat): string {
   switch (outcome.kind) {

@@ -1,8 +1,10 @@
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Visibility } from '../dashboard/features/history/replay/visibility.ts'
-import { describeEntry, type EntryText } from '../dashboard/state/journal-text.ts'
+import type { EntryText } from '../dashboard/state/journal-text.ts'
 import { formatFailureReason } from '../swarm/cluster/task-end.ts'
+import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
+import { describeMaskedEntry } from './commands.ts'
 import type { ReportFacts } from './facts.ts'
 import { formatEndState } from './failures.ts'
 import { formatFencedLine, type TimeFormat } from './markdown.ts'
@@ -33,6 +35,7 @@ export function formatEvents(facts: ReportFacts, time: TimeFormat): readonly str
 
 const MAX_LINES = 60
 
+/** `text` is masked. */
 type Line = { readonly at: number; readonly weight: EntryText['weight']; readonly text: string }
 
 /** The most important lines have the lowest rank. */
@@ -57,7 +60,7 @@ const OUTAGES: Readonly<Record<Exclude<Visibility, 'seen'>, string>> = {
 function createChangeLines({ changes }: ReportFacts): readonly Line[] {
   const lines = new Map<string, Line>()
   for (const { at, event } of changes) {
-    const { weight, text } = describeEntry({ kind: 'happening', at, happening: event })
+    const { weight, text } = describeMaskedEntry({ kind: 'happening', at, happening: event })
     const key = event.kind === 'task-pending' ? text : String(lines.size)
     if (!lines.has(key)) lines.set(key, { at, weight, text })
   }
@@ -75,7 +78,7 @@ function createFailureLines({ failures }: ReportFacts, time: TimeFormat): readon
       return {
         at: firstAt,
         weight: 'danger',
-        text: `${subject} ${formatEndState(state)}: ${formatFailureReason(group)}${frequency}${late}`,
+        text: `${maskTextStrictly(subject ?? '')} ${formatEndState(state)}: ${maskTextStrictly(formatFailureReason(group))}${frequency}${late}`,
       } as const
     }),
   )
@@ -84,11 +87,17 @@ function createFailureLines({ failures }: ReportFacts, time: TimeFormat): readon
 function createCommandLines({ commands, journalEntries, span }: ReportFacts): readonly Line[] {
   return [
     ...commands.flatMap(({ sentAt, command, outcome }): readonly Line[] => [
-      ...(sentAt < span.from ? [] : [{ at: sentAt, weight: 'warning' as const, text: command }]),
+      ...(sentAt < span.from ? [] : [{ at: sentAt, weight: 'warning' as const, text: maskTextStrictly(command) }]),
       ...(outcome.kind === 'failed'
-        ? [{ at: outcome.at, weight: 'danger' as const, text: `${command} failed: ${outcome.text}` }]
+        ? [
+            {
+              at: outcome.at,
+              weight: 'danger' as const,
+              text: `${maskTextStrictly(command)} failed: ${maskTextStrictly(outcome.text)}`,
+            },
+          ]
         : []),
     ]),
-    ...journalEntries.map(({ at, entry }): Line => ({ at, ...describeEntry(entry) })),
+    ...journalEntries.map(({ at, entry }): Line => ({ at, ...describeMaskedEntry(entry) })),
   ]
 }

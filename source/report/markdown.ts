@@ -10,12 +10,16 @@ import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 
 /**
  * Puts untrusted text into a code span, so that it cannot become HTML, a link or a mention, and cannot end the span or
- * the line. Control characters stay: they are made visible when the report is printed.
+ * the line. Control characters stay: they are made visible when the report is printed. Passwords are masked, because
+ * recordings of older versions can contain some.
  */
-export const codeSpan = (text: string): string => wrapInBackticks(formatFencedLine(text))
+export const codeSpan = (text: string): string => maskedSpan(maskTextStrictly(text))
+
+/** Like `codeSpan`, for a sentence whose data is masked already. */
+export const maskedSpan = (text: string): string => wrapInBackticks(formatFencedLine(text))
 
 /** Commands are never cut, because a shortened command could do something else. */
-export const commandSpan = (command: string): string => wrapInBackticks(toSingleLine(command))
+export const commandSpan = (command: string): string => wrapInBackticks(toSingleLine(maskTextStrictly(command)))
 
 function wrapInBackticks(line: string): string {
   if (line === '') return '` `'
@@ -31,18 +35,15 @@ function wrapInBackticks(line: string): string {
  */
 export function tableCodeSpan(text: string): string {
   if (!text.includes('|')) return codeSpan(text)
-  const line = formatFencedLine(text)
+  const line = formatFencedLine(maskTextStrictly(text))
   return line.replace(/[!-/:-@[-`{-~]/g, character => `&#${character.charCodeAt(0)};`)
 }
 
-/** Formats text for a fenced block. Put a time before it, because at the start of a line it could close the block. */
+/** Formats masked text for a fenced block. Put a time before it, because at the start of a line it could close the block. */
 export const formatFencedLine = (text: string): string => shorten(toSingleLine(text))
 
-/** Also masks passwords: recordings of older versions can contain some. */
 const toSingleLine = (text: string): string =>
-  maskTextStrictly(text)
-    .replace(VARIATION_SELECTORS, '')
-    .replace(LINE_ENDS, end => LINE_END_SYMBOLS[end] ?? ' ')
+  text.replace(VARIATION_SELECTORS, '').replace(LINE_ENDS, end => LINE_END_SYMBOLS[end] ?? ' ')
 
 /**
  * Printing removes these characters. If they were still in the text, backticks on both sides would become one longer

@@ -30,6 +30,23 @@ test('each new event gets one marker, with the text of the event strip', () => {
   assert.deepEqual(markersOf(after(lost(1), lost(2))), [])
 })
 
+test('a marker masks the passwords in its data, and none of its own words', () => {
+  const markersOf = createMarkerTracker()
+  markersOf(after())
+  const title = { action: 'rotate-secret', names: ['shop_dbpw', 'shop_dbpw_v2'], isUndo: false }
+  const stop = { kind: 'failed', name: 'db', detail: { kind: 'refused', text: 'bad password=hunter2' } }
+  const results = [
+    { kind: 'converged', afterMs: 36_000 },
+    { kind: 'broken-off', stop, done: 1, of: 2 },
+  ]
+  assert.deepEqual(
+    markersOf(
+      after(...results.map((result, index) => ({ at: NOW, number: index + 1, kind: 'sequence', title, result }))),
+    ),
+    ['rotate shop_dbpw: done in 36 s', 'rotate shop_dbpw stopped after 1 of 2: db: bad password=•••'],
+  )
+})
+
 test('started tasks get no marker, and control characters are made visible', () => {
   const markersOf = createMarkerTracker()
   markersOf(after())

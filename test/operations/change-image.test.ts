@@ -30,6 +30,7 @@ describe('the question', () => {
       'Replaces 3 tasks one at a time (old task stops first)',
       'If a new task fails, the update is paused',
       "The image isn't pinned: nodes may pull different builds of this tag",
+      'No health check or delay: a bad version may stop all tasks',
       'Enter: no',
     ])
   })

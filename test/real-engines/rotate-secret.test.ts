@@ -95,7 +95,7 @@ test('a rotation fails and is undone, another continues after a lost answer, and
   await confirm(/"name: shop_wildcard_v3"/, /the same command continues it/)
   proxy.meet(() => null)
   terminal.press(': up enter')
-  await confirm(/Continue with shop_wildcard_v3/, /The stack file needs the line/)
+  await confirm(/Continue with shop_wildcard_v3/, /The stack file needs "name: shop_wildcard_v3" and the new content/)
   const containers = (await docker('ps', '--quiet')).split('\n')
   assert.equal(containers.length, 2)
   for (const id of containers) {

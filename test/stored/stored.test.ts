@@ -523,6 +523,7 @@ test('960e0389/shop.jsonl has its edit, its rotation and each step of its mainte
   const events = journal.map(entry => describeEntry(entry).text).join('\n')
   for (const event of [
     /--limit-memory 1G/,
+    /update mailer: 2 of 2 running/,
     /rotate db-password: done/,
     /--availability drain --label-add 'swarmtop.maintenance=ops@bastion .*' w1/,
     /reboot of w1/,
@@ -530,6 +531,11 @@ test('960e0389/shop.jsonl has its edit, its rotation and each step of its mainte
   ]) {
     assert.match(events, event)
   }
+})
+
+test('the report of 960e0389/shop.jsonl masks none of its own words', async () => {
+  const { markdown } = await runReport(stored('960e0389/shop.jsonl'), { from: null, to: null }, 'utc')
+  assert.equal(markdown.match(/rotate db-password: done in 29 s/g).length, 2)
 })
 
 async function pagesOf(tape: string): Promise<ReadonlyMap<string, string>> {

@@ -120,6 +120,13 @@ export function findTypedCommand(
     : { command: subcommand, argumentAt: argumentAt + lead.length }
 }
 
+/** The start of a command line that is safe to keep: `rotate db_password ` for `rotate db_password hunter2`. */
+export function cutPossiblePassword(text: string): string {
+  const { command, argumentAt } = findTypedCommand(text) ?? {}
+  if (command?.mayHavePassword !== true || argumentAt == null) return text
+  return text.slice(0, argumentAt) + text.slice(argumentAt).replace(/^(\S+\s+)\S.*/s, '$1')
+}
+
 /** The full name comes before the aliases. */
 export const findNamesWithPrefix = ({ name, aliases = [] }: PromptCommand, beginning: string): readonly string[] =>
   [name, ...aliases].filter(word => word.startsWith(beginning))

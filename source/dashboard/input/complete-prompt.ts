@@ -60,12 +60,14 @@ function completeArgument(state: State, command: PromptCommand, text: string, st
   if (value !== null) return { ...value, start: start + value.start }
   const subcommands = command.subcommands?.map(({ name }) => name) ?? []
   const shown = listArguments(state, findShownSecretCommand(state, command)?.argument)
+  // Another name can follow a file.
+  const nameAt = command.isFileNext === undefined ? 0 : argument.search(/\S*$/)
   const candidates = [...subcommands, ...shown, ...listArguments(state, command.argument)].filter(name =>
-    name.startsWith(argument),
+    name.startsWith(argument.slice(nameAt)),
   )
   const hasMore =
     (command.valueRequest ?? command.isFileNext) !== undefined || subcommands.includes(candidates[0] ?? '')
-  return { start, candidates, suffix: hasMore ? ' ' : '' }
+  return { start: start + nameAt, candidates, suffix: hasMore ? ' ' : '' }
 }
 
 /** Completes the value after a name, as in the prompt for a value. Null while the name is incomplete. */

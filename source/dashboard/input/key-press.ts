@@ -8,6 +8,7 @@ import { storeSelections } from '../features/navigation/views.ts'
 import { answerQuestion, pasteIntoQuestion } from '../features/operations/answer-question.ts'
 import { pressLoginKey } from '../features/operations/resolve-image.ts'
 import { withRecovery } from '../features/operations/send-new-cluster.ts'
+import { pressDelayKey } from '../features/operations/switch-delay.ts'
 import { pressRecoveryKey, visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
@@ -47,6 +48,7 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
     return (
       pressSwitchKey(state, key) ??
       pressLoginKey(state, key) ??
+      pressDelayKey(state, key) ??
       pressMaintenanceKey(state, key, isBatched) ??
       answerQuestion(state, key, isBatched)
     )

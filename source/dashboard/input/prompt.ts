@@ -7,11 +7,11 @@ import { findEvent } from '../features/history/past-keys.ts'
 import { saveLog } from '../features/logs/log-keys.ts'
 import { type EditLine, editLine, insertText } from '../features/navigation/line-edit.ts'
 import { enterValue } from '../features/operations/ask-value.ts'
-import { withNavigation } from '../state/change-state.ts'
+import { addToCommandHistory, withNavigation } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { AppEvent } from '../state/event.ts'
 import type { Prompt, State } from '../state/state.ts'
-import { findTypedCommand } from './commands.ts'
+import { cutPossiblePassword, findTypedCommand } from './commands.ts'
 import { findTypedFile } from './complete-file.ts'
 import { commonPrefix, findCompletion } from './complete-prompt.ts'
 import { runTypedCommand } from './run-command.ts'
@@ -185,7 +185,7 @@ function enterPrompt(state: State, prompt: Prompt): Step {
   const closed = withNavigation(state, { prompt: null })
   switch (kind) {
     case 'command':
-      return runTypedCommand(addToCommandHistory(closed, text), text)
+      return runTypedCommand(addToCommandHistory(closed, cutPossiblePassword(text)), text)
     case 'save':
       return saveLog(closed, text)
     case 'find':
@@ -200,11 +200,3 @@ function enterPrompt(state: State, prompt: Prompt): Step {
       return assertNever(kind)
   }
 }
-
-function addToCommandHistory(state: State, text: string): State {
-  if (text.trim() === '') return state
-  const others = state.ui.navigation.commandHistory.filter(other => other !== text)
-  return withNavigation(state, { commandHistory: [...others.slice(1 - MAX_COMMAND_HISTORY), text] })
-}
-
-const MAX_COMMAND_HISTORY = 50

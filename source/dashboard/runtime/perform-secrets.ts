@@ -6,11 +6,12 @@ import { compareNaturally, suggestWord } from '../../basics/text.ts'
 import type { Engine } from '../../engine/engine.ts'
 import { explainFileError, IS_A_FOLDER } from '../../files/file-error.ts'
 import { readWholeFile } from '../../files/read-text-file.ts'
+import { explainConfigChanges } from '../../operations/secrets/config-changes.ts'
 import { checkContentSize, type SecretContent, toSecretContent } from '../../operations/secrets/create-secret.ts'
-import type { Rotation } from '../../operations/secrets/prepare-rotation.ts'
 import {
   findListedSecret,
   findSecretVersions,
+  type NewVersion,
   type SecretVersions,
   splitVersionName,
 } from '../../operations/secrets/secret-versions.ts'
@@ -21,8 +22,9 @@ import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { readSecretList, type Secret } from '../../swarm/snapshot/secret.ts'
 import type {
   ConfigEdit,
-  ContentRequest,
   EditedConfig,
+  FileRequest,
+  NamedContent,
   SecretEffect,
   SecretEvent,
   SecretLookup,
@@ -40,7 +42,7 @@ export async function performSecretEffect(
 ): Promise<SecretEvent> {
   switch (effect.kind) {
     case 'read-content':
-      return { kind: 'content-read', requestId: effect.requestId, result: await readContent(effect.request) }
+      return { kind: 'content-read', requestId: effect.requestId, result: await readContents(effect.request) }
     case 'look-up-secrets': {
       const { requestId, host, request } = effect
       const result = await withTimeout(clock, LIMITS.callsMs.fetch, signal => lookUp(engines.at(host), request, signal))
@@ -53,22 +55,43 @@ export async function performSecretEffect(
   }
 }
 
-/** A device could be the terminal of the dashboard, and a pipe could not be read again to continue a rotation. */
-async function readContent(request: ContentRequest): Promise<SecretRequest | string> {
-  const [file = ''] = request.files
-  const status = await stat(file).catch(explainFileError)
-  if (typeof status === 'string') return `Can't read ${file}: ${status}`
-  if (!status.isFile()) return `Can't read ${file}: ${status.isDirectory() ? IS_A_FOLDER : 'it is not a regular file'}`
-  const problem = checkContentSize(request.kind, status.size, file)
-  if (problem !== null) return problem
-  const read = await readWholeFile(file, { maxBytes: CONTENT_LIMIT_BYTES.config })
-  return read.ok ? { ...request, content: toSecretContent(read.bytes) } : `Can't read ${file}: ${read.reason}`
+async function readContents({ sources, ...request }: FileRequest): Promise<SecretRequest | string> {
+  const parts: NamedContent[] = []
+  for (const [index, { name, file }] of sources.entries()) {
+    const content = await readContent(request.kind, file)
+    if (content === null) return explainMissingFile({ ...request, sources }, index)
+    if (typeof content === 'string') return content
+    parts.push({ name, files: [file], content })
+  }
+  const [first, ...rest] = parts
+  return first === undefined ? 'Name a file' : { ...request, parts: [first, ...rest] }
 }
 
-const checkContent = (
-  kind: SecretKind,
-  { content, files: [source = 'your text'] }: Pick<Rotation, 'content' | 'files'>,
-): string | null => checkContentSize(kind, Buffer.byteLength(content.base64, 'base64'), source)
+/**
+ * `null` if no file of this name is found. A device could be the terminal of the dashboard, and a pipe could not be read
+ * again to continue a rotation.
+ */
+async function readContent(kind: SecretKind | null, file: string): Promise<SecretContent | string | null> {
+  const status = await stat(file).catch((error: NodeJS.ErrnoException) => error)
+  if (status instanceof Error) {
+    if (kind === 'config') return `Can't read ${file}: ${explainFileError(status)}`
+    return status.code === 'EACCES' ? `Can't reach the file: ${explainFileError(status)}` : null
+  }
+  if (!status.isFile()) return `Can't read ${file}: ${status.isDirectory() ? IS_A_FOLDER : 'it is not a regular file'}`
+  const problem = checkContentSize(kind, status.size, file)
+  if (problem !== null) return problem
+  const read = await readWholeFile(file, { maxBytes: CONTENT_LIMIT_BYTES.config })
+  return read.ok ? toSecretContent(read.bytes) : `Can't read ${file}: ${read.reason}`
+}
+
+/** Repeats none of the words, because they may be a password. */
+const explainMissingFile = ({ sources }: FileRequest, index: number): string =>
+  sources.length === 1
+    ? 'No such file. To type the content into a hidden field, leave out the file'
+    : `File ${index + 1} of ${sources.length} doesn't exist: check its path`
+
+const checkContent = (kind: SecretKind, { content, files: [source = 'your text'] }: NamedContent): string | null =>
+  checkContentSize(kind, Buffer.byteLength(content.base64, 'base64'), source)
 
 /** The version comes first in the name of the file, so that the editor recognises `nginx.conf`. */
 async function editConfig(
@@ -97,22 +120,24 @@ async function lookUp(engine: Engine, request: SecretRequest, signal: AbortSigna
   const listed = lists.flatMap(list => list.listed)
   switch (request.action) {
     case 'create': {
-      const { action, kind, name, content, files } = request
+      const {
+        action,
+        kind,
+        parts: [part],
+      } = request
+      const { name, content, files } = part
       const existing = listed.find(secret => isSameSecretName(secret.name, name))
       if (existing !== undefined) return `The ${kind} ${existing.name} already exists: :rotate creates its next version`
       const operation = { kind: `create-${kind}`, name, labels: {}, isTemplate: false, content, files } as const
-      return checkContent(kind, request) ?? { action, operation }
+      return checkContent(kind, part) ?? { action, operation }
     }
-    case 'rotate': {
-      const versions = findVersions(request.name, lists)
-      if (typeof versions === 'string') return versions
-      return checkContent(versions.kind, request) ?? lookUpRotation(engine, versions, request, signal)
-    }
+    case 'rotate':
+      return lookUpRotation(engine, request.parts, lists, signal)
     case 'edit': {
       const versions = findVersions(request.name, lists)
       return typeof versions === 'string'
         ? versions
-        : { action: 'edit', versions, contents: readContents(lists[0]?.answer) }
+        : { action: 'edit', versions, contents: findContents(versions, lists) }
     }
     case 'remove': {
       const unknown = request.names.find(name => findListedSecret(name, listed) === undefined)
@@ -141,19 +166,50 @@ function explainUnknown(name: string, lists: readonly SecretList[]): string {
 
 async function lookUpRotation(
   engine: Engine,
-  versions: SecretVersions,
-  { content, files }: Pick<Rotation, 'content' | 'files'>,
+  parts: readonly NamedContent[],
+  lists: readonly SecretList[],
   signal: AbortSignal,
 ): Promise<SecretLookup | string> {
-  const [{ id, name }] = versions.all
-  const answer = await engine.hasContent({ kind: versions.kind, id, name, content }, signal)
-  return answer.ok
-    ? { action: 'rotate', rotation: { versions, content, files, isStored: answer.value } }
-    : `Can't compare the content with ${name}: ${explainEngineProblem(answer.problem)}`
+  const rotation: NewVersion[] = []
+  for (const part of parts) {
+    const versions = findVersions(part.name, lists)
+    if (typeof versions === 'string') return versions
+    const { content, files } = part
+    const {
+      kind,
+      all: [{ id, name }],
+    } = versions
+    if (rotation.some(other => other.versions.all[0].id === id)) return `${part.name} is named twice: give it one file`
+    const problem = checkContent(kind, part)
+    if (problem !== null) return problem
+    const answer = await engine.hasContent({ kind, id, name, content }, signal)
+    if (!answer.ok) return `Can't compare the content with ${name}: ${explainEngineProblem(answer.problem)}`
+    const changedLines = compareVersions(versions, content, findContents(versions, lists))
+    rotation.push({ versions, content, files, isStored: answer.value, changedLines })
+  }
+  const [first, ...rest] = rotation
+  return first === undefined ? 'Name a secret or config' : { action: 'rotate', rotation: [first, ...rest] }
 }
 
-function readContents(answer: unknown): Readonly<Record<string, SecretContent>> {
-  const configs = asList(answer as readonly ApiSecret[]).map(config => asObject(config))
+/** Compares with each version, because only the reading shows which one the services lose. */
+function compareVersions(
+  { all }: SecretVersions,
+  content: SecretContent,
+  contents: Contents,
+): NewVersion['changedLines'] {
+  return new Map(
+    all.map(({ id, name }) => [name, contents[id] === undefined ? [] : explainConfigChanges(contents[id], content)]),
+  )
+}
+
+/** By the ID of the version. */
+type Contents = Readonly<Record<string, SecretContent>>
+
+/** The engine gives out only the contents of configs. */
+function findContents({ all }: SecretVersions, lists: readonly SecretList[]): Contents {
+  const configs = asList(lists.find(({ kind }) => kind === 'config')?.answer as readonly ApiSecret[])
+    .map(config => asObject(config))
+    .filter(({ ID }) => all.some(({ id }) => id === ID))
   return Object.fromEntries(configs.map(({ ID, Spec }) => [asText(ID), { base64: asText(asObject(Spec).Data) }]))
 }
 

@@ -21,7 +21,6 @@ import { lookUpReferences } from './look-up-references.ts'
 import { performControl } from './perform-control.ts'
 import type { NodePerformer } from './perform-nodes.ts'
 import { performImageLookup, performWithLogin, type RegistryContext } from './perform-registry.ts'
-import { performSecretEffect } from './perform-secrets.ts'
 import { createSeek, type SeekableTimeline } from './perform-seek.ts'
 import { createPlanner, readExistingIds, type StartPlanWorker, startWorker } from './planner.ts'
 import type { Event, Perform } from './program.ts'
@@ -220,8 +219,10 @@ export function createPerform(
       }
       case 'read-content':
       case 'look-up-secrets':
-      case 'edit-config':
+      case 'edit-config': {
+        const { performSecretEffect } = await import('./perform-secrets.ts')
         return dispatch(await performSecretEffect(effect, { engines, terminal, clock }))
+      }
       case 'list-folder':
         return dispatch({ ...effect, kind: 'folder-listed', names: await listFolder(effect.path) })
       case 'quit':

@@ -53,6 +53,8 @@ export type PromptCommand = {
   readonly subcommands?: readonly PromptCommand[]
   /** Whether the word after these words of the argument is a file. For completions. */
   readonly isFileNext?: (words: readonly string[]) => boolean
+  /** The words after the first one may be a password that was typed instead of a file. */
+  readonly mayHavePassword?: boolean
   /** The words that can follow these words of the argument. For completions. */
   readonly listNextWords?: (state: State, words: readonly string[]) => readonly string[]
   /** Requested while the argument is typed. For completions. */

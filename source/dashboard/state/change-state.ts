@@ -19,6 +19,14 @@ export function withNavigation(state: State, change: Partial<Navigation>): State
   return withUi(state, { navigation: { ...state.ui.navigation, ...change } })
 }
 
+export function addToCommandHistory(state: State, text: string): State {
+  if (text.trim() === '') return state
+  const others = state.ui.navigation.commandHistory.filter(other => other !== text)
+  return withNavigation(state, { commandHistory: [...others.slice(1 - MAX_COMMAND_HISTORY), text] })
+}
+
+const MAX_COMMAND_HISTORY = 50
+
 /** Shows a one-line message until the next key press, or for some time. `command`: shown in a line below it. */
 export function notify(state: State, weight: Notice['weight'], text: string, command = ''): State {
   if (state.ui.navigation.notice?.isPinned === true) return state

@@ -1,13 +1,13 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatDuration, formatShortDuration } from '../../basics/durations.ts'
-import { formatNames, listNames } from '../../basics/name-lists.ts'
+import { formatList, formatNames, listNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { formatOperation } from '../../operations/operation.ts'
 import { formatResultDetail } from '../../operations/progress/result-detail.ts'
 import type { Fault } from '../../operations/questions/question.ts'
 import { formatSequence, formatSequenceStop } from '../../operations/sequence.ts'
-import type { OperationResult, RecordedEntry } from '../../recording/entry.ts'
+import type { OperationResult, RecordedEntry, SequenceResult } from '../../recording/entry.ts'
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { formatImageDifference } from '../../swarm/cluster/docker-format.ts'
@@ -104,8 +104,27 @@ export function formatOperationResult(result: OperationResult & { readonly kind:
 
 function describeSequence({ title, result }: RecordedEntry & { kind: 'sequence' }): EntryText {
   const name = formatSequence(title)
-  if (result.kind === 'converged') return good(`${name}: done in ${formatShortDuration(result.afterMs)}`)
-  return warning(`${name} stopped after ${result.done} of ${result.of}: ${formatSequenceStop(result.stop)}`)
+  if (result.kind === 'converged') {
+    const text = [`${name}: done in ${formatShortDuration(result.afterMs)}`, ...listExceptions(result)].join('; ')
+    return result.failing === undefined ? good(text) : warning(text)
+  }
+  const reason = formatSequenceStop(result.stop)
+  return result.done < result.of
+    ? warning(`${name} stopped after ${result.done} of ${result.of}: ${reason}`)
+    : danger(`${name} failed after its last step: ${reason}`)
+}
+
+/** The services for which a finished sequence has not reached its goal, as clauses. */
+export function listExceptions({
+  failing = [],
+  leftOut = [],
+}: SequenceResult & { kind: 'converged' }): readonly string[] {
+  const format = (names: readonly string[], one: string, many: string) =>
+    names.length === 0 ? [] : [`${formatList(names)} ${names.length === 1 ? one : many}`]
+  return [
+    ...format(failing, 'still fails', 'still fail'),
+    ...format(leftOut, 'keeps the old version', 'keep the old version'),
+  ]
 }
 
 function describeMaintenance({ what, nodes, skipped, reason }: RecordedEntry & { kind: 'maintenance' }): EntryText {

@@ -23,7 +23,11 @@ export function appendEntries(
   for (const entry of entries) {
     const recent = kept.slice(-MERGED_WITHIN)
     const merge = mergeWithRecent(recent, entry, copies)
-    const replaced = merge?.existing ?? findWithdrawnFailure(kept, entry) ?? findOutdatedEntry(recent, entry)
+    const replaced =
+      merge?.existing ??
+      findWithdrawnFailure(kept, entry) ??
+      findWithdrawnSuccess(kept, entry) ??
+      findOutdatedEntry(recent, entry)
     if (merge === null) highest += 1
     if (replaced !== null) kept.splice(kept.lastIndexOf(replaced), 1)
     kept.push(merge?.merged ?? ({ ...entry, number: highest } as JournalEntry))
@@ -191,6 +195,15 @@ function findWithdrawnFailure(journal: readonly JournalEntry[], entry: RecordedE
   const isFailure = (other: JournalEntry): boolean =>
     other.kind === 'operation' && other.result.kind === 'failed' && JSON.stringify(other.operation) === key
   return journal.findLast(isFailure) ?? null
+}
+
+/** The success of a sequence, if the new entry says that one of its services has failed afterwards. */
+function findWithdrawnSuccess(journal: readonly JournalEntry[], entry: RecordedEntry): JournalEntry | null {
+  if (entry.kind !== 'sequence' || entry.result.kind !== 'broken-off' || !entry.result.isAfterDone) return null
+  const key = JSON.stringify(entry.title)
+  const isSuccess = (other: JournalEntry): boolean =>
+    other.kind === 'sequence' && other.result.kind === 'converged' && JSON.stringify(other.title) === key
+  return journal.findLast(isSuccess) ?? null
 }
 
 /** The entry about the end of an update, if the new entry is the result of the operation that started this update. */

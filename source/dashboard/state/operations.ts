@@ -5,11 +5,13 @@ import type { Consequence } from '../../operations/consequences/consequence.ts'
 import type { InitSwarm, LeaveSwarm, MembershipChange } from '../../operations/membership/membership-change.ts'
 import type { Operation, OperationOf } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
+import type { FinishedService } from '../../operations/progress/finished-services.ts'
 import type { Progress } from '../../operations/progress/progress.ts'
 import type { FailureReview } from '../../operations/progress/review-failure.ts'
 import type { ImageChange } from '../../operations/questions/image-question.ts'
 import type { Fault, NewCluster, Question, SendProbes } from '../../operations/questions/question.ts'
-import type { Sequence, WayBack } from '../../operations/sequence.ts'
+import type { EndedRotation } from '../../operations/secrets/way-back.ts'
+import type { Sequence } from '../../operations/sequence.ts'
 import type { OperationResult } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { EditProposal } from './form.ts'
@@ -24,6 +26,8 @@ export type OperationsState = {
   readonly running: readonly RunningOperation[]
   /** Operations that run one after another and have not all ended. */
   readonly sequences: readonly RunningSequence[]
+  /** Sequences that are done, while a failure of their services still counts against them. */
+  readonly watched: readonly WatchedSequence[]
   /** The time of the warning that operations are still running, after the user tried to quit; `null` before that. */
   readonly quitWarnedAt: number | null
   /** The ID of the request for which a command runs on a copy of the swarm; `null` if none does. */
@@ -32,8 +36,8 @@ export type OperationsState = {
   readonly editLookup: (EditProposal & { readonly requestId: number }) | null
   /** The request for secrets or configs that waits for its file or its lookup. */
   readonly secretRequestId: number | null
-  /** The last rotation that stopped early, while services have its new version. */
-  readonly stoppedRotation: { readonly wayBack: WayBack; readonly stoppedAt: number } | null
+  /** The rotations that can be undone, oldest first. */
+  readonly rotations: readonly EndedRotation[]
   /** The last deploy or command that failed, while it has services to roll back. */
   readonly failedCommand: FailedCommand | null
   /** Failed operations that may still succeed, oldest first. */
@@ -55,11 +59,12 @@ export const NO_OPERATIONS: OperationsState = {
   question: null,
   running: [],
   sequences: [],
+  watched: [],
   quitWarnedAt: null,
   commandPlanId: null,
   editLookup: null,
   secretRequestId: null,
-  stoppedRotation: null,
+  rotations: [],
   failedCommand: null,
   reviewed: [],
   pendingMembership: null,
@@ -180,6 +185,19 @@ export type RunningSequence = {
   readonly phase: 'going-on' | 'stopping'
   /** Why the next operation cannot be sent yet; `null` if it can. */
   readonly waitReason: string | null
+  /** The IDs of the services that failed at the start. Their failures do not stop the sequence. */
+  readonly failedBefore: readonly string[]
+  /** The services of the operations that have ended. */
+  readonly finished: readonly FinishedService[]
+  /** The IDs of the services among `failedBefore` whose operation has failed. */
+  readonly stillFailing: readonly string[]
+}
+
+/** `until`: by the swarm's clock. */
+export type WatchedSequence = Pick<Sequence, 'title' | 'wayBack'> & {
+  readonly operationCount: number
+  readonly finished: readonly FinishedService[]
+  readonly until: number
 }
 
 export type RunningOperation = {

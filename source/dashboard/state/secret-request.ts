@@ -1,12 +1,11 @@
 import type { OperationOf } from '../../operations/operation.ts'
 import type { SecretContent } from '../../operations/secrets/create-secret.ts'
-import type { Rotation } from '../../operations/secrets/prepare-rotation.ts'
-import type { SecretVersions } from '../../operations/secrets/secret-versions.ts'
+import type { Rotation, SecretVersions } from '../../operations/secrets/secret-versions.ts'
 import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
 
 /** A command for secrets or configs, before its question. Names may also be IDs. */
 export type SecretRequest =
-  | (ContentRequest & { readonly content: SecretContent })
+  | (ContentAction & { readonly parts: readonly [NamedContent, ...NamedContent[]] })
   | { readonly action: 'edit'; readonly kind: 'config'; readonly name: string }
   | {
       readonly action: 'remove'
@@ -16,11 +15,21 @@ export type SecretRequest =
     }
   | { readonly action: 'prune'; readonly kind: SecretKind }
 
-/** A request that needs content. `files`: empty if the user types or edits it. `kind`: `null` if the name decides. */
-export type ContentRequest = { readonly name: string; readonly files: readonly string[] } & (
+/** `kind`: `null` if each name decides. Only a rotation takes several contents. */
+export type ContentAction =
   | { readonly action: 'create'; readonly kind: SecretKind }
   | { readonly action: 'rotate'; readonly kind: SecretKind | null }
-)
+
+/** `files`: empty if the user has typed or edited the content. */
+export type NamedContent = { readonly name: string; readonly files: readonly string[]; readonly content: SecretContent }
+
+/** A request whose content the user types. */
+export type ContentRequest = ContentAction & { readonly name: string }
+
+/** A request whose contents are in files. For a secret, a `file` may be a password that was typed there by mistake. */
+export type FileRequest = ContentAction & {
+  readonly sources: readonly { readonly name: string; readonly file: string }[]
+}
 
 /** The request with the objects that it is about, as the engine has them now. */
 export type SecretLookup =
@@ -56,7 +65,7 @@ export type SecretEvent =
 export type EditedConfig = { readonly content: SecretContent; readonly hasFailed: boolean }
 
 export type SecretEffect =
-  | { readonly kind: 'read-content'; readonly requestId: number; readonly request: ContentRequest }
+  | { readonly kind: 'read-content'; readonly requestId: number; readonly request: FileRequest }
   | {
       readonly kind: 'look-up-secrets'
       readonly requestId: number

@@ -2,6 +2,7 @@ import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { ClusterService } from '../../swarm/cluster/cluster.ts'
 import { AWAITING_READING, failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
 import { type Calls, type SpecChange, updateSpec } from './calls.ts'
+import { addDelay, type WithDelay } from './update-delay.ts'
 
 /** `name`: for texts; only the ID decides which service is changed. */
 export type OnService = { readonly serviceId: string; readonly name: string }
@@ -13,11 +14,12 @@ export const servicePath = ({ serviceId }: OnService): string => `/services/${en
  * new tasks pull their image with the present credentials of the service, as in the docker CLI. The CLI leaves it out
  * for scaling and rollbacks, where it is the default.
  */
-export const updateService = (operation: OnService, change: (spec: ApiServiceSpec) => SpecChange): Calls =>
-  updateSpec(servicePath(operation), spec => ({
-    query: { registryAuthFrom: 'spec' },
-    ...change(spec as ApiServiceSpec),
-  }))
+export const updateService = (operation: OnService & WithDelay, change: (spec: ApiServiceSpec) => SpecChange): Calls =>
+  updateSpec(servicePath(operation), spec => {
+    const changed = change(spec as ApiServiceSpec)
+    if (!('body' in changed)) return changed
+    return { query: { registryAuthFrom: 'spec' }, ...changed, body: addDelay(operation, changed.body) }
+  })
 
 /** `follow` gets the service as soon as a reading shows the change. */
 export function followService(

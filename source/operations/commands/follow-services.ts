@@ -107,7 +107,7 @@ function findFailedTask(entry: ClusterService, before: Cluster, after: Cluster):
       .map(task => ({ slot, task })),
   )
   const [first] = failures.toSorted((one, other) => one.task.stateAt - other.task.stateAt)
-  return first === undefined ? null : describeTask(first.slot, first.task, service, after)
+  return first === undefined ? null : describeFailedTask(first.slot, first.task, service, after)
 }
 
 function findStoppedUpdate(entry: ClusterService, before: Cluster, after: Cluster): ResultDetail | null {
@@ -141,7 +141,7 @@ function createNewTaskCheck({ service }: ClusterService, before: Cluster): (task
 const isWaiting = ({ state, desired, error }: Task): boolean =>
   isLive(desired) && (state === 'new' || (state === 'pending' && error !== ''))
 
-function describeTask({ name }: Slot, task: Task, service: Service, after: Cluster): ResultDetail {
+export function describeFailedTask({ name }: Slot, task: Task, service: Service, after: Cluster): ResultDetail {
   const at = after.snapshot.takenAt
   const { state, error, nodeId, stateAt: since } = task
   if (state === 'complete') {

@@ -3,6 +3,7 @@ import type { DownReason, UpdateStop } from '../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { NodeImage } from '../../swarm/nodes/unused-images.ts'
 import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
+import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
 import type { TaskState } from '../../swarm/rules/task-states.ts'
 import type { ImageResolution } from '../changes/image-resolution.ts'
 
@@ -37,6 +38,8 @@ export type RecordedTypes = {
   count: number
   integer: number
   flag: boolean
+  /** May be left out. */
+  'flag?': boolean
   availability: NodeAvailability
   role: NodeRole
   /** Values by the name of the label. */
@@ -44,6 +47,7 @@ export type RecordedTypes = {
   'label-names': readonly string[]
   /** May be left out. */
   'label-change': LabelChange
+  'version-changes': readonly VersionChange[]
   /** The number of tasks on each node. */
   places: readonly NameCount[]
   /** A message of an engine or of a task. */
@@ -65,6 +69,9 @@ export type RecordedFields<Data> = {
 type WordFor<Value> = {
   [Word in keyof RecordedTypes]: [Value] extends [RecordedTypes[Word]] ? Word : never
 }[keyof RecordedTypes]
+
+/** Versions of a secret or config. They are names, because a new version has no ID while the question is open. */
+export type VersionChange = { readonly kind: SecretKind; readonly from: string; readonly to: string }
 
 export type LabelChange = {
   readonly set: Readonly<Record<string, string>>

@@ -45,6 +45,10 @@ const PASSING_FAILURES: ReadonlySet<ResultDetail['kind']> = new Set([
   'not-resumed',
 ] as const)
 
+/** Whether the swarm has accepted the change, and its tasks are the reason for the failure. */
+export const isFailureOfTasks = ({ kind }: ResultDetail): boolean =>
+  PASSING_FAILURES.has(kind) || kind === 'rolled-back'
+
 /** Judges a failed operation again by a new reading. */
 export function reviewFailure(operation: Operation, review: FailureReview, watch: WatchedOperation): ReviewResult {
   const { before, after } = watch

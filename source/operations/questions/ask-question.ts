@@ -8,15 +8,20 @@ import { isRisk } from '../risks/risk.ts'
 import { countWorstRisks } from '../risks/summarise-risks.ts'
 import { formatSequence, type Sequence } from '../sequence.ts'
 import { decideConfirmation } from './confirmation.ts'
+import { offerDelay } from './offer-delay.ts'
 import type { Question } from './question.ts'
 
-/** Creates the question before an operation or a sequence. `extraConsequences`: those that the reading does not show. */
+/** Creates the question before an operation or a sequence. `givenConsequences`: those that the reading does not show. */
 export function askQuestion(
   action: Operation | Sequence,
   cluster: Cluster,
-  extraConsequences: readonly Consequence[] = [],
+  givenConsequences: readonly Consequence[] = [],
 ): Question {
   const operations = action.kind === 'sequence' ? action.operations : [action]
+  // An undo returns to versions that have run before.
+  const isUndo = action.kind === 'sequence' && action.title.isUndo
+  const { risks: delayRisks, ...switches } = offerDelay(isUndo ? [] : operations, cluster)
+  const extraConsequences = [...givenConsequences, ...delayRisks]
   const risks = [...findRisks([action], cluster), ...extraConsequences.filter(isRisk)]
   const consequences = [...countWorstRisks(risks).map(guess), ...extraConsequences, ...explainChange(action, cluster)]
   return {
@@ -30,6 +35,7 @@ export function askQuestion(
     extraConsequences,
     commands: operations.map(operation => formatDockerCommand(operation, cluster)),
     confirmation: decideConfirmation(operations, risks, cluster),
+    ...switches,
   }
 }
 

@@ -16,6 +16,8 @@ export function decideConfirmation(
 ): Confirmation {
   const removals = operations.filter(operation => definitionOf(operation).isRemoval === true)
   if (removals.length > 0) return confirmByTypedName(removals, 'remove')
+  const [wrongKey] = risks.find(({ kind }) => kind === 'wrong-key')?.subjects ?? []
+  if (wrongKey !== undefined) return { kind: 'type', name: wrongKey.name }
   const after = toleranceNow(operations.reduce((changed, one) => predictCluster(one, changed), cluster).quorum).canLose
   if (cluster.quorum.hasQuorum && after < 0) return confirmByTypedName(operations)
   const isGrave =

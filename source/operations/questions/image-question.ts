@@ -29,7 +29,7 @@ export function askAboutImage(change: ImageChange, cluster: Cluster): Question {
   if (!sendsLogin && lookup?.login.kind !== 'sent' && lookup?.answer.kind !== 'refused') return question
   return {
     ...question,
-    switches: [{ name: LOGIN_SWITCH, key: LOGIN_SWITCH_KEY, isOn: sendsLogin }],
+    switches: [{ name: LOGIN_SWITCH, key: LOGIN_SWITCH_KEY, isOn: sendsLogin }, ...(question.switches ?? [])],
     // An empty login would replace the one that the service has.
     ...(sendsLogin && lookup?.login.kind === 'unavailable' && { obstacle: 'There is no login to send' }),
   }

@@ -72,7 +72,7 @@ export type QuestionSummary = {
 /**
  * How the user confirms. `enter`: Yes is preselected, because the action is easy to undo. `default-no`: No is
  * preselected, because tasks may stop or move, or redundancy is lost. `type`: the user has to type `name`, because an
- * object is removed or the quorum is lost.
+ * object is removed, the quorum is lost, or a key matches no certificate.
  */
 export type Confirmation =
   | { readonly kind: 'enter' }

@@ -5,6 +5,8 @@ const WORST_KINDS = [
   'refused',
   'quorum-lost',
   'removal',
+  /** A private key matches none of the certificates that go with it. */
+  'wrong-key',
   /** No task of the service runs afterwards. */
   'stays-down',
   /** The nodes that remain have rejected this version of the service. */
@@ -29,6 +31,10 @@ const WORST_KINDS = [
   'failing',
   /** A task uses more than its new memory limit. */
   'out-of-memory',
+  /** A certificate or its key is replaced alone. */
+  'half-a-pair',
+  /** A database keeps its old password. */
+  'read-once',
   'no-open-node',
   'long-outage',
   'outage',
@@ -65,6 +71,12 @@ type UpdateRisk =
   | 'unconfirmed-image'
   | 'not-graceful'
   | 'not-reverted'
+  /** Swarm stops all old tasks before it can see that the new ones fail. */
+  | 'no-delay'
+  | 'adds-delay'
+  | 'failed-before'
+  | 'expired'
+  | 'encoding'
 
 type DataRisk =
   | 'data-unused'

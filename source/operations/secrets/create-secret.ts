@@ -13,6 +13,7 @@ import { formatLabelWords } from '../changes/labels.ts'
 import { info, remark } from '../consequences/consequence.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { converged } from '../progress/progress.ts'
+import { note, type Risk, warning } from '../risks/risk.ts'
 
 /** Creates a secret or a config. */
 export type CreateSecret<Kind extends SecretKind = SecretKind> = {
@@ -42,6 +43,7 @@ export function defineSecretCreation<Kind extends SecretKind>(
     title: ({ name }) => `Create the ${kind} ${name}?`,
     guard: () => null,
     consequences: operation => [
+      ...explainEncoding(kind, operation),
       { ...info(`Stores ${formatContent(operation)}`), recorded: 'Stores the content' },
       remark(kind === 'secret' ? "You can't read or change it later" : "You can't change it later"),
     ],
@@ -69,6 +71,27 @@ export function formatContent({ content, files: [file] }: Pick<CreateSecret, 'co
   const lineBreak = bytes.indexOf('\n') === bytes.length - 1 ? ' with a final line break' : ''
   return `${size}${lineBreak}${file === undefined ? '' : ` from ${file}`}`
 }
+
+/** Editors on Windows save these bytes unseen, and programs read them as part of a password. Some configs need them. */
+function explainEncoding(kind: SecretKind, { name, content }: CreateSecret): readonly Risk[] {
+  const start = Buffer.from(content?.base64.slice(0, 16) ?? '', 'base64').toString('hex')
+  const [, text] = ENCODINGS.find(([pattern]) => pattern.test(start)) ?? []
+  if (text === undefined) return []
+  return [
+    (kind === 'secret' ? warning : note)(
+      'encoding',
+      { id: name, name },
+      `${name} ${text}. Its bytes are stored unchanged`,
+    ),
+  ]
+}
+
+/** By the first bytes, in hexadecimal. */
+const ENCODINGS: readonly (readonly [start: RegExp, text: string])[] = [
+  [/^efbbbf/, 'begins with a byte-order mark'],
+  [/^(?:fffe|feff)/, 'is in UTF-16, with a byte-order mark'],
+  [/^(?:(?:[2-7].00){3}|(?:00[2-7].){3})/, 'is in UTF-16'],
+]
 
 /** `null` for a valid name. */
 export function checkSecretName(kind: SecretKind, name: string): string | null {

@@ -1,187 +1,122 @@
 import { formatList } from '../../basics/name-lists.ts'
-import { formatCount } from '../../basics/text.ts'
-import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
-import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { Secret } from '../../swarm/snapshot/secret.ts'
-import { readStackLabel, stackOf } from '../../swarm/snapshot/service.ts'
-import { resumesUpdate } from '../consequences/any-update.ts'
-import { type Consequence, effect, remark, toStepLine } from '../consequences/consequence.ts'
-import type { OperationOf } from '../operation.ts'
-import { danger, warning } from '../risks/risk.ts'
-import type { Sequence, WayBack } from '../sequence.ts'
-import { type CreateSecret, formatContent, type SecretContent } from './create-secret.ts'
-import { isPausedOrFailing, usesSecret } from './replace-secret.ts'
-import { findVersionIn, type SecretVersions, VERSION_LABEL } from './secret-versions.ts'
+import type { Consequence } from '../consequences/consequence.ts'
+import type { Operation, OperationOf } from '../operation.ts'
+import type { VersionChange } from '../progress/recorded-fields.ts'
+import type { Reminder, Sequence, SequenceTitle, WayBack } from '../sequence.ts'
+import { createReminder, explainRotation } from './explain-rotation.ts'
+import type { ReplaceVersions } from './replace-versions.ts'
+import { findEarlierRotation, listUsers, type User } from './rotation-users.ts'
+import {
+  findVersionIn,
+  type NewVersion,
+  nameNewVersion,
+  type Rotation,
+  type SecretVersions,
+  splitVersionName,
+  usesSecret,
+  VERSION_LABEL,
+} from './secret-versions.ts'
+import { type EndedRotation, isFinishedJob } from './way-back.ts'
 
-/** `isStored`: the newest version has this content already, so an earlier rotation is continued. */
-export type Rotation = {
-  readonly versions: SecretVersions
-  readonly content: SecretContent
-  readonly files: readonly string[]
-  readonly isStored: boolean
-}
-
-/** `sequence`: `null` if nothing is left to do. `failing`: the services that fail since they have the new version. */
+/** `sequence`: `null` if nothing is left to do. `failing`: the services that fail since they have the new versions. */
 type PreparedRotation = {
   readonly sequence: Sequence | null
   readonly consequences: readonly Consequence[]
   readonly wayBack: WayBack
   readonly failing: readonly string[]
-  readonly reminder?: string
+  readonly reminder: Reminder | null
 }
 
 /**
- * The steps follow from the swarm alone, so the same request continues a rotation from any machine. `earlier`: the way
- * back of a stopped rotation of these versions. Swarm keeps only one previous spec, so it may not show that any more.
+ * Creates all new versions, and then updates each service once. The steps follow from the swarm alone, so the same
+ * request continues a rotation from any machine. `ended`: the rotations of this session, oldest first.
  */
-export function prepareRotation(rotation: Rotation, cluster: Cluster, earlier: WayBack | null): PreparedRotation {
-  const { versions, isStored } = rotation
-  const { kind, named, all, nextName } = versions
-  const to = isStored ? all[0].name : nextName
-  const users = cluster.services
-    .flatMap(entry => describeUser(entry, versions, to, earlier) ?? [])
-    .toSorted((one, other) => rankUser(one) - rankUser(other))
+export function prepareRotation(
+  rotation: Rotation,
+  cluster: Cluster,
+  ended: readonly EndedRotation[],
+): PreparedRotation {
+  const earlier = findEarlierRotation(rotation, cluster, ended)
+  const users = listUsers(rotation, cluster, ended, earlier)
+  const broken = users.filter(({ failsSince }) => failsSince === 'rotation')
   const open = users.filter(({ stage }) => stage === 'old' || stage === 'updating')
-  const failing = users.filter(({ stage }) => stage === 'failing')
-  const creations = isStored ? [] : [createNextVersion(rotation)]
-  const [first, ...rest] = [...creations, ...open.map(user => createReplacement(kind, user, user.from, to))]
-  const title = { action: `rotate-${kind}`, names: [named.name, to], isUndo: false } as const
-  const operations = orderWayBack(users).map(user => createReplacement(kind, user, to, user.before))
-  const wayBack = { title: { ...title, isUndo: true }, kind, operations }
-  const stacks = [...new Set(users.flatMap(({ entry }) => stackOf(entry.service) || []))]
-  const reminder = stacks.length > 0 && { reminder: `The stack file needs the line "name: ${to}"` }
+  const together = rotation.filter(part => !part.isStored || open.some(user => isChanged(user, part)))
+  const [first, ...rest]: readonly Operation[] = [
+    ...rotation.flatMap(part => (part.isStored ? [] : createNextVersion(part, together))),
+    ...open.map(user => createReplacement(user, user.changes)),
+  ]
+  const names = rotation.flatMap(part => [part.versions.named.name, nameNewVersion(part)])
+  const title: SequenceTitle = { action: `rotate-${rotation[0].versions.kind}`, names, isUndo: false }
+  const wayBack = createWayBack(title, users, earlier?.wayBack)
+  const reminder = createReminder(rotation, users)
+  const details = {
+    wayBack,
+    repairs: broken.map(({ entry }) => entry.service.id),
+    finishedEarlier: users.flatMap(({ stage, failsSince, entry }) =>
+      stage === 'done' && failsSince === null ? entry.service.id : [],
+    ),
+    leftOut: users.flatMap(({ stage, entry }) => (stage === 'finished-job' ? entry.service.name : [])),
+    ...(reminder !== null && { reminder }),
+  }
   return {
     sequence:
-      first === undefined
-        ? null
-        : { kind: 'sequence', title, operations: [first, ...rest], undo: [], wayBack, ...reminder },
-    consequences: [
-      ...failing.map(({ entry }) =>
-        danger('failing', entry, `${entry.service.name} fails with ${to}: the others may fail too`),
-      ),
-      ...explainLookalikes(versions, cluster),
-      explainStart(creations[0], to, users),
-      ...open.map(user => toStepLine(formatStep(versions, user))),
-      ...(users.length === 0 ? [effect(`No service uses ${named.name}`)] : explainFiles(versions, to, stacks)),
-      remark(`The old version stays for a rollback; :${kind} prune removes it when nothing needs it`),
-    ],
+      first === undefined ? null : { kind: 'sequence', title, operations: [first, ...rest], undo: [], ...details },
+    consequences: explainRotation(rotation, users, cluster),
     wayBack,
-    failing: failing.flatMap(({ entry, before }) => (before === '' ? [] : entry.service.name)),
-    ...reminder,
+    failing: broken.map(({ entry }) => entry.service.name),
+    reminder,
   }
 }
 
-/**
- * A service with one of the versions. In each stage but `old`, its spec has the new one. `from`: the version to replace.
- * `before`: the version to return to. Both are `''` if they are unknown.
- */
-type User = {
-  readonly entry: ClusterService
-  readonly stage: 'old' | 'updating' | 'failing' | 'done'
-  readonly from: string
-  readonly before: string
-}
+const isChanged = ({ changes }: User, part: NewVersion): boolean =>
+  changes.some(({ to }) => to === nameNewVersion(part))
 
-function describeUser(
-  entry: ClusterService,
-  versions: SecretVersions,
-  to: string,
-  earlier: WayBack | null,
-): User | null {
-  const { service } = entry
-  const from = findVersionIn(service, versions)?.name
-  if (from === undefined) return null
-  const hasLost = ({ name }: Secret): boolean =>
-    usesSecret(readPreviousVersion(service), versions.kind, name) && !usesSecret(service, versions.kind, name)
-  const previous = versions.all.find(hasLost)?.name ?? ''
-  const origin = earlier?.operations.find(
-    step => step.serviceId === service.id && usesSecret(service, versions.kind, step.from),
-  )?.to
-  if (!usesSecret(service, versions.kind, to))
-    return { entry, stage: 'old', from, before: origin || (service.update?.state === 'paused' && previous) || from }
-  const stage = isUpdateRunning(service) ? 'updating' : 'done'
-  return { entry, stage: isPausedOrFailing(entry) ? 'failing' : stage, from: previous, before: origin || previous }
-}
+/** Has the first names of the other secrets and configs whose new versions belong with this one. */
+const GROUP_LABEL = 'swarmtop.rotated-with'
 
-/**
- * An unfinished update comes first, since it tests the content without harm to another service. A service that fails
- * anyway would stop the rotation, so it comes late. Jobs run again, and may need the other services.
- */
-function rankUser({ stage, entry }: User): number {
-  if (stage !== 'old' || resumesUpdate(entry)) return 0
-  if (isPausedOrFailing(entry)) return 3
-  return entry.kind === 'server' ? 1 : 2
-}
-
-/** The service at which the rotation has stopped comes first, unless it failed before: it would stop the way back too. */
-function orderWayBack(users: readonly User[]): readonly User[] {
-  const rank = ({ stage, entry }: User): number =>
-    stage === 'failing' ? 0 : isPausedOrFailing(entry) && !resumesUpdate(entry) ? 2 : 1
-  return users.toReversed().toSorted((one, other) => rank(one) - rank(other))
-}
-
-function explainLookalikes({ kind, named, lookalikes }: SecretVersions, { services }: Cluster): readonly Consequence[] {
-  return lookalikes.flatMap(name => {
-    const users = services.filter(({ service }) => usesSecret(service, kind, name))
-    const names = formatList(users.map(({ service }) => service.name))
-    return users.length === 0
-      ? []
-      : warning('skipped', users, `${name} stays in ${names}: no label links it to ${named.name}`)
-  })
-}
-
-function createNextVersion({ versions, content, files }: Rotation): OperationOf<`create-${SecretKind}`> {
+function createNextVersion(
+  part: NewVersion,
+  together: readonly NewVersion[],
+): OperationOf<'create-secret' | 'create-config'> {
+  const { versions, content, files } = part
   const { kind, firstName, nextName, all } = versions
-  const labels = { ...all[0].labels, [VERSION_LABEL]: firstName }
+  const { [GROUP_LABEL]: _, ...kept } = all[0].labels
+  const group = together.flatMap(other => (other === part ? [] : other.versions.firstName)).join(',')
+  const labels = { ...kept, [VERSION_LABEL]: firstName, ...(group !== '' && { [GROUP_LABEL]: group }) }
   return { kind: `create-${kind}`, name: nextName, labels, isTemplate: isTemplate(all[0]), content, files }
 }
 
 /** Swarm has no other template driver. */
 const isTemplate = ({ driver }: Secret): boolean => driver === 'golang'
 
-const createReplacement = (
-  kind: SecretKind,
-  { entry: { service } }: User,
-  from: string,
-  to: string,
-): OperationOf<`replace-${SecretKind}`> => ({
-  kind: `replace-${kind}`,
+const createReplacement = ({ entry: { service } }: User, changes: readonly VersionChange[]): ReplaceVersions => ({
+  kind: 'replace-versions',
   serviceId: service.id,
   name: service.name,
-  from,
-  to,
+  changes,
 })
 
-function explainStart(creation: CreateSecret | undefined, to: string, users: readonly User[]): Consequence {
-  if (creation !== undefined)
-    return { ...toStepLine(`Create ${to}: ${formatContent(creation)}`), recorded: `Create ${to}` }
-  const done = users.filter(({ stage }) => stage === 'done').length
-  return toStepLine(`Continue with ${to}: ${done} of ${formatCount(users.length, 'service')} done`)
-}
-
-function formatStep({ kind, named }: SecretVersions, { entry: { service, desired }, stage, from }: User): string {
-  if (stage === 'updating') return `Wait for the update of ${service.name}`
-  const files = service[`${kind}s`].flatMap(({ name, target }) => (name === from && target !== '' ? target : []))
-  const origin = from === named.name ? '' : ` from ${from}`
-  return `Update ${service.name}${origin}: ${formatCount(desired, 'task')}${files.length === 0 ? '' : `, file ${formatList(files)}`}`
-}
-
-/** With `name:`, the key of the entry stays, and with it the default name of the file in the container. */
-function explainFiles({ kind, all }: SecretVersions, to: string, stacks: readonly string[]): readonly Consequence[] {
-  const kept = effect('Files keep their name, owner and mode')
-  if (stacks.length === 0) return [kept]
-  const content = readStackLabel(all[0].labels) === '' ? '' : ' and the new file'
-  const line = `Set "name: ${to}"${content} for the ${kind} in the stack ${stacks.length === 1 ? 'file' : 'files'} of ${formatList(stacks)}`
-  return [
-    { ...effect(line), fullText: `${line}; otherwise the next deploy undoes the rotation` },
-    { ...kept, isEssential: true },
-  ]
+/** Includes the way back of the earlier rotation, so that no service returns to a half of it. */
+function createWayBack(title: SequenceTitle, users: readonly User[], earlier: WayBack | undefined): WayBack {
+  const own = users.toReversed().map(user => createReplacement(user, user.back))
+  const others = earlier?.operations.filter(old => !own.some(({ serviceId }) => serviceId === old.serviceId)) ?? []
+  const isCovered = earlier?.title.names.every(name => title.names.includes(name)) ?? true
+  const failing = users.flatMap(({ failsSince, entry }) => (failsSince === 'before' ? entry.service.id : []))
+  return {
+    title: {
+      ...title,
+      names: isCovered ? title.names : [...(earlier?.title.names ?? []), ...title.names],
+      isUndo: true,
+    },
+    operations: [...own, ...others],
+    failedBefore: [...new Set([...failing, ...(earlier?.failedBefore ?? [])])],
+  }
 }
 
 /** Why these versions can't be rotated, or `null`. */
-export function guardRotation(versions: SecretVersions, { services }: Cluster): string | null {
+export function guardVersions(versions: SecretVersions, { services }: Cluster): string | null {
   const { kind, named, lookalikes } = versions
   if (named.driver !== '' && !isTemplate(named))
     return `The driver ${named.driver} has the content of ${named.name}: change it there`
@@ -191,26 +126,33 @@ export function guardRotation(versions: SecretVersions, { services }: Cluster): 
   return used === undefined ? null : `No service uses ${named.name}: did you mean ${used}?`
 }
 
-/** The steps back for the services that have the new version. `null` if there are none. */
-export function prepareWayBack(
-  { title, kind, operations }: WayBack,
-  { serviceById }: Cluster,
-): { readonly sequence: Sequence; readonly consequences: readonly Consequence[] } | null {
-  const updated = operations.filter(({ serviceId, from }) => {
-    const entry = serviceById.get(serviceId)
-    return entry !== undefined && usesSecret(entry.service, kind, from)
-  })
-  const { steps = [], unknown = [] } = Object.groupBy(updated, ({ to }) => (to === '' ? 'unknown' : 'steps'))
-  const [first, ...rest] = steps
-  if (first === undefined) return null
-  return {
-    sequence: { kind: 'sequence', title, operations: [first, ...rest], undo: [] },
-    consequences: [
-      ...unknown.map(({ serviceId: id, name, from }) =>
-        warning('not-reverted', { id, name }, `${name} keeps ${from}: its earlier version is unknown`),
-      ),
-      ...steps.map(({ name, to }) => toStepLine(`Return ${name} to ${to}`)),
-      effect(`${first.from} stays in the swarm`),
-    ],
+/** The same for a whole rotation. It must not continue only a part of an unfinished one. */
+export function guardRotation(rotation: Rotation, cluster: Cluster): string | null {
+  for (const part of rotation) {
+    const obstacle = guardVersions(part.versions, cluster)
+    if (obstacle !== null) return obstacle
+    const missing = findMissingParts(part, rotation, cluster)
+    if (missing.length > 0)
+      return `${part.versions.all[0].name} belongs with ${formatList(missing)}: name a file for each in one :rotate`
   }
+  return null
+}
+
+function findMissingParts({ versions, isStored }: NewVersion, rotation: Rotation, cluster: Cluster): readonly string[] {
+  const { kind, all } = versions
+  const [newest] = all
+  const { updated = [], waiting = [] } = Object.groupBy(
+    cluster.services.filter(
+      entry => findVersionIn(entry.service, versions) !== undefined && !isFinishedJob(entry, cluster),
+    ),
+    ({ service }) => (usesSecret(service, kind, newest.name) ? 'updated' : 'waiting'),
+  )
+  if (!isStored && updated.length === 0) return []
+  const stemOf = (name: string): string => splitVersionName(name).stem
+  const used = waiting.flatMap(({ service }) =>
+    [...service.secrets, ...service.configs].map(({ name }) => stemOf(name)),
+  )
+  const named = rotation.map(part => stemOf(part.versions.firstName))
+  const group = newest.labels[GROUP_LABEL]?.split(',') ?? []
+  return group.filter(name => used.includes(stemOf(name)) && !named.includes(stemOf(name)))
 }

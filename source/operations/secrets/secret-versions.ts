@@ -1,9 +1,16 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { findSecretUse } from '../../swarm/cluster/secret-use.ts'
-import { isSameSecretName, MAX_SECRET_NAME_LENGTH, type SecretKind } from '../../swarm/rules/secret-rules.ts'
+import {
+  isSameSecretName,
+  MAX_SECRET_NAME_LENGTH,
+  SECRET_KINDS,
+  type SecretKind,
+} from '../../swarm/rules/secret-rules.ts'
 import type { Secret } from '../../swarm/snapshot/secret.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
-import { usesSecret } from './replace-secret.ts'
+import type { Consequence } from '../consequences/consequence.ts'
+import type { VersionChange } from '../progress/recorded-fields.ts'
+import type { SecretContent } from './create-secret.ts'
 
 /** The versions of a secret or config. */
 export type SecretVersions = {
@@ -18,6 +25,21 @@ export type SecretVersions = {
   /** The names of other objects that only look like versions. */
   readonly lookalikes: readonly string[]
 }
+
+/** The secrets and configs that get new content together. */
+export type Rotation = readonly [NewVersion, ...NewVersion[]]
+
+/** `isStored`: the newest version has this content already. `changedLines`: of a config, by the name of the version with which it is compared. */
+export type NewVersion = {
+  readonly versions: SecretVersions
+  readonly content: SecretContent
+  readonly files: readonly string[]
+  readonly isStored: boolean
+  readonly changedLines: ReadonlyMap<string, readonly Consequence[]>
+}
+
+export const nameNewVersion = ({ versions, isStored }: NewVersion): string =>
+  isStored ? versions.all[0].name : versions.nextName
 
 /** Has the name of the first version. Names alone can't show what belongs together: `api_v1` and `api_v2` may not. */
 export const VERSION_LABEL = 'swarmtop.version-of'
@@ -65,9 +87,24 @@ function findFreeName(firstName: string, number: number, listed: readonly Secret
   return listed.some(secret => isSameSecretName(secret.name, name)) ? findFreeName(firstName, number + 1, listed) : name
 }
 
+export const usesSecret = (service: Service, kind: SecretKind, name: string): boolean =>
+  service[`${kind}s`].some(reference => reference.name === name)
+
 /** The version that a rotation replaces in the service. Some services have several, such as an old and a new key. */
 export const findVersionIn = (service: Service, { kind, named, all }: SecretVersions): Secret | undefined =>
   [named, ...all].find(({ name }) => usesSecret(service, kind, name))
+
+/** The files for which `next` has an older version than `present`. Only the names count, because a deploy removes labels. */
+export function findOlderVersions(present: Service, next: Service): readonly VersionChange[] {
+  return SECRET_KINDS.flatMap(kind =>
+    present[`${kind}s`].flatMap(({ name: from }) => {
+      const newer = splitVersionName(from)
+      const alike = next[`${kind}s`].filter(({ name }) => splitVersionName(name).stem === newer.stem)
+      const [older] = alike.every(({ name }) => splitVersionName(name).number < newer.number) ? alike : []
+      return older === undefined || usesSecret(present, kind, older.name) ? [] : { kind, from, to: older.name }
+    }),
+  )
+}
 
 /** An edit starts from the named version, unless a newer one is in use: it would undo the changes of that one. */
 export const findVersionToEdit = ({ named, all }: SecretVersions, cluster: Cluster): Secret =>

@@ -9,6 +9,7 @@ import { findDataOfService } from '../../operations/data/service-data.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
 import type { RiskKind } from '../../operations/risks/risk-kinds.ts'
+import { findOlderVersions } from '../../operations/secrets/secret-versions.ts'
 import { explainMissingSubnet } from '../../simulator/allocator/endpoints.ts'
 import { isLiveTask, type StoredService, type StoredTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
@@ -62,6 +63,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ...findRepeatedFailure(effects, context.run),
     ...describe('loses-rollback', 'data-deleted', 'shared-writes'),
     ...data.slice(0, 1),
+    ...findUndoneRotations(effects),
     ...findSystemPorts(effects),
     ...describe('runs-again'),
     ...(causes.length > 0 ? [] : findMisjudgedRun(effects, context)),
@@ -261,6 +263,14 @@ function findMisjudgedRun(effects: ServiceEffects, { run, watchedIds }: ProblemC
     ...(rollback === null ? [] : [warning('update', rollback)]),
     ...(isWatched ? [warning('update', 'docker may fail or wait for ever when the task completes: add --detach')] : []),
   ]
+}
+
+/** A stack file that has not followed a rotation still names the old versions. */
+function findUndoneRotations({ before, after }: ServiceEffects): readonly PlannedProblem[] {
+  if (before === undefined || after === undefined) return []
+  return findOlderVersions(readSpec(before.spec), readSpec(after.spec)).map(({ kind, from, to }) =>
+    warning('update', `the ${kind} ${from} is replaced by its older version ${to}`),
+  )
 }
 
 /** Swarm accepts these ports. As ingress ports, they take the traffic of the program that listens there. */

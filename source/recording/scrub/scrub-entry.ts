@@ -6,7 +6,7 @@ import type { CallRefusal, LabelChange, RecordedTypes, SlotState } from '../../o
 import { RESULT_DETAILS, type ResultDetail } from '../../operations/progress/result-detail.ts'
 import type { SequenceStop, SequenceTitle } from '../../operations/sequence.ts'
 import type { Cluster, SwarmEvent } from '../../swarm/cluster/cluster.ts'
-import type { ConnectionStatus } from '../entry.ts'
+import type { ConnectionStatus, SequenceResult } from '../entry.ts'
 import type { RecordedEntry } from '../line.ts'
 import { replaceLabelName, replaceLabelValue } from './labels.ts'
 import type { Replacers } from './rules.ts'
@@ -54,12 +54,15 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
     count: keep,
     integer: keep,
     flag: keep,
+    'flag?': keep,
     availability: keep,
     role: keep,
     labels: set => replaceLabels({ set, unset: [] }).set,
     'label-names': unset => replaceLabels({ set: {}, unset }).unset,
     'image-resolution': resolution => ({ ...resolution, image: names.replaceImage(resolution.image), platforms: [] }),
     'label-change': replaceLabels,
+    'version-changes': changes =>
+      changes.map(({ kind, from, to }) => ({ kind, from: replaceByType[kind](from), to: replaceByType[kind](to) })),
     places: places => places.map(({ name, count }) => ({ name: replaceNode(name), count })),
     'engine-text': replaceSentences,
     problem: replaceProblem,
@@ -98,7 +101,8 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
       case 'sequence': {
         const { title, result } = entry
         const replace = findReplacer(title)
-        const replaced = 'stop' in result ? { ...result, stop: replaceStop(result.stop, replace, cluster) } : result
+        const replaced =
+          'stop' in result ? { ...result, stop: replaceStop(result.stop, replace, cluster) } : replaceSuccess(result)
         return { ...entry, title: { ...title, names: title.names.map(replace) }, result: replaced }
       }
       case 'maintenance': {
@@ -174,6 +178,16 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
         return name => (subjects.includes(name) ? replaceByType.config(name) : replaceService(name))
       default:
         return replaceByType[OPERATIONS[action].fields.name]
+    }
+  }
+
+  /** The reminder is a sentence with names, and is left out. */
+  function replaceSuccess({ kind, afterMs, failing, leftOut }: SequenceResult & { kind: 'converged' }): SequenceResult {
+    return {
+      kind,
+      afterMs,
+      ...(failing !== undefined && { failing: failing.map(replaceService) }),
+      ...(leftOut !== undefined && { leftOut: leftOut.map(replaceService) }),
     }
   }
 

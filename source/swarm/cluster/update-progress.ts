@@ -34,6 +34,12 @@ export const countUpdatedSlots = memoize(
       : null,
 )
 
+/** The running tasks that an unfinished update or rollback has yet to replace. */
+export function countOldTasks(entry: ClusterService): number {
+  const isNew = createNewTaskFilter(entry)
+  return entry.slots.flatMap(({ runningTasks }) => runningTasks).filter(task => !isNew(task)).length
+}
+
 /** The newest failure of a paused update. Swarm soon deletes the task that paused it, if the next ones fail too. */
 export function findPausingFailure(entry: ClusterService): Task | null {
   const state = entry.service.update?.state

@@ -30,7 +30,7 @@ describe('each operation with a value', () => {
       assert.ok(probe !== undefined)
       assert.equal(guardOperation(probe, cluster, { isReadOnly: false }), null)
       const recorded = Object.entries(definitionOf(probe).fields).flatMap(([name, type]) =>
-        type === 'unrecorded' ? [] : name,
+        type === 'unrecorded' || type === 'flag?' ? [] : name,
       )
       assert.deepEqual(Object.keys(probe).toSorted(), ['kind', ...recorded].toSorted())
     })

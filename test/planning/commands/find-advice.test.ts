@@ -92,6 +92,25 @@ test('only a lower memory limit gets advice', () => {
 
 const File = { Name: 'old', UID: '0', GID: '0', Mode: 0o444 }
 
+for (const [from, to, isOlder] of [
+  ['db_password_v2', 'db_password', true],
+  ['key.v10', 'key.v9', true],
+  ['db_password', 'db_password_v2', false],
+  ['db_password_v2', 'other', false],
+])
+  test(`a change from ${from} to ${to} is ${isOlder ? 'a' : 'no'} return to an older version`, () => {
+    const swarm = simulatedSwarm()
+    const [first, second] = [from, to].map(SecretName => {
+      const SecretID = swarm.call('POST', '/secrets/create', { Name: SecretName, Data: btoa('x') }).value.ID
+      return withContainer({ Secrets: [{ SecretID, SecretName, File }] })
+    })
+    swarm.create(first(serviceSpec('app')))
+    swarm.pass(10_000)
+    const plan = planRequests(swarm, ({ changeService }) => changeService('app', second))
+    const warning = `! app: the secret ${from} is replaced by its older version ${to}`
+    assert.deepEqual([printPlan(plan).includes(warning), judgePlan(plan)], [isOlder, 'changes'])
+  })
+
 for (const [kind, settings, use] of [
   ['secret', { Data: btoa('x') }, SecretID => withContainer({ Secrets: [{ SecretID, SecretName: 'old', File }] })],
   ['config', { Data: btoa('x') }, ConfigID => withContainer({ Configs: [{ ConfigID, ConfigName: 'old', File }] })],

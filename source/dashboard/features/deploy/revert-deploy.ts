@@ -1,10 +1,11 @@
 import { formatList } from '../../../basics/name-lists.ts'
 import { findCommandServices } from '../../../operations/commands/follow-services.ts'
 import type { Consequence } from '../../../operations/consequences/consequence.ts'
+import { WATCH_MS } from '../../../operations/progress/finished-services.ts'
 import { CATCH_UP_MS } from '../../../operations/progress/review-failure.ts'
 import { SWARM, warning } from '../../../operations/risks/risk.ts'
 import type { RollBack } from '../../../operations/roll-back.ts'
-import { prepareWayBack } from '../../../operations/secrets/prepare-rotation.ts'
+import { type EndedRotation, type PreparedWayBack, prepareWayBack } from '../../../operations/secrets/way-back.ts'
 import { createSequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
@@ -20,10 +21,10 @@ export const REVERT_DEPLOY: Action = {
   name: 'revert-deploy',
   keys: ['Z'],
   group: 'everywhere',
-  description: 'after a failed deploy or rotation: roll back its services',
+  description: 'roll back a failed deploy, or undo a rotation',
   barLabel: 'roll back deploy',
   formatBarLabel: state => (findRotationUndo(state) === null ? 'roll back deploy' : 'undo rotation'),
-  isUseful: canChangeSwarm,
+  isUseful: state => canChangeSwarm(state) && !isRotationSettled(state),
   isUrgent: () => true,
   yieldsKeys: true,
   run: state => {
@@ -32,7 +33,7 @@ export const REVERT_DEPLOY: Action = {
   },
   whyNot: state =>
     explainNoChangeNow(state) ?? (findRotationUndo(state) === null ? explainNothingToRevert(state) : null),
-  command: { name: 'revert', description: 'roll back the services of a failed deploy or rotation' },
+  command: { name: 'revert', description: 'roll back a failed deploy, or undo a rotation' },
 }
 
 /**
@@ -47,29 +48,39 @@ export function dropRevertedDeploy(state: State): Step {
   return stay(isReverted ? withOperations(state, { failedCommand: null }) : state)
 }
 
-/** The same for a stopped rotation: a later deploy may give its version to the services on purpose. */
-export function dropUndoneRotation(state: State): Step {
+/** The same for rotations: a later deploy may give their versions to the services on purpose. */
+export function dropUndoneRotations(state: State): Step {
   const { operations, reading } = state.swarm
-  const { stoppedRotation: stopped } = operations
-  if (stopped === null || reading === null || state.now - stopped.stoppedAt < CATCH_UP_MS) return stay(state)
-  return stay(
-    prepareWayBack(stopped.wayBack, reading.cluster) === null
-      ? withOperations(state, { stoppedRotation: null })
-      : state,
+  if (reading === null) return stay(state)
+  const rotations = operations.rotations.filter(
+    ({ wayBack, endedAt }) => state.now - endedAt < CATCH_UP_MS || prepareWayBack(wayBack, reading.cluster) !== null,
   )
+  return stay(rotations.length === operations.rotations.length ? state : withOperations(state, { rotations }))
 }
 
-/** `null` while the rotation is being undone, and if a deploy has failed after it. */
-function findRotationUndo({ swarm: { operations, reading } }: State): ReturnType<typeof prepareWayBack> {
-  const { stoppedRotation: stopped, failedCommand, sequences } = operations
-  if (stopped === null || reading === null || stopped.stoppedAt < (failedCommand?.failedAt ?? 0)) return null
-  const isUndoing = sequences.some(({ sequence }) => sequence.title === stopped.wayBack.title)
-  return isUndoing ? null : prepareWayBack(stopped.wayBack, reading.cluster)
+/** The last rotation. `undefined` while it is being undone, and if a deploy has failed after it. */
+function findLastRotation({ swarm: { operations } }: State): EndedRotation | undefined {
+  const { rotations, failedCommand, sequences } = operations
+  const last = rotations.at(-1)
+  if (last === undefined || last.endedAt < (failedCommand?.failedAt ?? 0)) return undefined
+  return sequences.some(({ sequence }) => sequence.title === last.wayBack.title) ? undefined : last
+}
+
+function findRotationUndo(state: State): PreparedWayBack | null {
+  const [last, cluster] = [findLastRotation(state), state.swarm.reading?.cluster]
+  return last === undefined || cluster === undefined ? null : prepareWayBack(last.wayBack, cluster)
+}
+
+/** The key still undoes such a rotation, but leaves the bar to other keys. */
+function isRotationSettled(state: State): boolean {
+  const last = findLastRotation(state)
+  return last !== undefined && !last.isStopped && state.now - last.endedAt > WATCH_MS
 }
 
 function explainNothingToRevert({ swarm: { operations, reading } }: State): string | null {
   const { failedCommand } = operations
-  if (failedCommand === null || reading === null) return 'There is no failed deploy to roll back'
+  if (failedCommand === null || reading === null)
+    return 'There is no failed deploy to roll back, and no rotation to undo'
   return listRollbacks(failedCommand, reading.cluster).length > 0
     ? null
     : `Nothing to roll back: no service has the settings of the failed ${failedCommand.operation.name}`

@@ -28,7 +28,7 @@ export function createContentForm({ request, hiddenText }: ContentForm): FormDef
       (/^[^\n]*\n$/.test(hiddenText) ? 'The line break is stored too: Backspace removes it' : ''),
     submit: state => {
       const error = hiddenText === '' ? 'The content is empty: type or paste it' : findSecretObstacle(state)
-      return error === null ? lookUpSecrets(state, { ...request, content }) : { error }
+      return error === null ? lookUpSecrets(state, { ...request, parts: [{ name, files: [], content }] }) : { error }
     },
   }
 }

@@ -11,16 +11,16 @@ import { notify, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
-import type { ContentRequest } from '../../state/secret-request.ts'
+import type { ContentAction } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
 import { formatRef } from '../navigation/crumbs.ts'
 import { listNamed } from '../navigation/find-by-name.ts'
-import { findSecretObstacle, lookUpSecrets, readContentFile } from '../secrets/look-up-secrets.ts'
+import { findSecretObstacle, lookUpSecrets, readContentFiles } from '../secrets/look-up-secrets.ts'
 import { openContentForm } from './content-form.ts'
 
 export const ROTATE_COMMAND: PromptCommand = {
   ...createRotateCommand(null),
-  description: 'replace a secret or config in its services: rotate NAME FILE',
+  description: 'replace secrets or configs in their services: rotate NAME FILE…',
 }
 
 const NO_EDIT = "A secret can't be read or edited: :rotate replaces it"
@@ -52,8 +52,10 @@ function listCommands(kind: SecretKind): readonly PromptCommand[] {
   const remove = { name: 'rm', aliases: ['remove'], description: `remove the named, marked or selected ${kind}s` }
   const prune = { name: 'prune', description: `remove the ${kind}s that no service, task or rollback needs` }
   return [
-    defineCommand(kind, { ...create, argument: 'text', isFileNext: isSecondWord }, (state, words) =>
-      createSecret(state, kind, words),
+    defineCommand(
+      kind,
+      { ...create, argument: 'text', isFileNext: words => words.length === 1, mayHavePassword: kind === 'secret' },
+      (state, words) => createSecret(state, kind, words),
     ),
     createRotateCommand(kind),
     defineCommand(kind, remove, (state, words) => removeSecrets(state, kind, words)),
@@ -67,8 +69,11 @@ function listCommands(kind: SecretKind): readonly PromptCommand[] {
 
 function createRotateCommand(kind: SecretKind | null): PromptCommand {
   const description = `replace a ${kind} in its services: ${kind} rotate NAME [FILE]`
-  return defineCommand(kind, { name: 'rotate', description, isFileNext: isSecondWord }, (state, words) =>
-    rotate(state, kind, words),
+  const isFileNext = (before: readonly string[]): boolean => before.length % 2 === 1
+  return defineCommand(
+    kind,
+    { name: 'rotate', description, isFileNext, mayHavePassword: kind !== 'config' },
+    (state, words) => rotate(state, kind, words),
   )
 }
 
@@ -86,32 +91,37 @@ function defineCommand(
   return { argument: kinds, needs, run: runWith, runWith, whyNot: explainNoChangeNow, ...command }
 }
 
-function isSecondWord(before: readonly string[]): boolean {
-  return before.length === 1
-}
-
 function createSecret(state: State, kind: SecretKind, [name, ...files]: readonly string[]): Step {
   if (name === undefined) return continueTyping(state, `${kind} create `)
   if ([name, ...files].some(word => /^-./.test(word)))
     return warn(state, `For options, use :plan docker ${kind} create …`)
   const problem = checkSecretName(kind, name)
-  return problem === null ? askForContent(state, { action: 'create', kind, name, files }) : warn(state, problem)
+  if (problem !== null) return warn(state, problem)
+  if (files.length > 1) return warn(state, 'Name only one file, in quotes if its name has blanks')
+  return askForContent(state, { action: 'create', kind }, [name, ...files])
 }
 
-function rotate(state: State, kind: SecretKind | null, [name, ...files]: readonly string[]): Step {
-  if (name !== undefined) return askForContent(state, { action: 'rotate', kind, name, files })
+/** The hidden field opens at once for a selected secret: a password must not be typed into the command line. */
+function rotate(state: State, kind: SecretKind | null, words: readonly string[]): Step {
+  if (words.length > 0) return askForContent(state, { action: 'rotate', kind }, words)
   const shown = kind ?? findShownSecretKind(state)
   const selected = findShownObject(state)
-  return selected === null || selected.kind !== shown
-    ? warn(state, `Name the ${kind ?? 'secret or config'}: :rotate NAME FILE`)
-    : continueTyping(state, `${shown} rotate ${quoteForShell(formatRef(state, selected))} `)
+  if (selected === null || selected.kind !== shown)
+    return warn(state, `Name the ${kind ?? 'secret or config'}: :rotate NAME FILE`)
+  const name = formatRef(state, selected)
+  return shown === 'secret'
+    ? askForContent(state, { action: 'rotate', kind: shown }, [name])
+    : continueTyping(state, `config rotate ${quoteForShell(name)} `)
 }
 
-/** As for the docker CLI, `-` stands for typed content. */
-function askForContent(state: State, request: ContentRequest): Step {
-  const [file = '-', ...others] = request.files
-  if (others.length > 0) return warn(state, 'Name only one file, in quotes if its name has blanks')
-  return file === '-' ? stay(openContentForm(state, { ...request, files: [] })) : readContentFile(state, request, file)
+/** `words`: names, each followed by its file. As for the docker CLI, `-` stands for typed content. */
+function askForContent(state: State, action: ContentAction, words: readonly string[]): Step {
+  const sources = words.flatMap((name, index) => (index % 2 === 0 ? { name, file: words[index + 1] ?? '-' } : []))
+  const typed = sources.find(({ file }) => file === '-')
+  if (typed === undefined) return readContentFiles(state, { ...action, sources })
+  return sources.length === 1
+    ? stay(openContentForm(state, { ...action, name: typed.name }))
+    : warn(state, 'Each name needs one file, in quotes if it has blanks: NAME FILE NAME FILE')
 }
 
 function removeSecrets(state: State, kind: SecretKind, words: readonly string[]): Step {

@@ -1,24 +1,22 @@
 import { guardOperation } from '../../../operations/guard-operation.ts'
-import { isAlreadyDone, type Operation, withoutSecrets } from '../../../operations/operation.ts'
+import { isAlreadyDone, type Operation, updatesService, withoutSecrets } from '../../../operations/operation.ts'
+import { isServiceFailing, toFinishedService } from '../../../operations/progress/finished-services.ts'
+import { isFailureOfTasks } from '../../../operations/progress/review-failure.ts'
 import { explainNewerManager } from '../../../operations/questions/api-version-consequences.ts'
-import { prepareWayBack } from '../../../operations/secrets/prepare-rotation.ts'
 import type { Sequence, SequenceStop } from '../../../operations/sequence.ts'
-import type { OperationResult, SequenceResult } from '../../../recording/entry.ts'
-import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import type { OperationResult } from '../../../recording/entry.ts'
+import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { compareEngineVersions } from '../../../swarm/cluster/engine-versions.ts'
-import { addToJournal } from '../../state/add-to-journal.ts'
-import { notifyNotDone } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
-import { keyHint } from '../../state/key-hints.ts'
 import type { RunningSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
+import { dropWayBack, findLateFailure, listWatchedServices, reportDone, reportStop } from './end-sequence.ts'
 import { findReasonToWait, sendOperation, withOperations } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
 export function startSequence(state: State, sequence: Sequence): Step {
-  const stopped = state.swarm.operations.stoppedRotation?.wayBack.title
-  const isContinued = stopped?.names.some(name => sequence.wayBack?.title.names.includes(name)) === true
-  return advanceSequences(addSequence(isContinued ? withOperations(state, { stoppedRotation: null }) : state, sequence))
+  const { wayBack } = sequence
+  return advanceSequences(addSequence(wayBack === undefined ? state : dropWayBack(state, wayBack), sequence))
 }
 
 /** Stops a sequence after the current operation. */
@@ -42,21 +40,42 @@ function advanceSequence(state: State, id: number): Step {
   if (running === undefined) return stay(state)
   const { operationResult } = running
   if (operationResult === null) return running.operationId === null ? startNextOperation(state, running) : stay(state)
-  if (operationResult.kind !== 'converged')
+  const entry = findUpdatedService(state, running.sequence.operations[running.operationIndex])
+  const failsAsBefore =
+    operationResult.kind === 'failed' &&
+    isFailureOfTasks(operationResult.detail) &&
+    running.failedBefore.includes(entry?.service.id ?? '')
+  if (operationResult.kind !== 'converged' && !failsAsBefore)
     return abortSequence(state, running, findStopReason(running, operationResult))
+  const finished = entry === undefined ? [] : [toFinishedService(entry)]
   return startNextOperation(state, {
     ...running,
     operationIndex: running.operationIndex + 1,
     operationId: null,
     operationResult: null,
+    finished: [...running.finished, ...finished],
+    stillFailing: [...running.stillFailing, ...(failsAsBefore ? finished.map(({ id }) => id) : [])],
   })
 }
 
-/** Checks the guards again before each operation, because the swarm may have changed since the sequence started. */
+function findUpdatedService(
+  { swarm: { reading } }: State,
+  operation: Operation | undefined,
+): ClusterService | undefined {
+  if (operation === undefined || !('serviceId' in operation) || !updatesService(operation)) return undefined
+  return reading?.cluster.serviceById.get(operation.serviceId)
+}
+
+/**
+ * Checks the finished services and the guards before each operation, because the swarm may have changed since the
+ * sequence started.
+ */
 function startNextOperation(state: State, running: RunningSequence): Step {
   const { sequence, operationIndex } = running
+  const failure = findLateFailure(state, listWatchedServices(running))
+  if (failure !== null) return abortSequence(state, running, failure)
   const operation = sequence.operations[operationIndex]
-  if (operation === undefined) return completeSequence(state, running)
+  if (operation === undefined) return stay(reportDone(removeSequence(state, running), running))
   if (running.phase === 'stopping') return abortSequence(state, running, { kind: 'requested' })
   const waitReason = findReasonToWait(state, operation)
   if (waitReason !== null || state.swarm.reading === null)
@@ -87,23 +106,13 @@ function sendNextOperation(state: State, running: RunningSequence, operation: Op
   return sendOperation(updateSequence(state, { ...running, operationId, waitReason: null }), operation, running.id)
 }
 
-function completeSequence(state: State, running: RunningSequence): Step {
-  const ended = endSequence(state, running, { kind: 'converged', afterMs: state.now - running.startedAt })
-  const { reminder } = running.sequence
-  return stay(reminder === undefined ? ended : notifyNotDone(ended, 'warning', reminder))
-}
-
 /** Undoes the finished steps in a new sequence, which may have to wait for the swarm too. */
 function abortSequence(state: State, running: RunningSequence, stop: SequenceStop): Step {
-  const { sequence, operationIndex } = running
-  const ended = endSequence(state, running, {
-    kind: 'broken-off',
-    stop,
-    done: operationIndex,
-    of: sequence.operations.length,
-  })
+  const { sequence, operationIndex: done } = running
+  const result = { kind: 'broken-off', stop, done, of: sequence.operations.length } as const
+  const ended = reportStop(removeSequence(state, running), sequence, result)
   const [first, ...rest] = sequence.undo
-  if (first === undefined) return stay(offerWayBack(ended, sequence, stop))
+  if (first === undefined) return stay(ended)
   return startSequence(ended, {
     kind: 'sequence',
     title: { ...sequence.title, isUndo: true },
@@ -112,41 +121,18 @@ function abortSequence(state: State, running: RunningSequence, stop: SequenceSto
   })
 }
 
-function offerWayBack(state: State, { wayBack, title }: Sequence, stop: SequenceStop): State {
-  const cluster = state.swarm.reading?.cluster
-  if (cluster === undefined) return state
-  const undone = state.swarm.operations.stoppedRotation?.wayBack
-  if (undone?.title === title && prepareWayBack(undone, cluster) !== null)
-    return notifyNotDone(
-      state,
-      'warning',
-      `The undo has stopped: ${formatUndoKey(state)} continues with the other services`,
-    )
-  if (wayBack === undefined) return state
-  const isInterrupted =
-    stop.kind === 'requested' || (stop.kind === 'failed' && ['no-answer', 'not-sent'].includes(stop.detail.kind))
-  const advice = isInterrupted ? 'the same command continues it' : 'the cause is in :operations'
-  const undo = prepareWayBack(wayBack, cluster) === null ? '' : `${formatUndoKey(state)} undoes it, `
-  const stopped = withOperations(state, { stoppedRotation: { wayBack, stoppedAt: state.now } })
-  return notifyNotDone(stopped, 'warning', `The rotation has stopped: ${undo}${advice}`)
-}
-
-export const formatUndoKey = (state: State): string => keyHint(state, 'revert-deploy', key => key) || ':revert'
-
 function findStopReason({ sequence, operationIndex }: RunningSequence, result: OperationResult): SequenceStop {
   const name = sequence.operations[operationIndex]?.name ?? ''
   return result.kind === 'failed' ? { kind: 'failed', name, detail: result.detail } : { kind: 'untracked', name }
 }
 
-function endSequence(state: State, running: RunningSequence, result: SequenceResult): State {
-  const sequences = state.swarm.operations.sequences.filter(other => other.id !== running.id)
-  return addToJournal(withOperations(state, { sequences }), [
-    { kind: 'sequence', title: running.sequence.title, result },
-  ])
-}
+const removeSequence = (state: State, { id }: RunningSequence): State =>
+  withOperations(state, { sequences: state.swarm.operations.sequences.filter(other => other.id !== id) })
 
 function addSequence(state: State, sequence: Sequence): State {
   const id = state.swarm.operations.lastId + 1
+  const earlier =
+    sequence.finishedEarlier?.flatMap(one => state.swarm.reading?.cluster.serviceById.get(one) ?? []) ?? []
   const running: RunningSequence = {
     id,
     sequence,
@@ -157,8 +143,18 @@ function addSequence(state: State, sequence: Sequence): State {
     operationResult: null,
     phase: 'going-on',
     waitReason: null,
+    failedBefore: listFailingServices(state, sequence).filter(failing => !sequence.repairs?.includes(failing)),
+    finished: earlier.map(toFinishedService),
+    stillFailing: [],
   }
   return withOperations(state, { lastId: id, sequences: [...state.swarm.operations.sequences, running] })
+}
+
+function listFailingServices(state: State, { operations }: Sequence): readonly string[] {
+  const cluster = state.swarm.reading?.cluster
+  return operations
+    .flatMap(operation => findUpdatedService(state, operation) ?? [])
+    .flatMap(entry => (cluster !== undefined && isServiceFailing(entry, cluster) ? entry.service.id : []))
 }
 
 function updateSequence(state: State, running: RunningSequence): State {

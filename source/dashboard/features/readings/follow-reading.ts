@@ -7,9 +7,10 @@ import { andThen, type Step } from '../../state/effect.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { planAgainIfOutdated } from '../deploy/plan-command.ts'
-import { dropRevertedDeploy, dropUndoneRotation } from '../deploy/revert-deploy.ts'
+import { dropRevertedDeploy, dropUndoneRotations } from '../deploy/revert-deploy.ts'
 import { hasLostSelection, selectRow, storeSelections } from '../navigation/views.ts'
 import { confirmIfDue, refreshQuestion } from '../operations/ask-question.ts'
+import { checkDoneSequences } from '../operations/end-sequence.ts'
 import { followOperations } from '../operations/send-operation.ts'
 import { withdrawFailures } from '../operations/withdraw-failures.ts'
 import { updateRecovery } from '../recovery/recovery.ts'
@@ -17,8 +18,11 @@ import { updateRecovery } from '../recovery/recovery.ts'
 /** Updates what the user does and sees after a reading: operations, the open question and the selection. */
 export function followReading(state: State, before: State, cluster: Cluster): Step {
   const recovered = updateRecovery(state, before.swarm.reading?.cluster ?? null, cluster)
-  const followed = refreshQuestion(followOperations(withdrawFailures(recovered)), before.swarm.operations.running)
-  const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy, dropUndoneRotation].reduce(
+  const followed = refreshQuestion(
+    followOperations(checkDoneSequences(withdrawFailures(recovered))),
+    before.swarm.operations.running,
+  )
+  const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy, dropUndoneRotations].reduce(
     andThen,
     followed,
   )

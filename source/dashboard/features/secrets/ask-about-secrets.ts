@@ -3,14 +3,10 @@ import { formatList } from '../../../basics/name-lists.ts'
 import type { Outcome } from '../../../operations/changes/calls.ts'
 import { toStepLine } from '../../../operations/consequences/consequence.ts'
 import { type Operation, secretKindOf } from '../../../operations/operation.ts'
-import {
-  guardRotation,
-  prepareRotation,
-  prepareWayBack,
-  type Rotation,
-} from '../../../operations/secrets/prepare-rotation.ts'
-import type { SecretVersions } from '../../../operations/secrets/secret-versions.ts'
-import { createSequence, type SequenceTitle } from '../../../operations/sequence.ts'
+import type { VersionChange } from '../../../operations/progress/recorded-fields.ts'
+import { guardRotation, prepareRotation } from '../../../operations/secrets/prepare-rotation.ts'
+import { nameNewVersion, type Rotation, type SecretVersions } from '../../../operations/secrets/secret-versions.ts'
+import { createSequence, type SequenceTitle, type WayBack } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSecretUse, formatSecretUse } from '../../../swarm/cluster/secret-use.ts'
 import type { SecretKind } from '../../../swarm/rules/secret-rules.ts'
@@ -20,16 +16,16 @@ import type { SecretEvent, SecretLookup } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
 import { fetchAgain } from '../connection/screen-resources.ts'
 import { askForOperations, askForSequence } from '../operations/ask-question.ts'
+import { canUndo, formatUndoKey, keepWayBack, remind } from '../operations/end-sequence.ts'
 import { findObstacle, withOperations } from '../operations/send-operation.ts'
-import { formatUndoKey } from '../operations/sequences.ts'
 import { dropConfigDraft, onConfigEdited, openConfigEditor } from './edit-config.ts'
-import { findSecretObstacle, lookUpSecrets, withSecretAnswer } from './look-up-secrets.ts'
+import { findSecretObstacle, onContentRead, withSecretAnswer } from './look-up-secrets.ts'
 
 /** Leads a request from its content and its lookup to the question. */
 export function onSecretEvent(state: State, event: SecretEvent): Step {
   switch (event.kind) {
     case 'content-read':
-      return withSecretAnswer(state, event, lookUpSecrets)
+      return withSecretAnswer(state, event, onContentRead)
     case 'secrets-looked-up':
       return withSecretAnswer(state, event, ask)
     case 'config-edited':
@@ -44,7 +40,16 @@ export function onSecretAnswered(state: State, operation: Operation, outcome: Ou
   const kind = secretKindOf(operation)
   if (kind === undefined || outcome.kind === 'refused') return stay(state)
   const next = operation.kind === 'create-config' ? dropConfigDraft(state, operation.content) : state
-  return fetchAgain(next, [{ kind: `${kind}s` }])
+  return fetchAgain(operation.kind === `remove-${kind}` ? dropWaysBackTo(next, operation.name) : next, [
+    { kind: `${kind}s` },
+  ])
+}
+
+function dropWaysBackTo(state: State, removed: string): State {
+  const { rotations } = state.swarm.operations
+  return withOperations(state, {
+    rotations: rotations.filter(({ wayBack }) => !listChanges(wayBack).some(({ to }) => to === removed)),
+  })
 }
 
 function ask(state: State, lookup: SecretLookup): Step {
@@ -54,8 +59,8 @@ function ask(state: State, lookup: SecretLookup): Step {
     case 'create':
       return askForOperations(state, [lookup.operation])
     case 'rotate': {
-      const { rotation } = lookup
-      return askForRotation(rotation.isStored ? dropConfigDraft(state, rotation.content) : state, rotation, cluster)
+      const stored = lookup.rotation.flatMap(({ isStored, content }) => (isStored ? content : []))
+      return askForRotation(stored.reduce(dropConfigDraft, state), lookup.rotation, cluster)
     }
     case 'edit':
       return openConfigEditor(state, lookup, cluster)
@@ -68,49 +73,58 @@ function ask(state: State, lookup: SecretLookup): Step {
 }
 
 function askForRotation(state: State, rotation: Rotation, cluster: Cluster): Step {
-  const { versions } = rotation
-  const obstacle = explainRunningRotation(state, versions) ?? guardRotation(versions, cluster)
+  const obstacle = explainRunningRotation(state, rotation) ?? guardRotation(rotation, cluster)
   if (obstacle !== null) return stay(notify(state, 'warning', obstacle))
-  const stopped = state.swarm.operations.stoppedRotation?.wayBack
-  const earlier = stopped !== undefined && isRotationOf(stopped.title, versions) ? stopped : null
-  const { sequence, consequences, wayBack, failing, reminder } = prepareRotation(rotation, cluster, earlier)
-  const [{ name }] = versions.all
-  if (sequence === null && failing.length === 0) {
-    const ended = earlier === null ? state : withOperations(state, { stoppedRotation: null })
-    const hasRotated = reminder !== undefined && name !== versions.firstName
-    return stay(
-      notify(
-        ended,
-        'info',
-        hasRotated ? `Already done. ${reminder}` : `Nothing to do: ${name} has this content already`,
-      ),
-    )
-  }
-  // The rotation may have stopped in another process.
-  const next = rotation.isStored ? withOperations(state, { stoppedRotation: { wayBack, stoppedAt: state.now } }) : state
-  const undo = rotation.isStored && prepareWayBack(wayBack, cluster) !== null ? formatUndoKey(state) : null
+  const { sequence, consequences, wayBack, failing, reminder } = prepareRotation(
+    rotation,
+    cluster,
+    state.swarm.operations.rotations,
+  )
+  // The rotation may have begun in another process.
+  const hasBegun = rotation.some(({ isStored }) => isStored) && canUndo(state, wayBack)
+  const isStopped = sequence !== null || failing.length > 0
+  const next = hasBegun ? keepWayBack(state, wayBack, isStopped) : state
+  const key = formatUndoKey(state)
   if (sequence !== null) {
-    const offer = undo === null ? [] : [toStepLine(`To go back instead: Esc, then ${undo}`)]
+    const offer = hasBegun ? [toStepLine(`To go back instead: Esc, then ${key}`)] : []
     return askForSequence(next, sequence, [...consequences, ...offer])
   }
-  const advice = undo === null ? 'rotate with other content' : `${undo} undoes the rotation`
-  return stay(notify(next, 'warning', `Tasks of ${formatList(failing)} fail with ${name}: ${advice}`))
+  const names = formatList(rotation.map(nameNewVersion))
+  if (failing.length > 0) {
+    const advice = hasBegun ? `${key} undoes the rotation` : 'rotate with other content'
+    return stay(
+      notify(next, 'warning', `All services have ${names}, but tasks of ${formatList(failing)} fail: ${advice}`),
+    )
+  }
+  if (reminder !== null && rotation.some(({ versions }) => versions.all[0].name !== versions.firstName))
+    return stay(remind(next, reminder, 'Already done. '))
+  return stay(
+    notify(next, 'info', `Nothing to do: ${names} ${rotation.length === 1 ? 'has' : 'have'} this content already`),
+  )
 }
 
-function explainRunningRotation({ swarm: { operations } }: State, versions: SecretVersions): string | null {
-  const isRunning = operations.sequences.some(({ sequence }) => isRotationOf(sequence.title, versions))
-  return isRunning ? `The rotation of ${versions.named.name} is still running: see :operations` : null
+function explainRunningRotation({ swarm: { operations } }: State, rotation: Rotation): string | null {
+  const { versions } =
+    rotation.find(part => operations.sequences.some(({ sequence }) => isRotationOf(sequence.title, part.versions))) ??
+    {}
+  return versions === undefined ? null : `The rotation of ${versions.named.name} is still running: see :operations`
 }
 
-const isRotationOf = ({ action, names }: SequenceTitle, { kind, all }: SecretVersions): boolean =>
-  action === `rotate-${kind}` && all.some(({ name }) => names.includes(name))
+const isRotationOf = ({ action, names }: SequenceTitle, { all }: SecretVersions): boolean =>
+  action.startsWith('rotate-') && all.some(({ name }) => names.includes(name))
 
 /** The versions that running and stopped rotations need to continue or to go back, even if no spec names them. */
 function listRotatingVersions({ swarm: { operations } }: State, kind: SecretKind): readonly string[] {
-  return [operations.stoppedRotation?.wayBack, ...operations.sequences.map(({ sequence }) => sequence.wayBack)]
-    .flatMap(wayBack => (wayBack?.kind === kind ? wayBack.operations : []))
-    .flatMap(({ from, to }) => [from, to])
+  return [
+    ...operations.rotations.filter(({ isStopped }) => isStopped),
+    ...operations.sequences.map(({ sequence }) => sequence),
+  ]
+    .flatMap(({ wayBack }) => listChanges(wayBack))
+    .flatMap(change => (change.kind === kind ? [change.from, change.to] : []))
 }
+
+const listChanges = (wayBack: WayBack | undefined): readonly VersionChange[] =>
+  wayBack?.operations.flatMap(({ changes }) => changes) ?? []
 
 function askForRemovals(
   state: State,

@@ -1,5 +1,5 @@
 import type { SecretContent } from '../../../operations/secrets/create-secret.ts'
-import { guardRotation } from '../../../operations/secrets/prepare-rotation.ts'
+import { guardVersions } from '../../../operations/secrets/prepare-rotation.ts'
 import { findVersionToEdit } from '../../../operations/secrets/secret-versions.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSecretUse } from '../../../swarm/cluster/secret-use.ts'
@@ -15,7 +15,7 @@ export function openConfigEditor(
   { versions, contents }: SecretLookup & { readonly action: 'edit' },
   cluster: Cluster,
 ): Step {
-  const obstacle = guardRotation(versions, cluster)
+  const obstacle = guardVersions(versions, cluster)
   if (obstacle !== null) return stay(notify(state, 'warning', obstacle))
   const version = findVersionToEdit(versions, cluster)
   const { id, name } = version
@@ -39,7 +39,7 @@ export function onConfigEdited(
   if (content.base64 === '') return stay(notify(next, 'warning', `A config can't be empty, so ${name} was not changed`))
   if (!isChanged && (hasFailed || !isRotating)) return stay(notify(next, 'info', `Nothing was changed in ${name}`))
   if (hasFailed) return stay(notify(next, 'warning', `Nothing was sent. Your edit is kept for :config edit ${name}`))
-  return lookUpSecrets(next, { action: 'rotate', kind: 'config', name, files: [], content })
+  return lookUpSecrets(next, { action: 'rotate', kind: 'config', parts: [{ name, files: [], content }] })
 }
 
 export function dropConfigDraft(state: State, stored: SecretContent | undefined): State {

@@ -1,7 +1,8 @@
+import { quoteForShell } from '../../../basics/shell-command.ts'
 import { expandHome } from '../../../operations/values/typed-words.ts'
-import { notify, withNavigation } from '../../state/change-state.ts'
+import { addToCommandHistory, notify, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import type { ContentRequest, SecretEffect, SecretRequest } from '../../state/secret-request.ts'
+import type { FileRequest, SecretEffect, SecretRequest } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
 import { isUserBusy } from '../operations/ask-question.ts'
 import { findObstacle, withOperations } from '../operations/send-operation.ts'
@@ -18,14 +19,25 @@ export function lookUpSecrets(state: State, request: SecretRequest): Step {
   return startRequest(state, 'Asking the swarm…', requestId => ({ kind: 'look-up-secrets', requestId, host, request }))
 }
 
-/** The file is read once, before the question. A later change of it is not sent. */
-export function readContentFile(state: State, request: ContentRequest, file: string): Step {
-  const path = expandHome(file, state.settings.homeFolder)
-  return startRequest(state, `Reading ${file}…`, requestId => ({
+/** The files are read once, before the question. A later change of them is not sent. */
+export function readContentFiles(state: State, request: FileRequest): Step {
+  const sources = request.sources.map(({ name, file }) => ({ name, file: expandHome(file, state.settings.homeFolder) }))
+  return startRequest(state, `Reading the ${sources.length === 1 ? 'file' : 'files'}…`, requestId => ({
     kind: 'read-content',
     requestId,
-    request: { ...request, files: [path] },
+    request: { ...request, sources },
   }))
+}
+
+/** The history has a command for secrets only up to its first name, until the other words have proved to be files. */
+export function onContentRead(state: State, request: SecretRequest): Step {
+  if (!('parts' in request) || request.kind === 'config') return lookUpSecrets(state, request)
+  const { kind, action, parts } = request
+  const words = [kind ?? [], action, parts.flatMap(({ name, files }) => [name, ...files])].flat()
+  const { commandHistory: history } = state.ui.navigation
+  const isCut = history.at(-1)?.trimEnd().endsWith(parts[0].name) === true
+  const without = isCut ? withNavigation(state, { commandHistory: history.slice(0, -1) }) : state
+  return lookUpSecrets(addToCommandHistory(without, words.map(quoteForShell).join(' ')), request)
 }
 
 function startRequest(state: State, notice: string, createEffect: (requestId: number) => SecretEffect): Step {

@@ -5,6 +5,7 @@ import { formatList } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { formatOperation, type Operation } from '../../../operations/operation.ts'
 import { formatSequence, formatSequenceStop } from '../../../operations/sequence.ts'
+import type { SequenceResult } from '../../../recording/entry.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { ListRows } from '../../components/table/list.tsx'
@@ -16,7 +17,7 @@ import { type Span, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { DANGER, GOOD, KEY, type Look, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
-import { formatOperationResult } from '../../state/journal-text.ts'
+import { formatOperationResult, listExceptions } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import { findOperationScreen } from '../events/event-target.ts'
 import type { CellContext } from '../panels/column.ts'
@@ -154,20 +155,23 @@ function formatStep({ sequence }: TrackedOperation): string {
 
 function createEndedRows(entry: JournalEntry): readonly OperationRow[] {
   const shared = { id: `ended ${entry.number}`, at: entry.at, tracked: null }
-  if (entry.kind === 'sequence') {
-    const { result } = entry
-    const name = formatSequence(entry.title)
-    const isDone = result.kind === 'converged'
-    const text = isDone
-      ? ''
-      : `after ${result.done} of ${formatCount(result.of, 'operation')}: ${formatSequenceStop(result.stop)}`
-    return [{ ...shared, name, state: isDone ? 'done' : 'stopped', text, command: '', operation: null }]
-  }
+  if (entry.kind === 'sequence')
+    return [{ ...shared, name: formatSequence(entry.title), operation: null, ...describeSequenceResult(entry.result) }]
   if (entry.kind !== 'operation' || entry.result.kind === 'asked') return []
   const { operation, command, result } = entry
   const row = { ...shared, name: formatOperation(operation), command, operation }
   if (result.kind === 'left') return [{ ...row, state: 'untracked', text: 'no longer tracked' }]
   return [{ ...row, state: result.kind === 'converged' ? 'done' : 'failed', text: formatOperationResult(result) }]
+}
+
+function describeSequenceResult(result: SequenceResult): Pick<OperationRow, 'state' | 'text' | 'command'> {
+  if (result.kind === 'converged') {
+    const { reminder } = result
+    const text = [...listExceptions(result), ...(reminder === undefined ? [] : [reminder.text])].join('. ')
+    return { state: 'done', text, command: reminder?.command ?? '' }
+  }
+  const text = `after ${result.done} of ${formatCount(result.of, 'operation')}: ${formatSequenceStop(result.stop)}`
+  return { state: result.done < result.of ? 'stopped' : 'failed', text, command: '' }
 }
 
 function drawTime({ at, tracked }: OperationRow, { state }: CellContext): Span {

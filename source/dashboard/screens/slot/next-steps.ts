@@ -8,7 +8,7 @@ import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/clus
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { isSameVersion } from '../../../swarm/cluster/task-version.ts'
-import { explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { countOldTasks, explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
 import { MAX_STOP_WAIT_MS } from '../../../swarm/life/task-times.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -242,8 +242,14 @@ export function updateFacts(context: SlotContext): readonly Fact[] {
   ]
 }
 
-function explainUpdateEffect({ service }: ClusterService, isStopped: boolean): string {
-  if (isStopped) return 'the other slots keep their old tasks'
+function explainUpdateEffect(entry: ClusterService, isStopped: boolean): string {
+  const { service } = entry
+  if (isStopped) {
+    const count = countOldTasks(entry)
+    return count === 0
+      ? 'no old task runs any more'
+      : `${formatCount(count, 'old task')} still ${count === 1 ? 'runs' : 'run'}`
+  }
   if (service.update?.state === 'rollback_completed') return 'the service has its previous version'
   if (service.update?.state === 'rollback_started') return 'tasks go back to the previous version'
   return service.settings.updateConfig.order === 'start-first'

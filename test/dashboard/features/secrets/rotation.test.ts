@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { withContainer } from '../../../helpers/operations/command-plans.ts'
 import { setImageBehaviour } from '../../../helpers/simulator/ending-services.ts'
 import { startDashboard } from '../../../helpers/start-dashboard.ts'
-import { startSecretSession, TLS_FILE } from './secret-session.ts'
+import { readQuestion, startSecretSession, TLS_FILE } from './secret-session.ts'
 
 const ROTATE = 'rotate cert ~/new.pem'
 const CRASH = { exit: { chance: 1, afterMs: [1000, 1000], code: 1 } }
@@ -12,7 +13,7 @@ describe('a rotation', () => {
     const { run, screen, session, app, service, swarm, contents, recorded } = startSecretSession(t)
     const { Spec } = service('web')
     await run(ROTATE)
-    assert.match(screen(), /Create cert_v2: 13 bytes.*Update api.*Update web.*Update worker.*"name: cert_v2".*shop/s)
+    assert.match(screen(), /Create cert_v2: 13 bytes.*Update api.*Update web.*Update worker.*"name: cert_v2"/s)
     assert.deepEqual(contents(), { cert: 'first' })
     session.press('y').pass(3)
     assert.match(screen(), /rotate cert step 2\/4/)
@@ -130,7 +131,7 @@ describe('a failed rotation', () => {
   })
 
   test('keeps its way back through a second failure and a prune', async t => {
-    const { swarm, write, run, confirm, press, versions, session, app } = await failAtWeb(t)
+    const { swarm, write, run, confirm, press, versions, session, app, screen } = await failAtWeb(t)
     session.pass(5)
     setImageBehaviour(swarm, 'web:1', {})
     setImageBehaviour(swarm, 'worker:1', CRASH)
@@ -143,7 +144,29 @@ describe('a failed rotation', () => {
     assert.equal(app.notice, 'An unfinished rotation needs cert: finish or undo it first')
     await press('Z')
     confirm()
+    assert.match(screen(), /undo the rotation of cert: done in .*; worker still fails/)
+    assert.equal(versions(), 'cert cert cert')
+  })
+
+  test('continues its undo after a service has failed with the old version', async t => {
+    const { swarm, run, confirm, press, versions, app } = startSecretSession(t)
+    await run(ROTATE)
+    confirm()
+    setImageBehaviour(swarm, 'web:1', CRASH)
+    await press('Z')
+    confirm()
     assert.equal(app.notice, 'The undo has stopped: Z continues with the other services')
+    await press('Z')
+    confirm()
+    assert.equal(versions(), 'cert cert cert')
+  })
+
+  test('returns a service that a corrected rotation has not reached', async t => {
+    const { write, run, confirm, press, versions } = await failAtWeb(t)
+    write('new.pem', 'also wrong')
+    await run(ROTATE)
+    confirm()
+    assert.equal(versions(), 'cert_v2 cert_v3 cert')
     await press('Z')
     confirm()
     assert.equal(versions(), 'cert cert cert')
@@ -155,19 +178,139 @@ describe('a failed rotation', () => {
     const { run, screen, press } = startSecretSession(t, { swarm })
     await run(ROTATE)
     await press('esc', 'Z')
-    assert.match(screen(), /api keeps cert_v2: its earlier version is unknown/)
+    assert.match(screen(), /api keeps cert_v2, because its earlier version is unknown/)
   })
 
   test('warns of the same file after a restart, and still has its way back', async t => {
     const { swarm } = await failAtWeb(t)
     const { run, screen, press, confirm, versions } = startSecretSession(t, { swarm })
     await run(ROTATE)
-    assert.match(screen(), /web fails with cert_v2: the others may fail too.*Esc, then Z/s)
+    assert.match(screen(), /web fails with cert_v2, so the others may fail too.*Esc, then Z/s)
     setImageBehaviour(swarm, 'web:1', {})
     await press('esc', 'Z')
     confirm()
     assert.equal(versions(), 'cert cert cert')
   })
+})
+
+describe('a finished rotation', () => {
+  test('names its way back if no stack file has to follow', async t => {
+    const { swarm, run, confirm, session, app } = startSecretSession(t)
+    for (const name of ['api', 'web', 'worker']) swarm.changeService(name, spec => ({ ...spec, Labels: {} }))
+    session.pass(2)
+    await run(ROTATE)
+    confirm()
+    assert.equal(app.notice, 'If something is wrong, Z undoes the rotation')
+  })
+
+  test('is not reached if the tasks of its first service exit after 20 s', async t => {
+    const { swarm, run, confirm, versions, app } = startSecretSession(t)
+    setImageBehaviour(swarm, 'api:1', { exit: { chance: 1, afterMs: [20_000, 20_000], code: 1 } })
+    await run(ROTATE)
+    confirm()
+    assert.equal(versions(), 'cert_v2 cert_v2 cert')
+    assert.match(app.notice, /^The rotation has stopped: Z undoes it/)
+  })
+
+  test('is undone by Z, also when the key has left the bar', async t => {
+    const { run, confirm, press, session, screen, versions } = startSecretSession(t)
+    await run(ROTATE)
+    confirm()
+    await run('secrets')
+    assert.match(screen(), /Z undo rotation/)
+    session.pass(125)
+    assert.doesNotMatch(screen(), /undo rotation/)
+    await press('Z')
+    assert.doesNotMatch(screen(), /bad version|Ctrl\+T/)
+    confirm()
+    assert.equal(versions(), 'cert cert cert')
+  })
+
+  test('is undone after a restart, once the command is repeated', async t => {
+    const first = startSecretSession(t)
+    await first.run(ROTATE)
+    first.confirm()
+    const { run, confirm, press, versions } = startSecretSession(t, first)
+    await run(ROTATE)
+    await press('Z')
+    confirm()
+    assert.equal(versions(), 'cert cert cert')
+  })
+
+  test('has no way back to a removed version', async t => {
+    const { run, confirm, press, app } = startSecretSession(t)
+    for (const command of [ROTATE, 'secret rm --force cert']) {
+      await run(command)
+      confirm()
+    }
+    await press('Z')
+    assert.match(app.notice, /no rotation to undo/)
+  })
+
+  test('becomes a failure with its way back if a task fails soon afterwards', async t => {
+    const { swarm, run, confirm, press, session, app, screen, versions } = startSecretSession(t)
+    setImageBehaviour(swarm, 'worker:1', { exit: { chance: 1, afterMs: [60_000, 60_000], code: 1 } })
+    await run(ROTATE)
+    confirm()
+    assert.match(screen(), /rotate cert: done/)
+    session.pass(60)
+    assert.equal(app.notice, 'The rotation has failed: Z undoes it, the cause is in :operations')
+    assert.match(screen(), /rotate cert failed after its last step: worker: worker\.\d failed/)
+    await press('Z')
+    assert.match(screen(), /Return worker.*Return web.*Return api/s)
+    confirm()
+    assert.equal(versions(), 'cert cert cert')
+  })
+})
+
+describe('the services of a rotation', () => {
+  test('come last if they failed before, do not stop it, and do not blame the secret', async t => {
+    const { swarm, session, run, confirm, screen, versions, app } = startSecretSession(t)
+    setImageBehaviour(swarm, 'api:2', CRASH)
+    swarm.changeService('api', withContainer({ Image: 'api:2' }))
+    session.pass(20)
+    await run(ROTATE)
+    assert.match(
+      readQuestion(app),
+      /api failed before this rotation, so it comes last.*Update web.*Update worker.*Update api/s,
+    )
+    confirm()
+    assert.equal(versions(), 'cert_v2 cert_v2 cert_v2')
+    assert.match(screen(), /rotate cert: done in .*; api still fails/)
+    await run(ROTATE)
+    assert.match(app.notice, /^Already done/)
+  })
+
+  test('come first if they fail since the last rotation, also after a restart, and stop it if they fail again', async t => {
+    const first = startSecretSession(t)
+    setImageBehaviour(first.swarm, 'worker:1', CRASH)
+    await first.run(ROTATE)
+    first.confirm()
+    const { write, run, confirm, versions, screen } = startSecretSession(t, first)
+    write('new.pem', 'also wrong')
+    await run(ROTATE)
+    assert.match(screen(), /Update worker.*Update api.*Update web/s)
+    confirm()
+    assert.equal(versions(), 'cert_v2 cert_v2 cert_v3')
+  })
+
+  for (const [kind, Mode, RestartPolicy] of [
+    ['job', { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } }, { Condition: 'on-failure' }],
+    ['one-shot service', { Replicated: { Replicas: 1 } }, { Condition: 'none' }],
+  ])
+    test(`do not include a finished ${kind}, and the result says so`, async t => {
+      const { swarm, session, service, run, confirm, screen } = startSecretSession(t)
+      setImageBehaviour(swarm, 'migrate:1', { exit: { chance: 1, afterMs: [1000, 1000], code: 0 } })
+      const ContainerSpec = { ...service('api').Spec.TaskTemplate.ContainerSpec, Image: 'migrate:1' }
+      swarm.create({ Name: 'migrate', Mode, TaskTemplate: { ContainerSpec, RestartPolicy } })
+      session.pass(15)
+      const before = service('migrate')
+      await run(ROTATE)
+      assert.match(screen(), /Leave out migrate, a finished job/)
+      confirm()
+      assert.deepEqual(service('migrate'), before)
+      assert.match(screen(), /done in .*; migrate keeps the old version/)
+    })
 })
 
 for (const calls of [1, 2, 3, 4])

@@ -53,10 +53,14 @@ describe('a new secret or config', () => {
       ['secret create a ~/big', 'A secret must be under 500 KiB, so ~/big is too large'],
       ['rotate cert ~/big', 'A secret must be under 500 KiB, so ~/big is too large'],
       ['config create a ~/huge', 'A config must be under 1000 KiB, so ~/huge is too large'],
-      ['rotate cert ~/gone', "Can't read ~/gone: no such file"],
+      ['rotate cert ~/gone', 'No such file. To type the content into a hidden field, leave out the file'],
+      ['config rotate site.conf ~/gone', "Can't read ~/gone: no such file"],
+      ['rotate cert ~/new.pem site.conf ~/gone', "File 2 of 2 doesn't exist: check its path"],
+      ['rotate cert ~/new.pem cert ~/new.pem', 'cert is named twice: give it one file'],
       ['rotate cert ~/', "Can't read ~/: it is a folder"],
       ['rotate cert /dev/null', "Can't read /dev/null: it is not a regular file"],
-      ['rotate cert a b', 'Name only one file, in quotes if its name has blanks'],
+      ['rotate cert a b', 'Each name needs one file, in quotes if it has blanks: NAME FILE NAME FILE'],
+      ['secret create key a b', 'Name only one file, in quotes if its name has blanks'],
       ['rotate cart ~/new.pem', 'There is no secret or config "cart": did you mean cert?'],
       ['secret create a/b', 'Bad name "a/b": use letters and digits, with - _ . only between them'],
       ['secret create a_', 'Bad name "a_": use letters and digits, with - _ . only between them'],
@@ -70,6 +74,66 @@ describe('a new secret or config', () => {
     assert.deepEqual(session.sent, [])
   })
 })
+
+describe('a password that is typed instead of a file', () => {
+  for (const command of [
+    'rotate cert',
+    'secret rotate cert',
+    'secret create key',
+    'rotate cert ~/new.pem key',
+    'rotate cert two',
+  ])
+    test(`after :${command} reaches no message, history or cast`, async t => {
+      const { app, press } = startSecretSession(t)
+      const notices = []
+      app.observe = (_, __, after) => notices.push(after.ui.navigation.notice)
+      app.type(`:${command} hunter`)
+      assert.doesNotMatch(frameOf(redactState(app.state)), /hunter/)
+      await press('enter')
+      assert.match(app.notice, /file/i)
+      assert.doesNotMatch(JSON.stringify([notices, app.state]), /hunter/)
+    })
+
+  test('differs from a file, which the history keeps', async t => {
+    const { app, run, homeFolder } = startSecretSession(t)
+    await run('rotate cert ~/new.pem')
+    assert.deepEqual(app.state.ui.navigation.commandHistory, [`rotate cert ${homeFolder}/new.pem`])
+  })
+
+  test('is not invited by the list, where the hidden field opens at once', async t => {
+    const { run, session, screen } = startSecretSession(t)
+    await run('secrets')
+    session.pass(1)
+    await run('rotate')
+    assert.match(screen(), /Next version of cert.*stays hidden/s)
+  })
+})
+
+test('Tab completes the second name and its file', async t => {
+  const { app, session, press } = startSecretSession(t)
+  app.type(':rotate cert ~/new.pem si')
+  session.pass(1)
+  await press('tab')
+  app.type('~/n')
+  await press('tab')
+  assert.equal(app.state.ui.navigation.prompt.text, 'rotate cert ~/new.pem site.conf ~/new.pem ')
+})
+
+for (const [content, sentence] of [
+  [Buffer.from('\ufeffhunter'), /▲ key begins with a byte-order mark/],
+  [Buffer.from('\ufeffhunter\r\n', 'utf16le'), /▲ key is in UTF-16, with a byte-order mark/],
+  [Buffer.from('hunter', 'utf16le').swap16(), /▲ key is in UTF-16\./],
+])
+  test(`the question says ${sentence.source}, and the bytes stay`, async t => {
+    const { write, run, screen, confirm, contents } = startSecretSession(t)
+    write('saved', content)
+    await run('secret create key ~/saved')
+    assert.match(screen(), sentence)
+    confirm()
+    assert.equal(contents().key, content.toString('latin1'))
+    await run('rotate cert ~/saved')
+    assert.match(screen(), /▲ cert_v2 (begins|is in)/)
+  })
 
 describe('an edited config', () => {
   test('keeps its other bytes, and the next edit starts from it', async t => {

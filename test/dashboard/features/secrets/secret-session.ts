@@ -32,6 +32,22 @@ export function swarmWithSecrets() {
   return swarm
 }
 
+/** All lines of the open question, as in its details. */
+export const readQuestion = app =>
+  app.state.swarm.operations.question.question.consequences.map(({ text, fullText }) => fullText ?? text).join('\n')
+
+/** Creates a secret, and gives it to these services as a file of the same name. */
+export function addSecret(swarm, SecretName, services, more = {}) {
+  const SecretID = swarm.call('POST', '/secrets/create', { Name: SecretName, Data: btoa('old'), ...more }).value.ID
+  for (const name of services)
+    swarm.changeService(name, spec => {
+      spec.TaskTemplate.ContainerSpec.Secrets.push({ SecretID, SecretName, File: { ...TLS_FILE, Name: SecretName } })
+      return spec
+    })
+  swarm.pass(30_000)
+  return swarm
+}
+
 /** The dashboard at 80x24. `~/new.pem` exists. `saves`: what the user does each time that the editor opens. */
 export function startSecretSession(t: TestContext, { swarm = swarmWithSecrets(), isReadOnly = false } = {}) {
   const homeFolder = temporaryFolder(t)

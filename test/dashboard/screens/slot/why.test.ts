@@ -269,7 +269,7 @@ test('a paused update names the slot whose task failed', () => {
   const lines = explainSlot({ service: { update }, tasks: [crash(0, { id })] })
   assert.match(
     lines.find(line => line.startsWith('update')) ?? '',
-    /^update: paused: api\.1 failed on .*; the other slots keep their old tasks$/,
+    /^update: paused: api\.1 failed on .*; no old task runs any more$/,
   )
   assert.deepEqual(lines.slice(lines.indexOf(': · Or resume')).slice(1, 3), [
     ': ▲ Resumes the paused update of api: failing tasks may replace those that run',

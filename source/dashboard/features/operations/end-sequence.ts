@@ -1,0 +1,139 @@
+import { textWidth } from '../../../basics/cells.ts'
+import { type FinishedService, findNewFailure, WATCH_MS } from '../../../operations/progress/finished-services.ts'
+import { prepareWayBack } from '../../../operations/secrets/way-back.ts'
+import type { Reminder, Sequence, SequenceStop, WayBack } from '../../../operations/sequence.ts'
+import type { SequenceResult } from '../../../recording/entry.ts'
+import { addToJournal } from '../../state/add-to-journal.ts'
+import { notify, notifyNotDone } from '../../state/change-state.ts'
+import { keyHint } from '../../state/key-hints.ts'
+import type { RunningSequence, WatchedSequence } from '../../state/operations.ts'
+import type { State } from '../../state/state.ts'
+import { withOperations } from './send-operation.ts'
+
+/** Stores the result of a sequence that has reached its end, and begins to watch its services. */
+export function reportDone(state: State, running: RunningSequence): State {
+  const { sequence, finished, stillFailing } = running
+  const { title, wayBack, reminder, leftOut = [] } = sequence
+  const failing = finished
+    .filter(service => stillFailing.includes(service.id) || findLateFailure(state, [service]) !== null)
+    .map(({ name }) => name)
+  const result: SequenceResult = {
+    kind: 'converged',
+    afterMs: state.now - running.startedAt,
+    ...(failing.length > 0 && { failing }),
+    ...(leftOut.length > 0 && { leftOut }),
+    ...(reminder !== undefined && { reminder }),
+  }
+  const done = addToJournal(watchSequence(state, running), [{ kind: 'sequence', title, result }])
+  if (wayBack === undefined) return done
+  const kept = keepWayBack(done, wayBack, false)
+  if (reminder !== undefined) return remind(kept, reminder)
+  return canUndo(state, wayBack)
+    ? notify(kept, 'info', `If something is wrong, ${formatUndoKey(state)} undoes the rotation`)
+    : kept
+}
+
+function watchSequence(state: State, running: RunningSequence): State {
+  const { reading, operations } = state.swarm
+  const finished = listWatchedServices(running)
+  if (reading === null || finished.length === 0) return state
+  // The operations are not kept: they have the content of new secrets.
+  const {
+    title,
+    wayBack,
+    operations: { length: operationCount },
+  } = running.sequence
+  const until = reading.cluster.snapshot.takenAt + WATCH_MS
+  const watched = { title, operationCount, finished, until, ...(wayBack !== undefined && { wayBack }) }
+  return withOperations(state, { watched: [...operations.watched, watched] })
+}
+
+export const listWatchedServices = ({ finished, failedBefore }: RunningSequence): readonly FinishedService[] =>
+  finished.filter(({ id }) => !failedBefore.includes(id))
+
+/** The first of these services with a task that has failed since its operation ended. `until`: by the swarm's clock. */
+export function findLateFailure(
+  state: State,
+  finished: readonly FinishedService[],
+  until?: number,
+): SequenceStop | null {
+  const cluster = state.swarm.reading?.cluster
+  for (const service of finished) {
+    const detail = cluster === undefined ? null : findNewFailure(service, cluster, until)
+    if (detail !== null) return { kind: 'failed', name: service.name, detail }
+  }
+  return null
+}
+
+/** Turns the result of a sequence into a failure if one of its services fails soon afterwards. Runs after every reading. */
+export const checkDoneSequences = (state: State): State =>
+  state.swarm.operations.watched.reduce(checkDoneSequence, state)
+
+function checkDoneSequence(state: State, watched: WatchedSequence): State {
+  const { finished, until, operationCount: count } = watched
+  const stop = findLateFailure(state, finished, until)
+  if (stop === null && (state.swarm.reading?.cluster.snapshot.takenAt ?? 0) <= until) return state
+  const ended = withOperations(state, { watched: state.swarm.operations.watched.filter(other => other !== watched) })
+  return stop === null
+    ? ended
+    : reportStop(ended, watched, { kind: 'broken-off', stop, done: count, of: count, isAfterDone: true })
+}
+
+/** Stores the result of a sequence that has stopped or failed, and offers the way back of a rotation. */
+export function reportStop(
+  state: State,
+  { title, wayBack }: Pick<Sequence, 'title' | 'wayBack'>,
+  result: SequenceResult & { readonly kind: 'broken-off' },
+): State {
+  const ended = addToJournal(state, [{ kind: 'sequence', title, result }])
+  const key = formatUndoKey(state)
+  const undone = state.swarm.operations.rotations.find(rotation => rotation.wayBack.title === title)?.wayBack
+  if (undone !== undefined && canUndo(state, undone))
+    return notifyNotDone(
+      keepWayBack(ended, undone, true),
+      'warning',
+      `The undo has stopped: ${key} continues with the other services`,
+    )
+  if (wayBack === undefined) return ended
+  const verb = result.done < result.of ? 'stopped' : 'failed'
+  const advice = isInterruption(result.stop) ? 'the same command continues it' : 'the cause is in :operations'
+  const undo = canUndo(state, wayBack) ? `${key} undoes it, ` : ''
+  return notifyNotDone(keepWayBack(ended, wayBack, true), 'warning', `The rotation has ${verb}: ${undo}${advice}`)
+}
+
+export const canUndo = ({ swarm: { reading } }: State, wayBack: WayBack): boolean =>
+  reading !== null && prepareWayBack(wayBack, reading.cluster) !== null
+
+const isInterruption = (stop: SequenceStop): boolean =>
+  stop.kind === 'requested' || (stop.kind === 'failed' && ['no-answer', 'not-sent'].includes(stop.detail.kind))
+
+export const formatUndoKey = (state: State): string => keyHint(state, 'revert-deploy', key => key) || ':revert'
+
+/** Makes this rotation the next one to undo. */
+export function keepWayBack(state: State, wayBack: WayBack, isStopped: boolean): State {
+  const others = dropWayBack(state, wayBack).swarm.operations.rotations.slice(1 - MAX_ROTATIONS)
+  return withOperations(state, { rotations: [...others, { wayBack, isStopped, endedAt: state.now }] })
+}
+
+const MAX_ROTATIONS = 10
+
+/** Drops the ended rotations that this one replaces, because they share a secret or config. */
+export function dropWayBack(state: State, { title }: WayBack): State {
+  const { rotations } = state.swarm.operations
+  return withOperations(state, {
+    rotations: rotations.filter(({ wayBack }) => !wayBack.title.names.some(name => title.names.includes(name))),
+  })
+}
+
+/** A notice has one row for its text, and one for its command. The list of operations has room for a longer reminder. */
+export function remind(state: State, { text, command }: Reminder, lead = ''): State {
+  const fits = [lead + text, command].every(row => textWidth(row) + NOTICE_MARGIN <= state.ui.size.columns)
+  const isListed = state.swarm.journal.some(
+    entry => entry.kind === 'sequence' && entry.result.kind === 'converged' && entry.result.reminder?.text === text,
+  )
+  return fits || !isListed
+    ? notifyNotDone(state, 'warning', lead + text, command)
+    : notifyNotDone(state, 'warning', `${lead}The stack file needs the new name and content: see :operations`)
+}
+
+const NOTICE_MARGIN = 4

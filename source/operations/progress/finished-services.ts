@@ -1,0 +1,58 @@
+import { MINUTE_MS } from '../../basics/time-units.ts'
+import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
+import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
+import { judgePausedUpdate } from '../../swarm/cluster/versions.ts'
+import { isEvicted } from '../../swarm/life/outcome.ts'
+import { describeFailedTask } from '../commands/follow-services.ts'
+import type { ResultDetail } from './result-detail.ts'
+import { isUnlikelyToRun } from './slot-state.ts'
+
+/** A failure within this time after the end of a sequence counts against it. */
+export const WATCH_MS = 2 * MINUTE_MS
+
+/** A service that a sequence has changed. `version`: of its tasks. `oldTaskIds`: those that were replaced by then. */
+export type FinishedService = {
+  readonly id: string
+  readonly name: string
+  readonly version: string
+  readonly oldTaskIds: readonly string[]
+}
+
+export const toFinishedService = ({ service, slots }: ClusterService): FinishedService => ({
+  id: service.id,
+  name: service.name,
+  version: service.template.version,
+  oldTaskIds: slots.flatMap(({ tasks, liveTask }) => tasks.flatMap(task => (task === liveTask ? [] : task.id))),
+})
+
+/**
+ * The first task that has failed since its service was finished, and not after `until`, by the swarm's clock. `null` if
+ * there is none, or if the service has another version by now.
+ */
+export function findNewFailure(
+  { id, version, oldTaskIds }: FinishedService,
+  cluster: Cluster,
+  until = Number.POSITIVE_INFINITY,
+): ResultDetail | null {
+  const entry = cluster.serviceById.get(id)
+  if (entry?.service.template.version !== version) return null
+  const [first] = entry.slots
+    .flatMap(slot => slot.tasks.map(task => ({ slot, task })))
+    .filter(({ task }) => hasCrashed(task, entry.kind) && !isEvicted(task))
+    .filter(({ task }) => task.stateAt <= until && !oldTaskIds.includes(task.id))
+    .toSorted((one, other) => one.task.stateAt - other.task.stateAt)
+  return first === undefined ? null : describeFailedTask(first.slot, first.task, entry.service, cluster)
+}
+
+/** Whether the service has a paused update, or a slot that fails. A slot in a crash loop may be running at this moment. */
+export function isServiceFailing(entry: ClusterService, { snapshot: { takenAt } }: Cluster): boolean {
+  const hasJustCrashed = ({ tasks: [live, last] }: Slot): boolean =>
+    last !== undefined &&
+    hasCrashed(last, entry.kind) &&
+    last.template.version === live?.template.version &&
+    takenAt - last.stateAt < WATCH_MS
+  const paused = judgePausedUpdate(entry, takenAt)
+  return (
+    (paused !== null && paused !== 'done') || entry.slots.some(slot => isUnlikelyToRun(slot) || hasJustCrashed(slot))
+  )
+}

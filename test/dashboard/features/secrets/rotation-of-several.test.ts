@@ -1,0 +1,137 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { setImageBehaviour } from '../../../helpers/simulator/ending-services.ts'
+import { addSecret, startSecretSession, swarmWithSecrets } from './secret-session.ts'
+
+const ROTATE = 'rotate cert ~/new.pem key ~/new.key site.conf ~/new.conf'
+const [OLD, NEW] = ['cert key site.conf', 'cert_v2 key_v2 site.conf_v2']
+const SERVICES = ['api', 'web', 'worker']
+const CRASH = { exit: { chance: 1, afterMs: [1000, 1000], code: 1 } }
+
+const listFiles = ({ ContainerSpec: { Secrets, Configs } }) =>
+  [...Secrets, ...Configs].map(file => file.SecretName ?? file.ConfigName).join(' ')
+
+function start(t, swarm = addSecret(swarmWithSecrets(), 'key', SERVICES)) {
+  const started = startSecretSession(t, { swarm })
+  started.write('new.key', 'new key')
+  started.write('new.conf', 'listen 81')
+  const files = () => SERVICES.map(name => listFiles(started.service(name).Spec.TaskTemplate))
+  /** Of all tasks that have had a key. */
+  const everRun = () =>
+    new Set(swarm.tasks().flatMap(({ Spec }) => (Spec.ContainerSpec.Secrets.length < 2 ? [] : listFiles(Spec))))
+  return { ...started, files, everRun }
+}
+
+async function cutOff(t, calls) {
+  const first = start(t)
+  first.session.dieAt = () => first.session.sent.length === calls
+  await first.run(ROTATE)
+  first.session.press('y').passUntil('the end', () => first.session.isDead)
+  first.swarm.pass(1000)
+  return start(t, first.swarm)
+}
+
+test('secrets and a config go in one update for each service, and return in one', async t => {
+  const { run, confirm, press, screen, session, files, everRun, app } = start(t)
+  await run(ROTATE)
+  assert.match(screen(), /Rotate cert, key and site\.conf\?/)
+  assert.equal(
+    app.state.swarm.operations.question.question.commands[3].replace(/,target\S+/g, ''),
+    'docker service update --secret-rm cert --secret-add source=cert_v2 --secret-rm key --secret-add source=key_v2 --config-rm site.conf --config-add source=site.conf_v2 api',
+  )
+  confirm()
+  assert.deepEqual(
+    session.sent.slice(3),
+    SERVICES.map(name => `replace-versions ${name}`),
+  )
+  assert.deepEqual(files(), [NEW, NEW, NEW])
+  await press('Z')
+  confirm()
+  assert.deepEqual([files(), everRun()], [[OLD, OLD, OLD], new Set([OLD, NEW])])
+})
+
+describe('after a lost connection', () => {
+  for (const calls of [1, 2, 3, 4, 5, 6])
+    test(`in step ${calls}, the same command continues all files, and Z returns all`, async t => {
+      const { run, confirm, press, files, everRun, contents } = await cutOff(t, calls)
+      await run(ROTATE)
+      confirm()
+      assert.deepEqual(files(), [NEW, NEW, NEW])
+      assert.deepEqual(Object.keys(contents()), ['cert', 'key', 'cert_v2', 'key_v2'])
+      await press('Z')
+      confirm()
+      assert.deepEqual([files(), everRun()], [[OLD, OLD, OLD], new Set([OLD, NEW])])
+    })
+
+  test('Z goes back instead', async t => {
+    const { run, confirm, press, files } = await cutOff(t, 5)
+    await run(ROTATE)
+    await press('esc', 'Z')
+    confirm()
+    assert.deepEqual(files(), [OLD, OLD, OLD])
+  })
+
+  for (const [calls, file] of [
+    [1, 'new.pem'],
+    [4, 'new.pem'],
+    [4, 'new.key'],
+  ])
+    test(`in step ${calls}, cert does not continue alone with ${file}`, async t => {
+      const { run, app } = await cutOff(t, calls)
+      await run(`rotate cert ~/${file}`)
+      assert.equal(app.notice, 'cert_v2 belongs with key and site.conf: name a file for each in one :rotate')
+    })
+})
+
+test('a service gets nothing if someone replaces one of its files first', async t => {
+  const { run, session, swarm, finish, files, screen } = start(t)
+  await run(ROTATE)
+  session.press('y').pass(2)
+  swarm.changeService('web', spec => {
+    spec.TaskTemplate.ContainerSpec.Secrets.pop()
+    return spec
+  })
+  finish()
+  assert.deepEqual(files(), [NEW, 'cert site.conf', OLD])
+  await run('operations')
+  assert.match(screen(), /web no longer uses key/)
+})
+
+test('a file with the same content stays, also on the way back', async t => {
+  const { run, confirm, write, press, files, screen } = start(t)
+  await run(ROTATE)
+  confirm()
+  write('new.pem', 'renewed')
+  await run(ROTATE)
+  assert.match(screen(), /Create cert_v3.*key_v2 has this content already/s)
+  confirm()
+  await press('Z')
+  confirm()
+  assert.deepEqual(files(), [NEW, NEW, NEW])
+})
+
+for (const repair of ['rotate key ~/new.key', 'rotate cert ~/new.pem key ~/new.key'])
+  test(`Z returns both halves after a failed certificate and :${repair}`, async t => {
+    const { run, confirm, press, files, swarm, session } = start(t)
+    setImageBehaviour(swarm, 'api:1', CRASH)
+    await run('rotate cert ~/new.pem')
+    confirm()
+    session.pass(3)
+    setImageBehaviour(swarm, 'api:1', {})
+    await run(repair)
+    confirm()
+    assert.equal(files()[0], 'cert_v2 key_v2 site.conf')
+    await press('Z')
+    confirm()
+    assert.deepEqual(files(), [OLD, OLD, OLD])
+  })
+
+test('a continued rotation watches the services that were finished before', async t => {
+  const { run, session, swarm, finish, files } = await cutOff(t, 4)
+  setImageBehaviour(swarm, 'api:1', { exit: { chance: 1, afterMs: [25_000, 25_000], code: 1 } })
+  session.pass(18)
+  await run(ROTATE)
+  session.press('y')
+  finish()
+  assert.deepEqual(files(), [NEW, NEW, OLD])
+})
