@@ -23,7 +23,7 @@ export type OperationResult =
   | { readonly kind: 'left' }
 
 /**
- * `failing`: services that failed before the sequence, and still do. `leftOut`: jobs that keep their old version. `done`,
+ * `failing`: services that failed before the sequence, and still do. `leftOut`: those that keep an old version. `done`,
  * `of`: numbers of operations. `isAfterDone`: the result replaces the last success of the same sequence.
  */
 export type SequenceResult =

@@ -17,7 +17,8 @@ for (const [name, before, after, lines] of [
   ['binary content', 'a', 'a\0', []],
   ['a long text', 'a', 'b\n'.repeat(500), ['  More than 400 lines change']],
   ['a private key', KEY('one'), KEY('two'), ['- 2  •••', '+ 2  •••']],
-  ['a password below its name', 'password: |\n  one', 'password: |\n  two', ['- 2    •••', '+ 2    •••']],
+  ['a password below its name', 'password: |\n  a\n  one', 'password: |\n  a\n  two', ['- 3    •••', '+ 3    •••']],
+  ['a setting below such a name', 'secret:\n  size: 1', 'secret:\n  size: 2', ['- 2    size: 1', '+ 2    size: 2']],
 ])
   test(`the changed lines for ${name}`, () => assert.deepEqual(compare(before, after), lines))
 
@@ -25,7 +26,13 @@ for (const [line, shown = line] of [
   ['requirepass hunter', 'requirepass •••'],
   ['user admin insecure-password hunter', 'user admin insecure-password •••'],
   ['stats auth admin:hunter', 'stats auth •••'],
-  ["define('DB_PASSWORD', 'hunter');", "define('DB_PASSWORD', '•••"],
+  ["define('DB_PASSWORD', 'hunter');", "define('DB_PASSWORD', '•••');"],
+  ["$db['password'] = 'hunter';", "$db['password'] = '•••';"],
+  ['password: correct horse', 'password: •••'],
+  ['rootpw hunter', 'rootpw •••'],
+  ['secret_key_base: abcdef', 'secret_key_base: •••'],
+  ['user default on >hunter', 'user default on >•••'],
+  ['fastcgi_pass app:9000;'],
   ['url: postgres://shop:hunter@db/shop', 'url: postgres://shop:•••@db/shop'],
   ['"token": "hunter",', '"token": "•••",'],
   ['proxy_pass http://api:80;'],

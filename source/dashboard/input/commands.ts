@@ -28,7 +28,12 @@ const SPECIAL_SCREENS: Readonly<Record<string, Partial<PromptCommand>>> = {
   },
   trends: { unlistedNames: ['ch'] },
   maintenance: MAINTENANCE_COMMAND,
-  secrets: { subcommands: SECRET_COMMANDS.secret },
+  secrets: {
+    subcommands: SECRET_COMMANDS.secret,
+    mayHavePassword: true,
+    whyNot: (_, argument) =>
+      /\S\s+\S/.test(argument) ? 'Name one secret, or use :secret create, rotate, rm or prune' : null,
+  },
   configs: { subcommands: SECRET_COMMANDS.config },
 }
 

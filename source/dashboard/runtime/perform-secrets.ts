@@ -11,6 +11,7 @@ import { checkContentSize, type SecretContent, toSecretContent } from '../../ope
 import {
   findListedSecret,
   findSecretVersions,
+  findWaitingPartners,
   type NewVersion,
   type SecretVersions,
   splitVersionName,
@@ -183,9 +184,13 @@ async function lookUpRotation(
     const problem = checkContent(kind, part)
     if (problem !== null) return problem
     const answer = await engine.hasContent({ kind, id, name, content }, signal)
-    if (!answer.ok) return `Can't compare the content with ${name}: ${explainEngineProblem(answer.problem)}`
+    if (!answer.ok) return `Can't compare ${name} with the new content: ${explainEngineProblem(answer.problem)}`
+    const waitingPartners = findWaitingPartners(
+      versions,
+      lists.flatMap(({ listed }) => listed),
+    )
     const changedLines = compareVersions(versions, content, findContents(versions, lists))
-    rotation.push({ versions, content, files, isStored: answer.value, changedLines })
+    rotation.push({ versions, content, files, isStored: answer.value, waitingPartners, changedLines })
   }
   const [first, ...rest] = rotation
   return first === undefined ? 'Name a secret or config' : { action: 'rotate', rotation: [first, ...rest] }

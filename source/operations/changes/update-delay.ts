@@ -18,13 +18,12 @@ export function addDelay({ addsDelay }: WithDelay, spec: ApiServiceSpec): ApiSer
   return { ...spec, UpdateConfig: { ...(spec.UpdateConfig ?? DEFAULT_UPDATE_CONFIG), Delay, ...monitor } }
 }
 
-/** The same for the docker CLI. In a spec without update settings, it would set the parallelism to 0: all at once. */
+/** The same for the docker CLI. */
 export function listDelayFlags({ addsDelay }: WithDelay, spec: ApiServiceSpec): readonly string[] {
   if (addsDelay !== true) return []
   return [
     ...['--update-delay', `${DELAY_SECONDS}s`],
     ...(hasLongMonitor(spec) ? [] : ['--update-monitor', `${DELAY_SECONDS}s`]),
-    ...(spec.UpdateConfig == null ? ['--update-parallelism', '1'] : []),
   ]
 }
 

@@ -10,19 +10,26 @@ import { isUnlikelyToRun } from './slot-state.ts'
 /** A failure within this time after the end of a sequence counts against it. */
 export const WATCH_MS = 2 * MINUTE_MS
 
-/** A service that a sequence has changed. `version`: of its tasks. `oldTaskIds`: those that were replaced by then. */
+/**
+ * A service that a sequence has changed. `version`: of its spec then. `taskVersions`: of its live tasks, which differ from
+ * it on some engines. `oldTaskIds`: the tasks that were replaced by then.
+ */
 export type FinishedService = {
   readonly id: string
   readonly name: string
   readonly version: string
-  readonly oldTaskIds: readonly string[]
+  readonly taskVersions: ReadonlySet<string>
+  readonly oldTaskIds: ReadonlySet<string>
 }
 
 export const toFinishedService = ({ service, slots }: ClusterService): FinishedService => ({
   id: service.id,
   name: service.name,
   version: service.template.version,
-  oldTaskIds: slots.flatMap(({ tasks, liveTask }) => tasks.flatMap(task => (task === liveTask ? [] : task.id))),
+  taskVersions: new Set(slots.flatMap(({ liveTask }) => liveTask?.template.version ?? [])),
+  oldTaskIds: new Set(
+    slots.flatMap(({ tasks, liveTask }) => tasks.flatMap(task => (task === liveTask ? [] : task.id))),
+  ),
 })
 
 /**
@@ -30,7 +37,7 @@ export const toFinishedService = ({ service, slots }: ClusterService): FinishedS
  * there is none, or if the service has another version by now.
  */
 export function findNewFailure(
-  { id, version, oldTaskIds }: FinishedService,
+  { id, version, taskVersions, oldTaskIds }: FinishedService,
   cluster: Cluster,
   until = Number.POSITIVE_INFINITY,
 ): ResultDetail | null {
@@ -39,7 +46,7 @@ export function findNewFailure(
   const [first] = entry.slots
     .flatMap(slot => slot.tasks.map(task => ({ slot, task })))
     .filter(({ task }) => hasCrashed(task, entry.kind) && !isEvicted(task))
-    .filter(({ task }) => task.stateAt <= until && !oldTaskIds.includes(task.id))
+    .filter(({ task }) => task.stateAt <= until && taskVersions.has(task.template.version) && !oldTaskIds.has(task.id))
     .toSorted((one, other) => one.task.stateAt - other.task.stateAt)
   return first === undefined ? null : describeFailedTask(first.slot, first.task, entry.service, cluster)
 }

@@ -33,10 +33,12 @@ export function explainConfigChanges(before: SecretContent, after: SecretContent
 const SHORT_LINES = 4
 const MAX_LINES = 400
 
-/** `null` if the content is no text. */
+/** `null` if the content is no text for people. */
 function splitLines({ base64 }: SecretContent): string[] | null {
   const text = new TextDecoder().decode(Buffer.from(base64, 'base64'))
-  return text.includes('\0') ? null : text.replace(/\r?\n$/, '').split(/\r?\n/)
+  return text.includes('\0') || text.startsWith('-----BEGIN CERTIFICATE')
+    ? null
+    : text.replace(/\r?\n$/, '').split(/\r?\n/)
 }
 
 /** `- 12  listen 80;`, with the number of the line in its own text. `null` if there are too many. */

@@ -98,10 +98,10 @@ function explainVersion(part: NewVersion, rotation: Rotation, users: readonly Us
     ? toStepLine(`${name} has this content already`)
     : { ...toStepLine(`Create ${name}: ${formatContent(part)}`), recorded: `Create ${name}` }
   const replaced = users.flatMap(({ changes }) => changes).find(({ from, to }) => to === name && from !== '')?.from
-  const certificate = explainCertificate(content)
   return [
     ...(rotation.every(one => one.isStored) ? [] : [creation]),
-    ...(certificate.length > 0 ? certificate : (changedLines.get(replaced ?? versions.all[0].name) ?? [])),
+    ...explainCertificate(content),
+    ...(changedLines.get(replaced ?? versions.all[0].name) ?? []),
   ]
 }
 

@@ -1,24 +1,27 @@
 import { formatList } from '../../basics/name-lists.ts'
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findSecretUse } from '../../swarm/cluster/secret-use.ts'
 import type { Secret } from '../../swarm/snapshot/secret.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import type { Operation, OperationOf } from '../operation.ts'
 import type { VersionChange } from '../progress/recorded-fields.ts'
 import type { Reminder, Sequence, SequenceTitle, WayBack } from '../sequence.ts'
 import { createReminder, explainRotation } from './explain-rotation.ts'
-import type { ReplaceVersions } from './replace-versions.ts'
+import { isFinishedJob, type ReplaceVersions } from './replace-versions.ts'
 import { findEarlierRotation, listUsers, type User } from './rotation-users.ts'
 import {
   findVersionIn,
+  GROUP_LABEL,
+  listGroup,
   type NewVersion,
   nameNewVersion,
   type Rotation,
   type SecretVersions,
-  splitVersionName,
+  stemOf,
   usesSecret,
   VERSION_LABEL,
 } from './secret-versions.ts'
-import { type EndedRotation, isFinishedJob } from './way-back.ts'
+import type { EndedRotation } from './way-back.ts'
 
 /** `sequence`: `null` if nothing is left to do. `failing`: the services that fail since they have the new versions. */
 type PreparedRotation = {
@@ -53,10 +56,8 @@ export function prepareRotation(
   const reminder = createReminder(rotation, users)
   const details = {
     wayBack,
-    repairs: broken.map(({ entry }) => entry.service.id),
-    finishedEarlier: users.flatMap(({ stage, failsSince, entry }) =>
-      stage === 'done' && failsSince === null ? entry.service.id : [],
-    ),
+    repairs: broken.flatMap(({ stage, entry }) => (stage === 'old' ? entry.service.id : [])),
+    finishedEarlier: users.flatMap(({ stage, entry }) => (stage === 'done' ? entry.service.id : [])),
     leftOut: users.flatMap(({ stage, entry }) => (stage === 'finished-job' ? entry.service.name : [])),
     ...(reminder !== null && { reminder }),
   }
@@ -72,9 +73,6 @@ export function prepareRotation(
 
 const isChanged = ({ changes }: User, part: NewVersion): boolean =>
   changes.some(({ to }) => to === nameNewVersion(part))
-
-/** Has the first names of the other secrets and configs whose new versions belong with this one. */
-const GROUP_LABEL = 'swarmtop.rotated-with'
 
 function createNextVersion(
   part: NewVersion,
@@ -133,26 +131,26 @@ export function guardRotation(rotation: Rotation, cluster: Cluster): string | nu
     if (obstacle !== null) return obstacle
     const missing = findMissingParts(part, rotation, cluster)
     if (missing.length > 0)
-      return `${part.versions.all[0].name} belongs with ${formatList(missing)}: name a file for each in one :rotate`
+      return `${part.versions.named.name} has an unfinished rotation with ${formatList(missing)}. Name all files in one :rotate`
   }
   return null
 }
 
-function findMissingParts({ versions, isStored }: NewVersion, rotation: Rotation, cluster: Cluster): readonly string[] {
-  const { kind, all } = versions
-  const [newest] = all
-  const { updated = [], waiting = [] } = Object.groupBy(
-    cluster.services.filter(
-      entry => findVersionIn(entry.service, versions) !== undefined && !isFinishedJob(entry, cluster),
-    ),
-    ({ service }) => (usesSecret(service, kind, newest.name) ? 'updated' : 'waiting'),
+/** The names of the secrets and configs that would keep their old version in a service that gets this part. */
+function findMissingParts(part: NewVersion, rotation: Rotation, cluster: Cluster): readonly string[] {
+  const { versions, isStored, waitingPartners } = part
+  const [newest] = versions.all
+  const users = cluster.services.filter(
+    entry => findVersionIn(entry.service, versions) !== undefined && !isFinishedJob(entry, cluster),
   )
-  if (!isStored && updated.length === 0) return []
-  const stemOf = (name: string): string => splitVersionName(name).stem
-  const used = waiting.flatMap(({ service }) =>
-    [...service.secrets, ...service.configs].map(({ name }) => stemOf(name)),
+  const waiting = users.filter(({ service }) => !usesSecret(service, versions.kind, newest.name))
+  const hasBegun = isStored || waiting.length < users.length
+  const unused = waitingPartners.filter(({ id }) => findSecretUse(id, cluster)?.by !== 'spec').map(({ name }) => name)
+  const isUsedBy = (entries: readonly ClusterService[]) => (name: string) =>
+    entries.some(({ service }) =>
+      [...service.secrets, ...service.configs].some(file => stemOf(file.name) === stemOf(name)),
+    )
+  return [...(hasBegun ? listGroup(newest).filter(isUsedBy(waiting)) : []), ...unused.filter(isUsedBy(users))].filter(
+    name => !rotation.some(other => stemOf(other.versions.firstName) === stemOf(name)),
   )
-  const named = rotation.map(part => stemOf(part.versions.firstName))
-  const group = newest.labels[GROUP_LABEL]?.split(',') ?? []
-  return group.filter(name => used.includes(stemOf(name)) && !named.includes(stemOf(name)))
 }

@@ -1,6 +1,6 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
 import { readSecretList } from '../../swarm/snapshot/secret.ts'
@@ -15,6 +15,7 @@ import { findDataOfService } from '../data/service-data.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { followEdit } from '../edit-service.ts'
 import { isServiceFailing } from '../progress/finished-services.ts'
+import { followJob } from '../progress/follow-update.ts'
 import { failed } from '../progress/progress.ts'
 import type { VersionChange } from '../progress/recorded-fields.ts'
 import { type SpecPath, specOf, writePath } from '../service-edit/merge-specs.ts'
@@ -43,7 +44,8 @@ export const replaceVersions: OperationDefinition<ReplaceVersions> = {
       ? `${name} fails with ${formatList(changes.map(({ to }) => to))}`
       : null
   },
-  isDone: ({ changes }, { service }) => changes.every(change => !usesEither(service, change)),
+  isDone: ({ changes }, entry, cluster) =>
+    isFinishedJob(entry, cluster) || changes.every(change => !usesEither(entry.service, change)),
   consequences: ({ changes }, entry, cluster) =>
     hasOldVersion(changes, entry.service) ? explainRenewal(entry, cluster, entry.service.image) : [],
   keepsWayBack: ({ changes }, { service }) =>
@@ -63,7 +65,13 @@ export const replaceVersions: OperationDefinition<ReplaceVersions> = {
     }),
 }
 
-const hasOldVersion = (changes: readonly VersionChange[], service: Service): boolean =>
+/** Any update would run it again. */
+export function isFinishedJob(entry: ClusterService, cluster: Cluster): boolean {
+  if (entry.kind === 'job') return followJob(entry, cluster).kind === 'converged'
+  return entry.kind === 'one-shot' && entry.desired > 0 && entry.idle >= entry.desired
+}
+
+export const hasOldVersion = (changes: readonly VersionChange[], service: Service): boolean =>
   changes.some(({ kind, from }) => usesSecret(service, kind, from))
 
 const usesEither = (service: Service, { kind, from, to }: VersionChange): boolean =>

@@ -2,14 +2,23 @@ import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'
-import { isServiceFailing } from '../progress/finished-services.ts'
+import { isServiceFailing, WATCH_MS } from '../progress/finished-services.ts'
 import type { VersionChange } from '../progress/recorded-fields.ts'
+import type { WayBack } from '../sequence.ts'
 import { findOtherHalves } from './certificates.ts'
-import { findVersionIn, type NewVersion, nameNewVersion, type Rotation, usesSecret } from './secret-versions.ts'
-import { type EndedRotation, isFinishedJob, listOpenChanges } from './way-back.ts'
+import { isFinishedJob } from './replace-versions.ts'
+import {
+  findOlderVersions,
+  findVersionIn,
+  type NewVersion,
+  nameNewVersion,
+  type Rotation,
+  usesSecret,
+} from './secret-versions.ts'
+import { type EndedRotation, listOpenChanges } from './way-back.ts'
 
 /**
  * A service of a rotation. In the stages `updating` and `done`, its spec has all new versions. `changes` lead to them,
@@ -50,7 +59,7 @@ function rankUser({ stage, failsSince, entry }: User): number {
 }
 
 /**
- * The rotation with which this one shares its way back: a stopped one that it continues or repairs, or a finished one
+ * The rotation with which this one shares its way back: an unfinished one that it continues or repairs, or a finished one
  * that it repeats, or completes with the other half of a pair.
  */
 export function findEarlierRotation(
@@ -60,32 +69,34 @@ export function findEarlierRotation(
 ): EndedRotation | undefined {
   const versions = rotation.flatMap(part => part.versions.all.map(({ name }) => name))
   const kept = [...rotation.map(nameNewVersion), ...findOtherHalves(rotation, cluster).map(({ name }) => name)]
-  const repairedIds = cluster.services
-    .filter(entry => listUses(entry.service, rotation).length > 0 && isServiceFailing(entry, cluster))
-    .map(({ service }) => service.id)
-  return ended.findLast(({ isStopped, wayBack: { operations, failedBefore } }) => {
-    const names = operations.flatMap(({ changes }) => changes.map(({ from }) => from))
-    if (!isStopped) return names.length > 0 && names.every(name => kept.includes(name))
-    const isRepaired = operations.some(
-      ({ serviceId }) => repairedIds.includes(serviceId) && !failedBefore.includes(serviceId),
+  return ended.findLast(({ isStopped, wayBack }) => {
+    const names = wayBack.operations.flatMap(({ changes }) => changes.map(({ from }) => from))
+    const isShared = names.some(name => versions.includes(name))
+    if (isShared && rotation.every(({ isStored }) => isStored)) return true
+    const open = isStopped ? listUnfinished(wayBack, cluster) : []
+    if (open.length === 0) return names.length > 0 && names.every(name => kept.includes(name))
+    return (
+      isShared || open.some(entry => isServiceFailing(entry, cluster) && listUses(entry.service, rotation).length > 0)
     )
-    return isRepaired || names.some(name => versions.includes(name))
   })
 }
 
-/** One file of a service. `present` is `next` if it has the new version. `previous`: `''` if its last update kept the file. */
-type Use = { readonly kind: SecretKind; readonly present: string; readonly next: string; readonly previous: string }
+/** The services that a rotation has not reached, or that fail since it. */
+function listUnfinished({ operations, failedBefore }: WayBack, cluster: Cluster): readonly ClusterService[] {
+  return operations.flatMap(operation => {
+    const entry = cluster.serviceById.get(operation.serviceId)
+    if (entry === undefined || isFinishedJob(entry, cluster) || failedBefore.includes(operation.serviceId)) return []
+    return listOpenChanges(operation, entry).length === 0 || isServiceFailing(entry, cluster) ? entry : []
+  })
+}
 
-function listUses(service: Service, rotation: Rotation): readonly Use[] {
+/** The change of each file of the service. `from` equals `to` if it has the new version. */
+function listUses(service: Service, rotation: Rotation): readonly VersionChange[] {
   return rotation.flatMap(part => {
-    const { kind, all } = part.versions
-    const next = nameNewVersion(part)
-    const present = usesSecret(service, kind, next) ? next : findVersionIn(service, part.versions)?.name
-    if (present === undefined) return []
-    const lost = all.find(
-      ({ name }) => usesSecret(readPreviousVersion(service), kind, name) && !usesSecret(service, kind, name),
-    )
-    return { kind, present, next, previous: lost?.name ?? '' }
+    const { kind } = part.versions
+    const to = nameNewVersion(part)
+    const from = usesSecret(service, kind, to) ? to : findVersionIn(service, part.versions)?.name
+    return from === undefined ? [] : { kind, from, to }
   })
 }
 
@@ -97,47 +108,41 @@ type UserContext = {
 
 function describeUser(entry: ClusterService, rotation: Rotation, context: UserContext): User | null {
   const { service } = entry
+  const { cluster, earlier } = context
   const uses = listUses(service, rotation)
-  const open = uses.filter(({ present, next }) => present !== next)
+  const open = uses.filter(({ from, to }) => from !== to)
   const hasAll = open.length === 0
   // Such a service has only files whose content stays.
   if (uses.length === 0 || (hasAll && rotation.some(part => isNewerThan(part, service)))) return null
-  const undo = context.earlier?.wayBack.operations.find(({ serviceId }) => serviceId === service.id)
+  const undo = earlier?.wayBack.operations.find(({ serviceId }) => serviceId === service.id)
   const inherited = undo === undefined ? [] : listOpenChanges(undo, entry).filter(({ to }) => to !== '')
-  const failsSince = findStartOfFailure(entry, uses, undo !== undefined, context)
-  const isFromPrevious = inherited.length === 0 && (hasAll || failsSince === 'rotation')
-  const origins = isFromPrevious ? listPreviousVersions(uses, hasAll) : inherited
-  const changes = hasAll
-    ? uses.map(({ kind, previous, next }) => ({ kind, from: previous, to: next }))
-    : open.map(({ kind, present, next }) => ({ kind, from: present, to: next }))
-  const back = [
-    ...origins,
-    ...open.map(({ kind, present, next }) => ({
-      kind,
-      from: next,
-      to: origins.find(({ from }) => from === present)?.to ?? present,
-    })),
-  ]
+  const previous = listPreviousVersions(service, uses)
+  const isSuspect = undo !== undefined || (previous.length > 0 && isUntried(entry, cluster))
+  const failsSince = findStartOfFailure(entry, isSuspect, context)
+  const origins = inherited.length === 0 && (hasAll || failsSince === 'rotation') ? previous : inherited
+  const findOrigin = (name: string): string | undefined => origins.find(({ from }) => from === name)?.to
+  const stage = findStage(entry, hasAll, cluster)
+  if (!hasAll) {
+    const back = open.map(({ kind, from, to }) => ({ kind, from: to, to: findOrigin(from) ?? from }))
+    return { entry, stage, failsSince, changes: open, back: [...origins, ...back] }
+  }
+  const changes = uses.map(use => ({ ...use, from: findOrigin(use.to) ?? '' }))
   return {
     entry,
-    stage: findStage(entry, hasAll, context.cluster),
+    stage,
     failsSince,
     changes,
-    back: back.filter(({ from, to }) => from !== to),
+    back: origins.length > 0 ? origins : uses.map(use => ({ ...use, to: '' })),
   }
 }
 
 const isNewerThan = ({ isStored, versions }: NewVersion, { updatedAt }: Service): boolean =>
   !isStored || versions.all[0].createdAt > updatedAt
 
-/** The changes that undo the last update. If that has kept all files, the origin of the new versions is unknown. */
-function listPreviousVersions(uses: readonly Use[], hasAll: boolean): readonly VersionChange[] {
-  const changed = uses.filter(({ previous }) => previous !== '')
-  return (changed.length === 0 && hasAll ? uses : changed).map(({ kind, present, previous }) => ({
-    kind,
-    from: present,
-    to: previous,
-  }))
+/** The changes that undo the last update, if that has rotated one of these files. They include its other files. */
+function listPreviousVersions(service: Service, uses: readonly VersionChange[]): readonly VersionChange[] {
+  const changes = findOlderVersions(service, readPreviousVersion(service))
+  return changes.some(({ kind, from }) => uses.some(use => use.kind === kind && use.from === from)) ? changes : []
 }
 
 function findStage(entry: ClusterService, hasAll: boolean, cluster: Cluster): User['stage'] {
@@ -145,16 +150,21 @@ function findStage(entry: ClusterService, hasAll: boolean, cluster: Cluster): Us
   return isFinishedJob(entry, cluster) ? 'finished-job' : 'old'
 }
 
-/** `isInEarlier`: the service belongs to the rotation that this one continues. */
+/** `isSuspect`: a rotation may be the cause. */
 function findStartOfFailure(
   entry: ClusterService,
-  uses: readonly Use[],
-  isInEarlier: boolean,
+  isSuspect: boolean,
   { cluster, failedBefore }: UserContext,
 ): User['failsSince'] {
   if (!isServiceFailing(entry, cluster)) return null
-  const { id, update } = entry.service
-  if (failedBefore.has(id)) return 'before'
-  const isRecent = resumesUpdate(entry) || cluster.snapshot.takenAt - (update?.startedAt ?? 0) < HOUR_MS
-  return isInEarlier || (isRecent && uses.some(({ previous }) => previous !== '')) ? 'rotation' : 'before'
+  return isSuspect && !failedBefore.has(entry.service.id) ? 'rotation' : 'before'
+}
+
+/** Whether no task of the last update has run for long. After an hour, Swarm may have deleted the tasks that have. */
+function isUntried(entry: ClusterService, { snapshot: { takenAt } }: Cluster): boolean {
+  if (resumesUpdate(entry)) return true
+  const since = entry.service.update?.startedAt ?? 0
+  const hasWorked = ({ state, createdAt, stateAt }: Task): boolean =>
+    createdAt >= since && (state === 'running' ? takenAt : stateAt) - createdAt > WATCH_MS
+  return takenAt - since < HOUR_MS && !entry.slots.some(({ tasks }) => tasks.some(hasWorked))
 }

@@ -35,6 +35,7 @@ export type NewVersion = {
   readonly content: SecretContent
   readonly files: readonly string[]
   readonly isStored: boolean
+  readonly waitingPartners: readonly Secret[]
   readonly changedLines: ReadonlyMap<string, readonly Consequence[]>
 }
 
@@ -98,11 +99,29 @@ export const findVersionIn = (service: Service, { kind, named, all }: SecretVers
 export function findOlderVersions(present: Service, next: Service): readonly VersionChange[] {
   return SECRET_KINDS.flatMap(kind =>
     present[`${kind}s`].flatMap(({ name: from }) => {
-      const newer = splitVersionName(from)
-      const alike = next[`${kind}s`].filter(({ name }) => splitVersionName(name).stem === newer.stem)
-      const [older] = alike.every(({ name }) => splitVersionName(name).number < newer.number) ? alike : []
-      return older === undefined || usesSecret(present, kind, older.name) ? [] : { kind, from, to: older.name }
+      const alike = next[`${kind}s`].filter(({ name }) => stemOf(name) === stemOf(from))
+      const isOlder = alike.every(({ name }) => splitVersionName(name).number < splitVersionName(from).number)
+      const older = isOlder ? alike.find(({ name }) => !usesSecret(present, kind, name)) : undefined
+      return older === undefined ? [] : { kind, from, to: older.name }
     }),
+  )
+}
+
+/** Equal for the names of all versions, also if a long name was cut to make room for its number. */
+export const stemOf = (name: string): string =>
+  splitVersionName(name).stem.slice(0, MAX_SECRET_NAME_LENGTH - '_v999'.length)
+
+/** Has the first names of the other secrets and configs whose new versions belong with this one. */
+export const GROUP_LABEL = 'swarmtop.rotated-with'
+
+export const listGroup = ({ labels }: Secret): readonly string[] => labels[GROUP_LABEL]?.split(',') ?? []
+
+/** The newest versions of other objects that belong with a version of this one which was never created. */
+export function findWaitingPartners({ firstName, all }: SecretVersions, listed: readonly Secret[]): readonly Secret[] {
+  const isNewest = (secret: Secret): boolean =>
+    !listed.some(other => firstNameOf(other) === firstNameOf(secret) && other.createdAt > secret.createdAt)
+  return listed.filter(
+    secret => listGroup(secret).includes(firstName) && secret.createdAt > all[0].createdAt && isNewest(secret),
   )
 }
 

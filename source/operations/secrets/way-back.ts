@@ -2,11 +2,10 @@ import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { type Consequence, effect, toStepLine } from '../consequences/consequence.ts'
 import { isServiceFailing } from '../progress/finished-services.ts'
-import { followJob } from '../progress/follow-update.ts'
 import type { VersionChange } from '../progress/recorded-fields.ts'
 import { warning } from '../risks/risk.ts'
 import type { Sequence, WayBack } from '../sequence.ts'
-import type { ReplaceVersions } from './replace-versions.ts'
+import { isFinishedJob, type ReplaceVersions } from './replace-versions.ts'
 import { usesSecret } from './secret-versions.ts'
 
 /** `isStopped`: it has failed, or has not reached all services. `endedAt`: by this machine's clock. */
@@ -60,10 +59,4 @@ function explainKept(operation: ReplaceVersions, entry: ClusterService, cluster:
     usesSecret(entry.service, kind, to) || open.some(change => change.to === to)
   if (!operation.changes.every(isReached)) return 'someone has changed its other files'
   return isFinishedJob(entry, cluster) ? 'this job would run again' : null
-}
-
-/** Any update would run it again. */
-export function isFinishedJob(entry: ClusterService, cluster: Cluster): boolean {
-  if (entry.kind === 'job') return followJob(entry, cluster).kind === 'converged'
-  return entry.kind === 'one-shot' && entry.desired > 0 && entry.idle >= entry.desired
 }

@@ -29,7 +29,9 @@ const NO_EDIT = "A secret can't be read or edited: :rotate replaces it"
 export const SECRET_COMMANDS: Readonly<Record<SecretKind, readonly PromptCommand[]>> = {
   secret: [
     ...listCommands('secret'),
-    defineCommand('secret', { name: 'edit', description: NO_EDIT }, state => warn(state, NO_EDIT)),
+    defineCommand('secret', { name: 'edit', description: NO_EDIT, mayHavePassword: true }, state =>
+      warn(state, NO_EDIT),
+    ),
   ],
   config: [
     ...listCommands('config'),

@@ -1,5 +1,6 @@
 import { textWidth } from '../../../basics/cells.ts'
 import { type FinishedService, findNewFailure, WATCH_MS } from '../../../operations/progress/finished-services.ts'
+import { hasOldVersion } from '../../../operations/secrets/replace-versions.ts'
 import { prepareWayBack } from '../../../operations/secrets/way-back.ts'
 import type { Reminder, Sequence, SequenceStop, WayBack } from '../../../operations/sequence.ts'
 import type { SequenceResult } from '../../../recording/entry.ts'
@@ -13,7 +14,8 @@ import { withOperations } from './send-operation.ts'
 /** Stores the result of a sequence that has reached its end, and begins to watch its services. */
 export function reportDone(state: State, running: RunningSequence): State {
   const { sequence, finished, stillFailing } = running
-  const { title, wayBack, reminder, leftOut = [] } = sequence
+  const { title, wayBack, reminder } = sequence
+  const leftOut = wayBack === undefined ? [] : listLeftOut(state, running)
   const failing = finished
     .filter(service => stillFailing.includes(service.id) || findLateFailure(state, [service]) !== null)
     .map(({ name }) => name)
@@ -31,6 +33,18 @@ export function reportDone(state: State, running: RunningSequence): State {
   return canUndo(state, wayBack)
     ? notify(kept, 'info', `If something is wrong, ${formatUndoKey(state)} undoes the rotation`)
     : kept
+}
+
+/** The services that keep an old version: finished jobs, and those whose failed update Swarm rolls back. */
+function listLeftOut({ swarm: { reading } }: State, { sequence, stillFailing }: RunningSequence): readonly string[] {
+  const unchanged = sequence.operations.filter(operation => {
+    if (operation.kind !== 'replace-versions') return false
+    const { service } = reading?.cluster.serviceById.get(operation.serviceId) ?? {}
+    if (service === undefined) return false
+    const isRolledBack = stillFailing.includes(service.id) && service.settings.updateConfig.failureAction === 'rollback'
+    return isRolledBack || hasOldVersion(operation.changes, service)
+  })
+  return [...(sequence.leftOut ?? []), ...unchanged.map(({ name }) => name)]
 }
 
 function watchSequence(state: State, running: RunningSequence): State {

@@ -133,6 +133,7 @@ function addSequence(state: State, sequence: Sequence): State {
   const id = state.swarm.operations.lastId + 1
   const earlier =
     sequence.finishedEarlier?.flatMap(one => state.swarm.reading?.cluster.serviceById.get(one) ?? []) ?? []
+  const updated = sequence.operations.flatMap(operation => findUpdatedService(state, operation) ?? [])
   const running: RunningSequence = {
     id,
     sequence,
@@ -143,18 +144,17 @@ function addSequence(state: State, sequence: Sequence): State {
     operationResult: null,
     phase: 'going-on',
     waitReason: null,
-    failedBefore: listFailingServices(state, sequence).filter(failing => !sequence.repairs?.includes(failing)),
+    failedBefore: listFailing(state, [...earlier, ...updated]).filter(failing => !sequence.repairs?.includes(failing)),
     finished: earlier.map(toFinishedService),
-    stillFailing: [],
+    stillFailing: listFailing(state, earlier),
   }
   return withOperations(state, { lastId: id, sequences: [...state.swarm.operations.sequences, running] })
 }
 
-function listFailingServices(state: State, { operations }: Sequence): readonly string[] {
-  const cluster = state.swarm.reading?.cluster
-  return operations
-    .flatMap(operation => findUpdatedService(state, operation) ?? [])
-    .flatMap(entry => (cluster !== undefined && isServiceFailing(entry, cluster) ? entry.service.id : []))
+function listFailing({ swarm: { reading } }: State, entries: readonly ClusterService[]): readonly string[] {
+  return entries.flatMap(entry =>
+    reading !== null && isServiceFailing(entry, reading.cluster) ? entry.service.id : [],
+  )
 }
 
 function updateSequence(state: State, running: RunningSequence): State {

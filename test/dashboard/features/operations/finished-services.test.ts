@@ -60,9 +60,11 @@ for (const [seconds, result] of [
     assert.deepEqual(session.app.state.swarm.operations.watched, [])
   })
 
-test('the failures of a later version do not count', () => {
+test('the failures of a later version do not count, also after its rollback', () => {
   const { swarm, session, results } = runSequence('force-update', one => setImageBehaviour(one, 'api:2', exitAfter(1)))
   swarm.changeService('api', withContainer({ Image: 'api:2' }))
+  session.pass(30)
+  swarm.changeService('api', withContainer({ Image: 'api:1' }))
   session.pass(30)
   assert.match(results(), /^[^\n]*: done in \d+ s$/)
 })

@@ -79,8 +79,14 @@ describe('after a lost connection', () => {
     test(`in step ${calls}, cert does not continue alone with ${file}`, async t => {
       const { run, app } = await cutOff(t, calls)
       await run(`rotate cert ~/${file}`)
-      assert.equal(app.notice, 'cert_v2 belongs with key and site.conf: name a file for each in one :rotate')
+      assert.equal(app.notice, 'cert has an unfinished rotation with key and site.conf. Name all files in one :rotate')
     })
+
+  test('in step 1, key does not go alone either', async t => {
+    const { run, app } = await cutOff(t, 1)
+    await run('rotate key ~/new.key')
+    assert.match(app.notice, /^key has an unfinished rotation with cert_v2/)
+  })
 })
 
 test('a service gets nothing if someone replaces one of its files first', async t => {
@@ -134,4 +140,80 @@ test('a continued rotation watches the services that were finished before', asyn
   session.press('y')
   finish()
   assert.deepEqual(files(), [NEW, NEW, OLD])
+})
+
+for (const isRestarted of [false, true])
+  test(`Z returns all files after one of them is repeated${isRestarted ? ' in another process' : ''}`, async t => {
+    const first = start(t)
+    await first.run(ROTATE)
+    first.confirm()
+    const { run, press, confirm, files } = isRestarted ? start(t, first.swarm) : first
+    await run('rotate cert ~/new.pem')
+    await press('Z')
+    confirm()
+    assert.deepEqual(files(), [OLD, OLD, OLD])
+  })
+
+/** The tasks of api crash once after these seconds. `pause`: the seconds from the first rotation to the second. */
+for (const [seconds, pause] of [
+  [100, 400],
+  [300, 280],
+])
+  test(`Z returns to the last versions if they worked, apart from a crash after ${seconds} s`, async t => {
+    const { run, confirm, write, press, files, swarm, session } = start(t)
+    setImageBehaviour(swarm, 'api:1', { exit: { chance: 1, afterMs: [seconds * 1000, seconds * 1000], code: 1 } })
+    await run(ROTATE)
+    confirm()
+    setImageBehaviour(swarm, 'api:1', {})
+    session.pass(pause)
+    write('new.pem', 'renewed')
+    await run('rotate cert ~/new.pem')
+    confirm()
+    await press('Z')
+    confirm()
+    assert.deepEqual(files(), [NEW, NEW, NEW])
+  })
+
+describe('after a failure at the first service', () => {
+  async function fail(t) {
+    const started = start(t)
+    setImageBehaviour(started.swarm, 'api:1', CRASH)
+    await started.run(ROTATE)
+    started.confirm()
+    return started
+  }
+
+  test('the result of the same command says that it still fails', async t => {
+    const { run, confirm, screen, app } = await fail(t)
+    await run(ROTATE)
+    confirm()
+    app.happen({ kind: 'resized', columns: 120, rows: 24 })
+    assert.match(screen(), /done in .*; api still fails/)
+  })
+
+  test('Z never returns to the versions that were undone', async t => {
+    const { run, confirm, press, write, files, swarm } = await fail(t)
+    await press('Z')
+    confirm()
+    setImageBehaviour(swarm, 'api:1', {})
+    for (const file of ['new.pem', 'new.key', 'new.conf']) write(file, 'corrected')
+    await run(ROTATE)
+    confirm()
+    await press('Z')
+    confirm()
+    assert.deepEqual(files(), [OLD, OLD, OLD])
+  })
+
+  test('Z returns all files after another process has corrected one', async t => {
+    const { swarm } = await fail(t)
+    for (const name of ['web', 'worker']) swarm.call('DELETE', `/services/${name}`)
+    swarm.pass(5000)
+    setImageBehaviour(swarm, 'api:1', {})
+    const { run, confirm, press, service } = start(t, swarm)
+    await run('rotate key ~/new.pem')
+    confirm()
+    await press('Z')
+    confirm()
+    assert.equal(listFiles(service('api').Spec.TaskTemplate), OLD)
+  })
 })

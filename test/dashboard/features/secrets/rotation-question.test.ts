@@ -179,7 +179,7 @@ describe('the delay', () => {
       assert.doesNotMatch(screen(), /bad version/)
       assert.match(
         app.state.swarm.operations.question.question.commands.at(-1),
-        / --update-delay 15s --update-monitor 15s --update-parallelism 1 /,
+        / --update-delay 15s --update-monitor 15s /,
       )
       confirm()
       const { Spec, PreviousSpec } = service('web')

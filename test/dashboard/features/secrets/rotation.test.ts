@@ -294,6 +294,20 @@ describe('the services of a rotation', () => {
     assert.equal(versions(), 'cert_v2 cert_v2 cert_v3')
   })
 
+  test('keep the old version if they failed before and Swarm rolls them back, and the result says so', async t => {
+    const { swarm, session, run, confirm, screen } = startSecretSession(t)
+    setImageBehaviour(swarm, 'api:2', CRASH)
+    for (const FailureAction of ['continue', 'rollback']) {
+      swarm.changeService('api', spec =>
+        withContainer({ Image: 'api:2' })({ ...spec, UpdateConfig: { FailureAction } }),
+      )
+      session.pass(30)
+    }
+    await run(ROTATE)
+    confirm()
+    assert.match(screen(), /api still fails; api keeps the old version/)
+  })
+
   for (const [kind, Mode, RestartPolicy] of [
     ['job', { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } }, { Condition: 'on-failure' }],
     ['one-shot service', { Replicated: { Replicas: 1 } }, { Condition: 'none' }],
@@ -311,6 +325,18 @@ describe('the services of a rotation', () => {
       assert.deepEqual(service('migrate'), before)
       assert.match(screen(), /done in .*; migrate keeps the old version/)
     })
+
+  test('do not include a job that finishes before its turn', async t => {
+    const { swarm, session, service, run, confirm, screen } = startSecretSession(t)
+    setImageBehaviour(swarm, 'migrate:1', { exit: { chance: 1, afterMs: [12_000, 12_000], code: 0 } })
+    const ContainerSpec = { ...service('api').Spec.TaskTemplate.ContainerSpec, Image: 'migrate:1' }
+    swarm.create({ Name: 'migrate', Mode: { ReplicatedJob: {} }, TaskTemplate: { ContainerSpec } })
+    session.pass(3)
+    await run(ROTATE)
+    confirm()
+    assert.equal(service('migrate').PreviousSpec, undefined)
+    assert.match(screen(), /done in .*; migrate keeps the old version/)
+  })
 })
 
 for (const calls of [1, 2, 3, 4])

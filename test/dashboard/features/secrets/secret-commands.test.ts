@@ -82,6 +82,8 @@ describe('a password that is typed instead of a file', () => {
     'secret create key',
     'rotate cert ~/new.pem key',
     'rotate cert two',
+    'secret update cert',
+    'secret edit cert',
   ])
     test(`after :${command} reaches no message, history or cast`, async t => {
       const { app, press } = startSecretSession(t)
@@ -90,7 +92,7 @@ describe('a password that is typed instead of a file', () => {
       app.type(`:${command} hunter`)
       assert.doesNotMatch(frameOf(redactState(app.state)), /hunter/)
       await press('enter')
-      assert.match(app.notice, /file/i)
+      assert.match(app.notice, /file|rotate/i)
       assert.doesNotMatch(JSON.stringify([notices, app.state]), /hunter/)
     })
 
