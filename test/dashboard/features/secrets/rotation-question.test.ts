@@ -4,6 +4,7 @@ import { describe, test } from 'node:test'
 import { maskUserSecrets, redactState } from '../../../../source/demo/redact-state.ts'
 import { maskTexts } from '../../../../source/recording/mask-texts.ts'
 import { withContainer } from '../../../helpers/operations/command-plans.ts'
+import { expectFrame } from '../../../helpers/rendering/expect-frame.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { createAuthority } from '../../../helpers/servers/certificates.ts'
 import { addSecret, readQuestion, startSecretSession, swarmWithSecrets } from './secret-session.ts'
@@ -95,6 +96,7 @@ describe('the changed lines of a config', () => {
     saves.push(text => `${text.replace('listen', 'listne')}\r\npassword = hunter`)
     await run('config edit site.conf')
     assert.match(screen(), /- 2 {2}listen 80 .*\+ 2 {2}listne 80 .*\+ 3 {2}password = •••/s)
+    expectFrame('config-edit.80x24', app.state)
     const summary = castOf(app)
     await press('?')
     assert.doesNotMatch(summary + castOf(app), /list[en]{2}|password/)
