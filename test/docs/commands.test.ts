@@ -9,6 +9,7 @@ import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { isScenarioFile } from '../../source/dashboard/runtime/load-scenario.ts'
 import { formatKey } from '../../source/dashboard/state/key-groups.ts'
 import { SWITCH_KEYS } from '../../source/operations/commands/ask-command.ts'
+import { DELAY_SWITCH_KEY } from '../../source/operations/questions/offer-delay.ts'
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
 import { readText, requireSome } from '../helpers/project-files.ts'
 import { findAll, readInlineCode, readLinks } from './markdown.ts'
@@ -82,7 +83,9 @@ test('every command of the dashboard exists', () => {
 })
 
 test('every key exists', () => {
-  const keys = [...KEY_ACTIONS.flatMap(({ keys }) => keys), ...Object.values(SWITCH_KEYS)].map(formatKey)
+  const keys = [...KEY_ACTIONS.flatMap(({ keys }) => keys), ...Object.values(SWITCH_KEYS), DELAY_SWITCH_KEY].map(
+    formatKey,
+  )
   for (const [page, key] of collect('keys', readCodeLike(/^(?:\w|(?:Ctrl|Shift)\+\S+)$/)))
     assert.ok(keys.includes(key), `${page}: ${key}`)
 })

@@ -110,6 +110,11 @@ test('nginx gets a certificate with its key, survives a config with a typo, and 
   assert.deepEqual(await listServed(), [next, next])
   assert.equal((await listRunning()).filter(container => before.includes(container)).length, 1)
 
+  // The next test on these engines gets the same subnet.
+  await lab.docker('node1', 'stack', 'rm', 'site')
+  const listNetworks = name => lab.docker(name, 'network', 'ls', '--quiet', '--filter', 'name=site_')
+  await waitFor('the removal', async () => (await listNetworks('node1')) + (await listNetworks('node2')) === '')
+
   terminal.kill('SIGTERM')
   await terminal.exited
   assert.doesNotMatch(

@@ -2,7 +2,7 @@ import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
 import { judgePausedUpdate } from '../../swarm/cluster/versions.ts'
-import { isEvicted } from '../../swarm/life/outcome.ts'
+import { hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
 import { describeFailedTask } from '../commands/follow-services.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { isUnlikelyToRun } from './slot-state.ts'
@@ -51,15 +51,16 @@ export function findNewFailure(
   return first === undefined ? null : describeFailedTask(first.slot, first.task, entry.service, cluster)
 }
 
-/** Whether the service has a paused update, or a slot that fails. A slot in a crash loop may be running at this moment. */
+/** Whether the service has a paused update, or a slot that fails. */
 export function isServiceFailing(entry: ClusterService, { snapshot: { takenAt } }: Cluster): boolean {
-  const hasJustCrashed = ({ tasks: [live, last] }: Slot): boolean =>
-    last !== undefined &&
-    hasCrashed(last, entry.kind) &&
-    last.template.version === live?.template.version &&
-    takenAt - last.stateAt < WATCH_MS
   const paused = judgePausedUpdate(entry, takenAt)
-  return (
-    (paused !== null && paused !== 'done') || entry.slots.some(slot => isUnlikelyToRun(slot) || hasJustCrashed(slot))
-  )
+  if (paused !== null && paused !== 'done') return true
+  return entry.slots.some(slot => isUnlikelyToRun(slot) || isBetweenCrashes(slot, entry, takenAt))
+}
+
+/** A slot in a crash loop may be running at this moment. It has recovered once its task has clearly outlived the last one. */
+function isBetweenCrashes({ tasks: [live, last] }: Slot, { kind }: ClusterService, now: number): boolean {
+  if (last === undefined || !hasCrashed(last, kind) || last.template.version !== live?.template.version) return false
+  const lifetimeMs = hasFailedToStart(last) ? 0 : last.stateAt - last.createdAt
+  return now - last.stateAt < WATCH_MS && (live.state !== 'running' || now - live.stateAt < 2 * lifetimeMs)
 }

@@ -80,3 +80,18 @@ for (const seconds of [1, 20])
     assert.equal(session.sent.length, 3)
     assert.match(results(), /^[^\n]*: done in \d+ s; api still fails$/)
   })
+
+test('a service that has recovered from a crash stops the sequence if it fails again', () => {
+  const { session, results } = runSequence('force-update', swarm => {
+    setImageBehaviour(swarm, 'api:2', exitAfter(3))
+    swarm.changeService('api', spec =>
+      withContainer({ Image: 'api:2' })({ ...spec, UpdateConfig: { FailureAction: 'continue' } }),
+    )
+    swarm.pass(15_000)
+    setImageBehaviour(swarm, 'api:2', {})
+    swarm.pass(45_000)
+    setImageBehaviour(swarm, 'api:2', exitAfter(1))
+  })
+  assert.ok(session.sent.length < 3)
+  assert.match(results(), /stopped after/)
+})
