@@ -1,6 +1,6 @@
 import { type IncomingMessage, request, type ServerResponse, STATUS_CODES } from 'node:http'
 import type { Duplex } from 'node:stream'
-import { text } from 'node:stream/consumers'
+import { buffer, text } from 'node:stream/consumers'
 import { assertNever } from '../../../source/basics/assert-never.ts'
 import type { Clock } from '../../../source/basics/clock.ts'
 import { listenOnSocket, type SocketListener } from '../../../source/simulator/server/unix-sockets.ts'
@@ -82,7 +82,11 @@ export async function startFaultProxy(path: string, connect: () => Duplex, clock
       stir()
       forwarded.destroy()
     })
-    incoming.pipe(forwarded)
+    // An engine may answer and close as soon as it has the body. A separate write for the end would fail with EPIPE.
+    buffer(incoming).then(
+      body => forwarded.end(body),
+      () => response.destroy(),
+    )
   }
   const open = async () => {
     listener = await listenOnSocket(path, serve)
