@@ -189,7 +189,7 @@ export type RunningSequence = {
   readonly failedBefore: readonly string[]
   /** The services of the operations that have ended. */
   readonly finished: readonly FinishedService[]
-  /** The IDs of the services among `failedBefore` whose operation has failed. */
+  /** The IDs of the services among `failedBefore` whose operation has failed, in this run or in an interrupted one. */
   readonly stillFailing: readonly string[]
 }
 

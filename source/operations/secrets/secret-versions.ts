@@ -29,7 +29,10 @@ export type SecretVersions = {
 /** The secrets and configs that get new content together. */
 export type Rotation = readonly [NewVersion, ...NewVersion[]]
 
-/** `isStored`: the newest version has this content already. `changedLines`: of a config, by the name of the version with which it is compared. */
+/**
+ * `isStored`: the newest version has this content already. `waitingPartners`: see `findWaitingPartners`. `changedLines`: the
+ * differences of a config from each of its versions, by the name of that version.
+ */
 export type NewVersion = {
   readonly versions: SecretVersions
   readonly content: SecretContent

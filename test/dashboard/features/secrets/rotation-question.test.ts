@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
-import { createPrivateKey } from 'node:crypto'
+import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { describe, test } from 'node:test'
 import { maskUserSecrets, redactState } from '../../../../source/demo/redact-state.ts'
+import { findCertificateRisks } from '../../../../source/operations/secrets/certificates.ts'
+import { toSecretContent } from '../../../../source/operations/secrets/create-secret.ts'
 import { maskTexts } from '../../../../source/recording/mask-texts.ts'
 import { withContainer } from '../../../helpers/operations/command-plans.ts'
 import { expectFrame } from '../../../helpers/rendering/expect-frame.ts'
@@ -43,6 +45,20 @@ describe('a certificate', () => {
     assert.match(screen(), /Valid until \d{4}-\d\d-\d\d for shop\.example, www\.shop\.example/)
     assert.doesNotMatch(castOf(app), /shop\.example/)
   })
+
+  for (const [offsetMs, hasExpired] of [
+    [-60_000, false],
+    [60_000, true],
+  ])
+    test(`has ${hasExpired ? 'a warning just after' : 'no warning just before'} its end`, () => {
+      const part = { content: toSecretContent(site.cert + site.key), versions: { named: { id: 'cert', name: 'cert' } } }
+      const takenAt = Date.parse(new X509Certificate(site.cert).validTo) + offsetMs
+      const risks = findCertificateRisks([part], { services: [], snapshot: { takenAt } })
+      assert.deepEqual(
+        risks.map(({ text }) => text),
+        hasExpired ? ['The certificate for cert has expired'] : [],
+      )
+    })
 
   for (const [files, risks, typedName] of [
     ['cert ~/crt site_key ~/key', []],
@@ -169,7 +185,7 @@ describe('the delay', () => {
     ['image web :2', ' '],
     ['update web --env-add A=1', ' '],
   ])
-    test(`goes with :${command} in the same update, and a rollback removes it`, async t => {
+    test(`goes with :${command} in the same update, so the previous spec has none`, async t => {
       const { run, press, screen, confirm, service, app } = startSecretSession(t)
       await run(command)
       const before = screen()
