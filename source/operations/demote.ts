@@ -61,10 +61,11 @@ export function demoteNode(operation: OnNode) {
  * counts an old entry as a vote, so it accepts some demotions that lose the quorum. These are refused too.
  * Source: moby/swarmkit manager/controlapi/node.go (UpdateNode), manager/state/raft/raft.go (CanRemoveMember).
  */
-export function guardDemotion({ node, name }: ClusterNode, { quorum }: Cluster): string | null {
+export function guardDemotion({ node, name }: ClusterNode, { quorum, nodes }: Cluster): string | null {
   if (node.role === 'worker') return `${name} is already a worker`
   const member = findMember(quorum, node.id)
   if (member === undefined) return `${name} can't be demoted yet: ${explainNotJoined(node.state)}`
+  if (nodes.length === 1) return `${name} is the only node: add another node and promote it first`
   if (quorum.members.length === 1) return `${name} is the last manager: promote another node first`
   return guardQuorum(member, quorum.members)
 }

@@ -3,12 +3,12 @@ import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode } from '../swarm/cluster/cluster.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
-import { findOtherOpenNodes } from './consequences/open-nodes.ts'
+import { checkOtherNodes, findOtherOpenNodes } from './consequences/open-nodes.ts'
 import { listAllTasks, tasksOnNode } from './consequences/tasks-on-node.ts'
 import { type DataEffect, findTasksLeavingData } from './data/data-effect.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged } from './progress/progress.ts'
-import { danger, SWARM, warning } from './risks/risk.ts'
+import { danger, note, type Risk, SWARM, warning } from './risks/risk.ts'
 
 export type Pause = { readonly kind: 'pause' } & AvailabilityChange
 
@@ -46,8 +46,19 @@ function explainPause(entry: ClusterNode, cluster: Cluster): readonly Consequenc
             'No other node is ready and active: stopped tasks are not replaced until one is',
           ),
         ]
-      : []),
+      : explainTiedServices(entry, cluster)),
   ]
+}
+
+function explainTiedServices(entry: ClusterNode, cluster: Cluster): readonly Risk[] {
+  const closed = new Set([entry.node.id])
+  const tied = [...new Set(tasksOnNode(entry, cluster).moving.map(({ service }) => service))].filter(
+    ({ service }) => checkOtherNodes(service, closed, cluster) === 'none',
+  )
+  const names = tied.map(({ service }) => service.name)
+  const explain = (max: number): string =>
+    `If a task of ${formatNames(names, max)} stops, it stays down until ${entry.name} is active again`
+  return tied.length === 0 ? [] : [note('not-replaced', tied, explain)]
 }
 
 function explainData(

@@ -43,6 +43,9 @@ export const removeNode: OperationDefinition<RemoveNode> = {
  */
 function guardRemoval({ isForced }: RemoveNode, entry: ClusterNode, cluster: Cluster): string | null {
   const { node, name, isSelf } = entry
+  if (isSelf && cluster.nodes.length === 1) return `${name} is the only node: :leave deletes the swarm`
+  if (isSelf && cluster.quorum.members.length === 1)
+    return `${name} is the only manager: promote another node and demote ${name} first`
   if (isSelf) return `You are connected to ${name}: connect to another manager first (--host)`
   const isMember = isRaftMember(entry, cluster)
   const reason = isMember ? guardDemotion(entry, cluster) : null

@@ -31,8 +31,10 @@ export const rollBack: OperationDefinition<RollBack> = {
     (service.hasPreviousSpec ? null : `${service.name} has no previous version to roll back to`),
   consequences: (_, service, cluster) => explainRollback(service, cluster),
   keepsWayBack: () => true,
-  data: (_, entry, { cluster }) =>
-    findDataEffectOfUpdate(readPreviousVersion(entry.service), findDataOfService(entry, cluster), cluster),
+  data: (_, entry, { cluster }) => {
+    const data = findDataOfService(entry, cluster)
+    return findDataEffectOfUpdate(readPreviousVersion(entry.service), data && { ...data, isRolledBack: true }, cluster)
+  },
   mayStopTasks: (_, service) => mayReplaceTasks(service),
   command: ({ serviceId }, cluster) => formatServiceCommand(['rollback'], serviceId, cluster),
   // The engine ignores the spec and uses its own copy of the previous one.

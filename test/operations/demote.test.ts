@@ -20,7 +20,7 @@ describe('a manager can be demoted if the others keep the quorum', () => {
     [
       ['the leader of three', 'm1', [leader, ...managers('m2', 'm3')], null],
       ['another manager of three', 'm3', [leader, ...managers('m2', 'm3')], null],
-      ['the only manager', 'm1', [leader], 'm1 is the last manager: promote another node first'],
+      ['the only manager', 'm1', [leader], 'm1 is the only node: add another node and promote it first'],
       ['one of two', 'm2', [leader, ...managers('m2')], null],
       [
         'a reachable one of three, with one dead',

@@ -27,12 +27,17 @@ function nodeWord(nodeId: string, cluster: Cluster): string {
 }
 
 /** Limits a service to a node. Swarm ignores upper and lower case in host names. */
-export function formatKeepOnNodeCommand(serviceId: string, nodeId: string, cluster: Cluster): string {
+export function formatKeepOnNodeCommand(
+  serviceId: string,
+  nodeId: string,
+  cluster: Cluster,
+  flags: readonly string[] = [],
+): string {
   const hostname = cluster.nodeById.get(nodeId)?.node.hostname ?? ''
   const byName = `node.hostname==${hostname}`
   const isUnique = nodesByHostname(cluster.nodes).get(hostname.toLowerCase())?.length === 1
   const constraint = isUnique && parseConstraints([byName]).ok ? byName : `node.id==${nodeId}`
-  return formatServiceCommand(['update', '--constraint-add', constraint], serviceId, cluster)
+  return formatServiceCommand(['update', ...flags, '--constraint-add', constraint], serviceId, cluster)
 }
 
 const nodesByHostname = memoize((nodes: Cluster['nodes']) =>

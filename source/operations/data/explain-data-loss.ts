@@ -40,8 +40,17 @@ export function explainEmptyStart(start: (max: number) => string, where: string,
 export const startWithDataRemedy = (data: ServiceData): Pick<Consequence, 'remedy'> =>
   offerTie(data, `To start ${data.name} with its data, run this first`)
 
-const offerTie = ({ tieCommand, tieEffect }: ServiceData, text: string): Pick<Consequence, 'remedy'> =>
-  tieCommand === null ? {} : { remedy: { text: `${text}${tieEffect && `. ${tieEffect}`}:`, command: tieCommand } }
+function offerTie(data: ServiceData, text: string): Pick<Consequence, 'remedy'> {
+  const { name, home, tieCommand, tieEffect, tieWithPreviousImage, isRolledBack } = data
+  if (isRolledBack) {
+    const instead = `To return ${name} to its previous image on the node with its data, run this instead:`
+    return tieWithPreviousImage === null ? {} : { remedy: { text: instead, command: tieWithPreviousImage } }
+  }
+  const purpose = home === null ? text : `To return ${name} to its data on ${home}, run this first`
+  return tieCommand === null
+    ? {}
+    : { remedy: { text: `${purpose}${tieEffect && `. ${tieEffect}`}:`, command: tieCommand } }
+}
 
 /** `db starts empty on node1: the data stays on node5 (dbdata)`. Contains names from the cluster: untrusted. */
 export const explainTasksLeavingData = (groups: readonly TasksLeavingData[]): readonly Risk[] => [
@@ -58,7 +67,9 @@ function explainLeavingTasks(group: TasksLeavingData): Risk {
   const its = isOne ? 'its' : 'their'
   const start = startsEmpty(group) ? `${verb} empty on ${where}` : `${verb} without ${its} data on ${where}`
   const explain = (max: number): string =>
-    `${subject} ${start}: the data stays on ${formatList(from, max)} (${formatMounts(data.persistentMounts, max)})${formatPathNote(data.persistentMounts)}`
+    data.home !== null
+      ? `${data.name} ${isCertain ? 'leaves' : 'may leave'} what it has written on ${formatList(from, max)}. Its older data is on ${data.home} (${formatMounts(data.persistentMounts, max)})`
+      : `${subject} ${start}: the data stays on ${formatList(from, max)} (${formatMounts(data.persistentMounts, max)})${formatPathNote(data.persistentMounts)}`
   return {
     ...danger('data-left', data, explain),
     clause: `${isAbandoned ? 'starts' : 'may start'} without its data: ${formatStay(data.persistentMounts, from)}`,

@@ -18,7 +18,11 @@ import type { ServiceData } from './service-data.ts'
 /** Explains which tasks lose access to their data. Tasks that stay on their node or stay pending are left out. */
 export function explainPlannedData(plan: Plan, services: readonly ServiceData[]): readonly Risk[] {
   const movesOf = Map.groupBy(plan.moves, ({ serviceId }) => serviceId)
-  const planned = services.map(data => ({ data, moves: movesOf.get(data.id) ?? [] }))
+  const rolledBack = plan.operations.flatMap(operation => (operation.kind === 'roll-back' ? operation.serviceId : []))
+  const planned = services.map(data => ({
+    data: rolledBack.includes(data.id) ? { ...data, isRolledBack: true as const } : data,
+    moves: movesOf.get(data.id) ?? [],
+  }))
   const scaledDown = planned.filter(({ data }) =>
     plan.operations.some(
       operation => operation.kind === 'scale' && operation.serviceId === data.id && operation.replicas > 0,

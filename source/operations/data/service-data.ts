@@ -1,6 +1,7 @@
 import { memoize, memoizePair } from '../../basics/memoize.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findNodeLocalMounts, hasRun } from '../../swarm/cluster/local-data.ts'
+import { findMissingData, findNodeLocalMounts, hasRun } from '../../swarm/cluster/local-data.ts'
+import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
@@ -22,10 +23,16 @@ export type ServiceData = {
   readonly desiredTasks: number
   /** The nodes with tasks of the service, then those with earlier tasks that Swarm still lists. */
   readonly nodes: readonly DataNode[]
+  /** The name of the node with its data, if its only task runs elsewhere. */
+  readonly home: string | null
   /** Ties the service to the node with its data. `null` if that is several nodes, or if the service is already tied. */
   readonly tieCommand: string | null
   /** A sentence about what else that command does; `''` if it does nothing else. */
   readonly tieEffect: string
+  /** Also returns to the previous image. `null` without a `tieCommand`, or if that image is the same. */
+  readonly tieWithPreviousImage: string | null
+  /** A rollback would undo `tieCommand` instead of the last update. */
+  readonly isRolledBack?: true
 }
 
 type DataNode = { readonly nodeId: string; readonly name: string; readonly tasks: number }
@@ -45,6 +52,13 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
   const past = new Set(tasks.filter(hasRun).map(({ nodeId }) => nodeId))
   const ids = [...present.keys(), ...[...past].filter(id => !present.has(id) && cluster.nodeById.has(id))]
   const isReplicated = service.mode.kind === 'replicated'
+  const [slot, ...otherSlots] = slots
+  const home = slot && otherSlots.length === 0 ? findMissingData(slot, cluster)?.dataNode : undefined
+  const tie = (flags: readonly string[]): string | null =>
+    isReplicated
+      ? findKeepCommand(entry, home ? [home.node.id] : present.size > 0 ? [...present.keys()] : ids, flags, cluster)
+      : null
+  const previousImage = service.hasPreviousSpec ? readPreviousVersion(service).image : service.image
   return {
     id: service.id,
     name: service.name,
@@ -58,7 +72,9 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
       name: formatNodeName(nodeId, cluster),
       tasks: present.get(nodeId)?.length ?? 0,
     })),
-    tieCommand: isReplicated ? findKeepCommand(entry, [...present.keys()], ids, cluster) : null,
+    home: home?.name ?? null,
+    tieCommand: tie([]),
+    tieWithPreviousImage: previousImage === service.image ? null : tie(['--image', previousImage]),
     tieEffect: formatUpdateSideEffects(entry, cluster),
   }
 })
@@ -67,13 +83,12 @@ const isPresent = ({ nodeId, state, desired }: Task): boolean => nodeId !== '' &
 
 function findKeepCommand(
   { service }: ClusterService,
-  present: readonly string[],
-  all: readonly string[],
+  [nodeId, ...others]: readonly string[],
+  flags: readonly string[],
   cluster: Cluster,
 ): string | null {
-  const [nodeId, ...others] = present.length === 0 ? all : present
   const isTied = service.constraints.some(constraint => /^\s*node\.(?:hostname|id)\s*==/i.test(constraint))
   return nodeId === undefined || others.length > 0 || isTied || !cluster.nodeById.has(nodeId)
     ? null
-    : formatKeepOnNodeCommand(service.id, nodeId, cluster)
+    : formatKeepOnNodeCommand(service.id, nodeId, cluster, flags)
 }

@@ -69,13 +69,20 @@ function explainLeave({ entry, cluster, hasQuorum }: KnownNode): readonly Conseq
   if (member !== undefined && members.length === 1) return explainLastManager(name, cluster)
   const services = listAllTasks(tasksOnNode(entry, cluster)).map(({ service }) => service)
   const names = services.map(({ service }) => service.name)
-  const advice = hasQuorum ? `Drain ${name} first to avoid a gap.` : "Without a leader, they aren't replaced."
+  const advice = hasQuorum
+    ? `Drain ${name} first: they are then replaced sooner.`
+    : "Without a leader, they aren't replaced."
+  // A service that is tied to this node would never run again.
+  const dataRisks = explainDataEffects([{ kind: 'drain', nodeId: node.id, name }], cluster).map(
+    ({ remedy: _, ...risk }) => risk,
+  )
   const explainStop = (max: number): string =>
     `Stops ${formatCount(names.length, 'task')} of ${formatNames(names, max)} at once. ${advice}`
   return [
     ...(member === undefined ? [] : [hasQuorum ? explainLostVote(member, cluster) : explainLostState(name)]),
     services.length === 0 ? info('No tasks are affected') : warning('stops-tasks', services, explainStop),
-    ...explainDataEffects([{ kind: 'drain', nodeId: node.id, name }], cluster),
+    ...dataRisks,
+    ...(dataRisks.length === 0 ? [] : [info(`Copy the data to another node before ${name} leaves`)]),
     explainListing(name),
   ]
 }

@@ -104,7 +104,7 @@ export function explainGracefulDrain(entry: ClusterNode, cluster: Cluster): read
     ...[...alike].map(([reason, same]) =>
       info(
         max =>
-          `Moved by the drain at the end: ${formatNames(
+          `Left to the drain at the end: ${formatNames(
             same.map(({ service }) => service.service.name),
             max,
           )} (${reason})`,

@@ -13,7 +13,7 @@ import {
   mayBeDropped,
   type RejectedNode,
 } from '../../swarm/cluster/pending-tasks.ts'
-import { evaluatePlacement, findHeadroom } from '../../swarm/cluster/placement.ts'
+import { evaluatePlacement, findHeadroom, nodeMeetsConstraints } from '../../swarm/cluster/placement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
@@ -323,6 +323,9 @@ function proposeForConstraint({ constraint }: ObstacleOf<'constraint'>, pending:
   const [first] = parsed.ok ? parsed.constraints : []
   const label = first?.operator === '==' ? /^node\.labels\.(.+)$/i.exec(first.key)?.[1] : undefined
   const isById = first?.operator === '==' && first.key.toLowerCase() === 'node.id'
+  const isMet = parsed.ok && pending.cluster.nodes.some(({ node }) => nodeMeetsConstraints(node, parsed.constraints))
+  if (isMet && first?.operator === '==' && /^node\.(?:id|hostname)$/i.test(first.key))
+    return [manualRemedy(`Remove ${constraint}, or the constraints that exclude that node`)]
   const other = isById
     ? 'Replace the ID in its constraint: a new node never gets an old ID'
     : `Add a node that meets ${constraint}`

@@ -220,6 +220,8 @@ function remedyForSecondReplica(service: Service, data: string, cluster: Cluster
   return operationRemedy('Add a second replica if the service can run twice', operation, cluster)
 }
 
+const ON_MANAGERS = /^\s*node\.role\s*(?:==\s*manager|!=\s*worker)\s*$/i
+
 function remedyForSpareNode(
   because: 'placement' | 'host-port' | 'max-replicas',
   service: Service,
@@ -229,6 +231,8 @@ function remedyForSpareNode(
   const { id: serviceId, name, mode, maxReplicasPerNode } = service
   switch (because) {
     case 'placement':
+      if (data === '' && cluster.quorum.members.length === 1 && service.constraints.some(one => ON_MANAGERS.test(one)))
+        return manualRemedy('It must run on a manager: add two more managers, or accept the risk')
       return data === ''
         ? manualRemedy('Give a second node the label that the service needs, or relax its constraints')
         : listingRemedy([data], names =>

@@ -133,8 +133,11 @@ export function defineList<Item>(list: ListDefinition<Item>): EditableSetting {
       const item = parse(word)
       if (name === remove) {
         const matches = present.filter(one => isListed(one) && nameOf(one) === word)
-        if (matches.length === 0)
-          return { flag: name, error: `can't remove "${word}": ${list.removalHint ?? "the service doesn't have it"}` }
+        if (matches.length === 0) {
+          const spaced = present.map(nameOf).find(one => one.replaceAll(' ', '') === word.replaceAll(' ', ''))
+          const hint = spaced === undefined || spaced === word ? list.removalHint : `the service has it as "${spaced}"`
+          return { flag: name, error: `can't remove "${word}": ${hint ?? "the service doesn't have it"}` }
+        }
         for (const match of matches) removed.add(match)
       } else if (item === null) return { flag: name, error: explainBadValue(list, word) }
       // An item that is added again keeps the fields that have no flag.

@@ -73,7 +73,7 @@ function explainInterruption({ service: { mode }, lostOn }: FateContext): CauseA
     remedy:
       lostOn.length === 1
         ? 'Spread the tasks with a force update, or limit the replicas per node'
-        : 'Spread the tasks with a placement preference',
+        : 'Add a replica for another node, or use a placement preference',
   }
 }
 

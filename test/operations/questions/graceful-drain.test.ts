@@ -191,7 +191,7 @@ test('the question lists the services that are force updated, and those that the
   })
   assert.deepEqual(lines, [
     'Pauses w1, then replaces all tasks of these services one after another: api (3 tasks, start-first)',
-    'Moved by the drain at the end: redis (one task with stop-first: an update would also stop it first)',
+    'Left to the drain at the end: redis (one task with stop-first: an update would also stop it first)',
   ])
 })
 
@@ -202,6 +202,6 @@ test('the reason why the drain moves a service fits one service and several', ()
       tasks: names.flatMap(name => apiTasks(name, ['w1', 'w2'])),
     }).lines.at(-1)
   const reason = 'stop-first: an update would also stop one task at a time'
-  assert.equal(askFor(['api']), `Moved by the drain at the end: api (${reason})`)
-  assert.equal(askFor(['api', 'web']), `Moved by the drain at the end: api, web (${reason})`)
+  assert.equal(askFor(['api']), `Left to the drain at the end: api (${reason})`)
+  assert.equal(askFor(['api', 'web']), `Left to the drain at the end: api, web (${reason})`)
 })
