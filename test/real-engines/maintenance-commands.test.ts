@@ -70,8 +70,44 @@ test('after kill -9, the command finishes on its node and is not run again', asy
   assert.deepEqual(readRuns(), ['node4'])
 })
 
-async function prepare(t: TestContext) {
-  const lab = await newSwarm({ nodes: 4 })
+test('one manager and two workers restart after one confirmation, and kill -9 in between loses nothing', async t => {
+  const { lab, folder, open, reboot, readRuns, readWrittenFiles } = await prepare(t, { nodes: 3, managers: 1 })
+  const create = ['service', 'create', '--no-resolve-image', '--name', 'proxy', '--constraint', 'node.role==manager']
+  await lab.docker('node1', ...create, '--detach', 'swarmtop-lab:1')
+  await lab.docker('node2', 'run', '--detach', '--rm', '--network', 'none', '--name', 'books-db', 'swarmtop-lab:1')
+  await waitFor('the proxy', async () => (await lab.docker('node1', 'service', 'ls')).includes('1/1'))
+  writeFileSync(join(folder, 'release'), '')
+  const first = await open(':maintenance all --reboot -- upgrade')
+  await first.waitForScreen(allShown('proxy will be down', 'node2 stops containers outside the swarm: books-db'))
+  await pressUntilShown(first, 'enter', 'node1 is the only manager', 'proxy stays down', 'Enter start')
+  await first.waitForScreen('? summary')
+  first.type('node1\r')
+  await reboot('node2')
+  await first.waitForScreen('Go on with 2 more nodes')
+  await pressUntilShown(first, 'enter', /node2 .* finished/)
+  await reboot('node3')
+  await first.waitForScreen(/node3 .* finished/)
+  await reboot('node1', async () => {
+    await first.waitForScreen('waiting for node1, which is in maintenance')
+    const containers = await Promise.all(['node2', 'node3'].map(name => lab.docker(name, 'ps')))
+    assert.equal(containers.join().match(/ web\.\d/g)?.length, 3)
+    first.kill('SIGKILL')
+    await first.exited
+  })
+
+  const second = await open()
+  await second.waitForScreen('stopped at node1')
+  await pressUntilShown(second, 'enter', 'monitoring left')
+  await second.waitForScreen('Finished: 3 nodes')
+  assert.deepEqual(readRuns(), ['node2', 'node3', 'node1'])
+  const states = await nodeStates(lab, 'node1')
+  assert.deepEqual(new Set(states.map(node => `${node.status} ${node.availability}`)), new Set(['Ready Active']))
+  assert.match(await lab.docker('node1', 'service', 'ls'), /proxy .* 1\/1 .*web .* 3\/3 /s)
+  assert.doesNotMatch(readWrittenFiles(), /otherContainers|"addresses"/)
+})
+
+async function prepare(t: TestContext, size: { nodes: number; managers?: number } = { nodes: 4 }) {
+  const lab = await newSwarm(size)
   const create = ['service', 'create', '--no-resolve-image', '--detach', '--name', 'web', '--replicas', '3']
   await lab.docker('node1', ...create, 'swarmtop-lab:1')
   await waitFor('three tasks', async () => (await lab.docker('node1', 'service', 'ls')).includes('3/3'))
@@ -105,11 +141,12 @@ async function prepare(t: TestContext) {
       if (line !== '') dashboard.type(`${line}\r`)
       return dashboard
     },
-    reboot: async (name: string) => {
+    reboot: async (name: string, whileOff = async () => {}) => {
       await waitFor(`the reboot command on ${name}`, () => existsSync(within(`${name}.restart`)))
       rmSync(within(`${name}.restart`))
       await ssh.kill(name)
       await lab.stop(name)
+      await whileOff()
       writeFileSync(within(`${name}.boot`), randomUUID())
       await lab.start(name)
       await ssh.start(name)

@@ -25,6 +25,7 @@ import { keyHint } from '../state/key-hints.ts'
 import { lacksTasks } from '../state/live-state.ts'
 import { listLockedManagers, measureLeaderlessMs } from '../state/lost-quorum.ts'
 import { isMajorityMissing, listKnownManagers } from '../state/manager-states.ts'
+import { findAwaitedManager } from '../state/planned-outage.ts'
 import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
 
@@ -32,6 +33,10 @@ import type { State } from '../state/state.ts'
 export function linkRow(state: State): Row {
   const { dot, circle } = typesetterOf(state).glyphs
   const { link } = state.swarm.polling
+  if (link.kind !== 'live' && findAwaitedManager(state) !== null)
+    return [
+      span(`${circle} waiting ${formatShortDuration(state.now - (state.swarm.reading?.receivedAt ?? 0))}`, WARNING),
+    ]
   switch (link.kind) {
     case 'live': {
       const isPaused = state.swarm.simulation?.status?.isPaused === true
@@ -83,9 +88,19 @@ function connectionRow(state: State): Row | null {
     state.swarm.reading === null
       ? []
       : [[span(`Data is ${formatShortDuration(state.now - state.swarm.reading.receivedAt)} old`, WARNING)]]
-  const reason = reasonSpans(link, state)
+  const reason = plannedOutageSpans(state) ?? reasonSpans(link, state)
   if (age.length === 0 && reason.length === 0) return null
   return joinRows([...age, ...reason.map(part => [part])])
+}
+
+/** `null` unless a maintenance explains the missing readings. A locked manager does not return by itself. */
+function plannedOutageSpans(state: State): readonly Span[] | null {
+  const manager = findAwaitedManager(state)
+  if (manager === null) return null
+  const locked = listLockedManagers(state)
+  return locked.length > 0
+    ? [span(`${formatLocked(locked)}: run ${UNLOCK_COMMAND} there`, WARNING)]
+    : [span(`waiting for ${manager.name}, which is in maintenance`)]
 }
 
 /** The running version still works, so the request takes no room from a question. */

@@ -5,6 +5,7 @@ import { placePanels } from '../screens/place-panels.ts'
 import { findScreen } from '../screens/registry.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { AppEvent } from '../state/event.ts'
+import { listNodesToLocate } from '../state/lost-address.ts'
 import { isMeasuring } from '../state/node-reports.ts'
 import { MAX_READ_NODES, type NodeNeeds, type NodeTopic } from '../state/node-requests.ts'
 import { currentView } from '../state/screen.ts'
@@ -24,6 +25,7 @@ export function readNeededNodes(state: State, before: State, event: AppEvent): S
     view.focus !== earlier.focus ||
     view.sorts !== earlier.sorts ||
     state.swarm.operations.question?.request !== before.swarm.operations.question?.request ||
+    state.ui.navigation.prompt?.form?.kind !== before.ui.navigation.prompt?.form?.kind ||
     state.ui.preferences !== before.ui.preferences ||
     state.swarm.maintenance.run?.maintenance !== before.swarm.maintenance.run?.maintenance
   return event.kind === 'ticked' || hasChanged ? readNodesIfDue(state, findNodeNeeds(state)) : stay(state)
@@ -33,7 +35,7 @@ function findNodeNeeds(state: State): NodeNeeds {
   const { run } = state.swarm.maintenance
   const isChecking = run?.phase === 'going' && run.maintenance.nodes.some(({ step }) => step === 'checks')
   const all = [
-    { usage: listNodesOfEdit(state) },
+    { usage: listNodesOfEdit(state), health: listNodesToLocate(state) },
     ...(isChecking ? [{ health: listNodesToCheck(state) }] : []),
     ...findNeedsOfPanels(state),
   ]

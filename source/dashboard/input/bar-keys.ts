@@ -95,7 +95,6 @@ function rankInBar(state: State, binding: KeyBinding, isOverview: boolean): numb
 }
 
 const COMMON_ORDER: readonly string[] = [
-  ...['skip', 'change-manner'],
   ...['logs', 'scale', 'force-update', 'shell', 'change-image', 'roll-back', 'open', 'why', 'remove-stack'],
   ...['create-service', 'next-panel', 'join', 'lanes', 'inspect', 'to-service', 'to-node'],
   ...['pause', 'cut', 'shut-down', 'remove-node', 'sort', 'pause-time', 'step-back', 'slower', 'faster', 'step'],

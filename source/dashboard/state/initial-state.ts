@@ -135,4 +135,5 @@ export const NO_RECOVERY: RecoveryState = {
   forcedCluster: null,
   selectedLine: null,
   isCardClosed: false,
+  isCardRequested: false,
 }

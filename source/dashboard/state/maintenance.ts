@@ -27,6 +27,8 @@ export type MaintenanceRun = {
    * `over`: ended. Its result stays visible.
    */
   readonly phase: 'proposed' | 'found' | 'elsewhere' | 'going' | 'over'
+  /** The user has confirmed the proposal, and it starts in this update. */
+  readonly isAccepted?: true
   /** The last saved version. A step starts only after the change that leads to it is saved. */
   readonly saved: Maintenance | null
   readonly saving: { readonly requestId: number; readonly maintenance: Maintenance } | null

@@ -46,7 +46,13 @@ export function isMajorityMissing(state: State): boolean {
   return count > 0 && count - listLockedManagers(state).length < majorityOf(count)
 }
 
-export const NO_MAJORITY_HINT = 'No majority: bring managers back. The recovery opens after 90 s without a leader.'
+/** The recovery needs a manager that runs. */
+export function explainMissingMajority(state: State): string {
+  const [first, ...others] = listKnownManagers(state)
+  if (first !== undefined && others.length === 0)
+    return `Start ${first.name}, the only manager. If its disk is lost, restore /var/lib/docker/swarm or create a new swarm.`
+  return 'No majority: bring managers back. The recovery opens after 90 s without a leader.'
+}
 
 /** Whether the leader and the votes are only the last known ones. Calls hang as soon as the leader is gone. */
 export function isQuorumOutdated(state: State): boolean {

@@ -148,6 +148,8 @@ export type ChangeRequest =
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'new-cluster'; readonly newCluster: NewCluster }
   | { readonly kind: 'membership'; readonly change: InitSwarm | LeaveSwarm }
+  /** The open risks of the maintenance on the screen. */
+  | { readonly kind: 'maintenance' }
   | SendProbes
   | ImageRequest
   | CommandRequest

@@ -190,6 +190,8 @@ export type RecoveryState = {
    * recovery is done.
    */
   readonly isCardClosed: boolean
+  /** Whether the user has opened the card since the last reading. */
+  readonly isCardRequested: boolean
 }
 
 export type Navigation = {

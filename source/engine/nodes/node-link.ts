@@ -1,3 +1,5 @@
+import { isIP } from 'node:net'
+import { hostname, networkInterfaces } from 'node:os'
 import type { Clock } from '../../basics/clock.ts'
 import { parseTime } from '../../basics/durations.ts'
 import type { DiskSpace } from '../../swarm/nodes/health.ts'
@@ -29,6 +31,8 @@ export type NodeLink = {
   ) => Promise<EngineResult<ReadonlyMap<string, Usage>>>
   /** Resolves with `null` if the free space cannot be read in this way. */
   readonly readDisk: (signal: AbortSignal) => Promise<DiskSpace | null>
+  /** The IP addresses of the machine. Empty if they cannot be read in this way. */
+  readonly readAddresses?: (signal: AbortSignal) => Promise<readonly string[]>
   readonly close: () => void
 }
 
@@ -96,8 +100,24 @@ export function createApiLink(
       const session = new NodeSession(endpoint, logins.guard, logins)
       return measureRemoteDisk(session, info.value, signal).finally(() => session.close())
     },
+    readAddresses: async signal => {
+      if (endpoint.kind !== 'ssh') return endpoint.kind === 'unix' ? readLocalAddresses(client, signal) : []
+      const session = new NodeSession(endpoint, logins.guard, logins)
+      const output = await session.run('addresses', signal).catch(() => '')
+      session.close()
+      return String(output)
+        .split(/[\s/]+/)
+        .filter(word => isIP(word) !== 0)
+    },
     close,
   }
+}
+
+/** A socket may lead to another machine, and a container has addresses of its own. Both have another hostname. */
+async function readLocalAddresses(client: EngineClient, signal: AbortSignal): Promise<readonly string[]> {
+  const info = await readInfo(client, signal)
+  if (!info.ok || info.value.Name !== hostname()) return []
+  return Object.values(networkInterfaces()).flatMap(list => list?.map(({ address }) => address) ?? [])
 }
 
 export async function identifyEngine(client: EngineClient, signal: AbortSignal): Promise<EngineResult<NodeEngineInfo>> {

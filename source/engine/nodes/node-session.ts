@@ -29,6 +29,7 @@ const COMMANDS = {
     `root) root=\${value#?}; root=\${root%?};; "["*) break;; esac; done 2>/dev/null <${CONTAINERD.configFile};`,
     'df -Pk "$root" 2>&1',
   ].join(' '),
+  addresses: '{ ip -o address || hostname -I; } 2>/dev/null',
   api: 'docker "$@" system dial-stdio 2>/dev/null',
 } as const
 

@@ -17,9 +17,32 @@ export async function readHealth(
     manager === null ? okResult({ clock: { offsetMs: 0, errorMs: 0 } }) : await readEngineHealth(link, manager, signal)
   if (!engine.ok) return engine
   const disk = await link.readDisk(signal)
-  const images = await listUnusedImages(link.client, neededImages, signal)
-  return okResult({ ...engine.value, disk, images: images.ok ? summarizeImages(images.value) : null })
+  const addresses = manager === null ? await link.readAddresses?.(signal) : undefined
+  const images = await listImages(link.client, signal)
+  const containers = await listContainers(link.client, signal)
+  const unused = images.ok && containers.ok ? findUnused(images.value, containers.value, neededImages) : null
+  const otherContainers = containers.ok ? nameOtherContainers(containers.value) : []
+  return okResult({
+    ...engine.value,
+    disk,
+    images: unused && summarizeImages(unused),
+    ...(otherContainers.length > 0 && { otherContainers }),
+    ...(addresses?.length && { addresses }),
+  })
 }
+
+type ListedContainer = {
+  readonly Id?: string
+  readonly Names?: readonly string[]
+  readonly ImageID?: string
+  readonly State?: string
+  readonly Labels?: Readonly<Record<string, string>>
+}
+
+const nameOtherContainers = (containers: readonly ListedContainer[]): readonly string[] =>
+  containers
+    .filter(({ State, Labels }) => State === 'running' && !('com.docker.swarm.task.id' in asObject(Labels)))
+    .map(({ Names, Id }) => asText(asList(Names)[0]).replace(/^\//, '') || asText(Id).slice(0, 12))
 
 /** The node reads its clock between two readings of the manager's. The clock of this machine does not matter. */
 async function readEngineHealth(
@@ -45,22 +68,35 @@ export async function listUnusedImages(
   neededImages: readonly string[],
   signal: AbortSignal,
 ): Promise<EngineResult<readonly NodeImage[]>> {
-  const images = await requestTyped<readonly object[]>(client, {
+  const images = await listImages(client, signal)
+  if (!images.ok) return images
+  const containers = await listContainers(client, signal)
+  return containers.ok ? okResult(findUnused(images.value, containers.value, neededImages)) : containers
+}
+
+const listImages = (client: EngineClient, signal: AbortSignal): Promise<EngineResult<readonly object[]>> =>
+  requestTyped<readonly object[]>(client, {
     path: '/images/json',
     run: docker => docker.listImages({ 'shared-size': true }),
     shape: A_LIST,
     signal,
   })
-  if (!images.ok) return images
-  const containers = await requestTyped(client, {
+
+const listContainers = (client: EngineClient, signal: AbortSignal): Promise<EngineResult<readonly ListedContainer[]>> =>
+  requestTyped<readonly ListedContainer[]>(client, {
     path: '/containers/json',
     run: docker => docker.listContainers({ all: true }),
     shape: A_LIST,
     signal,
   })
-  if (!containers.ok) return containers
-  const usedIds = containers.value.map(({ ImageID }) => asText(ImageID))
-  return okResult(findUnusedImages(images.value, usedIds, neededImages))
+
+function findUnused(
+  images: readonly object[],
+  containers: readonly ListedContainer[],
+  neededImages: readonly string[],
+): readonly NodeImage[] {
+  const usedIds = containers.map(({ ImageID }) => asText(ImageID))
+  return findUnusedImages(images, usedIds, neededImages)
 }
 
 type InspectedImage = { readonly Id?: string; readonly Identity?: { readonly Pull?: readonly object[] } }

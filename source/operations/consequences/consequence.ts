@@ -61,6 +61,7 @@ function severityOf(consequence: Consequence): number {
   return isNote(consequence) ? -1 : rankWeight(consequence)
 }
 
-export const rankWeight = ({ weight }: Consequence): number => ['info', 'warning', 'danger'].indexOf(weight)
+export const rankWeight = ({ weight }: Pick<Consequence, 'weight'>): number =>
+  ['info', 'warning', 'danger'].indexOf(weight)
 
 export const isNote = ({ weight, kind }: Consequence): boolean => weight === 'info' && kind !== undefined

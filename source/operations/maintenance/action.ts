@@ -8,6 +8,7 @@ import {
   type HoldCause,
   type MaintainedNode,
   type Maintenance,
+  type NodeCheck,
 } from './maintenance.ts'
 import type { CommandStage } from './node-work.ts'
 
@@ -17,6 +18,8 @@ export type MaintenanceInput = CheckInput & {
   readonly readAt: number
   /** Names of the services that a rebalance would suggest. */
   readonly unevenServices: readonly string[]
+  /** The swarm does not answer, so `cluster` is only its last known state. */
+  readonly isSwarmSilent: boolean
   readonly session: WorkInput
 }
 
@@ -66,5 +69,16 @@ export function putOnHold(
   const held = { by, reason, accepts, ...(cause !== undefined && { cause }) }
   return { kind: 'changed', maintenance: { ...maintenance, held } }
 }
+
+/** A refusal stands alone, because skipping the other checks would only lead to it. */
+export function holdForChecks(maintenance: Maintenance, checks: readonly NodeCheck[]): NextAction {
+  const refusals = checks.filter(({ verdict }) => verdict === 'refused')
+  if (refusals.length > 0) return putOnHold(maintenance, 'check', joinTexts(refusals))
+  const risks = checks.flatMap(check => check.risks ?? [])
+  const held = { by: 'check', reason: joinTexts(checks), accepts: checks.map(({ kind }) => kind), risks } as const
+  return { kind: 'changed', maintenance: { ...maintenance, held } }
+}
+
+const joinTexts = (checks: readonly NodeCheck[]): string => checks.map(({ text }) => text).join('. ')
 
 export const keepWaiting = (text: string): NextAction => ({ kind: 'waits', text })

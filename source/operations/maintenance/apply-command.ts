@@ -1,6 +1,8 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { EXIT_OK } from '../../basics/exit-codes.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { acceptRisks } from './accepted-risks.ts'
+import { isNeededForQuorum } from './check-node.ts'
 import { findForeignLock } from './lock.ts'
 import {
   changeMaintainedNode,
@@ -62,10 +64,14 @@ export function isCheckSkippable(maintenance: Maintenance, cluster: Cluster): bo
   if (node === null) return false
   if (held !== null) return held.accepts.length > 0
   const entry = cluster.nodeById.get(node.nodeId)
-  // With commands, the reading may be older than the reboot.
-  const isBack = maintenance.work === undefined ? entry !== undefined && isNodeUp(entry) : node.steadySince !== null
+  if (node.step === 'emptying') return entry !== undefined && entry.stopping === 0 && isNeededForQuorum(entry, cluster)
+  // The reading may be older than the reboot.
+  const isBack = node.steadySince !== null && entry !== undefined && isNodeUp(entry)
   return node.step === 'checks' || node.step === 'recovering' || (node.step === 'returning' && isBack)
 }
+
+/** The loss of the quorum is accepted only in a confirmation, with the name of the manager. */
+export const needsTypedName = ({ held }: Maintenance): boolean => held?.accepts.includes('quorum') === true
 
 function continueMaintenance(maintenance: Maintenance, cluster: Cluster): Maintenance | string {
   const node = findCurrentNode(maintenance, cluster)
@@ -110,7 +116,11 @@ function skipCheck(maintenance: Maintenance, cluster: Cluster): Maintenance | st
   if (held?.by === 'command') return countAsSuccess(free, node)
   if (held?.by === 'access')
     return { ...free, nodes: free.nodes.map(other => ({ ...other, ...addSkippedChecks(other, held.accepts) })) }
-  if (held !== null) return changeMaintainedNode(free, node.nodeId, addSkippedChecks(node, held.accepts))
+  if (needsTypedName(maintenance)) return 'Confirm the loss of the quorum first'
+  if (held !== null)
+    return changeMaintainedNode(acceptRisks(free, held.risks ?? []), node.nodeId, addSkippedChecks(node, held.accepts))
+  if (node.step === 'emptying')
+    return changeMaintainedNode(maintenance, node.nodeId, addSkippedChecks(node, ['starts']))
   return changeMaintainedNode(
     maintenance,
     node.nodeId,

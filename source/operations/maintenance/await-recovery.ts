@@ -83,7 +83,12 @@ export function limitWait(
   const { step, steadySince } = findCurrentNode(maintenance, cluster) ?? {}
   if (step === 'testing' || step === 'working' || steadySince !== null) return next
   const reason = `this step has taken ${formatDuration(MAX_WAIT_MS)}. ${next.text}`
-  return putOnHold(maintenance, 'check', reason, step === 'recovering' ? ['services'] : [])
+  return putOnHold(
+    maintenance,
+    'check',
+    reason,
+    step === 'recovering' ? ['services'] : step === 'emptying' ? ['starts'] : [],
+  )
 }
 
 const MAX_WAIT_MS = 10 * MINUTE_MS

@@ -1,5 +1,5 @@
 import type { NodeAdvice } from '../../swarm/nodes/node-problem.ts'
-import type { MaintainedNode, Maintenance, NodeCheck } from './maintenance.ts'
+import { isLocalNode, type MaintainedNode, type Maintenance, type NodeCheck } from './maintenance.ts'
 
 /** The state of a node's machine, read over ssh. `local`: swarmtop runs on it. */
 export type MachineStatus =
@@ -50,7 +50,7 @@ export const listOpenAccessChecks = (
   findStatus: FindMachineStatus,
 ): readonly OpenAccessCheck[] =>
   nodes
-    .filter(isBeforeDrain)
+    .filter(node => isBeforeDrain(node) && !isLocalNode(node))
     .map(node => ({ node, check: checkAccess(node.name, findStatus(node.nodeId)) }))
     .filter(({ node, check }) => check.verdict !== 'good' && !node.accepted.includes(check.kind))
 

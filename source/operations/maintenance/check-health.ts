@@ -10,6 +10,8 @@ import {
 } from '../../swarm/nodes/health.ts'
 import { findOtherOpenNodes } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
+import { warning } from '../risks/risk.ts'
+import { failCheck } from './accepted-risks.ts'
 import type { NodeCheck } from './maintenance.ts'
 
 /** `byNode`: the nodes that were read, by ID. `isAwaited`: others are still being read. */
@@ -22,7 +24,12 @@ export function checkNodeHealth(entry: ClusterNode, cluster: Cluster, health: Ch
   const disk = checkDisks(entry, cluster, health)
   if (clock === null || entry.isSelf) return [disk]
   const text = `The clock of ${entry.name} is ${formatClockComparison(clock)}`
-  return [disk, { kind: 'clock', verdict: isClockOff(clock) ? 'bad' : 'good', text }]
+  return [
+    disk,
+    isClockOff(clock)
+      ? failCheck('clock', [warning('wrong-clock', entry, text)])
+      : { kind: 'clock', verdict: 'good', text },
+  ]
 }
 
 /** The node needs space for its own upgrade. The nodes that may get its tasks need space for their images. */
@@ -31,18 +38,15 @@ function checkDisks(entry: ClusterNode, cluster: Cluster, { byNode }: CheckedHea
     byNode.size > 0 && tasksOnNode(entry, cluster).moving.length > 0 ? findOtherOpenNodes(entry, cluster) : []
   const [first, ...rest] = [entry, ...others].flatMap(({ node, name }) => {
     const { disk = null, images = null } = byNode.get(node.id) ?? {}
-    return disk !== null && isDiskLow(disk) ? [{ name, disk, images }] : []
+    return disk !== null && isDiskLow(disk) ? [{ id: node.id, name, disk, images }] : []
   })
   if (first !== undefined) {
     const { name, disk, images } = first
     const role = name === entry.name ? '' : ' may get tasks and'
     const remedy = images?.count ? `; :prune ${name} deletes ${formatUnusedImages(images)}` : ''
     const more = rest.length === 0 ? '' : `; also low: ${formatNames(rest.map(other => other.name))}`
-    return {
-      kind: 'disk',
-      verdict: 'bad',
-      text: `${name}${role} is low on disk: ${formatDiskSpace(disk)}${remedy}${more}`,
-    }
+    const text = `${name}${role} is low on disk: ${formatDiskSpace(disk)}${remedy}${more}`
+    return failCheck('disk', [warning('low-disk', [first, ...rest], text)])
   }
   const { disk = null } = byNode.get(entry.node.id) ?? {}
   const text =

@@ -12,11 +12,12 @@ import { isUnlikelyToRun } from '../progress/slot-state.ts'
 import { explainNewerManager, explainOldApiVersion } from '../questions/api-version-consequences.ts'
 import { gracefulDrain } from '../questions/graceful-drain.ts'
 import { findRisks } from '../risks/find-risks.ts'
+import { danger, type Risk, warning } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
-import { summariseRisks } from '../risks/summarise-risks.ts'
+import { failCheck, listOpenChecks } from './accepted-risks.ts'
 import { type CheckedHealth, checkNodeHealth } from './check-health.ts'
 import { findForeignLock, formatLock } from './lock.ts'
-import type { Maintenance, NodeCheck } from './maintenance.ts'
+import type { MaintainedNode, Maintenance, NodeCheck } from './maintenance.ts'
 
 export type CheckInput = {
   /** Number of other managers that swarmtop can use while the connected one is off. */
@@ -59,9 +60,9 @@ const listChecks = memoizeLast(
     ...checkRisks(entry, cluster, plan),
     checkServices(entry, cluster),
     checkUpdates(entry, cluster),
-    ...checkConnection(entry, maintenance, otherHostCount),
+    ...(isNeededForQuorum(entry, cluster) ? [] : checkConnection(entry, maintenance, otherHostCount)),
     ...checkApiVersion(entry, maintenance, cluster, apiVersion),
-    ...(maintenance.manner === 'graceful' ? checkGraceful(entry, cluster) : []),
+    ...(maintenance.manner === 'graceful' && !isOnlyNode(entry, cluster) ? checkGraceful(entry, cluster) : []),
   ],
 )
 
@@ -81,27 +82,57 @@ export function checkQuorumWithoutNode(entry: ClusterNode, cluster: Cluster): No
   if (member === undefined) return check('good', formatTolerance(toleranceNow(quorum)))
   if (member.successor !== null)
     return check('refused', `${name} is an old entry of ${member.successor.name}: demote and remove it`)
-  if (quorum.members.length === 1) {
-    return check('refused', `${name} is the only manager: promote another node first`)
-  }
+  if (isNeededForQuorum(entry, cluster)) return failCheck('quorum', [explainPlannedOutage(entry, cluster)])
   const [risk] = explainMissingVote(entry, cluster)
   return risk === undefined
     ? check('good', `While ${name} is off: ${formatTolerance(toleranceWithoutHosts(quorum, [member]))}`)
     : check('refused', risk.text)
 }
 
+/** One of two managers, or the only one: no order of steps keeps the quorum while it is off. */
+export const isNeededForQuorum = ({ node }: ClusterNode, { quorum }: Cluster): boolean =>
+  quorum.members.length <= 2 && findMember(quorum, node.id) !== undefined
+
+/** A drain would only stop the tasks of this node. */
+export const isOnlyNode = (entry: ClusterNode, { nodes }: Cluster): boolean =>
+  nodes.every(({ node }) => node.id === entry.node.id || node.state === 'down')
+
+function explainPlannedOutage(entry: ClusterNode, cluster: Cluster): Risk {
+  const { name } = entry
+  if (isOnlyNode(entry, cluster)) {
+    const only = `the only node${cluster.nodes.length > 1 ? ' that is up' : ''}`
+    const text = `${name} is ${only}, so it is not drained. While it is off, all services are down`
+    return { ...danger('quorum-lost', entry, text), size: 2 }
+  }
+  const role =
+    cluster.quorum.members.length === 1 ? 'is the only manager' : 'is one of two managers, and both are needed'
+  const text = `${name} ${role}. While it is off, tasks on other nodes keep running, but nothing is replaced or changed`
+  return { ...danger('quorum-lost', entry, text), size: 1 }
+}
+
+/** The check of the quorum, unless it passes or the user has accepted its risk. */
+export const findQuorumObstacle = (
+  maintenance: Maintenance,
+  node: MaintainedNode,
+  entry: ClusterNode,
+  cluster: Cluster,
+): NodeCheck | null => listOpenChecks([checkQuorumWithoutNode(entry, cluster)], maintenance, node)[0] ?? null
+
 /** The checks `room` and `data`. A graceful drain ends with the same tasks on the same nodes as a plain one. */
 function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']): readonly NodeCheck[] {
-  if (plan === 'awaited') return [{ kind: 'room', verdict: 'waits', text: 'Still working out the effects…' }]
-  const risks = findRisks([{ kind: 'drain', nodeId: entry.node.id, name: entry.name }], cluster, plan)
+  const isDrained = !isOnlyNode(entry, cluster)
+  if (plan === 'awaited' && isDrained)
+    return [{ kind: 'room', verdict: 'waits', text: 'Still working out the effects…' }]
+  const drainPlan = plan === 'awaited' || !isDrained ? null : plan
+  const change = { kind: isDrained ? 'drain' : 'restart-engine', nodeId: entry.node.id, name: entry.name } as const
+  const risks = findRisks([change], cluster, drainPlan)
   const fail = (kind: 'room' | 'data'): readonly NodeCheck[] => {
     const found = risks.filter(risk => CHECKED_RISKS[kind].includes(risk.kind))
-    const text = summariseRisks(found).map(line => line.fullText ?? line.text)
-    const remedies = found.flatMap(({ remedy }) => remedy ?? [])
-    return found.length === 0 ? [] : [{ kind, verdict: 'bad', text: text.join('. '), remedies }]
+    return found.length === 0 ? [] : [failCheck(kind, found)]
   }
-  const [room = { kind: 'room', verdict: 'good', text: formatRoom(entry, cluster, plan) } as const] = fail('room')
-  return [room, ...fail('data')]
+  const room = fail('room')
+  const good = { kind: 'room', verdict: 'good', text: formatRoom(entry, cluster, drainPlan) } as const
+  return [...(room.length === 0 && isDrained ? [good] : room), ...fail('data')]
 }
 
 const CHECKED_RISKS: Readonly<Record<'room' | 'data', readonly RiskKind[]>> = {
@@ -129,7 +160,13 @@ function checkServices(entry: ClusterNode, cluster: Cluster): NodeCheck {
   if (short.length === 0) return { kind: 'services', verdict: 'good', text: 'Services on this node are complete' }
   const isStarting = short.every(({ slots }) => !slots.some(isUnlikelyToRun))
   const names = short.map(({ service, running, desired }) => `${service.name} ${running}/${desired}`)
-  return { kind: 'services', verdict: isStarting ? 'waits' : 'bad', text: `Below target: ${formatNames(names)}` }
+  const text = `Below target: ${formatNames(names)}`
+  if (isStarting) return { kind: 'services', verdict: 'waits', text }
+  const risks = short.map(one => ({
+    ...warning('below-target', one, `${one.service.name} is below target: ${one.running}/${one.desired}`),
+    size: one.desired - one.running,
+  }))
+  return { ...failCheck('services', risks), text }
 }
 
 /** If a task failed during both an update and a drain, the cause would be unclear. */
@@ -139,7 +176,8 @@ function checkUpdates(entry: ClusterNode, cluster: Cluster): NodeCheck {
   const updating = services.filter(isUpdateRunning)
   const paused = services.filter(({ update }) => update?.state === 'paused' || update?.state === 'rollback_paused')
   if (paused.length > 0) {
-    return { kind: 'updates', verdict: 'bad', text: `Update paused: ${formatNames(paused.map(({ name }) => name))}` }
+    const text = `Update paused: ${formatNames(paused.map(({ name }) => name))}`
+    return failCheck('updates', [warning('paused-update', paused, text)])
   }
   return updating.length === 0
     ? { kind: 'updates', verdict: 'good', text: 'No update running on this node' }
@@ -147,27 +185,14 @@ function checkUpdates(entry: ClusterNode, cluster: Cluster): NodeCheck {
 }
 
 /** While the node that swarmtop is connected to is off, swarmtop needs another host. */
-function checkConnection(
-  { isSelf, name }: ClusterNode,
-  { work }: Maintenance,
-  otherHosts: number,
-): readonly NodeCheck[] {
-  if (!isSelf) return []
-  if (otherHosts === 0 && work !== undefined)
-    return [{ kind: 'way', verdict: 'good', text: `You are connected to ${name}: swarmtop waits while it is off` }]
-  return [
-    otherHosts > 0
-      ? {
-          kind: 'way',
-          verdict: 'good',
-          text: `You are connected to ${name}, and ${formatCount(otherHosts, 'other host')} can replace it`,
-        }
-      : {
-          kind: 'way',
-          verdict: 'bad',
-          text: `You are connected to ${name}, the only --host: add a second one, or you may see nothing while it is off`,
-        },
-  ]
+function checkConnection(entry: ClusterNode, { work }: Maintenance, otherHosts: number): readonly NodeCheck[] {
+  if (!entry.isSelf) return []
+  const connected = `You are connected to ${entry.name}`
+  const pass = (text: string): readonly NodeCheck[] => [{ kind: 'way', verdict: 'good', text }]
+  if (otherHosts > 0) return pass(`${connected}, and ${formatCount(otherHosts, 'other host')} can replace it`)
+  if (work !== undefined) return pass(`${connected}: swarmtop waits while it is off`)
+  const text = `${connected}, the only --host: add a second one, or you may see nothing while it is off`
+  return [failCheck('way', [warning('connected', entry, text)])]
 }
 
 function checkApiVersion(
@@ -180,11 +205,11 @@ function checkApiVersion(
   const operations = manner === 'graceful' ? gracefulDrain(entry, cluster).sequence.operations : [drain]
   const ofVariable =
     asked === undefined ? [] : explainOldApiVersion(operations, { asked, engine: cluster.snapshot.apiVersion })
-  return [...ofVariable, ...explainNewerManager(operations, cluster)].map(({ weight, text }) => ({
-    kind: 'api-version',
-    verdict: weight === 'danger' ? 'bad' : 'good',
-    text,
-  }))
+  return [...ofVariable, ...explainNewerManager(operations, cluster)].map(risk =>
+    risk.weight === 'danger'
+      ? failCheck('api-version', [risk])
+      : { kind: 'api-version', verdict: 'good', text: risk.text },
+  )
 }
 
 function checkGraceful(entry: ClusterNode, cluster: Cluster): readonly NodeCheck[] {
@@ -196,13 +221,9 @@ function checkGraceful(entry: ClusterNode, cluster: Cluster): readonly NodeCheck
       obstacles.length > 1
         ? `; the same for ${formatNames(obstacles.slice(1).map(({ service }) => service.service.name))}`
         : ''
-    return [
-      {
-        kind: 'graceful',
-        verdict: 'bad',
-        text: `${first.service.service.name} can't move gracefully: ${first.reason}${others}`,
-      },
-    ]
+    const text = `${first.service.service.name} can't move gracefully: ${first.reason}${others}`
+    const services = obstacles.map(({ service }) => service)
+    return [failCheck('graceful', [warning('not-graceful', services, text)])]
   }
   const names = moved.map(({ service }) => service.name)
   return names.length === 0

@@ -4,6 +4,7 @@ import { formatShortage, formatShortageCause } from '../../swarm/cluster/shortag
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { findForeignLock } from './lock.ts'
 import {
+  isNodeAway,
   isNodeUp,
   type MaintainedNode,
   type Maintenance,
@@ -46,15 +47,13 @@ function listConflicts(
   const lock = findForeignLock(entry.node, maintenance)
   const { moving, lost, global } = tasksOnNode(entry, cluster)
   const tasks = moving.length + lost.length + global.length
-  const isEmptied = STEPS_WITHOUT_TASKS.has(node.step)
+  const isEmptied = isNodeAway(node) && !node.isUndrained
   return [
     ...(lock === null ? [] : [`${entry.name} is in maintenance by ${lock.by} now`]),
     ...(isEmptied && availability !== 'drain' ? [`${entry.name} was set to ${availability} by someone else`] : []),
     ...(isEmptied && tasks > 0 ? [`${formatCount(tasks, 'task')} came back to ${entry.name}`] : []),
   ]
 }
-
-const STEPS_WITHOUT_TASKS: ReadonlySet<string> = new Set(['in-hand', 'working', 'returning'])
 
 /** Ignores the availability of the current node, because the maintenance itself changes it. */
 function listNodeChanges(

@@ -15,7 +15,11 @@ export type MaintenanceSession = {
 /** Returns the content of the file. Texts are masked, because an error message in `held` may contain a password. */
 export function formatMaintenanceFile(maintenance: Maintenance, session: MaintenanceSession): string {
   const { held, work } = maintenance
-  const stored = { ...maintenance, held: held && { ...held, cause: undefined }, work: work && maskWork(work) }
+  const stored = {
+    ...maintenance,
+    held: held && { ...held, cause: undefined, risks: undefined },
+    work: work && maskWork(work),
+  }
   const version = work === undefined ? VERSION : VERSION_WITH_WORK
   return `${JSON.stringify({ version, session, maintenance: stored }, maskText, 2)}\n`
 }
@@ -74,6 +78,7 @@ const NODE: Readonly<Record<keyof MaintainedNode, Shape>> = {
   name: string,
   step: oneOf(MAINTENANCE_STEPS),
   before: oneOf([...AVAILABILITIES, null]),
+  isUndrained: { orMissing: boolean },
   accepted: [oneOf(CHECK_KINDS)],
   renewing: { orNull: { serviceId: string, name: string, forceUpdate: isInteger } },
   handedOver: { orNull: { at: number, version: number, sawDownAt: numberOrNull, sawBackAt: numberOrNull } },
@@ -111,6 +116,18 @@ const MAINTENANCE: Readonly<Record<keyof Maintenance, Shape>> = {
       isConfirmed: boolean,
       isMasked: boolean,
     },
+  },
+  acceptedRisks: {
+    orMissing: [
+      {
+        kind: string,
+        subjects: [{ id: string, name: string }],
+        weight: oneOf(['info', 'warning', 'danger']),
+        size: { orMissing: number },
+        isCertain: { orMissing: boolean },
+        isGuess: { orMissing: boolean },
+      },
+    ],
   },
   standing: {
     orMissing: {

@@ -3,6 +3,7 @@ import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
 import type { CommandRemedy } from '../consequences/consequence.ts'
 import { formatResultDetail, type ResultDetail } from '../progress/result-detail.ts'
+import type { KnownRisk, Risk } from '../risks/risk.ts'
 import { NO_WORK_PROGRESS, type NodeWork, type WorkProgress } from './node-work.ts'
 
 /**
@@ -23,6 +24,8 @@ export type Maintenance = {
   readonly standing?: SwarmBaseline
   /** Omitted if the user works on the nodes. */
   readonly work?: NodeWork
+  /** The risks that the user has confirmed, for all nodes. Omitted if there are none. */
+  readonly acceptedRisks?: readonly KnownRisk[]
 }
 
 /** The state of the swarm when the file was written. The next session compares it with the current state. */
@@ -46,6 +49,8 @@ export type MaintainedNode = {
   readonly step: MaintenanceStep
   /** The availability before the maintenance, restored at the end; `null` until the checks have passed. */
   readonly before: NodeAvailability | null
+  /** No other node could take its tasks, so the node keeps its availability. */
+  readonly isUndrained?: true
   /** Checks that the user has skipped. */
   readonly accepted: readonly CheckKind[]
   /** The service that is force updated now to move its tasks, with its `ForceUpdate` counter before the update. */
@@ -106,13 +111,15 @@ export type Handover = {
 
 /**
  * `by`: what has put the maintenance on hold. `accepts`: the checks that the user may skip to continue. `cause`: the
- * cause as data, for the journal. It is not stored in the file. Only the end of a hold by `command` repeats a command.
+ * cause as data, for the journal. `risks`: those of the checks. The file has neither. Only the end of a hold by
+ * `command` repeats a command.
  */
 export type Hold = {
   readonly by: 'person' | 'check' | 'failure' | 'access' | 'command'
   readonly reason: string
   readonly accepts: readonly CheckKind[]
   readonly cause?: HoldCause
+  readonly risks?: readonly KnownRisk[]
 }
 
 /** `name`: the node or service of the failed operation; `null` if another user has changed the node. */
@@ -136,9 +143,14 @@ export type NodeCheck = {
   readonly isUnchecked?: true
   /** Shell commands that prevent the problem if they are run first. */
   readonly remedies?: readonly CommandRemedy[]
+  /** A bad check passes if the user has accepted all of these. */
+  readonly risks?: readonly Risk[]
 }
 
-/** `way`: swarmtop is connected to the swarm through this node. `graceful`: services can move before the drain. */
+/**
+ * `way`: swarmtop is connected to the swarm through this node. `graceful`: services can move before the drain. `starts`:
+ * no task is starting when the swarm loses its quorum.
+ */
 export type CheckKind = (typeof CHECK_KINDS)[number]
 
 export const CHECK_KINDS = [
@@ -158,6 +170,7 @@ export const CHECK_KINDS = [
   'sudo',
   'command',
   'finished',
+  'starts',
 ] as const
 
 /** A node must stay up for this time before it gets tasks again. */
@@ -188,14 +201,14 @@ export function proposeMaintenance(
   }
 }
 
-/** The node that has started but is not over, else the next one; `null` if all are over. */
+/** The node that has started but is not over, else the next one; `null` if all are over. swarmtop's own node is last. */
 export function findCurrentNode({ nodes }: Maintenance, { nodeById }: Cluster): MaintainedNode | null {
   const started = nodes.find(({ step }) => step !== 'waiting' && step !== 'over')
   if (started !== undefined) return started
   const waiting = nodes.filter(({ step }) => step === 'waiting')
-  const rank = ({ nodeId }: MaintainedNode) => {
-    const entry = nodeById.get(nodeId)
-    return entry === undefined ? 0 : rankOf(entry)
+  const rank = (node: MaintainedNode) => {
+    const entry = nodeById.get(node.nodeId)
+    return entry === undefined ? 0 : isLocalNode(node) ? 3 : rankOf(entry)
   }
   return waiting.toSorted((one, other) => rank(one) - rank(other))[0] ?? null
 }
@@ -218,6 +231,17 @@ export function changeMaintainedNode(
 }
 
 export const workProgressOf = ({ work }: MaintainedNode): WorkProgress => work ?? NO_WORK_PROGRESS
+
+/** swarmtop runs on this node, so it sends no command there. The user works on it by hand. */
+export const isLocalNode = ({ work }: MaintainedNode): boolean => work?.stage === 'local'
+
+/** The commands for this node; `null` if the user works on it. */
+export const findNodeWork = ({ work }: Maintenance, node: MaintainedNode): NodeWork | null =>
+  work === undefined || isLocalNode(node) ? null : work
+
+/** Whether the machine may be off in this step. */
+export const isNodeAway = ({ step }: MaintainedNode): boolean =>
+  step === 'in-hand' || step === 'working' || step === 'returning'
 
 export const hasUnknownResult = ({ work }: MaintainedNode): boolean =>
   work?.attempt?.kind === 'lost' || work?.attempt?.kind === 'started'

@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
-import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
 import { isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
@@ -10,19 +10,23 @@ import { findNextRuns, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import type { Operation } from '../operation.ts'
 import { followUpdate } from '../progress/follow-update.ts'
 import { formatResultDetail, type ResultDetail } from '../progress/result-detail.ts'
+import { isUnlikelyToRun } from '../progress/slot-state.ts'
 import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { gracefulDrain, type LeftToDrain } from '../questions/graceful-drain.ts'
-import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
+import { listOpenChecks } from './accepted-risks.ts'
+import { changeStep, holdForChecks, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
 import { awaitRecovery, holdIfFinishedNodeIsDown, limitWait, listMissingTasks } from './await-recovery.ts'
-import { checkNode, checkQuorumWithoutNode } from './check-node.ts'
+import { checkNode, findQuorumObstacle, isNeededForQuorum, isOnlyNode } from './check-node.ts'
 import { addLockLabel, findForeignLock, formatLockLabel, REMOVE_LOCK_LABEL, readLock } from './lock.ts'
 import {
   changeMaintainedNode,
   findCurrentNode,
+  findNodeWork,
   formatHoldCause,
   type Handover,
   type Hold,
   type HoldCause,
+  isLocalNode,
   isNodeUp,
   type MaintainedNode,
   type Maintenance,
@@ -31,7 +35,7 @@ import {
   workProgressOf,
 } from './maintenance.ts'
 import { MASKED_WORK } from './node-work.ts'
-import { awaitAccess, awaitEngine, testCondition, type WorkTurn, workOnNode } from './work-steps.ts'
+import { AWAITED_READING, awaitAccess, awaitEngine, testCondition, type WorkTurn, workOnNode } from './work-steps.ts'
 
 /** The same input always gives the same result. A new session can therefore continue a maintenance from its file. */
 export function decideNextAction(maintenance: Maintenance, input: MaintenanceInput): NextAction {
@@ -73,11 +77,12 @@ const DRAIN_MOVES_IT = 'if you continue, the drain moves it'
 /** The steps that differ if swarmtop runs commands on the nodes. `null` for the others. */
 function advanceWork(turn: WorkTurn): NextAction | null {
   const { maintenance, work, node, entry } = turn
+  const isByHand = isLocalNode(node)
   // An abort needs no command.
-  if (work.isMasked && node.step !== 'activating') return putOnHold(maintenance, 'check', MASKED_WORK)
+  if (work.isMasked && !isByHand && node.step !== 'activating') return putOnHold(maintenance, 'check', MASKED_WORK)
   switch (node.step) {
     case 'waiting':
-      return awaitAccess(turn) ?? changeStep(maintenance, node, { step: 'testing' })
+      return isByHand ? null : (awaitAccess(turn) ?? changeStep(maintenance, node, { step: 'testing' }))
     case 'testing':
       return testCondition(turn)
     case 'checks':
@@ -85,7 +90,7 @@ function advanceWork(turn: WorkTurn): NextAction | null {
     case 'working':
       return holdIfChangedByOthers(maintenance, node, entry) ?? workOnNode(turn)
     case 'returning':
-      return holdIfChangedByOthers(maintenance, node, entry) ?? awaitEngine(turn)
+      return isByHand ? null : (holdIfChangedByOthers(maintenance, node, entry) ?? awaitEngine(turn))
     case 'recovering':
       return awaitRecovery(turn)
     case 'confirming':
@@ -141,21 +146,23 @@ function runChecks(
   entry: ClusterNode,
   input: MaintenanceInput,
 ): NextAction {
-  const unmet = checkNode(entry, maintenance, input.cluster, input).filter(
-    ({ kind, verdict }) => verdict !== 'good' && !node.accepted.includes(kind),
-  )
-  const bad = unmet.filter(({ verdict }) => verdict !== 'waits')
-  const [first] = bad.toSorted((one, other) => Number(other.verdict === 'refused') - Number(one.verdict === 'refused'))
-  if (first !== undefined) {
-    const accepts = bad.flatMap(({ kind, verdict }) => (verdict === 'bad' ? [kind] : []))
-    return putOnHold(maintenance, 'check', bad.map(({ text }) => text).join('. '), accepts)
-  }
-  const [waiting] = unmet
+  const checks = checkNode(entry, maintenance, input.cluster, input)
+  const open = listOpenChecks(checks, maintenance, node)
+  const failed = open.filter(({ verdict }) => verdict !== 'waits')
+  if (failed.length > 0) return holdForChecks(maintenance, failed)
+  const [waiting] = open
   if (waiting !== undefined) return keepWaiting(waiting.text)
-  const isGraceful = maintenance.manner === 'graceful' && entry.node.availability !== 'drain'
-  const before = node.before ?? entry.node.availability
-  const work = maintenance.work && { work: { ...workProgressOf(node), missingBefore: listMissingTasks(input.cluster) } }
-  return changeStep(maintenance, node, { step: isGraceful ? 'moving' : 'draining', before, ...work })
+  const isUndrained = isOnlyNode(entry, input.cluster)
+  const isGraceful = maintenance.manner === 'graceful' && entry.node.availability !== 'drain' && !isUndrained
+  // The later steps don't ask about these again.
+  const passed = checks.flatMap(({ kind, verdict }) => (verdict === 'bad' && kind !== 'quorum' ? kind : []))
+  return changeStep(maintenance, node, {
+    step: isGraceful ? 'moving' : 'draining',
+    before: node.before ?? entry.node.availability,
+    accepted: [...new Set([...node.accepted, ...passed])],
+    ...(isUndrained && { isUndrained }),
+    ...(maintenance.work && { work: { ...workProgressOf(node), missingBefore: listMissingTasks(input.cluster) } }),
+  })
 }
 
 /** Repeats the most important checks, since a manager may have failed or another user may have locked the node. */
@@ -165,8 +172,8 @@ function holdIfUnsafe(
   entry: ClusterNode,
   { cluster }: MaintenanceInput,
 ): NextAction | null {
-  const { verdict, text } = checkQuorumWithoutNode(entry, cluster)
-  if (verdict !== 'good') return putOnHold(maintenance, 'check', text)
+  const obstacle = findQuorumObstacle(maintenance, node, entry, cluster)
+  if (obstacle !== null) return holdForChecks(maintenance, [obstacle])
   const lock = node.accepted.includes('lock') ? null : findForeignLock(entry.node, maintenance)
   return lock === null ? null : putOnHold(maintenance, 'check', `${entry.name} is in maintenance by ${lock.by}`)
 }
@@ -178,7 +185,7 @@ function holdIfUnsafe(
 function holdIfChangedByOthers(maintenance: Maintenance, node: MaintainedNode, entry: ClusterNode): NextAction | null {
   const { availability } = entry.node
   const lock = findForeignLock(entry.node, maintenance)
-  if (availability === 'drain' && lock === null) return null
+  if ((availability === 'drain' || node.isUndrained) && lock === null) return null
   const isBack = lock === null && node.step === 'returning' && isNodeUp(entry)
   const next = changeMaintainedNode(maintenance, node.nodeId, { step: isBack ? 'activating' : 'draining' })
   if (lock !== null) return putOnHold(next, 'check', `${entry.name} was taken over by ${lock.by}`)
@@ -255,10 +262,15 @@ function forceUpdateService(
     : { kind: 'changed', maintenance: holdAfterFailure(maintenance, operation, progress.detail, cluster) }
 }
 
+/** A node that is not drained gets only the lock. */
 function drainNode(maintenance: Maintenance, node: MaintainedNode, entry: ClusterNode): NextAction {
-  return entry.node.availability === 'drain' && hasOurLock(entry, maintenance)
-    ? changeStep(maintenance, node, { step: 'emptying' })
-    : startOperation({ kind: 'drain', nodeId: node.nodeId, name: entry.name, labels: addLockLabel(maintenance) })
+  if ((entry.node.availability === 'drain' || node.isUndrained) && hasOurLock(entry, maintenance))
+    return changeStep(maintenance, node, { step: 'emptying' })
+  const target = { nodeId: node.nodeId, name: entry.name }
+  const labels = addLockLabel(maintenance)
+  return startOperation(
+    node.isUndrained ? { kind: 'label-node', ...target, ...labels } : { kind: 'drain', ...target, labels },
+  )
 }
 
 /** A drain does not stop tasks of jobs. They end when the machine is switched off. The next run of a timer starts elsewhere. */
@@ -272,18 +284,30 @@ function waitUntilEmpty(
   const nextRuns = findNextRuns(entry, cluster).map(({ task }) => task)
   const left = findUnfinishedTasks(entry, cluster).filter(task => !jobs.includes(task) && !nextRuns.includes(task))
   const formatTaskNames = (tasks: readonly Task[]) => formatNames(tasks.map(task => formatTaskName(task, cluster)))
-  if (left.length > 0)
+  if (left.length > 0 && !node.isUndrained)
     return keepWaiting(`${formatCount(left.length, 'task')} still stopping: ${formatTaskNames(left)}`)
   if (jobs.length > 0 && !node.accepted.includes('jobs')) {
     const text = `${formatCount(jobs.length, 'task')} of jobs still running, which a drain does not stop: ${formatTaskNames(jobs)}`
     return putOnHold(maintenance, 'check', text, ['jobs'])
   }
-  const { verdict, text } = checkQuorumWithoutNode(entry, cluster)
-  if (verdict !== 'good') return putOnHold(maintenance, 'check', text)
-  if (maintenance.work !== undefined) return changeStep(maintenance, node, { step: 'working' })
+  const obstacle = findQuorumObstacle(maintenance, node, entry, cluster)
+  if (obstacle !== null) return holdForChecks(maintenance, [obstacle])
+  const awaitsStarts = isNeededForQuorum(entry, cluster) && !node.isUndrained && !node.accepted.includes('starts')
+  const starting = awaitsStarts ? listStartingSlots(cluster) : []
+  if (starting.length > 0) return keepWaiting(`These tasks need ${entry.name} to start: ${formatNames(starting)}`)
+  if (findNodeWork(maintenance, node) !== null) return changeStep(maintenance, node, { step: 'working' })
   const handedOver = { at: readAt, version: entry.node.version, sawDownAt: null, sawBackAt: null }
   return changeStep(maintenance, node, { step: 'in-hand', handedOver })
 }
+
+/** Without a quorum, a task that waits for its restart delay or for a node would not start. */
+const listStartingSlots = ({ services }: Cluster): readonly string[] =>
+  services
+    .filter(({ kind, isBelowTarget }) => kind === 'server' && isBelowTarget)
+    .flatMap(({ slots }) => slots.filter(isStarting).map(({ name }) => name))
+
+const isStarting = (slot: Slot): boolean =>
+  slot.downReason !== null && slot.downReason.kind !== 'on-down-node' && !isUnlikelyToRun(slot)
 
 const findUnfinishedTasks = ({ tasks }: ClusterNode, cluster: Cluster): readonly Task[] =>
   tasks.filter(task => task.serviceId !== '' && !isTaskOver(task, cluster))
@@ -297,7 +321,7 @@ function recordRestart(
 ): NextAction {
   const { readAt } = input
   const handedOver = node.handedOver ?? { at: readAt, version: entry.node.version, sawDownAt: null, sawBackAt: null }
-  const isDown = !isNodeUp(entry)
+  const isDown = !isNodeUp(entry) || (input.isSwarmSilent && isNeededForQuorum(entry, input.cluster))
   if (isDown && (handedOver.sawDownAt === null || handedOver.sawBackAt !== null)) {
     return changeStep(maintenance, node, {
       handedOver: { ...handedOver, sawDownAt: findDownSince(entry, input, handedOver), sawBackAt: null },
@@ -324,11 +348,13 @@ function waitUntilSteady(
   maintenance: Maintenance,
   node: MaintainedNode,
   entry: ClusterNode,
-  { readAt }: MaintenanceInput,
+  { readAt, isSwarmSilent }: MaintenanceInput,
 ): NextAction {
   const { steadySince } = node
-  if (!isNodeUp(entry)) {
+  // Time without readings is no monitoring.
+  if (isSwarmSilent || !isNodeUp(entry)) {
     if (steadySince !== null) return changeStep(maintenance, node, { steadySince: null })
+    if (isSwarmSilent) return keepWaiting(AWAITED_READING)
     return keepWaiting(
       entry.node.state === 'ready'
         ? `${entry.name} is Ready, but the other managers can't reach it`
@@ -347,7 +373,9 @@ function waitUntilSteady(
 function restoreNode(maintenance: Maintenance, node: MaintainedNode, entry: ClusterNode): NextAction {
   const before = node.before ?? 'active'
   const isOurs = hasOurLock(entry, maintenance)
-  if (entry.node.availability !== before || isOurs) {
+  if (node.isUndrained && isOurs)
+    return startOperation({ kind: 'label-node', nodeId: node.nodeId, name: entry.name, ...REMOVE_LOCK_LABEL })
+  if (!node.isUndrained && (entry.node.availability !== before || isOurs)) {
     const labels = isOurs ? REMOVE_LOCK_LABEL : { set: {}, unset: [] }
     return startOperation({ kind: OPERATION_FOR_AVAILABILITY[before], nodeId: node.nodeId, name: entry.name, labels })
   }

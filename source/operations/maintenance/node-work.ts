@@ -38,7 +38,7 @@ export const DEFAULT_WORK_SETTINGS: WorkSettings = {
 
 /** It is apart from the node's step, so that a second drain repeats no command. */
 export type WorkProgress = {
-  /** The command that is next or under way. The node is skipped as `not-needed` by the condition, or as `local`. */
+  /** The command that is next or under way. `not-needed`: the condition has skipped the node. `local`: see `isLocalNode`. */
   readonly stage: (typeof WORK_STAGES)[number]
   /** The run of that command. Only the user sets it back to `null`. */
   readonly attempt: CommandAttempt | null

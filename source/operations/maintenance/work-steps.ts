@@ -4,9 +4,9 @@ import { EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND, EXIT_OK } from '../../basics/exit-
 import { formatNames } from '../../basics/name-lists.ts'
 import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
+import { changeStep, holdForChecks, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
 import { formatBusyMachine, listOpenAccessChecks, type MachineStatus, type ReachedMachine } from './check-access.ts'
-import { checkQuorumWithoutNode } from './check-node.ts'
+import { findQuorumObstacle } from './check-node.ts'
 import { changeWorkProgress, type MaintainedNode, type Maintenance, workProgressOf } from './maintenance.ts'
 import {
   type CommandAttempt,
@@ -125,12 +125,12 @@ const STAGE_NAMES: Readonly<Record<CommandStage, string>> = {
 function awaitQuorum(turn: WorkTurn, status: ReachedMachine): NextAction | null {
   const { maintenance, node, entry, input } = turn
   const { isReadingFresh, waitedMs } = input.session
-  const { verdict, text } = checkQuorumWithoutNode(entry, input.cluster)
-  if (isReadingFresh ? verdict === 'good' : node.accepted.includes('way')) return null
+  const obstacle = isReadingFresh ? findQuorumObstacle(maintenance, node, entry, input.cluster) : null
+  if (isReadingFresh ? obstacle === null : node.accepted.includes('way')) return null
   if (status.engine === 'locked') return awaitUnlockKey(node)
-  if (waitedMs < MAX_ELECTION_WAIT_MS) return keepWaiting(isReadingFresh ? text : AWAITED_READING)
-  return isReadingFresh
-    ? putOnHold(maintenance, 'check', text)
+  if (waitedMs < MAX_ELECTION_WAIT_MS) return keepWaiting(obstacle?.text ?? AWAITED_READING)
+  return obstacle !== null
+    ? holdForChecks(maintenance, [obstacle])
     : putOnHold(maintenance, 'check', "the swarm does not answer, so its quorum can't be checked", ['way'])
 }
 

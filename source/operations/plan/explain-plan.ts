@@ -85,6 +85,7 @@ export function listOperations(action: RequestedAction): readonly Operation[] {
     case 'new-cluster':
     case 'membership':
     case 'probes':
+    case 'maintenance':
     case 'prune':
       return []
     case 'sequence':

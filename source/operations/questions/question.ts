@@ -7,7 +7,15 @@ import type { Risk } from '../risks/risk.ts'
 import type { Sequence } from '../sequence.ts'
 
 /** Every action that needs a confirmation. */
-export type RequestedAction = Operation | Sequence | Fault | NewCluster | InitSwarm | LeaveSwarm | SendProbes
+export type RequestedAction =
+  | Operation
+  | Sequence
+  | Fault
+  | NewCluster
+  | InitSwarm
+  | LeaveSwarm
+  | SendProbes
+  | AcceptRisks
 
 /** A fault of a simulated machine. No engine is called, and no spec changes. `nodeId`: the node on this machine. */
 export type Fault = {
@@ -38,6 +46,13 @@ export type SendProbes = CheckRequest & {
   readonly action: 'send'
   readonly expired: readonly ProbeObject[]
   readonly isNewCheck: boolean
+}
+
+/** Starts or continues the maintenance on the screen, in spite of these risks. */
+export type AcceptRisks = {
+  readonly kind: 'maintenance'
+  readonly action: 'start' | 'continue'
+  readonly risks: readonly Risk[]
 }
 
 /** The question that the user confirms before an action starts. Texts contain names from the cluster: untrusted. */

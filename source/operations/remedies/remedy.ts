@@ -80,13 +80,11 @@ export const describeUpdateOf = ({ id, name }: Service, tasks: ServiceUpdate['ta
 })
 
 /**
- * A remedy that restarts an engine or a machine. It points to the maintenance of the node, unless the node is not ready
- * or is the only manager. `word`: for the node in that command, if several nodes share the instruction.
+ * A remedy that restarts an engine or a machine. It points to the maintenance of the node, unless the node is not ready.
+ * `word`: for the node in that command, if several nodes share the instruction.
  */
 export function restartRemedy(instruction: string, node: NodeIdentity, cluster: Cluster, word = node.name): Proposal {
-  const { members } = cluster.quorum
-  const isOnlyManager = members.length === 1 && members[0]?.nodeId === node.nodeId
-  const canBeMaintained = cluster.nodeById.get(node.nodeId)?.node.state === 'ready' && !isOnlyManager
+  const canBeMaintained = cluster.nodeById.get(node.nodeId)?.node.state === 'ready'
   const pointer = canBeMaintained ? ` (use :maintenance ${word})` : ''
   return manualRemedy(`${instruction}${pointer}`, '', { kind: 'restart-engine', ...node })
 }

@@ -1,12 +1,12 @@
 import { rankWeight } from '../consequences/consequence.ts'
-import type { Risk } from './risk.ts'
+import type { KnownRisk, Risk } from './risk.ts'
 import { impliesKind } from './risk-kinds.ts'
 
 /**
  * Returns the risks for which a user who has read `before` is not prepared: those with another kind or subject, a higher
  * weight, a greater size or more certainty. Each has only its new subjects.
  */
-export function findNewRisks(before: readonly Risk[], now: readonly Risk[]): readonly Risk[] {
+export function findNewRisks(before: readonly KnownRisk[], now: readonly Risk[]): readonly Risk[] {
   const known = groupBySubject(before)
   return now.flatMap(risk => {
     const subjects = risk.subjects.filter(({ id }) => !known.get(id)?.some(old => covers(old, risk)))
@@ -22,7 +22,7 @@ export function dropImpliedRisks(risks: readonly Risk[]): readonly Risk[] {
   )
 }
 
-function covers(old: Risk, risk: Risk): boolean {
+function covers(old: KnownRisk, risk: Risk): boolean {
   if (old.kind !== risk.kind) return impliesKind(old.kind, risk.kind)
   const isHeavier = rankWeight(risk) > rankWeight(old)
   // A plan that confirms a guess tells nothing new.
@@ -30,7 +30,7 @@ function covers(old: Risk, risk: Risk): boolean {
   return !isHeavier && !isSurer && (risk.size ?? 0) <= (old.size ?? Number.POSITIVE_INFINITY)
 }
 
-function groupBySubject(risks: readonly Risk[]): ReadonlyMap<string, readonly Risk[]> {
+function groupBySubject(risks: readonly KnownRisk[]): ReadonlyMap<string, readonly KnownRisk[]> {
   const pairs = risks.flatMap(risk => risk.subjects.map(({ id }) => ({ id, risk })))
   return new Map([...Map.groupBy(pairs, ({ id }) => id)].map(([id, group]) => [id, group.map(({ risk }) => risk)]))
 }

@@ -4,6 +4,8 @@ export type RiskKind = (typeof WORST_KINDS)[number] | TaskRisk | UpdateRisk | Da
 const WORST_KINDS = [
   'refused',
   'quorum-lost',
+  /** The machine does not have the address that its manager advertises. */
+  'lost-address',
   'removal',
   /** A private key matches none of the certificates that go with it. */
   'wrong-key',
@@ -103,6 +105,8 @@ type NodeRisk =
   | 'in-maintenance'
   | 'connected'
   | 'wrong-machine'
+  | 'low-disk'
+  | 'wrong-clock'
 
 /** Reasons why a change does not go as requested, or why its plan may be wrong. */
 type PlanRisk = 'skipped' | 'blocked' | 'needless' | 'old-api' | 'estimate' | 'unsettled' | 'command' | 'advice'

@@ -25,6 +25,9 @@ export type Risk = Consequence & {
   readonly cause?: RiskCause
 }
 
+/** The data by which a later risk is compared with one that the user has read. */
+export type KnownRisk = Pick<Risk, 'kind' | 'subjects' | 'weight' | 'size' | 'isCertain' | 'isGuess'>
+
 /** A service, a node or the swarm. `name` is untrusted text. */
 export type RiskSubject = { readonly id: string; readonly name: string }
 

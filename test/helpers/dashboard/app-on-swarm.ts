@@ -8,6 +8,7 @@ import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ResourceRef } from '../../../source/swarm/api/references.ts'
 import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
 import type { ReadingScope } from '../../../source/swarm/connection/reading-periods.ts'
+import type { NodeHealth } from '../../../source/swarm/nodes/health.ts'
 import { carryOut } from '../operations/carry-out.ts'
 import { driveSwarm, type SimulatedSwarm } from '../simulated-swarm.ts'
 import { readInFull, SimulatedReader } from '../simulator/simulated-reader.ts'
@@ -38,6 +39,8 @@ export class AppOnSwarm {
   refusal: EngineProblem | null = GONE
   /** Changes a reading before the program receives it. */
   adapt: (reading: ApiReading) => ApiReading = reading => reading
+  /** The health of nodes, by name. The engines of other nodes cannot be reached. */
+  health: Readonly<Record<string, NodeHealth>> = {}
   /** The session crashes after the first step for which this returns true. */
   dieAt: (done: CompletedStep) => boolean = () => false
   /** Receives the effects that this class does not carry out. */
@@ -130,11 +133,14 @@ export class AppOnSwarm {
     return this.app.state.swarm.maintenance.run?.phase ?? 'none'
   }
 
-  /** Carries out all effects, including those that follow from them. The engines of nodes cannot be reached. */
+  /** Carries out all effects, including those that follow from them. */
   settle(): void {
     while (this.app.effects.length + this.app.nodeReads.length > 0 && !this.isDead) {
       for (const { requestId, target } of this.app.nodeReads.splice(0)) {
-        const result = { ok: false, problem: { kind: 'no-rule' } } as const
+        const health = this.health[target.node.name]
+        const result = health
+          ? { ok: true, value: { nodeId: target.node.id, health } }
+          : { ok: false, problem: { kind: 'no-rule' } }
         this.app.happen({ kind: 'node-answered', requestId, nodeId: target.node.id, result })
       }
       const [effect, ...rest] = this.app.effects

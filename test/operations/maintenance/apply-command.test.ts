@@ -26,11 +26,10 @@ describe('commands of the user', () => {
   test('skip the wait after the node is back', () => {
     const returning = createMaintenance(['w1'], { step: 'returning', before: 'active' })
     assert.equal(apply(returning, { kind: 'go-on' }), 'The maintenance continues automatically as soon as it can')
-    assert.equal(apply(returning, { kind: 'skip-check' }), 'w1 activating done')
-    assert.equal(
-      apply(returning, { kind: 'skip-check' }, withW1({ state: 'down' })),
-      'w1 is not back yet: wait for it, or skip it',
-    )
+    const back = createMaintenance(['w1'], { step: 'returning', before: 'active', steadySince: 1 })
+    assert.equal(apply(back, { kind: 'skip-check' }), 'w1 activating done')
+    assert.equal(apply(returning, { kind: 'skip-check' }), 'w1 is not back yet: wait for it, or skip it')
+    assert.match(apply(back, { kind: 'skip-check' }, withW1({ state: 'down' })), /^w1 is not back yet/)
   })
 
   test('skip a node', () => {

@@ -47,12 +47,12 @@ describe('the checks', () => {
     )
   })
 
-  test('refuse the only manager', () => {
+  test('ask about the only node', () => {
     const cluster = clusterOf({ nodes: [apiManager('m1', { isLeader: true })] })
     const maintenance = proposeMaintenance(cluster.nodes, BY)
     assert.equal(
       formatNextAction(changeMaintainedNode(maintenance, nodeIdOf('m1'), { step: 'checks' }), cluster),
-      'held m1 is the only manager: promote another node first',
+      'held m1 is the only node, so it is not drained. While it is off, all services are down [quorum]',
     )
   })
 
@@ -91,7 +91,7 @@ describe('the checks', () => {
 
   test('ask if a service is below target or its update is paused', () => {
     const short = withW1({}, { tasks: apiTasks('api', ['m1', 'w1']) })
-    assert.equal(checks(['w1'], short), 'held Below target: api 2/3 [services]')
+    assert.equal(checks(['w1'], short), 'held api is below target: 2/3 [services]')
     const paused = withW1({}, { services: [apiService({ name: 'api', replicas: 3, update: { State: 'paused' } })] })
     assert.equal(checks(['w1'], paused), 'held Update paused: api [updates]')
   })

@@ -53,6 +53,7 @@ export const createInput = (
   otherHostCount: 1,
   nodePlan: null,
   unevenServices: [],
+  isSwarmSilent: false,
   session: { findStatus: () => null, command: 'none', waitedMs: 0, isReadingFresh: true },
   ...more,
 })

@@ -8,6 +8,7 @@ import type { Action } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues } from '../../state/form.ts'
+import { findLostAddress } from '../../state/lost-address.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
@@ -69,7 +70,10 @@ export const JOIN_FORM: FormDefinition = {
       ? 'Run it on the new machine. Anyone with the token can join.'
       : 'No machine of this simulation is running outside the swarm.'
   },
-  warn: ({ swarm: { reading } }, values) => {
+  warn: (state, values) => {
+    const { reading } = state.swarm
+    const lost = findLostAddress(state)
+    if (lost !== null) return lost.text
     if (reading === null || roleOf(values) !== 'manager') return ''
     return explainManagerCount(toleranceWithNewMember(reading.cluster.quorum))[0]?.text ?? ''
   },

@@ -19,6 +19,7 @@ import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { findObstacle, findReasonToWait, sendOperation } from '../operations/send-operation.ts'
 import { loadMaintenanceIfDue, maintenanceFileOf } from './maintenance-file.ts'
 import { addMaintenanceToJournal } from './maintenance-journal.ts'
+import { startIfAccepted } from './maintenance-keys.ts'
 import { setMaintenanceRun, takeRequestId } from './maintenance-run.ts'
 import { planNodeIfDue, planWorkIfDue } from './plan-maintenance.ts'
 import { setUnlockNeed } from './unlock-manager.ts'
@@ -26,7 +27,10 @@ import { readMachinesIfDue, runOnMachine, trackWait } from './work-on-nodes.ts'
 
 /** Continues a running maintenance as far as possible. Each change is saved before the next step starts. */
 export function advanceMaintenance(state: State): Step {
-  return [planNodeIfDue, planWorkIfDue, continueRun, readMachinesIfDue].reduce(andThen, loadMaintenanceIfDue(state))
+  return [startIfAccepted, planNodeIfDue, planWorkIfDue, continueRun, readMachinesIfDue].reduce(
+    andThen,
+    loadMaintenanceIfDue(state),
+  )
 }
 
 /** The selection follows a maintenance with commands, so that the key which skips a node acts on the one that failed. */
@@ -52,10 +56,10 @@ function continueRun(before: State): Step {
   return run.operation === null ? takeNextAction(state, run, reading) : awaitOperation(state, run, reading)
 }
 
-/** A drain never converges if a task has no room. After the user has accepted that, commands wait only for the node. */
+/** A drain never converges if a task has no room. After the user has accepted that, only the node counts. */
 function awaitOperation(state: State, run: MaintenanceRun, reading: Reading): Step {
   const { maintenance } = run
-  if (maintenance.work === undefined || !isOperationWatched(state, run)) return stay(state)
+  if (!isOperationWatched(state, run)) return stay(state)
   const node = findCurrentNode(maintenance, reading.cluster)
   const isDrained =
     node?.step === 'draining' && reading.cluster.nodeById.get(node.nodeId)?.node.availability === 'drain'

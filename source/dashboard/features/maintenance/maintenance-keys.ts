@@ -1,8 +1,17 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { READ_ONLY } from '../../../operations/guard-operation.ts'
-import { applyMaintenanceCommand, type MaintenanceCommand } from '../../../operations/maintenance/apply-command.ts'
+import {
+  applyMaintenanceCommand,
+  type MaintenanceCommand,
+  needsTypedName,
+} from '../../../operations/maintenance/apply-command.ts'
 import { checkAccess } from '../../../operations/maintenance/check-access.ts'
-import { findCurrentNode, type Maintenance, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
+import {
+  findCurrentNode,
+  isLocalNode,
+  type Maintenance,
+  workProgressOf,
+} from '../../../operations/maintenance/maintenance.ts'
 import { canSkipCheck, describeWait, isOperationWatched } from '../../screens/maintenance/maintenance-wait.ts'
 import { selectedId } from '../../screens/registry.ts'
 import type { Action } from '../../state/action.ts'
@@ -13,6 +22,7 @@ import { findMachineStatus, isCommandRunning, type MaintenanceRun } from '../../
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { goBack } from '../navigation/views.ts'
+import { requestChange } from '../operations/ask-question.ts'
 import { addMaintenanceEvents, addMaintenanceToJournal, maintainedNodeNames } from './maintenance-journal.ts'
 import { createMaintenanceRun, dropMachineStatus, setMaintenanceRun } from './maintenance-run.ts'
 import { openUnlockForm } from './unlock-manager.ts'
@@ -20,41 +30,41 @@ import { openUnlockForm } from './unlock-manager.ts'
 /** An action on the maintenance screen. Its effect depends on the phase of the maintenance. */
 type MaintenanceAction = 'go-on' | 'skip-check' | 'change-manner' | 'hold' | 'skip' | 'take-over' | 'give-up' | 'leave'
 
+/** The panel "Now" shows the keys of each step in its own words, so the key bar leaves them out. */
 export const MAINTENANCE_KEYS: readonly Action[] = [
   maintenanceKey('go-on', {
     name: 'go-on',
     keys: ['enter'],
     description: 'start, or continue',
-    barLabel: 'next',
-    formatBarLabel: ({ swarm }) => (swarm.maintenance.run?.maintenance.held?.by === 'command' ? 'run again' : 'next'),
+    menuLabel: 'start or continue',
     isUseful: ({ phase }) => phase !== 'elsewhere',
   }),
   maintenanceKey('skip-check', {
     name: 'skip-check',
     keys: ['W'],
     description: 'skip a wait or a failed check',
-    barLabel: 'skip check',
+    menuLabel: 'skip check',
     isUseful: (run, state) => canSkipCheck(state, run),
   }),
   maintenanceKey('change-manner', {
     name: 'change-manner',
     keys: ['g'],
     description: 'graceful drain on/off',
-    barLabel: 'graceful',
+    menuLabel: 'graceful',
     isUseful: ({ phase }) => phase === 'going' || phase === 'proposed',
   }),
   maintenanceKey('hold', {
     name: 'hold',
     keys: ['s'],
     description: 'hold or continue',
-    barLabel: 'hold',
+    menuLabel: 'hold',
     isUseful: ({ phase }) => phase === 'going',
   }),
   maintenanceKey('skip', {
     name: 'skip',
     keys: ['x'],
     description: 'skip the selected node and restore its settings',
-    barLabel: 'skip',
+    menuLabel: 'skip',
     isUseful: ({ phase }) => phase === 'going' || phase === 'proposed',
   }),
   maintenanceKey('take-over', {
@@ -67,7 +77,7 @@ export const MAINTENANCE_KEYS: readonly Action[] = [
     name: 'give-up',
     keys: ['A'],
     description: 'abort; press again to restore the node',
-    barLabel: 'abort',
+    menuLabel: 'abort',
     isUseful: ({ phase }) => phase === 'going' || phase === 'found',
   }),
   maintenanceKey('leave', {
@@ -83,7 +93,7 @@ function maintenanceKey(
   {
     isUseful = () => true,
     ...key
-  }: Pick<Action, 'name' | 'keys' | 'description' | 'barLabel' | 'formatBarLabel' | 'menuLabel'> & {
+  }: Pick<Action, 'name' | 'keys' | 'description' | 'menuLabel'> & {
     readonly isUseful?: (run: MaintenanceRun, state: State) => boolean
   },
 ): Action {
@@ -142,16 +152,10 @@ function press(state: State, run: MaintenanceRun, action: MaintenanceAction): St
 function pressProposed(state: State, run: MaintenanceRun, action: MaintenanceAction): Step {
   const { maintenance } = run
   switch (action) {
-    case 'go-on': {
-      if (run.session.plan?.result === null)
-        return stay(notify(state, 'info', 'The plan is not ready yet: read it, then press the key again'))
-      const begun = { ...maintenance, startedAt: state.now }
-      return retryMachines(
-        addMaintenanceEvents(start(clearNodeMarks(state), run, begun), [
-          { what: 'begun', nodes: maintainedNodeNames(maintenance) },
-        ]),
-      )
-    }
+    case 'go-on':
+      return run.session.plan?.result === null
+        ? stay(notify(state, 'info', 'The plan is not ready yet: read it, then press the key again'))
+        : requestChange(state, { kind: 'maintenance' })
     case 'skip': {
       const id = selectedId(state, 'maintenance')
       const nodes = maintenance.nodes.filter(({ nodeId }) => nodeId !== id)
@@ -173,6 +177,13 @@ function pressProposed(state: State, run: MaintenanceRun, action: MaintenanceAct
     default:
       return assertNever(action)
   }
+}
+
+export function startIfAccepted(state: State): Step {
+  const { run } = state.swarm.maintenance
+  if (run?.phase !== 'proposed' || !run.isAccepted) return stay(state)
+  const started = start(clearNodeMarks(state), run, { ...run.maintenance, startedAt: state.now })
+  return retryMachines(addMaintenanceEvents(started, [{ what: 'begun', nodes: maintainedNodeNames(run.maintenance) }]))
 }
 
 /** The marked nodes are now part of the maintenance. */
@@ -212,10 +223,12 @@ const start = (state: State, run: MaintenanceRun, maintenance: Maintenance): Sta
 function retryMachines(state: State): Step {
   const { run } = state.swarm.maintenance
   if (run?.maintenance.work === undefined) return stay(state)
-  const nodeIds = run.maintenance.nodes.flatMap(({ nodeId, name, step }) => {
-    const { verdict } = checkAccess(name, findMachineStatus(run, nodeId))
-    return step === 'working' || verdict === 'bad' || verdict === 'refused' ? nodeId : []
-  })
+  const nodeIds = run.maintenance.nodes
+    .filter(node => !isLocalNode(node))
+    .flatMap(({ nodeId, name, step }) => {
+      const { verdict } = checkAccess(name, findMachineStatus(run, nodeId))
+      return step === 'working' || verdict === 'bad' || verdict === 'refused' ? nodeId : []
+    })
   return { state: dropMachineStatus(state, nodeIds), effects: [{ kind: 'allow-logins' }] }
 }
 
@@ -271,6 +284,7 @@ function skipSelectedNode(state: State, run: MaintenanceRun): Step {
 }
 
 function skipCheck(state: State, run: MaintenanceRun): Step {
+  if (needsTypedName(run.maintenance)) return requestChange(state, { kind: 'maintenance' })
   return run.maintenance.held === null && isOperationWatched(state, run)
     ? stay(setMaintenanceRun(state, { ...run, operation: null }))
     : sendCommand(state, run, { kind: 'skip-check' })

@@ -1,4 +1,5 @@
 import { isBeforeDrain } from '../../../operations/maintenance/check-access.ts'
+import { isOnlyNode } from '../../../operations/maintenance/check-node.ts'
 import { findCurrentNode, type MaintainedNode } from '../../../operations/maintenance/maintenance.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import type { Plan } from '../../../operations/plan/plan.ts'
@@ -97,11 +98,12 @@ export function planWorkIfDue(before: State): Step {
   const { maintenance, reading } = before.swarm
   const { run } = maintenance
   if (run?.phase !== 'proposed' || run.maintenance.work === undefined || reading === null) return stay(before)
+  // The plan is about drains.
+  if (reading.cluster.nodes.some(entry => isOnlyNode(entry, reading.cluster))) return stay(before)
   const { manner } = run.maintenance
   const { plan } = run.session
   const nodes = run.maintenance.nodes.flatMap(({ nodeId, name, step }) => (step === 'over' ? [] : { nodeId, name }))
-  // Nodes can leave a proposal, but not join it.
-  const current = plan?.request.manner === manner && plan.request.nodes.length === nodes.length ? plan : null
+  const current = JSON.stringify(plan?.request) === JSON.stringify({ manner, nodes }) ? plan : null
   const isOld = current?.requestId === null && Math.abs(before.now - current.answeredAt) >= REPLAN_WORK_AFTER_MS
   if ((current !== null && !isOld) || !isPlanNeeded(before, run)) return stay(before)
   const { state, requestId } = takeRequestId(before)

@@ -3,10 +3,10 @@ import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import type { NextAction } from '../../../operations/maintenance/action.ts'
 import { isBeforeDrain } from '../../../operations/maintenance/check-access.ts'
 import {
-  changeMaintainedNode,
   changeWorkProgress,
   findCurrentNode,
   hasUnknownResult,
+  isLocalNode,
   type MaintainedNode,
   workProgressOf,
 } from '../../../operations/maintenance/maintenance.ts'
@@ -51,7 +51,7 @@ function isReadDue({ now }: State, { session, maintenance }: MaintenanceRun, nod
     node.step === 'working' || node.step === 'returning' || (node.step === 'recovering' && hasUnknownResult(node))
   const isInUse =
     (session.command?.nodeId === node.nodeId && session.command.requestId !== null) || session.unlock?.requestId != null
-  if (isInUse || !(isAway || isBeforeDrain(node))) return false
+  if (isInUse || isLocalNode(node) || !(isAway || isBeforeDrain(node))) return false
   const known = session.machines.get(node.nodeId)
   if (known === undefined) return true
   const { requestId, status, answeredAt } = known
@@ -131,7 +131,7 @@ export function onWorkEvent(state: State, event: WorkEvent): State {
   }
 }
 
-/** The node on which swarmtop runs is left out: its reboot would end the maintenance. */
+/** The node on which swarmtop runs moves to the end, because its reboot ends swarmtop. */
 function onMachineRead(
   state: State,
   run: MaintenanceRun,
@@ -140,8 +140,9 @@ function onMachineRead(
   const machines = new Map(run.session.machines).set(nodeId, { requestId: null, status, answeredAt: state.now })
   const node = run.maintenance.nodes.find(other => other.nodeId === nodeId)
   if (status.kind !== 'local' || node?.before !== null) return changeWorkSession(state, { machines })
-  const work = { ...workProgressOf(node), stage: 'local' } as const
-  const maintenance = changeMaintainedNode(run.maintenance, nodeId, { step: 'over', outcome: 'skipped', work })
+  const step = node.step === 'over' ? 'over' : 'waiting'
+  const local: MaintainedNode = { ...node, step, work: { ...workProgressOf(node), stage: 'local', attempt: null } }
+  const maintenance = { ...run.maintenance, nodes: [...run.maintenance.nodes.filter(other => other !== node), local] }
   return setMaintenanceRun(state, { ...run, maintenance, session: { ...run.session, machines } })
 }
 

@@ -5,7 +5,7 @@ import { problemsOf } from '../../screens/problems/problems.ts'
 import { findPanel, selectedId, selectedRow } from '../../screens/registry.ts'
 import { notify, withSwarm, withView } from '../../state/change-state.ts'
 import { isQuorumLost } from '../../state/lost-quorum.ts'
-import { isMajorityMissing, NO_MAJORITY_HINT } from '../../state/manager-states.ts'
+import { explainMissingMajority, isMajorityMissing } from '../../state/manager-states.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { openInDoctor, openWhy } from './open-why.ts'
@@ -36,8 +36,9 @@ function explainSelectedProblem(state: State): State {
   const problem = selectedRow(state, 'problems')
   if (problem === null) return state
   if (problem.id === NO_LEADER_ID) {
-    if (!isQuorumLost(state)) return notify(state, 'info', isMajorityMissing(state) ? NO_MAJORITY_HINT : ELECTION_HINT)
-    return withSwarm(state, { recovery: { ...state.swarm.recovery, isCardClosed: false } })
+    if (!isQuorumLost(state))
+      return notify(state, 'info', isMajorityMissing(state) ? explainMissingMajority(state) : ELECTION_HINT)
+    return withSwarm(state, { recovery: { ...state.swarm.recovery, isCardClosed: false, isCardRequested: true } })
   }
   const explained = problem.kind === 'service' ? openWhy(state) : state
   if (hasOtherScreen(state, explained)) return explained

@@ -13,6 +13,7 @@ import { listNeededImages } from '../../../swarm/nodes/unused-images.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
+import { isQuorumLost } from '../../state/lost-quorum.ts'
 import { addNodeReport } from '../../state/node-reports.ts'
 import type { NodeAttempt, NodeNeeds, NodeTopic, RequestsToNode } from '../../state/node-requests.ts'
 import type { Reading } from '../../state/observations.ts'
@@ -30,7 +31,11 @@ export function readNodesIfDue(before: State, needs: NodeNeeds): Step {
   const { nodeRequests, reading, polling } = before.swarm
   const isSame = TOPICS.every(topic => needs[topic].join() === nodeRequests.needs[topic].join())
   const state = isSame ? before : withSwarm(before, { nodeRequests: { ...nodeRequests, needs } })
-  if (reading === null || polling.link.kind !== 'live' || reading.host !== polling.host) return stay(state)
+  if (reading?.host !== polling.host) return stay(state)
+  // Without a leader, the connected engine still answers for its own machine.
+  const selfId = reading.cluster.snapshot.self.nodeId
+  if (isQuorumLost(state) && needs.health.includes(selfId)) return readIfDue(state, reading, selfId, 'health')
+  if (polling.link.kind !== 'live') return stay(state)
   // A node that refuses again stops all further logins, so it comes last.
   const hasRefused = (nodeId: string): boolean => {
     const problem = nodeRequests.byNode.get(nodeId)?.usage?.problem
@@ -48,7 +53,8 @@ function readIfDue(state: State, reading: Reading, nodeId: string, topic: NodeTo
   const { byNode } = state.swarm.nodeRequests
   const entry = reading.cluster.nodeById.get(nodeId)
   const requests = byNode.get(nodeId) ?? { pending: null }
-  if (entry === undefined || entry.node.state === 'down' || requests.pending !== null) return stay(state)
+  if (entry === undefined || (entry.node.state === 'down' && !entry.isSelf) || requests.pending !== null)
+    return stay(state)
   if (isWaiting(requests[topic], now)) return stay(state)
   const isOpen = TOPICS.some(one => requests[one]?.problem === null && now - requests[one].answeredAt < OPEN_FOR_MS)
   const isLimited = topic === 'health' || !isOpen

@@ -29,6 +29,7 @@ import {
   planTimeoutAt,
   requestPlan,
 } from './plan-question.ts'
+import { acceptMaintenanceRisks } from './review-maintenance.ts'
 import { findOutsideChanges, fingerprintSpecs, reviewRequest } from './review-request.ts'
 import { sendMembership } from './send-membership.ts'
 import { sendNewCluster } from './send-new-cluster.ts'
@@ -311,7 +312,8 @@ function showQuestion(state: State, request: ChangeRequest, baseQuestion: Questi
     rejectedKey: null,
     newRisks: null,
     typedName: '',
-    hasDetails: false,
+    // One yes covers many drains, so none of their risks and remedies is folded away.
+    hasDetails: request.kind === 'maintenance',
     scrollOffset: 0,
     openedAt: state.now,
   })
@@ -339,6 +341,8 @@ function execute(state: State, action: RequestedAction): Step {
       return sendMembership(state, action)
     case 'probes':
       return sendProbes(state, action)
+    case 'maintenance':
+      return stay(acceptMaintenanceRisks(state, action))
     case 'sequence':
       return startSequence(state, action)
     default:

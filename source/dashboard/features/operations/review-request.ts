@@ -17,12 +17,14 @@ import { askBeforeFault, askBeforeNewCluster } from '../../../operations/questio
 import { type Risk, warning } from '../../../operations/risks/risk.ts'
 import { createSequence, type Sequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { findLostAddress, isPromotion } from '../../state/lost-address.ts'
 import { findManagerMachines, isQuorumLost } from '../../state/lost-quorum.ts'
 import type { ChangeRequest, CommandRequest, OperationsState, SpecFingerprints } from '../../state/operations.ts'
 import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { SIMULATION_NOT_RESPONDING, socketFolderOf } from '../connection/simulation.ts'
 import { findEditRisks } from './review-edit.ts'
+import { reviewMaintenance } from './review-maintenance.ts'
 import { reviewMembership } from './review-membership.ts'
 import { findObstacle } from './send-operation.ts'
 
@@ -47,6 +49,7 @@ export function reviewRequest(state: State, request: ChangeRequest): Review {
   const added = [
     ...(asked === null ? [] : explainOldApiVersion(listOperations(question.action), { asked, engine })),
     ...findEditRisks(state, request),
+    ...(isPromotion(request) ? [findLostAddress(state) ?? []].flat() : []),
   ]
   return added.length === 0 ? review : { kind: 'question', question: addRisks(question, added) }
 }
@@ -82,6 +85,11 @@ function reviewByKind(state: State, request: ChangeRequest): Review {
       return reviewNewCluster(state, request.newCluster)
     case 'membership': {
       const question = reviewMembership(state, request.change)
+      return typeof question === 'string' ? refused(question) : { kind: 'question', question }
+    }
+    case 'maintenance': {
+      const question = reviewMaintenance(state)
+      if (question === null) return { kind: 'no-question', action: { kind: 'maintenance', action: 'start', risks: [] } }
       return typeof question === 'string' ? refused(question) : { kind: 'question', question }
     }
     case 'probes':

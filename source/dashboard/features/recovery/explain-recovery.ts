@@ -3,6 +3,7 @@ import { formatLocked } from '../../../swarm/cluster/autolock.ts'
 import type { QuorumRecovery } from '../../../swarm/cluster/recovery.ts'
 import { BLANK_LINE, type Passage } from '../../components/text/passage.ts'
 import { DANGER, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { findLostAddress } from '../../state/lost-address.ts'
 import type { State } from '../../state/state.ts'
 import { formatUnlockCommand, type RecoveryCardContent } from './recovery.ts'
 
@@ -21,7 +22,11 @@ export function explainRecovery(
   const onlyInWhole = (...passages: readonly Passage[]) => (detail === 'whole' ? passages : [])
   const where = survivor?.name ?? 'one running manager (replace ADDRESS with its address)'
   const lastResort = `Last resort, on ${where} only${formatCondition(recovery)}:`
+  const lostAddress = findLostAddress(state)
   return [
+    ...(lostAddress === null
+      ? []
+      : [{ text: `${lostAddress.text}. The command below keeps the old one.`, look: WARNING }]),
     ...(locked === null
       ? []
       : [

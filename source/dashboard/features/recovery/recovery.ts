@@ -14,7 +14,8 @@ import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, notifyNotDone } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { findManagerMachines, isQuorumLost, listLockedManagers, type ManagerMachine } from '../../state/lost-quorum.ts'
-import { isMajorityMissing, NO_MAJORITY_HINT } from '../../state/manager-states.ts'
+import { explainMissingMajority, isMajorityMissing } from '../../state/manager-states.ts'
+import { findAwaitedManager } from '../../state/planned-outage.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { readNow } from '../connection/polling.ts'
@@ -32,10 +33,11 @@ export type RecoveryCardContent =
 /** An action that the card offers in a simulation. */
 export type RecoveryChoice = { readonly id: string; readonly text: string; readonly action: Fault | NewCluster }
 
-/** The card on the screen; `null` if there is none, or if the user has closed it. */
+/** The card on the screen; `null` if there is none, or if the user has closed it. During a planned outage, it opens only on request. */
 export function visibleRecoveryCard(state: State): RecoveryCardContent | null {
   const { recovery, operations } = state.swarm
-  return recovery.isCardClosed || operations.question !== null ? null : findRecoveryCard(state)
+  const isHidden = recovery.isCardClosed || (!recovery.isCardRequested && findAwaitedManager(state) !== null)
+  return isHidden || operations.question !== null ? null : findRecoveryCard(state)
 }
 
 /** The card, even if the user has closed it. */
@@ -173,7 +175,7 @@ export const RECOVERY_COMMAND: PromptCommand = {
 
 /** Opens the closed card again, or explains why there is none. */
 function reopenRecoveryCard(state: State): State {
-  if (findRecoveryCard(state) !== null) return withRecovery(state, { isCardClosed: false })
+  if (findRecoveryCard(state) !== null) return withRecovery(state, { isCardClosed: false, isCardRequested: true })
   return notify(state, 'info', explainNoCard(state))
 }
 
@@ -182,7 +184,8 @@ function explainNoCard(state: State): string {
     reading,
     polling: { link },
   } = state.swarm
-  if (reading !== null && isMajorityMissing(state)) return NO_MAJORITY_HINT
+  const isOnlyManagerSilent = link.kind === 'failed' && reading?.cluster.quorum.members.length === 1
+  if (isOnlyManagerSilent || (reading !== null && isMajorityMissing(state))) return explainMissingMajority(state)
   if (link.kind === 'no-leader') {
     return link.phase === 'no-quorum'
       ? 'The quorum is lost. Start, reconnect or unlock more than half of the managers.'
@@ -208,8 +211,11 @@ export function updateRecovery(state: State, before: Cluster | null, after: Clus
     const logged = addToJournal(state, [{ kind: 'new-cluster', name: found.survivor.name, result: { kind: 'seen' } }])
     return withRecovery(logged, { forcedCluster: found, selectedLine: null, isCardClosed: false })
   }
-  const { forcedCluster, isCardClosed } = state.swarm.recovery
-  if (forcedCluster === null) return isCardClosed ? withRecovery(state, { isCardClosed: false }) : state
+  const { forcedCluster, isCardClosed, isCardRequested } = state.swarm.recovery
+  if (forcedCluster === null)
+    return isCardClosed || isCardRequested
+      ? withRecovery(state, { isCardClosed: false, isCardRequested: false })
+      : state
   if (listRecoverySteps(forcedCluster, after).some(({ isDone }) => !isDone)) return state
   const { name } = forcedCluster.survivor
   return addToJournal(withRecovery(state, { forcedCluster: null }), [

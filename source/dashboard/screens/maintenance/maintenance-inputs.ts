@@ -8,6 +8,7 @@ import { findCurrentNode } from '../../../operations/maintenance/maintenance.ts'
 import { suggestRebalance } from '../../../operations/rebalance/suggest-rebalance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { listReachableHosts } from '../../state/hosts.ts'
+import { isStale } from '../../state/last-known.ts'
 import { findNodeProblem } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { NO_WORK_SESSION } from '../../state/node-work.ts'
@@ -25,6 +26,7 @@ export function maintenanceInputOf(state: State, { cluster, receivedAt }: Readin
     nodePlan: findNodePlan(state),
     health: findCheckedHealth(state),
     unevenServices: isSpreading ? findUnevenServices(cluster) : [],
+    isSwarmSilent: isStale(state),
     session: workInputOf(state, cluster, receivedAt),
   }
 }

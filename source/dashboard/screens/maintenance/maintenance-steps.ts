@@ -1,33 +1,11 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { checkAccess, isBeforeDrain } from '../../../operations/maintenance/check-access.ts'
-import { checkNode, checkQuorumWithoutNode } from '../../../operations/maintenance/check-node.ts'
-import { type MaintainedNode, type NodeCheck, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
-import { findMachineStatus, type MaintenanceRun } from '../../state/maintenance.ts'
+import { isOnlyNode } from '../../../operations/maintenance/check-node.ts'
+import { findNodeWork, type MaintainedNode, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { State } from '../../state/state.ts'
-import { maintenanceInputOf } from './maintenance-inputs.ts'
 import type { MaintenanceRow } from './maintenance-rows.ts'
-
-/** The checks of a node, for the cluster as it is now. */
-export function findMaintenanceChecks(state: State, { entry, node }: MaintenanceRow): readonly NodeCheck[] {
-  const { reading } = state.swarm
-  const { run } = state.swarm.maintenance
-  if (reading === null || entry === null || node === null || run === null) return []
-  const isAway = AWAY.has(node.step)
-  if (!isAway && !isBeforeDrain(node)) return []
-  // A node that reboots is expected to be out of reach.
-  const isRead = run.phase === 'proposed' || (run.phase === 'going' && (!isAway || run.maintenance.held !== null))
-  const access =
-    isRead && run.maintenance.work?.isMasked === false
-      ? [checkAccess(node.name, findMachineStatus(run, node.nodeId))]
-      : []
-  return isAway
-    ? [...access, checkQuorumWithoutNode(entry, reading.cluster)]
-    : [...access, ...checkNode(entry, run.maintenance, reading.cluster, maintenanceInputOf(state, reading))]
-}
-
-/** While a node may be off, the only question is whether the other managers have a quorum. */
-const AWAY: ReadonlySet<MaintainedNode['step']> = new Set(['in-hand', 'working', 'returning'])
 
 /** The step of a node in a word or two, or the user who has locked the node. */
 export function formatMaintenanceStep(state: State, { node, lock }: MaintenanceRow): string {
@@ -46,25 +24,25 @@ export function formatMaintenanceStep(state: State, { node, lock }: MaintenanceR
     case 'confirming':
       return 'go on?'
     case 'waiting':
-      return run?.phase === 'proposed' ? '' : 'waiting'
+      return stage === 'local' ? 'by hand' : run?.phase === 'proposed' ? '' : 'waiting'
     case 'checks':
       return 'checking'
     case 'moving':
       return node.renewing === null ? 'moving services' : `moving ${node.renewing.name}`
     case 'draining':
-      return 'draining'
+      return node.isUndrained ? 'checking' : 'draining'
     case 'emptying':
-      return 'emptying'
+      return node.isUndrained ? 'checking' : 'emptying'
     case 'in-hand':
       return 'your turn'
     case 'returning':
       return 'coming back'
     case 'activating':
-      return node.before === 'active' ? 'activating' : 'restoring'
+      return node.before === 'active' && !node.isUndrained ? 'activating' : 'restoring'
     case 'spreading':
       return 'rebalance?'
     case 'over':
-      if (stage === 'not-needed' || stage === 'local') return stage === 'local' ? 'left out' : 'not needed'
+      if (stage === 'not-needed') return 'not needed'
       return node.outcome === 'done' ? 'finished' : 'skipped'
     default:
       return assertNever(node.step)
@@ -79,16 +57,19 @@ function formatAge({ now }: State, since: number): string {
 export function listMaintenanceSteps(
   { maintenance }: MaintenanceRun,
   node: MaintainedNode,
+  cluster: Cluster,
 ): { readonly steps: readonly string[]; readonly at: number } {
-  const { manner, work } = maintenance
-  const isGraceful = manner === 'graceful'
+  const work = findNodeWork(maintenance, node)
+  const entry = cluster.nodeById.get(node.nodeId)
+  const isDrained = node.before === null ? entry === undefined || !isOnlyNode(entry, cluster) : !node.isUndrained
+  const drain = [maintenance.manner === 'graceful' && 'move services', 'drain', 'empty']
   const steps = (
-    work === undefined
-      ? ['checks', isGraceful && 'move services', 'drain', 'empty', 'your turn', 'back', 'activate']
+    work === null
+      ? ['checks', ...(isDrained ? drain : []), 'your turn', 'back', isDrained && 'activate']
       : [
           work.condition !== '' && 'if',
           'checks',
-          'drain',
+          isDrained && 'drain',
           work.command !== '' && 'run',
           work.reboot !== null && 'reboot',
           'back',
@@ -108,10 +89,12 @@ export function listMaintenanceSteps(
     over: '',
     testing: 'if',
     working: workProgressOf(node).stage === 'command' ? 'run' : 'reboot',
-    recovering: 'recover',
+    recovering: 'activate',
     confirming: '',
     // With a word for each of these, the line would not fit into 80 columns.
-    ...(work && { moving: 'drain', emptying: 'drain', activating: 'recover' }),
+    ...(work && { moving: 'drain', emptying: 'drain', activating: 'recover', recovering: 'recover' }),
+    ...(!isDrained && { draining: 'checks', emptying: 'checks' }),
+    ...(!isDrained && work === null && { activating: 'back', spreading: 'back', recovering: 'back' }),
   }
   const isDone = (node.step === 'over' || node.step === 'confirming') && node.outcome === 'done'
   return { steps, at: isDone ? steps.length : steps.indexOf(names[node.step]) }

@@ -3,24 +3,33 @@ import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
-import { checkQuorumWithoutNode } from '../../../operations/maintenance/check-node.ts'
+import { findQuorumObstacle } from '../../../operations/maintenance/check-node.ts'
 import { findChangesMeanwhile } from '../../../operations/maintenance/find-changes.ts'
 import { findForeignLock } from '../../../operations/maintenance/lock.ts'
-import { findCurrentNode, type MaintainedNode, type Maintenance } from '../../../operations/maintenance/maintenance.ts'
+import {
+  findCurrentNode,
+  findNodeWork,
+  isLocalNode,
+  type MaintainedNode,
+  type Maintenance,
+} from '../../../operations/maintenance/maintenance.ts'
 import { decideNextAction } from '../../../operations/maintenance/next-action.ts'
 import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
+import { findAwaitedManager } from '../../state/planned-outage.ts'
 import { currentView } from '../../state/screen.ts'
+import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
+import { findOpenChecks, MAX_CHECKED_NODES } from './maintenance-checks.ts'
 import { findUnevenServices, maintenanceInputOf } from './maintenance-inputs.ts'
 import { keyLine, type MaintenanceLine, weightedLine } from './maintenance-line.ts'
-import { findMaintenanceChecks, formatMaintenanceStep } from './maintenance-steps.ts'
+import { formatMaintenanceStep } from './maintenance-steps.ts'
 import { canSkipCheck, describeWait } from './maintenance-wait.ts'
 import {
   formatCommandActivity,
   isAskingToContinue,
-  listLeftOutLines,
+  listCommandLines,
   listNodesAtStage,
   listWorkingLines,
   listWorkNotes,
@@ -79,7 +88,7 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
   switch (run.phase) {
     case 'proposed':
       return [
-        proposalLine(state, maintenance),
+        ...proposalLines(state, run),
         ...listWorkNotes(state, run),
         ...unlockKeyLines(state, maintenance.nodes),
         keyLine(
@@ -115,27 +124,29 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
   }
 }
 
-/** Says "Ready" only if the checks of all nodes pass. */
-function proposalLine(state: State, maintenance: Maintenance): MaintenanceLine {
-  const { nodes } = maintenance
-  const checks = nodes.slice(0, MAX_CHECKED_NODES).flatMap(node => {
-    const { nodeId, name } = node
-    const entry = state.swarm.reading?.cluster.nodeById.get(nodeId) ?? null
-    return findMaintenanceChecks(state, { nodeId, name, entry, node, lock: null })
-  })
-  const failed = checks.filter(({ verdict }) => verdict === 'bad' || verdict === 'refused').length
-  const where = nodes.length > MAX_CHECKED_NODES ? ` on the first ${MAX_CHECKED_NODES} nodes` : ''
-  if (failed > 0)
-    return weightedLine(
-      'warning',
-      `${formatCount(failed, 'check')} failed${where}. The maintenance will go on hold before the drain.`,
-    )
-  const isOpen = where !== '' || checks.some(({ verdict }) => verdict === 'waits')
-  return weightedLine('plain', `${isOpen ? 'No check failed so far' : 'Ready'}. ${formatPlan(maintenance)}`)
+/** Says "Ready" only if the checks of all nodes pass. A refusal comes first, whichever node is selected. */
+function proposalLines(state: State, run: MaintenanceRun): readonly MaintenanceLine[] {
+  const { maintenance } = run
+  const {
+    refused = [],
+    bad = [],
+    waits = [],
+  } = Object.groupBy(findOpenChecks(state, run), ({ check }) => check.verdict)
+  const where = maintenance.nodes.length > MAX_CHECKED_NODES ? ` on the first ${MAX_CHECKED_NODES} nodes` : ''
+  const [refusal, ...others] = refused
+  if (refusal !== undefined) {
+    const names = formatNames([...new Set(others.flatMap(({ node }) => (node === refusal.node ? [] : node.name)))])
+    return [weightedLine('danger', `Refused: ${refusal.check.text}${names && `. Also refused: ${names}`}`)]
+  }
+  if (bad.length > 0) {
+    const next = bad.some(({ check }) => check.risks)
+      ? 'You confirm the risks once, before the start'
+      : 'The maintenance will go on hold'
+    return [weightedLine('warning', `${formatCount(bad.length, 'check')} failed${where}. ${next}.`)]
+  }
+  const isOpen = where !== '' || waits.length > 0
+  return [weightedLine('plain', `${isOpen ? 'No check failed so far' : 'Ready'}. ${formatPlan(maintenance)}`)]
 }
-
-/** The checks of one node examine all others. */
-const MAX_CHECKED_NODES = 30
 
 function goingLines(state: State, run: MaintenanceRun, node: MaintainedNode | null): readonly MaintenanceLine[] {
   const { maintenance, failedSave } = run
@@ -153,12 +164,7 @@ function goingLines(state: State, run: MaintenanceRun, node: MaintainedNode | nu
   switch (node.step) {
     case 'in-hand':
       return [
-        ...(isNeededForQuorum(state, node)
-          ? [weightedLine('danger', `${node.name} is empty, but keep it on: the quorum needs it`)]
-          : [
-              weightedLine('good', `${node.name} is empty. Do your work, then continue.`),
-              ...handedOverLines(state, node),
-            ]),
+        ...turnLines(state, run, node),
         ...unlockLines(state, node),
         keyLine(state, ['go-on', 'continue'], ['skip', 'skip'], ['give-up', 'abort']),
       ]
@@ -167,7 +173,7 @@ function goingLines(state: State, run: MaintenanceRun, node: MaintainedNode | nu
     default:
       return [
         weightedLine('plain', text),
-        ...(node.step === 'returning' && node.steadySince === null && maintenance.work === undefined
+        ...(node.step === 'returning' && node.steadySince === null && findNodeWork(maintenance, node) === null
           ? unlockLines(state, node)
           : []),
         keyLine(
@@ -195,15 +201,29 @@ function needsUnlock({ swarm: { reading } }: State, { nodeId }: MaintainedNode):
   return reading !== null && entry !== undefined && locksOnRestart(entry, reading.cluster)
 }
 
-/** Whether another manager has failed since the drain, so that this one must stay on. */
-function isNeededForQuorum({ swarm: { reading } }: State, { nodeId }: MaintainedNode): boolean {
-  const entry = reading?.cluster.nodeById.get(nodeId)
-  return (
-    reading !== null &&
-    entry?.node.state === 'ready' &&
-    reading.cluster.quorum.members.some(member => member.nodeId === nodeId) &&
-    checkQuorumWithoutNode(entry, reading.cluster).verdict !== 'good'
-  )
+/** The user's turn. The node must stay on if another manager has failed since the drain. */
+function turnLines(state: State, run: MaintenanceRun, node: MaintainedNode): readonly MaintenanceLine[] {
+  const { name, isUndrained } = node
+  const cluster = state.swarm.reading?.cluster
+  const entry = cluster?.nodeById.get(node.nodeId)
+  if (cluster === undefined || entry === undefined) return []
+  if (findAwaitedManager(state) === entry)
+    return [
+      weightedLine('plain', `Waiting for ${name}. Continue when your work is done.`),
+      ...handedOverLines(state, node),
+    ]
+  const isVoting = entry.node.state === 'ready' && cluster.quorum.members.some(({ nodeId }) => nodeId === node.nodeId)
+  if (isVoting && findQuorumObstacle(run.maintenance, node, entry, cluster) !== null)
+    return [weightedLine('danger', `${name} is empty, but keep it on: the quorum needs it`)]
+  const drained = isUndrained ? '' : ` ${name} stays drained until then.`
+  const restart = `If the reboot ends swarmtop, start it again: it offers to continue.${drained}`
+  const mayEnd = (entry.isSelf || isLocalNode(node)) && !isSimulated(state)
+  return [
+    weightedLine('good', `${name} ${isUndrained ? 'keeps its tasks' : 'is empty'}. Do your work, then continue.`),
+    ...(isLocalNode(node) ? listCommandLines(run) : []),
+    weightedLine('plain', mayEnd ? restart : ''),
+    ...handedOverLines(state, node),
+  ]
 }
 
 function rebalanceLines(state: State, { name }: MaintainedNode): readonly MaintenanceLine[] {
@@ -277,7 +297,12 @@ function handedOverLines(
 }
 
 function abortLines(state: State, run: MaintenanceRun, node: MaintainedNode | null): readonly MaintenanceLine[] {
-  const hasStarted = node !== null && node.before !== null && node.step !== 'recovering' && node.step !== 'confirming'
+  const hasStarted =
+    node !== null &&
+    node.before !== null &&
+    !node.isUndrained &&
+    node.step !== 'recovering' &&
+    node.step !== 'confirming'
   return [
     weightedLine('danger', `Abort the maintenance of ${formatCount(run.maintenance.nodes.length, 'node')}?`),
     weightedLine('warning', node === null ? '' : formatCommandActivity(run, node)),
@@ -326,7 +351,6 @@ function resultLines(state: State, maintenance: Maintenance): readonly Maintenan
   const uneven = maintenance.work === undefined || reading === null ? [] : findUnevenServices(reading.cluster)
   return [
     weightedLine('good', formatResult(maintenance)),
-    ...listLeftOutLines(maintenance),
     weightedLine('plain', uneven.length === 0 ? '' : `Now unbalanced: ${formatNames(uneven)}`),
     keyLine(state, ['go-on', 'close'], uneven.length > 0 && ['rebalance', 'rebalance']),
   ]

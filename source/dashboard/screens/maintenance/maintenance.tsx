@@ -32,10 +32,11 @@ import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
+import { findMaintenanceChecks, findRestartNotes } from './maintenance-checks.ts'
 import { listNodesToCheck } from './maintenance-inputs.ts'
 import { toMaintenancePassage } from './maintenance-line.ts'
 import { findNodeInTurn, listMaintainedNodes, type MaintenanceRow } from './maintenance-rows.ts'
-import { findMaintenanceChecks, formatMaintenanceStep, listMaintenanceSteps } from './maintenance-steps.ts'
+import { formatMaintenanceStep, listMaintenanceSteps } from './maintenance-steps.ts'
 import { maintenanceLines } from './maintenance-text.ts'
 import { WorkPanel } from './work-panel.tsx'
 
@@ -187,14 +188,23 @@ function stepLook({ node }: MaintenanceRow): Look {
 
 /** The names of the checks that are not good. If a node is off, only the other nodes are checked. */
 function drawChecks(row: MaintenanceRow, { state }: CellContext): Span {
-  const checks = findMaintenanceChecks(state, row)
+  const checks = findRowChecks(state, row)
   const isOnline = row.entry !== null && isNodeUp(row.entry)
   const open = checks.filter(({ verdict }) => verdict !== 'good')
   if (open.length === 0) return span(checks.length === 0 || !isOnline ? '' : 'all good', GOOD)
   return span(
-    open.map(({ kind }) => formatCheckName(kind)).join(', '),
+    [...new Set(open.map(formatOpenCheck))].join(', '),
     open.some(({ verdict }) => verdict === 'refused') ? DANGER : WARNING,
   )
+}
+
+const findRowChecks = (state: State, row: MaintenanceRow | null): readonly NodeCheck[] =>
+  row?.node == null ? [] : findMaintenanceChecks(state, row.node)
+
+/** `room` and `disk` alone would read as good news. */
+function formatOpenCheck({ kind, verdict }: NodeCheck): string {
+  if (kind !== 'room' && kind !== 'disk') return formatCheckName(kind)
+  return verdict === 'waits' ? 'checking' : kind === 'room' ? 'no room' : 'low disk'
 }
 
 /** `way`: another way into the swarm, by `--host`. */
@@ -204,9 +214,11 @@ const formatCheckName = (kind: CheckKind): string => (kind === 'way' ? 'hosts' :
 function describeNow(state: State): readonly Passage[] {
   const { glyphs } = typesetterOf(state)
   const row = findSelectedRow(state, MAINTENANCE)
-  const held = state.swarm.maintenance.run?.maintenance.held?.reason
-  const checks = (row === null ? [] : findMaintenanceChecks(state, row)).map(check =>
-    check.text === held ? { ...check, text: 'as above' } : check,
+  const instructions = maintenanceLines(state).map(({ text }) => text)
+  const checks = findRowChecks(state, row).map(check =>
+    check.verdict !== 'waits' && instructions.some(text => text.includes(check.text))
+      ? { ...check, text: 'as above' }
+      : check,
   )
   if (row !== null && hasWork(state)) {
     const isInReason = state.swarm.maintenance.run?.maintenance.held?.by === 'check' && row.node?.step === 'checks'
@@ -216,31 +228,31 @@ function describeNow(state: State): readonly Passage[] {
     const steps = state.swarm.maintenance.run?.phase === 'going' ? describeSteps(state, row) : []
     return [...listInstructions(state), ...failed.flatMap(check => describeCheck(check, glyphs)), ...steps]
   }
+  if (row === null) return listInstructions(state)
+  // Open checks come first, so that their remedies are visible.
+  const { open = [], good = [] } = Object.groupBy(checks, ({ verdict }) => (verdict === 'good' ? 'good' : 'open'))
   return [
     ...listInstructions(state),
-    ...(row === null
-      ? []
-      : [
-          BLANK_LINE,
-          ...describeSteps(state, row),
-          ...openFirst(checks).flatMap(check => describeCheck(check, glyphs)),
-        ]),
+    BLANK_LINE,
+    ...describeSteps(state, row),
+    ...open.flatMap(check => describeCheck(check, glyphs)),
+    ...findRestartNotes(state, row.node === null ? [] : [row.node]).map(text => ({ text, sign: NOTE_SIGN })),
+    ...good.flatMap(check => describeCheck(check, glyphs)),
   ]
 }
 
 const listInstructions = (state: State): readonly Passage[] =>
   maintenanceLines(state).flatMap(line => (line.text === '' ? [] : toMaintenancePassage(line)))
 
-/** Open checks come first, so that their remedies are visible. */
-const openFirst = (checks: readonly NodeCheck[]): readonly NodeCheck[] =>
-  checks.toSorted((one, other) => Number(one.verdict === 'good') - Number(other.verdict === 'good'))
+const NOTE_SIGN = '  note      '
 
 /** Finished, current and later steps: `√ checks  › drain  empty  your turn`. */
 function describeSteps(state: State, { node, name }: MaintenanceRow): readonly Passage[] {
+  const { reading } = state.swarm
   const { run } = state.swarm.maintenance
-  if (run === null || node === null) return []
+  if (run === null || node === null || reading === null) return []
   const { done, pointer } = typesetterOf(state).glyphs
-  const { steps, at } = listMaintenanceSteps(run, node)
+  const { steps, at } = listMaintenanceSteps(run, node, reading.cluster)
   const parts = steps.flatMap((step, index): Row => {
     const look = index < at ? GOOD : index === at ? { ...KEY, bold: true } : QUIET
     const sign = index < at ? `${done} ` : index === at ? `${pointer} ` : ''

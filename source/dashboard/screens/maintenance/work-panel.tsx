@@ -43,7 +43,7 @@ export function layOutWork(state: State, run: MaintenanceRun, { width, height }:
   const rows = height - BORDER_ROWS
   const count = wantedRows + rows + 1
   const isPlan = run.session.output === null
-  const lines = isPlan ? listWorkPlanLines(run).slice(0, count) : listOutputOfWork(run).slice(-count)
+  const lines = isPlan ? listWorkPlanLines(state, run).slice(0, count) : listOutputOfWork(run).slice(-count)
   const passages = lines.map(toMaintenancePassage)
   const hiddenRows = Math.max(0, typesetterOf(state).layOut(passages, width - BORDER_COLUMNS).length - rows)
   const scrolledRows = Math.min(wantedRows, hiddenRows)

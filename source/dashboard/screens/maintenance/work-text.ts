@@ -2,7 +2,12 @@ import { formatDuration, formatShortDuration } from '../../../basics/durations.t
 import { formatNames } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
 import { listOpenAccessChecks, type OpenAccessCheck } from '../../../operations/maintenance/check-access.ts'
-import { type MaintainedNode, type Maintenance, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
+import {
+  isLocalNode,
+  type MaintainedNode,
+  type Maintenance,
+  workProgressOf,
+} from '../../../operations/maintenance/maintenance.ts'
 import { formatMaintenanceShortage } from '../../../operations/maintenance/maintenance-plan.ts'
 import {
   chooseRebootCommand,
@@ -13,24 +18,32 @@ import {
 import { findMachineStatus, isCommandRunning, type MaintenanceRun } from '../../state/maintenance.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
+import { findRestartNotes } from './maintenance-checks.ts'
 import { keyLine, type MaintenanceLine, weightedLine } from './maintenance-line.ts'
 
 /** The commands and their effects, for the decision to start or to continue. */
-export function listWorkPlanLines(run: MaintenanceRun): readonly MaintenanceLine[] {
-  const { work } = run.maintenance
+export function listWorkPlanLines(state: State, run: MaintenanceRun): readonly MaintenanceLine[] {
+  const { work, nodes } = run.maintenance
   if (work === undefined) return []
-  const { condition, command, reboot, limitMs } = work
-  const isRoot = [...run.session.machines.values()].some(({ status }) => status?.kind === 'reached' && status.isRoot)
-  const commands = { if: condition, run: command, reboot: reboot === null ? '' : chooseRebootCommand(reboot, isRoot) }
+  const { condition, limitMs } = work
   return [
-    ...Object.entries(commands).flatMap(([label, text]) => splitCommand('plain', label.padEnd(8), text)),
+    ...listCommandLines(run),
     ...listShortageLines(run),
+    ...findRestartNotes(state, nodes).map(text => weightedLine('plain', text)),
     weightedLine(
       'quiet',
       condition !== '' && run.session.plan !== null ? 'The plan presumes that --if skips no node' : '',
     ),
     weightedLine('quiet', `Each command may take ${formatDuration(limitMs)}`),
   ].filter(({ text }) => text !== '')
+}
+
+export function listCommandLines({ maintenance: { work }, session }: MaintenanceRun): readonly MaintenanceLine[] {
+  if (work === undefined) return []
+  const { condition, command, reboot } = work
+  const isRoot = [...session.machines.values()].some(({ status }) => status?.kind === 'reached' && status.isRoot)
+  const commands = { if: condition, run: command, reboot: reboot === null ? '' : chooseRebootCommand(reboot, isRoot) }
+  return Object.entries(commands).flatMap(([label, text]) => splitCommand('plain', label.padEnd(8), text))
 }
 
 /** A command from the configuration can have several lines. */
@@ -83,20 +96,18 @@ export function listOutputOfWork({ session: { output } }: MaintenanceRun): reado
 export function listWorkNotes(state: State, { maintenance }: MaintenanceRun): readonly MaintenanceLine[] {
   const { work } = maintenance
   if (work === undefined) return []
+  const local = formatNames(
+    maintenance.nodes.flatMap(node => (isLocalNode(node) && node.step !== 'over' ? node.name : [])),
+  )
   return [
     weightedLine('danger', work.reboot === null && mayReboot(work.command) ? HIDDEN_REBOOT : ''),
-    ...listLeftOutLines(maintenance),
+    weightedLine('plain', local && `Last and by hand, because swarmtop runs there: ${local}`),
     weightedLine('warning', work.isMasked ? capitaliseFirstLetter(MASKED_WORK) : ''),
     weightedLine('quiet', isSimulated(state) ? 'This swarm is simulated: commands are only shown, and never run' : ''),
   ]
 }
 
 const HIDDEN_REBOOT = 'The command seems to reboot, so several nodes may be off at once: use --reboot instead'
-
-export const listLeftOutLines = (maintenance: Maintenance): readonly MaintenanceLine[] => {
-  const names = formatNames(listNodesAtStage(maintenance, 'local'))
-  return names === '' ? [] : [weightedLine('warning', `Left out, because swarmtop runs there: ${names}`)]
-}
 
 export const listNodesAtStage = ({ nodes }: Maintenance, stage: WorkProgress['stage']): readonly string[] =>
   nodes.flatMap(node => (workProgressOf(node).stage === stage ? node.name : []))

@@ -174,7 +174,7 @@ describe('the monitoring of a node that has returned', () => {
     assert.ok(!session.sent.includes('activate node4'))
   })
 
-  test('is skipped with W, which the panel and the key bar show', () => {
+  test('is skipped with W, which the panel shows', () => {
     const session = openWithReturnedNode()
     const bar = session.app.state.settings.bindings.filter(binding => isUseful(session.app.state, binding))
     assert.ok(bar.some(({ name, keys }) => name === 'skip-check' && keys.includes('W')))
@@ -358,7 +358,10 @@ describe('the manager to which the session is connected', () => {
   test('is not drained without a confirmation if it is the only host', () => {
     const session = new AppOnSwarm(busySwarm(), { machines: ['node1'] }).press('2')
     markNodes(session, ['node1']).press('M', 'enter').pass(2)
-    assert.match(session.held, /^You are connected to node1, the only --host/)
+    assert.match(
+      session.app.state.swarm.operations.question.question.risks[0].text,
+      /^You are connected to node1, the only --host/,
+    )
     assert.deepEqual(session.sent, [])
   })
 })
@@ -431,7 +434,9 @@ describe('a running maintenance', () => {
     assert.ok(!session.sent.some(sent => sent.endsWith('node5')))
     const { run } = session.app.state.swarm.maintenance
     assert.ok(run !== null)
-    const currentSteps = run.maintenance.nodes.map(node => listMaintenanceSteps(run, node).at)
+    const currentSteps = run.maintenance.nodes.map(
+      node => listMaintenanceSteps(run, node, session.app.state.swarm.reading.cluster).at,
+    )
     assert.deepEqual(currentSteps, [-1, -1], 'no step is ticked off that nobody has taken')
   })
 

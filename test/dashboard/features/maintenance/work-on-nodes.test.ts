@@ -108,17 +108,22 @@ describe('the nodes', () => {
   })
 })
 
-test('nodes that need it get the command and the reboot, with one question, and our own node gets nothing', () => {
-  const world = createWorld({ statuses: { node1: { kind: 'local' } }, results: { 'node4 condition': exited(1) } })
+test('nodes that need it get the command and the reboot, with one question, and our own node comes last, by hand', () => {
+  const world = createWorld({ statuses: { node2: { kind: 'local' } }, results: { 'node4 condition': exited(1) } })
   const session = propose(world.open(), 'all --if due --reboot -- up').pass(3)
-  assert.match(screenOf(session), /Left out, because swarmtop runs there: node1/)
+  assert.match(screenOf(session), /Last and by hand, because swarmtop runs there: node2/)
   assert.deepEqual(world.runs, [])
   untilUser(session.press('enter')).pass(10)
   assert.deepEqual(world.runs, ['node4 condition', 'node5 condition', 'node5 command', 'node5 reboot'])
-  assert.match(screenOf(untilUser(session.press('enter'))), /Finished: 3 nodes, 1 needed nothing, 1 skipped/)
+  assert.match(
+    screenOf(untilUser(session.press('enter'))),
+    /node2 is empty. Do your work.*run +up .*reboot +sudo -n reboot/s,
+  )
+  assert.match(screenOf(untilUser(session.press('enter'))), /Finished: 4 nodes, 1 needed nothing/)
+  assert.doesNotMatch(world.runs.join(), /node2/)
   assert.deepEqual(
     session.sent,
-    ['node5', 'node2', 'node3'].flatMap(name => [`drain ${name}`, `activate ${name}`]),
+    ['node5', 'node3', 'node1', 'node2'].flatMap(name => [`drain ${name}`, `activate ${name}`]),
   )
   assert.equal(world.files.size, 0)
 })

@@ -91,7 +91,11 @@ function loadsOf({ swarm: { trends } }: State): Pick<ReadingFacts, 'loads'> {
 
 function nodeReportIn(event: AppEvent, before: State, after: State): NodeReport | null {
   const isStored = event.kind === 'node-answered' && after.swarm.nodeReports !== before.swarm.nodeReports
-  return isStored && event.result.ok ? event.result.value : null
+  if (!isStored || !event.result.ok) return null
+  const report = event.result.value
+  if (report.health === undefined) return report
+  const { otherContainers: _containers, addresses: _addresses, ...health } = report.health
+  return { ...report, health }
 }
 
 function resourceIn(event: AppEvent, before: State): StepObservation['resource'] {

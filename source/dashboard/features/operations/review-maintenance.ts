@@ -1,0 +1,36 @@
+import { acceptRisks } from '../../../operations/maintenance/accepted-risks.ts'
+import { askBeforeMaintenance } from '../../../operations/maintenance/ask-maintenance.ts'
+import type { AcceptRisks, Question } from '../../../operations/questions/question.ts'
+import { findOpenChecks, findRestartNotes } from '../../screens/maintenance/maintenance-checks.ts'
+import { withSwarm } from '../../state/change-state.ts'
+import type { State } from '../../state/state.ts'
+
+/** The question about the open risks of the maintenance, `null` if there are none, or why there is nothing to confirm. */
+export function reviewMaintenance(state: State): Question | string | null {
+  const { reading, maintenance } = state.swarm
+  const { run } = maintenance
+  if (reading === null || (run?.phase !== 'proposed' && run?.phase !== 'going')) return 'The maintenance has changed'
+  const isStarted = run.phase === 'going'
+  const plan = isStarted ? null : run.session.plan?.result
+  const facts = {
+    checks: findOpenChecks(state, run),
+    shortages: typeof plan === 'string' ? [] : (plan?.shortages ?? []),
+    notes: findRestartNotes(state, run.maintenance.nodes),
+    isStarted,
+  }
+  return askBeforeMaintenance(run.maintenance, facts, reading.cluster)
+}
+
+/** Stores the risks and ends a hold. `advanceMaintenance` does the rest. */
+export function acceptMaintenanceRisks(state: State, { risks }: AcceptRisks): State {
+  const { maintenance } = state.swarm
+  const { run } = maintenance
+  if (run === null) return state
+  const accepted = {
+    ...run,
+    maintenance: { ...acceptRisks(run.maintenance, risks), held: null },
+    changedAt: state.now,
+    ...(run.phase === 'proposed' && { isAccepted: true as const }),
+  }
+  return withSwarm(state, { maintenance: { ...maintenance, run: accepted } })
+}

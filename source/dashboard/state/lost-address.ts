@@ -1,0 +1,40 @@
+import { type Risk, warning } from '../../operations/risks/risk.ts'
+import { removePort } from '../../swarm/rules/subnets.ts'
+import { isQuorumLost } from './lost-quorum.ts'
+import { findAllHealth } from './node-reports.ts'
+import type { ChangeRequest } from './operations.ts'
+import type { State } from './state.ts'
+
+/**
+ * The risk that the connected manager has restarted with another address. Swarm keeps advertising the old one, even
+ * after `--force-new-cluster`. `null` if the machine has the address, if it was not asked, or if other managers reach it.
+ */
+export function findLostAddress(state: State): Risk | null {
+  const cluster = state.swarm.reading?.cluster
+  const entry = cluster?.nodeById.get(cluster.snapshot.self.nodeId)
+  if (entry === undefined || !isAddressUnproven(state)) return null
+  const address = removePort(entry.node.manager?.address ?? '')
+  const { addresses } = findAllHealth(state).get(entry.node.id) ?? {}
+  if (addresses === undefined || !IP_ADDRESS.test(address) || addresses.includes(address)) return null
+  const guess = 'Unless NAT forwards it, other nodes cannot reach this manager'
+  const text = `${entry.name} advertises ${address}, but its machine does not have that address. ${guess}: give the machine its old address back first`
+  return warning('lost-address', entry, text)
+}
+
+const IP_ADDRESS = /^[\d.]+$|:/
+
+const isAddressUnproven = (state: State): boolean =>
+  state.swarm.reading?.cluster.quorum.members.length === 1 || isQuorumLost(state)
+
+/** The connected manager, while the screen is about to rely on its address. */
+export function listNodesToLocate(state: State): readonly string[] {
+  const { reading, operations } = state.swarm
+  const { question } = operations
+  const form = state.ui.navigation.prompt?.form?.kind
+  const isNeeded =
+    form === 'join' || form === 'promote' || (question !== null && isPromotion(question.request)) || isQuorumLost(state)
+  return reading !== null && isNeeded && isAddressUnproven(state) ? [reading.cluster.snapshot.self.nodeId] : []
+}
+
+export const isPromotion = (request: ChangeRequest): boolean =>
+  request.kind === 'operations' && request.operations.some(({ kind }) => kind === 'promote')

@@ -1,0 +1,81 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
+import { needsUser } from '../../../../source/dashboard/screens/maintenance/maintenance-text.ts'
+import { createFrameCheck } from '../../../helpers/rendering/expect-frame.ts'
+import { driveSwarm } from '../../../helpers/simulated-swarm.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
+
+const checkFrame = createFrameCheck({})
+
+const runOf = dashboard => dashboard.state().swarm.maintenance.run
+const until = (dashboard, isSo) => dashboard.advanceTo(dashboard.now() + 20 * MINUTE_MS, async () => isSo())
+const untilUser = dashboard => until(dashboard, () => needsUser(dashboard.state()) || runOf(dashboard).phase === 'over')
+const readQuestion = dashboard => JSON.stringify(dashboard.state().swarm.operations.question.question.consequences)
+const readNotice = dashboard => dashboard.state().ui.navigation.notice?.text
+
+test('one question covers all nodes, and the screen waits for the manager', async t => {
+  const dashboard = await startDashboard(t, 'home-lab', { columns: 80, rows: 24 })
+  await dashboard.enter(':maintenance all --reboot')
+  await dashboard.press('enter')
+  checkFrame('home-lab-question', dashboard.state())
+  await dashboard.enter('nuc')
+  await untilUser(dashboard)
+  await dashboard.pass(1000)
+  await dashboard.press('enter')
+  await until(dashboard, () => dashboard.state().swarm.polling.link.kind === 'failed')
+  checkFrame('home-lab-waiting', dashboard.state())
+  await untilUser(dashboard)
+  assert.match(dashboard.screen(), /Finished: 3 nodes/)
+})
+
+test('after a service has left its data, a question offers the node with that data', async t => {
+  const dashboard = await startDashboard(t, 'home-lab')
+  const swarm = driveSwarm(dashboard.simulator, 'nuc')
+  swarm.changeNode('mini1', { Availability: 'drain' })
+  await dashboard.pass(MINUTE_MS)
+  swarm.changeNode('mini1', { Availability: 'active' })
+  await dashboard.enter(':force db')
+  assert.match(
+    readQuestion(dashboard),
+    /Its older data is on mini1.*To return db to its data on mini1.*node.hostname==mini1 db/,
+  )
+})
+
+test('a rollback does not advise an update that it would undo', async t => {
+  const dashboard = await startDashboard(t, 'home-lab')
+  driveSwarm(dashboard.simulator, 'nuc').changeService('db', spec => ({
+    ...spec,
+    TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { ...spec.TaskTemplate.ContainerSpec, Image: 'postgres:18' } },
+  }))
+  await dashboard.pass(MINUTE_MS)
+  await dashboard.enter(':rollback db')
+  assert.match(
+    readQuestion(dashboard),
+    /run this instead.*--image postgres:17\S* --constraint-add node.hostname==mini1 db/,
+  )
+  assert.doesNotMatch(readQuestion(dashboard), /run this first/)
+})
+
+test('advice fits a swarm with one manager', async t => {
+  const dashboard = await startDashboard(t, 'home-lab')
+  for (const [line, expected] of [
+    [':remove nuc', /only manager: promote another node and demote nuc first/],
+    [':update proxy --constraint-rm node.role==manager', /the service has it as "node.role == manager"/],
+  ]) {
+    await dashboard.enter(line)
+    assert.match(`${readNotice(dashboard)} ${dashboard.screen()}`, expected)
+    await dashboard.press('esc')
+  }
+  await dashboard.enter(':pause nuc')
+  assert.match(readQuestion(dashboard), /If a task of proxy stops, it stays down until nuc is active again/)
+  await dashboard.press('esc')
+  await dashboard.enter(':leave mini1')
+  assert.match(readQuestion(dashboard), /Copy the data to another node before mini1 leaves/)
+  assert.doesNotMatch(readQuestion(dashboard), /constraint-add/)
+  await dashboard.press('esc')
+  driveSwarm(dashboard.simulator, 'nuc').strike('nuc', 'poweroff')
+  await dashboard.pass(MINUTE_MS)
+  await dashboard.enter(':recovery')
+  assert.match(readNotice(dashboard), /^Start nuc, the only manager/)
+})
