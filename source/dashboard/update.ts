@@ -21,7 +21,7 @@ import { onProgramClosed } from './features/inspect/inspect-keys.ts'
 import { onLogReceived, onLogStreamsChanged } from './features/logs/follow-log.ts'
 import { onFileSaved } from './features/logs/log-keys.ts'
 import { advanceMaintenance, onMaintenanceSaved, selectNodeInTurn } from './features/maintenance/advance-maintenance.ts'
-import { onMaintenanceLoaded } from './features/maintenance/maintenance-file.ts'
+import { onMaintenanceLoaded, setAwaitedManager } from './features/maintenance/maintenance-file.ts'
 import { onNodePlanned } from './features/maintenance/plan-maintenance.ts'
 import { onWorkEvent } from './features/maintenance/work-on-nodes.ts'
 import { onCopied } from './features/navigation/copy.ts'
@@ -183,6 +183,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return stay(onFileSaved(state, event.file, event.error))
     case 'maintenance-loaded':
       return stay(onMaintenanceLoaded(state, event.clusterId, event.found, event.error))
+    case 'awaited-manager-found':
+      return stay(setAwaitedManager(state, event.name))
     case 'maintenance-saved':
       return stay(onMaintenanceSaved(state, event.requestId, event.error))
     case 'machine-read':

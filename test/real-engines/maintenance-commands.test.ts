@@ -87,15 +87,16 @@ test('one manager and two workers restart after one confirmation, and kill -9 in
   await pressUntilShown(first, 'enter', /node2 .* finished/)
   await reboot('node3')
   await first.waitForScreen(/node3 .* finished/)
+  let second = first
   await reboot('node1', async () => {
     await first.waitForScreen('waiting for node1, which is in maintenance')
     const containers = await Promise.all(['node2', 'node3'].map(name => lab.docker(name, 'ps')))
     assert.equal(containers.join().match(/ web\.\d/g)?.length, 3)
     first.kill('SIGKILL')
     await first.exited
+    second = await open('', 'Waiting for node1, which is in maintenance')
   })
 
-  const second = await open()
   await second.waitForScreen('stopped at node1')
   await pressUntilShown(second, 'enter', 'monitoring left')
   await second.waitForScreen('Finished: 3 nodes')
@@ -132,12 +133,12 @@ async function prepare(t: TestContext, size: { nodes: number; managers?: number 
   return {
     lab,
     folder,
-    open: async (line = '') => {
+    open: async (line = '', expected = '● live') => {
       const env = { PATH: ssh.path, XDG_CONFIG_HOME: folder, XDG_STATE_HOME: within('state') }
       const file = within('written', randomUUID())
       const flags = ['--host', 'ssh://root@node1', '--record', `${file}.jsonl`, '--cast', `${file}.cast`]
       const dashboard = swarmtop(flags, { columns: 120, rows: 36, env }).open(t)
-      await dashboard.waitForScreen('● live')
+      await dashboard.waitForScreen(expected)
       if (line !== '') dashboard.type(`${line}\r`)
       return dashboard
     },

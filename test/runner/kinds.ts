@@ -37,6 +37,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/features/forms/edit-form',
     'dashboard/features/history/recorder/flight-recorder',
     'dashboard/features/maintenance/maintenance',
+    'dashboard/features/maintenance/scenarios',
     'dashboard/features/maintenance/small-swarms',
     'dashboard/features/maintenance/work-on-nodes',
     'dashboard/features/network/network-check',

@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto'
-import { rename, rm } from 'node:fs/promises'
+import { readdir, rename, rm } from 'node:fs/promises'
 import { hostname } from 'node:os'
+import { join } from 'node:path'
 import { explainFileError } from '../../files/file-error.ts'
 import { readTextFile } from '../../files/read-text-file.ts'
 import { replaceFile } from '../../files/write-file.ts'
-import type { Maintenance } from '../../operations/maintenance/maintenance.ts'
+import { isNodeAway, type Maintenance } from '../../operations/maintenance/maintenance.ts'
 import {
   formatMaintenanceFile,
   type MaintenanceSession,
@@ -55,6 +56,20 @@ export async function saveMaintenance(
 ): Promise<string | null> {
   if (!isTakenOver && (await isFromOtherSession(file))) return 'another session has taken over'
   return replaceFile(file, formatMaintenanceFile(maintenance, ownSession()), { isPrivate: true })
+}
+
+/** The name of a manager that may be off for a maintenance through this host; `null` if there is none. */
+export async function findStoredManager(folder: string, host: string): Promise<string | null> {
+  const names = await readdir(folder).catch(() => [])
+  for (const name of names.filter(one => /^maintenance-.*\.json$/.test(one))) {
+    const text = await readOrNull(join(folder, name))
+    const read = typeof text === 'string' ? parseMaintenanceFile(text) : null
+    if (!read?.ok || read.maintenance.standing?.host !== host) continue
+    const away = read.maintenance.nodes.find(isNodeAway)
+    if (read.maintenance.standing.nodes.some(({ nodeId, role }) => nodeId === away?.nodeId && role === 'manager'))
+      return away?.name ?? null
+  }
+  return null
 }
 
 export async function removeMaintenance(file: string): Promise<void> {

@@ -183,6 +183,11 @@ export function createPerform(
         const { clusterId, file } = effect
         return dispatch({ kind: 'maintenance-loaded', clusterId, ...(await loadMaintenance(file)) })
       }
+      case 'find-awaited-manager': {
+        const { findStoredManager } = await import('./maintenance-files.ts')
+        const name = await findStoredManager(effect.folder, effect.host)
+        return name === null ? undefined : dispatch({ kind: 'awaited-manager-found', name })
+      }
       case 'save-maintenance': {
         const { saveMaintenance } = await import('./maintenance-files.ts')
         const { requestId, file, maintenance, isTakeover } = effect

@@ -113,6 +113,8 @@ export type Effect =
   | { readonly kind: 'save-file'; readonly file: string; readonly lines: readonly string[] }
   /** Reads the stored maintenance of this cluster. An unreadable file is renamed. */
   | { readonly kind: 'load-maintenance'; readonly clusterId: string; readonly file: string }
+  /** Searches the stored maintenances for a manager of this host's swarm that may be off. */
+  | { readonly kind: 'find-awaited-manager'; readonly folder: string; readonly host: string }
   /** Replaces the file atomically. `isTakeover`: even if another session wrote it last. */
   | {
       readonly kind: 'save-maintenance'

@@ -149,6 +149,7 @@ export type AppEvent = { readonly now: number } & (
       readonly found: StoredMaintenance | null
       readonly error: string | null
     }
+  | { readonly kind: 'awaited-manager-found'; readonly name: string }
   /** `error`: a clause that gives the reason; `null` on success. */
   | { readonly kind: 'maintenance-saved'; readonly requestId: number; readonly error: string | null }
   /** The pager or editor was closed. `problem`: a sentence that says why it could not be opened. */

@@ -135,11 +135,11 @@ function describeMaintenance({ what, nodes, skipped, reason }: RecordedEntry & {
     case 'gone-on':
       return info(`maintenance of ${name} continued`)
     case 'command-started':
-      return info(`${name} is empty: command started`)
+      return info(`command on ${name} started`)
     case 'reboot-started':
       return info(`reboot of ${name} started`)
     case 'handed-over':
-      return warning(`${name} is empty: your turn`)
+      return warning(`${name} is ready for your work`)
     case 'held':
       return warning(`maintenance of ${name} on hold: ${reason}`)
     case 'done':

@@ -13,6 +13,8 @@ export type MaintenanceState = {
   readonly run: MaintenanceRun | null
   /** A sentence about a file that could not be read. */
   readonly fileError: string | null
+  /** Before the first reading: the manager that a stored maintenance waits for, or `''`. Omitted until it is looked up. */
+  readonly awaitedManager?: string
   /** The ID of the last request: to save the maintenance, to plan it, or to a machine. */
   readonly lastRequestId: number
 }

@@ -3,6 +3,7 @@ import { readLock } from '../../operations/maintenance/lock.ts'
 import { isNodeAway } from '../../operations/maintenance/maintenance.ts'
 import { DEFAULT_WORK_SETTINGS } from '../../operations/maintenance/node-work.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
+import { type EngineProblem, isCountedLogin } from '../../swarm/connection/engine-problem.ts'
 import { isStale } from './last-known.ts'
 import { isUnderWay } from './maintenance.ts'
 import { listKnownManagers, mayVote } from './manager-states.ts'
@@ -25,8 +26,38 @@ export function findAwaitedManager(state: State): ClusterNode | null {
   }
   const entry = managers.flatMap(({ nodeId }) => cluster.nodeById.get(nodeId) ?? []).find(isAway)
   if (entry === undefined || state.now - receivedAt >= limitMs) return null
-  if (managers.some(other => other.nodeId !== entry.node.id && !mayVote(other))) return null
-  // An engine that fails belongs to the manager that swarmtop is connected to.
-  if (polling.link.kind === 'failed' && polling.host === reading.host && !entry.isSelf) return null
-  return isNeededForQuorum(entry, cluster) || (entry.isSelf && polling.link.kind === 'failed') ? entry : null
+  const { link, host } = polling
+  const others = managers.filter(({ nodeId }) => nodeId !== entry.node.id)
+  if (!others.every(mayVote)) return null
+  if (link.kind === 'failed') {
+    const isOtherManager = host === reading.host && !entry.isSelf
+    if (isOtherManager || !mayBeReboot(link.problem)) return null
+    return isNeededForQuorum(entry, cluster) || entry.isSelf ? entry : null
+  }
+  // If only this manager answers, another one is missing.
+  const answering = managers.filter(({ condition }) => condition === 'up')
+  const isAlone =
+    link.kind === 'no-leader' &&
+    others.length > 0 &&
+    answering.length > 0 &&
+    !others.some(other => answering.includes(other))
+  return isNeededForQuorum(entry, cluster) && !isAlone ? entry : null
 }
+
+/** Other problems need the user, so their own message must stay in sight. */
+const mayBeReboot = (problem: EngineProblem): boolean =>
+  problem.kind === 'ssh' ? !isCountedLogin(problem) : PROBLEMS_OF_REBOOT.includes(problem.kind)
+
+const PROBLEMS_OF_REBOOT: readonly EngineProblem['kind'][] = [
+  'no-socket',
+  'refused',
+  'unreachable',
+  'host-not-found',
+  'proxy',
+  'closed',
+  'not-ready',
+  'joining',
+  'locked',
+  'hanging',
+  'no-leader',
+]

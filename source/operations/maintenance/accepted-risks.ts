@@ -1,4 +1,3 @@
-import { sum } from '../../basics/amounts.ts'
 import { findNewRisks } from '../risks/find-new-risks.ts'
 import type { KnownRisk, Risk } from '../risks/risk.ts'
 import { summariseRisks } from '../risks/summarise-risks.ts'
@@ -33,23 +32,15 @@ export function listOpenChecks(
 
 /** Stores the data of the risks, without their texts. */
 export function acceptRisks(maintenance: Maintenance, risks: readonly KnownRisk[]): Maintenance {
-  const known = risks.map(risk => {
-    const { kind, subjects, weight, isCertain, isGuess } = risk
-    const size = kind === 'data-left' ? countTasksLeavingData(risk, risks) : risk.size
-    return {
-      kind,
-      subjects,
-      weight,
-      ...(size !== undefined && { size }),
-      ...(isCertain !== undefined && { isCertain }),
-      ...(isGuess !== undefined && { isGuess }),
-    }
-  })
+  const known = risks.map(({ kind, subjects, weight, size, isCertain, isGuess }) => ({
+    kind,
+    subjects,
+    weight,
+    ...(size !== undefined && { size }),
+    ...(isCertain !== undefined && { isCertain }),
+    ...(isGuess !== undefined && { isGuess }),
+  }))
   return known.length === 0
     ? maintenance
     : { ...maintenance, acceptedRisks: [...(maintenance.acceptedRisks ?? []), ...known] }
 }
-
-/** The tasks of several nodes may meet on one node, and leave it together. */
-const countTasksLeavingData = ({ kind, subjects: [service] }: KnownRisk, all: readonly KnownRisk[]): number =>
-  sum(all.map(other => (other.kind === kind && other.subjects[0]?.id === service?.id ? (other.size ?? 1) : 0)))

@@ -20,6 +20,8 @@ export type MaintenanceInput = CheckInput & {
   readonly unevenServices: readonly string[]
   /** The swarm does not answer, so `cluster` is only its last known state. */
   readonly isSwarmSilent: boolean
+  /** The manager whose restart explains that; `null` if there is none. */
+  readonly awaitedManagerId: string | null
   readonly session: WorkInput
 }
 

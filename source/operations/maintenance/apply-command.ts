@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { EXIT_OK } from '../../basics/exit-codes.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { acceptRisks } from './accepted-risks.ts'
-import { isNeededForQuorum } from './check-node.ts'
+import { mayAwaitStarts } from './check-node.ts'
 import { findForeignLock } from './lock.ts'
 import {
   changeMaintainedNode,
@@ -64,7 +64,7 @@ export function isCheckSkippable(maintenance: Maintenance, cluster: Cluster): bo
   if (node === null) return false
   if (held !== null) return held.accepts.length > 0
   const entry = cluster.nodeById.get(node.nodeId)
-  if (node.step === 'emptying') return entry !== undefined && entry.stopping === 0 && isNeededForQuorum(entry, cluster)
+  if (node.step === 'emptying') return mayAwaitStarts(entry, cluster)
   // The reading may be older than the reboot.
   const isBack = node.steadySince !== null && entry !== undefined && isNodeUp(entry)
   return node.step === 'checks' || node.step === 'recovering' || (node.step === 'returning' && isBack)

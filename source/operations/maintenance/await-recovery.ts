@@ -5,6 +5,7 @@ import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.
 import { hasFailed } from '../../swarm/life/outcome.ts'
 import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
 import { formatBusyMachine } from './check-access.ts'
+import { mayAwaitStarts } from './check-node.ts'
 import { findCurrentNode, hasUnknownResult, isNodeUp, type Maintenance, workProgressOf } from './maintenance.ts'
 import type { WorkProgress } from './node-work.ts'
 import { AWAITED_READING, type WorkTurn } from './work-steps.ts'
@@ -80,15 +81,11 @@ export function limitWait(
 ): NextAction {
   if (maintenance.work === undefined || maintenance.held !== null || session.waitedMs < MAX_WAIT_MS) return next
   if (next.kind !== 'waits' || next.text === '' || next.needsUnlockKey) return next
-  const { step, steadySince } = findCurrentNode(maintenance, cluster) ?? {}
+  const { nodeId = '', step, steadySince } = findCurrentNode(maintenance, cluster) ?? {}
   if (step === 'testing' || step === 'working' || steadySince !== null) return next
+  const awaitsStarts = step === 'emptying' && mayAwaitStarts(cluster.nodeById.get(nodeId), cluster)
   const reason = `this step has taken ${formatDuration(MAX_WAIT_MS)}. ${next.text}`
-  return putOnHold(
-    maintenance,
-    'check',
-    reason,
-    step === 'recovering' ? ['services'] : step === 'emptying' ? ['starts'] : [],
-  )
+  return putOnHold(maintenance, 'check', reason, step === 'recovering' ? ['services'] : awaitsStarts ? ['starts'] : [])
 }
 
 const MAX_WAIT_MS = 10 * MINUTE_MS

@@ -56,6 +56,7 @@ const listChecks = memoizeLast(
     apiVersion: string | undefined,
   ): readonly NodeCheck[] => [
     ...checkLock(entry, maintenance),
+    ...checkOtherManager(entry, maintenance, cluster),
     checkQuorumWithoutNode(entry, cluster),
     ...checkRisks(entry, cluster, plan),
     checkServices(entry, cluster),
@@ -70,6 +71,18 @@ function checkLock({ node, name }: ClusterNode, maintenance: Maintenance): reado
   const lock = findForeignLock(node, maintenance)
   if (lock === null) return []
   return [{ kind: 'lock', verdict: 'refused', text: `${name} is in maintenance ${formatLock(lock)}` }]
+}
+
+/** The lock of the other one of two managers means that it may be switched off at any moment. */
+function checkOtherManager(entry: ClusterNode, maintenance: Maintenance, cluster: Cluster): readonly NodeCheck[] {
+  const others = isNeededForQuorum(entry, cluster) ? cluster.quorum.members : []
+  return others.flatMap(({ nodeId, name }) => {
+    const other = nodeId === entry.node.id ? undefined : cluster.nodeById.get(nodeId)
+    const lock = other === undefined ? null : findForeignLock(other.node, maintenance)
+    if (lock === null) return []
+    const text = `${name}, the other manager, is in maintenance ${formatLock(lock)}: wait for that, or take it over`
+    return { kind: 'quorum', verdict: 'refused', text }
+  })
 }
 
 /** Checks whether the node can be switched off. A drain alone does not affect the quorum. */
@@ -93,6 +106,10 @@ export function checkQuorumWithoutNode(entry: ClusterNode, cluster: Cluster): No
 export const isNeededForQuorum = ({ node }: ClusterNode, { quorum }: Cluster): boolean =>
   quorum.members.length <= 2 && findMember(quorum, node.id) !== undefined
 
+/** Whether only tasks that start elsewhere can keep this drained node from its turn. */
+export const mayAwaitStarts = (entry: ClusterNode | undefined, cluster: Cluster): boolean =>
+  entry?.stopping === 0 && isNeededForQuorum(entry, cluster)
+
 /** A drain would only stop the tasks of this node. */
 export const isOnlyNode = (entry: ClusterNode, { nodes }: Cluster): boolean =>
   nodes.every(({ node }) => node.id === entry.node.id || node.state === 'down')
@@ -101,7 +118,7 @@ function explainPlannedOutage(entry: ClusterNode, cluster: Cluster): Risk {
   const { name } = entry
   if (isOnlyNode(entry, cluster)) {
     const only = `the only node${cluster.nodes.length > 1 ? ' that is up' : ''}`
-    const text = `${name} is ${only}, so it is not drained. While it is off, all services are down`
+    const text = `${name} is ${only}${entry.node.availability === 'drain' ? '' : ', so it is not drained'}. While it is off, all services are down`
     return { ...danger('quorum-lost', entry, text), size: 2 }
   }
   const role =
@@ -125,7 +142,12 @@ function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']
     return [{ kind: 'room', verdict: 'waits', text: 'Still working out the effects…' }]
   const drainPlan = plan === 'awaited' || !isDrained ? null : plan
   const change = { kind: isDrained ? 'drain' : 'restart-engine', nodeId: entry.node.id, name: entry.name } as const
-  const risks = findRisks([change], cluster, drainPlan)
+  // Earlier drains may bring any number of a service's tasks to this node, so all of them count.
+  const risks = findRisks([change], cluster, drainPlan).map(risk =>
+    risk.kind === 'data-left'
+      ? { ...risk, size: cluster.serviceById.get(risk.subjects[0]?.id ?? '')?.desired ?? 1 }
+      : risk,
+  )
   const fail = (kind: 'room' | 'data'): readonly NodeCheck[] => {
     const found = risks.filter(risk => CHECKED_RISKS[kind].includes(risk.kind))
     return found.length === 0 ? [] : [failCheck(kind, found)]

@@ -102,7 +102,7 @@ const MAINTENANCE: Readonly<Record<keyof Maintenance, Shape>> = {
   nodes: [NODE],
   held: {
     orNull: {
-      by: oneOf(['person', 'check', 'failure', 'access', 'command']),
+      by: oneOf(['person', 'check', 'failure', 'access', 'command', 'turn']),
       reason: string,
       accepts: [oneOf(CHECK_KINDS)],
     },
@@ -131,6 +131,7 @@ const MAINTENANCE: Readonly<Record<keyof Maintenance, Shape>> = {
   },
   standing: {
     orMissing: {
+      host: { orMissing: string },
       nodes: [
         {
           nodeId: string,

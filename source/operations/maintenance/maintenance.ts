@@ -30,6 +30,8 @@ export type Maintenance = {
 
 /** The state of the swarm when the file was written. The next session compares it with the current state. */
 export type SwarmBaseline = {
+  /** The first `--host`. A session that gets no reading there finds the file by it. */
+  readonly host?: string
   readonly nodes: readonly {
     readonly nodeId: string
     readonly name: string
@@ -112,10 +114,10 @@ export type Handover = {
 /**
  * `by`: what has put the maintenance on hold. `accepts`: the checks that the user may skip to continue. `cause`: the
  * cause as data, for the journal. `risks`: those of the checks. The file has neither. Only the end of a hold by
- * `command` repeats a command.
+ * `command` repeats a command. `turn`: the next node needs the user, who may have left.
  */
 export type Hold = {
-  readonly by: 'person' | 'check' | 'failure' | 'access' | 'command'
+  readonly by: 'person' | 'check' | 'failure' | 'access' | 'command' | 'turn'
   readonly reason: string
   readonly accepts: readonly CheckKind[]
   readonly cause?: HoldCause

@@ -82,7 +82,7 @@ function advanceWork(turn: WorkTurn): NextAction | null {
   if (work.isMasked && !isByHand && node.step !== 'activating') return putOnHold(maintenance, 'check', MASKED_WORK)
   switch (node.step) {
     case 'waiting':
-      return isByHand ? null : (awaitAccess(turn) ?? changeStep(maintenance, node, { step: 'testing' }))
+      return isByHand ? awaitUser(turn) : (awaitAccess(turn) ?? changeStep(maintenance, node, { step: 'testing' }))
     case 'testing':
       return testCondition(turn)
     case 'checks':
@@ -100,6 +100,13 @@ function advanceWork(turn: WorkTurn): NextAction | null {
     default:
       return null
   }
+}
+
+/** The node stays drained until the user has worked on it, so its drain waits for the user. */
+function awaitUser({ maintenance, node }: WorkTurn): NextAction | null {
+  if (maintenance.nodes.length === 1) return null
+  const next = changeMaintainedNode(maintenance, node.nodeId, { step: 'checks' })
+  return putOnHold(next, 'turn', `${node.name} is next, and you work on it by hand`)
 }
 
 const hasWaitingNodes = ({ nodes }: Maintenance): boolean => nodes.some(({ step }) => step === 'waiting')
@@ -321,7 +328,7 @@ function recordRestart(
 ): NextAction {
   const { readAt } = input
   const handedOver = node.handedOver ?? { at: readAt, version: entry.node.version, sawDownAt: null, sawBackAt: null }
-  const isDown = !isNodeUp(entry) || (input.isSwarmSilent && isNeededForQuorum(entry, input.cluster))
+  const isDown = !isNodeUp(entry) || input.awaitedManagerId === node.nodeId
   if (isDown && (handedOver.sawDownAt === null || handedOver.sawBackAt !== null)) {
     return changeStep(maintenance, node, {
       handedOver: { ...handedOver, sawDownAt: findDownSince(entry, input, handedOver), sawBackAt: null },

@@ -4,10 +4,12 @@ import { hostname } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import {
+  findStoredManager,
   loadMaintenance,
   removeMaintenance,
   saveMaintenance,
 } from '../../../source/dashboard/runtime/maintenance-files.ts'
+import { createSwarmBaseline } from '../../../source/operations/maintenance/find-changes.ts'
 import { proposeMaintenance } from '../../../source/operations/maintenance/maintenance.ts'
 import { formatMaintenanceFile } from '../../../source/operations/maintenance/maintenance-file.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
@@ -34,6 +36,20 @@ describe('a saved maintenance', () => {
     })
     assert.deepEqual([await modeOf(file), await modeOf(dirname(file))], ['600', '700'])
     assert.deepEqual(await readdir(dirname(file)), ['maintenance-cluster.json'])
+  })
+
+  test('is found by its host while one of its managers may be off', async t => {
+    const file = await fileIn(t)
+    const standing = { ...createSwarmBaseline(clusterOf(wellReading)), host: 'ssh://m1' }
+    const find = async (name, host) => {
+      const nodes = maintenance.nodes.map(node => (node.name === name ? { ...node, step: 'in-hand' } : node))
+      await saveMaintenance(file, { ...maintenance, nodes, standing }, true)
+      return findStoredManager(dirname(file), host)
+    }
+    assert.deepEqual(
+      [await find('m1', 'ssh://m1'), await find('m1', 'ssh://other'), await find('w1', 'ssh://m1')],
+      ['m1', null, null],
+    )
   })
 
   test('gets private permissions again with each save', async t => {

@@ -54,6 +54,7 @@ export const createInput = (
   nodePlan: null,
   unevenServices: [],
   isSwarmSilent: false,
+  awaitedManagerId: null,
   session: { findStatus: () => null, command: 'none', waitedMs: 0, isReadingFresh: true },
   ...more,
 })

@@ -11,7 +11,7 @@ import { Card } from '../../components/card.tsx'
 import { useDashboardState } from '../../components/contexts.ts'
 import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
 import { Paragraph, Passages } from '../../components/passages.tsx'
-import type { Passage } from '../../components/text/passage.ts'
+import { BLANK_LINE, type Passage } from '../../components/text/passage.ts'
 import { DANGER, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { listLockedManagers } from '../../state/lost-quorum.ts'
@@ -37,7 +37,7 @@ export function NoDataCard({ body }: { readonly body: Area }): ReactNode {
   return (
     <Card body={body} title={title}>
       <Passages
-        passages={[...linkParagraphs(state.swarm.polling.link, state), ...restart]}
+        passages={[...explainMaintenanceWait(state), ...linkParagraphs(state.swarm.polling.link, state), ...restart]}
         maxRows={body.height - BORDER_ROWS}
       />
       <Box marginTop={1}>
@@ -45,6 +45,12 @@ export function NoDataCard({ body }: { readonly body: Area }): ReactNode {
       </Box>
     </Card>
   )
+}
+
+function explainMaintenanceWait({ swarm: { maintenance } }: State): readonly Passage[] {
+  const { awaitedManager: name = '' } = maintenance
+  const text = `Waiting for ${name}, which is in maintenance. You can continue when the swarm answers.`
+  return name === '' ? [] : [{ text, look: WARNING }, BLANK_LINE]
 }
 
 function listKeys(state: State): readonly KeyHint[] {

@@ -33,11 +33,11 @@ export function advanceMaintenance(state: State): Step {
   )
 }
 
-/** The selection follows a maintenance with commands, so that the key which skips a node acts on the one that failed. */
+/** The selection follows the maintenance, so that the checks and the key which skips a node are about the node in turn. */
 export function selectNodeInTurn(state: State, before: State): State {
   const [run, earlier] = [state, before].map(({ swarm }) => swarm.maintenance.run)
   const { screen, selection } = currentView(state)
-  if (screen.kind !== 'maintenance' || run?.maintenance.work === undefined) return state
+  if (screen.kind !== 'maintenance' || run == null) return state
   const nodeId = findNodeInTurn(state)
   const isSame = nodeId === findNodeInTurn(before) && run.maintenance.held === earlier?.maintenance.held
   if (nodeId === null || (isSame && screen === currentView(before).screen)) return state
@@ -150,7 +150,10 @@ function saveMaintenance(state: State, run: MaintenanceRun): Step {
         maintenance:
           state.swarm.reading === null
             ? maintenance
-            : { ...maintenance, standing: createSwarmBaseline(state.swarm.reading.cluster) },
+            : {
+                ...maintenance,
+                standing: { ...createSwarmBaseline(state.swarm.reading.cluster), host: state.settings.hosts[0] ?? '' },
+              },
         isTakeover: run.saved === null,
       },
     ],

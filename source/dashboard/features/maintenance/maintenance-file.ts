@@ -23,13 +23,30 @@ export function loadMaintenanceIfDue(state: State): Step {
   const clusterId = state.swarm.reading?.cluster.snapshot.clusterId ?? ''
   const { maintenance } = state.swarm
   const isFollowed = maintenance.run?.phase === 'elsewhere' && state.now >= maintenance.requestedAt + POLL_INTERVAL_MS
-  if (clusterId === '' || (maintenance.requestedClusterId === clusterId && !isFollowed)) return stay(state)
+  if (clusterId === '') return findAwaitedManagerIfDue(state)
+  if (maintenance.requestedClusterId === clusterId && !isFollowed) return stay(state)
   const file = maintenanceFileOf(state, clusterId)
   return {
     state: withSwarm(state, { maintenance: { ...maintenance, requestedClusterId: clusterId, requestedAt: state.now } }),
     effects: file === null ? [] : [{ kind: 'load-maintenance', clusterId, file }],
   }
 }
+
+/** Without a reading, the cluster and its file are unknown. A maintenance may be the reason why there is none. */
+function findAwaitedManagerIfDue(state: State): Step {
+  const { stateFolder: folder, source, hosts } = state.settings
+  const { maintenance, polling } = state.swarm
+  const hasFailed = polling.link.kind === 'failed' || polling.link.kind === 'no-leader'
+  if (!hasFailed || folder === undefined || source.kind !== 'engine' || maintenance.awaitedManager !== undefined)
+    return stay(state)
+  return {
+    state: setAwaitedManager(state, ''),
+    effects: [{ kind: 'find-awaited-manager', folder, host: hosts[0] ?? '' }],
+  }
+}
+
+export const setAwaitedManager = (state: State, awaitedManager: string): State =>
+  withSwarm(state, { maintenance: { ...state.swarm.maintenance, awaitedManager } })
 
 /**
  * Shows an unfinished maintenance at once, so that the user can continue it. `fileError`: a sentence about an invalid

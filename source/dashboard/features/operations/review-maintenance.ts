@@ -1,7 +1,7 @@
 import { acceptRisks } from '../../../operations/maintenance/accepted-risks.ts'
 import { askBeforeMaintenance } from '../../../operations/maintenance/ask-maintenance.ts'
 import type { AcceptRisks, Question } from '../../../operations/questions/question.ts'
-import { findOpenChecks, findRestartNotes } from '../../screens/maintenance/maintenance-checks.ts'
+import { findOpenChecks, findRestartNotes, MAX_CHECKED_NODES } from '../../screens/maintenance/maintenance-checks.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import type { State } from '../../state/state.ts'
 
@@ -15,11 +15,16 @@ export function reviewMaintenance(state: State): Question | string | null {
   const facts = {
     checks: findOpenChecks(state, run),
     shortages: typeof plan === 'string' ? [] : (plan?.shortages ?? []),
-    notes: findRestartNotes(state, run.maintenance.nodes),
+    notes: [
+      ...(run.maintenance.nodes.length > MAX_CHECKED_NODES ? [UNCHECKED_NODES] : []),
+      ...findRestartNotes(state, run.maintenance.nodes),
+    ],
     isStarted,
   }
   return askBeforeMaintenance(run.maintenance, facts, reading.cluster)
 }
+
+const UNCHECKED_NODES = `This covers the managers and the next ${MAX_CHECKED_NODES} nodes. The others are checked at their turn.`
 
 /** Stores the risks and ends a hold. `advanceMaintenance` does the rest. */
 export function acceptMaintenanceRisks(state: State, { risks }: AcceptRisks): State {

@@ -42,11 +42,12 @@ export function findMaintenanceChecks(state: State, node: MaintainedNode, waitsF
 
 const DRAIN_STEPS: readonly MaintainedNode['step'][] = ['moving', 'draining', 'emptying']
 
-/** The checks that have not passed and that the user has not accepted, of the next nodes. */
+/** The checks that have not passed and that the user has not accepted, of the next nodes and of all managers. */
 export function findOpenChecks(state: State, { maintenance }: MaintenanceRun): readonly OpenCheck[] {
+  const { nodeById } = state.swarm.reading?.cluster ?? {}
   return maintenance.nodes
     .filter(({ step }) => step !== 'over')
-    .slice(0, MAX_CHECKED_NODES)
+    .filter(({ nodeId }, index) => index < MAX_CHECKED_NODES || nodeById?.get(nodeId)?.node.manager != null)
     .flatMap(node =>
       listOpenChecks(findMaintenanceChecks(state, node, false), maintenance, node).map(check => ({ node, check })),
     )

@@ -13,6 +13,7 @@ import { findNodeProblem } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { NO_WORK_SESSION } from '../../state/node-work.ts'
 import type { Reading } from '../../state/observations.ts'
+import { findAwaitedManager } from '../../state/planned-outage.ts'
 import type { State } from '../../state/state.ts'
 
 /** The cluster as it was read, and data that only this session has. */
@@ -27,6 +28,7 @@ export function maintenanceInputOf(state: State, { cluster, receivedAt }: Readin
     health: findCheckedHealth(state),
     unevenServices: isSpreading ? findUnevenServices(cluster) : [],
     isSwarmSilent: isStale(state),
+    awaitedManagerId: findAwaitedManager(state)?.node.id ?? null,
     session: workInputOf(state, cluster, receivedAt),
   }
 }

@@ -213,8 +213,10 @@ function turnLines(state: State, run: MaintenanceRun, node: MaintainedNode): rea
       ...handedOverLines(state, node),
     ]
   const isVoting = entry.node.state === 'ready' && cluster.quorum.members.some(({ nodeId }) => nodeId === node.nodeId)
-  if (isVoting && findQuorumObstacle(run.maintenance, node, entry, cluster) !== null)
+  const obstacle = isVoting ? findQuorumObstacle(run.maintenance, node, entry, cluster) : null
+  if (obstacle?.verdict === 'refused')
     return [weightedLine('danger', `${name} is empty, but keep it on: the quorum needs it`)]
+  if (obstacle !== null) return [weightedLine('danger', `The swarm has changed: ${obstacle.text}`)]
   const drained = isUndrained ? '' : ` ${name} stays drained until then.`
   const restart = `If the reboot ends swarmtop, start it again: it offers to continue.${drained}`
   const mayEnd = (entry.isSelf || isLocalNode(node)) && !isSimulated(state)
@@ -255,7 +257,10 @@ function heldLines(state: State, run: MaintenanceRun, node: MaintainedNode): rea
   const isLocked = entry !== undefined && !isTakenOver && findForeignLock(entry.node, maintenance) !== null
   const isDrainedAgain = node.step === 'draining' && held.cause?.detail.kind === 'availability-changed'
   return [
-    weightedLine(held.by === 'person' ? 'warning' : 'danger', `On hold: ${formatHoldReason(state, maintenance)}`),
+    weightedLine(
+      held.by === 'person' || held.by === 'turn' ? 'warning' : 'danger',
+      `On hold: ${formatHoldReason(state, maintenance)}`,
+    ),
     weightedLine('warning', formatCommandActivity(run, node)),
     keyLine(
       state,
@@ -268,7 +273,14 @@ function heldLines(state: State, run: MaintenanceRun, node: MaintainedNode): rea
   ]
 }
 
-const RETRY_LABELS = { person: 'continue', command: 'run again', check: 'retry', failure: 'retry', access: 'retry' }
+const RETRY_LABELS = {
+  person: 'continue',
+  command: 'run again',
+  check: 'retry',
+  failure: 'retry',
+  access: 'retry',
+  turn: 'drain it',
+}
 
 /**
  * The observed state of the machine since it was handed to the user. Swarm marks a node as Down only after missing its

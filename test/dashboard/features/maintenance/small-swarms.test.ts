@@ -85,7 +85,8 @@ function maintainAll(world, line, isKilled) {
       world.startAt.delete(name)
     }
     if (session.isDead) session = world.open()
-    assert.deepEqual([session.held, questionOf(session)], ['', undefined])
+    assert.match(session.held, /^$|you work on it by hand/)
+    assert.equal(questionOf(session), undefined)
     const inHand = session
       .steps()
       .find(step => step.endsWith(' in-hand'))
@@ -153,6 +154,19 @@ describe('the only manager', () => {
     )
   })
 
+  test('is not awaited if its engine answers with another problem', () => {
+    const world = createWorld({ managers: 1, workers: 2 })
+    const session = startTurn(world)
+    session.refusal = { kind: 'not-a-swarm', node: 'node1' }
+    world.swarm.strike('node1', 'stop')
+    assert.doesNotMatch(screenOf(session.pass(30)), /waiting for node1/i)
+  })
+
+  test('is confirmed before the start, even after 30 workers', () => {
+    const session = propose(createWorld({ managers: 1, workers: 31 }).open(), 'all').press('enter')
+    assert.equal(questionOf(session).confirmation.name, 'node1')
+  })
+
   test('is awaited, and is monitored only while it answers', () => {
     const world = createWorld({ managers: 1, workers: 2 })
     const session = startTurn(world)
@@ -191,6 +205,22 @@ describe('while one of two managers is off', () => {
     assert.equal(visibleRecoveryCard(session.type(':recovery').press('enter').app.state)?.kind, 'lost')
   })
 
+  test('the other one is not blamed if it answers alone', () => {
+    const world = createWorld({ managers: 2, workers: 1 })
+    const session = untilUser(typeName(propose(world.open(), 'node1').press('enter')))
+    session.refusal = NO_LEADER
+    world.swarm.strike('node2', 'kill')
+    assert.equal(visibleRecoveryCard(session.pass(130).app.state)?.kind, 'lost')
+  })
+
+  test('nobody else can start with the other one', () => {
+    const world = createWorld({ managers: 2, workers: 1 })
+    untilUser(typeName(propose(world.open(), 'node2').press('enter')))
+    const other = propose(world.open({ files: new Map(), session: 'two' }), 'node1').press('enter')
+    assert.match(untilUser(typeName(other)).held, /^node2, the other manager, is in maintenance by ops@one/)
+    assert.deepEqual(other.sent, [])
+  })
+
   test('the failure of the other one is not called a maintenance', () => {
     assert.doesNotMatch(screenOf(switchOff('node1')[0]), /waiting for node/i)
   })
@@ -218,6 +248,16 @@ describe('after the start', () => {
     const session = untilUser(propose(world.open().pass(5), 'workers -- up').press('enter', 'y'))
     world.swarm.changeService('known', spec => ({ ...spec, Mode: { Replicated: { Replicas: 2 } } }))
     assert.match(untilUser(session.pass(5).press('enter')).held, /^known stays down/)
+  })
+
+  test('more tasks that leave their data hold', () => {
+    const world = createWorld({ managers: 1, workers: 2 })
+    const spec = serviceSpec('db', { replicas: 3 })
+    const Mounts = [{ Type: 'volume', Source: 'data', Target: '/data' }]
+    world.swarm.create(withTemplate(spec, { ContainerSpec: { ...spec.TaskTemplate.ContainerSpec, Mounts } }))
+    const session = untilUser(propose(world.open().pass(5), 'workers -- up').press('enter', 'y'))
+    world.swarm.changeService('db', now => ({ ...now, Mode: { Replicated: { Replicas: 6 } } }))
+    assert.match(untilUser(session.pass(10).press('enter')).held, /tasks of db .* the data stays on node3/)
   })
 
   test('a manager that becomes one of two needs its name', () => {

@@ -115,6 +115,8 @@ test('nodes that need it get the command and the reboot, with one question, and 
   assert.deepEqual(world.runs, [])
   untilUser(session.press('enter')).pass(10)
   assert.deepEqual(world.runs, ['node4 condition', 'node5 condition', 'node5 command', 'node5 reboot'])
+  assert.equal(untilUser(session.press('enter')).pass(30).held, 'node2 is next, and you work on it by hand')
+  assert.ok(!session.sent.includes('drain node2'))
   assert.match(
     screenOf(untilUser(session.press('enter'))),
     /node2 is empty. Do your work.*run +up .*reboot +sudo -n reboot/s,

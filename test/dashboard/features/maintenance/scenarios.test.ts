@@ -79,3 +79,16 @@ test('advice fits a swarm with one manager', async t => {
   await dashboard.enter(':recovery')
   assert.match(readNotice(dashboard), /^Start nuc, the only manager/)
 })
+
+test('on real-stacks, the confirmation lists the worst first, and no node holds for its risks', async t => {
+  const dashboard = await startDashboard(t, 'real-stacks')
+  await dashboard.enter(':maintenance all -- true')
+  await dashboard.press('enter')
+  assert.match(dashboard.screen(), /9 services stay down.*5 services stay down.*--constraint-add node.hostname==/s)
+  await dashboard.press('y')
+  await untilUser(dashboard)
+  await dashboard.pass(1000)
+  await dashboard.press('enter')
+  await untilUser(dashboard)
+  assert.match(dashboard.screen(), /Finished: 6 nodes/)
+})
