@@ -31,7 +31,7 @@ export function askBeforeMaintenance(
   const risks = [...ofChecks, ...ofPlan]
   if (risks.length === 0) return null
   const lines = [...explainChecks(checks), ...ofPlan].toSorted(compareBySeverity)
-  const effects = [info('The maintenance then holds only for a risk that is new or has grown'), ...notes.map(info)]
+  const effects = [info('The maintenance will not hold for these risks, unless they grow'), ...notes.map(info)]
   const manager = checks.find(({ check }) => check.kind === 'quorum' && check.verdict === 'bad')?.node
   return {
     action: { kind: 'maintenance', action: isStarted ? 'continue' : 'start', risks },

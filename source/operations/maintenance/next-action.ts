@@ -102,7 +102,7 @@ function advanceWork(turn: WorkTurn): NextAction | null {
   }
 }
 
-/** The node stays drained until the user has worked on it, so its drain waits for the user. */
+/** Holds before the drain of swarmtop's own node, which would otherwise stay drained until the user returns. */
 function awaitUser({ maintenance, node }: WorkTurn): NextAction | null {
   if (maintenance.nodes.length === 1) return null
   const next = changeMaintainedNode(maintenance, node.nodeId, { step: 'checks' })
@@ -301,7 +301,7 @@ function waitUntilEmpty(
   if (obstacle !== null) return holdForChecks(maintenance, [obstacle])
   const awaitsStarts = isNeededForQuorum(entry, cluster) && !node.isUndrained && !node.accepted.includes('starts')
   const starting = awaitsStarts ? listStartingSlots(cluster) : []
-  if (starting.length > 0) return keepWaiting(`These tasks need ${entry.name} to start: ${formatNames(starting)}`)
+  if (starting.length > 0) return keepWaiting(`Waiting until these tasks run: ${formatNames(starting)}`)
   if (findNodeWork(maintenance, node) !== null) return changeStep(maintenance, node, { step: 'working' })
   const handedOver = { at: readAt, version: entry.node.version, sawDownAt: null, sawBackAt: null }
   return changeStep(maintenance, node, { step: 'in-hand', handedOver })
