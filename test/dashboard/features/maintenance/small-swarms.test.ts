@@ -18,8 +18,8 @@ const tiedSpec = (name, node) =>
   withTemplate(serviceSpec(name, { replicas: 1 }), { Placement: { Constraints: [`node.hostname==${node}`] } })
 
 /** A proxy runs on node1. A reboot keeps a machine off for 40 s. `local`: the node on which swarmtop runs. */
-function createWorld({ managers, workers, local = '' }) {
-  const swarm = simulatedSwarm({ managers, workers })
+function createWorld({ managers, workers, local = '', images = {} }) {
+  const swarm = simulatedSwarm({ managers, workers, images })
   swarm.create(tiedSpec('proxy', 'node1'))
   swarm.create(serviceSpec('web', { replicas: 3 }))
   swarm.pass(30_000)
@@ -139,7 +139,7 @@ describe('the only manager', () => {
   })
 
   test('is handed over only after its tasks run elsewhere', () => {
-    const world = createWorld({ managers: 1, workers: 2 })
+    const world = createWorld({ managers: 1, workers: 2, images: { redis: { startMs: [20_000, 20_000] } } })
     startTurn(world)
     assert.equal(world.swarm.tasks('web').filter(({ Status }) => Status.State === 'running').length, 3)
   })
