@@ -51,7 +51,9 @@ export function parseYaml(text: string): YamlFile | { readonly problems: readonl
   // Tabs cause most of the other errors.
   const causes = document.errors.filter(({ code }) => code === 'TAB_AS_INDENT')
   for (const { pos, code, message } of causes.length > 0 ? causes : document.errors) {
-    addProblem(pos[0], suggestQuotes(text, pos[0]) ?? MESSAGES[code] ?? message)
+    const sentence = suggestQuotes(text, pos[0], code) ?? MESSAGES[code] ?? message
+    const last = problems.at(-1)
+    if (last?.text !== sentence || last.line !== positionAt(lines, pos[0]).line) addProblem(pos[0], sentence)
   }
   if (problems.length > 0) return { problems }
 
@@ -87,19 +89,31 @@ function findTooDeep(node: unknown, depth: number): number | null {
   return null
 }
 
+/** In a command, `!` inverts the result, so its removal is no good advice. */
+const TAG_ADVICE = 'Tags are not supported: if ! is part of the value, put all of it in quotes'
+
 const MESSAGES: Readonly<Record<string, string>> = {
   MULTIPLE_DOCS: 'A second document starts here: remove the --- and everything after it',
   TAB_AS_INDENT: 'Indent lines with spaces, not with tabs',
 }
 
 /**
- * Suggests quotes for a value of one special character, as in `help: ?`, and for a key that begins with `*`. Without
- * quotes YAML reports a syntax error.
+ * Suggests quotes for a value of one special character, as in `help: ?`, for a key that begins with `*` or `@`, and for
+ * a value with the syntax of a shell. Without quotes YAML reports a syntax error.
  */
-function suggestQuotes(text: string, offset: number): string | null {
+function suggestQuotes(text: string, offset: number, code: string): string | null {
   const [line = ''] = text.slice(text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1)
-  const word = (/:\s+([^\w\s"'[{])\s*$/.exec(line) ?? /(?:^|[{,])\s*(\*[\w.*-]{0,80}):\s/.exec(line))?.[1]
-  return word === undefined ? null : `Put ${word} in quotes: "${word}"`
+  const word = (/:\s+([^\w\s"'[{])\s*$/.exec(line) ?? /(?:^|[{,])\s*([*@][\w.*-]{0,80}):\s/.exec(line))?.[1]
+  if (word !== undefined) return `Put ${word} in quotes: "${word}"`
+  const [, value = ''] = /^[^:]*: +(.*)/.exec(line) ?? []
+  return VALUES_THAT_NEED_QUOTES[code]?.test(value) ? 'YAML misreads this value: put all of it in quotes' : null
+}
+
+/** By the code of the error that they cause: `a: b`, `[ -f a ] && b`, `@a`. */
+const VALUES_THAT_NEED_QUOTES: Readonly<Record<string, RegExp>> = {
+  BLOCK_AS_IMPLICIT_KEY: /:\s/,
+  UNEXPECTED_TOKEN: /^[[{"'].*[\]}"']\s*[^\s,\]}]|^[>|]/,
+  BAD_SCALAR_START: /./,
 }
 
 /** Stores the offset of each part in `offsets`: the position of a map's key, or of a list entry's value. */
@@ -118,7 +132,7 @@ function toValue(
   }
   if (!isScalar(node) && !isSeq(node) && !isMap(node)) return ''
   if (node.anchor !== undefined) addProblem(offset, `Anchors are not supported: remove &${node.anchor}`)
-  if (node.tag !== undefined) addProblem(offset, `Tags are not supported: remove ${shortenTag(node.tag)}`)
+  if (node.tag !== undefined) addProblem(offset, TAG_ADVICE)
   if (isScalar(node)) {
     const character = node.type === 'BLOCK_FOLDED' ? '>' : '|'
     if (node.type?.startsWith('BLOCK') && node.value === '')
@@ -144,10 +158,6 @@ function toValue(
 function readScalar({ value, type }: Scalar): string {
   if (typeof value !== 'string') return ''
   return type === 'PLAIN' ? cleanPlainText(value) : value
-}
-
-function shortenTag(tag: string): string {
-  return tag.replace('tag:yaml.org,2002:', '!!')
 }
 
 function failWith(text: string): { readonly problems: readonly YamlProblem[] } {

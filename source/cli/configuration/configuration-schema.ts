@@ -44,7 +44,10 @@ const nodeUrls = z.preprocess(
 )
 
 const workLimit = textSchema(WORK_LIMIT_HINT, parseWorkLimitMs)
-const command = textSchema('a command for sh', text => (text.trim() === '' ? null : text.trim()))
+/** YAML reads `[ -f FILE ]` as a list. */
+const command = z
+  .custom<string>(value => typeof value === 'string', 'should be a command for sh: put all of it in quotes')
+  .pipe(textSchema('a command for sh', text => (text.trim() === '' ? null : text.trim())))
 
 const maintenance = mapWithKeys({
   commands: mapByName(command).default({}),

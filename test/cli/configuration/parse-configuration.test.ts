@@ -282,3 +282,22 @@ describe('an error names the place of', () => {
     test(what, () => assert.deepEqual(errorsOf(text), errors))
   }
 })
+
+describe('the error advises quotes for the command', () => {
+  for (const line of [
+    'due: ! needs-restarting -r',
+    'due: ! [ -f /due ]',
+    'due: [ -f /due ]',
+    'due: [ -f /due ] && echo due',
+    'up: { a; b; }',
+    'up: "$HOME/a" && b',
+    'up: a | grep "Error: b"',
+    'up: @upgrade',
+    '@upgrade: apk upgrade',
+  ]) {
+    test(line, () => {
+      const errors = errorsOf(`maintenance:\n  commands:\n    ${line}\n  timeout: 5m\n`)
+      assert.match(errors.join('\n'), /^config.yaml:3:\d+: .* in quotes.*$/)
+    })
+  }
+})
