@@ -59,9 +59,11 @@ async function runCommand(
 
 const OUTPUT_INTERVAL_MS = 250
 
-/** dpkg ends its lines with a carriage return too. */
 function splitOutput(output: string): readonly string[] {
   const { lines, lineLength } = LIMITS.nodeOutput
   const text = output.trimEnd()
-  return (text === '' ? [] : text.split(/\r?\n/)).slice(-lines).map(line => shortenText(line, lineLength))
+  return (text === '' ? [] : text.split('\n')).slice(-lines).map(line => shortenText(keepLastPart(line), lineLength))
 }
+
+/** A progress display overwrites its line after a carriage return. dpkg also ends its lines with one. */
+const keepLastPart = (line: string): string => line.split('\r').findLast(part => part.trim() !== '') ?? ''

@@ -61,7 +61,9 @@ const withBootId = bootIdCommand => ({ reboot: { command: 'true', bootIdCommand 
 test('a command reaches the shell as typed, and reports both streams and its exit code', options, async t => {
   const { read, run } = openMachine(t)
   await read()
-  const { lines, attempt } = await run(`cat; echo "it's" $SWARMTOP_NODE_ID\nprintf 'a\\r\\nb' >&2; exit 255`)
+  const { lines, attempt } = await run(
+    `cat; echo "it's" $SWARMTOP_NODE_ID\nprintf '5%%\\r90%%\\ra\\r\\r\\nb' >&2; exit 255`,
+  )
   assert.deepEqual([lines, attempt], [[`it's ${ID}`, 'a', 'b'], { kind: 'exited', exitCode: 255 }])
   assert.equal((await run('echo "')).attempt.exitCode, 126)
   const long = (await run('seq 200000')).lines
