@@ -92,36 +92,13 @@ export function wrapCommand(command: string, { width, cellsOf, breaksWords }: Wr
 
 const SPACE_AND_BACKSLASH_CELLS = 2
 
-/**
- * `source`: the word with its quotes. `value`: the word that the program receives, except that text between `"` is not
- * parsed.
- */
-type ParsedWord = { readonly source: string; readonly value: string }
-
-export const splitShellCommand = (command: string): readonly ParsedWord[] =>
-  splitWords(command).map(word => ({ source: formatWord(word), value: parseWord(word) }))
-
-function parseWord(word: readonly Piece[]): string {
-  let value = ''
-  let escaped = ''
-  for (const { quote, text } of word) {
-    if (quote === "$'") {
-      escaped += text
-      continue
-    }
-    value += parseEscapes(escaped) + (quote === '' ? text.replace(/^\\(?=.)/s, '') : text)
-    escaped = ''
-  }
-  return value + parseEscapes(escaped)
-}
-
-/** Reverses `escapeForShell`. */
-function parseEscapes(text: string): string {
-  const bytes = text.replace(/\\(?:x([\da-f]{2})|(.))/gs, (_, hex: string | undefined, character: string) =>
-    hex === undefined ? ({ n: '\n', t: '\t' }[character] ?? character) : String.fromCharCode(Number.parseInt(hex, 16)),
+/** Reverses `escapeForShell`. Other characters of the text stay as they are. */
+export const parseShellEscapes = (text: string): string =>
+  text.replace(/((?:\\x[\da-f]{2})+)|\\(.)/gs, (_, bytes: string | undefined, character: string) =>
+    bytes === undefined
+      ? ({ n: '\n', t: '\t' }[character] ?? character)
+      : Buffer.from(bytes.replaceAll('\\x', ''), 'hex').toString('utf8'),
   )
-  return Buffer.from(bytes, 'latin1').toString('utf8')
-}
 
 /** Escapes all characters that are not ASCII, for a terminal that can't show them unchanged. */
 export const convertCommandToAscii = (command: string): string =>

@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { splitShellCommand } from '../basics/shell-command.ts'
+import { splitTypedWords } from '../basics/typed-words.ts'
 import type { SourceOptions } from '../dashboard/runtime/options.ts'
 import type { TypedCommand, TypingStep } from '../demo/cast-builder.ts'
 import type { Tape, TapeCommand, TapeMessage, TapePlace, TapeSettings } from '../demo/tape/tape.ts'
@@ -144,7 +144,7 @@ function readSwarmtopCommand(line: string): ParsedCommand | null {
   for (const part of line.split(/&&|;/)) {
     // Removes the parts for the shell: a pipe, a redirection, `&` or a comment.
     const command = part.trim().replace(/ (?:[|&#]|\d?[<>]).*$/s, '')
-    const words = splitShellCommand(command).map(({ value }) => value.replace(/^"(.*)"$/s, '$1'))
+    const words = splitTypedWords(command)
     const programAt = words.findIndex(word => !/^(?:\w+=.*|sudo|exec|npx|time)$/s.test(word))
     const [name = '', ...rest] = words.slice(Math.max(0, programAt))
     const environment = Object.fromEntries(words.slice(0, programAt).map(word => word.split('=', 2)))

@@ -1,4 +1,4 @@
-import { splitShellCommand } from '../../source/basics/shell-command.ts'
+import { findTypedWords, splitTypedWords } from '../../source/basics/typed-words.ts'
 import { addDefaultSimulation } from '../../source/build/default-simulation.ts'
 import { readBlocks, readInlineCode } from './markdown.ts'
 
@@ -16,7 +16,7 @@ export function readCommands(page: string): readonly (readonly string[])[] {
     .filter(command => PROGRAM.test(command))
     .map(command => {
       const rest = command.replace(PROGRAM, '')
-      const words = rest === '' ? [] : splitShellCommand(rest).map(({ value }) => value)
+      const words = splitTypedWords(rest)
       return command.startsWith('npm start') ? addDefaultSimulation(words) : words
     })
 }
@@ -24,7 +24,7 @@ export function readCommands(page: string): readonly (readonly string[])[] {
 /** Splits a line at its operators, and drops its comment. The file of a redirection counts as another command. */
 function splitCommands(line: string): readonly string[] {
   const commands: string[][] = [[]]
-  for (const { source } of splitShellCommand(line.trim().replace(/<\(.*\)/, '/dev/fd/63'))) {
+  for (const { source } of findTypedWords(line.trim().replace(/<\(.*\)/, '/dev/fd/63'))) {
     if (source === '#') break
     if (/^(?:&&?|\|\|?|\d?>>?|<)$/.test(source)) commands.push([])
     else commands.at(-1)?.push(source)

@@ -1,4 +1,4 @@
-import { splitTypedWords } from '../../operations/values/typed-words.ts'
+import { findOpenQuote, findTypedWords, splitTypedWords } from '../../basics/typed-words.ts'
 import type { Completion, Prompt } from '../state/state.ts'
 import { findTypedCommand } from './commands.ts'
 
@@ -12,21 +12,18 @@ type TypedFile = { readonly folder: string; readonly start: number; readonly quo
 export function findTypedFile(text: string): TypedFile | null {
   const typed = findTypedCommand(text)
   if (typed?.command.isFileNext === undefined || typed.argumentAt === null) return null
-  const last = [...text.matchAll(WORD)].find(match => match.index + match[0].length === text.length)
-  const wordAt = last?.index ?? text.length
+  // The last quote may be open.
+  const last = findTypedWords(text + findOpenQuote(text)).at(-1)
+  const wordAt = last !== undefined && last.start + last.source.length >= text.length ? last.start : text.length
   const [option = ''] = /^--[a-z-]+=/.exec(text.slice(wordAt)) ?? []
   const path = text.slice(wordAt + option.length)
   const before = splitTypedWords(text.slice(typed.argumentAt, wordAt) + option.slice(0, -1))
   if (path.startsWith('-') || !typed.command.isFileNext(before)) return null
   const [head = ''] = /^(?:.*\/)?["']?/s.exec(path) ?? []
-  const [quote = ''] = /["']/.exec(head.replace(QUOTED, '')) ?? []
+  const quote = findOpenQuote(head)
   const [folder = ''] = splitTypedWords(head + quote)
   return { folder, start: text.length - path.length + head.length, quote }
 }
-
-/** The last quote of a word may be open. */
-const WORD = /(?:\\.?|'[^']*'?|"[^"]*"?|\S)+/gs
-const QUOTED = /\\.|'[^']*'|"[^"]*"/gs
 
 /** Completes with the names of the folder that Tab has read. As in a shell, hidden files need their dot. */
 export function completeFile(text: string, { folder, start, quote }: TypedFile, listed: Prompt['folder']): Completion {

@@ -1,5 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import { expandHome } from '../../operations/values/typed-words.ts'
+import { expandHome } from '../../basics/typed-words.ts'
 import { pasteHiddenText } from '../features/forms/content-form.ts'
 import { isFormPrompt, withoutCopyNote } from '../features/forms/form.ts'
 import { fillForm, pressFormKey } from '../features/forms/form-keys.ts'
@@ -38,13 +38,19 @@ export function pressPromptKey(state: State, prompt: Prompt, key: string, isBatc
   }
 }
 
-/** Pastes text. Its line breaks become blanks. A line of a command that ends with `\` continues, as in a shell. */
+/**
+ * Pastes text. Its line breaks become spaces, except in a script. A line of a command that ends with `\` continues, as
+ * in a shell.
+ */
 export function typeIntoPrompt(state: State, prompt: Prompt, text: string): Step {
   if (isFormPrompt(prompt) && 'hiddenText' in prompt.form) return stay(pasteHiddenText(state, prompt.form, text))
   if (isFormPrompt(prompt) && fillForm(state, prompt).focused?.choices !== undefined) return stay(state)
-  const joined = prompt.kind === 'command' ? text.replace(/\\(?:\r\n?|\n)/g, '') : text
-  const pasted = joined.replace(/[\r\n\t]+/g, ' ').trimEnd()
-  return stay(setLine(state, prompt, insertText(removeSelection(prompt), pasted)))
+  const line = removeSelection(prompt)
+  const isCommand = prompt.kind === 'command'
+  const lines = text.replace(/\r\n?/g, '\n')
+  const joined = (isCommand ? lines.replaceAll('\\\n', '') : lines).trimEnd()
+  const isScript = isCommand && findTypedCommand(insertText(line, joined).text)?.command.takesScript === true
+  return stay(setLine(state, prompt, insertText(line, joined.replace(isScript ? /[\t\u00a0]+/g : /[\n\t]+/g, ' '))))
 }
 
 /** The position of the caret in UTF-16 units. */

@@ -53,6 +53,8 @@ export type PromptCommand = {
   readonly subcommands?: readonly PromptCommand[]
   /** Whether the word after these words of the argument is a file. For completions. */
   readonly isFileNext?: (words: readonly string[]) => boolean
+  /** The argument may end with commands for a shell, so pasted lines stay lines. */
+  readonly takesScript?: boolean
   /** The words after the first one may be a password that was typed instead of a file. */
   readonly mayHavePassword?: boolean
   /** The words that can follow these words of the argument. For completions. */

@@ -1,6 +1,6 @@
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
+import { splitTypedWords } from '../../basics/typed-words.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
-import { splitTypedWords } from '../values/typed-words.ts'
 
 /**
  * A user's command for the journal and for recordings. A docker command keeps its names, its flags, and the values that

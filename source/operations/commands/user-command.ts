@@ -1,7 +1,7 @@
 import { suggestWord } from '../../basics/text.ts'
+import { expandHome, splitTypedWords } from '../../basics/typed-words.ts'
 import type { Deploy } from '../deploy.ts'
 import type { RunCommand } from '../run-command.ts'
-import { expandHome, splitTypedWords } from '../values/typed-words.ts'
 import type { CommandPlan } from './command-plan.ts'
 
 /** A command that the user has typed into the dashboard, to plan it and then to run it. `editedId`: the service of `:update`. */

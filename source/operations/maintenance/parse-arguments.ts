@@ -1,15 +1,12 @@
 import { getField } from '../../basics/objects.ts'
-import { splitShellCommand } from '../../basics/shell-command.ts'
 import { suggestWord } from '../../basics/text.ts'
-import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { splitTypedWords } from '../values/typed-words.ts'
+import { findOpenQuote, findTypedWords, QUOTED_PART, splitTypedWords } from '../../basics/typed-words.ts'
 import { type NodeWork, parseWorkLimitMs, WORK_LIMIT_HINT, type WorkSettings } from './node-work.ts'
 
 /** `nodes`: names and groups, not looked up yet. `work`: `null` if the user works on the nodes. */
 export type MaintenanceArguments = { readonly nodes: readonly string[]; readonly work: NodeWork | null }
 
 export const MAINTENANCE_FLAGS: readonly string[] = ['--if', '--reboot', '--timeout']
-export const NODE_GROUPS: readonly string[] = ['all', 'workers', 'managers']
 
 /** Parses `NODES [--if COMMAND] [--reboot] [--timeout TIME] [-- COMMAND]`. Returns a sentence for a mistake. */
 export function parseMaintenanceArguments(text: string, settings: WorkSettings): MaintenanceArguments | string {
@@ -38,8 +35,9 @@ function splitAtFlags(text: string): ReadonlyMap<string, string> | string {
   const parts = new Map<string, string>()
   let flag = ''
   let start = 0
-  for (const { 0: word, index } of text.matchAll(/(?:\\.?|'[^']*'|"(?:\\.|[^"\\])*"|[^\s'"\\])+|['"]/gs)) {
-    if (word === "'" || word === '"') return `The quote ${word} is not closed: add a second one`
+  for (const { source: word, start: index } of findTypedWords(text)) {
+    const quote = findOpenQuote(word)
+    if (quote !== '') return `The quote ${quote} is not closed: add a second one`
     const next = word === '--' ? word : MAINTENANCE_FLAGS.find(name => word === name || word.startsWith(`${name}=`))
     if (next === undefined) continue
     parts.set(flag, text.slice(start, index).trim())
@@ -53,7 +51,7 @@ function splitAtFlags(text: string): ReadonlyMap<string, string> | string {
 
 /** Many programs have a `--timeout` of their own, but a named command has no arguments. */
 function findLateFlag(text: string, { commands }: WorkSettings): string | undefined {
-  const [program = '', ...words] = splitShellCommand(text).map(({ source }) => source)
+  const [program = '', ...words] = findTypedWords(text).map(({ source }) => source)
   return MAINTENANCE_FLAGS.find(
     flag => words.includes(flag) && (flag !== '--timeout' || Object.hasOwn(commands, program)),
   )
@@ -61,14 +59,7 @@ function findLateFlag(text: string, { commands }: WorkSettings): string | undefi
 
 /** The node's shell gets the text as typed, except for quotes around all of it. */
 function readCommand(text: string, { commands }: WorkSettings): string {
-  const [, single, double] = /^(?:'([^']*)'|"((?:\\.|[^"\\])*)")$/s.exec(text) ?? []
-  return (single ?? double?.replace(/\\(["\\$`])/g, '$1') ?? getField(commands, text) ?? text).trim()
-}
-
-/** The nodes of `all`, `workers`, `managers` or `LABEL=VALUE`. `null` for any other word. */
-export function findNodeGroup(word: string, { nodes }: Cluster): readonly ClusterNode[] | null {
-  if (NODE_GROUPS.includes(word)) return nodes.filter(({ node }) => word === 'all' || word === `${node.role}s`)
-  const [, owner, name, value] = /^(?:(node|engine)\.labels\.)?([^=]+)==?(.*)$/s.exec(word) ?? []
-  if (name === undefined) return null
-  return nodes.filter(({ node }) => getField(owner === 'engine' ? node.engineLabels : node.labels, name) === value)
+  const [word, other] = findTypedWords(text)
+  const isQuoted = word !== undefined && other === undefined && text.match(QUOTED_PART)?.[0] === text
+  return (isQuoted ? word.value : (getField(commands, text) ?? text)).trim()
 }

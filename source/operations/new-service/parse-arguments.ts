@@ -1,5 +1,5 @@
 import { getField } from '../../basics/objects.ts'
-import { splitShellCommand } from '../../basics/shell-command.ts'
+import { QUOTED_PART, splitQuotedWords } from '../../basics/typed-words.ts'
 import { isImageReference } from '../../swarm/rules/images.ts'
 import { UNRESOLVED } from '../changes/image-resolution.ts'
 import type { CreateService } from '../create-service.ts'
@@ -96,23 +96,6 @@ export function splitArguments(text: string): string[] | Exclude<ParsedCreation,
   const [syntax] = /\$|(?<!\S)[#~]/.exec(unquoted) ?? []
   return syntax === undefined ? words : needsCli(`the shell's ${syntax}`)
 }
-
-/** Splits a line into words with the quotes of a shell, and no other syntax. `null` if a quote is not closed. */
-export function splitQuotedWords(text: string): string[] | null {
-  const line = text.trim()
-  if (/['"]/.test(line.replace(QUOTED_PART, ''))) return null
-  const singleQuoted = line.replace(QUOTED_PART, part =>
-    part.startsWith('"')
-      ? `'${part
-          .slice(1, -1)
-          .replace(/\\(["\\$`])/g, '$1')
-          .replaceAll("'", "'\\''")}'`
-      : part,
-  )
-  return line === '' ? [] : splitShellCommand(singleQuoted).map(({ value }) => value)
-}
-
-export const QUOTED_PART = /\\.|\$'(?:\\.|[^'\\])*'|'[^']*'|"(?:\\.|[^"\\])*"/gs
 
 const invalid = (argument: string, text: string) => ({ kind: 'invalid', argument, text }) as const
 const needsCli = (argument: string) => ({ kind: 'needs-cli', argument }) as const

@@ -1,8 +1,7 @@
-import { getField } from '../../basics/objects.ts'
-import { compareNaturally, suggestWord } from '../../basics/text.ts'
+import { compareNaturally } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { findZone, listZoneLabels } from '../../swarm/cluster/quorum.ts'
-import { maskSetting } from '../../swarm/masking/masking.ts'
+import { selectNodes } from '../values/select-nodes.ts'
 
 /** Nodes that fail together. `name`: `w2`, `zone a`, or the user's words; untrusted text. */
 export type Outage = {
@@ -34,13 +33,9 @@ export function selectOutages(
   zoneLabel: string,
 ): readonly Outage[] | string {
   if (words.length === 0) return listSingleOutages(cluster, zoneLabel)
-  const named = new Set<ClusterNode>()
-  for (const word of words) {
-    const found = word.includes('=') ? findLabelledNodes(word, cluster) : findNamedNodes(word, cluster)
-    if (typeof found === 'string') return found
-    for (const entry of found) named.add(entry)
-  }
-  const nodes = listWorkingNodes(cluster).filter(entry => named.has(entry))
+  const named = selectNodes(words, cluster)
+  if (typeof named === 'string') return named
+  const nodes = listWorkingNodes(cluster).filter(entry => named.includes(entry))
   const name = [...new Set(words)].join(' ')
   return nodes.length === 0 ? `${name} is already down: name a node that is up` : [createOutage('named', name, nodes)]
 }
@@ -51,45 +46,8 @@ export function listWorkingNodes({ nodes, quorum }: Cluster): readonly ClusterNo
   return nodes.filter(({ node }) => votes.get(node.id) ?? node.state !== 'down')
 }
 
-/** The labels of all nodes as `zone=a`, each once. Those with a secret value are left out. */
-export const listNodeLabels = ({ nodes }: Cluster): readonly string[] => [
-  ...new Set(
-    nodes.flatMap(({ node }) =>
-      Object.entries(node.labels).flatMap(([key, value]) =>
-        maskSetting(key, value) === value ? `${key}=${value}` : [],
-      ),
-    ),
-  ),
-]
-
 const createOutage = (kind: Outage['kind'], name: string, nodes: readonly ClusterNode[]): Outage => ({
   kind,
   name,
   nodes: nodes.map(entry => ({ nodeId: entry.node.id, name: entry.name })),
 })
-
-const MIN_ID_PREFIX = 4
-
-function findNamedNodes(word: string, { nodes }: Cluster): readonly ClusterNode[] | string {
-  const exact = nodes.filter(({ name, node }) => word !== '' && [name, node.hostname, node.id].includes(word))
-  if (exact.length > 0) return exact
-  const partial = nodes.filter(
-    ({ node }) => node.hostname.startsWith(`${word}.`) || (word.length >= MIN_ID_PREFIX && node.id.startsWith(word)),
-  )
-  if (partial.length === 1) return partial
-  if (partial.length > 1) return `"${word}" matches ${partial.length} nodes: use the whole name`
-  const names = nodes.map(({ name }) => name)
-  return `There is no node "${word}": ${suggestWord(word, names, 'use a name from docker node ls, or LABEL=VALUE')}`
-}
-
-/** Also accepts the form of a constraint, `node.labels.zone==a`. As there, the case of the value is ignored. */
-function findLabelledNodes(word: string, cluster: Cluster): readonly ClusterNode[] | string {
-  const [, owner, key = '', value = ''] = /^(?:(node|engine)\.labels\.)?([^=]*)==?(.*)$/s.exec(word) ?? []
-  const hasLabel = (labels: Readonly<Record<string, string>>): boolean =>
-    getField(labels, key.trim())?.toLowerCase() === value.trim().toLowerCase()
-  const found = cluster.nodes.filter(
-    ({ node }) => (owner !== 'engine' && hasLabel(node.labels)) || (owner !== 'node' && hasLabel(node.engineLabels)),
-  )
-  if (found.length > 0) return found
-  return `No node has the label ${word}: ${suggestWord(word, listNodeLabels(cluster), 'docker node inspect shows the labels')}`
-}

@@ -1,6 +1,6 @@
 import { EXIT_NOT_FOUND } from '../../basics/exit-codes.ts'
 import { getField } from '../../basics/objects.ts'
-import { splitShellCommand } from '../../basics/shell-command.ts'
+import { splitTypedWords } from '../../basics/typed-words.ts'
 import type { Container } from '../state/container.ts'
 import type { SimulatedExec } from '../state/exec.ts'
 import { findDefaultShell, IMAGE_SHELLS } from '../state/images.ts'
@@ -18,13 +18,12 @@ export type ExecContext = {
 type CommandResult = { readonly output: string; readonly exitCode: number; readonly isExit?: true }
 type Program = (words: readonly string[], context: ExecContext) => CommandResult
 
-/** Runs commands that `;` separates. Leaves out: pipes, redirections, variables and all other syntax of a shell. */
+/** Runs commands that `;` or line breaks separate. Leaves out: pipes, redirections, variables and all other syntax of a shell. */
 export function runLine(context: ExecContext, line: string): CommandResult {
   let result: CommandResult = { output: '', exitCode: context.exec.exitCode }
-  for (const command of line.match(/(?:'[^']*'|"[^"]*"|[^;])+/g) ?? []) {
+  for (const command of line.match(/(?:'[^']*'|"[^"]*"|[^;\n])+/g) ?? []) {
     if (result.isExit || command.trim() === '') continue
-    const words = splitShellCommand(command.trim()).map(({ value }) => value.replace(/"([^"]*)"/g, '$1'))
-    const next = runWords(context, words)
+    const next = runWords(context, splitTypedWords(command))
     result = { ...next, output: result.output + next.output }
   }
   return result

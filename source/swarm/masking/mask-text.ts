@@ -1,4 +1,5 @@
-import { MASKED_VALUE, quoteForShell, splitShellCommand } from '../../basics/shell-command.ts'
+import { MASKED_VALUE, quoteForShell } from '../../basics/shell-command.ts'
+import { findTypedWords } from '../../basics/typed-words.ts'
 import { findCommandProgram, removeCommandArguments } from './mask-commands.ts'
 import { maskNamedValues } from './mask-named-values.ts'
 import { maskQuotedValues, QUOTING_WORDS } from './mask-quoted-values.ts'
@@ -60,11 +61,11 @@ const DNS_PROVIDER_NAME = /(?:tls\.|acme_)dns$/
  * it until the user has replaced the mask. Returns null for any other text.
  */
 function maskJournalCommand(text: string): string | null {
-  if (!/^docker (?:node|service|stack|swarm) /.test(text)) return null
+  if (!/^docker (?:node|service|stack|swarm) .*$/.test(text)) return null
   const words: string[] = []
   let option = ''
   let names = 0
-  for (const { source, value } of splitShellCommand(text)) {
+  for (const { source, value } of findTypedWords(text)) {
     const isOption = option === '' && value.startsWith('--')
     if (isOption && !JOURNAL_OPTIONS.has(value)) return null
     if (source === '&&') names = 0

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
-import { splitShellCommand } from '../../../source/basics/shell-command.ts'
+import { splitTypedWords } from '../../../source/basics/typed-words.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
 import { dockerClis, runDocker } from '../../helpers/docker-cli/docker-clis.ts'
@@ -25,7 +25,7 @@ export async function followAdvice(context: TestContext, swarm: SimulatedSwarm, 
   assert.ok(commands.length > 0, JSON.stringify(advice.map(one => [one.kind, one.commands])))
   const { pathOf } = await servedWorld(context, swarm.simulator)
   for (const command of commands) {
-    const [, ...words] = splitShellCommand(command).map(({ value }) => value)
+    const [, ...words] = splitTypedWords(command)
     // The simulated time stands still, so the CLI must not wait for the tasks.
     const { code, err } = await runDocker(
       cli,

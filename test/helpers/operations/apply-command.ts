@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { splitShellCommand } from '../../../source/basics/shell-command.ts'
+import { splitTypedWords } from '../../../source/basics/typed-words.ts'
 import { clusterOf } from '../builders/cluster.ts'
 import { readingOf } from '../planning-builders.ts'
 import type { SimulatedSwarm } from '../simulated-swarm.ts'
@@ -16,7 +16,7 @@ export function applyCommand(swarm: SimulatedSwarm, command: string): void {
     for (const operation of operations) carryOut(swarm, operation)
     return
   }
-  const words = splitShellCommand(command).map(({ value }) => value)
+  const words = splitTypedWords(command)
   assert.deepEqual(words.slice(0, 3), ['docker', 'service', 'update'])
   const answer = swarm.changeService(words.at(-1), old => {
     const spec = structuredClone(old)

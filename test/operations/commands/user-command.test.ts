@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { formatShellCommand, splitShellCommand } from '../../../source/basics/shell-command.ts'
+import { formatShellCommand } from '../../../source/basics/shell-command.ts'
+import { splitTypedWords } from '../../../source/basics/typed-words.ts'
 import {
   parseDeploy,
   parseOtherCommand,
   toOperation,
   wordsOf,
 } from '../../../source/operations/commands/user-command.ts'
-import { splitTypedWords } from '../../../source/operations/values/typed-words.ts'
 import { seeded } from '../../helpers/properties.ts'
 import { assertClearSentence, damagedText } from '../../helpers/texts/damaged-input.ts'
 
@@ -68,7 +68,7 @@ test('a damaged command has a name for the journal, and its words are the same a
     const command = parseOtherCommand(text)
     assert.match(toOperation(command, null).name, /^[\w .+-]+$/)
     const words = [...wordsOf(command), ...splitTypedWords(text)]
-    const again = splitShellCommand(formatShellCommand(words)).map(({ value }) => value)
+    const again = splitTypedWords(formatShellCommand(words))
     assert.deepEqual(
       again,
       words.map(word => word.replaceAll('\0', '␀')),

@@ -38,6 +38,7 @@ export const PLAN_COMMANDS: readonly PromptCommand[] = [
     argument: 'text',
     description: 'plan and run any command: plan docker service rm api',
     runWith: (state, text) => startPlan(state, parseOtherCommand(text)),
+    takesScript: true,
     whyNot: explainNoChangeNow,
   },
 ]

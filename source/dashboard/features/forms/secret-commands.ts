@@ -1,6 +1,6 @@
 import { quoteForShell } from '../../../basics/shell-command.ts'
+import { splitTypedWords } from '../../../basics/typed-words.ts'
 import { checkSecretName } from '../../../operations/secrets/create-secret.ts'
-import { splitTypedWords } from '../../../operations/values/typed-words.ts'
 import type { ObjectKind, Ref, ResourceRef } from '../../../swarm/api/references.ts'
 import { SECRET_KINDS, type SecretKind } from '../../../swarm/rules/secret-rules.ts'
 import { findInspectedDocument } from '../../screens/inspect/inspected-document.ts'

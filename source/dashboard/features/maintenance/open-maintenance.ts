@@ -1,5 +1,4 @@
 import { formatNames } from '../../../basics/name-lists.ts'
-import { suggestWord } from '../../../basics/text.ts'
 import { READ_ONLY } from '../../../operations/guard-operation.ts'
 import { proposeMaintenance } from '../../../operations/maintenance/maintenance.ts'
 import {
@@ -8,14 +7,9 @@ import {
   maskWork,
   type NodeWork,
 } from '../../../operations/maintenance/node-work.ts'
-import {
-  findNodeGroup,
-  MAINTENANCE_FLAGS,
-  NODE_GROUPS,
-  parseMaintenanceArguments,
-} from '../../../operations/maintenance/parse-arguments.ts'
+import { MAINTENANCE_FLAGS, parseMaintenanceArguments } from '../../../operations/maintenance/parse-arguments.ts'
 import { listOperations } from '../../../operations/plan/explain-plan.ts'
-import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { listNodeGroups, selectNodes } from '../../../operations/values/select-nodes.ts'
 import type { Action, PromptCommand } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
@@ -24,7 +18,7 @@ import { isUnderWay, type MaintenanceRun } from '../../state/maintenance.ts'
 import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
-import { explainAmbiguity, findByName, listNamed } from '../navigation/find-by-name.ts'
+import { findByName } from '../navigation/find-by-name.ts'
 import { goTo, push } from '../navigation/views.ts'
 import { decline, isArmed, isTypedInto } from '../operations/ask-question.ts'
 import { NO_DATA_YET } from '../operations/send-operation.ts'
@@ -69,12 +63,14 @@ function hasMaintenance(state: State): boolean {
 }
 
 /** For the command that opens the screen. */
-export const MAINTENANCE_COMMAND: Pick<PromptCommand, 'run' | 'runWith' | 'listNextWords' | 'whyNot'> = {
-  run: state => openMaintenance(state, listSelectedNodes(state)),
-  runWith: runMaintenanceCommand,
-  listNextWords,
-  whyNot: explainNoChangeNow,
-}
+export const MAINTENANCE_COMMAND: Pick<PromptCommand, 'run' | 'runWith' | 'listNextWords' | 'takesScript' | 'whyNot'> =
+  {
+    run: state => openMaintenance(state, listSelectedNodes(state)),
+    runWith: runMaintenanceCommand,
+    listNextWords,
+    takesScript: true,
+    whyNot: explainNoChangeNow,
+  }
 
 const listSelectedNodes = (state: State): readonly string[] =>
   activeKeyGroups(state).includes('node') ? targetNodes(state) : []
@@ -92,30 +88,18 @@ function runMaintenanceCommand(state: State, argument: string): Step {
       : { nodes: [name], work: null }
   if (typeof parsed === 'string') return warn(parsed)
   if (parsed.work !== null && settings.isReadOnly) return warn(READ_ONLY)
-  const found = parsed.nodes.map(word => findNodes(state, cluster, word))
-  const problem = found.find(result => typeof result === 'string')
-  if (problem !== undefined) return warn(problem)
-  const nodeIds = found.length === 0 ? listSelectedNodes(state) : [...new Set(found.flat())]
+  const found = selectNodes(parsed.nodes, cluster, 'use :maintenance NODE NODE -- COMMAND')
+  if (typeof found === 'string') return warn(found)
+  const nodeIds = found.length === 0 ? listSelectedNodes(state) : found.map(({ node }) => node.id)
   if (nodeIds.length === 0 && !hasMaintenance(state))
     return warn('Name the nodes first: all, workers, managers, LABEL=VALUE or their names')
   return openMaintenance(state, nodeIds, parsed.work)
 }
 
-/** A whole name comes before a group, and a group before the start of a name. Returns IDs, or a sentence. */
-function findNodes(state: State, cluster: Cluster, word: string): readonly string[] | string {
-  const named = findByName(state, 'node', word)
-  const group = named.some(({ name }) => name === word) ? null : findNodeGroup(word, cluster)
-  if (group?.length === 0)
-    return NODE_GROUPS.includes(word) ? `This swarm has no ${word}` : `No node has the label ${word}`
-  if (group !== null) return group.map(({ node }) => node.id)
-  if (named.length > 0) return explainAmbiguity(named, word) ?? named.map(({ id }) => id)
-  const advice = suggestWord(word, listNodeWords(state), 'use :maintenance NODE NODE -- COMMAND')
-  return `There is no node "${word}": ${advice}`
-}
-
-const listNodeWords = (state: State): readonly string[] => [
-  ...new Set([...listNamed(state, 'node').map(({ name }) => name), ...NODE_GROUPS]),
-]
+const listNodeWords = ({ swarm: { reading } }: State): readonly string[] =>
+  reading === null
+    ? []
+    : [...new Set([...reading.cluster.nodes.map(({ name }) => name), ...listNodeGroups(reading.cluster)])]
 
 function listNextWords(state: State, words: readonly string[]): readonly string[] {
   const last = words.at(-1)

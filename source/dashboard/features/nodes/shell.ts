@@ -1,7 +1,7 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { EXIT_SIGKILL } from '../../../basics/exit-codes.ts'
-import { splitShellCommand } from '../../../basics/shell-command.ts'
 import { suggestWord } from '../../../basics/text.ts'
+import { findOpenQuote, splitTypedWords } from '../../../basics/typed-words.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { findActivity, hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
 import { formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
@@ -39,6 +39,7 @@ export const SHELL_KEYS: readonly Action[] = [
       argument: ['task', 'service'],
       description: 'a shell or a command in a task: exec api.3 -- ps',
       runWith: runExecCommand,
+      takesScript: true,
     },
   },
   {
@@ -134,8 +135,6 @@ function runExecCommand(state: State, argument: string): Step {
   return openShell(state, task, text)
 }
 
-const removeQuoted = (text: string): string => text.replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs, '')
-
 /** An ID means that very task. Otherwise a running task comes first. */
 function chooseTask({ id, slot }: NamedRef, typed: string, cluster: Cluster): Task | null {
   const slots = cluster.serviceById.get(slot?.serviceId ?? id)?.slots ?? []
@@ -146,9 +145,9 @@ function chooseTask({ id, slot }: NamedRef, typed: string, cluster: Cluster): Ta
 
 /** Plain words and single quotes need no shell, so they work in every image. `null`: a quote is not closed. */
 function parseCommand(text: string): ShellRequest['command'] | null {
-  if (/['"]/.test(removeQuoted(text))) return null
-  if (text === '' || /[|&;<>$`"\\*?~(){}]|^\w+=/.test(text.replace(/'[^']*'/g, ''))) return { script: text }
-  return { words: splitShellCommand(text).map(({ value }) => value) }
+  if (findOpenQuote(text) !== '') return null
+  if (text === '' || /[|&;<>$`"\\*?~(){}\n]|^\w+=/.test(text.replace(/'[^']*'/g, ''))) return { script: text }
+  return { words: splitTypedWords(text) }
 }
 
 /**

@@ -1,7 +1,7 @@
 import { suggestWord } from '../../../basics/text.ts'
 import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
+import { splitTypedWords } from '../../../basics/typed-words.ts'
 import type { CheckRequest } from '../../../operations/questions/question.ts'
-import { splitTypedWords } from '../../../operations/values/typed-words.ts'
 import { explainUnknownOverlay } from '../../../swarm/network/network-check.ts'
 import { findExpiredProbes } from '../../../swarm/network/probes.ts'
 import { DEFAULT_PROBE_IMAGE, explainInvalidProbeImage } from '../../../swarm/rules/images.ts'

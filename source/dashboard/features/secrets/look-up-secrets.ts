@@ -1,5 +1,5 @@
 import { quoteForShell } from '../../../basics/shell-command.ts'
-import { expandHome } from '../../../operations/values/typed-words.ts'
+import { expandHome } from '../../../basics/typed-words.ts'
 import { addToCommandHistory, notify, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FileRequest, SecretEffect, SecretRequest } from '../../state/secret-request.ts'

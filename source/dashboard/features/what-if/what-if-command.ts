@@ -1,5 +1,6 @@
-import { splitTypedWords } from '../../../operations/values/typed-words.ts'
-import { listNodeLabels, listWorkingNodes, selectOutages } from '../../../operations/what-if/outage.ts'
+import { splitTypedWords } from '../../../basics/typed-words.ts'
+import { listNodeGroups } from '../../../operations/values/select-nodes.ts'
+import { listWorkingNodes, selectOutages } from '../../../operations/what-if/outage.ts'
 import { selectedRow } from '../../screens/registry.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { notify, withSwarm, withView } from '../../state/change-state.ts'
@@ -22,7 +23,7 @@ export const WHAT_IF_COMMAND: PromptCommand = {
   listNextWords: ({ swarm: { reading } }, words) =>
     reading === null
       ? []
-      : [...listWorkingNodes(reading.cluster).map(({ name }) => name), ...listNodeLabels(reading.cluster)].filter(
+      : [...listWorkingNodes(reading.cluster).map(({ name }) => name), ...listNodeGroups(reading.cluster)].filter(
           word => !words.includes(word),
         ),
   whyNot: explainNoCopy,

@@ -92,7 +92,8 @@ describe('the nodes', () => {
     ['workers node4', 'node4,node5'],
     ['managers --reboot', 'node2,node3,node1'],
     ['zone=a -- up', 'node4,node2'],
-    ['zone=c -- up', 'No node has the label zone=c'],
+    ['zone=A -- up', 'node4,node2'],
+    ['rack=7 -- up', 'No node has the label rack=7: docker node inspect shows the labels'],
   ])
     test(line, () => assert.equal(list(line), expected))
 
@@ -375,4 +376,13 @@ test('Tab completes groups, flags and named commands', () => {
   const session = createWorld().open({ settings: { work: { commands: { upgrade: 'a' } } } })
   for (const text of [':maintenance wo', ' --r', ' -- u']) session.type(text).press('tab')
   assert.equal(session.app.state.ui.navigation.prompt.text, 'maintenance workers --reboot -- upgrade')
+})
+
+test('pasted lines stay lines, unless they end with a backslash', () => {
+  const world = createWorld()
+  const session = world.open().type(':')
+  session.app.happen({ kind: 'pasted', text: 'maintenance node4 -- set -e\r\ncd /srv\r\nup \\\r\n--now\r\n' })
+  assert.match(screenOf(session), /set -e␊cd \/srv␊up --now/)
+  untilStep(session.press('enter', 'enter'), 'node4 returning')
+  assert.deepEqual(world.texts, ['set -e\ncd /srv\nup --now'])
 })
