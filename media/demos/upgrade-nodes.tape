@@ -6,7 +6,7 @@ Set Rows 24
 
 Hide
 Type "2"
-Type ":maintenance zone=c --reboot -- sudo apt-get -y upgrade"
+Type ":maintenance zone=c --reboot -- @upgrade"
 Show
 Sleep 3s
 Enter

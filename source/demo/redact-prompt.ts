@@ -47,12 +47,12 @@ function redactCommandLine(text: string): string {
 }
 
 const NOTHING = /^/
-const PROGRAM = /^\s*(?:[\w./+-]+(?:\s+|$))?/
+const PROGRAM = /^\s*(?:@?[\w./+-]+(?:\s+|$))?/
 
 const VISIBLE_STARTS: Readonly<Record<string, RegExp>> = {
   exec: /^\S*\s*(?:--(?:\s+|$))?(?:[\w./+-]+(?:\s+|$))?/,
   plan: /^(?:--(?:\s+|$))?(?:docker(?: +[a-z]+){0,2}(?:\s+|$)|[\w./+-]+(?:\s+|$))?/,
-  maintenance: /^(?:\w\S*\s*)?(?:--reboot\s*)?(?:--(?:if)?(?:\s+|$)(?:[\w./+-]+(?:\s+|$))?)?/,
+  maintenance: /^(?:\w\S*\s*)?(?:--reboot\s*)?(?:--(?:if)?(?:\s+|$)(?:@?[\w./+-]+(?:\s+|$))?)?/,
   create: NOTHING,
   update: /^(?:\w[\w.-]*(?:\s+|$))?/,
 }

@@ -49,10 +49,11 @@ const redactMaintenance = memoize((run: MaintenanceRun): MaintenanceRun => {
   const { output } = session
   if (maintenance.work === undefined) return run
   const runs = (output?.runs ?? []).map(one => ({ command: redactArguments(one.command), lines: hideList(one.lines) }))
+  const conditionErrors = new Map(Array.from(session.conditionErrors.keys(), id => [id, NOT_RECORDED]))
   return {
     ...run,
     maintenance: { ...maintenance, work: mapWorkCommands(maintenance.work, redactArguments) },
-    session: output === null ? session : { ...session, output: { ...output, runs }, scrolledRows: 0 },
+    session: output === null ? session : { ...session, output: { ...output, runs }, conditionErrors, scrolledRows: 0 },
   }
 })
 

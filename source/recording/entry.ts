@@ -43,7 +43,7 @@ export type SequenceResult =
     }
 
 /**
- * `skipped`: nodes that a finished maintenance has left out. `reason`: why it is on hold; otherwise `''`. `cause`: the
+ * `skipped`: nodes that a finished maintenance has left out. `reason`: why it is on hold, or the versions of a finished node; otherwise `''`. `cause`: the
  * same as data, if the reason is an operation or a change by another user.
  */
 export type MaintenanceEvent = {

@@ -36,6 +36,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/features/deploy/deploy',
     'dashboard/features/forms/edit-form',
     'dashboard/features/history/recorder/flight-recorder',
+    'dashboard/features/maintenance/broken-nodes',
     'dashboard/features/maintenance/maintenance',
     'dashboard/features/maintenance/scenarios',
     'dashboard/features/maintenance/small-swarms',

@@ -43,7 +43,10 @@ const nodeUrls = z.preprocess(
   mapByName(nonEmptyText.transform(url => (parseBoolean(url) === false ? OFF : url))),
 )
 
-const workLimit = textSchema(WORK_LIMIT_HINT, parseWorkLimitMs)
+const workLimit = textSchema(WORK_LIMIT_HINT, text => {
+  const ms = parseWorkLimitMs(text)
+  return ms === null ? null : { ms, text }
+})
 /** YAML reads `[ -f FILE ]` as a list. */
 const command = z
   .custom<string>(value => typeof value === 'string', 'should be a command for sh: put all of it in quotes')

@@ -1,6 +1,10 @@
 import { parseYaml, type YamlProblem } from '../../files/yaml.ts'
 import { explainSchemaIssue, formatProblems, type ProblemAtPath } from '../../files/yaml-problems.ts'
-import { DEFAULT_WORK_SETTINGS, type WorkSettings } from '../../operations/maintenance/node-work.ts'
+import {
+  DEFAULT_WORK_SETTINGS,
+  formatUnitlessLimit,
+  type WorkSettings,
+} from '../../operations/maintenance/node-work.ts'
 import { checkConfiguration } from './check-configuration.ts'
 import type { Configuration } from './configuration.ts'
 import { type ConfigurationText, configurationSchema } from './configuration-schema.ts'
@@ -53,11 +57,15 @@ function toWorkSettings(text: NonNullable<ConfigurationText['maintenance']>): Wo
   const { limitMs, reboot } = DEFAULT_WORK_SETTINGS
   return {
     commands: text.commands,
-    limitMs: text.timeout ?? limitMs,
+    limitMs: text.timeout?.ms ?? limitMs,
     reboot: {
       command: text.reboot ?? reboot.command,
       bootIdCommand: text['boot-id'] ?? reboot.bootIdCommand,
-      limitMs: text['reboot-timeout'] ?? reboot.limitMs,
+      limitMs: text['reboot-timeout']?.ms ?? reboot.limitMs,
+    },
+    unitless: {
+      limit: formatUnitlessLimit('timeout:', text.timeout?.text),
+      rebootLimit: formatUnitlessLimit('reboot-timeout:', text['reboot-timeout']?.text),
     },
   }
 }

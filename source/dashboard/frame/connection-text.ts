@@ -25,7 +25,7 @@ import { keyHint } from '../state/key-hints.ts'
 import { lacksTasks } from '../state/live-state.ts'
 import { listLockedManagers, measureLeaderlessMs } from '../state/lost-quorum.ts'
 import { isMajorityMissing, listKnownManagers } from '../state/manager-states.ts'
-import { findAwaitedManager } from '../state/planned-outage.ts'
+import { findAwaitedManager, isHostAway } from '../state/planned-outage.ts'
 import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
 
@@ -171,7 +171,8 @@ function otherHostRow(state: State): Row | null {
   if (host === 0 || failedHost === null || isSimulated(state)) return null
   const found = isDiscoveredHost(state.settings, host) ? ', another manager,' : ''
   const instead = `${hostName(state, host)}${found} instead of ${hostName(state, failedHost.host)}`
-  const text = `connected to ${instead}: ${explainEngineProblem(failedHost.problem)}`
+  const reason = isHostAway(state, failedHost.host) ? 'it is in maintenance' : explainEngineProblem(failedHost.problem)
+  const text = `connected to ${instead}: ${reason}`
   return [span(text)]
 }
 

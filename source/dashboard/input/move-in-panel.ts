@@ -8,7 +8,7 @@ import { openSelected } from '../features/navigation/open-item.ts'
 import { scrollFocusedDetail } from '../features/navigation/scroll-details.ts'
 import { moveFocus, moveSelection } from '../features/navigation/views.ts'
 import { measureWork } from '../screens/maintenance/maintenance.tsx'
-import { layOutWork } from '../screens/maintenance/work-panel.tsx'
+import { chooseWorkContent, layOutWork } from '../screens/maintenance/work-panel.tsx'
 import { matrixColumns } from '../screens/matrix/matrix.ts'
 import { measureBody } from '../screens/place-panels.ts'
 import { notify, withView } from '../state/change-state.ts'
@@ -59,13 +59,13 @@ function moveInMatrix(state: State, direction: 1 | -1): State {
   return withView(state, { selectedParts: { ...currentView(state).selectedParts, matrix: leftmost.node.id } })
 }
 
-/** Scrolls the plan or the output of a maintenance with commands. `null` if the screen has neither. */
+/** Scrolls the plan, the output or the result of a maintenance with commands. `null` if the screen has none of them. */
 function scrollWorkPanel(state: State, direction: 1 | -1): State | null {
   const { run } = state.swarm.maintenance
   if (currentView(state).focus !== 'maintenance' || run?.maintenance.work === undefined) return null
   const body = measureBody(state)
   const area = { ...body, height: measureWork(state, body) }
-  const { scrolledRows, output } = run.session
-  const wanted = scrolledRows + (output === null ? direction : -direction) * Math.max(0, area.height - BORDER_ROWS)
+  const pages = chooseWorkContent(run) === 'output' ? -direction : direction
+  const wanted = run.session.scrolledRows + pages * Math.max(0, area.height - BORDER_ROWS)
   return changeWorkSession(state, { scrolledRows: layOutWork(state, run, area, Math.max(0, wanted)).scrolledRows })
 }

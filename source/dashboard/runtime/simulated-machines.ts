@@ -42,7 +42,7 @@ export function createSimulatedMachines(
 
   return {
     read: async ({ target }) => {
-      const { id, name } = target.node
+      const { id, name, engineVersion } = target.node
       const { power = 'on', isCut = false, swarm = 'active' } = (await findMachine(target)) ?? {}
       if (power !== 'on' || isCut) {
         const advice = { text: `Can't reach ${name}: its machine is ${isCut ? 'cut off' : power}`, command: '' }
@@ -50,7 +50,8 @@ export function createSimulatedMachines(
       }
       const engine = swarm === 'active' || swarm === 'locked' ? swarm : 'absent'
       const bootId = String(bootTimes.get(id) ?? createdAt)
-      return { kind: 'reached', isRoot: false, isBusy: false, sudo: 'untested', bootId, engine }
+      const system = { kernel: 'simulated', engine: engineVersion, isRebootDue: false }
+      return { ...IDLE_MACHINE, system, bootId, engine }
     },
     run: async ({ target, command: { stage } }, onOutput) => {
       onOutput(() => NOT_RUN)
@@ -71,6 +72,15 @@ export function createSimulatedMachines(
     },
   }
 }
+
+const IDLE_MACHINE = {
+  kind: 'reached',
+  isRoot: false,
+  isBusy: false,
+  sessionId: '',
+  packageManager: 'apt',
+  sudo: 'untested',
+} as const
 
 const NOT_RUN = '(not run: this swarm is simulated)'
 

@@ -16,7 +16,7 @@ import {
 } from '../../engine/nodes/remote-command.ts'
 import { SshError } from '../../engine/ssh-connection.ts'
 import type { MachineStatus } from '../../operations/maintenance/check-access.ts'
-import { BOOT_ID_FILE, type NodeWork, needsSudo } from '../../operations/maintenance/node-work.ts'
+import { BOOT_ID_FILE, findBuiltInName, type NodeWork, needsSudo } from '../../operations/maintenance/node-work.ts'
 import { findLastError } from '../../swarm/masking/docker-output.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import {
@@ -93,18 +93,21 @@ export function createSshMachines(links: NodeLinks, engines: Engines, clock: Clo
     read: async ({ target, work, isAccessCheck }) => {
       const { node, host } = target
       if (isThisMachine(node, engines.endpointAt(host))) return { kind: 'local' }
-      const testsSudo = isAccessCheck ? chooseSudoTest(work) : 'never'
       const read = await readStatus(target, {
-        bootIdCommand: work.reboot?.bootIdCommand ?? '',
-        testsSudo,
+        bootIdCommand: work?.reboot?.bootIdCommand ?? '',
+        testsSudo: work !== null && isAccessCheck ? chooseSudoTest(work) : 'never',
+        testsReboot: work !== null && !isAccessCheck,
         isAccessCheck,
       })
       if (!read.ok) return describeProblem(node, read.problem)
-      const { isRoot, isBusy, sudo, bootId, swarmState } = read.value
-      if (work.reboot !== null && bootId === null) return describeProblem(node, { kind: 'no-boot-id' })
+      const { isRoot, isBusy, sessionId, packageManager, system, sudo, bootId, swarmState } = read.value
+      if (work?.reboot != null && bootId === null) return describeProblem(node, { kind: 'no-boot-id' })
       if (bootId !== null && bootId === (await readOwnBootId())) return { kind: 'local' }
+      const command = work === null ? undefined : findBuiltInName(work)
+      if (command !== undefined && packageManager === null)
+        return describeProblem(node, { kind: 'no-package-manager', command })
       const engine = swarmState === 'active' || swarmState === 'locked' ? swarmState : 'absent'
-      return { kind: 'reached', isRoot, isBusy, sudo, bootId, engine }
+      return { kind: 'reached', isRoot, isBusy, sessionId, packageManager, system, sudo, bootId, engine }
     },
     run: async ({ target: { node }, command }, onOutput) => {
       const route = confirmedRoutes.get(node.id)

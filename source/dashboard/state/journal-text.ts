@@ -143,7 +143,7 @@ function describeMaintenance({ what, nodes, skipped, reason }: RecordedEntry & {
     case 'held':
       return warning(`maintenance of ${name} on hold: ${reason}`)
     case 'done':
-      return good(`maintenance of ${name} finished`)
+      return good(`maintenance of ${name} finished${reason && `: ${reason}`}`)
     case 'skipped':
       return info(`maintenance of ${name} skipped`)
     case 'over':

@@ -1,4 +1,4 @@
-import type { MachineStatus } from '../../operations/maintenance/check-access.ts'
+import { isMachineBusy, type MachineStatus } from '../../operations/maintenance/check-access.ts'
 import type { Maintenance } from '../../operations/maintenance/maintenance.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
@@ -92,7 +92,7 @@ export const findMachineStatus = ({ session }: MaintenanceRun, nodeId: string): 
 export function isCommandRunning(run: MaintenanceRun, nodeId: string): boolean {
   const { command } = run.session
   const status = findMachineStatus(run, nodeId)
-  return (command?.nodeId === nodeId && command.requestId !== null) || (status?.kind === 'reached' && status.isBusy)
+  return (command?.nodeId === nodeId && command.requestId !== null) || isMachineBusy(status)
 }
 
 /** A clause about the effect of leaving this swarm. Only a maintenance with commands continues without the user. */

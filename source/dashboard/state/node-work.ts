@@ -16,7 +16,9 @@ export type WorkSession = {
     readonly name: string
     readonly runs: readonly NodeCommandOutput[]
   } | null
-  /** Back from the end of the output, or down from the start of the plan. */
+  /** The last line of the output of each `--if` with an unusual exit code, by node ID. Untrusted. */
+  readonly conditionErrors: ReadonlyMap<string, string>
+  /** Back from the end of the output, or down from the start of the plan or of the result. */
   readonly scrolledRows: number
   /** `subject` changes with each step, command and hold. */
   readonly wait: { readonly subject: string; readonly since: number }
@@ -46,6 +48,7 @@ export const NO_WORK_SESSION: WorkSession = {
   machines: new Map(),
   command: null,
   output: null,
+  conditionErrors: new Map(),
   scrolledRows: 0,
   wait: { subject: '', since: 0 },
   unlock: null,
@@ -56,8 +59,11 @@ export const NO_WORK_SESSION: WorkSession = {
 export type MachineTarget = NodeTarget & { readonly controlSocket: string | null }
 
 /** Effects on the machine of a node. */
-export type WorkEffect = { readonly requestId: number; readonly target: MachineTarget } & (
-  | { readonly kind: 'read-machine'; readonly work: NodeWork; readonly isAccessCheck: boolean }
+export type WorkEffect = {
+  readonly requestId: number
+  readonly target: MachineTarget
+} /** `work`: `null` for a manager that gets no commands, but may be busy. */ & (
+  | { readonly kind: 'read-machine'; readonly work: NodeWork | null; readonly isAccessCheck: boolean }
   | { readonly kind: 'run-on-machine'; readonly command: NodeCommand }
   | { readonly kind: 'unlock-machine'; readonly key: string }
 )

@@ -4,6 +4,7 @@ import { isNodeAway } from '../../operations/maintenance/maintenance.ts'
 import { DEFAULT_WORK_SETTINGS } from '../../operations/maintenance/node-work.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { type EngineProblem, isCountedLogin } from '../../swarm/connection/engine-problem.ts'
+import { findManagerOfHost } from './hosts.ts'
 import { isStale } from './last-known.ts'
 import { isUnderWay } from './maintenance.ts'
 import { listKnownManagers, mayVote } from './manager-states.ts'
@@ -42,6 +43,13 @@ export function findAwaitedManager(state: State): ClusterNode | null {
     answering.length > 0 &&
     !others.some(other => answering.includes(other))
   return isNeededForQuorum(entry, cluster) && !isAlone ? entry : null
+}
+
+/** Whether this user's maintenance works on the manager of a host. Its engine may answer, and stop a moment later. */
+export function isHostAway(state: State, host: number): boolean {
+  const { run } = state.swarm.maintenance
+  const away = isUnderWay(run) ? run?.maintenance.nodes.find(isNodeAway) : undefined
+  return away !== undefined && findManagerOfHost(state, host)?.id === away.nodeId
 }
 
 /** Other problems need the user, so their own message must stay in sight. */

@@ -41,16 +41,23 @@ export function runRemoteCommand(
 }
 
 /** A manager without a quorum answers 20 s after its start. */
-const READ_ENGINE = 'timeout 25 docker "$@" info --format "{{.Swarm.NodeID}}:{{.Swarm.LocalNodeState}}" 2>/dev/null'
+const READ_ENGINE =
+  'timeout 25 docker "$@" info --format "{{.Swarm.NodeID}}:{{.Swarm.LocalNodeState}}:{{.ServerVersion}}" 2>/dev/null'
+
+/** Succeeds if a process other than a zombie is in the session `$session`. */
+const HAS_SESSION = 'grep -qs ") [^Z] [0-9]* [0-9]* $session " /proc/[0-9]*/stat'
+
+/** Lives as long as the session of a command. By its first argument, `STATUS_SCRIPT` finds that session. */
+const WATCH_SESSION = `session=$1; while kill -0 $session || ${HAS_SESSION}; do sleep 1; done`
 
 const COMMAND_SCRIPT = [
   'text=$1 seconds=$2 id=$3; shift 3',
   `sh -n -c "$text" || exit ${EXIT_NOT_EXECUTABLE}`,
   // One name can lead to several machines.
   `case $(${READ_ENGINE}) in "$id":*) ;; ?*:*) echo "Not run: this is another node"; exit ${EXIT_NOT_EXECUTABLE};; esac`,
-  // By the variable in the arguments of `timeout`, `STATUS_SCRIPT` finds a command that still runs.
   'setsid timeout -k 10 "$seconds" env "SWARMTOP_NODE_ID=$id" sh -c "$text" & group=$! ; exec 2>/dev/null',
-  'wait $group; code=$?; case $code in 124|137|143) ;; *) exit $code;; esac',
+  `setsid sh -c '${WATCH_SESSION}' "SWARMTOP_SESSION=$id:$group" $group >/dev/null & wait $group`,
+  'code=$?; case $code in 124|137|143) ;; *) exit $code;; esac',
   // BusyBox signals only the shell, and GNU does not wait for the shell's children.
   'kill -TERM -$group; for second in $(seq 10); do kill -0 -$group && sleep 1; done; kill -KILL -$group; exit $code',
 ].join('; ')
@@ -59,13 +66,22 @@ const COMMAND_SCRIPT = [
 export const unlockRemoteEngine = (machine: RemoteMachine, key: string, signal: AbortSignal): Promise<RemoteEnd> =>
   runScript(machine, 'docker "$@" swarm unlock', listDockerOptions(machine.endpoint), { signal }, `${key}\n`)
 
-/** `bootIdCommand`: `''` if no boot ID is needed. A failed sudo is logged as an incident, so it is tried on demand. */
-export type StatusRequest = { readonly bootIdCommand: string; readonly testsSudo: 'always' | 'unless-root' | 'never' }
+export type StatusRequest = {
+  /** `''` if no boot ID is needed. */
+  readonly bootIdCommand: string
+  /** A failed sudo is logged as an incident, so it is tried on demand. */
+  readonly testsSudo: 'always' | 'unless-root' | 'never'
+  /** dnf takes seconds to say whether a reboot is due. */
+  readonly testsReboot: boolean
+}
 
 export type RemoteStatus = {
   readonly isRoot: boolean
   readonly hasTimeout: boolean
   readonly isBusy: boolean
+  readonly sessionId: string
+  readonly packageManager: 'apt' | 'dnf' | null
+  readonly system: { readonly kernel: string; readonly engine: string; readonly isRebootDue: boolean }
   readonly sudo: 'works' | 'fails' | 'untested'
   readonly bootId: string | null
   /** A locked engine has no node ID. Both are `''` if the engine does not answer. */
@@ -77,19 +93,22 @@ export type RemoteStatus = {
 /** Changes nothing on the node. */
 export async function readRemoteStatus(
   machine: RemoteMachine,
-  { bootIdCommand, testsSudo }: StatusRequest,
+  { bootIdCommand, testsSudo, testsReboot }: StatusRequest,
   signal: AbortSignal,
 ): Promise<RemoteStatus | Error> {
-  const words = [machine.nodeId, testsSudo, bootIdCommand, ...listDockerOptions(machine.endpoint)]
+  const words = [machine.nodeId, testsSudo, bootIdCommand, String(testsReboot), ...listDockerOptions(machine.endpoint)]
   const end = await runScript(machine, STATUS_SCRIPT, words, { signal })
   if (end.kind !== 'exited') return end.error
   const facts = new Map(Array.from(end.output.matchAll(/^#(\w+) ?(.*)$/gm), ([, name, value = '']) => [name, value]))
-  const [nodeId = '', swarmState = ''] = facts.get('engine')?.split(':') ?? []
+  const [nodeId = '', swarmState = '', engine = ''] = facts.get('engine')?.split(':') ?? []
   const bootId = facts.get('boot') ?? ''
   return {
     isRoot: facts.get('user') === '0',
     hasTimeout: facts.has('timeout'),
     isBusy: facts.has('busy'),
+    sessionId: facts.get('busy') ?? '',
+    packageManager: facts.has('apt') ? 'apt' : facts.has('dnf') ? 'dnf' : null,
+    system: { kernel: facts.get('kernel') ?? '', engine, isRebootDue: facts.has('due') },
     sudo: facts.has('sudo') ? (facts.get('sudo') === '0' ? 'works' : 'fails') : 'untested',
     bootId: bootId === '' ? null : hashBootId(bootId),
     nodeId,
@@ -98,15 +117,28 @@ export async function readRemoteStatus(
   }
 }
 
+/** Succeeds if a package asks for a reboot, or if a newer kernel of the same flavour is installed. */
+const IS_REBOOT_DUE = [
+  'test -f /var/run/reboot-required',
+  `{ echo "/boot/vmlinuz-$kernel"; ls /boot/vmlinuz-*-"\${kernel##*-}"; } | sort -V | tail -n 1 | grep -qvxF "/boot/vmlinuz-$kernel"`,
+  'LC_ALL=C timeout 15 dnf -C needs-restarting -r | grep -q "^Reboot is required"',
+].join(' || ')
+
 /** Unquoted, the lines of an output become one. */
 const STATUS_SCRIPT = [
   'exec 2>/dev/null',
   'user=$(id -u); echo "#user $user"',
   'setsid timeout -k 1 9 true && echo "#timeout"',
+  // This finds a command before its watcher has started, or without one.
   'grep -qsw "SWARMTOP_NODE_ID[=]$1" /proc/[0-9]*/cmdline && echo "#busy"',
+  `sessions=$(cat /proc/[0-9]*/cmdline | tr "\\0" "\\n" | sed -n "s/^SWARMTOP_SESSION=$1://p" | grep -x "[0-9]*")`,
+  `for session in $sessions; do ${HAS_SESSION} && echo "#busy $session"; done`,
+  'command -v apt-get >/dev/null && echo "#apt"; command -v dnf >/dev/null && echo "#dnf"',
+  'kernel=$(uname -r); echo "#kernel $kernel"',
+  `$4 && { ${IS_REBOOT_DUE}; } && echo "#due"`,
   'case $2$user in never*|unless-root0) ;; *) sudo -n true; echo "#sudo $?";; esac',
   'set -f; boot=$(timeout 10 sh -c "$3") && echo "#boot" $boot',
-  'shift 3; error=$(timeout 25 docker "$@" version 2>&1 >/dev/null) || { echo "#error" $error; exit; }',
+  'shift 4; error=$(timeout 25 docker "$@" version 2>&1 >/dev/null) || { echo "#error" $error; exit; }',
   `echo "#engine" $(${READ_ENGINE})`,
 ].join('; ')
 

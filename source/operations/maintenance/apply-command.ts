@@ -3,6 +3,7 @@ import { EXIT_OK } from '../../basics/exit-codes.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { acceptRisks } from './accepted-risks.ts'
 import { mayAwaitStarts } from './check-node.ts'
+import { acceptOpenRejections, dropOpenRejections } from './finished-nodes.ts'
 import { findForeignLock } from './lock.ts'
 import {
   changeMaintainedNode,
@@ -78,6 +79,7 @@ function continueMaintenance(maintenance: Maintenance, cluster: Cluster): Mainte
   if (node === null) return 'Nothing left to do'
   const { held, work } = maintenance
   if (held?.by === 'command') return changeWorkProgress({ ...maintenance, held: null }, node, { attempt: null })
+  if (held?.by === 'rejection') return dropOpenRejections({ ...maintenance, held: null })
   if (held !== null) return { ...maintenance, held: null }
   switch (node.step) {
     case 'confirming':
@@ -112,6 +114,7 @@ function skipCheck(maintenance: Maintenance, cluster: Cluster): Maintenance | st
   }
   const { held } = maintenance
   const free = { ...maintenance, held: null }
+  if (held?.by === 'rejection') return acceptOpenRejections(free)
   if (node.step === 'recovering') return changeMaintainedNode(free, node.nodeId, { step: 'confirming' })
   if (held?.by === 'command') return countAsSuccess(free, node)
   if (held?.by === 'access')

@@ -6,7 +6,7 @@ import { hasFailed } from '../../swarm/life/outcome.ts'
 import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
 import { formatBusyMachine } from './check-access.ts'
 import { mayAwaitStarts } from './check-node.ts'
-import { findCurrentNode, hasUnknownResult, isNodeUp, type Maintenance, workProgressOf } from './maintenance.ts'
+import { findCurrentNode, isNodeUp, type Maintenance, mayCommandStillRun, workProgressOf } from './maintenance.ts'
 import type { WorkProgress } from './node-work.ts'
 import { AWAITED_READING, type WorkTurn } from './work-steps.ts'
 
@@ -31,20 +31,10 @@ const RECOVERED_MS = 5 * SECOND_MS
 
 /** The command of a skipped node may still restart its engine. */
 function explainLostCommand({ node, entry, input }: WorkTurn): string | null {
-  if (!hasUnknownResult(node) || !isNodeUp(entry)) return null
+  if (!mayCommandStillRun(node) || !isNodeUp(entry)) return null
   const status = input.session.findStatus(node.nodeId)
   if (status?.kind !== 'reached') return `A command may still run on ${node.name}, which can't be reached`
-  return status.isBusy ? formatBusyMachine(node.name) : null
-}
-
-/** An upgrade that breaks a machine after some minutes must not reach the other machines. */
-export function holdIfFinishedNodeIsDown({ maintenance, node, input: { cluster } }: WorkTurn): NextAction | null {
-  const names = maintenance.nodes.flatMap(({ nodeId, name, step, outcome }) =>
-    step === 'over' && outcome === 'done' && cluster.nodeById.get(nodeId)?.node.state === 'down' ? name : [],
-  )
-  return names.length === 0 || node.accepted.includes('finished')
-    ? null
-    : putOnHold(maintenance, 'check', `${formatNames(names)} went down after the maintenance`, ['finished'])
+  return status.isBusy ? formatBusyMachine(node.name, status) : null
 }
 
 /** After an election, nodes are `unknown` until they register again, and get no tasks. */

@@ -1,5 +1,8 @@
+import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { NodeAdvice } from '../../swarm/nodes/node-problem.ts'
-import { isLocalNode, type MaintainedNode, type Maintenance, type NodeCheck } from './maintenance.ts'
+import type { CommandSystem } from './built-in-commands.ts'
+import { isLocalNode, isNodeUp, type MaintainedNode, type Maintenance, type NodeCheck } from './maintenance.ts'
+import type { SystemState } from './node-work.ts'
 
 /** The state of a node's machine, read over ssh. `local`: swarmtop runs on it. */
 export type MachineStatus =
@@ -7,11 +10,13 @@ export type MachineStatus =
   | { readonly kind: 'unusable'; readonly advice: NodeAdvice; readonly needsManualRetry: boolean }
   | ReachedMachine
 
-export type ReachedMachine = {
+export type ReachedMachine = CommandSystem & {
   readonly kind: 'reached'
-  readonly isRoot: boolean
-  /** A command of a maintenance runs there, maybe from an earlier session. */
+  /** A process of a command lives there, maybe from an earlier maintenance. */
   readonly isBusy: boolean
+  /** The Unix session of that command; `''` if it is unknown. */
+  readonly sessionId: string
+  readonly system: SystemState
   readonly sudo: 'works' | 'fails' | 'untested'
   /** A hash; `null` without a reboot. */
   readonly bootId: string | null
@@ -30,7 +35,7 @@ export function checkAccess(name: string, status: MachineStatus | null): NodeChe
     const { text, command } = status.advice
     return { kind: 'access', verdict: 'refused', text, remedies: command === '' ? [] : [{ text: '', command }] }
   }
-  if (status.isBusy) return { kind: 'access', verdict: 'waits', text: formatBusyMachine(name) }
+  if (status.isBusy) return { kind: 'access', verdict: 'waits', text: formatBusyMachine(name, status) }
   if (status.sudo === 'fails')
     return { kind: 'sudo', verdict: 'bad', text: `"sudo -n true" fails on ${name}: allow sudo without a password` }
   return {
@@ -40,7 +45,28 @@ export function checkAccess(name: string, status: MachineStatus | null): NodeChe
   }
 }
 
-export const formatBusyMachine = (name: string): string => `An earlier command still runs on ${name}`
+export const formatBusyMachine = (name: string, { sessionId }: ReachedMachine): string =>
+  `An earlier command still runs on ${name}${sessionId && `: see ps -s ${sessionId} there`}`
+
+/** A command on another manager may restart its engine or its machine at any moment. */
+export const checkBusyManagers = (
+  entry: ClusterNode,
+  cluster: Cluster,
+  findStatus: FindMachineStatus,
+): readonly NodeCheck[] =>
+  listOtherManagers(entry, cluster).flatMap(({ node, name }) => {
+    const status = findStatus(node.id)
+    return isMachineBusy(status) ? { kind: 'busy', verdict: 'waits', text: formatBusyMachine(name, status) } : []
+  })
+
+export const isMachineBusy = (status: MachineStatus | null): status is ReachedMachine & { readonly isBusy: true } =>
+  status?.kind === 'reached' && status.isBusy
+
+/** The managers that keep the quorum while this node is off. Empty for a worker. */
+export const listOtherManagers = ({ node }: ClusterNode, { quorum, nodeById }: Cluster): readonly ClusterNode[] =>
+  node.manager === null
+    ? []
+    : quorum.members.flatMap(({ nodeId }) => (nodeId === node.id ? [] : (nodeById.get(nodeId) ?? []))).filter(isNodeUp)
 
 export type OpenAccessCheck = { readonly node: MaintainedNode; readonly check: NodeCheck }
 

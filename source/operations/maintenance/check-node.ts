@@ -15,6 +15,7 @@ import { findRisks } from '../risks/find-risks.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import { failCheck, listOpenChecks } from './accepted-risks.ts'
+import { checkBusyManagers, type FindMachineStatus } from './check-access.ts'
 import { type CheckedHealth, checkNodeHealth } from './check-health.ts'
 import { findForeignLock, formatLock } from './lock.ts'
 import type { MaintainedNode, Maintenance, NodeCheck } from './maintenance.ts'
@@ -28,6 +29,7 @@ export type CheckInput = {
   readonly nodePlan: NodePlan | null
   /** Left out if the engines of the nodes are not read. */
   readonly health?: CheckedHealth
+  readonly session?: { readonly findStatus: FindMachineStatus }
 }
 
 /** `plan`: `awaited` while it is being computed; `null` if that has failed or takes too long. */
@@ -38,11 +40,14 @@ export function checkNode(
   entry: ClusterNode,
   maintenance: Maintenance,
   cluster: Cluster,
-  { nodePlan, otherHostCount, apiVersion, health }: CheckInput,
+  { nodePlan, otherHostCount, apiVersion, health, session }: CheckInput,
 ): readonly NodeCheck[] {
   const plan = nodePlan?.nodeId === entry.node.id ? nodePlan.plan : null
-  const checks = listChecks(entry, maintenance, cluster, plan, otherHostCount, apiVersion)
-  return health === undefined ? checks : [...checks, ...checkNodeHealth(entry, cluster, health)]
+  return [
+    ...listChecks(entry, maintenance, cluster, plan, otherHostCount, apiVersion),
+    ...(session === undefined ? [] : checkBusyManagers(entry, cluster, session.findStatus)),
+    ...(health === undefined ? [] : checkNodeHealth(entry, cluster, health)),
+  ]
 }
 
 /** Cached, because the list of a maintenance shows the checks of each node in each frame. */
@@ -135,7 +140,7 @@ export const findQuorumObstacle = (
   cluster: Cluster,
 ): NodeCheck | null => listOpenChecks([checkQuorumWithoutNode(entry, cluster)], maintenance, node)[0] ?? null
 
-/** The checks `room` and `data`. A graceful drain ends with the same tasks on the same nodes as a plain one. */
+/** The checks `room`, `rejected` and `data`. A graceful drain ends with the same tasks on the same nodes as a plain one. */
 function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']): readonly NodeCheck[] {
   const isDrained = !isOnlyNode(entry, cluster)
   if (plan === 'awaited' && isDrained)
@@ -148,17 +153,18 @@ function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']
       ? { ...risk, size: cluster.serviceById.get(risk.subjects[0]?.id ?? '')?.desired ?? 1 }
       : risk,
   )
-  const fail = (kind: 'room' | 'data'): readonly NodeCheck[] => {
+  const fail = (kind: keyof typeof CHECKED_RISKS): readonly NodeCheck[] => {
     const found = risks.filter(risk => CHECKED_RISKS[kind].includes(risk.kind))
     return found.length === 0 ? [] : [failCheck(kind, found)]
   }
   const room = fail('room')
   const good = { kind: 'room', verdict: 'good', text: formatRoom(entry, cluster, drainPlan) } as const
-  return [...(room.length === 0 && isDrained ? [good] : room), ...fail('data')]
+  return [...(room.length === 0 && isDrained ? [good] : room), ...fail('rejected'), ...fail('data')]
 }
 
-const CHECKED_RISKS: Readonly<Record<'room' | 'data', readonly RiskKind[]>> = {
+const CHECKED_RISKS: Readonly<Record<'room' | 'rejected' | 'data', readonly RiskKind[]>> = {
   room: ['stays-down', 'may-stay-down', 'stays-short', 'pending', 'failing', 'missing-object'],
+  rejected: ['rejected'],
   data: ['data-left', 'data-deleted', 'data-unused', 'shared-writes', 'missing-files'],
 }
 

@@ -73,6 +73,8 @@ const oneOf =
 
 const AVAILABILITIES = ['active', 'pause', 'drain']
 
+const SYSTEM: Shape = { orMissing: { kernel: string, engine: string, isRebootDue: boolean } }
+
 const NODE: Readonly<Record<keyof MaintainedNode, Shape>> = {
   nodeId: string,
   name: string,
@@ -90,7 +92,12 @@ const NODE: Readonly<Record<keyof MaintainedNode, Shape>> = {
       attempt: { orNull: { kind: oneOf(ATTEMPT_KINDS), exitCode: { orMissing: number } } },
       bootId: { orNull: string },
       missingBefore: [{ serviceId: string, count: number }],
+      systemBefore: SYSTEM,
+      systemAfter: SYSTEM,
     },
+  },
+  rejections: {
+    orMissing: [{ serviceId: string, service: string, error: string, state: oneOf(['earlier', 'open', 'accepted']) }],
   },
 }
 
@@ -102,7 +109,7 @@ const MAINTENANCE: Readonly<Record<keyof Maintenance, Shape>> = {
   nodes: [NODE],
   held: {
     orNull: {
-      by: oneOf(['person', 'check', 'failure', 'access', 'command', 'turn']),
+      by: oneOf(['person', 'check', 'failure', 'access', 'command', 'turn', 'rejection']),
       reason: string,
       accepts: [oneOf(CHECK_KINDS)],
     },
@@ -115,6 +122,7 @@ const MAINTENANCE: Readonly<Record<keyof Maintenance, Shape>> = {
       reboot: { orNull: { command: string, bootIdCommand: string, limitMs: number } },
       isConfirmed: boolean,
       isMasked: boolean,
+      unitlessLimits: { orMissing: [string] },
     },
   },
   acceptedRisks: {

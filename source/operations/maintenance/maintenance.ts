@@ -64,6 +64,19 @@ export type MaintainedNode = {
   readonly outcome: 'done' | 'skipped'
   /** Omitted until swarmtop works on the node. */
   readonly work?: WorkProgress
+  /** One for each service. Omitted if there are none. */
+  readonly rejections?: readonly Rejection[]
+}
+
+/**
+ * A node can't start the tasks of a service. It is stored, because Swarm may soon delete the rejected task. `earlier`:
+ * it began before the node's maintenance. `open`: the user has not answered yet. `error`: untrusted.
+ */
+export type Rejection = {
+  readonly serviceId: string
+  readonly service: string
+  readonly error: string
+  readonly state: 'earlier' | 'open' | 'accepted'
 }
 
 /**
@@ -117,7 +130,7 @@ export type Handover = {
  * `command` repeats a command. `turn`: the next node needs the user, who may have left.
  */
 export type Hold = {
-  readonly by: 'person' | 'check' | 'failure' | 'access' | 'command' | 'turn'
+  readonly by: 'person' | 'check' | 'failure' | 'access' | 'command' | 'turn' | 'rejection'
   readonly reason: string
   readonly accepts: readonly CheckKind[]
   readonly cause?: HoldCause
@@ -151,7 +164,7 @@ export type NodeCheck = {
 
 /**
  * `way`: swarmtop is connected to the swarm through this node. `graceful`: services can move before the drain. `starts`:
- * no task is starting when the swarm loses its quorum.
+ * no task is starting when the swarm loses its quorum. `busy`: a command runs on another manager.
  */
 export type CheckKind = (typeof CHECK_KINDS)[number]
 
@@ -173,6 +186,8 @@ export const CHECK_KINDS = [
   'command',
   'finished',
   'starts',
+  'rejected',
+  'busy',
 ] as const
 
 /** A node must stay up for this time before it gets tasks again. */
@@ -245,8 +260,9 @@ export const findNodeWork = ({ work }: Maintenance, node: MaintainedNode): NodeW
 export const isNodeAway = ({ step }: MaintainedNode): boolean =>
   step === 'in-hand' || step === 'working' || step === 'returning'
 
-export const hasUnknownResult = ({ work }: MaintainedNode): boolean =>
-  work?.attempt?.kind === 'lost' || work?.attempt?.kind === 'started'
+/** Programs under sudo can outlive the time limit. */
+export const mayCommandStillRun = ({ work }: MaintainedNode): boolean =>
+  ['lost', 'started', 'timed-out'].includes(work?.attempt?.kind ?? '')
 
 export const changeWorkProgress = (
   maintenance: Maintenance,

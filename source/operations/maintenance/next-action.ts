@@ -15,8 +15,10 @@ import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { gracefulDrain, type LeftToDrain } from '../questions/graceful-drain.ts'
 import { listOpenChecks } from './accepted-risks.ts'
 import { changeStep, holdForChecks, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
-import { awaitRecovery, holdIfFinishedNodeIsDown, limitWait, listMissingTasks } from './await-recovery.ts'
+import { awaitRecovery, limitWait, listMissingTasks } from './await-recovery.ts'
+import { checkBusyManagers } from './check-access.ts'
 import { checkNode, findQuorumObstacle, isNeededForQuorum, isOnlyNode } from './check-node.ts'
+import { findEarlierRejections, watchFinishedNodes } from './finished-nodes.ts'
 import { addLockLabel, findForeignLock, formatLockLabel, REMOVE_LOCK_LABEL, readLock } from './lock.ts'
 import {
   changeMaintainedNode,
@@ -48,7 +50,9 @@ export function decideNextAction(maintenance: Maintenance, input: MaintenanceInp
     return putOnHold(maintenance, 'check', `${node.name} is no longer in the swarm: skip it`, [], cause)
   }
   const { work } = maintenance
-  const next = work === undefined ? null : advanceWork({ maintenance, work, node, entry, input })
+  const next =
+    watchFinishedNodes(maintenance, input) ??
+    (work === undefined ? null : advanceWork({ maintenance, work, node, entry, input }))
   return limitWait(maintenance, input, next ?? advanceNode(maintenance, node, entry, input))
 }
 
@@ -86,7 +90,7 @@ function advanceWork(turn: WorkTurn): NextAction | null {
     case 'testing':
       return testCondition(turn)
     case 'checks':
-      return holdIfFinishedNodeIsDown(turn) ?? awaitAccess(turn)
+      return awaitAccess(turn)
     case 'working':
       return holdIfChangedByOthers(maintenance, node, entry) ?? workOnNode(turn)
     case 'returning':
@@ -163,11 +167,13 @@ function runChecks(
   const isGraceful = maintenance.manner === 'graceful' && entry.node.availability !== 'drain' && !isUndrained
   // The later steps don't ask about these again.
   const passed = checks.flatMap(({ kind, verdict }) => (verdict === 'bad' && kind !== 'quorum' ? kind : []))
+  const rejections = findEarlierRejections(node, input.cluster)
   return changeStep(maintenance, node, {
     step: isGraceful ? 'moving' : 'draining',
     before: node.before ?? entry.node.availability,
     accepted: [...new Set([...node.accepted, ...passed])],
     ...(isUndrained && { isUndrained }),
+    ...(rejections.length > 0 && { rejections }),
     ...(maintenance.work && { work: { ...workProgressOf(node), missingBefore: listMissingTasks(input.cluster) } }),
   })
 }
@@ -285,7 +291,7 @@ function waitUntilEmpty(
   maintenance: Maintenance,
   node: MaintainedNode,
   entry: ClusterNode,
-  { cluster, readAt }: MaintenanceInput,
+  { cluster, readAt, session }: MaintenanceInput,
 ): NextAction {
   const jobs = tasksOnNode(entry, cluster).jobs.map(({ task }) => task)
   const nextRuns = findNextRuns(entry, cluster).map(({ task }) => task)
@@ -299,6 +305,8 @@ function waitUntilEmpty(
   }
   const obstacle = findQuorumObstacle(maintenance, node, entry, cluster)
   if (obstacle !== null) return holdForChecks(maintenance, [obstacle])
+  const [busy] = checkBusyManagers(entry, cluster, session.findStatus)
+  if (busy !== undefined) return keepWaiting(busy.text)
   const awaitsStarts = isNeededForQuorum(entry, cluster) && !node.isUndrained && !node.accepted.includes('starts')
   const starting = awaitsStarts ? listStartingSlots(cluster) : []
   if (starting.length > 0) return keepWaiting(`Waiting until these tasks run: ${formatNames(starting)}`)

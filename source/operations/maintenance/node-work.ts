@@ -2,6 +2,7 @@ import { parseDuration } from '../../basics/durations.ts'
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import { maskCommandPasswords } from '../../swarm/masking/find-passwords.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import { BUILT_IN_NAMES, expandCommand } from './built-in-commands.ts'
 
 /** The commands that a maintenance runs on each node in place of the user. It is stored with the maintenance. */
 export type NodeWork = {
@@ -16,16 +17,19 @@ export type NodeWork = {
   readonly isConfirmed: boolean
   /** Passwords were removed for the file, so these commands must not run. */
   readonly isMasked: boolean
+  /** The limits that were written without a unit, as in `timeout: 30`. Omitted if there are none. */
+  readonly unitlessLimits?: readonly string[]
 }
 
 /** `command`: `''` for the default, which depends on the user. `limitMs`: for the new boot ID. */
 export type RebootSettings = { readonly command: string; readonly bootIdCommand: string; readonly limitMs: number }
 
-/** `maintenance:` in the configuration. `commands`: by name. */
+/** `maintenance:` in the configuration. `commands`: by name. `unitless`: the limits without a unit, as written. */
 export type WorkSettings = {
   readonly commands: Readonly<Record<string, string>>
   readonly limitMs: number
   readonly reboot: RebootSettings
+  readonly unitless?: { readonly limit: string | undefined; readonly rebootLimit: string | undefined }
 }
 
 export const BOOT_ID_FILE = '/proc/sys/kernel/random/boot_id'
@@ -46,7 +50,13 @@ export type WorkProgress = {
   readonly bootId: string | null
   /** The tasks that were missing or failing before the drain. The maintenance does not wait for them. */
   readonly missingBefore: readonly { readonly serviceId: string; readonly count: number }[]
+  /** The machine before its first command, and after its return. */
+  readonly systemBefore?: SystemState
+  readonly systemAfter?: SystemState
 }
+
+/** The versions are untrusted, and `''` if they are unknown. Without `isRebootDue`, a reboot may still be due. */
+export type SystemState = { readonly kernel: string; readonly engine: string; readonly isRebootDue: boolean }
 
 export const WORK_STAGES = ['condition', 'command', 'reboot', 'done', 'not-needed', 'local'] as const
 
@@ -69,6 +79,10 @@ export function parseWorkLimitMs(text: string): number | null {
   return ms !== null && ms >= SECOND_MS && ms <= DAY_MS ? Math.round(ms / SECOND_MS) * SECOND_MS : null
 }
 
+/** Formats a setting whose limit has no unit, and so means seconds. */
+export const formatUnitlessLimit = (setting: string, text = ''): string | undefined =>
+  /^[\d.]+$/.test(text) ? `${setting} ${text}` : undefined
+
 export const WORK_LIMIT_HINT = 'a time from 1s to 24h, like 45m'
 
 /** A machine on which root logs in may have no sudo. */
@@ -77,11 +91,14 @@ export const chooseRebootCommand = ({ command }: RebootSettings, isRoot: boolean
 
 export function needsSudo({ condition, command, reboot }: NodeWork, isRoot: boolean): boolean {
   const ofReboot = reboot === null ? [] : [chooseRebootCommand(reboot, isRoot), reboot.bootIdCommand]
-  return [condition, command, ...ofReboot].some(text => /(?<![\w.-])sudo\s/.test(text))
+  return [condition, command, ...ofReboot].some(text =>
+    /(?<![\w.-])sudo\s/.test(expandCommand(text, { isRoot, packageManager: 'apt' })),
+  )
 }
 
-export const mayReboot = (command: string): boolean =>
-  /(?:^|[;&|(\n]|\b(?:sudo(?: -\w+)*|systemctl|then) )\s*(?:\S*bin\/)?(?:reboot|shutdown)(?![\w./-])/.test(command)
+/** The first built-in name in the work, which needs apt or dnf. */
+export const findBuiltInName = ({ condition, command }: NodeWork): string | undefined =>
+  [command, condition].find(text => BUILT_IN_NAMES.includes(text))
 
 /** Applies a change to each command. */
 export function mapWorkCommands(work: NodeWork, change: (command: string) => string): NodeWork {

@@ -1,7 +1,14 @@
 import { getField } from '../../basics/objects.ts'
 import { suggestWord } from '../../basics/text.ts'
 import { findOpenQuote, findTypedWords, QUOTED_PART, splitTypedWords } from '../../basics/typed-words.ts'
-import { type NodeWork, parseWorkLimitMs, WORK_LIMIT_HINT, type WorkSettings } from './node-work.ts'
+import { BUILT_IN_NAMES } from './built-in-commands.ts'
+import {
+  formatUnitlessLimit,
+  type NodeWork,
+  parseWorkLimitMs,
+  WORK_LIMIT_HINT,
+  type WorkSettings,
+} from './node-work.ts'
 
 /** `nodes`: names and groups, not looked up yet. `work`: `null` if the user works on the nodes. */
 export type MaintenanceArguments = { readonly nodes: readonly string[]; readonly work: NodeWork | null }
@@ -24,10 +31,35 @@ export function parseMaintenanceArguments(text: string, settings: WorkSettings):
   const reboot = parts.has('--reboot') ? settings.reboot : null
   const lateFlag = findLateFlag(parts.get('--') ?? '', settings)
   if (limitMs === null) return `--timeout needs ${WORK_LIMIT_HINT}`
-  if (parts.has('--if') && condition === '') return '--if needs a command, as in --if test -f /var/run/reboot-required'
+  if (parts.has('--if') && condition === '') return '--if needs a command, as in --if @reboot-due'
   if (command === '' && reboot === null) return 'There is nothing to run: end the line with -- COMMAND, or add --reboot'
   if (lateFlag !== undefined) return `${lateFlag} is part of the command here: put it before --, or quote the command`
-  return { nodes, work: { condition, command, limitMs, reboot, isConfirmed: false, isMasked: false } }
+  const misusedName = explainMisusedName(condition, settings) ?? explainMisusedName(command, settings)
+  if (misusedName !== null) return misusedName
+  const unitlessLimits = [
+    timeout === undefined ? settings.unitless?.limit : formatUnitlessLimit('--timeout', timeout),
+    reboot === null ? undefined : settings.unitless?.rebootLimit,
+  ].filter(limit => limit !== undefined)
+  const work = { condition, command, limitMs, reboot, isConfirmed: false, isMasked: false }
+  return { nodes, work: unitlessLimits.length === 0 ? work : { ...work, unitlessLimits } }
+}
+
+/** The names that stand for commands. */
+export const listCommandNames = ({ commands }: WorkSettings): readonly string[] => [
+  ...new Set([...BUILT_IN_NAMES, ...Object.keys(commands)]),
+]
+
+/** A name with `@` would otherwise reach the shell of a drained node, and fail there. */
+function explainMisusedName(command: string, settings: WorkSettings): string | null {
+  if (BUILT_IN_NAMES.includes(command)) return null
+  const names = listCommandNames(settings).filter(name => name.startsWith('@'))
+  const words = findTypedWords(command).map(({ source }) => source.replace(/;$/, ''))
+  const name = words.find(word => names.includes(word))
+  if (name !== undefined) return `${name} must be the whole command: remove the other words`
+  const [first = ''] = words
+  return first.startsWith('@')
+    ? `There is no command ${first}: ${suggestWord(first, names, `use ${names.join(' or ')}`)}`
+    : null
 }
 
 /** The text after each flag, as typed. The text before the first flag has the key `''`. All after `--` is one part. */
@@ -50,10 +82,10 @@ function splitAtFlags(text: string): ReadonlyMap<string, string> | string {
 }
 
 /** Many programs have a `--timeout` of their own, but a named command has no arguments. */
-function findLateFlag(text: string, { commands }: WorkSettings): string | undefined {
+function findLateFlag(text: string, settings: WorkSettings): string | undefined {
   const [program = '', ...words] = findTypedWords(text).map(({ source }) => source)
   return MAINTENANCE_FLAGS.find(
-    flag => words.includes(flag) && (flag !== '--timeout' || Object.hasOwn(commands, program)),
+    flag => words.includes(flag) && (flag !== '--timeout' || listCommandNames(settings).includes(program)),
   )
 }
 
@@ -61,5 +93,6 @@ function findLateFlag(text: string, { commands }: WorkSettings): string | undefi
 function readCommand(text: string, { commands }: WorkSettings): string {
   const [word, other] = findTypedWords(text)
   const isQuoted = word !== undefined && other === undefined && text.match(QUOTED_PART)?.[0] === text
-  return (isQuoted ? word.value : (getField(commands, text) ?? text)).trim()
+  const command = (isQuoted ? word.value : text).trim()
+  return isQuoted && !command.startsWith('@') ? command : (getField(commands, command) ?? command)
 }

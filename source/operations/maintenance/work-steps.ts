@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatDuration } from '../../basics/durations.ts'
 import { EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND, EXIT_OK } from '../../basics/exit-codes.ts'
@@ -5,7 +6,15 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { changeStep, holdForChecks, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
-import { formatBusyMachine, listOpenAccessChecks, type MachineStatus, type ReachedMachine } from './check-access.ts'
+import { expandCommand } from './built-in-commands.ts'
+import {
+  checkBusyManagers,
+  formatBusyMachine,
+  listOpenAccessChecks,
+  listOtherManagers,
+  type MachineStatus,
+  type ReachedMachine,
+} from './check-access.ts'
 import { findQuorumObstacle } from './check-node.ts'
 import { changeWorkProgress, type MaintainedNode, type Maintenance, workProgressOf } from './maintenance.ts'
 import {
@@ -44,10 +53,15 @@ export function awaitAccess({ maintenance, input }: WorkTurn): NextAction | null
 export function testCondition(turn: WorkTurn): NextAction {
   const { maintenance, work, node } = turn
   const exitCode = work.condition === '' ? EXIT_OK : workProgressOf(node).attempt?.exitCode
-  if (exitCode === undefined || exitCode >= EXIT_NOT_EXECUTABLE) return runOnce(turn, 'condition', () => work.condition)
+  if (exitCode === undefined || exitCode >= EXIT_NOT_EXECUTABLE)
+    return runOnce(turn, 'condition', status => expandCommand(work.condition, status))
   return exitCode === EXIT_OK
     ? changeStep(maintenance, node, { step: 'checks', work: atStage(node, 'command') })
-    : changeStep(maintenance, node, { step: 'over', outcome: 'skipped', work: atStage(node, 'not-needed') })
+    : changeStep(maintenance, node, {
+        step: 'over',
+        outcome: 'skipped',
+        work: { ...workProgressOf(node), stage: 'not-needed' },
+      })
 }
 
 /** Runs the command on the empty node, and then the reboot. */
@@ -57,7 +71,7 @@ export function workOnNode(turn: WorkTurn): NextAction {
   if (stage === 'command') {
     return work.command === '' || attempt?.exitCode === EXIT_OK
       ? changeStep(maintenance, node, { work: atStage(node, work.reboot === null ? 'done' : 'reboot') })
-      : runOnce(turn, stage, () => work.command)
+      : runOnce(turn, stage, status => expandCommand(work.command, status))
   }
   if (stage === 'reboot' && work.reboot !== null) return rebootNode(turn, work.reboot)
   return changeStep(maintenance, node, { step: 'returning', steadySince: null })
@@ -105,14 +119,33 @@ function runOnce(turn: WorkTurn, stage: CommandStage, chooseText: (status: Reach
   const status = findStatus(node.nodeId)
   if (status === null) return keepWaiting(`Connecting to ${node.name}`)
   if (status.kind !== 'reached') return holdForAccess(turn)
-  const busy = formatBusyMachine(node.name)
-  if (status.isBusy) return waitedMs < work.limitMs ? keepWaiting(busy) : putOnHold(maintenance, 'check', busy)
+  const busy = status.isBusy ? formatBusyMachine(node.name, status) : explainOtherManagers(turn, stage)
+  if (busy !== null)
+    return waitedMs < Math.max(work.limitMs, MIN_BUSY_WAIT_MS)
+      ? keepWaiting(busy)
+      : putOnHold(maintenance, 'check', busy)
   const wait = stage === 'condition' ? null : awaitQuorum(turn, status)
   if (wait !== null) return wait
   if (attempt !== null)
     return { kind: 'run', nodeId: node.nodeId, command: { stage, text: chooseText(status), limitMs: work.limitMs } }
-  const started = { attempt: { kind: 'started' }, bootId: stage === 'reboot' ? status.bootId : null } as const
+  const { systemBefore = status.system } = workProgressOf(node)
+  const started = {
+    attempt: { kind: 'started' },
+    bootId: stage === 'reboot' ? status.bootId : null,
+    systemBefore,
+  } as const
   return { kind: 'changed', maintenance: changeWorkProgress(maintenance, node, started), permittedNodeId: node.nodeId }
+}
+
+/** The limit of a command can be shorter than a login. */
+const MIN_BUSY_WAIT_MS = 2 * MINUTE_MS
+
+/** A command may take a manager down, so no other one may be busy. A machine that can't be read is no obstacle. */
+function explainOtherManagers({ entry, input: { cluster, session } }: WorkTurn, stage: CommandStage): string | null {
+  if (stage === 'condition') return null
+  const unread = listOtherManagers(entry, cluster).find(({ node }) => session.findStatus(node.id) === null)
+  if (unread !== undefined) return `Connecting to ${unread.name}`
+  return checkBusyManagers(entry, cluster, session.findStatus)[0]?.text ?? null
 }
 
 const STAGE_NAMES: Readonly<Record<CommandStage, string>> = {
@@ -144,15 +177,21 @@ export function awaitEngine(turn: WorkTurn): NextAction | null {
   const { findStatus, isReadingFresh } = input.session
   const status = findStatus(node.nodeId)
   const obstacle = explainMissingEngine(node.name, status) ?? (isReadingFresh ? null : AWAITED_READING)
-  if (obstacle === null) return null
+  if (obstacle === null) return status?.kind === 'reached' ? recordSystem(turn, status) : null
   if (node.steadySince !== null) return changeStep(maintenance, node, { steadySince: null })
   if (status?.kind === 'unusable' && status.needsManualRetry) return holdForAccess(turn)
   return status?.kind === 'reached' && status.engine === 'locked' ? awaitUnlockKey(node) : keepWaiting(obstacle)
 }
 
+function recordSystem({ maintenance, node }: WorkTurn, { system }: ReachedMachine): NextAction | null {
+  return isDeepStrictEqual(workProgressOf(node).systemAfter, system)
+    ? null
+    : { kind: 'changed', maintenance: changeWorkProgress(maintenance, node, { systemAfter: system }) }
+}
+
 function explainMissingEngine(name: string, status: MachineStatus | null): string | null {
   if (status?.kind !== 'reached') return `Connecting to ${name}`
-  if (status.isBusy) return formatBusyMachine(name)
+  if (status.isBusy) return formatBusyMachine(name, status)
   return status.engine === 'active' ? null : `Waiting for the engine of ${name}`
 }
 

@@ -22,10 +22,10 @@ export function hasUsedAllRestarts(task: Task, { service, slots }: ClusterServic
   return replacements.filter(({ createdAt }) => windowMs === 0 || now - createdAt < windowMs).length >= maxAttempts
 }
 
-/** The IDs of the nodes on which the last task with the present version of a service could not start. */
-export const findRejectingNodes = memoize(({ service, slots }: ClusterService): ReadonlySet<string> => {
+/** The nodes on which the last task with the present version of a service could not start: that task, by node ID. */
+export const findRejectingNodes = memoize(({ service, slots }: ClusterService): ReadonlyMap<string, Task> => {
   const tasks = slots.flatMap(slot => slot.tasks)
-  if (!tasks.some(hasFailedToStart)) return new Set()
+  if (!tasks.some(hasFailedToStart)) return new Map()
   const newest = tasks.reduce((latest, task) => (task.createdAt > latest.createdAt ? task : latest))
   const isWanted = createWantedFilter({ service, slots })
   const attempts = tasks
@@ -33,5 +33,5 @@ export const findRejectingNodes = memoize(({ service, slots }: ClusterService): 
     .filter(task => hasFailedToStart(task) || hasRun(task))
     .toSorted((one, other) => one.createdAt - other.createdAt)
   const lastOnNode = new Map(attempts.map(task => [task.nodeId, task]))
-  return new Set([...lastOnNode].flatMap(([nodeId, task]) => (hasFailedToStart(task) ? nodeId : [])))
+  return new Map([...lastOnNode].filter(([, task]) => hasFailedToStart(task)))
 })

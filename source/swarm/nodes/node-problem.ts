@@ -36,6 +36,8 @@ export type NodeProblem =
   | { readonly kind: 'other-node'; readonly url: string }
   /** A maintenance can't run its commands on this node. */
   | { readonly kind: 'no-ssh' | 'no-timeout' | 'no-boot-id' | 'locked' }
+  /** `command`: a built-in name. */
+  | { readonly kind: 'no-package-manager'; readonly command: string }
   /** Another node has refused the same ssh user, with `problem`. */
   | { readonly kind: 'not-tried'; readonly refusedBy: string; readonly problem: NodeProblem }
   | { readonly kind: 'engine'; readonly problem: EngineProblem; readonly commandLine: NodeCommandLine }
@@ -73,6 +75,8 @@ export function explainNodeProblem(name: string, problem: NodeProblem): NodeAdvi
       return advise(`The engine at the address of ${name} is locked: run docker swarm unlock there`)
     case 'no-boot-id':
       return advise(`Can't read the boot ID of ${name}: set "boot-id:" under "maintenance:" in the configuration`)
+    case 'no-package-manager':
+      return advise(`${name} has neither apt nor dnf: replace ${problem.command} with a command of your own`)
     case 'not-tried':
       return {
         text: `${name} was not tried, because ${findFailedJumpHost(problem.problem) ?? problem.refusedBy} refused your ssh login`,

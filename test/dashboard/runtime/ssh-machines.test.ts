@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -86,8 +86,70 @@ for (const maker of ['GNU', 'BusyBox']) {
 test('a daemon that keeps the output open does not keep the command running', options, async t => {
   const { read, run, folder } = openMachine(t)
   await read()
-  assert.equal((await run(`while [ -d ${folder} ]; do sleep 0.1; done &`)).attempt.exitCode, 0)
-  assert.equal((await read()).isBusy, false)
+  assert.equal((await run(`setsid sh -c 'while [ -d ${folder} ]; do sleep 0.1; done' &`)).attempt.exitCode, 0)
+  await waitFor('a free node', async () => !(await read()).isBusy)
+})
+
+test('a node is busy while a process in the session of its command outlives the time limit', options, async t => {
+  const { read, run, write, folder } = openMachine(t)
+  // Like a program of root, the loop gets no signal: `timeout` gives it a process group of its own.
+  write(
+    'upgrade',
+    `env -i timeout 600 sh -c 'echo begun; while [ -d ${folder} -a ! -e release ]; do sleep 0.1; done' &`,
+  )
+  await read()
+  const { attempt, lines } = await run('upgrade; sleep 600', 3 * SECOND_MS)
+  assert.deepEqual(attempt, { kind: 'timed-out' })
+  // On a stalled machine, the limit can come first.
+  if (lines.includes('begun')) assert.match((await read()).sessionId, /^\d+$/)
+  write('release', '')
+  await waitFor('a free node', async () => !(await read()).isBusy)
+})
+
+/** Leaves only the programs that a status needs on the PATH. The tests with it run no command. */
+function hidePackageManagers({ folder, write }) {
+  mkdirSync(join(folder, 'bin'))
+  for (const name of 'sh id setsid timeout true grep cat tr sed sort tail'.split(' '))
+    symlinkSync(findProgram(name, process.env), join(folder, 'bin', name))
+  write('login', `PATH=${folder}/bin`)
+}
+
+test('a built-in command is refused on a system with neither apt nor dnf', options, async t => {
+  const machine = openMachine(t)
+  const { read, write } = machine
+  hidePackageManagers(machine)
+  assert.match((await read({ command: '@upgrade' })).advice.text, /^w1 has neither apt nor dnf: replace @upgrade/)
+  assert.match((await read({ condition: '@reboot-due' })).advice.text, /replace @reboot-due/)
+  assert.equal((await read()).kind, 'reached')
+  for (const [program, packageManager] of [
+    ['dnf', 'dnf'],
+    ['apt-get', 'apt'],
+  ]) {
+    write(program, 'exit 1')
+    assert.equal((await read({ command: '@upgrade' })).packageManager, packageManager)
+  }
+})
+
+test('the status has the versions, and says if a reboot is known to be due', {
+  skip: options.skip || existsSync('/var/run/reboot-required'),
+}, async t => {
+  const machine = openMachine(t)
+  const { write, perform } = machine
+  const readSystem = async () =>
+    (await perform({ kind: 'read-machine', isAccessCheck: false, work: { reboot: null } })).status.system
+  hidePackageManagers(machine)
+  write('docker', `echo ${ID}:active:28.5.2`)
+  write('uname', 'echo 6.1.0-9-amd64')
+  assert.deepEqual(await readSystem(), { kernel: '6.1.0-9-amd64', engine: '28.5.2', isRebootDue: false })
+  for (const [program, output, isRebootDue] of [
+    ['ls', '/boot/vmlinuz-6.1.0-10-amd64', true],
+    ['ls', '/boot/vmlinuz-6.1.0-8-amd64', false],
+    ['dnf', 'No such command: needs-restarting', false],
+    ['dnf', 'Reboot is required to fully utilize these updates.', true],
+  ]) {
+    write(program, `echo ${output}`)
+    assert.equal((await readSystem()).isRebootDue, isRebootDue, output)
+  }
 })
 
 test('a command survives the loss of its connection, and is found while it runs', options, async t => {

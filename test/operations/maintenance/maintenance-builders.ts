@@ -1,4 +1,5 @@
 import type { NextAction } from '../../../source/operations/maintenance/action.ts'
+import type { ReachedMachine } from '../../../source/operations/maintenance/check-access.ts'
 import { formatLockLabel, LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
 import {
   changeMaintainedNode,
@@ -15,6 +16,18 @@ import { clusterOf, nodeNamed, wellReading } from '../../helpers/builders/cluste
 export const BY = { clusterId: 'cluster', by: 'ops@bastion', startedAt: NOW, manner: 'plain' } as const
 export const OUR_LOCK_LABEL = { [LOCK_LABEL]: formatLockLabel(BY) }
 export const OTHER_LOCK_LABEL = { [LOCK_LABEL]: 'eve@laptop 2026-11-21T11:00:00Z' }
+
+export const REACHED: ReachedMachine = {
+  kind: 'reached',
+  isRoot: false,
+  isBusy: false,
+  sessionId: '',
+  packageManager: 'apt',
+  system: { kernel: '6.1.0-17-amd64', engine: '28.5.1', isRebootDue: false },
+  sudo: 'works',
+  bootId: '1',
+  engine: 'active',
+}
 
 export const healthy = clusterOf(wellReading)
 
@@ -77,7 +90,9 @@ function formatAction(maintenance: Maintenance, result: NextAction): string {
   const { held, nodes } = result.maintenance
   if (held !== null) return `held ${held.reason}${held.accepts.length > 0 ? ` [${held.accepts}]` : ''}`
   const changed = nodes.find((node, index) => node !== maintenance.nodes[index])
-  return `${changed?.name} ${changed?.step}${changed?.renewing ? ` ${changed.renewing.name}` : ''}`
+  const work = [changed?.work?.stage, changed?.work?.attempt?.kind, changed?.steadySince != null && 'steady']
+  const detail = changed?.work === undefined ? '' : `: ${work.filter(Boolean).join(' ')}`
+  return `${changed?.name} ${changed?.step}${changed?.renewing ? ` ${changed.renewing.name}` : ''}${detail}`
 }
 
 /** Describes the next action in one line: `do drain w1 +lock`, `w1 draining`. */

@@ -3,8 +3,9 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { HOUR_MS } from '../../../source/basics/time-units.ts'
 import { parseConfiguration } from '../../../source/cli/configuration/parse-configuration.ts'
-import { DEFAULT_WORK_SETTINGS, mayReboot, needsSudo } from '../../../source/operations/maintenance/node-work.ts'
+import { DEFAULT_WORK_SETTINGS, needsSudo } from '../../../source/operations/maintenance/node-work.ts'
 import { parseMaintenanceArguments } from '../../../source/operations/maintenance/parse-arguments.ts'
+import { listWorkWarnings, mayReboot } from '../../../source/operations/maintenance/work-warnings.ts'
 import { seeded } from '../../helpers/properties.ts'
 import { assertClearSentence, assertPlainData, damagedText } from '../../helpers/texts/damaged-input.ts'
 
@@ -20,6 +21,9 @@ const LINES = [
   ['"zone=a b" --if=due -- upgrade', ['zone=a b'], 'test -f /due', 'sudo apt upgrade', false],
   [`-- 'a' && 'b'`, [], '', `'a' && 'b'`, false],
   ['-- a --timeout 5', [], '', 'a --timeout 5', false],
+  ['all --if @reboot-due --reboot -- @upgrade', ['all'], '@reboot-due', '@upgrade', true],
+  ['all\n--reboot\n-- a\nb', ['all'], '', 'a\nb', true],
+  ['all -- npm i @scope/a', ['all'], '', 'npm i @scope/a', false],
   ['all -- constructor', ['all'], '', 'constructor', false],
 ]
 
@@ -40,6 +44,10 @@ for (const [line, message] of [
   ['all --if a --if b -- c', /--if is given twice/],
   ["all --if 'a -- b", /quote ' is not closed/],
   ['all -- upgrade --timeout 1h', /put it before --/],
+  ['all -- @upgrade --timeout 1h', /put it before --/],
+  ['all -- @upgrad', /no command @upgrad: did you mean @upgrade/],
+  ['all --if @due --reboot', /no command @due/],
+  ['all -- a && @upgrade; b', /@upgrade must be the whole command/],
   ['all -- upgrade --reboot', /put it before --/],
 ]) {
   test(`:maintenance ${line} is refused`, () => assert.match(parse(line), message))
@@ -70,6 +78,7 @@ test('sudo is needed where a command has it, and for the default reboot of other
   assert.deepEqual(needs('--if sudo a -- b'), [true, true])
   assert.deepEqual(needs('-- visudo -c'), [false, false])
   assert.deepEqual(needs('--reboot'), [false, true])
+  assert.deepEqual(needs('-- @upgrade'), [false, true])
 })
 
 test('a reboot inside a command is recognised', () => {
@@ -79,3 +88,36 @@ test('a reboot inside a command is recognised', () => {
     false,
   ])
 })
+
+const parseWith = (yaml, line) => {
+  const settings = parseConfiguration(`maintenance:\n  ${yaml}`, 'f').configuration.work
+  return { ...parseMaintenanceArguments(line, settings).work, settings }
+}
+
+test('the configuration replaces a built-in name', () => {
+  for (const line of ['-- @upgrade', '-- "@upgrade"'])
+    assert.equal(parseWith('commands: { "@upgrade": apk upgrade }', line).command, 'apk upgrade')
+})
+
+for (const [yaml, line, warning] of [
+  ['timeout: 30', '-- a', /^"timeout: 30" means seconds[^\n]*$/],
+  ['timeout: 30s', '-- a', /^$/],
+  ['timeout: 30', '--timeout 1h -- a', /^$/],
+  ['timeout: 1h', '--timeout 45 -- a', /^"--timeout 45" means seconds/],
+  ['reboot-timeout: 15', '--reboot', /^"reboot-timeout: 15" means seconds/],
+  ['reboot-timeout: 15', '-- a', /^$/],
+  ['reboot: yes', '--reboot', /^"reboot: yes" is a command, not a switch/],
+  ['reboot: sudo shutdown -r now', '--reboot', /^$/],
+  ['commands:\n    up: |\n      a\n      b', '-- up', /^Only the last line/],
+  ['commands:\n    due: |\n      a\n      b', '--if due -- c', /^Only the last line/],
+  ['commands:\n    up: |\n      set -eu\n      a\n      b', '-- up', /^$/],
+  [
+    'commands:\n    up: |\n      # it\'s one command\n      a &&\n      b \\\n      "c\n      d" |\n      e',
+    '-- up',
+    /^$/,
+  ],
+])
+  test(`the warnings of ${JSON.stringify(yaml)} with ${line}`, () => {
+    const { settings, ...work } = parseWith(yaml, line)
+    assert.match(listWorkWarnings(work, settings.reboot.command).join('\n'), warning)
+  })

@@ -1,6 +1,7 @@
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { isOlderHost, isOtherSwarm, listPreferredHosts, listUsableHosts, sortNewestFirst } from '../../state/hosts.ts'
+import { isHostAway } from '../../state/planned-outage.ts'
 import type { State } from '../../state/state.ts'
 import { abandonReading, noteHostProblem, PROBE_INTERVAL_MS, readIfDue, stopWatching, withPolling } from './polling.ts'
 
@@ -47,7 +48,7 @@ function nextProbeTarget(state: State): number | null {
 
 /**
  * While a host serves, the preferred host is probed, or all named hosts if a discovered one serves. An older engine
- * is probed only while the banner says that it has failed.
+ * is probed only while the banner says that it has failed, and a manager in maintenance only when it is back.
  * Without a leader all managers hang alike, unless only the current host is cut off from the others. So the preferred
  * hosts are probed too, and after a while all hosts.
  */
@@ -57,11 +58,12 @@ function probeTargets(state: State): readonly number[] {
   const { host, link } = polling
   const preferred = listPreferredHosts(settings)
   if (link.kind === 'live') {
-    return preferred.includes(host)
+    const targets = preferred.includes(host)
       ? preferred
           .slice(0, 1)
           .filter(first => first !== host && (polling.failedHost !== null || !isOlderHost(state, first)))
       : sortNewestFirst(state, preferred)
+    return targets.filter(other => !isHostAway(state, other))
   }
   if (link.kind !== 'no-leader') return []
   const isLasting = now - link.since >= PROBE_INTERVAL_MS

@@ -2,6 +2,7 @@ import { assertNever } from '../../../basics/assert-never.ts'
 import { keepWaiting, type NextAction } from '../../../operations/maintenance/action.ts'
 import { limitWait } from '../../../operations/maintenance/await-recovery.ts'
 import { createSwarmBaseline } from '../../../operations/maintenance/find-changes.ts'
+import { watchFinishedNodes } from '../../../operations/maintenance/finished-nodes.ts'
 import { findCurrentNode, isMaintenanceOver, type Maintenance } from '../../../operations/maintenance/maintenance.ts'
 import { decideNextAction, holdAfterFailure } from '../../../operations/maintenance/next-action.ts'
 import type { Operation } from '../../../operations/operation.ts'
@@ -50,10 +51,20 @@ function continueRun(before: State): Step {
   const { reading } = state.swarm
   if (run === null || reading === null || run.phase !== 'going' || run.saving !== null) return stay(state)
   if (run.maintenance.clusterId !== reading.cluster.snapshot.clusterId) return stay(state)
+  const watched = watchDuringOperation(state, run, reading)
+  if (watched !== null) return watched
   if (run.operation?.result != null) return onOperationDone(state, run, reading)
   if (run.maintenance !== run.saved) return saveMaintenance(state, run)
   if (isMaintenanceOver(run.maintenance)) return finishMaintenance(state, run)
   return run.operation === null ? takeNextAction(state, run, reading) : awaitOperation(state, run, reading)
+}
+
+/** Rejections appear while a drain moves tasks. Their hold ends the wait for it, and explains its failure. */
+function watchDuringOperation(state: State, run: MaintenanceRun, reading: Reading): Step | null {
+  if (run.operation?.result == null && !isOperationWatched(state, run)) return null
+  const next = watchFinishedNodes(run.maintenance, maintenanceInputOf(state, reading))
+  if (next?.kind !== 'changed') return null
+  return changeMaintenance(state, next.maintenance.held === null ? run : { ...run, operation: null }, next.maintenance)
 }
 
 /** A drain never converges if a task has no room. After the user has accepted that, only the node counts. */
@@ -175,7 +186,12 @@ export function onMaintenanceSaved(state: State, requestId: number, error: strin
 
 /** Nothing is left to continue, so the file is removed. */
 function finishMaintenance(state: State, run: MaintenanceRun): Step {
-  const finished = setMaintenanceRun(state, { ...run, phase: 'over', changedAt: state.now })
+  const finished = setMaintenanceRun(state, {
+    ...run,
+    phase: 'over',
+    changedAt: state.now,
+    session: { ...run.session, scrolledRows: 0 },
+  })
   const file = maintenanceFileOf(state, run.maintenance.clusterId)
   return { state: finished, effects: file === null ? [] : [{ kind: 'remove-maintenance', file }] }
 }

@@ -3,6 +3,7 @@ import {
   type MaintainedNode,
   type Maintenance,
 } from '../../../operations/maintenance/maintenance.ts'
+import { formatSystemChange } from '../../../operations/maintenance/work-result.ts'
 import type { MaintenanceEvent } from '../../../recording/entry.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import type { State } from '../../state/state.ts'
@@ -40,13 +41,11 @@ export function addMaintenanceEvents(state: State, events: readonly NewMaintenan
   )
 }
 
-function nodeEvents(
-  before: MaintainedNode | undefined,
-  { step, name, outcome }: MaintainedNode,
-): readonly NewMaintenanceEvent[] {
+function nodeEvents(before: MaintainedNode | undefined, node: MaintainedNode): readonly NewMaintenanceEvent[] {
+  const { step, name, outcome } = node
   if (before === undefined || before.step === step) return []
   if (step === 'in-hand') return [{ what: 'handed-over', nodes: [name] }]
-  return step === 'over' ? [{ what: outcome, nodes: [name] }] : []
+  return step === 'over' ? [{ what: outcome, nodes: [name], reason: formatSystemChange(node) }] : []
 }
 
 export const maintainedNodeNames = ({ nodes }: Maintenance): readonly string[] => nodes.map(({ name }) => name)

@@ -7,7 +7,11 @@ import {
   maskWork,
   type NodeWork,
 } from '../../../operations/maintenance/node-work.ts'
-import { MAINTENANCE_FLAGS, parseMaintenanceArguments } from '../../../operations/maintenance/parse-arguments.ts'
+import {
+  listCommandNames,
+  MAINTENANCE_FLAGS,
+  parseMaintenanceArguments,
+} from '../../../operations/maintenance/parse-arguments.ts'
 import { listOperations } from '../../../operations/plan/explain-plan.ts'
 import { listNodeGroups, selectNodes } from '../../../operations/values/select-nodes.ts'
 import type { Action, PromptCommand } from '../../state/action.ts'
@@ -104,7 +108,7 @@ const listNodeWords = ({ swarm: { reading } }: State): readonly string[] =>
 function listNextWords(state: State, words: readonly string[]): readonly string[] {
   const last = words.at(-1)
   if (words.slice(0, -1).includes('--') || last === '--timeout') return []
-  if (last === '--' || last === '--if') return Object.keys(state.settings.work?.commands ?? {})
+  if (last === '--' || last === '--if') return listCommandNames(state.settings.work ?? DEFAULT_WORK_SETTINGS)
   const flags = last === undefined ? [] : ['--', ...MAINTENANCE_FLAGS]
   return [...flags, ...(words.includes('--if') ? [] : listNodeWords(state))].filter(word => !words.includes(word))
 }

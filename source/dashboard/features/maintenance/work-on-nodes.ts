@@ -1,19 +1,22 @@
 import { assertNever } from '../../../basics/assert-never.ts'
+import { EXIT_FAILED } from '../../../basics/exit-codes.ts'
 import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import type { NextAction } from '../../../operations/maintenance/action.ts'
-import { isBeforeDrain } from '../../../operations/maintenance/check-access.ts'
+import { isBeforeDrain, isMachineBusy, listOtherManagers } from '../../../operations/maintenance/check-access.ts'
 import {
   changeWorkProgress,
   findCurrentNode,
-  hasUnknownResult,
-  isLocalNode,
+  findNodeWork,
   type MaintainedNode,
+  type Maintenance,
+  mayCommandStillRun,
   workProgressOf,
 } from '../../../operations/maintenance/maintenance.ts'
 import type { NodeWork } from '../../../operations/maintenance/node-work.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
-import type { MaintenanceRun } from '../../state/maintenance.ts'
-import type { WorkEvent } from '../../state/node-work.ts'
+import { findMachineStatus, type MaintenanceRun } from '../../state/maintenance.ts'
+import type { MachineRequest, WorkEvent } from '../../state/node-work.ts'
 import type { State } from '../../state/state.ts'
 import { addMaintenanceEvents } from './maintenance-journal.ts'
 import {
@@ -28,17 +31,43 @@ import { onUnlockAnswered } from './unlock-manager.ts'
 /** Reads each machine once before the first drain, and the current one while the maintenance waits for it. */
 export function readMachinesIfDue(state: State): Step {
   const { run } = state.swarm.maintenance
-  const { work } = run?.maintenance ?? {}
   const cluster = state.swarm.reading?.cluster
-  if (run === null || work === undefined || work.isMasked || state.settings.isReadOnly) return stay(state)
+  if (run === null || run.maintenance.work?.isMasked || state.settings.isReadOnly) return stay(state)
   if (cluster?.snapshot.clusterId !== run.maintenance.clusterId) return stay(state)
   if (run.phase !== 'proposed' && run.phase !== 'going') return stay(state)
   const pending = [...run.session.machines.values()].filter(({ requestId }) => requestId !== null)
-  return run.maintenance.nodes
+  const own = listNodesWithCommands(run.maintenance)
     .filter(node => cluster.nodeById.has(node.nodeId) && isReadDue(state, run, node))
+    .map(node => ({
+      nodeId: node.nodeId,
+      work: findNodeWork(run.maintenance, node),
+      isAccessCheck: isBeforeDrain(node),
+    }))
+  const others = listWatchedManagers(run.maintenance, cluster)
+    .filter(nodeId => isWatchDue(state, run.session.machines.get(nodeId)))
+    .map(nodeId => ({ nodeId, work: null, isAccessCheck: false }))
+  return [...own, ...others]
     .slice(0, MAX_PENDING_READS - pending.length)
-    .reduce((step, node) => andThen(step, next => readMachine(next, node, work)), stay(state))
+    .reduce((step, read) => andThen(step, next => readMachine(next, read)), stay(state))
 }
+
+const listNodesWithCommands = (maintenance: Maintenance): readonly MaintainedNode[] =>
+  maintenance.nodes.filter(node => node.step !== 'over' && findNodeWork(maintenance, node) !== null)
+
+/** The managers that get no commands, but must not be busy while one of this maintenance goes down. */
+function listWatchedManagers(maintenance: Maintenance, cluster: Cluster): readonly string[] {
+  const others = maintenance.nodes
+    .flatMap(({ nodeId, step }) => (step === 'over' ? [] : (cluster.nodeById.get(nodeId) ?? [])))
+    .flatMap(entry => listOtherManagers(entry, cluster).map(({ node }) => node.id))
+  const own = listNodesWithCommands(maintenance)
+  return [...new Set(others)].filter(id => !own.some(({ nodeId }) => nodeId === id))
+}
+
+const isWatchDue = (state: State, known: MachineRequest | undefined): boolean =>
+  known === undefined || (isMachineBusy(known.status) && mayReadAgain(state, known))
+
+const mayReadAgain = ({ now }: State, { requestId, answeredAt }: MachineRequest): boolean =>
+  requestId === null && Math.abs(now - answeredAt) >= READ_INTERVAL_MS
 
 /** sshd drops logins above 10 at a time. */
 const MAX_PENDING_READS = 6
@@ -46,29 +75,31 @@ const MAX_PENDING_READS = 6
 /** Each read is a login, and `ufw limit` blocks an address at its sixth one in 30 s. */
 const READ_INTERVAL_MS = 8 * SECOND_MS
 
-function isReadDue({ now }: State, { session, maintenance }: MaintenanceRun, node: MaintainedNode): boolean {
+function isReadDue(state: State, { session, maintenance }: MaintenanceRun, node: MaintainedNode): boolean {
   const isAway =
-    node.step === 'working' || node.step === 'returning' || (node.step === 'recovering' && hasUnknownResult(node))
+    node.step === 'working' || node.step === 'returning' || (node.step === 'recovering' && mayCommandStillRun(node))
   const isInUse =
     (session.command?.nodeId === node.nodeId && session.command.requestId !== null) || session.unlock?.requestId != null
-  if (isInUse || isLocalNode(node) || !(isAway || isBeforeDrain(node))) return false
+  if (isInUse || !(isAway || isBeforeDrain(node))) return false
   const known = session.machines.get(node.nodeId)
   if (known === undefined) return true
-  const { requestId, status, answeredAt } = known
-  if (requestId !== null || Math.abs(now - answeredAt) < READ_INTERVAL_MS) return false
+  const { status } = known
+  if (!mayReadAgain(state, known)) return false
   if (status?.kind === 'unusable') return isAway && !status.needsManualRetry
   return status?.kind === 'reached' && (status.isBusy || (isAway && maintenance.held === null))
 }
 
-function readMachine(before: State, node: MaintainedNode, work: NodeWork): Step {
+type MachineRead = { readonly nodeId: string; readonly work: NodeWork | null; readonly isAccessCheck: boolean }
+
+function readMachine(before: State, { nodeId, work, isAccessCheck }: MachineRead): Step {
   const { state, requestId } = takeRequestId(before)
-  const target = createMachineTarget(state, node.nodeId)
+  const target = createMachineTarget(state, nodeId)
   if (target === null) return stay(before)
   const machines = new Map(state.swarm.maintenance.run?.session.machines)
-  machines.set(node.nodeId, { status: null, answeredAt: 0, ...machines.get(node.nodeId), requestId })
+  machines.set(nodeId, { status: null, answeredAt: 0, ...machines.get(nodeId), requestId })
   return {
     state: changeWorkSession(state, { machines }),
-    effects: [{ kind: 'read-machine', requestId, target, work, isAccessCheck: isBeforeDrain(node) }],
+    effects: [{ kind: 'read-machine', requestId, target, work, isAccessCheck }],
   }
 }
 
@@ -104,10 +135,14 @@ export function trackWait(state: State): State {
   const subject = [...parts, run.maintenance.held === null, unlock === null].join()
   if (subject === wait.subject) return state
   const tracked = changeWorkSession(state, { wait: { subject, since: state.now } })
-  // The access may have been checked hours before the node's turn, and a reboot needs the present boot ID.
-  const { status = null, answeredAt = 0 } = machines.get(node.nodeId) ?? {}
-  const isOld = node.step === 'waiting' && status?.kind === 'reached' && state.now - answeredAt > MINUTE_MS
-  return isOld || node.step === 'emptying' ? dropMachineStatus(tracked, [node.nodeId]) : tracked
+  // The machines may have been read hours before the node's turn, and a reboot needs the present boot ID.
+  const isOld = (nodeId: string): boolean => state.now - (machines.get(nodeId)?.answeredAt ?? 0) > MINUTE_MS
+  if (node.step === 'waiting' && findMachineStatus(run, node.nodeId)?.kind === 'reached' && isOld(node.nodeId))
+    return dropMachineStatus(tracked, [node.nodeId])
+  const entry = reading?.cluster.nodeById.get(node.nodeId)
+  if (node.step !== 'emptying' || !reading || !entry) return tracked
+  const managerIds = listOtherManagers(entry, reading.cluster).map(other => other.node.id)
+  return dropMachineStatus(tracked, [node.nodeId, ...managerIds.filter(isOld)])
 }
 
 /** Answers to earlier requests are dropped. */
@@ -137,11 +172,17 @@ function onMachineRead(
   run: MaintenanceRun,
   { nodeId, status }: WorkEvent & { kind: 'machine-read' },
 ): State {
-  const machines = new Map(run.session.machines).set(nodeId, { requestId: null, status, answeredAt: state.now })
-  const node = run.maintenance.nodes.find(other => other.nodeId === nodeId)
+  const node = listNodesWithCommands(run.maintenance).find(other => other.nodeId === nodeId)
+  const earlier = findMachineStatus(run, nodeId)
+  // An upgrade of sshd must not make a busy manager count as free.
+  const known = node === undefined && status.kind === 'unusable' && isMachineBusy(earlier) ? earlier : status
+  const machines = new Map(run.session.machines).set(nodeId, { requestId: null, status: known, answeredAt: state.now })
   if (status.kind !== 'local' || node?.before !== null) return changeWorkSession(state, { machines })
-  const step = node.step === 'over' ? 'over' : 'waiting'
-  const local: MaintainedNode = { ...node, step, work: { ...workProgressOf(node), stage: 'local', attempt: null } }
+  const local: MaintainedNode = {
+    ...node,
+    step: 'waiting',
+    work: { ...workProgressOf(node), stage: 'local', attempt: null },
+  }
   const maintenance = { ...run.maintenance, nodes: [...run.maintenance.nodes.filter(other => other !== node), local] }
   return setMaintenanceRun(state, { ...run, maintenance, session: { ...run.session, machines } })
 }
@@ -163,6 +204,13 @@ function onOutput(
   }
   if (attempt === null) return setMaintenanceRun(state, { ...run, session })
   const maintenance = changeWorkProgress(run.maintenance, node, { attempt })
-  const ended = setMaintenanceRun(state, { ...run, maintenance, session: { ...session, command: null } })
+  const conditionErrors = new Map(session.conditionErrors)
+  if (node.step === 'testing' && (attempt.exitCode ?? 0) > EXIT_FAILED)
+    conditionErrors.set(node.nodeId, lines.at(-1) ?? '')
+  const ended = setMaintenanceRun(state, {
+    ...run,
+    maintenance,
+    session: { ...session, command: null, conditionErrors },
+  })
   return node.step === 'testing' && attempt.kind === 'exited' ? ended : dropMachineStatus(ended, [node.nodeId])
 }

@@ -6,6 +6,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { State } from '../../state/state.ts'
 import type { MaintenanceRow } from './maintenance-rows.ts'
+import { formatNodeTrouble } from './result-text.ts'
 
 /** The step of a node in a word or two, or the user who has locked the node. */
 export function formatMaintenanceStep(state: State, { node, lock }: MaintenanceRow): string {
@@ -42,8 +43,10 @@ export function formatMaintenanceStep(state: State, { node, lock }: MaintenanceR
     case 'spreading':
       return 'rebalance?'
     case 'over':
-      if (stage === 'not-needed') return 'not needed'
-      return node.outcome === 'done' ? 'finished' : 'skipped'
+      return (
+        formatNodeTrouble(node) ||
+        (stage === 'not-needed' ? 'not needed' : node.outcome === 'done' ? 'finished' : 'skipped')
+      )
     default:
       return assertNever(node.step)
   }

@@ -3,8 +3,10 @@ import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
+import { UPGRADE } from '../../../operations/maintenance/built-in-commands.ts'
 import { findQuorumObstacle } from '../../../operations/maintenance/check-node.ts'
 import { findChangesMeanwhile } from '../../../operations/maintenance/find-changes.ts'
+import { formatOpenRejections } from '../../../operations/maintenance/finished-nodes.ts'
 import { findForeignLock } from '../../../operations/maintenance/lock.ts'
 import {
   findCurrentNode,
@@ -26,11 +28,11 @@ import { findUnevenServices, maintenanceInputOf } from './maintenance-inputs.ts'
 import { keyLine, type MaintenanceLine, weightedLine } from './maintenance-line.ts'
 import { formatMaintenanceStep } from './maintenance-steps.ts'
 import { canSkipCheck, describeWait } from './maintenance-wait.ts'
+import { summariseResult } from './result-text.ts'
 import {
   formatCommandActivity,
   isAskingToContinue,
   listCommandLines,
-  listNodesAtStage,
   listWorkingLines,
   listWorkNotes,
 } from './work-text.ts'
@@ -79,8 +81,13 @@ function noRunLines(state: State): readonly MaintenanceLine[] {
   if (state.settings.isReadOnly)
     return [weightedLine('quiet', "Read-only: you can see maintenance by others, but can't start one")]
   const key = keyHint(state, 'maintenance', name => `, then press ${name}`)
-  return [weightedLine('quiet', `You have no maintenance running. Select or mark nodes${key}.`)]
+  return [
+    weightedLine('quiet', `You have no maintenance running. Select or mark nodes${key}.`),
+    weightedLine('quiet', UPGRADE_HINT),
+  ]
 }
+
+const UPGRADE_HINT = `To let swarmtop upgrade the nodes: :maintenance all --reboot -- ${UPGRADE}`
 
 function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null): readonly MaintenanceLine[] {
   const { maintenance } = run
@@ -98,6 +105,7 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
           ['skip', 'skip'],
           ['back', 'cancel'],
         ),
+        weightedLine('quiet', maintenance.work === undefined ? UPGRADE_HINT : ''),
       ]
     case 'found':
       return [
@@ -118,7 +126,7 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
     case 'going':
       return goingLines(state, run, node)
     case 'over':
-      return resultLines(state, maintenance)
+      return resultLines(state, run)
     default:
       return assertNever(run.phase)
   }
@@ -217,6 +225,8 @@ function turnLines(state: State, run: MaintenanceRun, node: MaintainedNode): rea
   if (obstacle?.verdict === 'refused')
     return [weightedLine('danger', `${name} is empty, but keep it on: the quorum needs it`)]
   if (obstacle !== null) return [weightedLine('danger', `The swarm has changed: ${obstacle.text}`)]
+  const rejections = formatOpenRejections(run.maintenance)
+  if (rejections !== '') return [weightedLine('danger', `Keep ${name} on, if you can: ${rejections}`)]
   const drained = isUndrained ? '' : ` ${name} stays drained until then.`
   const restart = `If the reboot ends swarmtop, start it again: it offers to continue.${drained}`
   const mayEnd = (entry.isSelf || isLocalNode(node)) && !isSimulated(state)
@@ -280,6 +290,7 @@ const RETRY_LABELS = {
   failure: 'retry',
   access: 'retry',
   turn: 'drain it',
+  rejection: 'check again',
 }
 
 /**
@@ -358,23 +369,13 @@ function formatPosition(node: MaintainedNode | null): string {
 }
 
 /** A maintenance with commands offers the rebalance once, at its end. */
-function resultLines(state: State, maintenance: Maintenance): readonly MaintenanceLine[] {
+function resultLines(state: State, run: MaintenanceRun): readonly MaintenanceLine[] {
+  const { maintenance } = run
   const { reading } = state.swarm
   const uneven = maintenance.work === undefined || reading === null ? [] : findUnevenServices(reading.cluster)
   return [
-    weightedLine('good', formatResult(maintenance)),
+    ...summariseResult(run),
     weightedLine('plain', uneven.length === 0 ? '' : `Now unbalanced: ${formatNames(uneven)}`),
     keyLine(state, ['go-on', 'close'], uneven.length > 0 && ['rebalance', 'rebalance']),
   ]
-}
-
-function formatResult(maintenance: Maintenance): string {
-  const { nodes } = maintenance
-  const done = nodes.filter(({ outcome }) => outcome === 'done').length
-  const unneeded = listNodesAtStage(maintenance, 'not-needed').length
-  const skipped = nodes.length - done - unneeded
-  const others = `${unneeded === 0 ? '' : `, ${unneeded} needed nothing`}${skipped === 0 ? '' : `, ${skipped} skipped`}`
-  return done === 0 && skipped > 0
-    ? `Stopped: no nodes done${others}`
-    : `Finished: ${formatCount(done, 'node')}${others}`
 }

@@ -38,6 +38,7 @@ import { toMaintenancePassage } from './maintenance-line.ts'
 import { findNodeInTurn, listMaintainedNodes, type MaintenanceRow } from './maintenance-rows.ts'
 import { formatMaintenanceStep, listMaintenanceSteps } from './maintenance-steps.ts'
 import { maintenanceLines } from './maintenance-text.ts'
+import { formatNodeTrouble, listNodeResult } from './result-text.ts'
 import { WorkPanel } from './work-panel.tsx'
 
 /** The nodes of a maintenance, and below them what the user has to do and the checks of the selected node. */
@@ -182,6 +183,7 @@ function drawRole({ entry }: MaintenanceRow, { state }: CellContext): Span {
 function stepLook({ node }: MaintenanceRow): Look {
   if (node === null) return WARNING
   if (node.step === 'waiting') return QUIET
+  if (node.step === 'over' && formatNodeTrouble(node) !== '') return WARNING
   if (node.step === 'over') return node.outcome === 'done' ? GOOD : QUIET
   return node.step === 'in-hand' || node.step === 'confirming' ? KEY : PLAIN
 }
@@ -225,8 +227,11 @@ function describeNow(state: State): readonly Passage[] {
     const failed = isInReason
       ? checks.flatMap(check => (check.remedies?.length ? { ...check, text: 'as above' } : []))
       : checks.filter(({ verdict }) => verdict === 'bad' || verdict === 'refused')
-    const steps = state.swarm.maintenance.run?.phase === 'going' ? describeSteps(state, row) : []
-    return [...listInstructions(state), ...failed.flatMap(check => describeCheck(check, glyphs)), ...steps]
+    return [
+      ...listInstructions(state),
+      ...failed.flatMap(check => describeCheck(check, glyphs)),
+      ...describeProgress(state, row),
+    ]
   }
   if (row === null) return listInstructions(state)
   // Open checks come first, so that their remedies are visible.
@@ -239,6 +244,14 @@ function describeNow(state: State): readonly Passage[] {
     ...findRestartNotes(state, row.node === null ? [] : [row.node]).map(text => ({ text, sign: NOTE_SIGN })),
     ...good.flatMap(check => describeCheck(check, glyphs)),
   ]
+}
+
+/** While commands are under way: the steps of the node, or its result. */
+function describeProgress(state: State, row: MaintenanceRow): readonly Passage[] {
+  const { run } = state.swarm.maintenance
+  if (run?.phase !== 'going' || row.node === null) return []
+  const result = row.node.step === 'over' || row.node.step === 'confirming' ? listNodeResult(run, row.node) : []
+  return result.length > 0 ? result.map(toMaintenancePassage) : describeSteps(state, row)
 }
 
 const listInstructions = (state: State): readonly Passage[] =>

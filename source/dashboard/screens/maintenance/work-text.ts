@@ -1,20 +1,17 @@
 import { formatDuration, formatShortDuration } from '../../../basics/durations.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
-import { listOpenAccessChecks, type OpenAccessCheck } from '../../../operations/maintenance/check-access.ts'
+import { type CommandSystem, expandCommand, UPGRADE } from '../../../operations/maintenance/built-in-commands.ts'
 import {
-  isLocalNode,
-  type MaintainedNode,
-  type Maintenance,
-  workProgressOf,
-} from '../../../operations/maintenance/maintenance.ts'
+  formatBusyMachine,
+  isMachineBusy,
+  listOpenAccessChecks,
+  type OpenAccessCheck,
+} from '../../../operations/maintenance/check-access.ts'
+import { isLocalNode, type MaintainedNode, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
 import { formatMaintenanceShortage } from '../../../operations/maintenance/maintenance-plan.ts'
-import {
-  chooseRebootCommand,
-  MASKED_WORK,
-  mayReboot,
-  type WorkProgress,
-} from '../../../operations/maintenance/node-work.ts'
+import { chooseRebootCommand, MASKED_WORK } from '../../../operations/maintenance/node-work.ts'
+import { listWorkWarnings, mayReboot } from '../../../operations/maintenance/work-warnings.ts'
 import { findMachineStatus, isCommandRunning, type MaintenanceRun } from '../../state/maintenance.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
@@ -38,11 +35,26 @@ export function listWorkPlanLines(state: State, run: MaintenanceRun): readonly M
   ].filter(({ text }) => text !== '')
 }
 
-export function listCommandLines({ maintenance: { work }, session }: MaintenanceRun): readonly MaintenanceLine[] {
+/** Built-in names and the reboot appear as the nodes get them. Texts that differ have a comment with their nodes. */
+export function listCommandLines(run: MaintenanceRun): readonly MaintenanceLine[] {
+  const { work, nodes } = run.maintenance
   if (work === undefined) return []
   const { condition, command, reboot } = work
-  const isRoot = [...session.machines.values()].some(({ status }) => status?.kind === 'reached' && status.isRoot)
-  const commands = { if: condition, run: command, reboot: reboot === null ? '' : chooseRebootCommand(reboot, isRoot) }
+  const machines = nodes.flatMap(({ nodeId, name }) => {
+    const status = findMachineStatus(run, nodeId)
+    return status?.kind === 'reached' ? { ...status, name } : []
+  })
+  const format = (choose: (system: CommandSystem) => string): string => {
+    const groups = [...Map.groupBy(machines, choose)]
+    return groups.length > 1
+      ? groups.map(([text, group]) => `# ${formatNames(group.map(({ name }) => name))}\n${text}`).join('\n')
+      : choose(machines[0] ?? { isRoot: false, packageManager: null })
+  }
+  const commands = {
+    if: format(system => expandCommand(condition, system)),
+    run: format(system => expandCommand(command, system)),
+    reboot: reboot === null ? '' : format(({ isRoot }) => chooseRebootCommand(reboot, isRoot)),
+  }
   return Object.entries(commands).flatMap(([label, text]) => splitCommand('plain', label.padEnd(8), text))
 }
 
@@ -101,6 +113,10 @@ export function listWorkNotes(state: State, { maintenance }: MaintenanceRun): re
   )
   return [
     weightedLine('danger', work.reboot === null && mayReboot(work.command) ? HIDDEN_REBOOT : ''),
+    ...listWorkWarnings(work, (work.reboot ?? state.settings.work?.reboot)?.command ?? '').map(text =>
+      weightedLine('warning', text),
+    ),
+    weightedLine('plain', work.command === UPGRADE ? `${UPGRADE} may also upgrade and restart Docker itself` : ''),
     weightedLine('plain', local && `Last and by hand, because swarmtop runs there: ${local}`),
     weightedLine('warning', work.isMasked ? capitaliseFirstLetter(MASKED_WORK) : ''),
     weightedLine('quiet', isSimulated(state) ? 'This swarm is simulated: commands are only shown, and never run' : ''),
@@ -108,9 +124,6 @@ export function listWorkNotes(state: State, { maintenance }: MaintenanceRun): re
 }
 
 const HIDDEN_REBOOT = 'The command seems to reboot, so several nodes may be off at once: use --reboot instead'
-
-export const listNodesAtStage = ({ nodes }: Maintenance, stage: WorkProgress['stage']): readonly string[] =>
-  nodes.flatMap(node => (workProgressOf(node).stage === stage ? node.name : []))
 
 /** The first node that fails the access check. */
 export const findFailedAccess = (run: MaintenanceRun): OpenAccessCheck | undefined =>
@@ -156,10 +169,12 @@ export const isAskingToContinue = ({ maintenance: { nodes, work } }: Maintenance
 /** Says whether a command runs on the node, where the user can't see that from the result. */
 export function formatCommandActivity(run: MaintenanceRun, node: MaintainedNode): string {
   const { kind = 'exited' } = workProgressOf(node).attempt ?? {}
+  const status = findMachineStatus(run, node.nodeId)
+  if (isMachineBusy(status) && (kind === 'exited' || kind === 'timed-out')) return formatBusyMachine(node.name, status)
   if (isCommandRunning(run, node.nodeId)) return `The command runs on ${node.name} until its end or its time limit`
   if (kind === 'exited') return ''
-  if (kind === 'timed-out') return `The command was stopped. Check ${node.name} for processes that it has left.`
-  return findMachineStatus(run, node.nodeId)?.kind === 'reached'
+  if (kind === 'timed-out') return `The command was stopped. Check what it has left unfinished on ${node.name}.`
+  return status?.kind === 'reached'
     ? `The command does not run on ${node.name} now`
     : `The command may still run on ${node.name}`
 }

@@ -10,6 +10,7 @@ import {
 import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+import { REACHED } from '../../../operations/maintenance/maintenance-builders.ts'
 
 const NO_LEADER = { kind: 'no-leader', managers: [] }
 
@@ -36,7 +37,7 @@ function createWorld({ managers, workers, local = '', images = {} }) {
     if (world.startAt.has(name))
       return { kind: 'unusable', advice: { text: 'off', command: '' }, needsManualRetry: false }
     const bootId = String(world.reboots.includes(name))
-    return { kind: 'reached', isRoot: true, isBusy: false, sudo: 'untested', bootId, engine: 'active' }
+    return { ...REACHED, isRoot: true, sudo: 'untested', bootId }
   }
 
   function open(options = {}) {

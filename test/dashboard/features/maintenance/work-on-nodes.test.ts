@@ -1,76 +1,19 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
-import { needsUser } from '../../../../source/dashboard/screens/maintenance/maintenance-text.ts'
 import { maskUserSecrets, redactState } from '../../../../source/demo/redact-state.ts'
-import {
-  formatMaintenanceFile,
-  parseMaintenanceFile,
-} from '../../../../source/operations/maintenance/maintenance-file.ts'
-import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
-import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
-
-const REACHED = { kind: 'reached', isRoot: false, isBusy: false, sudo: 'works', bootId: '1', engine: 'active' }
-const UNUSABLE = { kind: 'unusable', advice: { text: 'It has no sshd', command: '' }, needsManualRetry: false }
-const exited = exitCode => ({ kind: 'exited', exitCode })
-
-/**
- * node1 to node3 are managers. No command is executed. `statuses`: by node. `results`: by `node4 command`; with `null`,
- * the command keeps running until `end`. A reboot without a result changes the boot ID.
- */
-function createWorld({ statuses = {}, results = {}, lines = [] } = {}) {
-  const swarm = simulatedSwarm({ epochMs: EPOCH_MS })
-  swarm.create(serviceSpec('web', { replicas: 3 }))
-  swarm.pass(30_000)
-  const world = { swarm, statuses, results, runs: [], texts: [], keys: [], files: new Map(), open, start }
-
-  function open(options = {}) {
-    for (const stored of world.files.values())
-      stored.maintenance = parseMaintenanceFile(
-        formatMaintenanceFile(stored.maintenance, { pid: 1, host: 'a' }),
-      ).maintenance
-    const session = new AppOnSwarm(swarm, { files: world.files, ...options })
-    session.onOtherEffect = effect =>
-      answer(effect, event => session.app.happen({ ...event, requestId: effect.requestId }))
-    return session
-  }
-
-  function answer({ kind, target, command, key }, reply) {
-    const { id: nodeId, name } = target?.node ?? {}
-    if (kind === 'plan-maintenance') reply({ kind: 'maintenance-planned', result: 'no copy' })
-    if (kind === 'read-machine') reply({ kind: 'machine-read', nodeId, status: { ...REACHED, ...statuses[name] } })
-    if (kind === 'unlock-machine') {
-      world.keys.push(key)
-      reply({ kind: 'unlock-answered', error: key.endsWith('right') ? null : 'invalid key' })
-    }
-    if (kind !== 'run-on-machine') return
-    const run = `${name} ${command.stage}`
-    world.runs.push(run)
-    world.texts.push(command.text)
-    if (command.stage === 'reboot' && !(run in results)) statuses[name] = { ...statuses[name], bootId: '2' }
-    world.end = attempt => reply({ kind: 'machine-output', lines, attempt })
-    world.end(run in results ? results[run] : exited(0))
-  }
-
-  function start(line, options) {
-    return propose(open(options), line).press('enter')
-  }
-  return world
-}
-
-const propose = (session, line) => session.type(`:maintenance ${line}`).press('enter')
-const screenOf = ({ app }) => frameOf(app.state)
-const untilUser = session =>
-  session.passUntil('the user is needed', () => needsUser(session.app.state) || session.phase === 'over')
-const untilStep = (session, step) => session.passUntil(step, () => session.steps().includes(step))
-const changeMachine = ({ swarm }, machine, action) => swarm.simulator.inject({ kind: 'machine', machine, action })
-
-function skipMinutes(session, minutes) {
-  session.swarm.pass(minutes * MINUTE_MS)
-  session.app.now += minutes * MINUTE_MS
-  return session.pass(2)
-}
+import { serviceSpec } from '../../../helpers/simulated-swarm.ts'
+import {
+  changeMachine,
+  createWorld,
+  exited,
+  propose,
+  screenOf,
+  skipMinutes,
+  UNUSABLE,
+  untilStep,
+  untilUser,
+} from './work-world.ts'
 
 describe('the nodes', () => {
   const list = (line, rename = name => name) => {
@@ -254,6 +197,25 @@ describe('a reboot', () => {
     assert.deepEqual(world.runs, ['node2 command'])
   })
 
+  test('of the first host keeps swarmtop with the second one until the node is back', () => {
+    const world = createWorld({ results: { 'node1 reboot': { kind: 'lost' } } })
+    const session = world.start('node1 --reboot').passUntil('it', () => world.runs.length > 0)
+    const answer = session.onOtherEffect
+    const probedSteps = []
+    session.onOtherEffect = effect => {
+      if (effect.kind !== 'probe') return answer(effect)
+      if (session.app.state.swarm.polling.link.kind === 'live') probedSteps.push(...session.steps())
+      session.app.happen({ kind: 'probe-failed', requestId: effect.requestId, problem: session.refusal })
+    }
+    changeMachine(world, 'node1', 'stop')
+    session.pass(40)
+    changeMachine(world, 'node1', 'start')
+    assert.equal(session.pass(40).app.state.swarm.reading.host, 1)
+    world.statuses.node1 = { bootId: '2' }
+    untilUser(session).pass(10)
+    assert.match(probedSteps.join(), /^node1 (?:activating|recovering)/)
+  })
+
   test('of the only connection is awaited', () => {
     const world = createWorld({ results: { 'node1 reboot': { kind: 'lost' } } })
     const session = world.start('node1 --reboot', { machines: ['node1'] }).passUntil('it', () => world.runs.length > 0)
@@ -313,6 +275,77 @@ describe('the next node is not drained', () => {
     world.statuses.node2 = {}
     untilStep(session, 'node3 working')
   })
+})
+
+describe('a manager that is still busy after an abort', () => {
+  function abortCommand() {
+    const world = createWorld({ results: { 'node2 command': null } })
+    const session = untilStep(world.start('node2 -- up'), 'node2 working').pass(3)
+    world.statuses.node2 = { isBusy: true, sessionId: '42' }
+    return { world, session: untilUser(session.press('A', 'A')).press('enter') }
+  }
+
+  for (const [line, step] of [
+    ['node3 --reboot', 'returning'],
+    ['node3', 'in-hand'],
+  ]) {
+    test(`delays :maintenance ${line}, even while its ssh fails`, () => {
+      const { world, session } = abortCommand()
+      propose(session, line).press('enter').pass(10)
+      world.statuses.node2 = UNUSABLE
+      assert.match(screenOf(session.press('W').pass(20)), /An earlier command still runs on node2: see ps -s 42 there/)
+      assert.ok(!session.sent.includes('drain node3'))
+      world.statuses.node2 = {}
+      untilStep(session, `node3 ${step}`)
+    })
+  }
+
+  test('is found by a later session, and does not delay a worker', () => {
+    const { world } = abortCommand()
+    const session = untilUser(world.start('node4 node3 --reboot', { session: 'two' }))
+      .press('enter')
+      .pass(30)
+    assert.deepEqual(session.sent, ['drain node4', 'activate node4'])
+  })
+})
+
+describe('the result', () => {
+  const system = (kernel, engine, isRebootDue) => ({ system: { kernel, engine, isRebootDue } })
+
+  test('has the kernel and the engine before and after, also after a restart', () => {
+    const world = createWorld({ results: { 'node4 command': null } })
+    const first = untilStep(world.start('workers --reboot -- up'), 'node4 working').pass(3)
+    world.statuses.node4 = system('6.1.0-18-amd64', '28.5.2', false)
+    world.end(exited(0))
+    untilStep(first, 'node4 returning')
+    const session = untilUser(world.open({ session: 'two' }).press('enter'))
+    const upgraded = /node4.* kernel 6.1.0-17-amd64 → 6.1.0-18-amd64, Docker 28.5.1 → 28.5.2, no/
+    assert.match(screenOf(session), upgraded)
+    untilStep(session.press('enter'), 'node5 returning')
+    Object.assign(world.statuses.node5, system('6.1.0-17-amd64', '28.5.1', true))
+    const screen = screenOf(untilUser(session))
+    assert.match(screen, /node5 .* reboot due.*A reboot is still due on node5.*node5: kernel 6.1.0-17-amd64 as before/s)
+    assert.match(screen, upgraded)
+    assert.match(session.app.journal().join('\n'), upgraded)
+  })
+
+  test('names an exit code of --if other than 1, and its error stays out of casts', () => {
+    const results = { 'node4 condition': exited(2), 'node5 condition': exited(1) }
+    const world = createWorld({ results, lines: ['test: --reboto: unexpected operator'] })
+    const session = untilUser(world.start('workers --if test -f /due --reboto -- up'))
+    assert.match(
+      screenOf(session),
+      /1 needed nothing, 1 skipped.*node4: --if ended with exit code 2: test: --reboto: unex/s,
+    )
+    assert.doesNotMatch(frameOf(redactState(session.app.state)), /unexpected/)
+  })
+})
+
+test('the plan has the text of @upgrade for each system, and the warnings', () => {
+  const world = createWorld({ statuses: { node5: { isRoot: true, packageManager: 'dnf' } } })
+  const screen = screenOf(propose(world.open(), 'workers --timeout 30 -- @upgrade'))
+  assert.match(screen, /"--timeout 30" means seconds.*may also upgrade and restart Docker.*# node4.*sudo -n apt-get/s)
+  assert.match(screen, /# node5 *│\n│ +dnf -y/)
 })
 
 describe('secrets', () => {

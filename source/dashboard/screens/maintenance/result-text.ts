@@ -1,0 +1,74 @@
+import { formatNames } from '../../../basics/name-lists.ts'
+import { formatCount } from '../../../basics/text.ts'
+import { formatRejections } from '../../../operations/maintenance/finished-nodes.ts'
+import { type MaintainedNode, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
+import {
+  findUnusualExitCode,
+  formatSystemChange,
+  isRebootStillDue,
+} from '../../../operations/maintenance/work-result.ts'
+import type { MaintenanceRun } from '../../state/maintenance.ts'
+import { type MaintenanceLine, weightedLine } from './maintenance-line.ts'
+
+/** The result of the whole maintenance, and then all that needs the user. */
+export function summariseResult(run: MaintenanceRun): readonly MaintenanceLine[] {
+  const { nodes } = run.maintenance
+  const due = formatNames(nodes.filter(isRebootStillDue).map(({ name }) => name))
+  const troubles = [
+    ...groupNodes(nodes, 'danger', formatNewRejections),
+    ...groupNodes(nodes, 'warning', node => formatConditionError(run, node)),
+    ...(due === '' ? [] : [weightedLine('warning', `A reboot is still due on ${due}`)]),
+  ]
+  return [weightedLine(troubles.length === 0 ? 'good' : 'plain', formatCounts(nodes)), ...troubles]
+}
+
+function formatCounts(nodes: readonly MaintainedNode[]): string {
+  const done = nodes.filter(({ outcome }) => outcome === 'done').length
+  const unneeded = nodes.filter(
+    node => workProgressOf(node).stage === 'not-needed' && findUnusualExitCode(node) === null,
+  ).length
+  const skipped = nodes.length - done - unneeded
+  const others = `${unneeded === 0 ? '' : `, ${unneeded} needed nothing`}${skipped === 0 ? '' : `, ${skipped} skipped`}`
+  return done === 0 && skipped > 0
+    ? `Stopped: no nodes done${others}`
+    : `Finished: ${formatCount(done, 'node')}${others}`
+}
+
+/** The kernels and engines of the nodes that are back from their commands. */
+export const listSystemChanges = (nodes: readonly MaintainedNode[]): readonly MaintenanceLine[] =>
+  groupNodes(nodes, 'plain', formatSystemChange)
+
+/** The result of one node. */
+export const listNodeResult = (run: MaintenanceRun, node: MaintainedNode): readonly MaintenanceLine[] => [
+  ...groupNodes([node], 'warning', one => formatConditionError(run, one)),
+  ...groupNodes([node], isRebootStillDue(node) ? 'warning' : 'plain', formatSystemChange),
+]
+
+/** A word or two for a node that is over but needs the user; `''` for any other. */
+export function formatNodeTrouble(node: MaintainedNode): string {
+  const exitCode = findUnusualExitCode(node)
+  if (formatNewRejections(node) !== '') return 'rejects tasks'
+  return exitCode !== null ? `--if: code ${exitCode}` : isRebootStillDue(node) ? 'reboot due' : ''
+}
+
+function formatNewRejections({ rejections = [] }: MaintainedNode): string {
+  const added = rejections.filter(({ state }) => state !== 'earlier')
+  return added.length === 0 ? '' : formatRejections(added)
+}
+
+/** The output is not stored, so a later session has only the exit code. */
+function formatConditionError({ session }: MaintenanceRun, node: MaintainedNode): string {
+  const exitCode = findUnusualExitCode(node)
+  const error = session.conditionErrors.get(node.nodeId) ?? ''
+  return exitCode === null ? '' : `--if ended with exit code ${exitCode}${error && `: ${error}`}`
+}
+
+/** Nodes with the same text share a line. Those with `''` get none. */
+const groupNodes = (
+  nodes: readonly MaintainedNode[],
+  weight: MaintenanceLine['weight'],
+  format: (node: MaintainedNode) => string,
+): readonly MaintenanceLine[] =>
+  [...Map.groupBy(nodes, format)].flatMap(([text, group]) =>
+    text === '' ? [] : weightedLine(weight, `${group.map(({ name }) => name).join(', ')}: ${text}`),
+  )
