@@ -35,7 +35,7 @@ export function watchFinishedNodes(maintenance: Maintenance, input: MaintenanceI
 
 /** A skipped node counts too, because its command may have run in part. */
 const isRestored = ({ step, before }: MaintainedNode): boolean =>
-  before !== null && (step === 'recovering' || step === 'confirming' || step === 'spreading' || step === 'over')
+  before !== null && ['activating', 'recovering', 'confirming', 'spreading', 'over'].includes(step)
 
 /** A node whose work is under way comes back first. On hold, it would stay drained. */
 function mayHoldNow(node: MaintainedNode, { command }: MaintenanceInput['session']): boolean {

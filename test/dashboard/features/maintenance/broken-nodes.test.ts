@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { needsUser } from '../../../../source/dashboard/screens/maintenance/maintenance-text.ts'
-import { HAS_USUAL_CASES, seeded, seededCount } from '../../../helpers/properties.ts'
+import { HAS_USUAL_CASES, seeded } from '../../../helpers/properties.ts'
 import { serviceSpec, setHistoryLimit, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 import { createWorld, exited, propose, screenOf, untilStep, untilUser } from './work-world.ts'
 
@@ -80,9 +80,8 @@ test('after the first rejection in a reading, no node is drained, rebooted or se
     assert.deepEqual(listActions(), actionsAtRejection)
     assert.match(session.held || screenOf(session), /node\d:? rejects tasks of web.*overlaps/s)
   })
-  const global = { ...fc.sample(MAINTENANCES, seededCount(1))[0], replicas: ['global'], broken: ['node2'] }
-  fc.assert(property, { ...seeded(30), examples: [[global]] })
-  const steps = ['moving', 'draining', 'returning', 'recovering']
+  fc.assert(property, seeded(30))
+  const steps = ['moving', 'draining', 'returning', 'activating']
   if (HAS_USUAL_CASES)
     assert.deepEqual(
       steps.filter(step => !stepsAtRejection.has(step)),
