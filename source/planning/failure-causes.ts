@@ -36,9 +36,6 @@ export function removesCause(
 export const isCausedByNode = ({ last: { status }, isOnOneNode }: FailureSeries): boolean =>
   isOnOneNode && (PORT_IN_USE.test(status.error) || NODE_LACKS.test(status.error))
 
-/** Before version 29, engines report every failed pull in this way, also one that lacks a login. */
-export const isMissingImage = (error: string): boolean => error.startsWith('No such image')
-
 const PULL_REFUSED =
   /^No such image|unauthorized|authentication required|no basic auth|access denied|\bdenied: |toomanyrequests/i
 const PORT_IN_USE = /port is already allocated|address already in use/

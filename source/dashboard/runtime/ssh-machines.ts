@@ -79,9 +79,11 @@ export function createSshMachines(links: NodeLinks, engines: Engines, clock: Clo
     status: RemoteStatus,
     { isAccessCheck }: MachineQuery,
   ): Promise<NodeProblem | null> {
-    const { nodeId, swarmState, dockerError, hasTimeout } = status
+    const { nodeId, swarmState, dockerError, hasTimeout, isBusy } = status
     if (!hasTimeout) return { kind: 'no-timeout' }
-    const isTrusted = confirmedRoutes.get(route.nodeId) === route || (swarmState === 'locked' && !isAccessCheck)
+    // The processes of a command have the ID of their node.
+    const isTrusted =
+      isBusy || confirmedRoutes.get(route.nodeId) === route || (swarmState === 'locked' && !isAccessCheck)
     if (nodeId === route.nodeId || (nodeId === '' && isTrusted)) return null
     if (swarmState === 'locked') return { kind: 'locked' }
     return swarmState === ''

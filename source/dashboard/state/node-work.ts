@@ -31,6 +31,8 @@ export type MachineRequest = {
   readonly requestId: number | null
   readonly status: MachineStatus | null
   readonly answeredAt: number
+  /** The last answer that said that the machine is busy. */
+  readonly busyAt?: number
 }
 
 /** `lines`: untrusted. */

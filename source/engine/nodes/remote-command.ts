@@ -117,10 +117,13 @@ export async function readRemoteStatus(
   }
 }
 
-/** Succeeds if a package asks for a reboot, or if a newer kernel of the same flavour is installed. */
+/** Turns `/boot/vmlinuz-6.1.0-18-cloud-amd64` into `6.1.0-18`. */
+const KEEP_VERSION = 'sed "s/.*vmlinuz-//; s/-[a-z].*//"'
+
+/** Succeeds if a package asks for a reboot, or if a newer kernel is installed. */
 const IS_REBOOT_DUE = [
   'test -f /var/run/reboot-required',
-  `{ echo "/boot/vmlinuz-$kernel"; ls /boot/vmlinuz-*-"\${kernel##*-}"; } | sort -V | tail -n 1 | grep -qvxF "/boot/vmlinuz-$kernel"`,
+  `{ echo "$kernel"; ls /boot/vmlinuz-*-"\${kernel##*-}"; } | ${KEEP_VERSION} | sort -V | tail -n 1 | grep -qvxF "\${kernel%%-[a-z]*}"`,
   'LC_ALL=C timeout 15 dnf -C needs-restarting -r | grep -q "^Reboot is required"',
 ].join(' || ')
 

@@ -4,7 +4,7 @@ import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { hasFailed } from '../../swarm/life/outcome.ts'
 import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
-import { formatBusyMachine } from './check-access.ts'
+import { formatBusyMachine, isMachineBusy } from './check-access.ts'
 import { mayAwaitStarts } from './check-node.ts'
 import { findCurrentNode, isNodeUp, type Maintenance, mayCommandStillRun, workProgressOf } from './maintenance.ts'
 import type { WorkProgress } from './node-work.ts'
@@ -75,6 +75,8 @@ export function limitWait(
   if (step === 'testing' || step === 'working' || steadySince !== null) return next
   const awaitsStarts = step === 'emptying' && mayAwaitStarts(cluster.nodeById.get(nodeId), cluster)
   const reason = `this step has taken ${formatDuration(MAX_WAIT_MS)}. ${next.text}`
+  if (step === 'returning' && isMachineBusy(session.findStatus(nodeId)))
+    return putOnHold(maintenance, 'check', reason, ['busy'])
   return putOnHold(maintenance, 'check', reason, step === 'recovering' ? ['services'] : awaitsStarts ? ['starts'] : [])
 }
 

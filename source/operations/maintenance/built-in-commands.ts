@@ -6,6 +6,7 @@ export type PackageManager = 'apt' | 'dnf'
 export type CommandSystem = { readonly isRoot: boolean; readonly packageManager: PackageManager | null }
 
 export const UPGRADE = '@upgrade'
+export const REBOOT_DUE = '@reboot-due'
 
 /** `sudo`: the start of a command that needs root. A maintenance stores the name, because its nodes may differ. */
 const BUILT_IN_COMMANDS: Readonly<Record<string, Readonly<Record<PackageManager, (sudo: string) => string>>>> = {
@@ -24,7 +25,7 @@ const BUILT_IN_COMMANDS: Readonly<Record<string, Readonly<Record<PackageManager,
     dnf: sudo => `${sudo}dnf -y --refresh upgrade`,
   },
   // A reboot counts as due if no kernel hook writes the file, or if dnf lacks its plugin.
-  '@reboot-due': {
+  [REBOOT_DUE]: {
     apt: () => 'test -f /var/run/reboot-required || ! grep -qs reboot-required /etc/kernel/postinst.d/*',
     dnf: sudo => `! ${sudo}dnf needs-restarting -r`,
   },

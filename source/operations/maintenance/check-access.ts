@@ -56,7 +56,7 @@ export const checkBusyManagers = (
 ): readonly NodeCheck[] =>
   listOtherManagers(entry, cluster).flatMap(({ node, name }) => {
     const status = findStatus(node.id)
-    return isMachineBusy(status) ? { kind: 'busy', verdict: 'waits', text: formatBusyMachine(name, status) } : []
+    return isMachineBusy(status) ? { kind: 'busy', verdict: 'refused', text: formatBusyMachine(name, status) } : []
   })
 
 export const isMachineBusy = (status: MachineStatus | null): status is ReachedMachine & { readonly isBusy: true } =>

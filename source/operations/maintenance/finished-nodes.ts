@@ -3,6 +3,8 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { shortenText } from '../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
+import { isMissingImage } from '../../swarm/life/outcome.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
 import { warning } from '../risks/risk.ts'
 import { acceptRisks } from './accepted-risks.ts'
 import { changeStep, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
@@ -20,11 +22,8 @@ export function watchFinishedNodes(maintenance: Maintenance, input: MaintenanceI
   const node = findCurrentNode(maintenance, cluster)
   if (node === null || maintenance.held !== null) return null
   for (const finished of maintenance.nodes.filter(isRestored)) {
-    const { rejections = [] } = finished
-    const added = findRejections(finished, cluster).filter(
-      one => !rejections.some(old => old.serviceId === one.serviceId),
-    )
-    if (added.length > 0) return changeStep(maintenance, finished, { rejections: [...rejections, ...added] })
+    const rejections = addRejections(finished, cluster)
+    if (rejections !== null) return changeStep(maintenance, finished, { rejections })
   }
   if (!mayHoldNow(node, session)) return null
   const reason = formatOpenRejections(maintenance)
@@ -59,28 +58,39 @@ const listRejectedServices = memoize(({ services }: Cluster): readonly ClusterSe
   services.filter(entry => findRejectingNodes(entry).size > 0),
 )
 
-const findRejections = ({ nodeId }: MaintainedNode, cluster: Cluster): readonly Rejection[] =>
-  listRejectedServices(cluster).flatMap(entry => {
+/** The rejections of a node with those that are new; `null` if there are none. */
+function addRejections({ nodeId, rejections = [] }: MaintainedNode, cluster: Cluster): readonly Rejection[] | null {
+  const added = listRejectedServices(cluster).flatMap(entry => {
     const task = findRejectingNodes(entry).get(nodeId)
-    return task === undefined ? [] : createRejection(entry, shortenText(task.error, MAX_ERROR_LENGTH), 'open')
+    const known = rejections.find(({ serviceId }) => serviceId === entry.service.id)
+    if (task === undefined) return []
+    const isNew = known === undefined || (known.state === 'earlier' && task.createdAt > known.at)
+    return isNew ? createRejection(entry, task, 'open') : []
+  })
+  const kept = rejections.filter(old => !added.some(({ serviceId }) => serviceId === old.serviceId))
+  return added.length === 0 ? null : [...kept, ...added]
+}
+
+/** The services that a node can't start before its maintenance. */
+export const findEarlierRejections = ({ nodeId }: MaintainedNode, cluster: Cluster): readonly Rejection[] =>
+  listRejectedServices(cluster).flatMap(entry => {
+    const rejecting = findRejectingNodes(entry)
+    const task = rejecting.get(nodeId) ?? (entry.running === 0 ? [...rejecting.values()][0] : undefined)
+    if (task === undefined) return []
+    return createRejection(entry, task, entry.running === 0 || isMissingImage(task.error) ? 'expected' : 'earlier')
   })
 
-const MAX_ERROR_LENGTH = 300
-
-/** The services that a node can't start before its maintenance. One without any task may be rejected by every node. */
-export const findEarlierRejections = ({ nodeId }: MaintainedNode, cluster: Cluster): readonly Rejection[] =>
-  listRejectedServices(cluster)
-    .filter(entry => findRejectingNodes(entry).has(nodeId) || entry.running === 0)
-    .map(entry => createRejection(entry, '', 'earlier'))
-
-const createRejection = ({ service }: ClusterService, error: string, state: Rejection['state']): Rejection => ({
+const createRejection = ({ service }: ClusterService, task: Task, state: Rejection['state']): Rejection => ({
   serviceId: service.id,
   service: service.name,
-  error,
+  error: shortenText(task.error, MAX_ERROR_LENGTH),
+  at: task.createdAt,
   state,
 })
 
-/** `w1 rejects tasks of web: ERROR`; `''` if no rejection needs an answer. */
+const MAX_ERROR_LENGTH = 300
+
+/** `w1 has rejected tasks of web: ERROR`; `''` if no rejection needs an answer. */
 export const formatOpenRejections = ({ nodes }: Maintenance): string =>
   nodes
     .flatMap(({ name, rejections = [] }) => {
@@ -90,7 +100,7 @@ export const formatOpenRejections = ({ nodes }: Maintenance): string =>
     .join('. ')
 
 export const formatRejections = (rejections: readonly Rejection[]): string =>
-  `rejects tasks of ${formatNames(rejections.map(({ service }) => service))}: ${rejections[0]?.error}`
+  `has rejected tasks of ${formatNames(rejections.map(({ service }) => service))}: ${rejections[0]?.error}`
 
 /** Drops the open rejections. Those that the swarm still shows are found again. */
 export const dropOpenRejections = (maintenance: Maintenance): Maintenance => mapOpenRejections(maintenance, () => [])

@@ -1,7 +1,13 @@
 import { isInteger } from '../../basics/exact-json.ts'
 import { isJsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
-import { CHECK_KINDS, MAINTENANCE_STEPS, type MaintainedNode, type Maintenance } from './maintenance.ts'
+import {
+  CHECK_KINDS,
+  MAINTENANCE_STEPS,
+  type MaintainedNode,
+  type Maintenance,
+  REJECTION_STATES,
+} from './maintenance.ts'
 import { ATTEMPT_KINDS, maskWork, WORK_STAGES } from './node-work.ts'
 
 /** The session that wrote the file. Another session uses this to check whether it is still running. */
@@ -97,7 +103,7 @@ const NODE: Readonly<Record<keyof MaintainedNode, Shape>> = {
     },
   },
   rejections: {
-    orMissing: [{ serviceId: string, service: string, error: string, state: oneOf(['earlier', 'open', 'accepted']) }],
+    orMissing: [{ serviceId: string, service: string, error: string, at: number, state: oneOf(REJECTION_STATES) }],
   },
 }
 

@@ -69,15 +69,22 @@ export type MaintainedNode = {
 }
 
 /**
- * A node can't start the tasks of a service. It is stored, because Swarm may soon delete the rejected task. `earlier`:
- * it began before the node's maintenance. `open`: the user has not answered yet. `error`: untrusted.
+ * A node can't start the tasks of a service. It is stored, because Swarm may soon delete the rejected task.
+ * - `earlier`: from before the node's maintenance. A newer task that is rejected opens it.
+ * - `expected`: the node lacked the image before, or the service ran nowhere.
+ * - `open`: the user has not answered yet.
  */
 export type Rejection = {
   readonly serviceId: string
   readonly service: string
+  /** Untrusted. */
   readonly error: string
-  readonly state: 'earlier' | 'open' | 'accepted'
+  /** The creation of the task, on the leader's clock. */
+  readonly at: number
+  readonly state: (typeof REJECTION_STATES)[number]
 }
+
+export const REJECTION_STATES = ['earlier', 'expected', 'open', 'accepted'] as const
 
 /**
  * - `waiting`: not started.
@@ -164,7 +171,7 @@ export type NodeCheck = {
 
 /**
  * `way`: swarmtop is connected to the swarm through this node. `graceful`: services can move before the drain. `starts`:
- * no task is starting when the swarm loses its quorum. `busy`: a command runs on another manager.
+ * no task is starting when the swarm loses its quorum. `busy`: a command still runs. Only that of the node itself can be skipped.
  */
 export type CheckKind = (typeof CHECK_KINDS)[number]
 

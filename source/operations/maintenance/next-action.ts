@@ -305,8 +305,8 @@ function waitUntilEmpty(
   }
   const obstacle = findQuorumObstacle(maintenance, node, entry, cluster)
   if (obstacle !== null) return holdForChecks(maintenance, [obstacle])
-  const [busy] = checkBusyManagers(entry, cluster, session.findStatus)
-  if (busy !== undefined) return keepWaiting(busy.text)
+  const busy = checkBusyManagers(entry, cluster, session.findStatus)
+  if (busy.length > 0) return holdForChecks(maintenance, busy)
   const awaitsStarts = isNeededForQuorum(entry, cluster) && !node.isUndrained && !node.accepted.includes('starts')
   const starting = awaitsStarts ? listStartingSlots(cluster) : []
   if (starting.length > 0) return keepWaiting(`Waiting until these tasks run: ${formatNames(starting)}`)

@@ -1,7 +1,7 @@
 import { getField } from '../../basics/objects.ts'
 import { suggestWord } from '../../basics/text.ts'
 import { findOpenQuote, findTypedWords, QUOTED_PART, splitTypedWords } from '../../basics/typed-words.ts'
-import { BUILT_IN_NAMES } from './built-in-commands.ts'
+import { BUILT_IN_NAMES, REBOOT_DUE, UPGRADE } from './built-in-commands.ts'
 import {
   formatUnitlessLimit,
   type NodeWork,
@@ -31,9 +31,11 @@ export function parseMaintenanceArguments(text: string, settings: WorkSettings):
   const reboot = parts.has('--reboot') ? settings.reboot : null
   const lateFlag = findLateFlag(parts.get('--') ?? '', settings)
   if (limitMs === null) return `--timeout needs ${WORK_LIMIT_HINT}`
-  if (parts.has('--if') && condition === '') return '--if needs a command, as in --if @reboot-due'
+  if (parts.has('--if') && condition === '') return `--if needs a command, as in --if ${REBOOT_DUE}`
   if (command === '' && reboot === null) return 'There is nothing to run: end the line with -- COMMAND, or add --reboot'
   if (lateFlag !== undefined) return `${lateFlag} is part of the command here: put it before --, or quote the command`
+  if (splitTypedWords(parts.get('--if') ?? '')[0] === UPGRADE)
+    return `--if runs before the drain: put ${UPGRADE} after --, or use --if ${REBOOT_DUE}`
   const misusedName = explainMisusedName(condition, settings) ?? explainMisusedName(command, settings)
   if (misusedName !== null) return misusedName
   const unitlessLimits = [

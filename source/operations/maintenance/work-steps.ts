@@ -119,12 +119,11 @@ function runOnce(turn: WorkTurn, stage: CommandStage, chooseText: (status: Reach
   const status = findStatus(node.nodeId)
   if (status === null) return keepWaiting(`Connecting to ${node.name}`)
   if (status.kind !== 'reached') return holdForAccess(turn)
-  const busy = status.isBusy ? formatBusyMachine(node.name, status) : explainOtherManagers(turn, stage)
-  if (busy !== null)
-    return waitedMs < Math.max(work.limitMs, MIN_BUSY_WAIT_MS)
-      ? keepWaiting(busy)
-      : putOnHold(maintenance, 'check', busy)
-  const wait = stage === 'condition' ? null : awaitQuorum(turn, status)
+  if (status.isBusy && !node.accepted.includes('busy')) {
+    const busy = formatBusyMachine(node.name, status)
+    return waitedMs < work.limitMs ? keepWaiting(busy) : putOnHold(maintenance, 'check', busy, ['busy'])
+  }
+  const wait = stage === 'condition' ? null : (awaitOtherManagers(turn) ?? awaitQuorum(turn, status))
   if (wait !== null) return wait
   if (attempt !== null)
     return { kind: 'run', nodeId: node.nodeId, command: { stage, text: chooseText(status), limitMs: work.limitMs } }
@@ -137,15 +136,12 @@ function runOnce(turn: WorkTurn, stage: CommandStage, chooseText: (status: Reach
   return { kind: 'changed', maintenance: changeWorkProgress(maintenance, node, started), permittedNodeId: node.nodeId }
 }
 
-/** The limit of a command can be shorter than a login. */
-const MIN_BUSY_WAIT_MS = 2 * MINUTE_MS
-
 /** A command may take a manager down, so no other one may be busy. A machine that can't be read is no obstacle. */
-function explainOtherManagers({ entry, input: { cluster, session } }: WorkTurn, stage: CommandStage): string | null {
-  if (stage === 'condition') return null
+function awaitOtherManagers({ maintenance, entry, input: { cluster, session } }: WorkTurn): NextAction | null {
   const unread = listOtherManagers(entry, cluster).find(({ node }) => session.findStatus(node.id) === null)
-  if (unread !== undefined) return `Connecting to ${unread.name}`
-  return checkBusyManagers(entry, cluster, session.findStatus)[0]?.text ?? null
+  if (unread !== undefined) return keepWaiting(`Connecting to ${unread.name}`)
+  const busy = checkBusyManagers(entry, cluster, session.findStatus)
+  return busy.length === 0 ? null : holdForChecks(maintenance, busy)
 }
 
 const STAGE_NAMES: Readonly<Record<CommandStage, string>> = {
@@ -176,7 +172,7 @@ export function awaitEngine(turn: WorkTurn): NextAction | null {
   const { maintenance, node, input } = turn
   const { findStatus, isReadingFresh } = input.session
   const status = findStatus(node.nodeId)
-  const obstacle = explainMissingEngine(node.name, status) ?? (isReadingFresh ? null : AWAITED_READING)
+  const obstacle = explainMissingEngine(node, status) ?? (isReadingFresh ? null : AWAITED_READING)
   if (obstacle === null) return status?.kind === 'reached' ? recordSystem(turn, status) : null
   if (node.steadySince !== null) return changeStep(maintenance, node, { steadySince: null })
   if (status?.kind === 'unusable' && status.needsManualRetry) return holdForAccess(turn)
@@ -189,9 +185,9 @@ function recordSystem({ maintenance, node }: WorkTurn, { system }: ReachedMachin
     : { kind: 'changed', maintenance: changeWorkProgress(maintenance, node, { systemAfter: system }) }
 }
 
-function explainMissingEngine(name: string, status: MachineStatus | null): string | null {
+function explainMissingEngine({ name, accepted }: MaintainedNode, status: MachineStatus | null): string | null {
   if (status?.kind !== 'reached') return `Connecting to ${name}`
-  if (status.isBusy) return formatBusyMachine(name, status)
+  if (status.isBusy && !accepted.includes('busy')) return formatBusyMachine(name, status)
   return status.engine === 'active' ? null : `Waiting for the engine of ${name}`
 }
 

@@ -45,12 +45,15 @@ const MAX_NAMES = 6
 /** A shorter start of an ID is more likely a mistyped name. */
 const MIN_ID_PREFIX = 4
 
-/** `w1` means `w1.example.com`, even if there is a `w10.example.com`. */
+/** `w1` means `w1.example.com`, and never `w10`. */
 function findByStart(word: string, nodes: readonly ClusterNode[]): readonly ClusterNode[] {
   const short = nodes.filter(
     ({ node }) => node.hostname.startsWith(`${word}.`) || (word.length >= MIN_ID_PREFIX && node.id.startsWith(word)),
   )
-  return short.length > 0 || word === '' ? short : nodes.filter(({ name }) => name.startsWith(word))
+  const cutsNumber = (name: string): boolean => /^\d\d$/.test(name.slice(word.length - 1, word.length + 1))
+  return short.length > 0 || word === ''
+    ? short
+    : nodes.filter(({ name }) => name.startsWith(word) && !cutsNumber(name))
 }
 
 /** Also accepts the form of a constraint, `node.labels.zone==a`. As there, the case of the value is ignored. */

@@ -23,6 +23,9 @@ export const hasFailedToStart = ({ state, error }: Pick<Task, 'state' | 'error'>
 export const isEvicted = (task: Pick<Task, 'state' | 'error'>): boolean =>
   task.state === 'rejected' && !hasFailedToStart(task)
 
+/** Before version 29, engines report every failed pull in this way, also one that lacks a login. */
+export const isMissingImage = (error: string): boolean => error.startsWith('No such image')
+
 export const isStartError = (error: string): boolean => /^starting container failed|^failed to create task/i.test(error)
 
 /** Whether an engine that started again found the container of the task gone. It removes them in an orderly stop. */

@@ -144,6 +144,7 @@ test('the status has the versions, and says if a reboot is known to be due', {
   for (const [program, output, isRebootDue] of [
     ['ls', '/boot/vmlinuz-6.1.0-10-amd64', true],
     ['ls', '/boot/vmlinuz-6.1.0-8-amd64', false],
+    ['ls', '/boot/vmlinuz-6.1.0-9-cloud-amd64', false],
     ['dnf', 'No such command: needs-restarting', false],
     ['dnf', 'Reboot is required to fully utilize these updates.', true],
   ]) {
@@ -160,6 +161,9 @@ test('a command survives the loss of its connection, and is found while it runs'
   ssh.started.at(-1).kill('SIGKILL')
   assert.deepEqual((await running).attempt, { kind: 'lost' })
   assert.equal((await read()).isBusy, true)
+  const later = openMachine(t)
+  later.write('docker', 'echo Cannot connect to the Docker daemon >&2; exit 1')
+  assert.equal((await later.read()).isBusy, true)
   write('release', '')
   await waitFor('the end', async () => !(await read()).isBusy)
   assert.ok(existsSync(join(folder, 'ended')))

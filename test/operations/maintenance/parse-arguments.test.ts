@@ -46,6 +46,7 @@ for (const [line, message] of [
   ['all -- upgrade --timeout 1h', /put it before --/],
   ['all -- @upgrade --timeout 1h', /put it before --/],
   ['all -- @upgrad', /no command @upgrad: did you mean @upgrade/],
+  ['all --if @upgrade --reboot', /--if runs before the drain/],
   ['all --if @due --reboot', /no command @due/],
   ['all -- a && @upgrade; b', /@upgrade must be the whole command/],
   ['all -- upgrade --reboot', /put it before --/],

@@ -21,7 +21,7 @@ function decide(step, facts = {}) {
   const maintenance = changeMaintainedNode(
     { ...createMaintenance(['w1', 'm2', 'm3'], { step: 'over', before: 'active', ...w1 }), work: { ...WORK, ...work } },
     nodeIdOf('m2'),
-    { step, before: 'active', steadySince, work: progress },
+    { step, before: 'active', steadySince, work: progress, accepted: facts.accepted ?? [] },
   )
   const changeNode = node => {
     const name = node.Description.Hostname
@@ -41,8 +41,10 @@ const BUSY = { isBusy: true, sessionId: '42' }
 const UNUSABLE = { kind: 'unusable', advice: { text: 'No route', command: '' }, needsManualRetry: false }
 const DOWN = { Status: { State: 'down' } }
 const M3_LOST = { nodes: { m3: { ...DOWN, ManagerStatus: { Reachability: 'unreachable', Addr: '10.0.0.3:2377' } } } }
-const REJECTED = { w1: { rejections: [{ serviceId: 'id', service: 'api', error: 'no route', state: 'open' }] } }
-const HELD_FOR_W1 = 'held w1 rejects tasks of api: no route [rejected]'
+const REJECTED = {
+  w1: { rejections: [{ serviceId: 'id', service: 'api', error: 'no route', at: NOW, state: 'open' }] },
+}
+const HELD_FOR_W1 = 'held w1 has rejected tasks of api: no route [rejected]'
 
 function table(title, step, common, rows) {
   describe(title, () => {
@@ -76,8 +78,9 @@ for (const [stage, text] of [
     ['no answer from the machine yet', { machine: null }, 'waits Connecting to m2'],
     ['no access', { machine: UNUSABLE }, "held commands can't run on m2"],
     ['the machine is busy', { machine: BUSY }, 'waits An earlier command still runs on m2: see ps -s 42 there'],
-    ['it stays busy', { machine: BUSY, waitedMs: limitMs }, /^held An earlier command still runs on m2/],
-    ['another manager is busy', { m3: BUSY }, /^waits An earlier command still runs on m3/],
+    ['it stays busy', { machine: BUSY, waitedMs: limitMs }, /^held An earlier command still runs on m2.*\[busy\]/],
+    ['the user accepts that', { machine: BUSY, accepted: ['busy'] }, `m2 working: ${stage} started`],
+    ['another manager is busy', { m3: BUSY, accepted: ['busy'] }, /^held An earlier .* on m3: see ps -s 42 there$/],
     ['another manager has not answered yet', { m3: null }, 'waits Connecting to m3'],
     ["another manager can't be read", { m3: UNUSABLE }, `m2 working: ${stage} started`],
     ['the reading is old', { isReadingFresh: false }, 'waits Waiting for new data from the swarm'],
@@ -123,6 +126,8 @@ table('the return', 'returning', { stage: 'done' }, [
   ['it falls silent', { machine: { engine: 'absent' }, steadySince: NOW - 15_000 }, 'm2 returning: done'],
   ['it is locked', { machine: { engine: 'locked' } }, 'waits m2 is locked and needs the unlock key'],
   ['the command has left a process', { machine: BUSY }, /^waits An earlier command still runs on m2/],
+  ['for 10 min', { machine: BUSY, waitedMs: 10 * MINUTE_MS }, /^held .* still runs on m2.*\[busy\]/],
+  ['the user accepts that', { machine: BUSY, accepted: ['busy'] }, 'm2 returning: done steady'],
   ['the machine is silent', { machine: UNUSABLE }, 'waits Connecting to m2'],
   ['the reading is old', { isReadingFresh: false }, 'waits Waiting for new data from the swarm'],
   ['w1 rejects tasks', { ...REJECTED, steadySince: NOW - 15_000 }, 'm2 activating: done steady'],

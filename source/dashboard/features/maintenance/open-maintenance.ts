@@ -1,5 +1,6 @@
 import { formatNames } from '../../../basics/name-lists.ts'
 import { READ_ONLY } from '../../../operations/guard-operation.ts'
+import { REBOOT_DUE, UPGRADE } from '../../../operations/maintenance/built-in-commands.ts'
 import { proposeMaintenance } from '../../../operations/maintenance/maintenance.ts'
 import {
   DEFAULT_WORK_SETTINGS,
@@ -108,7 +109,8 @@ const listNodeWords = ({ swarm: { reading } }: State): readonly string[] =>
 function listNextWords(state: State, words: readonly string[]): readonly string[] {
   const last = words.at(-1)
   if (words.slice(0, -1).includes('--') || last === '--timeout') return []
-  if (last === '--' || last === '--if') return listCommandNames(state.settings.work ?? DEFAULT_WORK_SETTINGS)
+  const names = listCommandNames(state.settings.work ?? DEFAULT_WORK_SETTINGS)
+  if (last === '--' || last === '--if') return names.filter(name => name !== (last === '--' ? REBOOT_DUE : UPGRADE))
   const flags = last === undefined ? [] : ['--', ...MAINTENANCE_FLAGS]
   return [...flags, ...(words.includes('--if') ? [] : listNodeWords(state))].filter(word => !words.includes(word))
 }

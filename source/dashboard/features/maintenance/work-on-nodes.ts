@@ -139,10 +139,23 @@ export function trackWait(state: State): State {
   const isOld = (nodeId: string): boolean => state.now - (machines.get(nodeId)?.answeredAt ?? 0) > MINUTE_MS
   if (node.step === 'waiting' && findMachineStatus(run, node.nodeId)?.kind === 'reached' && isOld(node.nodeId))
     return dropMachineStatus(tracked, [node.nodeId])
+  if (node.step === 'emptying') return dropMachineStatus(tracked, [node.nodeId])
   const entry = reading?.cluster.nodeById.get(node.nodeId)
-  if (node.step !== 'emptying' || !reading || !entry) return tracked
-  const managerIds = listOtherManagers(entry, reading.cluster).map(other => other.node.id)
-  return dropMachineStatus(tracked, [node.nodeId, ...managerIds.filter(isOld)])
+  const { stage, attempt } = workProgressOf(node)
+  if (node.step !== 'working' || stage === 'done' || attempt !== null || !reading || !entry) return tracked
+  // Before a command, another manager may have become busy, or readable.
+  const isDoubtful = (nodeId: string): boolean => {
+    const status = findMachineStatus(run, nodeId)
+    return status?.kind === 'unusable'
+      ? !status.needsManualRetry
+      : status?.kind === 'reached' && !status.isBusy && isOld(nodeId)
+  }
+  return dropMachineStatus(
+    tracked,
+    listOtherManagers(entry, reading.cluster)
+      .map(other => other.node.id)
+      .filter(isDoubtful),
+  )
 }
 
 /** Answers to earlier requests are dropped. */
@@ -166,6 +179,9 @@ export function onWorkEvent(state: State, event: WorkEvent): State {
   }
 }
 
+/** A busy manager stays busy for this time if its ssh fails, as during an upgrade of sshd. */
+const MAX_BUSY_SILENCE_MS = 2 * MINUTE_MS
+
 /** The node on which swarmtop runs moves to the end, because its reboot ends swarmtop. */
 function onMachineRead(
   state: State,
@@ -173,10 +189,16 @@ function onMachineRead(
   { nodeId, status }: WorkEvent & { kind: 'machine-read' },
 ): State {
   const node = listNodesWithCommands(run.maintenance).find(other => other.nodeId === nodeId)
-  const earlier = findMachineStatus(run, nodeId)
-  // An upgrade of sshd must not make a busy manager count as free.
-  const known = node === undefined && status.kind === 'unusable' && isMachineBusy(earlier) ? earlier : status
-  const machines = new Map(run.session.machines).set(nodeId, { requestId: null, status: known, answeredAt: state.now })
+  const earlier = run.session.machines.get(nodeId)
+  const isBusyKept =
+    node === undefined && status.kind === 'unusable' && state.now - (earlier?.busyAt ?? 0) < MAX_BUSY_SILENCE_MS
+  const answer = isBusyKept ? earlier : { status, ...(isMachineBusy(status) && { busyAt: state.now }) }
+  const machines = new Map(run.session.machines).set(nodeId, {
+    status,
+    ...answer,
+    requestId: null,
+    answeredAt: state.now,
+  })
   if (status.kind !== 'local' || node?.before !== null) return changeWorkSession(state, { machines })
   const local: MaintainedNode = {
     ...node,

@@ -4,6 +4,7 @@ import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import { UPGRADE } from '../../../operations/maintenance/built-in-commands.ts'
+import { checkBusyManagers } from '../../../operations/maintenance/check-access.ts'
 import { findQuorumObstacle } from '../../../operations/maintenance/check-node.ts'
 import { findChangesMeanwhile } from '../../../operations/maintenance/find-changes.ts'
 import { formatOpenRejections } from '../../../operations/maintenance/finished-nodes.ts'
@@ -18,7 +19,7 @@ import {
 import { decideNextAction } from '../../../operations/maintenance/next-action.ts'
 import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import { keyHint } from '../../state/key-hints.ts'
-import type { MaintenanceRun } from '../../state/maintenance.ts'
+import { findMachineStatus, type MaintenanceRun } from '../../state/maintenance.ts'
 import { findAwaitedManager } from '../../state/planned-outage.ts'
 import { currentView } from '../../state/screen.ts'
 import { isSimulated } from '../../state/simulation.ts'
@@ -225,8 +226,9 @@ function turnLines(state: State, run: MaintenanceRun, node: MaintainedNode): rea
   if (obstacle?.verdict === 'refused')
     return [weightedLine('danger', `${name} is empty, but keep it on: the quorum needs it`)]
   if (obstacle !== null) return [weightedLine('danger', `The swarm has changed: ${obstacle.text}`)]
-  const rejections = formatOpenRejections(run.maintenance)
-  if (rejections !== '') return [weightedLine('danger', `Keep ${name} on, if you can: ${rejections}`)]
+  const [busy] = checkBusyManagers(entry, cluster, nodeId => findMachineStatus(run, nodeId))
+  const danger = busy?.text ?? formatOpenRejections(run.maintenance)
+  if (danger !== '') return [weightedLine('danger', `Keep ${name} on, if you can. ${danger}`)]
   const drained = isUndrained ? '' : ` ${name} stays drained until then.`
   const restart = `If the reboot ends swarmtop, start it again: it offers to continue.${drained}`
   const mayEnd = (entry.isSelf || isLocalNode(node)) && !isSimulated(state)
@@ -272,6 +274,7 @@ function heldLines(state: State, run: MaintenanceRun, node: MaintainedNode): rea
       `On hold: ${formatHoldReason(state, maintenance)}`,
     ),
     weightedLine('warning', formatCommandActivity(run, node)),
+    weightedLine('quiet', held.by === 'rejection' ? 'A repair shows only after a task has started on that node' : ''),
     keyLine(
       state,
       ['go-on', isDrainedAgain ? 'drain again' : RETRY_LABELS[held.by]],

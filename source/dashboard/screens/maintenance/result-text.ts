@@ -52,7 +52,7 @@ export function formatNodeTrouble(node: MaintainedNode): string {
 }
 
 function formatNewRejections({ rejections = [] }: MaintainedNode): string {
-  const added = rejections.filter(({ state }) => state !== 'earlier')
+  const added = rejections.filter(({ state }) => state === 'open' || state === 'accepted')
   return added.length === 0 ? '' : formatRejections(added)
 }
 

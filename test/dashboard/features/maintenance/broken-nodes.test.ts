@@ -78,7 +78,7 @@ test('after the first rejection in a reading, no node is drained, rebooted or se
     if (actionsAtRejection === null) return
     session.pass(20)
     assert.deepEqual(listActions(), actionsAtRejection)
-    assert.match(session.held || screenOf(session), /node\d:? rejects tasks of web.*overlaps/s)
+    assert.match(session.held || screenOf(session), /node\d:? has rejected tasks of web.*overlaps/s)
   })
   fc.assert(property, seeded(30))
   const steps = ['moving', 'draining', 'returning', 'activating']
@@ -95,22 +95,22 @@ function holdForRejection(line = 'workers --reboot -- up') {
   const session = untilStep(propose(world.open(), line).press('enter'), 'node2 returning')
   assert.ok(breakNode(world, 'node2'))
   untilUser(untilUser(session).press('enter'))
-  assert.match(session.held, /^node2 rejects tasks of web: .*overlaps/)
+  assert.match(session.held, /^node2 has rejected tasks of web: .*overlaps/)
   return { world, session }
 }
 
 test('the hold returns after Enter and after a restart, and W accepts only that node', () => {
   const { world, session } = holdForRejection()
   assert.match(screenOf(session), /node2 .* rejects tasks.*Enter check again {2}W continue anyway/s)
-  assert.match(session.press('enter').pass(2).held, /^node2 rejects/)
+  assert.match(session.press('enter').pass(2).held, /^node2 has rejected/)
   const next = untilUser(world.open({ session: 'two' }).press('enter'))
-  assert.match(next.held, /^node2 rejects/)
+  assert.match(next.held, /^node2 has rejected/)
   assert.deepEqual(world.runs, ['node2 command', 'node2 reboot'])
   untilStep(next.press('W'), 'node3 returning')
   breakNode(world, 'node3')
-  assert.match(untilUser(next).held, /^node3 rejects tasks of web/)
+  assert.match(untilUser(next).held, /^node3 has rejected tasks of web/)
   assert.doesNotMatch(world.runs.join(), /node4/)
-  assert.match(screenOf(untilUser(next.press('A', 'A'))), /node2, node3: rejects tasks of web/)
+  assert.match(screenOf(untilUser(next.press('A', 'A'))), /node2, node3: has rejected tasks of web/)
 })
 
 test('a rejection that Swarm deletes during the next command still prevents the reboot', () => {
@@ -125,7 +125,7 @@ test('a rejection that Swarm deletes during the next command still prevents the 
   world.swarm.call('DELETE', '/services/web')
   assert.equal(session.pass(5).held, '')
   world.end(exited(0))
-  assert.match(untilUser(session).held, /^node2 rejects tasks of web/)
+  assert.match(untilUser(session).held, /^node2 has rejected tasks of web/)
 })
 
 test('a maintenance by hand holds too', () => {
@@ -134,11 +134,11 @@ test('a maintenance by hand holds too', () => {
   breakNode(world, 'node2')
   untilUser(session.press('enter'))
   if (session.steps().includes('node2 spreading')) untilUser(session.press('enter'))
-  assert.match(session.held, /^node2 rejects tasks of web/)
+  assert.match(session.held, /^node2 has rejected tasks of web/)
   assert.ok(!session.steps().includes('node3 in-hand'))
 })
 
-test('the checks name an earlier rejection as a drain does, and it holds nothing after that', () => {
+test('the checks name an earlier rejection as a drain does, and only a newer one holds', () => {
   const world = createBreakableWorld({ replicas: [1] })
   const running = world.swarm.tasks().find(({ DesiredState }) => DesiredState === 'running').NodeID
   const [busy, broken] = world.swarm
@@ -148,10 +148,24 @@ test('the checks name an earlier rejection as a drain does, and it holds nothing
     .map(({ Description }) => Description.Hostname)
   breakNode(world, broken)
   world.swarm.changeService('web', spec => ({ ...spec, Mode: { Replicated: { Replicas: 3 } } }))
-  world.swarm.pass(120_000)
+  // For five minutes, the scheduler avoids a node after its failures.
+  world.swarm.pass(600_000)
   const warning = new RegExp(`${broken} rejected this version: new tasks of web may fail there`)
   assert.match(screenOf(world.open().type(`:drain ${busy}`).press('enter')), warning)
   const session = propose(world.open(), `${broken} ${busy} -- up`)
   assert.match(screenOf(session.press('enter')), warning)
-  assert.equal(untilUser(untilUser(session.press('y')).press('enter')).phase, 'over')
+  assert.equal(untilUser(session.press('y')).held, '')
+  assert.match(untilUser(session.press('enter')).held, new RegExp(`^${broken} has rejected tasks of web`))
+})
+
+test('a service that every node rejected before holds nothing', () => {
+  const swarm = simulatedSwarm({ images: { 'typo:1': { isMissing: true } } })
+  swarm.create(serviceSpec('typo', { image: 'typo:1', replicas: 2 }))
+  swarm.pass(20_000)
+  assert.ok(swarm.tasks().some(({ Status }) => Status.State === 'rejected'))
+  const session = createWorld({ swarm }).start('workers -- up').press('y')
+  while (untilUser(session).phase === 'going') {
+    assert.doesNotMatch(session.held, /has rejected/)
+    session.press(session.held === '' ? 'enter' : 'W')
+  }
 })

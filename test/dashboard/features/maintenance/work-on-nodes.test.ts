@@ -289,16 +289,35 @@ describe('a manager that is still busy after an abort', () => {
     ['node3 --reboot', 'returning'],
     ['node3', 'in-hand'],
   ]) {
-    test(`delays :maintenance ${line}, even while its ssh fails`, () => {
+    test(`holds :maintenance ${line}, even while its ssh fails for a moment`, () => {
       const { world, session } = abortCommand()
-      propose(session, line).press('enter').pass(10)
+      assert.match(
+        screenOf(propose(session, line)),
+        /Refused: An earlier command still runs on node2: see ps -s 42 there/,
+      )
       world.statuses.node2 = UNUSABLE
-      assert.match(screenOf(session.press('W').pass(20)), /An earlier command still runs on node2: see ps -s 42 there/)
+      assert.match(session.press('enter').pass(20).press('W', 'enter').pass(2).held, /still runs on node2/)
       assert.ok(!session.sent.includes('drain node3'))
-      world.statuses.node2 = {}
-      untilStep(session, `node3 ${step}`)
+      untilStep(skipMinutes(session, 2).press('enter'), `node3 ${step}`)
     })
   }
+
+  test('is read again before a reboot if it could not be read before', () => {
+    const world = createWorld({ statuses: { node2: UNUSABLE }, results: { 'node3 command': null } })
+    const session = untilStep(world.start('node3 --reboot -- up'), 'node3 working').pass(3)
+    world.statuses.node2 = { isBusy: true }
+    world.end(exited(0))
+    assert.match(untilUser(session).held, /still runs on node2/)
+  })
+
+  test('is named during the turn of the user if its answer comes late', () => {
+    const { session } = abortCommand()
+    const [answer, late] = [session.onOtherEffect, []]
+    session.onOtherEffect = effect => late.push(effect)
+    untilStep(propose(session, 'node3').press('enter'), 'node3 in-hand')
+    late.forEach(answer)
+    assert.match(screenOf(session), /Keep node3 on, if you can. An earlier command still runs on node2/)
+  })
 
   test('is found by a later session, and does not delay a worker', () => {
     const { world } = abortCommand()
