@@ -62,6 +62,8 @@ describe('access to the Docker API', () => {
     for (const [name, shown] of SCREENS) await openScreen(terminal, name, shown)
     await openScreen(terminal, 'node node1', /memory reserved \S+, used [<\d]/)
     await focusOn(terminal, 'Details')
+    // A reading of the node from the flood of keys may be incomplete, and is kept for two minutes.
+    terminal.press('R')
     await terminal.waitForScreen(/unused images/)
     for (const machine of ['node2', 'node3']) await swarmtop(['machine', 'kill', machine, '--listen', simulation]).run()
     await terminal.waitForScreen(/no quorum/i)
