@@ -47,7 +47,7 @@ const READ_ENGINE =
 /** Succeeds if a process other than a zombie is in the session `$session`. */
 const HAS_SESSION = 'grep -qs ") [^Z] [0-9]* [0-9]* $session " /proc/[0-9]*/stat'
 
-/** Lives as long as the session of a command. By its first argument, `STATUS_SCRIPT` finds that session. */
+/** Lives as long as the session of a command. `STATUS_SCRIPT` finds the session by the name of this process. */
 const WATCH_SESSION = `session=$1; while kill -0 $session || ${HAS_SESSION}; do sleep 1; done`
 
 const COMMAND_SCRIPT = [

@@ -1,6 +1,6 @@
 import { getField } from '../../basics/objects.ts'
 
-export type PackageManager = 'apt' | 'dnf'
+type PackageManager = 'apt' | 'dnf'
 
 /** The facts about a machine that decide the text of a built-in command. */
 export type CommandSystem = { readonly isRoot: boolean; readonly packageManager: PackageManager | null }

@@ -90,18 +90,14 @@ test('a daemon that keeps the output open does not keep the command running', op
   await waitFor('a free node', async () => !(await read()).isBusy)
 })
 
-test('a node is busy while a process in the session of its command outlives the time limit', options, async t => {
+test('a node is busy while a process in the session of its command lives', options, async t => {
   const { read, run, write, folder } = openMachine(t)
-  // Like a program of root, the loop gets no signal: `timeout` gives it a process group of its own.
-  write(
-    'upgrade',
-    `env -i timeout 600 sh -c 'echo begun; while [ -d ${folder} -a ! -e release ]; do sleep 0.1; done' &`,
-  )
+  // Like a child of sudo, the loop has another process group and no variable of swarmtop.
+  write('upgrade', `env -i timeout 600 sh -c 'while [ -d ${folder} -a ! -e release ]; do sleep 0.1; done' &`)
   await read()
-  const { attempt, lines } = await run('upgrade; sleep 600', 3 * SECOND_MS)
-  assert.deepEqual(attempt, { kind: 'timed-out' })
-  // On a stalled machine, the limit can come first.
-  if (lines.includes('begun')) assert.match((await read()).sessionId, /^\d+$/)
+  assert.equal((await run('upgrade')).attempt.exitCode, 0)
+  await waitFor('the session', async () => /^\d+$/.test((await read()).sessionId))
+  assert.equal((await read()).isBusy, true)
   write('release', '')
   await waitFor('a free node', async () => !(await read()).isBusy)
 })

@@ -97,8 +97,8 @@ function readMachine(before: State, { nodeId, work, isAccessCheck }: MachineRead
 }
 
 /**
- * Has machines read again at the start of a step. They may have been read hours before, a reboot needs the present boot
- * ID, and another manager may have become busy.
+ * Drops statuses at the start of a step, so that the machines are read again. A status may be hours old, a reboot needs
+ * the present boot ID, and another manager may have become busy.
  */
 export function dropOutdatedStatus(state: State, { session }: MaintenanceRun, node: MaintainedNode): State {
   const isOld = (nodeId: string): boolean => {
