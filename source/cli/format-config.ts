@@ -9,7 +9,7 @@ import { maskWorkCommand, type WorkSettings } from '../operations/maintenance/no
  * is shown.
  */
 export function formatConfig(options: Options, source: Source): string {
-  const { theme, timeZone, zoneLabel, hasBell, hasMouse, isMeasuring, columns } = options.preferences
+  const { theme, timeZone, zoneLabel, sharedPaths = [], hasBell, hasMouse, isMeasuring, columns } = options.preferences
   const config = {
     file: options.configurationFile,
     source: { kind: source.kind, name: source.name, ...formatSimulation(options.source) },
@@ -26,6 +26,7 @@ export function formatConfig(options: Options, source: Source): string {
     screen: options.screen,
     time: timeZone,
     zoneLabel: zoneLabel === '' ? null : zoneLabel,
+    sharedPaths,
     bell: hasBell,
     mouse: hasMouse,
     measure: isMeasuring,

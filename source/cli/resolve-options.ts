@@ -15,7 +15,7 @@ export function resolveOptions(
   defaults: Preferences,
   environment: NodeJS.ProcessEnv,
 ): Options {
-  const { theme, timeZone, zoneLabel, hasBell, hasMouse, isMeasuring, columns } = configuration
+  const { theme, timeZone, zoneLabel, sharedPaths, hasBell, hasMouse, isMeasuring, columns } = configuration
   return {
     source: given.source,
     intervalMs: given.intervalMs ?? configuration.intervalMs ?? given.defaultIntervalMs ?? DEFAULT_INTERVAL_MS,
@@ -36,6 +36,7 @@ export function resolveOptions(
       ...(theme !== undefined && { isThemeChosen: true }),
       timeZone: timeZone ?? defaults.timeZone,
       zoneLabel: zoneLabel ?? defaults.zoneLabel,
+      ...(sharedPaths && { sharedPaths }),
       hasBell: hasBell ?? defaults.hasBell,
       // Mouse reports load a slow connection, and prevent selecting text in the terminal.
       hasMouse: hasMouse ?? !isOverSsh(environment),

@@ -28,8 +28,14 @@ const interval = textSchema('a time from 100ms to 1h, like 2s, or a number of se
 
 const key = textSchema('a key, like x, ctrl+d, f5, pagedown or space', readKey)
 
-/** A single key needs no brackets. An empty list removes all keys of the action. */
-const keys = z.preprocess(value => (typeof value === 'string' && value !== '' ? [value] : value), z.array(key))
+const absolutePath = textSchema('an absolute path, like /mnt/nfs', text => (text.startsWith('/') ? text : null))
+
+/** A single item needs no brackets. */
+const listOf = <Item extends z.ZodType>(item: Item) =>
+  z.preprocess(value => (typeof value === 'string' && value !== '' ? [value] : value), z.array(item))
+
+/** An empty list removes all keys of the action. */
+const keys = listOf(key)
 
 /** Also accepts `hostname, status` without brackets. */
 const columnNames = z.preprocess(
@@ -67,6 +73,7 @@ export const configurationSchema = mapWithKeys({
   screen: enumOf(DASHBOARD_NAMES.screens).optional(),
   time: enumOf(['local', 'utc']).optional(),
   'zone-label': nonEmptyText.optional(),
+  'shared-paths': listOf(absolutePath).optional(),
   bell: booleanText.optional(),
   mouse: booleanText.optional(),
   measure: booleanText.optional(),

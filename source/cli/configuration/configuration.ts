@@ -11,6 +11,7 @@ export type Configuration = {
   readonly screen?: string
   readonly timeZone?: Preferences['timeZone']
   readonly zoneLabel?: string
+  readonly sharedPaths?: readonly string[]
   readonly hasBell?: boolean
   readonly hasMouse?: boolean
   readonly isMeasuring?: boolean

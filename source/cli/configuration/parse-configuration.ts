@@ -40,6 +40,7 @@ function toConfiguration({ keys, columns, nodes, ...text }: ConfigurationText): 
     screen: text.screen,
     timeZone: text.time,
     zoneLabel: text['zone-label'],
+    sharedPaths: text['shared-paths'],
     hasBell: text.bell,
     hasMouse: text.mouse,
     isMeasuring: text.measure,

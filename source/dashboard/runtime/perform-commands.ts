@@ -34,7 +34,7 @@ export type CommandContext = {
   readonly startPlanWorker: StartPlanWorker
 }
 
-type CommandEffect = { readonly host: number; readonly command: UserCommand }
+type CommandEffect = { readonly host: number; readonly command: UserCommand; readonly sharedPaths?: readonly string[] }
 
 /** Plans a command in a worker thread of its own, so that no frame waits for the copy. `signal` ends both. */
 export async function planUserCommand(
@@ -56,7 +56,7 @@ export async function planUserCommand(
 
 /** Reads the swarm again, on a connection of its own: the dashboard's readings may lack the latest tasks. */
 export async function readAndPlan(
-  { host, command }: CommandEffect,
+  { host, command, sharedPaths = [] }: CommandEffect,
   { engines, ...options }: Omit<CommandContext, 'startPlanWorker'> & Pick<PlanOptions, 'onSlow'>,
   openCopy: PlanOptions['openCopy'],
   signal: AbortSignal,
@@ -68,7 +68,7 @@ export async function readAndPlan(
     )
     if (!read.ok) return { ok: false, reason: 'no-reading', text: explainEngineProblem(read.problem) }
     const words = wordsOf(command)
-    return await planCommand({ ...options, words, engine, reading: read.value, openCopy, signal })
+    return await planCommand({ ...options, words, engine, reading: { ...read.value, sharedPaths }, openCopy, signal })
   } finally {
     engine.close()
   }

@@ -308,7 +308,7 @@ export function createPerform(
 
   async function read(
     engine: Engine,
-    { requestId, host, scope, clusterOptions, wantsEarlyReading }: Effect & { kind: 'read' },
+    { requestId, host, scope, clusterOptions, sharedPaths, wantsEarlyReading }: Effect & { kind: 'read' },
     signal: AbortSignal,
     dispatch: Dispatch,
   ): Promise<void> {
@@ -333,7 +333,8 @@ export function createPerform(
       const { problem, waitedMs } = answer
       return dispatch({ kind: 'reading-failed', requestId, host, problem, ...(waitedMs !== undefined && { waitedMs }) })
     }
-    const { value: reading, tasksAgeMs = 0 } = answer
+    const { value, tasksAgeMs = 0 } = answer
+    const reading = sharedPaths === undefined ? value : { ...value, sharedPaths }
     const processed = await runInSteps(processReading(reading, clusterOptions), clock)
     if (signal.aborted) return
     abandon(requestId)

@@ -251,8 +251,8 @@ export async function sendReading(worker: PlanWorker, reading: ApiReading): Prom
 }
 
 function* splitReading(reading: ApiReading): Generator<PlanWorkerMessage> {
-  const { info, version, clusterVolumes } = reading
-  yield { kind: 'begin', info, version, ...(clusterVolumes && { clusterVolumes }) }
+  const { info, version, clusterVolumes, sharedPaths } = reading
+  yield { kind: 'begin', info, version, ...(clusterVolumes && { clusterVolumes }), ...(sharedPaths && { sharedPaths }) }
   for (const list of LISTS) {
     for (let from = 0; from < reading[list].length; from += SLICE_SIZE) {
       yield { kind: 'add', list, items: reading[list].slice(from, from + SLICE_SIZE) }

@@ -32,6 +32,7 @@ export type Effect =
       readonly host: number
       readonly scope: ReadingScope
       readonly clusterOptions: ClusterOptions
+      readonly sharedPaths?: readonly string[]
       /** Asks for `early-reading-received` before the answer if the swarm is large. */
       readonly wantsEarlyReading?: true
     }
@@ -61,7 +62,13 @@ export type Effect =
       readonly operations: readonly Operation[]
     }
   /** Runs the command on a copy of the swarm, and reports the plan. Ends the command of an earlier request. */
-  | { readonly kind: 'plan-command'; readonly requestId: number; readonly host: number; readonly command: UserCommand }
+  | {
+      readonly kind: 'plan-command'
+      readonly requestId: number
+      readonly host: number
+      readonly command: UserCommand
+      readonly sharedPaths?: readonly string[]
+    }
   | { readonly kind: 'cancel-command-plan' }
   | { readonly kind: 'cancel-image-lookup' }
   /** Ends the previous lookup. */

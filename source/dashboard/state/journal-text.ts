@@ -262,9 +262,13 @@ const MAX_NAMED_NODES = 4
 
 /** `db moved to node1, its volume stayed on node5` */
 function describeDataLeft({ task, from, to, what, isBack }: SwarmEvent & { kind: 'data-left' }): EntryText {
+  if (what === 'data')
+    return warning(
+      `${task} moved ${isBack ? 'back ' : ''}to ${to}, its ${isBack ? 'newer ' : ''}data stayed on ${from}, unless the nodes share this path`,
+    )
   return isBack
-    ? warning(`${task} moved back to ${to} and its old ${what}; the newer ${what} stayed on ${from}`)
-    : danger(`${task} moved to ${to}, its ${what} stayed on ${from}`)
+    ? warning(`${task} moved back to ${to} and its old volume; the newer volume stayed on ${from}`)
+    : danger(`${task} moved to ${to}, its volume stayed on ${from}`)
 }
 
 /** Adds the exit code unless the error contains it. */

@@ -153,6 +153,8 @@ export type Preferences = {
   readonly timeZone: 'local' | 'utc'
   /** The node label that names the zone of a node. `''`: tries the usual labels. */
   readonly zoneLabel: string
+  /** Folders with the same content on all nodes. */
+  readonly sharedPaths?: readonly string[]
   /** The columns of each table, by the name of its panel. Omitted for tables with their default columns. */
   readonly columns: Readonly<Partial<Record<string, readonly string[]>>>
   readonly hasBell: boolean

@@ -1,7 +1,7 @@
 import { ALL_NAMES, formatAlternatives, formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import { formatMountName } from '../../swarm/cluster/local-data.ts'
+import { formatMountName, formatSharingCaveat, isPath } from '../../swarm/cluster/local-data.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
@@ -82,7 +82,7 @@ function explainLeavingTasks(group: TasksLeavingData): Risk {
 /** `its volume db stays on w1`. */
 export function formatStay(mounts: readonly Mount[], nodes: readonly string[]): string {
   const isVolume = mounts.length === 1 && mounts[0]?.dataAfterMove === 'volume'
-  return `its ${isVolume ? 'volume' : 'data in'} ${formatMounts(mounts, ALL_NAMES)} stays on ${formatList(nodes, ALL_NAMES)}`
+  return `its ${isVolume ? 'volume' : 'data in'} ${formatMounts(mounts, ALL_NAMES)} stays on ${formatList(nodes, ALL_NAMES)}${formatSharingCaveat(mounts)}`
 }
 
 /** Assumes that nodes on which the service has run have the files. */
@@ -107,8 +107,6 @@ function startsEmpty({ data, from, to }: TasksLeavingData): boolean {
   const others = data.nodes.filter(({ name }) => !from.includes(name))
   return to.length === 0 ? others.length === 0 : !others.some(({ nodeId }) => to.some(node => node.nodeId === nodeId))
 }
-
-const isPath = ({ dataAfterMove }: Mount): boolean => dataAfterMove === 'path'
 
 export const formatMounts = (mounts: readonly Mount[], max?: number): string =>
   formatNames(mounts.map(formatMountName), max)

@@ -49,6 +49,6 @@ const isWritten = (mount: Mount): boolean =>
   !/\.Task\.(?:ID|Name)\b/.test(mount.source) &&
   (mount.dataAfterMove === 'volume' || mount.dataAfterMove === 'path' || isOnEveryNode(mount))
 
-/** A network share, or a volume of a plugin. */
+/** A shared path, a network share, or a volume of a plugin. */
 const isOnEveryNode = ({ type, source, dataAfterMove }: Mount): boolean =>
-  type === 'volume' && source !== '' && dataAfterMove === 'none'
+  dataAfterMove === 'shared' || (type === 'volume' && source !== '' && dataAfterMove === 'none')

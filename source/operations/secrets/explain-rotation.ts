@@ -67,7 +67,9 @@ function explainDatabasePassword({ entry, changes }: User): readonly Risk[] {
 const keepsData = ({ mounts }: Service): boolean =>
   mounts.some(
     ({ type, source, isReadOnly, dataAfterMove }) =>
-      !isReadOnly && source !== '' && (type === 'volume' || type === 'cluster' || dataAfterMove === 'path'),
+      !isReadOnly &&
+      source !== '' &&
+      (type === 'volume' || type === 'cluster' || ['path', 'shared'].includes(dataAfterMove)),
   )
 
 function explainLookalikes(

@@ -4,6 +4,7 @@ import { type CommandPlan, judgePlan } from '../../operations/commands/command-p
 import { findService } from '../../simulator/control-api/find.ts'
 import type { StoredService } from '../../simulator/state/objects.ts'
 import { seedRandom } from '../../simulator/state/random.ts'
+import type { ApiReading } from '../../swarm/api/info.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
 import { readCopy, readUpdateState } from '../read-copy.ts'
 import { FIRST_SEED, limitRuns, sampleRuns } from '../sample-runs.ts'
@@ -139,8 +140,10 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
     if (whatIf === undefined) return plan
     if (judgePlan(plan) === 'failed' || plan.quorum.after.canLose < 0 || copy.swarm.raft.leaderId === '')
       return { ...plan, whatIf: null }
-    const after = [readCopy(copy), ...others.slice(0, MAX_OTHER_PLACEMENTS).map(run => readCopy(run.copy))] as const
-    const before = baseline === null ? initial.reading : readCopy(baseline.copy)
+    const { sharedPaths = [] } = initial.reading
+    const readRun = (run: CommandRun): ApiReading => ({ ...readCopy(run.copy), sharedPaths })
+    const after = [readRun(runs[0]), ...others.slice(0, MAX_OTHER_PLACEMENTS).map(readRun)] as const
+    const before = baseline === null ? initial.reading : readRun(baseline)
     return { ...plan, whatIf: findWorsenedCases(before, after, whatIf.zoneLabel) }
   }
 

@@ -179,8 +179,10 @@ function replaceMountSource(names: NameReplacer, source: string, mount: ApiMount
       return names.replaceImage(source)
     default: {
       const path = names.replacePath(source)
-      // The replacement of a system path is a system path, too: such mounts don't count as data of the service.
-      return path === source || readMountData(mount) !== 'none' ? path : `/run${path}`
+      // System paths and configuration files are no data of the service, so their replacements must not be either.
+      const data = readMountData(mount)
+      if (data === 'files' && mount.ReadOnly !== true) return `${path}.conf`
+      return path === source || data !== 'none' ? path : `/run${path}`
     }
   }
 }

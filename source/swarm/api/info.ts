@@ -63,6 +63,8 @@ export type ApiReading = {
   readonly tasks: readonly ApiTask[]
   /** Missing if no service mounts a cluster volume, and if they could not be read. */
   readonly clusterVolumes?: readonly ApiVolume[]
+  /** The user's `shared-paths`. They are no answer of the manager, but every copy of the swarm needs them. */
+  readonly sharedPaths?: readonly string[]
 }
 
 const externalCa = struct('swarm.ExternalCA', {

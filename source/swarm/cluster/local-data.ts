@@ -90,8 +90,16 @@ export function explainMissingData(missing: MissingData): string {
   const { entry, slot, dataNodeName, currentNodeName } = missing
   const { service } = entry
   const name = service.mode.kind === 'replicated' && service.mode.replicas === 1 ? service.name : slot.name
-  return `${name} runs on ${currentNodeName}, ${formatMissingMounts(missing)} stayed on ${dataNodeName}`
+  return `${name} runs on ${currentNodeName}, ${formatMissingMounts(missing)} stayed on ${dataNodeName}${formatSharingCaveat(missing.mounts)}`
 }
+
+/** `, unless the nodes share this path`, or `''` if one of the mounts is a volume of the node. */
+export function formatSharingCaveat(mounts: readonly Mount[]): string {
+  if (!mounts.every(isPath)) return ''
+  return `, unless the nodes share ${mounts.length === 1 ? 'this path' : 'these paths'}`
+}
+
+export const isPath = ({ dataAfterMove }: Mount): boolean => dataAfterMove === 'path'
 
 /** `its volume dbdata`, `its data in /srv/db`, `its 2 volumes`. Contains untrusted text from the cluster. */
 function formatMissingMounts({ mounts }: Pick<MissingData, 'mounts'>): string {
@@ -124,7 +132,7 @@ export function findDataLeftEvents(
       task: entry.service.mode.replicas === 1 ? entry.service.name : formatTaskName(task, after),
       from: formatNodeName(previous.nodeId, after),
       to: formatNodeName(nodeId, after),
-      what: areVolumes(mounts) ? 'volume' : 'data',
+      what: mounts.every(isPath) ? 'data' : 'volume',
       isBack: histories.some(({ firstOnNode }) => (firstOnNode.get(nodeId) ?? createdAt) < createdAt),
     },
   ]
@@ -156,7 +164,7 @@ const areVolumes = (mounts: readonly Mount[]): boolean =>
  * `Mount.dataAfterMove` describes what the task finds on another node instead.
  */
 export const findNodeLocalMounts = ({ mounts }: Pick<Service, 'mounts'>): readonly Mount[] =>
-  mounts.filter(({ dataAfterMove }) => dataAfterMove !== 'none' && dataAfterMove !== 'files')
+  mounts.filter(({ dataAfterMove }) => ['volume', 'task-volume', 'path'].includes(dataAfterMove))
 
 /** `dbdata`, `/srv/db`, or `the volume at /data` if it has no name. Contains untrusted text from the cluster. */
 export const formatMountName = ({ source, target }: Mount): string =>

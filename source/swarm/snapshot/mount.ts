@@ -1,3 +1,4 @@
+import { posix } from 'node:path'
 import type { ApiMount, ApiTaskSpec } from '../api/task.ts'
 import { asCount, asLabels, asList, asObject, asText } from './read-field.ts'
 
@@ -23,13 +24,17 @@ export type Mount = {
  *   node.
  * - `path`: the data of that node at this path. If the path does not exist, the engine rejects the task.
  * - `task-volume`: an empty volume, even on the same node. The engine deletes the volume together with the old task.
- * - `files`: like `path`, but the service can only read the data.
+ * - `files`: like `path`, but the service only reads it: the mount is read-only, or is a configuration file.
+ * - `shared`: the same data as before, because the user has named the path as shared by all nodes.
  * - `none`: the same data as before, or nothing that a service stores: network shares, plugin volumes, tmpfs, sockets,
  *   devices.
  */
-export type DataAfterMove = 'volume' | 'path' | 'task-volume' | 'files' | 'none'
+export type DataAfterMove = 'volume' | 'path' | 'task-volume' | 'files' | 'shared' | 'none'
 
-export const readMounts = (raw: NonNullable<ApiTaskSpec['ContainerSpec']>['Mounts']): readonly Mount[] =>
+export const readMounts = (
+  raw: NonNullable<ApiTaskSpec['ContainerSpec']>['Mounts'],
+  sharedPaths: readonly string[] = [],
+): readonly Mount[] =>
   asList(raw).map(element => {
     const mount = asObject(element)
     return {
@@ -39,7 +44,7 @@ export const readMounts = (raw: NonNullable<ApiTaskSpec['ContainerSpec']>['Mount
       isReadOnly: mount.ReadOnly === true,
       sizeBytes: asCount(asObject(mount.TmpfsOptions).SizeBytes),
       driver: asText(asObject(asObject(mount.VolumeOptions).DriverConfig).Name),
-      dataAfterMove: readMountData(mount),
+      dataAfterMove: readMountData(mount, sharedPaths),
     }
   })
 
@@ -47,10 +52,13 @@ export const readMounts = (raw: NonNullable<ApiTaskSpec['ContainerSpec']>['Mount
  * Leaves out: a volume that was created by hand on each node. The service has only its name, so it counts as a plain
  * local volume although it may be a share of the network.
  */
-export function readMountData(mount: Partial<ApiMount>): DataAfterMove {
+export function readMountData(mount: Partial<ApiMount>, sharedPaths: readonly string[] = []): DataAfterMove {
   const source = asText(mount.Source)
   const isReadOnly = mount.ReadOnly === true
-  if (mount.Type === 'bind') return dataOfPath(source, isReadOnly)
+  if (mount.Type === 'bind') {
+    const isSetting = SETTINGS_FILE.test(source) || mount.Target === '/etc/localtime'
+    return dataOfPath(source, isReadOnly || isSetting, sharedPaths)
+  }
   if (mount.Type !== 'volume') return 'none'
   const driver = asObject(asObject(mount.VolumeOptions).DriverConfig)
   // Volume plugins usually share storage between nodes.
@@ -58,15 +66,25 @@ export function readMountData(mount: Partial<ApiMount>): DataAfterMove {
   const { type = '', o = '', device = '' } = asLabels(driver.Options)
   if (IN_MEMORY.test(type) || isNetworkShare(type, o, device)) return 'none'
   if (device.startsWith('/dev/')) return isReadOnly ? 'files' : 'path'
-  if (device !== '') return dataOfPath(device, isReadOnly)
+  if (device !== '') return dataOfPath(device, isReadOnly, sharedPaths)
   if (source !== '') return 'volume'
   return isReadOnly ? 'none' : 'task-volume'
 }
 
-function dataOfPath(path: string, isReadOnly: boolean): DataAfterMove {
+function dataOfPath(path: string, isReadOnly: boolean, sharedPaths: readonly string[]): DataAfterMove {
   if (BELONGS_TO_NODE.test(path) || (isReadOnly && EXISTS_ON_EVERY_NODE.test(path))) return 'none'
+  if (sharedPaths.some(shared => isWithinPath(path, shared))) return 'shared'
   return isReadOnly ? 'files' : 'path'
 }
+
+/** Whether `path` is the folder itself, or lies below it. */
+export const isWithinPath = (path: string, folder: string): boolean => normalise(path).startsWith(normalise(folder))
+
+const normalise = (path: string): string => posix.normalize(`${path}/`)
+
+/** Programs keep their state in `.json` files too, as Traefik does in `acme.json`. */
+const SETTINGS_FILE =
+  /(?:[^/]\.(?:conf|config|cfg|cnf|ini|toml|ya?ml|xml|hcl|properties|pem|crt|cer|cert|key|pub|p12|pfx|jks)|\.env)$/i
 
 /** The local driver passes its options to mount(2). Source: moby/moby volume/local/local_unix.go (getMountOptions) */
 const isNetworkShare = (type: string, options: string, device: string): boolean =>

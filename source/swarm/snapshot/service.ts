@@ -71,7 +71,7 @@ export type Port = {
 /** A secret or a config that a service uses. `target`: the file in the container, or `''` if it is not mounted. */
 export type FileReference = { readonly id: string; readonly name: string; readonly target: string }
 
-export function readService(raw: ApiService): Service {
+export function readService(raw: ApiService, sharedPaths: readonly string[] = []): Service {
   const service = asObject(raw)
   const spec = asObject(service.Spec)
   const template = asObject(spec.TaskTemplate)
@@ -97,7 +97,7 @@ export function readService(raw: ApiService): Service {
     status: readStatus(service.ServiceStatus),
     ports: readPorts(asObject(service.Endpoint).Ports),
     networks: readNetworks(spec),
-    mounts: readMounts(container.Mounts),
+    mounts: readMounts(container.Mounts, sharedPaths),
     secrets: readSecretReferences(container.Secrets),
     configs: readConfigReferences(container.Configs),
     settings: readServiceSettings(spec),

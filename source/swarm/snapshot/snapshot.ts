@@ -2,6 +2,9 @@ import { parseTime } from '../../basics/durations.ts'
 import { type ConvertedList, convertList, NOTHING_CONVERTED } from '../../basics/sorted-lists.ts'
 import { runToEnd } from '../../basics/steps.ts'
 import type { ApiReading } from '../api/info.ts'
+import type { ApiNode } from '../api/node.ts'
+import type { ApiService } from '../api/service.ts'
+import type { ApiTask } from '../api/task.ts'
 import type { ClusterVolume } from '../rules/cluster-volumes.ts'
 import { DEFAULT_HISTORY_LIMIT } from '../rules/history-limit.ts'
 import { holdsResources } from '../rules/task-states.ts'
@@ -66,7 +69,8 @@ export function* readSnapshotInSteps(
   const version = asObject(reading.version)
   const swarm = asObject(info.Swarm)
   const cluster = asObject(swarm.Cluster)
-  const tasks = yield* readTasks(asList(reading.tasks), previous?.reportedTasks, (task, last) => {
+  const tasks = yield* readTasks(asList(reading.tasks), previous?.reportedTasks, (raw, last) => {
+    const task = readTask(raw)
     if (recall !== undefined) return recall(task)
     return last === undefined ? task : followTask(last, task, previous?.takenAt ?? 0)
   })
@@ -96,8 +100,10 @@ export function* readSnapshotInSteps(
     remoteManagers: asList(swarm.RemoteManagers)
       .map(manager => ({ nodeId: asText(asObject(manager).NodeID), address: asText(asObject(manager).Addr) }))
       .filter(({ address }) => address !== ''),
-    nodes: yield* readNodes(asList(reading.nodes), previous?.nodes),
-    services: yield* readServices(asList(reading.services), previous?.services),
+    nodes: yield* readNodes(asList(reading.nodes), previous?.nodes, readNode),
+    services: yield* readServices(asList(reading.services), previous?.services, raw =>
+      readService(raw, reading.sharedPaths),
+    ),
     tasks,
     reportedTasks: tasks,
     clusterVolumes: readClusterVolumes(reading.clusterVolumes, tasks),
@@ -113,24 +119,26 @@ function readClusterVolumes(raw: ApiReading['clusterVolumes'], tasks: readonly T
   return isComplete ? volumes : null
 }
 
-const readNodes = createListReader(readNode)
-const readServices = createListReader(readService)
-const readTasks = createListReader(readTask)
+const readNodes = createListReader<ApiNode, Node>()
+const readServices = createListReader<ApiService, Service>()
+const readTasks = createListReader<ApiTask, Task>()
 
 /**
- * Creates a reader for lists. It stores for each result the list from which it was made. `complete` gets each new item,
- * and the one that had its ID before.
+ * Creates a reader for lists. It stores for each result the list from which it was made. `convert` gets each new object,
+ * and the item that had its ID before.
  */
-function createListReader<Raw extends { readonly ID: string }, Item>(read: (raw: Raw) => Item) {
+function createListReader<Raw extends { readonly ID: string }, Item>() {
   const idOf = (raw: Raw) => asText(asObject(raw).ID)
   const origins = new WeakMap<readonly Item[], ConvertedList<Raw, Item>>()
   return function* (
     list: readonly Raw[],
-    previous: readonly Item[] = [],
-    complete = (item: Item, _last: Item | undefined): Item => item,
+    previous: readonly Item[] | undefined,
+    convert: (raw: Raw, last: Item | undefined) => Item,
   ): Generator<undefined, readonly Item[]> {
-    const convert = (raw: Raw, last: Item | undefined) => complete(read(raw), last)
-    const converted = yield* convertList<Raw, Item>(origins.get(previous) ?? NOTHING_CONVERTED, list, { idOf, convert })
+    const converted = yield* convertList<Raw, Item>(origins.get(previous ?? []) ?? NOTHING_CONVERTED, list, {
+      idOf,
+      convert,
+    })
     origins.set(converted.results, converted)
     return converted.results
   }

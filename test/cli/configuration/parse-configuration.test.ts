@@ -35,6 +35,7 @@ theme: high-contrast
 screen: tasks
 time: utc
 zone-label: example.com/hall
+shared-paths: /mnt/nfs
 bell: true
 mouse: false
 measure: true
@@ -49,6 +50,7 @@ color: false
       screen: 'tasks',
       timeZone: 'utc',
       zoneLabel: 'example.com/hall',
+      sharedPaths: ['/mnt/nfs'],
       hasBell: true,
       hasMouse: false,
       isMeasuring: true,

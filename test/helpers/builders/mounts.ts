@@ -39,6 +39,13 @@ export const MOUNTS: readonly (readonly [mount: ApiMount, data: DataAfterMove])[
   [bind('/var/lib/docker/volumes/dbdata/_data'), 'path'],
   [bind('/runner/work'), 'path'],
   [readOnly(bind('/srv/nginx.conf')), 'files'],
+  ...['/srv/nginx.conf', '/srv/app.YML', '/srv/app/.env', '/srv/tls/site.pem', '/srv/tls/site.key'].map(
+    path => [bind(path), 'files'] as const,
+  ),
+  [{ ...bind('/srv/zones/Berlin'), Target: '/etc/localtime' }, 'files'],
+  ...['/srv/acme.json', '/srv/app.db', '/srv/conf.d', '/srv/site.conf/', '/home/ops/.config', '/srv/conf'].map(
+    path => [bind(path), 'path'] as const,
+  ),
   [readOnly(bind('/var/log')), 'none'],
   ...[
     '/',

@@ -46,7 +46,13 @@ describe('a service that runs without its data', () => {
 
   test('a bind mount of one of several replicas', () => {
     assert.deepEqual(dataEvents({ mounts: [bind('/srv/db')], replicas: 2 }, [oldTask], [endedTask, newTask]), [
-      'db.1 moved to node1, its data stayed on node5',
+      'db.1 moved to node1, its data stayed on node5, unless the nodes share this path',
+    ])
+  })
+
+  test('a volume stays behind even if the nodes share a path', () => {
+    assert.deepEqual(dataEvents({ mounts: [bind('/srv/db'), volume('db')] }, [oldTask], [endedTask, newTask]), [
+      'db moved to node1, its volume stayed on node5',
     ])
   })
 

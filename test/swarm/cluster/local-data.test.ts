@@ -81,7 +81,7 @@ describe('a service that runs on another node than its data', () => {
       service,
       tasks: [ended, moved, { node: 'node1', slot: 2, createdAgoMs: 2 * HOUR_MS }],
     })
-    assert.equal(one?.text, 'db.1 runs on node4, its data in /srv/db stayed on node5')
+    assert.equal(one?.text, 'db.1 runs on node4, its data in /srv/db stayed on node5, unless the nodes share this path')
     assert.deepEqual(one.helps, ['Copy the data from node5, or restore a backup'])
     const both = findDataAdvice({
       service,

@@ -29,3 +29,12 @@ test('finds the volumes and paths whose data stays on a node', () => {
     ['dbdata', '', '/srv/db'],
   )
 })
+
+test('a path at or below one of the shared paths is shared', () => {
+  const read = (mount: ReturnType<typeof bind>) => readMounts([mount], ['/srv/other', '/mnt/nfs/'])[0]?.dataAfterMove
+  for (const path of ['/mnt/nfs', '/mnt/nfs/', '/mnt/nfs/cloud', '/mnt//nfs/site.conf'])
+    assert.equal(read(bind(path)), 'shared', path)
+  assert.equal(read(readOnly(bind('/mnt/nfs/cloud'))), 'shared')
+  assert.equal(read(volume('db', { type: 'none', o: 'bind', device: '/mnt/nfs/db' })), 'shared')
+  for (const path of ['/mnt/nfs2', '/mnt', '/mnt/nfs/../local']) assert.equal(read(bind(path)), 'path', path)
+})

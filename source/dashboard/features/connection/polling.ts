@@ -245,6 +245,7 @@ function startReading(state: State, { followsPing = false, earlierSilenceMs = 0 
     },
   })
   const clusterOptions = clusterOptionsOf(withoutEarlyReading(state))
+  const { sharedPaths } = state.ui.preferences
   return {
     state: started,
     effects: [
@@ -254,6 +255,7 @@ function startReading(state: State, { followsPing = false, earlierSilenceMs = 0 
         host,
         scope,
         clusterOptions,
+        ...(sharedPaths && { sharedPaths }),
         ...(wantsEarlyReading(state) && { wantsEarlyReading: true }),
       },
     ],

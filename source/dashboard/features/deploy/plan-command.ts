@@ -48,6 +48,7 @@ export function startPlan(state: State, command: UserCommand, changedNames: read
   const { reading, operations } = state.swarm
   if (reading === null) return stay(notify(state, 'warning', NO_DATA_YET))
   const requestId = operations.lastId + 1
+  const { sharedPaths } = state.ui.preferences
   const request: CommandRequest = {
     kind: 'command',
     command,
@@ -62,7 +63,9 @@ export function startPlan(state: State, command: UserCommand, changedNames: read
       ? stay(asked)
       : {
           state: withOperations(asked, { commandPlanId: requestId }),
-          effects: [{ kind: 'plan-command', requestId, host: reading.host, command }],
+          effects: [
+            { kind: 'plan-command', requestId, host: reading.host, command, ...(sharedPaths && { sharedPaths }) },
+          ],
         },
   )
 }

@@ -258,11 +258,11 @@ function restoreReading(state: State, { reading, taskHistory }: PastMoment): Rea
 }
 
 function buildMomentCluster(api: ApiReading, history: TaskHistory, state: State): Cluster {
-  const { zoneLabel } = state.ui.preferences
+  const { zoneLabel, sharedPaths = [] } = state.ui.preferences
   const previous = state.swarm.reading?.cluster ?? null
   const cache = clusterCacheOf(api, zoneLabel)
   cache.cluster ??= buildCluster(
-    readSnapshot(api, previous?.snapshot, task => recallTask(history, task)),
+    readSnapshot({ ...api, sharedPaths }, previous?.snapshot, task => recallTask(history, task)),
     { zoneLabel, previous },
   )
   return cache.cluster
