@@ -29,7 +29,8 @@ import { onNetworkCheckEvent } from './features/network/run-network-check.ts'
 import { onImagesListed } from './features/nodes/prune-command.ts'
 import { onNodeAnswered, readAfterPrune } from './features/nodes/read-nodes.ts'
 import { onShellEnded } from './features/nodes/shell.ts'
-import { onPlanFailed, onPlanReceived } from './features/operations/ask-question.ts'
+import { onImageChecked } from './features/nodes/update-inventory.ts'
+import { followInventory, onPlanFailed, onPlanReceived } from './features/operations/ask-question.ts'
 import { onLeaveRouteFound } from './features/operations/leave-swarm.ts'
 import { cancelUnwantedLookup, onImageLookedUp } from './features/operations/resolve-image.ts'
 import { onMembershipAnswered } from './features/operations/send-membership.ts'
@@ -162,7 +163,11 @@ function dispatch(state: State, event: AppEvent): Step {
         askForAddressAgain(next, event.change, event.error),
       )
     case 'node-answered':
-      return onNodeAnswered(state, event.requestId, event.nodeId, event.result)
+      return andThen(onNodeAnswered(state, event.requestId, event.nodeId, event.result), next =>
+        followInventory(next, state),
+      )
+    case 'image-checked':
+      return followInventory(onImageChecked(state, event), state)
     case 'images-listed':
       return onImagesListed(state, event.requestId, event.result)
     case 'leave-route-found':

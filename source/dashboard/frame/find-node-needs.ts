@@ -1,9 +1,12 @@
+import type { InventoryNeeds } from '../../operations/risks/inventory-risks.ts'
 import { readNodesIfDue } from '../features/nodes/read-nodes.ts'
+import { checkImagesIfDue, dropOldInventories } from '../features/nodes/update-inventory.ts'
+import { listQuestionNeeds } from '../features/operations/question-inventory.ts'
 import { listNodesOfEdit } from '../features/operations/review-edit.ts'
-import { listNodesToCheck } from '../screens/maintenance/maintenance-inputs.ts'
+import { listMaintenanceNeeds, listNodesToCheck } from '../screens/maintenance/maintenance-inputs.ts'
 import { placePanels } from '../screens/place-panels.ts'
 import { findScreen } from '../screens/registry.ts'
-import { type Step, stay } from '../state/effect.ts'
+import { andThen, type Step, stay } from '../state/effect.ts'
 import type { AppEvent } from '../state/event.ts'
 import { listNodesToLocate } from '../state/lost-address.ts'
 import { isMeasuring } from '../state/node-reports.ts'
@@ -24,24 +27,41 @@ export function readNeededNodes(state: State, before: State, event: AppEvent): S
     view.screen !== earlier.screen ||
     view.focus !== earlier.focus ||
     view.sorts !== earlier.sorts ||
-    state.swarm.operations.question?.request !== before.swarm.operations.question?.request ||
+    state.swarm.operations.question !== before.swarm.operations.question ||
+    state.swarm.whatIf?.requestId !== before.swarm.whatIf?.requestId ||
     state.ui.navigation.prompt?.form?.kind !== before.ui.navigation.prompt?.form?.kind ||
     state.ui.preferences !== before.ui.preferences ||
     state.swarm.maintenance.run?.maintenance !== before.swarm.maintenance.run?.maintenance
-  return event.kind === 'ticked' || hasChanged ? readNodesIfDue(state, findNodeNeeds(state)) : stay(state)
+  if (event.kind !== 'ticked' && !hasChanged) return stay(state)
+  const { images, nodeIds } = findInventoryNeeds(state)
+  const asked = checkImagesIfDue(dropOldInventories(state), images)
+  return andThen(asked, next => readNodesIfDue(next, findNodeNeeds(next, nodeIds)))
 }
 
-function findNodeNeeds(state: State): NodeNeeds {
-  const { run } = state.swarm.maintenance
-  const isChecking = run?.phase === 'going' && run.maintenance.nodes.some(({ step }) => step === 'checks')
+function findInventoryNeeds(state: State): InventoryNeeds {
+  const { kind } = currentView(state).screen
   const all = [
-    { usage: listNodesOfEdit(state), health: listNodesToLocate(state) },
-    ...(isChecking ? [{ health: listNodesToCheck(state) }] : []),
+    listQuestionNeeds(state),
+    ...(kind === 'maintenance' || isChecking(state) ? [listMaintenanceNeeds(state)] : []),
+  ]
+  return { images: [...new Set(all.flatMap(({ images }) => images))], nodeIds: all.flatMap(({ nodeIds }) => nodeIds) }
+}
+
+const isChecking = ({
+  swarm: {
+    maintenance: { run },
+  },
+}: State): boolean => run?.phase === 'going' && run.maintenance.nodes.some(({ step }) => step === 'checks')
+
+function findNodeNeeds(state: State, inventory: readonly string[]): NodeNeeds {
+  const all = [
+    { usage: listNodesOfEdit(state), health: listNodesToLocate(state), inventory },
+    ...(isChecking(state) ? [{ health: listNodesToCheck(state) }] : []),
     ...findNeedsOfPanels(state),
   ]
   const merge = (topic: NodeTopic) =>
     [...new Set(all.flatMap((needs: Partial<NodeNeeds>) => needs[topic] ?? []))].slice(0, MAX_READ_NODES)
-  return { usage: merge('usage'), health: merge('health') }
+  return { usage: merge('usage'), health: merge('health'), inventory: merge('inventory') }
 }
 
 function findNeedsOfPanels(state: State): readonly Partial<NodeNeeds>[] {

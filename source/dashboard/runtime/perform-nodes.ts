@@ -5,6 +5,7 @@ import { formatShellCommand } from '../../basics/shell-command.ts'
 import { requestLeave } from '../../engine/change-membership.ts'
 import { okResult } from '../../engine/engine.ts'
 import { listUnusedImages, markPulledImages, readHealth } from '../../engine/nodes/read-health.ts'
+import { readInventory } from '../../engine/nodes/read-inventory.ts'
 import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
 import { performOperation } from '../../engine/perform-operation.ts'
 import { refusedOutcome } from '../../operations/changes/calls.ts'
@@ -12,6 +13,7 @@ import type { NodeReport } from '../../recording/line.ts'
 import { explainNodeProblem, listDockerWords, type NodeResult } from '../../swarm/nodes/node-problem.ts'
 import { NOT_REPORTED } from '../../swarm/nodes/usage.ts'
 import type { NodeEffect } from '../state/effect.ts'
+import type { NodeAnswer } from '../state/node-requests.ts'
 import type { Engines } from './engines.ts'
 import type { NodeAccess } from './node-endpoint.ts'
 import { createNodeLinks } from './node-links.ts'
@@ -75,6 +77,16 @@ export function createNodePerformer(
     return read.ok ? { ok: true, value: { nodeId: node.id, health: read.value } } : read
   }
 
+  async function readNodeInventory({
+    target,
+    containers,
+  }: EffectOf<'read-inventory'>): Promise<NodeResult<NodeAnswer>> {
+    const read = await links.use(target, ({ client }) =>
+      within(LIMITS.callsMs.nodeRead, signal => readInventory(client, containers, signal)),
+    )
+    return read.ok ? { ok: true, value: { nodeId: target.node.id, inventory: read.value } } : read
+  }
+
   const listImages = ({ target, neededImages }: EffectOf<'list-images'>) =>
     links.use(target, async ({ client }, { commandLine }) => {
       const unused = await within(LIMITS.callsMs.nodeRead, signal => listUnusedImages(client, neededImages, signal))
@@ -126,6 +138,10 @@ export function createNodePerformer(
         case 'read-usage':
         case 'read-health': {
           const result = await (effect.kind === 'read-usage' ? readUsage(effect) : readNodeHealth(effect))
+          return dispatch({ kind: 'node-answered', requestId: effect.requestId, nodeId: effect.target.node.id, result })
+        }
+        case 'read-inventory': {
+          const result = await readNodeInventory(effect)
           return dispatch({ kind: 'node-answered', requestId: effect.requestId, nodeId: effect.target.node.id, result })
         }
         case 'list-images':

@@ -5,6 +5,7 @@ import { runInSteps } from '../../basics/steps.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
+import { checkImages } from '../../engine/registry/check-images.ts'
 import { type ReadLogin, readLogin as readDockerLogin } from '../../engine/registry/read-login.ts'
 import { listFolder } from '../../files/list-folder.ts'
 import type { Operation } from '../../operations/operation.ts'
@@ -105,6 +106,10 @@ export function createPerform(
         return operate(effect, registryContext, dispatch)
       case 'look-up-image':
         return askRegistry(effect, dispatch)
+      case 'check-images':
+        return checkImages(engineOf(effect.host), effect.images, clock, (image, status) =>
+          dispatch({ kind: 'image-checked', image, status }),
+        )
       case 'cancel-image-lookup':
         return imageLookup?.abort()
       case 'request-plan':
@@ -153,6 +158,7 @@ export function createPerform(
         return fetchResource(engineOf(effect.host), effect, dispatch, clock)
       case 'read-usage':
       case 'read-health':
+      case 'read-inventory':
       case 'list-images':
       case 'delete-images':
       case 'find-leave-route':

@@ -11,10 +11,12 @@ import type { LogSource, ResourceRef } from '../../swarm/api/references.ts'
 import type { ApiClockChange } from '../../swarm/api/simulation.ts'
 import type { ClusterOptions } from '../../swarm/cluster/build-cluster.ts'
 import type { ReadingScope } from '../../swarm/connection/reading-periods.ts'
+import type { ServiceContainer } from '../../swarm/nodes/inventory.ts'
 import type { Resources } from '../../swarm/snapshot/node.ts'
 import type { AppEvent } from './event.ts'
 import type { EditDraft } from './form.ts'
 import type { ManagerAddress } from './hosts.ts'
+import type { CheckImages } from './inventory.ts'
 import type { NetworkCheckEffect } from './network-check.ts'
 import type { NodeTarget, ShellRequest } from './node-requests.ts'
 import type { WorkEffect } from './node-work.ts'
@@ -164,6 +166,7 @@ export type Effect =
   /** For the completion of the command `text`. */
   | { readonly kind: 'list-folder'; readonly path: string; readonly text: string; readonly direction: 1 | -1 }
   | { readonly kind: 'quit' }
+  | CheckImages
   | NodeEffect
   | SecretEffect
   | WhatIfEffect
@@ -180,6 +183,7 @@ export type NodeEffect =
       readonly capacity: Resources
     })
   | (NodeRequest & { readonly kind: 'read-health'; readonly neededImages: readonly string[] })
+  | (NodeRequest & { readonly kind: 'read-inventory'; readonly containers: readonly ServiceContainer[] })
   | (NodeRequest & { readonly kind: 'list-images'; readonly neededImages: readonly string[] })
   /** Answered like `operate`. */
   | (NodeRequest & { readonly kind: 'delete-images'; readonly operation: Prune })

@@ -7,7 +7,6 @@ import type { Prune } from '../../operations/prune.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
 import type { EditProblem } from '../../operations/service-edit/check-edit.ts'
 import type { SpecEdit } from '../../operations/service-edit/merge-specs.ts'
-import type { NodeReport } from '../../recording/line.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
@@ -18,10 +17,11 @@ import type { LogLine, LogOrigin } from '../../swarm/logs/line.ts'
 import type { NodeResult } from '../../swarm/nodes/node-problem.ts'
 import type { ProcessedReading } from '../../swarm/process-reading.ts'
 import type { EditDraft, EditorResult } from './form.ts'
+import type { ImageChecked } from './inventory.ts'
 import type { FollowedLogStream } from './log.ts'
 import type { StoredMaintenance } from './maintenance.ts'
 import type { NetworkCheckEvent } from './network-check.ts'
-import type { ShellEnd } from './node-requests.ts'
+import type { NodeAnswer, ShellEnd } from './node-requests.ts'
 import type { WorkEvent } from './node-work.ts'
 import type { PastMoment, PastOutline } from './observations.ts'
 import type { SecretEvent } from './secret-request.ts'
@@ -114,8 +114,9 @@ export type AppEvent = { readonly now: number } & (
       readonly kind: 'node-answered'
       readonly requestId: number
       readonly nodeId: string
-      readonly result: NodeResult<NodeReport>
+      readonly result: NodeResult<NodeAnswer>
     }
+  | ImageChecked
   | {
       readonly kind: 'images-listed'
       readonly requestId: number

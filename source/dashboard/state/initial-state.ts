@@ -1,3 +1,4 @@
+import { NO_INVENTORY } from '../../swarm/nodes/inventory.ts'
 import { NO_MAINTENANCE } from './maintenance.ts'
 import { NO_NODE_REPORTS } from './node-reports.ts'
 import { NO_NODE_REQUESTS } from './node-requests.ts'
@@ -90,6 +91,7 @@ export function createInitialState(options: {
       taskHistory: NO_TASK_HISTORY,
       trends: [],
       nodeReports: NO_NODE_REPORTS,
+      inventory: NO_INVENTORY,
       nodeRequests: NO_NODE_REQUESTS,
       networkCheck: null,
       whatIf: null,

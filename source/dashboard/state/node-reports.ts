@@ -13,6 +13,7 @@ import { NOT_REPORTED, type NodeUsage, type Usage } from '../../swarm/nodes/usag
 import type { Task } from '../../swarm/snapshot/task.ts'
 import type { KeyBinding } from './key-bindings.ts'
 import { findKeyName } from './key-hints.ts'
+import { isConnectionOpen, type NodeTopic } from './node-requests.ts'
 import type { NodeReports, Reported } from './observations.ts'
 import { isSimulated } from './simulation.ts'
 import type { State } from './state.ts'
@@ -94,7 +95,7 @@ export const lacksMemoryCgroup = (state: State, nodeId: string): boolean =>
   findNodesWithoutMemoryCgroup(state.swarm.reading.cluster, findAllHealth(state)).some(({ node }) => node.id === nodeId)
 
 /** Why the last request to the node's own engine failed; `null` if it did not. */
-export const findNodeProblem = ({ swarm }: State, nodeId: string, topic: 'usage' | 'health'): NodeProblem | null =>
+export const findNodeProblem = ({ swarm }: State, nodeId: string, topic: NodeTopic): NodeProblem | null =>
   swarm.nodeRequests.byNode.get(nodeId)?.[topic]?.problem ?? null
 
 /** The advice for a problem, with the key that repeats the attempt if swarmtop does not. */
@@ -115,3 +116,10 @@ export function isMeasuring(state: State): boolean {
 }
 
 const MAX_SMALL_SWARM = 20
+
+/** Whether a node may be read without the user's request: it needs no new login, or measuring is on. */
+export function mayReadNode(state: State, nodeId: string): boolean {
+  const { reading, nodeRequests } = state.swarm
+  const isSelf = reading?.cluster.snapshot.self.nodeId === nodeId
+  return isSelf || isMeasuring(state) || isConnectionOpen(nodeRequests.byNode.get(nodeId), state.now)
+}

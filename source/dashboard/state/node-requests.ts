@@ -1,10 +1,14 @@
+import type { NodeReport } from '../../recording/line.ts'
+import type { NodeInventory } from '../../swarm/nodes/inventory.ts'
 import type { NodeAddress, NodeProblem } from '../../swarm/nodes/node-problem.ts'
 
 /** A node whose own engine is called. `host`: the connected engine, from which the way to the node follows. */
 export type NodeTarget = { readonly host: number; readonly node: NodeAddress; readonly isSimulated: boolean }
 
-/** `usage`: CPU and memory of the node's tasks. `health`: its disk, images and clock. */
-export type NodeTopic = 'usage' | 'health'
+/** `usage`: CPU and memory of the node's tasks. `health`: its disk, unused images and clock. `inventory`: its images, and the volumes of its tasks. */
+export type NodeTopic = 'usage' | 'health' | 'inventory'
+
+export type NodeAnswer = NodeReport & { readonly inventory?: NodeInventory }
 
 /** The IDs of the nodes that are read for each topic, the most important first. */
 export type NodeNeeds = { readonly [Topic in NodeTopic]: readonly string[] }
@@ -33,7 +37,15 @@ export type NodeAttempt = {
   readonly failureCount: number
 }
 
-export const NO_NODE_NEEDS: NodeNeeds = { usage: [], health: [] }
+export const NODE_TOPICS: readonly NodeTopic[] = ['inventory', 'health', 'usage']
+
+/** Whether the node has answered so recently that its connection is still open. */
+export const isConnectionOpen = (requests: RequestsToNode | undefined, now: number): boolean =>
+  NODE_TOPICS.some(topic => requests?.[topic]?.problem === null && now - requests[topic].answeredAt < OPEN_FOR_MS)
+
+const OPEN_FOR_MS = 150_000
+
+export const NO_NODE_NEEDS: NodeNeeds = { usage: [], health: [], inventory: [] }
 export const NO_NODE_REQUESTS: NodeRequests = { needs: NO_NODE_NEEDS, byNode: new Map() }
 
 /** The most nodes that are read for one screen. */

@@ -94,6 +94,8 @@ export type OpenQuestion = {
   readonly specFingerprints: SpecFingerprints
   /** `null` if none of the operations can be simulated. */
   readonly planRequest: QuestionPlanRequest | null
+  /** The user has allowed new logins, to read the images and volumes on the nodes. */
+  readonly mayLogIn?: true
   /** Whether the card shows all consequences instead of the summary. */
   readonly hasDetails: boolean
   /** Of the details, in rows. */

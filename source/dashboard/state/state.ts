@@ -7,6 +7,7 @@ import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import type { ForcedCluster } from '../../swarm/cluster/recovery.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
 import type { EditDraft, FormValues, OpenForm } from './form.ts'
+import type { DatedInventory } from './inventory.ts'
 import type { KeyBinding } from './key-bindings.ts'
 import type { OpenLog } from './log.ts'
 import type { MaintenanceState } from './maintenance.ts'
@@ -64,6 +65,7 @@ export type SwarmState = {
   readonly trends: readonly TrendSample[]
   readonly nodeReports: NodeReports
   readonly nodeRequests: NodeRequests
+  readonly inventory: DatedInventory
   readonly networkCheck: NetworkCheck | null
   readonly whatIf: WhatIf | null
   /** The log on the screen; `null` on all other screens. */

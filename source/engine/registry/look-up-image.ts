@@ -58,12 +58,13 @@ export function readRegistryAnswer(result: EngineResult<RawAnswer>): RegistryAns
   // Without the URL and the local port, all images of a registry have the same text.
   const text = problem.message.replace(/^(?:Get|Head) "?https?:\/\/\S+: |read (?:udp|tcp) \S+->\S+: /g, '')
   if (text.endsWith('page not found')) return unreachable('the engine or its proxy does not serve /distribution')
-  if (NO_CONNECTION.test(text)) return unreachable(text)
+  if (text.includes('by plugin')) return unreachable(text)
+  if (NO_CONNECTION.test(text)) return { kind: 'failed', text, isUnreachable: true, isOffline: true }
   if (REFUSAL.test(text)) return { kind: 'refused' }
   return ABSENCE.test(text) ? { kind: 'missing' } : { kind: 'failed', text, isUnreachable: false }
 }
 
-const NO_CONNECTION = /dial tcp|x509: |HTTPS client|handshake timeout|Client\.Timeout|deadline exceeded|by plugin/
+const NO_CONNECTION = /dial tcp|x509: |HTTPS client|handshake timeout|Client\.Timeout|deadline exceeded/
 const REFUSAL = /\b(?:unauthorized|denied|403 forbidden)\b|authentication required|no basic auth credentials/i
 const ABSENCE = /(?:manifest|name|tag) unknown|not found/i
 

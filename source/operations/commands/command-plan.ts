@@ -1,6 +1,7 @@
 import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Tolerance } from '../consequences/tolerance.ts'
 import type { Risk } from '../risks/risk.ts'
+import type { ServiceMove } from '../risks/service-moves.ts'
 import type { EditedService } from '../service-edit/edit-risks.ts'
 import type { WhatIfComparison } from '../what-if/what-if-case.ts'
 
@@ -42,6 +43,8 @@ export type CommandPlan = {
   readonly whatIf?: WhatIfComparison | null
   /** The dashboard measures the tasks of these services. `toPlanJson` leaves them out. */
   readonly loweredLimits?: readonly EditedService[]
+  /** For `addInventoryProblems`. `toPlanJson` leaves them out. */
+  readonly moves?: readonly ServiceMove[]
 }
 
 /** A warning that never changes the result of a plan. Each kind has one entry, and `existing-problem` one per service. */
@@ -135,7 +138,11 @@ export type PlannedProblem = {
 export type PlanResult = 'unchanged' | 'changes' | 'harmful' | 'failed'
 
 /** The plan as `swarmtop plan --json` prints it. */
-export const toPlanJson = ({ loweredLimits, ...plan }: CommandPlan): CommandPlan & { readonly result: PlanResult } => ({
+export const toPlanJson = ({
+  loweredLimits,
+  moves,
+  ...plan
+}: CommandPlan): CommandPlan & { readonly result: PlanResult } => ({
   result: judgePlan(plan),
   ...plan,
   objects: plan.objects.map(({ outline, keepsNoTask, ...object }) => ({

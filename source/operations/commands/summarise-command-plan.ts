@@ -76,10 +76,11 @@ function explainRestarts(objects: readonly PlannedObject[]): readonly Consequenc
 }
 
 /** Lost data or settings, downtime, a job that runs again and a refused image are dangers, even if the command succeeds. */
-const weigh = ({ severity, kind, risk }: PlannedProblem): Risk['weight'] =>
-  severity === 'error' || ['data', 'downtime', 'job', 'engine'].includes(kind) || risk?.kind === 'cannot-pull'
-    ? 'danger'
-    : 'warning'
+function weigh({ severity, kind, risk }: PlannedProblem): Risk['weight'] {
+  if (risk?.kind === 'image-volume') return 'warning'
+  const isHarm = ['data', 'downtime', 'job', 'engine'].includes(kind) || risk?.kind === 'cannot-pull'
+  return severity === 'error' || isHarm ? 'danger' : 'warning'
+}
 
 function explainChange(
   verb: string,

@@ -17,6 +17,7 @@ import type { RiskKind } from '../risks/risk-kinds.ts'
 import { failCheck, listOpenChecks } from './accepted-risks.ts'
 import { checkBusyManagers, type FindMachineStatus } from './check-access.ts'
 import { type CheckedHealth, checkNodeHealth } from './check-health.ts'
+import { type CheckedInventory, checkInventory } from './check-inventory.ts'
 import { findForeignLock, formatLock } from './lock.ts'
 import type { MaintainedNode, Maintenance, NodeCheck } from './maintenance.ts'
 
@@ -29,6 +30,7 @@ export type CheckInput = {
   readonly nodePlan: NodePlan | null
   /** Left out if the engines of the nodes are not read. */
   readonly health?: CheckedHealth
+  readonly inventory?: CheckedInventory
   readonly session?: { readonly findStatus: FindMachineStatus }
 }
 
@@ -40,12 +42,13 @@ export function checkNode(
   entry: ClusterNode,
   maintenance: Maintenance,
   cluster: Cluster,
-  { nodePlan, otherHostCount, apiVersion, health, session }: CheckInput,
+  { nodePlan, otherHostCount, apiVersion, health, inventory, session }: CheckInput,
 ): readonly NodeCheck[] {
   const plan = nodePlan?.nodeId === entry.node.id ? nodePlan.plan : null
   return [
     ...listChecks(entry, maintenance, cluster, plan, otherHostCount, apiVersion),
     ...(session === undefined ? [] : checkBusyManagers(entry, cluster, session.findStatus)),
+    ...(inventory === undefined ? [] : checkInventory(entry, cluster, inventory)),
     ...(health === undefined ? [] : checkNodeHealth(entry, cluster, health)),
   ]
 }

@@ -195,6 +195,7 @@ export const CHECK_KINDS = [
   'starts',
   'rejected',
   'busy',
+  'image',
 ] as const
 
 /** A node must stay up for this time before it gets tasks again. */

@@ -25,7 +25,7 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
   const risks = [...findRisks(changes, cluster, plan), ...extraConsequences.filter(isRisk)]
   const kept = question.consequences.filter(consequence => outlastsPlan(consequence, plan))
   const rejections = findPlannedRejections(plan, cluster)
-  const credible = withoutDurations(plan, rejections)
+  const credible = withoutDurations(plan, [...rejections, ...extraConsequences.filter(isRisk)])
   const mayAffectTasks = kept.some(({ hasUnplannedTasks }) => hasUnplannedTasks)
   const isShown = (consequence: Consequence): boolean => !mayAffectTasks || consequence !== NO_TASKS_AFFECTED
   const data = explainPlannedData(plan, findDataOfAllServices(cluster))
@@ -42,8 +42,9 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
   }
 }
 
-/** The plan presumes that tasks start on nodes that have rejected them. Its times for these services would mislead. */
-function withoutDurations(plan: Plan, rejections: readonly Risk[]): Plan {
+/** The plan presumes that tasks start on nodes that reject them. Its times for these services would mislead. */
+function withoutDurations(plan: Plan, risks: readonly Risk[]): Plan {
+  const rejections = risks.filter(({ kind }) => kind === 'may-stay-down' || kind === 'rejected')
   const ids = new Set(
     rejections.flatMap(({ weight, subjects }) => (weight === 'danger' ? subjects.map(({ id }) => id) : [])),
   )

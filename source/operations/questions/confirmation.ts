@@ -30,7 +30,7 @@ export function decideConfirmation(
 /** The quorum is one step from its end, so Enter does not confirm these at any weight. */
 const GRAVE_KINDS: readonly Risk['kind'][] = ['quorum-if-off', 'still-no-spare-manager']
 
-function mayStopTasks(operation: Operation, cluster: Cluster): boolean {
+export function mayStopTasks(operation: Operation, cluster: Cluster): boolean {
   const subject = findSubject(operation, cluster)
   return subject !== undefined && definitionOf(operation).mayStopTasks(operation, subject, cluster)
 }

@@ -11,7 +11,7 @@ const WORST_KINDS = [
   'wrong-key',
   /** No task of the service runs afterwards. */
   'stays-down',
-  /** The nodes that remain have rejected this version of the service. */
+  /** The nodes that remain have rejected this version of the service, or don't have its image. */
   'may-stay-down',
   /** An anonymous volume is deleted with its task. */
   'data-deleted',
@@ -29,6 +29,10 @@ const WORST_KINDS = [
   'missing-object',
   /** The registry does not have the new image, or refuses it. */
   'cannot-pull',
+  /** The manager can't pull the present image, and it is unknown whether the other nodes have it. */
+  'local-image',
+  /** The name of the image suggests that it keeps its data in an anonymous volume. */
+  'image-volume',
   /** Working tasks are replaced by tasks that fail. */
   'failing',
   /** A task uses more than its new memory limit. */
@@ -50,7 +54,7 @@ type TaskRisk =
   | 'not-replaced'
   | 'stops-tasks'
   | 'still-failing'
-  /** Some nodes have rejected this version of the service. */
+  /** Some nodes have rejected this version of the service, or don't have its image. */
   | 'rejected'
   | 'one-replica'
   | 'runs-again'
@@ -123,8 +127,10 @@ export const impliesKind = (kind: RiskKind, other: RiskKind): boolean => IMPLIED
 const MISSING_TASKS: readonly RiskKind[] = ['pending', 'not-replaced', 'shortage']
 
 const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = {
-  'stays-down': ['may-stay-down', 'stays-short', 'long-outage', 'outage', ...MISSING_TASKS],
-  'may-stay-down': ['long-outage', 'outage', 'shortage'],
+  'stays-down': ['may-stay-down', 'local-image', 'stays-short', 'long-outage', 'outage', ...MISSING_TASKS],
+  'may-stay-down': ['local-image', 'long-outage', 'outage', 'shortage'],
+  rejected: ['local-image'],
+  'data-deleted': ['image-volume'],
   'stays-short': MISSING_TASKS,
   'long-outage': ['outage', 'shortage'],
   outage: ['shortage'],

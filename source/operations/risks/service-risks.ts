@@ -108,6 +108,11 @@ export function findRejection(
   return [
     keepsTask
       ? danger('rejected', entry, explain(`${name} may stay below target`))
-      : danger('may-stay-down', entry, explain(`${name} may stay down`)),
+      : { ...danger('may-stay-down', entry, explain(`${name} may stay down`)), cause: REJECTED },
   ]
+}
+
+const REJECTED: RiskCause = {
+  one: 'the other nodes rejected its version',
+  many: 'the other nodes rejected their versions',
 }

@@ -45,7 +45,7 @@ type Headline = { readonly least: number; readonly format: (risks: readonly Risk
 
 const HEADLINES: Readonly<Partial<Record<RiskKind, Headline>>> = {
   'stays-down': { least: 2, format: () => 'stay down' },
-  'may-stay-down': { least: 3, format: () => 'may stay down, because the other nodes rejected their versions' },
+  'may-stay-down': { least: 3, format: () => 'may stay down' },
   'stays-short': { least: 2, format: () => 'stay below target' },
   'down-with-node': { least: 2, format: () => 'are down until their node is back' },
   outage: { least: 2, format: formatOutages },

@@ -6,6 +6,7 @@ import type { Plan } from '../../operations/plan/plan.ts'
 import { findRisks } from '../../operations/risks/find-risks.ts'
 import { findImageRisk } from '../../operations/risks/image-risks.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
+import { listPlannedMoves } from '../../operations/risks/service-moves.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { buildCluster } from '../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
@@ -133,8 +134,15 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     unknowns: listUnknowns(services, { ...input, swarm, presumedFixed }).map(maskTextStrictly),
     advice: [...findAdvice({ services, sentIds, stackServices, swarm, cluster }), ...existingProblems],
     loweredLimits: listLoweredLimits(services, cluster),
+    moves: listPlannedMoves(
+      plan,
+      cluster,
+      services.flatMap(({ id, before, after }) => (imageOf(before) === imageOf(after) ? [] : id)),
+    ),
   }
 }
+
+const imageOf = (service: ServiceEffects['before']): string => service?.spec.TaskTemplate?.ContainerSpec?.Image ?? ''
 
 /** Problems quote the errors of tasks, and the sources of mounts. A constraint such as `auth==ldap2` stays. */
 const maskProblems = (object: PlannedObject): PlannedObject => ({
@@ -190,13 +198,13 @@ function findImageProblems(
   { imageLookups }: CommandEnd,
   cluster: Cluster,
 ): readonly PlannedProblem[] {
-  const image = after?.spec.TaskTemplate?.ContainerSpec?.Image ?? ''
+  const image = imageOf(after)
   const lookup = imageLookups.get(image)
   if (lookup === undefined) return []
   const entry = cluster.serviceById.get(id)
   const sendsLogin = lookup.login.kind !== 'unused'
   const risk = findImageRisk({ image, lookup, sendsLogin, entry }, cluster)
-  const isInUse = image === before?.spec.TaskTemplate?.ContainerSpec?.Image && entry?.isBelowTarget === false
+  const isInUse = image === imageOf(before) && entry?.isBelowTarget === false
   return risk === null || isInUse
     ? []
     : [{ severity: 'warning', kind: 'image', text: risk.clause, risk: { kind: risk.kind } }]

@@ -60,7 +60,7 @@ export function createContainer(
     health: 'none',
     plan: EMPTY_SCHEDULE,
   }
-  createVolumes(world, machine, container, spec.Mounts)
+  createVolumes(world, machine, container, spec)
   machine.containers[container.id] = container
   emitContainerEvent(world, machine, container, 'create')
   return container

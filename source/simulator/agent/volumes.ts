@@ -1,20 +1,16 @@
 import { getField, setField } from '../../basics/objects.ts'
 import type { ApiMount } from '../../swarm/api/task.ts'
+import { guessDataFolder } from '../../swarm/rules/data-folders.ts'
 import { emitVolumeEvent } from '../events/local-events.ts'
 import type { Container } from '../state/container.ts'
 import type { Machine } from '../state/machine.ts'
-import type { LocalVolume } from '../state/objects.ts'
+import type { ContainerSpec, LocalVolume } from '../state/objects.ts'
 import { deriveHexId } from '../state/random.ts'
 import type { World } from '../state/world.ts'
 
 /** Creates the volumes that a new container mounts and that the machine does not have yet. */
-export function createVolumes(
-  world: World,
-  machine: Machine,
-  { id }: Container,
-  mounts: readonly ApiMount[] | null | undefined,
-): void {
-  for (const mount of mounts ?? []) {
+export function createVolumes(world: World, machine: Machine, { id }: Container, spec: ContainerSpec): void {
+  for (const mount of listMounts(spec)) {
     const name = volumeName(id, mount)
     if (name === null || findVolume(machine, name) !== undefined) continue
     const { DriverConfig, Labels = null } = mount.VolumeOptions ?? {}
@@ -30,6 +26,17 @@ export function createVolumes(
     setField(machine.volumes, name, volume)
     emitVolumeEvent(world, machine, volume, 'create')
   }
+}
+
+/**
+ * The mounts of the spec, and the anonymous volume that the image of a well-known database declares.
+ * Source: moby/moby daemon/create_unix.go (createContainerOSSpecificSettings)
+ */
+function listMounts({ Image = '', Mounts }: ContainerSpec): readonly ApiMount[] {
+  const folder = guessDataFolder(Image)
+  const mounts = Mounts ?? []
+  const isMounted = mounts.some(({ Target = '' }) => Target.replace(/\/$/, '') === folder)
+  return folder === null || isMounted ? mounts : [...mounts, { Type: 'volume', Target: folder }]
 }
 
 export function removeAnonymousVolumes(world: World, machine: Machine, { id }: Container): void {
@@ -68,7 +75,7 @@ type MountPoint = {
 
 /** Source: moby/moby volume/mounts/linux_parser.go (parseMountSpec), daemon/volumes.go (registerMountPoints) */
 export function mountPointsOf(machine: Machine, { id, taskId }: Container): readonly MountPoint[] {
-  const mounts = machine.tasks[taskId]?.assigned.spec.ContainerSpec?.Mounts ?? []
+  const mounts = listMounts(machine.tasks[taskId]?.assigned.spec.ContainerSpec ?? {})
   return mounts.map(mount => {
     const { Type = 'bind', Source = '', Target = '', ReadOnly = false, BindOptions } = mount
     const name = volumeName(id, mount)

@@ -8,8 +8,8 @@ export type RegistryAnswer =
   | { readonly kind: 'missing' }
   /** Many registries also give this answer for a repository that does not exist. */
   | { readonly kind: 'refused' }
-  /** `text` is untrusted. `isUnreachable`: a login would not change the answer. */
-  | { readonly kind: 'failed'; readonly text: string; readonly isUnreachable: boolean }
+  /** `text` is untrusted. `isUnreachable`: a login would not change the answer. `isOffline`: the engine itself has no connection to the registry. */
+  | { readonly kind: 'failed'; readonly text: string; readonly isUnreachable: boolean; readonly isOffline?: true }
   /** A simulation has the image, but no digest for it. */
   | { readonly kind: 'no-registry' }
 

@@ -61,7 +61,7 @@ export function findUnusedImages(
 }
 
 /** Old engines write `<none>:<none>` for an image without a tag, and -1 for an unknown size. */
-function readImage({ Id, RepoTags, RepoDigests, Size, SharedSize }: ApiImage): NodeImage {
+export function readImage({ Id, RepoTags, RepoDigests, Size, SharedSize }: ApiImage): NodeImage {
   const sharedBytes = asCount(SharedSize, -1)
   return {
     id: asText(Id),

@@ -15,8 +15,11 @@ import type { Plan } from '../../../source/operations/plan/plan.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
 import type { LoginUse, RegistryAnswer } from '../../../source/swarm/connection/image-lookup.ts'
+import type { NodeInventory, PullStatus, ServiceContainer } from '../../../source/swarm/nodes/inventory.ts'
 import { apiReading, NOW } from '../builders/api.ts'
 import { planOf } from '../builders/plan.ts'
+
+const NO_ACCESS = { ok: false, problem: { kind: 'no-rule' } }
 
 type WithoutNow<T> = T extends unknown ? Omit<T, 'now'> : never
 
@@ -32,6 +35,12 @@ export class App {
   effects: Effect[] = []
   /** The regular requests to the engines of nodes. They are not in `effects`. */
   nodeReads: Extract<Effect, { readonly kind: 'read-usage' | 'read-health' }>[] = []
+  inventoryRequests: Extract<Effect, { readonly kind: 'check-images' | 'read-inventory' }>[] = []
+  /** Whether these requests are answered at once. */
+  answersInventory = true
+  askRegistry: (image: string) => PullStatus = () => 'unknown'
+  /** `null`: the node cannot be reached. */
+  readInventory: (node: string, containers: readonly ServiceContainer[]) => NodeInventory | null = () => null
   /** Receives all events, as a recorder does. */
   observe: Observe = () => {}
   #lastAnswer: Partial<ApiReading> | null = null
@@ -62,8 +71,25 @@ export class App {
     this.observe(happened, liveStateOf(before), liveStateOf(step.state))
     for (const effect of step.effects) {
       if (effect.kind === 'read-usage' || effect.kind === 'read-health') this.nodeReads.push(effect)
+      else if (effect.kind === 'check-images' || effect.kind === 'read-inventory') this.inventoryRequests.push(effect)
       else this.effects.push(effect)
       if (effect.kind === 'copy') this.happen({ kind: 'copied', isConfirmed: true, notice: effect.notice })
+    }
+    return this.answersInventory ? this.answerInventory() : this
+  }
+
+  /** Answers the pending requests for the inventory. */
+  answerInventory(): this {
+    for (const effect of this.inventoryRequests.splice(0)) {
+      if (effect.kind === 'check-images') {
+        for (const image of effect.images)
+          this.happen({ kind: 'image-checked', image, status: this.askRegistry(image) })
+        continue
+      }
+      const { id: nodeId, name } = effect.target.node
+      const inventory = this.readInventory(name, effect.containers)
+      const result = inventory === null ? NO_ACCESS : { ok: true, value: { nodeId, inventory } }
+      this.happen({ kind: 'node-answered', requestId: effect.requestId, nodeId, result })
     }
     return this
   }

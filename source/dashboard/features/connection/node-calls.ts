@@ -1,4 +1,5 @@
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import type { ServiceContainer } from '../../../swarm/nodes/inventory.ts'
 import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { notify, withNavigation, withUi } from '../../state/change-state.ts'
@@ -16,6 +17,9 @@ export const listTaskContainers = ({
   tasks,
 }: ClusterNode): readonly { readonly taskId: string; readonly containerId: string }[] =>
   tasks.filter(hasContainer).map(({ id, containerId }) => ({ taskId: id, containerId }))
+
+export const listServiceContainers = ({ tasks }: ClusterNode): readonly ServiceContainer[] =>
+  tasks.filter(hasContainer).map(({ serviceId, containerId }) => ({ serviceId, containerId }))
 
 /** Starts a call that the user waits for. Until its answer, keys reach neither the dashboard nor the node. */
 export function startNodeCall(

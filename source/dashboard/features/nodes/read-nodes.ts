@@ -1,6 +1,5 @@
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { Operation } from '../../../operations/operation.ts'
-import type { NodeReport } from '../../../recording/line.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import {
   hasNodeRefusedLogin,
@@ -15,21 +14,27 @@ import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import { isQuorumLost } from '../../state/lost-quorum.ts'
 import { addNodeReport } from '../../state/node-reports.ts'
-import type { NodeAttempt, NodeNeeds, NodeTopic, RequestsToNode } from '../../state/node-requests.ts'
+import {
+  isConnectionOpen,
+  NODE_TOPICS,
+  type NodeAnswer,
+  type NodeAttempt,
+  type NodeNeeds,
+  type NodeTopic,
+  type RequestsToNode,
+} from '../../state/node-requests.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
-import { listTaskContainers } from '../connection/node-calls.ts'
+import { listServiceContainers, listTaskContainers } from '../connection/node-calls.ts'
 import { withPolling } from '../connection/polling.ts'
 
-const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = { usage: 10_000, health: 2 * MINUTE_MS }
+const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = { usage: 10_000, health: 2 * MINUTE_MS, inventory: 15_000 }
 const MAX_LIMITED_REQUESTS = 4
-/** A connection that has answered within this time is still open. */
-const OPEN_FOR_MS = 150_000
 
 /** Sends the requests that are due for these needs. Nothing is sent to nodes that no screen needs. */
 export function readNodesIfDue(before: State, needs: NodeNeeds): Step {
   const { nodeRequests, reading, polling } = before.swarm
-  const isSame = TOPICS.every(topic => needs[topic].join() === nodeRequests.needs[topic].join())
+  const isSame = NODE_TOPICS.every(topic => needs[topic].join() === nodeRequests.needs[topic].join())
   const state = isSame ? before : withSwarm(before, { nodeRequests: { ...nodeRequests, needs } })
   if (reading?.host !== polling.host) return stay(state)
   // Without a leader, the connected engine still answers for its own machine.
@@ -41,12 +46,10 @@ export function readNodesIfDue(before: State, needs: NodeNeeds): Step {
     const problem = nodeRequests.byNode.get(nodeId)?.usage?.problem
     return problem != null && hasNodeRefusedLogin(problem)
   }
-  return TOPICS.flatMap(topic => needs[topic].map(nodeId => ({ topic, nodeId })))
+  return NODE_TOPICS.flatMap(topic => needs[topic].map(nodeId => ({ topic, nodeId })))
     .toSorted((one, other) => Number(hasRefused(one.nodeId)) - Number(hasRefused(other.nodeId)))
     .reduce((step, { topic, nodeId }) => andThen(step, next => readIfDue(next, reading, nodeId, topic)), stay(state))
 }
-
-const TOPICS: readonly NodeTopic[] = ['health', 'usage']
 
 function readIfDue(state: State, reading: Reading, nodeId: string, topic: NodeTopic): Step {
   const { now } = state
@@ -56,8 +59,7 @@ function readIfDue(state: State, reading: Reading, nodeId: string, topic: NodeTo
   if (entry === undefined || (entry.node.state === 'down' && !entry.isSelf) || requests.pending !== null)
     return stay(state)
   if (isWaiting(requests[topic], now)) return stay(state)
-  const isOpen = TOPICS.some(one => requests[one]?.problem === null && now - requests[one].answeredAt < OPEN_FOR_MS)
-  const isLimited = topic === 'health' || !isOpen
+  const isLimited = topic === 'health' || !isConnectionOpen(requests, now)
   const limitedCount = [...byNode.values()].filter(({ pending }) => pending?.isLimited).length
   if (isLimited && limitedCount >= MAX_LIMITED_REQUESTS) return stay(state)
   const requestId = state.swarm.polling.lastRequestId + 1
@@ -82,12 +84,13 @@ function createEffect(
 ): Effect {
   const request = { requestId, target: createNodeTarget(state, entry) }
   if (topic === 'health') return { kind: 'read-health', ...request, neededImages: listNeededImages(cluster.snapshot) }
+  if (topic === 'inventory') return { kind: 'read-inventory', ...request, containers: listServiceContainers(entry) }
   return { kind: 'read-usage', ...request, tasks: listTaskContainers(entry), capacity: entry.node.capacity }
 }
 
 /** Stores the answer, and lets the next node have its turn. Late answers are dropped. */
-export function onNodeAnswered(state: State, requestId: number, nodeId: string, result: NodeResult<NodeReport>): Step {
-  const { nodeRequests, nodeReports } = state.swarm
+export function onNodeAnswered(state: State, requestId: number, nodeId: string, result: NodeResult<NodeAnswer>): Step {
+  const { nodeRequests } = state.swarm
   const requests = nodeRequests.byNode.get(nodeId)
   if (requests?.pending?.requestId !== requestId) return stay(state)
   const { topic, sentAt } = requests.pending
@@ -95,11 +98,18 @@ export function onNodeAnswered(state: State, requestId: number, nodeId: string, 
   if (!result.ok) return readNodesIfDue(storeProblem(idle, nodeId, topic, result.problem), nodeRequests.needs)
   const dueAt = Math.min(sentAt, state.now) + INTERVALS_MS[topic]
   const attempt = { answeredAt: state.now, dueAt, problem: null, failureCount: 0 }
-  const reported = withSwarm(state, { nodeReports: addNodeReport(nodeReports, state.now, result.value) })
   return readNodesIfDue(
-    withRequests(reported, nodeId, { ...requests, pending: null, [topic]: attempt }),
+    withRequests(storeAnswer(state, result.value), nodeId, { ...requests, pending: null, [topic]: attempt }),
     nodeRequests.needs,
   )
+}
+
+function storeAnswer(state: State, answer: NodeAnswer): State {
+  const { nodeReports, inventory } = state.swarm
+  if (answer.inventory === undefined)
+    return withSwarm(state, { nodeReports: addNodeReport(nodeReports, state.now, answer) })
+  const nodes = new Map(inventory.nodes).set(answer.nodeId, { ...answer.inventory, at: state.now })
+  return withSwarm(state, { inventory: { ...inventory, nodes } })
 }
 
 /**
@@ -109,7 +119,7 @@ export function onNodeAnswered(state: State, requestId: number, nodeId: string, 
 const LOGIN_PAUSES_MS = [MINUTE_MS, 3 * MINUTE_MS, 9 * MINUTE_MS]
 const LONGEST_LOGIN_PAUSE_MS = 15 * MINUTE_MS
 
-/** A failed login counts for both topics. */
+/** A failed login counts for all topics. */
 function storeProblem(state: State, nodeId: string, topic: NodeTopic, problem: NodeProblem): State {
   const requests = state.swarm.nodeRequests.byNode.get(nodeId) ?? { pending: null }
   const fail = (pauseMs: number, failureCount: number): NodeAttempt => ({
@@ -120,12 +130,12 @@ function storeProblem(state: State, nodeId: string, topic: NodeTopic, problem: N
   })
   if (needsManualRetry(problem)) {
     const attempt = fail(Number.POSITIVE_INFINITY, 0)
-    return withRequests(state, nodeId, { ...requests, usage: attempt, health: attempt })
+    return withRequests(state, nodeId, { ...requests, usage: attempt, health: attempt, inventory: attempt })
   }
   const failureCount = requests[topic]?.failureCount ?? 0
   const paused = fail(LOGIN_PAUSES_MS[failureCount] ?? LONGEST_LOGIN_PAUSE_MS, failureCount + 1)
   if (problem.kind === 'other-node' || isSshFailure(problem))
-    return withRequests(state, nodeId, { ...requests, usage: paused, health: paused })
+    return withRequests(state, nodeId, { ...requests, usage: paused, health: paused, inventory: paused })
   const isEndless = problem.kind === 'engine' && problem.problem.kind === 'over-limit'
   return withRequests(state, nodeId, { ...requests, [topic]: isEndless ? paused : fail(INTERVALS_MS[topic], 0) })
 }
@@ -134,7 +144,7 @@ function storeProblem(state: State, nodeId: string, topic: NodeTopic, problem: N
 export function readNodesNow(state: State): Step {
   const { needs, byNode } = state.swarm.nodeRequests
   const stopped = [...byNode].flatMap(([id, { usage }]) => (usage?.dueAt === Number.POSITIVE_INFINITY ? id : []))
-  return readNodesIfDue(expireNodeRequests(state, [...needs.usage, ...needs.health, ...stopped]), needs)
+  return readNodesIfDue(expireNodeRequests(state, [...Object.values(needs).flat(), ...stopped]), needs)
 }
 
 /** Without this, the doctor and a recording would keep the disk and images from before. */
@@ -148,7 +158,7 @@ function expireNodeRequests(state: State, nodeIds: readonly string[]): State {
   return nodeIds.reduce((next, nodeId) => {
     const requests = next.swarm.nodeRequests.byNode.get(nodeId)
     if (requests === undefined) return next
-    const expired = TOPICS.flatMap(topic => (requests[topic] ? [[topic, { ...requests[topic], dueAt: 0 }]] : []))
+    const expired = NODE_TOPICS.flatMap(topic => (requests[topic] ? [[topic, { ...requests[topic], dueAt: 0 }]] : []))
     return withRequests(next, nodeId, { ...requests, ...Object.fromEntries(expired) })
   }, state)
 }

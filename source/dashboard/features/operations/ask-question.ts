@@ -29,8 +29,9 @@ import {
   planTimeoutAt,
   requestPlan,
 } from './plan-question.ts'
+import { findRisksOnNodes, waitForRegistryUntil } from './question-inventory.ts'
 import { acceptMaintenanceRisks } from './review-maintenance.ts'
-import { findOutsideChanges, fingerprintSpecs, reviewRequest } from './review-request.ts'
+import { addRisks, findOutsideChanges, fingerprintSpecs, reviewRequest } from './review-request.ts'
 import { sendMembership } from './send-membership.ts'
 import { sendNewCluster } from './send-new-cluster.ts'
 import { findReasonToWait, sendCommand, sendOperation, withOperations } from './send-operation.ts'
@@ -88,10 +89,11 @@ export const isUserBusy = ({ ui, swarm }: State): boolean =>
 
 /** Replaces the open question. The details stay open if the user was reading them. */
 export function replaceQuestion(state: State, request: ChangeRequest): Step {
-  const { hasDetails = false, isNoPreselected = false } = state.swarm.operations.question ?? {}
+  const { hasDetails = false, isNoPreselected = false, mayLogIn } = state.swarm.operations.question ?? {}
   return andThen(requestChange(decline(state), request), asked => {
     const { question } = asked.swarm.operations
-    const replaced = question === null ? asked : withQuestion(asked, { ...question, hasDetails })
+    const replaced =
+      question === null ? asked : withQuestion(asked, { ...question, hasDetails, ...(mayLogIn && { mayLogIn }) })
     return stay(isNoPreselected ? preselectNo(replaced) : replaced)
   })
 }
@@ -149,7 +151,10 @@ const MIN_ANSWER_DELAY_MS = 200
 export function questionDueAt(state: State): number {
   const { question } = state.swarm.operations
   const armed = question === null || isArmed(state) ? Number.POSITIVE_INFINITY : question.openedAt + MIN_ANSWER_DELAY_MS
-  const heldUntil = question?.isConfirmed === true ? waitForSwarmUntil(state, question) : null
+  const heldUntil =
+    question?.isConfirmed === true
+      ? (waitForRegistryUntil(state, question) ?? waitForSwarmUntil(state, question))
+      : null
   return Math.min(armed, planTimeoutAt(state), heldUntil ?? Number.POSITIVE_INFINITY)
 }
 
@@ -242,6 +247,21 @@ export function onPlanFailed(state: State, requestId: number, text: string): Ste
   )
 }
 
+/** Adds an answer of a registry or a node to the open question. An earlier yes stays unless there are new risks. */
+export function followInventory(state: State, before: State): Step {
+  const { reading, operations, inventory } = state.swarm
+  const open = operations.question
+  if (open === null || reading === null || inventory === before.swarm.inventory) return stay(state)
+  const review = reviewRequest(state, open.request)
+  const isRenewed = review.kind === 'question' && open.request.kind === 'command'
+  const updated = isRenewed ? { ...open, baseQuestion: review.question } : open
+  const isRead = state.now >= open.openedAt + UNREAD_MS
+  return confirmIfDue(updateQuestion(state, updated, reading.cluster, { changes: [], isRead }))
+}
+
+/** An answer within this time belongs to the first text of the question. */
+const UNREAD_MS = 2000
+
 /** Executes a yes that waited for the plan or the swarm, as soon as the wait is over. */
 export function confirmIfDue(state: State): Step {
   const openQuestion = state.swarm.operations.question
@@ -254,6 +274,7 @@ const mustWait = (state: State, openQuestion: OpenQuestion): boolean =>
   isLookupAwaited(openQuestion) ||
   isPlanAwaited(state) ||
   isFullReadingAwaited(state, openQuestion.openedAt) ||
+  waitForRegistryUntil(state, openQuestion) !== null ||
   waitForSwarmUntil(state, openQuestion) !== null
 
 /** `changes`: the news apart from the risks. `isRead`: the user may have read the earlier text. */
@@ -261,7 +282,7 @@ type News = { readonly changes: readonly string[]; readonly isRead: boolean }
 
 /** Updates the question. New risks withdraw a yes that was given or selected before. */
 function updateQuestion(state: State, updated: OpenQuestion, cluster: Cluster, { changes, isRead }: News): State {
-  const question = addPlanResult(updated, cluster)
+  const question = addPlanResult(state, updated, cluster)
   const added = findNewRisks(updated.question.risks, question.risks)
   const lines = summariseRisks(added)
   // Another sentence may follow.
@@ -293,21 +314,23 @@ function updateQuestion(state: State, updated: OpenQuestion, cluster: Cluster, {
 const weighNews = (added: readonly Risk[]): 'warning' | 'danger' =>
   added.some(({ weight }) => weight === 'danger') ? 'danger' : 'warning'
 
-/** The question with its plan. The confirmation never gets easier. */
-function addPlanResult({ baseQuestion, planRequest, question }: OpenQuestion, cluster: Cluster): Question {
-  const planned = explainWithPlan(baseQuestion, planRequest, cluster)
+/** The question with its plan and the inventory. The confirmation never gets easier. */
+function addPlanResult(state: State, open: OpenQuestion, cluster: Cluster): Question {
+  const { baseQuestion, planRequest, question } = open
+  const planned = explainWithPlan(addRisks(baseQuestion, findRisksOnNodes(state, open)), planRequest, cluster)
   return { ...planned, confirmation: stricterConfirmation(question.confirmation, planned.confirmation) }
 }
 
 function showQuestion(state: State, request: ChangeRequest, baseQuestion: Question): State {
   const { reading } = state.swarm
+  const question = addRisks(baseQuestion, findRisksOnNodes(state, { request, baseQuestion, planRequest: null }))
   return withQuestion(state, {
     request,
     baseQuestion,
     specFingerprints: reading === null ? {} : fingerprintSpecs(listOperations(baseQuestion.action), reading.cluster),
-    question: baseQuestion,
+    question,
     planRequest: null,
-    selectedAnswer: baseQuestion.confirmation.kind === 'enter' ? 'yes' : 'no',
+    selectedAnswer: question.confirmation.kind === 'enter' ? 'yes' : 'no',
     isConfirmed: false,
     rejectedKey: null,
     newRisks: null,

@@ -4,6 +4,7 @@ import { formatCount } from '../../../basics/text.ts'
 import { type Consequence, isNote } from '../../../operations/consequences/consequence.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import { summariseQuestion } from '../../../operations/questions/summary.ts'
+import { isConfirmedByNodes } from '../../../operations/risks/inventory-risks.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
 import { cardTextWidth } from '../../components/card-size.ts'
@@ -15,8 +16,10 @@ import { span } from '../../components/text/row.ts'
 import { KEY, PLAIN, QUIET, STRONG, weightLook } from '../../components/theme/theme.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
+import type { State } from '../../state/state.ts'
 import { isLookupAwaited, isPlanAwaited } from './plan-question.ts'
 import { Answers, countAnswerRows } from './question-answers.tsx'
+import { explainUnreadNodes } from './question-inventory.ts'
 import { questionRemarks } from './question-remarks.ts'
 import { countRiskRows, fitEffects, fitNotes, fitRisks, fitSettings } from './question-summary.ts'
 import { fitCommands, NO_PLAN_PREFIX } from './scroll-question.ts'
@@ -30,7 +33,7 @@ export function QuestionCard({ body, openQuestion }: Props): ReactNode {
   const { switches = [] } = question
   const width = cardTextWidth(body)
   const count = useCountRows(width)
-  const planning = explainPlanning(openQuestion, isPlanAwaited(state))
+  const planning = [...explainPlanning(openQuestion, isPlanAwaited(state)), ...explainInventory(state, openQuestion)]
   const remarks = questionRemarks(openQuestion).flatMap(toPassages)
   const lowerRows = Math.min(1, switches.length) + count(...remarks) + countAnswerRows(openQuestion, width)
   const height = body.height - BORDER_ROWS - lowerRows
@@ -138,6 +141,13 @@ function explainPlanning(openQuestion: OpenQuestion, isAwaited: boolean): readon
   if (planRequest.result?.kind === 'failed')
     return toPassages({ weight: 'warning', text: NO_PLAN_PREFIX + planRequest.result.text })
   return [{ text: isAwaited ? PLANNING : PLANNING_TAKES_LONG, look: QUIET, sign: INDENT }]
+}
+
+/** The summary stays short unless the nodes can settle one of its risks. */
+function explainInventory(state: State, { question, hasDetails, mayLogIn }: OpenQuestion): readonly Passage[] {
+  const isShown = hasDetails || mayLogIn || !question.risks.every(isConfirmedByNodes)
+  const text = isShown ? explainUnreadNodes(state) : ''
+  return text === '' ? [] : [{ text, look: QUIET, sign: INDENT }]
 }
 
 const PLANNING = 'Still working out the effects…'

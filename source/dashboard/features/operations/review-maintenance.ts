@@ -1,7 +1,8 @@
 import { acceptRisks } from '../../../operations/maintenance/accepted-risks.ts'
 import { askBeforeMaintenance } from '../../../operations/maintenance/ask-maintenance.ts'
 import type { AcceptRisks, Question } from '../../../operations/questions/question.ts'
-import { findOpenChecks, findRestartNotes, MAX_CHECKED_NODES } from '../../screens/maintenance/maintenance-checks.ts'
+import { findOpenChecks, findRestartNotes } from '../../screens/maintenance/maintenance-checks.ts'
+import { MAX_CHECKED_NODES } from '../../screens/maintenance/maintenance-inputs.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import type { State } from '../../state/state.ts'
 

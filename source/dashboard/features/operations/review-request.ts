@@ -1,6 +1,7 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatList, MAX_SHOWN_NAMES } from '../../../basics/name-lists.ts'
 import { askAboutCommand } from '../../../operations/commands/ask-command.ts'
+import { addInventoryProblems } from '../../../operations/commands/inventory-problems.ts'
 import { toOperation } from '../../../operations/commands/user-command.ts'
 import { type Consequence, compareBySeverity } from '../../../operations/consequences/consequence.ts'
 import { READ_ONLY } from '../../../operations/guard-operation.ts'
@@ -51,10 +52,11 @@ export function reviewRequest(state: State, request: ChangeRequest): Review {
     ...findEditRisks(state, request),
     ...(isPromotion(request) ? [findLostAddress(state) ?? []].flat() : []),
   ]
-  return added.length === 0 ? review : { kind: 'question', question: addRisks(question, added) }
+  return { kind: 'question', question: addRisks(question, added) }
 }
 
-function addRisks(question: Question, added: readonly Risk[]): Question {
+export function addRisks(question: Question, added: readonly Risk[]): Question {
+  if (added.length === 0) return question
   const { summary, confirmation, extraConsequences = [] } = question
   const isDangerous = added.some(({ weight }) => weight === 'danger')
   return {
@@ -187,7 +189,13 @@ function reviewProbes(state: State, request: ChangeRequest & { readonly kind: 'p
 /** Read-only mode refuses the plan too, because everything in a script but docker really runs. */
 function reviewCommand(state: State, { command, result, isSlow }: CommandRequest): Review {
   const reason = findObstacle(state, toOperation(command, null))
-  return reason === null ? { kind: 'question', question: askAboutCommand(command, result, isSlow) } : refused(reason)
+  if (reason !== null) return refused(reason)
+  const { reading, inventory } = state.swarm
+  const completed =
+    result?.kind === 'plan' && reading !== null
+      ? { ...result, plan: addInventoryProblems(result.plan, reading.cluster, inventory) }
+      : result
+  return { kind: 'question', question: askAboutCommand(command, completed, isSlow) }
 }
 
 const refused = (reason: string): Review => ({ kind: 'refused', reason })

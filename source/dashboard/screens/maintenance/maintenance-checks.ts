@@ -13,7 +13,7 @@ import { findMachineStatus, type MaintenanceRun } from '../../state/maintenance.
 import { findAllHealth } from '../../state/node-reports.ts'
 import { findAwaitedManager } from '../../state/planned-outage.ts'
 import type { State } from '../../state/state.ts'
-import { maintenanceInputOf } from './maintenance-inputs.ts'
+import { MAX_CHECKED_NODES, maintenanceInputOf } from './maintenance-inputs.ts'
 
 /**
  * The checks of a node, for the cluster as it is now. After its drain has begun, the only question is whether it may be
@@ -52,9 +52,6 @@ export function findOpenChecks(state: State, { maintenance }: MaintenanceRun): r
       listOpenChecks(findMaintenanceChecks(state, node, false), maintenance, node).map(check => ({ node, check })),
     )
 }
-
-/** The checks of one node examine all others. */
-export const MAX_CHECKED_NODES = 30
 
 /** The notes for those of the nodes whose restart is still to come. */
 export function findRestartNotes(state: State, nodes: readonly MaintainedNode[]): readonly string[] {

@@ -1,13 +1,18 @@
-import { memoize } from '../../../basics/memoize.ts'
+import { LIMITS } from '../../../basics/limits.ts'
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { MaintenanceInput, WorkInput } from '../../../operations/maintenance/action.ts'
 import { isBeforeDrain } from '../../../operations/maintenance/check-access.ts'
 import type { CheckedHealth } from '../../../operations/maintenance/check-health.ts'
+import { type CheckedInventory, listMovesFromNode } from '../../../operations/maintenance/check-inventory.ts'
 import type { NodePlan } from '../../../operations/maintenance/check-node.ts'
-import { findCurrentNode } from '../../../operations/maintenance/maintenance.ts'
+import { findCurrentNode, type Maintenance } from '../../../operations/maintenance/maintenance.ts'
 import { suggestRebalance } from '../../../operations/rebalance/suggest-rebalance.ts'
+import { type InventoryNeeds, listInventoryNeeds } from '../../../operations/risks/inventory-risks.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import type { Inventory } from '../../../swarm/nodes/inventory.ts'
 import { listReachableHosts } from '../../state/hosts.ts'
+import { isRegistryAwaited } from '../../state/inventory.ts'
 import { isStale } from '../../state/last-known.ts'
 import { findNodeProblem } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
@@ -26,6 +31,7 @@ export function maintenanceInputOf(state: State, { cluster, receivedAt }: Readin
     apiVersion: state.settings.apiVersion ?? undefined,
     nodePlan: findNodePlan(state),
     health: findCheckedHealth(state),
+    inventory: findCheckedInventory(state),
     unevenServices: isSpreading ? findUnevenServices(cluster) : [],
     isSwarmSilent: isStale(state),
     awaitedManagerId: findAwaitedManager(state)?.node.id ?? null,
@@ -74,7 +80,7 @@ export function listNodesToCheck({ swarm: { reading, maintenance } }: State): re
 }
 
 /** After this time the maintenance continues without the nodes that have not answered. */
-const MAX_HEALTH_WAIT_MS = 8_000
+const MAX_NODE_WAIT_MS = 8_000
 
 /** The nodes are read every two minutes while a check needs them. */
 const MAX_HEALTH_AGE_MS = 3 * MINUTE_MS
@@ -86,6 +92,34 @@ function findCheckedHealth(state: State): CheckedHealth {
     ),
   )
   const isUnread = (id: string) => !byNode.has(id) && findNodeProblem(state, id, 'health') === null
-  const isEarly = state.now < (state.swarm.maintenance.run?.changedAt ?? 0) + MAX_HEALTH_WAIT_MS
-  return { byNode, isAwaited: isEarly && listNodesToCheck(state).some(isUnread) }
+  return { byNode, isAwaited: mayWaitForNodes(state) && listNodesToCheck(state).some(isUnread) }
+}
+
+const mayWaitForNodes = ({ now, swarm }: State): boolean =>
+  now < (swarm.maintenance.run?.changedAt ?? 0) + MAX_NODE_WAIT_MS
+
+/** The images and nodes that decide the risks of the next drains. A maintenance logs in to the nodes by itself. */
+export function listMaintenanceNeeds({ swarm: { reading, maintenance, inventory } }: State): InventoryNeeds {
+  if (reading === null || maintenance.run === null) return { images: [], nodeIds: [] }
+  return listNeedsOfDrains(maintenance.run.maintenance, reading.cluster, inventory)
+}
+
+const listNeedsOfDrains = memoizeLast(({ nodes }: Maintenance, cluster: Cluster, inventory: Inventory) => {
+  const next = nodes.filter(isBeforeDrain).slice(0, MAX_CHECKED_NODES)
+  const moves = next
+    .flatMap(({ nodeId }) => cluster.nodeById.get(nodeId) ?? [])
+    .flatMap(entry => listMovesFromNode(entry, cluster))
+  const { images, nodeIds } = listInventoryNeeds(moves, cluster, inventory)
+  return { images, nodeIds: nodeIds.slice(0, MAX_READ_NODES) }
+})
+
+/** The checks of one node examine all others. */
+export const MAX_CHECKED_NODES = 30
+
+function findCheckedInventory(state: State): CheckedInventory {
+  const { inventory: known } = state.swarm
+  const { images, nodeIds } = listMaintenanceNeeds(state)
+  const isUnread = (id: string) => !known.nodes.has(id) && findNodeProblem(state, id, 'inventory') === null
+  const awaitsNode = mayWaitForNodes(state) && nodeIds.some(isUnread)
+  return { known, isAwaited: awaitsNode || isRegistryAwaited(known, images, state.now, LIMITS.callsMs.imageLookup) }
 }

@@ -192,7 +192,7 @@ function stepLook({ node }: MaintenanceRow): Look {
 function drawChecks(row: MaintenanceRow, { state }: CellContext): Span {
   const checks = findRowChecks(state, row)
   const isOnline = row.entry !== null && isNodeUp(row.entry)
-  const open = checks.filter(({ verdict }) => verdict !== 'good')
+  const open = checks.filter(check => check.verdict !== 'good' || isSuspicion(check))
   if (open.length === 0) return span(checks.length === 0 || !isOnline ? '' : 'all good', GOOD)
   return span(
     [...new Set(open.map(formatOpenCheck))].join(', '),
@@ -205,9 +205,14 @@ const findRowChecks = (state: State, row: MaintenanceRow | null): readonly NodeC
 
 /** `room` and `disk` alone would read as good news. */
 function formatOpenCheck({ kind, verdict }: NodeCheck): string {
+  if (verdict === 'waits' && ['room', 'disk', 'image'].includes(kind)) return 'checking'
+  if (verdict === 'good') return `${kind}?`
   if (kind !== 'room' && kind !== 'disk') return formatCheckName(kind)
-  return verdict === 'waits' ? 'checking' : kind === 'room' ? 'no room' : 'low disk'
+  return kind === 'room' ? 'no room' : 'low disk'
 }
+
+/** It passes, but is no good news. */
+const isSuspicion = ({ kind, isUnchecked }: NodeCheck): boolean => kind === 'image' && isUnchecked === true
 
 /** `way`: another way into the swarm, by `--host`. */
 const formatCheckName = (kind: CheckKind): string => (kind === 'way' ? 'hosts' : kind)

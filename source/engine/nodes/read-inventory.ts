@@ -1,0 +1,45 @@
+import type { NodeInventory, ServiceContainer } from '../../swarm/nodes/inventory.ts'
+import { readImage } from '../../swarm/nodes/unused-images.ts'
+import { DATA_FOLDERS } from '../../swarm/rules/data-folders.ts'
+import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
+import type { EngineClient } from '../client.ts'
+import { type EngineResult, okResult } from '../engine.ts'
+import { A_LIST, requestTyped } from '../request.ts'
+
+type MountedContainer = {
+  readonly Id?: string
+  readonly Mounts?: readonly { readonly Type?: string; readonly Destination?: string }[]
+}
+
+/** Reads the images of a node, and the volumes that these containers have at data folders. */
+export async function readInventory(
+  client: EngineClient,
+  containers: readonly ServiceContainer[],
+  signal: AbortSignal,
+): Promise<EngineResult<NodeInventory>> {
+  const images = await requestTyped<readonly object[]>(client, {
+    path: '/images/json',
+    run: docker => docker.listImages(),
+    shape: A_LIST,
+    signal,
+  })
+  if (!images.ok) return images
+  const mounted = await requestTyped<readonly MountedContainer[]>(client, {
+    path: '/containers/json',
+    run: docker => docker.listContainers({ all: true, filters: { volume: [...DATA_FOLDERS] } }),
+    shape: A_LIST,
+    signal,
+  })
+  if (!mounted.ok) return mounted
+  const foldersById = new Map(mounted.value.map(asObject).map(({ Id, Mounts }) => [Id, listDataFolders(Mounts)]))
+  return okResult({
+    images: images.value.map(image => readImage(asObject(image))),
+    volumes: new Map(containers.map(({ serviceId, containerId }) => [serviceId, foldersById.get(containerId) ?? []])),
+  })
+}
+
+const listDataFolders = (mounts: MountedContainer['Mounts']): readonly string[] =>
+  asList(mounts)
+    .map(asObject)
+    .flatMap(({ Type, Destination }) => (Type === 'volume' ? asText(Destination) : []))
+    .filter(folder => DATA_FOLDERS.includes(folder))

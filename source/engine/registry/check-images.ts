@@ -1,0 +1,42 @@
+import { type Clock, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
+import type { RegistryAnswer } from '../../swarm/connection/image-lookup.ts'
+import type { PullStatus } from '../../swarm/nodes/inventory.ts'
+import { isImageReference, normaliseImage, registryOf } from '../../swarm/rules/images.ts'
+import type { Engine } from '../engine.ts'
+import { readRegistryAnswer } from './look-up-image.ts'
+
+const PARALLEL_IMAGES = 4
+
+/** Lets an engine ask the registries for these images, without a login. Calls `onChecked` once for each image. */
+export async function checkImages(
+  { askRegistry }: Pick<Engine, 'askRegistry'>,
+  images: readonly string[],
+  clock: Clock,
+  onChecked: (image: string, status: PullStatus) => void,
+): Promise<void> {
+  const remaining = images.values()
+  /** Each further request to a registry that does not answer would take as long. */
+  const failures = new Map<string, RegistryAnswer>()
+  const ask = async (image: string): Promise<RegistryAnswer> =>
+    failures.get(registryOf(image)) ??
+    readRegistryAnswer(
+      await withTimeout(clock, LIMITS.callsMs.imageLookup, signal => askRegistry(normaliseImage(image), '', signal)),
+    )
+  const checkRemaining = async (): Promise<void> => {
+    for (const image of remaining) {
+      // Any other text could make the path lead to another endpoint.
+      const answer = isImageReference(image) ? await ask(image) : null
+      if (answer?.kind === 'failed' && answer.isUnreachable) failures.set(registryOf(image), answer)
+      onChecked(image, answer === null ? 'unknown' : toPullStatus(answer))
+    }
+  }
+  await Promise.all(Array.from({ length: PARALLEL_IMAGES }, checkRemaining))
+}
+
+/** Other failures, such as a rate limit or a proxy in front of the engine, say nothing about a pull. */
+function toPullStatus(answer: RegistryAnswer): PullStatus {
+  if (answer.kind === 'found') return 'pullable'
+  if (answer.kind === 'missing' || answer.kind === 'refused') return 'unpullable'
+  return answer.kind === 'failed' && answer.isOffline ? 'unpullable' : 'unknown'
+}

@@ -1,0 +1,25 @@
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Inventory } from '../../swarm/nodes/inventory.ts'
+import { findInventoryRisks } from '../risks/inventory-risks.ts'
+import type { Risk } from '../risks/risk.ts'
+import { impliesKind } from '../risks/risk-kinds.ts'
+import type { CommandPlan, PlannedObject, PlannedProblem } from './command-plan.ts'
+
+/** Adds the problems that the copy of a swarm can't show, because it has neither images nor containers. */
+export function addInventoryProblems(plan: CommandPlan, cluster: Cluster, inventory: Inventory): CommandPlan {
+  const movesByName = Map.groupBy(plan.moves ?? [], ({ serviceId }) => cluster.serviceById.get(serviceId)?.service.name)
+  const addProblems = (object: PlannedObject): PlannedObject => {
+    const moves = object.kind === 'service' ? movesByName.get(object.name) : undefined
+    const risks = findInventoryRisks(moves ?? [], cluster, inventory)
+    const kept = object.problems.filter(({ risk }) => !risks.some(({ kind }) => risk && impliesKind(kind, risk.kind)))
+    return { ...object, problems: [...kept, ...risks.map(toProblem)] }
+  }
+  return { ...plan, objects: plan.objects.map(addProblems) }
+}
+
+const toProblem = ({ kind, weight, text, clause = text }: Risk): PlannedProblem => {
+  const isData = kind === 'data-deleted' || kind === 'image-volume'
+  // An anonymous volume in the spec is only a warning too.
+  const severity = weight === 'danger' && !isData ? 'error' : 'warning'
+  return { severity, kind: isData ? 'data' : 'image', text: clause, risk: { kind } }
+}

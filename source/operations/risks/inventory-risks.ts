@@ -1,0 +1,121 @@
+import { formatList, formatNames } from '../../basics/name-lists.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
+import { findImageVolumes, hasImage, type Inventory, runsImage } from '../../swarm/nodes/inventory.ts'
+import { danger, listSubjects, type Risk, warning } from './risk.ts'
+import { hasDigest, type ServiceMove } from './service-moves.ts'
+
+/**
+ * The risks of moves that no spec shows: an image that the next node can't get, and data in a volume that the image
+ * declares. Questions, the checks of a maintenance, plans of commands and what-ifs all take them from here.
+ */
+export function findInventoryRisks(
+  moves: readonly ServiceMove[],
+  cluster: Cluster,
+  inventory: Inventory,
+): readonly Risk[] {
+  const risks = linkMoves(moves, cluster).flatMap(move => [
+    ...checkImage(move, inventory),
+    ...checkData(move, inventory),
+  ])
+  return [...risks.filter(isConfirmedByNodes), ...mergeSuspicions(risks)]
+}
+
+/** A suspicion neither holds a maintenance nor changes an exit code. */
+export const isConfirmedByNodes = ({ kind }: Pick<Risk, 'kind'>): boolean => !Object.hasOwn(SUSPICIONS, kind)
+
+/** The text about several services, after their names. */
+const SUSPICIONS = {
+  'local-image': "may not start on other nodes: the manager can't pull their images",
+  'image-volume': 'probably lose their data: their images keep it in anonymous volumes',
+} as const
+
+function mergeSuspicions(risks: readonly Risk[]): readonly Risk[] {
+  return Object.entries(SUSPICIONS).flatMap(([kind, text]) => {
+    const alike = risks.filter(risk => risk.kind === kind)
+    const [first] = alike
+    if (first === undefined || alike.length === 1) return alike
+    const subjects = listSubjects(alike.flatMap(risk => risk.subjects))
+    const names = subjects.map(({ name }) => name)
+    return warning(first.kind, subjects, max => `${formatList(names, max)} ${text}`)
+  })
+}
+
+type LinkedMove = Pick<ServiceMove, 'keepsTask'> & { readonly entry: ClusterService } & {
+  readonly [Side in 'from' | 'to' | 'fallback']: readonly ClusterNode[]
+}
+
+const linkMoves = (moves: readonly ServiceMove[], { serviceById, nodeById }: Cluster): readonly LinkedMove[] =>
+  moves.flatMap(({ serviceId, from, to, fallback, keepsTask }) => {
+    const entry = serviceById.get(serviceId)
+    const link = (ids: readonly string[]) => ids.flatMap(id => nodeById.get(id) ?? [])
+    return entry === undefined ? [] : { entry, from: link(from), to: link(to), fallback: link(fallback), keepsTask }
+  })
+
+function checkImage({ entry, to, fallback, keepsTask }: LinkedMove, inventory: Inventory): readonly Risk[] {
+  const { name, image } = entry.service
+  if (inventory.registry.get(image)?.status !== 'unpullable') return []
+  const has = (node: ClusterNode): boolean | null => hasImage(node, image, inventory)
+  const others = to.filter(node => has(node) !== true)
+  // The rejections have a risk of their own.
+  if (others.every(({ node }) => findRejectingNodes(entry).has(node.id))) return []
+  if (others.some(node => has(node) === null))
+    return [warning('local-image', entry, `${name} may not start on another node: the manager can't pull ${image}`)]
+  const names = others.map(node => node.name)
+  const explain = (result: string) => (max: number) =>
+    `${result}: ${image} is not on ${formatList(names, max)}, and the manager can't pull it`
+  if ([...to, ...fallback].some(has)) return [warning('rejected', entry, explain(`New tasks of ${name} may fail`))]
+  return [
+    keepsTask
+      ? danger('rejected', entry, explain(`${name} probably stays below target`))
+      : { ...danger('may-stay-down', entry, explain(`${name} probably stays down`)), cause: NO_IMAGE },
+  ]
+}
+
+const NO_IMAGE = { one: "the other nodes don't have its image", many: "the other nodes don't have their images" }
+
+function checkData({ entry, from }: LinkedMove, inventory: Inventory): readonly Risk[] {
+  if (!stopsServer({ entry, from })) return []
+  const { folders, isSeen } = findImageVolumes(entry.service, inventory)
+  if (folders.length === 0) return []
+  const loss = `loses its data at ${formatNames(folders)}: its image keeps it in an anonymous volume, which is deleted with the task`
+  const { name } = entry.service
+  return [
+    isSeen
+      ? danger('data-deleted', entry, `${name} ${loss}`)
+      : warning('image-volume', entry, `${name} probably ${loss}`),
+  ]
+}
+
+/** A task that is meant to end leaves no data that the next one needs. */
+const stopsServer = ({ entry, from }: Pick<LinkedMove, 'entry' | 'from'>): boolean =>
+  from.length > 0 && entry.kind === 'server'
+
+/** `images`: the manager asks their registries. `nodeIds`: their engines are read. */
+export type InventoryNeeds = { readonly images: readonly string[]; readonly nodeIds: readonly string[] }
+
+/**
+ * The parts of the inventory that decide the risks of these moves, also those that it has already. Registries limit
+ * their requests, so an image is needed only if a node that does not run it may get a task.
+ */
+export function listInventoryNeeds(
+  moves: readonly ServiceMove[],
+  cluster: Cluster,
+  { registry }: Inventory,
+): InventoryNeeds {
+  const linked = linkMoves(moves, cluster)
+  const doubtful = linked.filter(
+    ({ entry: { service }, to }) => !hasDigest(service) && to.some(node => !runsImage(node, service.image)),
+  )
+  const receivers = doubtful.flatMap(({ entry: { service }, to, fallback }) =>
+    ['pullable', 'unknown'].includes(registry.get(service.image)?.status ?? '')
+      ? []
+      : [...to, ...fallback].filter(node => !runsImage(node, service.image)),
+  )
+  // One container shows the volumes of its image, and the connected manager needs no login.
+  const hosts = linked.filter(stopsServer).flatMap(({ from }) => from.find(({ isSelf }) => isSelf) ?? from.slice(0, 1))
+  return {
+    images: [...new Set(doubtful.map(({ entry }) => entry.service.image))],
+    nodeIds: [...new Set([...hosts, ...receivers].flatMap(({ node }) => (node.state === 'down' ? [] : node.id)))],
+  }
+}

@@ -1,0 +1,105 @@
+import { memoizePair } from '../../basics/memoize.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
+import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
+import { tasksOnNode } from '../consequences/tasks-on-node.ts'
+import type { Operation } from '../operation.ts'
+import type { Plan } from '../plan/plan.ts'
+import { groupByService } from '../plan/planned-service.ts'
+import { mayStopTasks } from '../questions/confirmation.ts'
+
+/** The nodes between which a change moves the tasks of a service, as IDs. A task may also be replaced on its node. */
+export type ServiceMove = {
+  readonly serviceId: string
+  /** Running tasks stop there. */
+  readonly from: readonly string[]
+  /** New tasks may start there. Empty if they have another image than the present one. */
+  readonly to: readonly string[]
+  /** Swarm may try these after the others have rejected a task. */
+  readonly fallback: readonly string[]
+  /** A task of the service keeps running meanwhile. */
+  readonly keepsTask: boolean
+}
+
+/** The moves in a plan. `newImageIds`: the services that get another image, if the operations do not show that. */
+export function listPlannedMoves(
+  plan: Plan,
+  cluster: Cluster,
+  newImageIds: readonly string[] = [],
+): readonly ServiceMove[] {
+  const drained = listDrainedIds(plan.operations)
+  return groupByService(plan).flatMap(({ id, moves, update, shortage }) => {
+    const service = cluster.serviceById.get(id)?.service
+    if (service === undefined || moves.length === 0) return []
+    const listIds = (side: 'from' | 'to', failing: 'before' | 'after'): readonly string[] => [
+      ...new Set(
+        moves
+          .filter(({ fails }) => fails !== failing && fails !== 'always')
+          .flatMap(move => move[side]?.map(({ nodeId }) => nodeId) ?? []),
+      ),
+    ]
+    const from = listIds('from', 'before')
+    const hasNewImage = newImageIds.includes(id) || plan.operations.some(operation => changesImage(operation, service))
+    return {
+      serviceId: id,
+      from,
+      to: hasNewImage ? [] : listIds('to', 'after'),
+      fallback: listOpenIds(service, update === undefined ? [...drained, ...from] : drained, cluster),
+      keepsTask: shortage?.lowestRunning !== 0,
+    }
+  })
+}
+
+function changesImage(operation: Operation, service: Service): boolean {
+  if (!('serviceId' in operation) || operation.serviceId !== service.id) return false
+  if (operation.kind === 'roll-back') return readPreviousVersion(service).image !== service.image
+  return 'image' in operation && operation.image !== service.image
+}
+
+/** The moves that the last reading suggests, for a question without a plan. */
+export function listExpectedMoves(operations: readonly Operation[], cluster: Cluster): readonly ServiceMove[] {
+  const evictions = listEvictionMoves(listDrainedIds(operations), cluster)
+  const updates = operations.flatMap(operation => {
+    const entry = 'serviceId' in operation ? cluster.serviceById.get(operation.serviceId) : undefined
+    const isListed = evictions.some(({ serviceId }) => serviceId === entry?.service.id)
+    if (entry === undefined || isListed || !mayStopTasks(operation, cluster)) return []
+    const move = predictRenewal(entry, cluster)
+    return operation.kind === 'force-update' ? move : { ...move, to: [] }
+  })
+  return [...evictions, ...updates]
+}
+
+/** All tasks of the service are replaced, on any node that can run them. */
+export function predictRenewal({ service, slots, running }: ClusterService, cluster: Cluster): ServiceMove {
+  const from = [...new Set(slots.flatMap(({ runningTasks }) => runningTasks.map(({ nodeId }) => nodeId)))]
+  return { serviceId: service.id, from, to: listOpenIds(service, [], cluster), fallback: [], keepsTask: running > 1 }
+}
+
+/** The moves when these nodes are drained or lost. */
+export function listEvictionMoves(nodeIds: readonly string[], cluster: Cluster): readonly ServiceMove[] {
+  const tasks = nodeIds
+    .flatMap(id => cluster.nodeById.get(id) ?? [])
+    .flatMap(entry => tasksOnNode(entry, cluster).moving)
+    .filter(({ task }) => task.state === 'running')
+  return [...Map.groupBy(tasks, ({ service }) => service)].map(([{ service, running }, own]) => ({
+    serviceId: service.id,
+    from: [...new Set(own.map(({ task }) => task.nodeId))],
+    to: listOpenIds(service, nodeIds, cluster),
+    fallback: [],
+    keepsTask: running > own.length,
+  }))
+}
+
+const listDrainedIds = (operations: readonly Operation[]): readonly string[] =>
+  operations.flatMap(operation => (operation.kind === 'drain' ? operation.nodeId : []))
+
+/** Any node can pull an image by its digest, so the nodes of such a service are not examined. */
+const listOpenIds = (service: Service, closed: readonly string[], { nodes }: Cluster): readonly string[] =>
+  hasDigest(service) ? [] : listEligibleIds(service, nodes).filter(id => !closed.includes(id))
+
+export const hasDigest = ({ image }: Service): boolean => image.includes('@')
+
+const listEligibleIds = memoizePair((service: Service, nodes: readonly ClusterNode[]) =>
+  findEligibleNodes(service, nodes).map(({ node }) => node.id),
+)

@@ -1,0 +1,68 @@
+import { memoize, memoizeText } from '../../basics/memoize.ts'
+import type { ClusterNode } from '../cluster/cluster.ts'
+import { guessDataFolder } from '../rules/data-folders.ts'
+import { normaliseImage } from '../rules/images.ts'
+import { isWithinPath } from '../snapshot/mount.ts'
+import type { Service } from '../snapshot/service.ts'
+import { createImageMatcher, type NodeImage } from './unused-images.ts'
+
+/** The facts about images and data that no spec has. It has only the images and nodes that were asked for. */
+export type Inventory = {
+  /** By image. */
+  readonly registry: ReadonlyMap<string, { readonly status: PullStatus }>
+  /** By node ID. */
+  readonly nodes: ReadonlyMap<string, NodeInventory>
+}
+
+/** Whether the manager can pull an image without a login. `asked`: the answer has not arrived. */
+export type PullStatus = 'asked' | 'pullable' | 'unpullable' | 'unknown'
+
+export type NodeInventory = {
+  readonly images: readonly NodeImage[]
+  /** By service ID, for the services that run on the node: the data folders at which a container has a volume. */
+  readonly volumes: ReadonlyMap<string, readonly string[]>
+}
+
+export type ServiceContainer = { readonly serviceId: string; readonly containerId: string }
+
+export const NO_INVENTORY = { registry: new Map<string, never>(), nodes: new Map<string, never>() } satisfies Inventory
+
+/** Whether a node runs or lists an image; `null` if it does not run the image and was not read. */
+export function hasImage(entry: ClusterNode, image: string, { nodes }: Inventory): boolean | null {
+  if (runsImage(entry, image)) return true
+  const listed = nodes.get(entry.node.id)
+  return listed === undefined ? null : createImageSearch(listed)(image)
+}
+
+/** Ended tasks don't count, because their image may have been pruned since. */
+export const runsImage = (entry: ClusterNode, image: string): boolean =>
+  listRunningImages(entry).has(normaliseImage(image))
+
+const listRunningImages = memoize(
+  ({ tasks }: ClusterNode) =>
+    new Set(tasks.flatMap(({ state, image }) => (state === 'running' ? normaliseImage(image) : []))),
+)
+
+const createImageSearch = memoize(({ images }: NodeInventory) =>
+  memoizeText(image => images.some(createImageMatcher([image]))),
+)
+
+/** `isSeen`: a container shows them. Otherwise they follow from the name of the image. */
+export type ImageVolumes = { readonly folders: readonly string[]; readonly isSeen: boolean }
+
+/** The data folders that are in anonymous volumes because the image declares them, and the spec has no mount for them. */
+export function findImageVolumes(service: Service, { nodes }: Inventory): ImageVolumes {
+  const seen = [...nodes.values()].find(({ volumes }) => volumes.has(service.id))?.volumes.get(service.id)
+  const declared = seen ?? [guessDataFolder(service.image) ?? []].flat()
+  return { folders: declared.filter(folder => !hasOwnStorage(service, folder)), isSeen: seen !== undefined }
+}
+
+/** A mount above the folder does not help: the image's volume hides it. PostgreSQL uses the folder in `PGDATA`. */
+function hasOwnStorage({ mounts, settings }: Service, folder: string): boolean {
+  const written = mounts.filter(({ dataAfterMove, isReadOnly }) => dataAfterMove !== 'files' && !isReadOnly)
+  if (written.length > 0 && settings.environmentNames.includes('PGDATA')) return true
+  return (
+    written.some(({ target }) => isWithinPath(target, folder)) ||
+    mounts.some(({ target }) => isWithinPath(target, folder) && isWithinPath(folder, target))
+  )
+}
