@@ -1,7 +1,7 @@
 import type { Clock } from '../../basics/clock.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Fault } from '../../operations/questions/question.ts'
-import type { Outage } from '../../operations/what-if/outage.ts'
+import { assumeReconnected, type Outage } from '../../operations/what-if/outage.ts'
 import { FIRST_SEED } from '../../planning/sample-runs.ts'
 import { simulateRecordedSwarm } from '../../planning/simulate-recorded-swarm.ts'
 import { createMemorySockets, type MemorySockets } from '../../simulator/server/memory-sockets.ts'
@@ -44,7 +44,7 @@ export async function playOutage(outage: Outage, reading: ApiReading, context: P
   const history = createSessionHistory()
   await history.start()
   if (!isWaitingForCopy(program.state())) return
-  const { engines, controlSocket, faults } = await serveCopy(outage, reading, clock, sockets)
+  const { engines, controlSocket, faults } = await serveCopy(outage, assumeReconnected(reading), clock, sockets)
   // Ctrl+C goes on to the user's dashboard, which warns of unfinished work.
   const quit = (): void => {
     leave()

@@ -1,6 +1,8 @@
 import { compareNaturally } from '../../basics/text.ts'
+import type { ApiReading } from '../../swarm/api/info.ts'
 import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { findZone, listZoneLabels } from '../../swarm/cluster/quorum.ts'
+import { type Node, readNode } from '../../swarm/snapshot/node.ts'
 import { selectNodes } from '../values/select-nodes.ts'
 
 /** Nodes that fail together. `name`: `w2`, `zone a`, or the user's words; untrusted text. */
@@ -45,6 +47,20 @@ export function listWorkingNodes({ nodes, quorum }: Cluster): readonly ClusterNo
   const votes = new Map(quorum.members.map(({ nodeId, canVote }) => [nodeId, canVote]))
   return nodes.filter(({ node }) => votes.get(node.id) ?? node.state !== 'down')
 }
+
+/**
+ * Marks the nodes as Ready that are registering with the leader, as all do after an election. In a copy they would have
+ * no heartbeat timeout, so their loss would never be detected.
+ */
+export const assumeReconnected = (reading: ApiReading): ApiReading => ({
+  ...reading,
+  nodes: reading.nodes.map(node =>
+    isReconnecting(readNode(node)) ? { ...node, Status: { ...node.Status, State: 'ready' } } : node,
+  ),
+})
+
+export const isReconnecting = ({ state, manager }: Node): boolean =>
+  state !== 'ready' && state !== 'down' && manager?.reachability !== 'unreachable'
 
 const createOutage = (kind: Outage['kind'], name: string, nodes: readonly ClusterNode[]): Outage => ({
   kind,

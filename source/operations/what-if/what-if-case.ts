@@ -58,7 +58,7 @@ export type ServiceImpact = CauseAndRemedy & {
   readonly after: number
   /** The time without a running task; `null` if the service stays down. */
   readonly downMs: number | null
-  /** False if another seed had a better effect, or more tasks. */
+  /** False if another seed had a better effect or more tasks, or if the effect depends on a task that keeps failing. */
   readonly isCertain: boolean
   readonly isAccepted: boolean
 }

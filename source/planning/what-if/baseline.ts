@@ -1,5 +1,6 @@
 import { sum } from '../../basics/amounts.ts'
 import { newRecord } from '../../basics/objects.ts'
+import { assumeReconnected, isReconnecting } from '../../operations/what-if/outage.ts'
 import { settle } from '../../simulator/simulator.ts'
 import { isLiveTask, isTaskBefore, isTerminalTask, type StoredTask, slotKey } from '../../simulator/state/objects.ts'
 import { seedRandom } from '../../simulator/state/random.ts'
@@ -8,11 +9,12 @@ import { machineOfNode, type World } from '../../simulator/state/world.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { buildCluster } from '../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { readNode } from '../../swarm/snapshot/node.ts'
 import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
 import { copySwarm, type SwarmCopy } from '../copy-swarm.ts'
 import { FIRST_SEED } from '../sample-runs.ts'
 import { hasFailedInCopy } from '../service-kinds.ts'
-import { keepsFailing, type SlotFailures } from '../track-services.ts'
+import { keepsFailing } from '../track-services.ts'
 import { countRecentFailures } from '../trial.ts'
 
 export type Fork = Pick<SwarmCopy, 'world' | 'swarm'>
@@ -23,6 +25,10 @@ export type Baseline = Fork & {
   /** The tasks that an outage can end, one for each slot. They run or start, and are meant to keep running. */
   readonly tasksByService: ReadonlyMap<string, readonly StoredTask[]>
   readonly tasksByNode: ReadonlyMap<string, readonly StoredTask[]>
+  /** The tasks in slots that keep failing. They are not among the tasks above. */
+  readonly failingTasksByService: ReadonlyMap<string, readonly StoredTask[]>
+  /** The nodes that the copy assumes to be Ready. */
+  readonly reconnectingIds: readonly string[]
   /** The services with a task that has failed in the last minutes. */
   readonly unstableServiceIds: ReadonlySet<string>
   /** By service ID: a failed task of a paused update in which no task runs. A replacement gets the same spec. */
@@ -32,16 +38,21 @@ export type Baseline = Fork & {
   readonly fork: (seed: number) => Fork
 }
 
-export function createBaseline(reading: ApiReading, memoryByTask: ReadonlyMap<string, number>): Baseline {
+export function createBaseline(original: ApiReading, memoryByTask: ReadonlyMap<string, number>): Baseline {
+  const reading = assumeReconnected(original)
   const cluster = buildCluster(readSnapshot(reading))
   const copy = copySwarm(reading, {}, FIRST_SEED)
   const { world, swarm } = copy
   delete world.chanceLog
   settle(world)
   const failuresBefore = countRecentFailures(swarm)
-  const tasks = listWorkingTasks(copy, failuresBefore).filter(
-    ({ serviceId }) => cluster.serviceById.get(serviceId)?.kind === 'server',
+  const failures = { failures: new Map(), failuresBefore }
+  const { working = [], failing = [] } = Object.groupBy(
+    listPlacedTasks(copy).filter(({ serviceId }) => cluster.serviceById.get(serviceId)?.kind === 'server'),
+    task => (keepsFailing(failures, task) ? 'failing' : 'working'),
   )
+  // During a start-first update a slot has two tasks, and the older one serves.
+  const tasks = [...new Map(working.toReversed().map(task => [slotKey(task), task])).values()]
   const failedUpdates = findFailedUpdates(copy)
   const meanByService = new Map(
     Object.keys(swarm.services).map(id => {
@@ -55,6 +66,8 @@ export function createBaseline(reading: ApiReading, memoryByTask: ReadonlyMap<st
     cluster,
     tasksByService: Map.groupBy(tasks, ({ serviceId }) => serviceId),
     tasksByNode: Map.groupBy(tasks, ({ nodeId }) => nodeId),
+    failingTasksByService: Map.groupBy(failing, ({ serviceId }) => serviceId),
+    reconnectingIds: original.nodes.map(readNode).flatMap(node => (isReconnecting(node) ? node.id : [])),
     unstableServiceIds: new Set([...failuresBefore.values()].map(({ last }) => last.serviceId)),
     failedUpdates,
     memoryBytesOf: ({ id, serviceId }) => memoryByTask.get(id) ?? meanByService.get(serviceId) ?? 0,
@@ -63,19 +76,14 @@ export function createBaseline(reading: ApiReading, memoryByTask: ReadonlyMap<st
 }
 
 /** Uses the tasks as they were read, because the copy continues an update at once. */
-function listWorkingTasks({ world, swarm, initial }: SwarmCopy, failuresBefore: SlotFailures): readonly StoredTask[] {
-  const failures = { failures: new Map(), failuresBefore }
-  const working = listObjects(initial.tasks).filter(
+const listPlacedTasks = ({ world, swarm, initial }: SwarmCopy): readonly StoredTask[] =>
+  listObjects(initial.tasks).filter(
     task =>
       isLiveTask(task) &&
       !isTaskBefore(task, 'assigned') &&
       !isTerminalTask(task) &&
-      !keepsFailing(failures, task) &&
       machineOfNode(world, swarm, task.nodeId)?.power === 'on',
   )
-  // During a start-first update a slot has two tasks, and the older one serves.
-  return [...new Map(working.toReversed().map(task => [slotKey(task), task])).values()]
-}
 
 /** The copy repeats only the failures of the last minutes, and an update can stay paused for weeks. */
 const findFailedUpdates = ({ swarm }: Fork): Baseline['failedUpdates'] =>

@@ -85,7 +85,7 @@ const isNodeAccepted = (nodeId: string, { nodeById }: Cluster): boolean =>
   readAcceptance(nodeById.get(nodeId)?.node.labels ?? {}) === 'true'
 
 function listServiceImpacts(baseline: Baseline, run: OutageRun, quorum: QuorumImpact): readonly ServiceImpact[] {
-  const { cluster, tasksByService } = baseline
+  const { cluster, tasksByService, failingTasksByService } = baseline
   return [...Map.groupBy(run.fates, ({ lost }) => lost.serviceId)].flatMap(([id, fates]) => {
     const entry = cluster.serviceById.get(id)
     if (entry === undefined) return []
@@ -93,18 +93,21 @@ function listServiceImpacts(baseline: Baseline, run: OutageRun, quorum: QuorumIm
     const hasData = findNodeLocalMounts(service).length > 0
     const counts = countTasks(tasksByService.get(id) ?? [], fates, run)
     const effect = findEffect(counts, fates, hasData)
-    if (effect === null) return []
+    // A task that fails by itself on another node serves at times that the copy cannot predict.
+    const hasFailingSpare = (failingTasksByService.get(id) ?? []).some(({ nodeId }) => !run.lostIds.includes(nodeId))
+    if (effect === null || (effect === 'interrupted' && hasFailingSpare)) return []
+    const isCertain = effect !== 'stays-down' || !hasFailingSpare || fates.some(({ kind }) => kind === 'failing')
     const nodeIds = [...new Set(fates.map(({ lost }) => lost.nodeId))]
     const lostOn = nodeIds.map(nodeId => formatNodeName(nodeId, cluster))
     const explained = quorum.hasQuorum
-      ? explainEffect(effect, fates, { service, cluster, swarm: run.swarm, lostOn })
+      ? explainEffect(effect, fates, { entry, cluster, swarm: run.swarm, lostIds: run.lostIds, lostOn })
       : { cause: 'no task is replaced without a quorum', remedy: quorum.remedy }
     // An accepted loss of the quorum covers only the services that could move with one.
     const isAccepted =
       (quorum.isAccepted && !hasData && countOpenNodes(entry, cluster, run.lostIds) > 0) ||
       readAcceptance(service.labels) === 'true' ||
       nodeIds.every(nodeId => isNodeAccepted(nodeId, cluster))
-    return { name: service.name, effect, ...counts, isCertain: true, isAccepted, ...explained }
+    return { name: service.name, effect, ...counts, isCertain, isAccepted, ...explained }
   })
 }
 
@@ -175,7 +178,7 @@ function keepWorstOfServices(runs: readonly (readonly ServiceImpact[])[]): reado
     .map(impacts => {
       const worst = impacts.reduce((one, other) => (compareRuns(one, other) <= 0 ? one : other))
       const equal = impacts.filter(({ effect, after }) => effect === worst.effect && after === worst.after)
-      return { ...worst, isCertain: equal.length === runs.length }
+      return { ...worst, isCertain: worst.isCertain && equal.length === runs.length }
     })
     .toSorted((one, other) => compareEffects(one, other) || compareNaturally(one.name, other.name))
 }

@@ -7,21 +7,21 @@ import { restartDelayMs } from '../../simulator/orchestrator/restart.ts'
 import type { StoredTask } from '../../simulator/state/objects.ts'
 import { listObjects } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { formatNamedObstacles } from '../../swarm/cluster/pending-tasks.ts'
 import { maskMessage } from '../../swarm/masking/mask-message.ts'
 import type { PlacementObstacle } from '../../swarm/rules/scheduler-filters.ts'
-import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { findTaskObstacles, formatConstraints } from '../placement-obstacles.ts'
 import { MAX_OUTAGE_MS, type SlotFate } from './simulate-outage.ts'
 
 /** `swarm`: at the end of the run. `lostOn`: the names of the lost nodes that had tasks of the service. */
 export type FateContext = {
-  readonly service: Service
+  readonly entry: ClusterService
   readonly cluster: Cluster
   readonly swarm: Swarm
+  readonly lostIds: readonly string[]
   readonly lostOn: readonly string[]
 }
 
@@ -47,14 +47,14 @@ export function explainFate(fate: SlotFate, context: FateContext): CauseAndRemed
           }
         : {
             cause: `no new task runs after ${formatRoundedDuration(MAX_OUTAGE_MS)}`,
-            remedy: 'Play the case in the dashboard with :what-if, and look at the task',
+            remedy: PLAY_CASE,
           }
     default:
       return assertNever(fate)
   }
 }
 
-export function explainLeftData({ service, lostOn }: FateContext): CauseAndRemedy {
+export function explainLeftData({ entry: { service }, lostOn }: FateContext): CauseAndRemedy {
   const mounts = findNodeLocalMounts(service)
   const mayBeShared = mounts.every(({ dataAfterMove }) => dataAfterMove === 'path')
   return {
@@ -63,11 +63,15 @@ export function explainLeftData({ service, lostOn }: FateContext): CauseAndRemed
   }
 }
 
+const PLAY_CASE = 'Play the case in the dashboard with :what-if, and look at the task'
 const SHARE_DATA = 'Keep the data on shared storage or replicate it'
 
-function explainInterruption({ service: { mode }, lostOn }: FateContext): CauseAndRemedy {
+function explainInterruption({ entry, lostIds, lostOn }: FateContext): CauseAndRemedy {
+  const { mode } = entry.service
   if (mode.kind === 'replicated' && mode.replicas === 1)
     return { cause: 'it has one replica', remedy: 'Run a second replica, if the program allows that' }
+  if (entry.slots.filter(({ liveTask }) => lostIds.includes(liveTask?.nodeId ?? '')).length < entry.desired)
+    return { cause: 'its other tasks do not run now', remedy: 'Wait until they run, or find out why they do not' }
   return {
     cause: `all its tasks are on ${lostOn.length === 1 ? lostOn[0] : 'the lost nodes'}`,
     remedy:
@@ -77,15 +81,19 @@ function explainInterruption({ service: { mode }, lostOn }: FateContext): CauseA
   }
 }
 
-const explainNoRestart = ({ spec }: StoredTask): CauseAndRemedy =>
-  spec.RestartPolicy?.Condition === 'none'
-    ? { cause: 'its restart condition is none', remedy: 'Set the restart condition to any' }
-    : { cause: 'its restart attempts are used up', remedy: 'Remove the limit of restart attempts, or give it a window' }
+function explainNoRestart({ spec }: StoredTask): CauseAndRemedy {
+  const { Condition, MaxAttempts = 0 } = spec.RestartPolicy ?? {}
+  if (Condition === 'none')
+    return { cause: 'its restart condition is none', remedy: 'Set the restart condition to any' }
+  return MaxAttempts > 0
+    ? { cause: 'its restart attempts are used up', remedy: 'Remove the limit of restart attempts, or give it a window' }
+    : { cause: 'Swarm creates no new task', remedy: PLAY_CASE }
+}
 
 /** Another node would not have the data, so a service with data gets no advice to allow one. */
 function explainNoNode(task: StoredTask, context: FateContext): CauseAndRemedy {
   const { cause, kind } = findObstacles(task, context)
-  const hasData = findNodeLocalMounts(context.service).length > 0
+  const hasData = findNodeLocalMounts(context.entry.service).length > 0
   return { cause, remedy: hasData ? `${SHARE_DATA}, before you let another node run the service` : REMEDIES[kind] }
 }
 

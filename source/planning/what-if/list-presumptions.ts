@@ -13,7 +13,7 @@ import type { Baseline } from './baseline.ts'
 
 /** The facts that the copy cannot have, and the objects that it leaves out. Untrusted sentences without a full stop. */
 export function listPresumptions(
-  { cluster, tasksByService }: Baseline,
+  { cluster, tasksByService, failingTasksByService, reconnectingIds }: Baseline,
   { outages, memoryByTask }: WhatIfRequest,
   cases: readonly WhatIfCase[],
 ): readonly string[] {
@@ -48,6 +48,14 @@ export function listPresumptions(
     ...withNames(
       'Services that are down or failing now are left out',
       nameServices(({ kind, desired, service }) => kind === 'server' && desired > 0 && !tasksByService.has(service.id)),
+    ),
+    ...withNames(
+      'The downtime of services that fail by themselves is not predicted',
+      nameServices(({ service: { id } }) => tasksByService.has(id) && failingTasksByService.has(id)),
+    ),
+    ...withNames(
+      'Nodes that are reconnecting, as after an election, are up',
+      [...working].flatMap(({ node, name }) => (reconnectingIds.includes(node.id) ? name : [])),
     ),
     ...withNames(
       'Nodes that are down or unreachable now stay so',

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { createBaseline } from '../../../source/planning/what-if/baseline.ts'
 import { simulateOutage } from '../../../source/planning/what-if/simulate-outage.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
-import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { driveSwarm, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { ACCEPTED, changeTemplate, formatCase, runService, setZones, VOLUME, whatIf } from '../../helpers/what-if.ts'
 
 const lose = (swarm, words, memory?) => formatCase(whatIf(swarm, words, memory).cases[0])
@@ -160,7 +160,7 @@ test('a task that still starts does not keep its service up', () => {
   runService(swarm, 'web', { on, container: { Healthcheck: { Test: ['CMD', 'true'], Interval: 60e9 } } })
   swarm.changeService('web', spec => ({ ...spec, Mode: { Replicated: { Replicas: 2 } } }))
   swarm.pass(8_000)
-  assert.match(lose(swarm, 'node4'), /^degraded \| web is down for/)
+  assert.match(lose(swarm, 'node4'), /^degraded \| web is down for .*: its other tasks do not run now$/)
 })
 
 for (const minutes of [2, 30]) {
@@ -179,6 +179,43 @@ test('a service that fails already is named once, and is no harm of a case', () 
   const { cases, presumptions } = whatIf(swarm, 'node4')
   assert.equal(cases[0].result, 'survives')
   assert.match(presumptions.join(), /down or failing now are left out: mailer/)
+})
+
+/** The task on node5 has crashed twice, and runs again. */
+function createCrashingService(options) {
+  const swarm = simulatedSwarm()
+  runService(swarm, 'mailer', { replicas: 2, constraints: ['node.role == worker'], ...options })
+  for (const _ of [1, 2]) {
+    const { Status } = swarm
+      .tasks('mailer')
+      .find(({ NodeID, Status }) => NodeID === findNode(swarm, 'node5').ID && Status.State === 'running')
+    swarm.call('POST', `/containers/${Status.ContainerStatus.ContainerID}/kill`, undefined, 'node5')
+    swarm.pass(20_000)
+  }
+  return swarm
+}
+
+const findNode = (swarm, name) => swarm.nodes().find(({ Description }) => Description.Hostname === name)
+
+test('the downtime of a service is not predicted if its other task fails by itself', () => {
+  const { cases, presumptions } = whatIf(createCrashingService(), 'node4')
+  assert.equal(formatCase(cases[0]), 'survives')
+  assert.match(presumptions.join(), /not predicted: mailer/)
+  assert.match(lose(createCrashingService(), 'node4 node5'), /^harmful \| mailer stays down/)
+  assert.match(lose(createCrashingService({ maxReplicasPerNode: 1 }), 'node4'), /^harmful \| mailer may stay down/)
+})
+
+test('nodes that have not reported to a new leader yet count as up, and are named', () => {
+  const first = simulatedSwarm()
+  runService(first, 'cache', { on })
+  first.strike('node1', 'poweroff')
+  const [{ raft }] = Object.values(first.simulator.world.swarms)
+  for (const { term } = raft; raft.term === term; ) first.pass(100)
+  const swarm = driveSwarm(first.simulator, 'node2')
+  assert.equal(findNode(swarm, 'node4').Status.State, 'unknown')
+  const { cases, presumptions } = whatIf(swarm, 'node4')
+  assert.match(formatCase(cases[0]), /^degraded \| cache is down for \d+ s: it has one replica$/)
+  assert.match(presumptions.join('\n'), /are reconnecting.*: node2, node3, node4 and node5$/m)
 })
 
 test('equal workers of a large swarm share samples, unless a task makes them special', () => {
