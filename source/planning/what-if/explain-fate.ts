@@ -1,7 +1,10 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatRoundedDuration } from '../../basics/durations.ts'
+import { memoizePair } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { formatMounts } from '../../operations/data/explain-data-loss.ts'
+import { createCandidate } from '../../operations/rebalance/candidate.ts'
+import { measureOccupancy } from '../../operations/rebalance/spread.ts'
 import type { CauseAndRemedy } from '../../operations/what-if/what-if-case.ts'
 import { restartDelayMs } from '../../simulator/orchestrator/restart.ts'
 import type { StoredTask } from '../../simulator/state/objects.ts'
@@ -66,7 +69,7 @@ export function explainLeftData({ entry: { service }, lostOn }: FateContext): Ca
 const PLAY_CASE = 'Play the case in the dashboard with :what-if, and look at the task'
 const SHARE_DATA = 'Keep the data on shared storage or replicate it'
 
-function explainInterruption({ entry, lostIds, lostOn }: FateContext): CauseAndRemedy {
+function explainInterruption({ entry, cluster, lostIds, lostOn }: FateContext): CauseAndRemedy {
   const { mode } = entry.service
   if (mode.kind === 'replicated' && mode.replicas === 1)
     return { cause: 'it has one replica', remedy: 'Run a second replica, if the program allows that' }
@@ -74,19 +77,25 @@ function explainInterruption({ entry, lostIds, lostOn }: FateContext): CauseAndR
     return { cause: 'its other tasks do not run now', remedy: 'Wait until they run, or find out why they do not' }
   return {
     cause: `all its tasks are on ${lostOn.length === 1 ? lostOn[0] : 'the lost nodes'}`,
-    remedy:
-      lostOn.length === 1
-        ? 'Spread the tasks with a force update, or limit the replicas per node'
-        : 'Add a replica for another node, or use a placement preference',
+    remedy: suggestSpreading(entry, cluster),
   }
 }
+
+/** A placement preference moves no running task, so it helps only together with a force update. */
+const suggestSpreading = memoizePair((entry: ClusterService, cluster: Cluster): string => {
+  const isUneven = createCandidate(entry, cluster, measureOccupancy(cluster.nodes)).difference > 1
+  if (isUneven) return 'Spread the tasks with a force update or :rebalance'
+  return entry.service.settings.spreadPreferences.length > 0
+    ? 'Add a replica for another node'
+    : 'Add a placement preference and force an update, or add a replica for another node'
+})
 
 function explainNoRestart({ spec }: StoredTask): CauseAndRemedy {
   const { Condition, MaxAttempts = 0 } = spec.RestartPolicy ?? {}
   if (Condition === 'none')
     return { cause: 'its restart condition is none', remedy: 'Set the restart condition to any' }
   return MaxAttempts > 0
-    ? { cause: 'its restart attempts are used up', remedy: 'Remove the limit of restart attempts, or give it a window' }
+    ? { cause: 'its restart attempts are used up', remedy: 'Remove the limit of restart attempts, or raise it' }
     : { cause: 'Swarm creates no new task', remedy: PLAY_CASE }
 }
 

@@ -38,6 +38,24 @@ test('the report identifies its subjects for scripts', () => {
   assert.deepEqual(drained?.subjects, [{ kind: 'node', id: nodeIdOf('w1'), name: 'w1', note: '≥ 60 min' }])
 })
 
+const NFS = { DriverConfig: { Name: 'local', Options: { type: 'nfs', device: ':/db' } } }
+
+for (const [what, mount, commands] of [
+  ['a local volume', { Type: 'volume', Source: 'dbdata' }, []],
+  ['a volume without a name', { Type: 'volume' }, []],
+  ['a folder of the node', { Type: 'bind', Source: '/srv/db' }, []],
+  ['a network share', { Type: 'volume', Source: 'dbdata', VolumeOptions: NFS }, []],
+  ['a folder that it only reads', { Type: 'bind', Source: '/srv/db', ReadOnly: true }, ['docker service scale db=2']],
+]) {
+  test(`the command for a second replica of a service with ${what}`, () => {
+    const services = [
+      apiService({ name: 'db', reservations: { MemoryBytes: 1 }, mounts: [{ ...mount, Target: '/data' }] }),
+    ]
+    const advice = reportAdvice(clusterOf({ nodes: [...three, ...workers], services, tasks: apiTasks('db', ['w1']) }))
+    assert.deepEqual(advice.find(({ kind }) => kind === 'single-replica').commands, commands)
+  })
+}
+
 test('every finding has a remedy, and every command is one line', () => {
   for (const { kind, helps: texts, commands } of reportAdvice(clusterOf(troubledReading))) {
     assert.ok(texts.length > 0, kind)

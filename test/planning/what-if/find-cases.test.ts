@@ -23,7 +23,12 @@ for (const [what, options, expected, remedy] of [
   ['one replica', { on }, /^degraded \| db is down for 2\d s: it has one replica$/, /second replica/],
   ['a shared volume', { on, container: { Mounts: NFS } }, /^degraded \| db is down for/, /second replica/],
   ['a long restart delay', { on, restart: { Delay: 600e9 } }, /^degraded \| db is down for 10 min/, /second replica/],
-  ['all replicas there', { on, replicas: 3 }, /^degraded .*: all its tasks are on node4$/, /Spread/],
+  [
+    'all replicas there',
+    { on, replicas: 3 },
+    /^degraded .*: all its tasks are on node4$/,
+    /force update or :rebalance$/,
+  ],
   [
     'no room',
     { replicas: 5, memoryBytes: 5e9 },
@@ -56,6 +61,27 @@ for (const [what, options, expected, remedy] of [
     const [found] = whatIf(swarm, 'node4').cases
     assert.match(formatCase(found), expected)
     assert.match(found.services[0]?.remedy ?? '', remedy ?? /^$/)
+  })
+}
+
+const spreadBy = label => ({ Preferences: [{ Spread: { SpreadDescriptor: `node.labels.${label}` } }] })
+
+for (const [what, Placement, remedy] of [
+  [
+    'a preference that its tasks do not follow',
+    spreadBy('zone'),
+    /^Spread the tasks with a force update or :rebalance$/,
+  ],
+  ['a preference for another label', spreadBy('rack'), /^Add a replica for another node$/],
+  ['no preference', {}, /^Add a placement preference and force an update/],
+]) {
+  test(`the remedy for all tasks in one zone, with ${what}`, () => {
+    const swarm = simulatedSwarm()
+    setZones(swarm, 'abcaa')
+    runService(swarm, 'web', { replicas: 2, on: ['node4', 'node5'] })
+    changeTemplate(swarm, 'web', { Placement })
+    swarm.pass(60_000)
+    assert.match(whatIf(swarm, 'zone=a').cases[0].services[0].remedy, remedy)
   })
 }
 
