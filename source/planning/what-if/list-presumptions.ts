@@ -22,6 +22,7 @@ export function listPresumptions(
   const working = new Set(listWorkingNodes(cluster))
   const lacksZones = outages.length > 1 && outages.every(({ kind }) => kind === 'node')
   return [
+    ...explainIgnoredLabels(cluster),
     'Images need no time to pull, and new tasks start like the present ones',
     'No service depends on another one',
     explainMeasurements(cluster, memoryByTask),
@@ -61,7 +62,6 @@ export function listPresumptions(
       'Nodes that are down or unreachable now stay so',
       cluster.nodes.flatMap(entry => (working.has(entry) ? [] : entry.name)),
     ),
-    ...withNames(`The label ${ACCEPT_RISK_LABEL} is ignored unless it is true or false`, listWrongLabels(cluster)),
     ...(lacksZones ? ['No zone fails: no label such as zone=a divides the nodes'] : []),
     ...explainSampling(cases),
   ]
@@ -78,11 +78,29 @@ function explainMeasurements({ nodes }: Cluster, memoryByTask: WhatIfRequest['me
   return `Tasks use as much memory as measured on ${length} of ${formatCount(busy.length, 'node')} with tasks${rest}`
 }
 
-const listWrongLabels = ({ nodes, services }: Cluster): readonly string[] =>
-  [
-    ...services.map(({ service }) => service),
-    ...nodes.map(({ name, node }) => ({ name, labels: node.labels })),
-  ].flatMap(({ name, labels }) => (['true', 'false'].includes(readAcceptance(labels)) ? [] : name))
+function explainIgnoredLabels({ nodes, services }: Cluster): readonly string[] {
+  const ofServices = services.map(({ service: { name, labels, settings } }) => ({
+    name,
+    labels,
+    misplaced: settings.containerLabels,
+  }))
+  const ofNodes = nodes.map(({ name, node }) => ({ name, labels: node.labels, misplaced: node.engineLabels }))
+  const nameMisplaced = (all: typeof ofNodes): readonly string[] =>
+    all.flatMap(({ name, labels, misplaced }) =>
+      readAcceptance(misplaced) !== 'false' && readAcceptance(labels) !== 'true' ? name : [],
+    )
+  const ignored = `The label ${ACCEPT_RISK_LABEL} is ignored`
+  return [
+    ...withNames(`${ignored} on containers, so move it from labels to deploy.labels`, nameMisplaced(ofServices)),
+    ...withNames(`${ignored} on engines, so set it with docker node update`, nameMisplaced(ofNodes)),
+    ...withNames(
+      `${ignored} unless it is true or false`,
+      [...ofServices, ...ofNodes].flatMap(({ name, labels }) =>
+        ['true', 'false'].includes(readAcceptance(labels)) ? [] : name,
+      ),
+    ),
+  ]
+}
 
 function explainSampling(cases: readonly WhatIfCase[]): readonly string[] {
   const shared = cases.filter(({ sampledFrom }) => sampledFrom.length > 0)

@@ -141,6 +141,31 @@ test('the label of a single manager accepts its loss, but not the risks of other
   assert.equal(listResults(), 'degraded,degraded,harmful')
 })
 
+test('the label of one node excuses neither the managers nor the tasks that are lost with it', () => {
+  const swarm = simulatedSwarm()
+  runService(swarm, 'web', { replicas: 2, constraints: ['node.role == worker'] })
+  const listResults = () => ['node1 node2', 'node4 node5'].map(words => whatIf(swarm, words).cases[0].result).join()
+  for (const node of ['node1', 'node4']) swarm.changeNode(node, { Labels: ACCEPTED })
+  assert.equal(listResults(), 'harmful,harmful')
+  for (const node of ['node2', 'node5']) swarm.changeNode(node, { Labels: ACCEPTED })
+  assert.equal(listResults(), 'degraded,degraded')
+})
+
+test('a label on the containers or on an engine accepts nothing, and is named', () => {
+  const swarm = simulatedSwarm()
+  runService(swarm, 'db', { ...PINNED, container: { Labels: ACCEPTED } })
+  runService(swarm, 'both', { ...PINNED, container: { Labels: ACCEPTED }, labels: ACCEPTED })
+  swarm.simulator.world.machines.node4.engineLabels = ACCEPTED
+  swarm.strike('node4', 'stop')
+  swarm.pass(30_000)
+  swarm.strike('node4', 'start')
+  swarm.pass(120_000)
+  const { cases, presumptions } = whatIf(swarm, 'node4')
+  assert.equal(cases[0].result, 'harmful')
+  assert.match(presumptions.join('\n'), /accept-risk is ignored on containers.*deploy\.labels: db$/m)
+  assert.match(presumptions.join('\n'), /accept-risk is ignored on engines.*docker node update: node4$/m)
+})
+
 test('if two services compete for the last room, each may stay down', () => {
   const swarm = simulatedSwarm()
   const options = { memoryBytes: 3e9, constraints: ['node.role == worker'] }
