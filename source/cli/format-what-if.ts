@@ -1,8 +1,9 @@
 import { textWidth } from '../basics/cells.ts'
-import { formatNames } from '../basics/name-lists.ts'
+import { ALL_NAMES, formatNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import {
   ACCEPTANCE_HINT,
+  compareBySurprise,
   explainCase,
   explainCaseBriefly,
   formatCaseCounts,
@@ -72,7 +73,7 @@ const MAX_LINES_PER_CASE = 12
 const MAX_TABLE_LENGTH = 45_000
 
 function layOutText({ cases, presumptions }: WhatIfReport, { show, paint, layOut }: Printer): Paragraphs {
-  const eventful = cases.filter(one => !isUneventful(one))
+  const eventful = listEventful(cases)
   const longest = Math.max(0, ...eventful.map(({ name }) => textWidth(show(name))))
   const isTable = longest <= MAX_NAME_COLUMNS
   const indent = ' '.repeat(isTable ? longest + 4 : 4)
@@ -92,11 +93,9 @@ function layOutText({ cases, presumptions }: WhatIfReport, { show, paint, layOut
 }
 
 function layOutMarkdown({ cases, presumptions }: WhatIfReport, maxLength: number): Paragraphs {
-  const rows = cases
-    .filter(one => !isUneventful(one))
-    .map(
-      one => `| \`${signOf(one)}\` | ${toMarkdown(one.name)} | ${listLines(one, cases).map(toMarkdown).join('<br>')} |`,
-    )
+  const rows = listEventful(cases).map(
+    one => `| \`${signOf(one)}\` | ${toMarkdown(one.name)} | ${listLines(one, cases).map(toMarkdown).join('<br>')} |`,
+  )
   const shown = takeFitting(rows, maxLength)
   const list = (title: string, texts: readonly string[]): readonly string[] =>
     texts.length === 0 ? [] : [title, '', ...texts.map(text => `- ${toMarkdown(text)}`)]
@@ -108,6 +107,9 @@ function layOutMarkdown({ cases, presumptions }: WhatIfReport, maxLength: number
     list('Presumed:', presumptions),
   ]
 }
+
+const listEventful = (cases: readonly WhatIfCase[]): readonly WhatIfCase[] =>
+  cases.filter(one => !isUneventful(one)).toSorted(compareBySurprise)
 
 function takeFitting(rows: readonly string[], maxLength: number): readonly string[] {
   let length = 0
@@ -122,9 +124,7 @@ const signOf = ({ result }: WhatIfCase): string => (result === 'harmful' ? '✗'
 /** A single case is never cut. A quorum that is kept has a line if a manager is missing. */
 function listLines(one: WhatIfCase | WorsenedCase, cases: readonly WhatIfCase[]): readonly string[] {
   const { quorum } = one
-  const lines = (cases.length === 1 ? explainCase(one) : explainCaseBriefly(one)).map(line =>
-    formatCaseLine(line, MAX_NAMES),
-  )
+  const lines = explainCaseBriefly(one).map(line => formatCaseLine(line, cases.length === 1 ? ALL_NAMES : MAX_NAMES))
   const shown =
     cases.length === 1 || lines.length <= MAX_LINES_PER_CASE ? lines : lines.slice(0, MAX_LINES_PER_CASE - 1)
   return [
@@ -155,17 +155,21 @@ function formatSurvivors(cases: readonly WhatIfCase[]): readonly string[] {
   return parts.length === 0 ? [] : [parts.join(', ')]
 }
 
-/** Each remedy once, with its subjects. */
+/** Each remedy once, with its subjects. Those of surprises come first. */
 function listRemedies(cases: readonly WhatIfCase[]): readonly string[] {
-  const lines = cases.flatMap(explainCase).filter(({ isAccepted, isCauseObvious }) => !isAccepted && !isCauseObvious)
+  const lines = cases
+    .flatMap(explainCase)
+    .filter(({ isAccepted, remedy }) => !isAccepted && remedy !== '')
+    .toSorted((one, other) => Number(one.isObvious) - Number(other.isObvious))
+  const isHarmful = cases.some(({ result, isOnlyNode }) => result === 'harmful' && !isOnlyNode)
   return [
     ...[...Map.groupBy(lines, ({ remedy }) => remedy)].map(
       ([remedy, group]) =>
         `${formatNames(
-          group.map(({ subject }) => subject),
+          group.flatMap(({ subjects }) => subjects),
           MAX_NAMES,
         )}: ${remedy}`,
     ),
-    ...(findWorstResult(cases) === 'harmful' ? [ACCEPTANCE_HINT] : []),
+    ...(isHarmful ? [ACCEPTANCE_HINT] : []),
   ]
 }

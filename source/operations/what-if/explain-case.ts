@@ -1,6 +1,7 @@
 import { formatMemory, formatPercent } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatRoundedDuration } from '../../basics/durations.ts'
+import { memoize } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
@@ -13,54 +14,54 @@ import {
   listFullNodes,
   type MemoryImpact,
   measureMemoryShare,
+  type ObviousCause,
   type QuorumImpact,
   type ServiceImpact,
   type WhatIfCase,
 } from './what-if-case.ts'
 
-/** One effect of an outage in words. `subject`: `quorum`, or a name. Texts are untrusted. */
+/** One effect of an outage in words. An empty cause or remedy is left out. Texts are untrusted. */
 export type CaseLine = CauseAndRemedy & {
-  readonly subject: string
+  /** `quorum`, a node, or the services with this effect. */
+  readonly subjects: readonly string[]
   readonly text: string
+  /** For several services: `3 services stay down`. */
+  readonly countedText?: string
   readonly isHarmful: boolean
   readonly isAccepted: boolean
-  /** The cause is the lost quorum, so a short text leaves it out. */
-  readonly isCauseObvious: boolean
-  /** For several services: the names after the first, and a text such as `3 services stay down`. */
-  readonly likewise?: readonly string[]
-  readonly countedText?: string
+  readonly isObvious: boolean
 }
 
-/** The quorum if it is lost, then the services, then the nodes that become full. */
-export const explainCase = (one: WhatIfCase): readonly CaseLine[] =>
-  explainGroups(
-    one,
-    one.services.map(service => [service]),
-  )
+/** The quorum if it is lost, the surprises, the nodes that become full, and then the obvious effects. */
+export const explainCase = (one: WhatIfCase): readonly CaseLine[] => explainGroups(one, ({ name }) => name)
 
-/** In a long list, services with the same effect and cause share the line of the one that is down longest. */
+/** The obvious effects share a line for each kind. So do the equal surprises in a long list. */
 export function explainCaseBriefly(one: WhatIfCase): readonly CaseLine[] {
-  if (one.services.length <= MAX_SEPARATE_SERVICES) return explainCase(one)
-  const groups = Map.groupBy(one.services, ({ name, downMs, ...shared }) => JSON.stringify([shared, downMs === 0]))
-  return explainGroups(
-    one,
-    [...groups.values()].map(group => group.toSorted((first, second) => (second.downMs ?? 0) - (first.downMs ?? 0))),
-  )
+  const isLong = one.services.filter(({ obviousCause }) => obviousCause === null).length > MAX_SEPARATE_SURPRISES
+  return explainGroups(one, service => {
+    const { name, downMs, before, ...shared } = service
+    if (service.obviousCause !== null) return identifyKind(service)
+    return isLong ? JSON.stringify([shared, downMs === 0, shared.after > 0 && before]) : name
+  })
 }
 
-const MAX_SEPARATE_SERVICES = 5
+const MAX_SEPARATE_SURPRISES = 5
 
-/** `db stays down: it needs node.labels.disk == ssd`. */
-export function formatCaseLine({ text, cause, isCauseObvious, likewise = [] }: CaseLine, maxNames?: number): string {
-  const others = likewise.length === 0 ? '' : `; likewise ${formatList(likewise, maxNames)}`
-  return `${isCauseObvious ? text : `${text}: ${cause}`}${others}`
+const identifyKind = ({ effect, obviousCause, isAccepted }: ServiceImpact): string =>
+  `${effect} ${obviousCause} ${isAccepted}`
+
+/** `db stays down: it needs node.labels.disk == ssd`, `2 services with one replica are down for up to 20 s: a and b`. */
+export function formatCaseLine({ subjects, text, countedText, cause, isObvious }: CaseLine, maxNames?: number): string {
+  if (isObvious && countedText !== undefined)
+    return `${countedText}: ${formatList(subjects.toSorted(compareNaturally), maxNames)}`
+  const others = subjects.length < 2 ? '' : `; likewise ${formatList(subjects.slice(1), maxNames)}`
+  return `${cause === '' ? text : `${text}: ${cause}`}${others}`
 }
 
-/** The effects in one line. Services with the same effect are counted. */
+/** The effects in one line. Services with the same kind of effect are counted. */
 export function summariseCase(one: WhatIfCase): string {
   if (isUneventful(one)) return one.sampledFrom.length > 0 ? 'survives (sampled)' : 'survives'
-  const groups = [...Map.groupBy(one.services, ({ effect, isAccepted }) => `${effect} ${isAccepted}`).values()]
-  const lines = explainGroups(one, groups)
+  const lines = explainGroups(one, identifyKind)
   return lines.map(line => line.countedText ?? (lines.length === 1 ? formatCaseLine(line) : line.text)).join('; ')
 }
 
@@ -84,52 +85,91 @@ export const compareCases = (one: WhatIfCase, other: WhatIfCase): number =>
   Number(other.kind === 'zone') - Number(one.kind === 'zone') ||
   compareNaturally(one.name, other.name)
 
+/** The worst first. Among equal results, the cases with a surprise come first. */
+export const compareBySurprise = (one: WhatIfCase, other: WhatIfCase): number =>
+  CASE_RESULTS.indexOf(one.result) - CASE_RESULTS.indexOf(other.result) ||
+  Number(hasSurprise(other)) - Number(hasSurprise(one))
+
+const hasSurprise = memoize((one: WhatIfCase): boolean =>
+  explainGroups(one, identifyKind).some(({ isObvious, isAccepted }) => !isObvious && !isAccepted),
+)
+
 export const ACCEPTANCE_HINT = `To accept a known risk, label the service or the node ${ACCEPT_RISK_LABEL}=true`
 
-const explainGroups = (one: WhatIfCase, groups: readonly (readonly ServiceImpact[])[]): readonly CaseLine[] => [
-  ...(one.quorum.hasQuorum ? [] : [explainLostQuorum(one.quorum)]),
-  ...groups.flatMap(group => explainServices(group, one.quorum)),
-  ...listFullNodes(one).map(explainFullNode),
-]
+/** Services with the same key share a line. */
+function explainGroups(one: WhatIfCase, keyOf: (service: ServiceImpact) => string): readonly CaseLine[] {
+  if (one.isOnlyNode) return [explainOnlyNode(one)]
+  const lines = [...Map.groupBy(one.services, keyOf).values()].flatMap(explainServices)
+  return [
+    ...(one.quorum.hasQuorum ? [] : [explainLostQuorum(one.quorum)]),
+    ...lines.filter(({ isObvious }) => !isObvious),
+    ...listFullNodes(one).map(explainFullNode),
+    ...lines.filter(({ isObvious }) => isObvious),
+  ]
+}
+
+function explainOnlyNode({ lost, result }: WhatIfCase): CaseLine {
+  const isAccepted = result !== 'harmful'
+  const text = markAccepted('it is the only node, so all services stay down until it is back', isAccepted)
+  return { subjects: lost, text, cause: '', remedy: '', isHarmful: !isAccepted, isAccepted, isObvious: true }
+}
 
 function explainLostQuorum(quorum: QuorumImpact): CaseLine {
-  const { cause, remedy, isAccepted } = quorum
+  const { cause, remedy, isAccepted, members } = quorum
   const text = markAccepted(formatQuorumImpact(quorum), isAccepted)
-  return { subject: 'quorum', text, cause, remedy, isHarmful: !isAccepted, isAccepted, isCauseObvious: false }
+  return { subjects: ['quorum'], text, cause, remedy, isHarmful: !isAccepted, isAccepted, isObvious: members === 1 }
 }
 
-function explainServices(
-  [first, ...others]: readonly ServiceImpact[],
-  { hasQuorum }: QuorumImpact,
-): readonly CaseLine[] {
+/** The service that is down longest stands for its group. */
+function explainServices(group: readonly ServiceImpact[]): readonly CaseLine[] {
+  const sorted = group.toSorted((one, other) => (other.downMs ?? 0) - (one.downMs ?? 0))
+  const [first] = sorted
   if (first === undefined) return []
-  const { name, effect, cause, remedy, isAccepted } = first
-  const text = markAccepted(`${name} ${formatEffect(first)}`, isAccepted)
+  const { name, obviousCause, isAccepted } = first
   const line = {
-    subject: name,
-    text,
-    cause,
-    remedy,
+    subjects: sorted.map(service => service.name),
+    text: markAccepted(`${name} ${formatEffect(first)}`, isAccepted),
+    cause: first.cause,
+    remedy: first.remedy,
     isHarmful: isHarmful(first),
     isAccepted,
-    isCauseObvious: !hasQuorum,
+    isObvious: obviousCause !== null,
+    ...(obviousCause === 'no-quorum' && SHOWN_WITH_QUORUM),
   }
-  if (others.length === 0) return [line]
-  const chance = [first, ...others].every(({ isCertain }) => isCertain) ? '' : 'up to '
-  const countedText = markAccepted(`${chance}${others.length + 1} services ${PLURAL_EFFECTS[effect]}`, isAccepted)
-  return [{ ...line, likewise: others.map(other => other.name), countedText }]
+  if (group.length === 1) return [line]
+  const { noun, ...shared } = obviousCause === null ? { noun: 'services' } : OBVIOUS_GROUPS[obviousCause]
+  const chance = group.every(({ isCertain }) => isCertain) ? '' : 'up to '
+  const countedText = markAccepted(`${chance}${group.length} ${noun} ${formatPluralEffect(first)}`, isAccepted)
+  return [{ ...line, ...shared, countedText }]
 }
 
-const PLURAL_EFFECTS: Readonly<Record<ServiceImpact['effect'], string>> = {
-  'stays-down': 'stay down',
-  'without-data': 'start without their data',
-  'stays-short': 'stay short',
-  interrupted: 'are down for a time',
+/** The line of the lost quorum has the cause and the remedy. */
+const SHOWN_WITH_QUORUM = { cause: '', remedy: '' } as const
+
+/** `remedy`: for a group whose services can have different ones. */
+const OBVIOUS_GROUPS: Readonly<Record<ObviousCause, { readonly noun: string; readonly remedy?: string }>> = {
+  'no-quorum': { noun: 'services' },
+  tied: {
+    noun: 'services that are tied to one node',
+    remedy: 'Keep any data on shared storage or replicate it, then let another node run them',
+  },
+  'one-replica': { noun: 'services with one replica' },
 }
+
+const formatPluralEffect = ({ effect, downMs }: ServiceImpact): string =>
+  ({
+    'stays-down': 'stay down',
+    'without-data': 'start without their data',
+    'stays-short': 'stay short',
+    interrupted: `are down for up to ${formatDowntime(downMs)}`,
+  })[effect]
+
+const formatDowntime = (downMs: number | null): string =>
+  formatRoundedDuration(Math.ceil((downMs ?? 0) / SECOND_MS) * SECOND_MS)
 
 function formatEffect({ effect, before, after, downMs, isCertain }: ServiceImpact): string {
   const kept = `${after} of ${before} tasks`
-  const pause = formatRoundedDuration(Math.ceil((downMs ?? 0) / SECOND_MS) * SECOND_MS)
+  const pause = formatDowntime(downMs)
   switch (effect) {
     case 'stays-down':
       return isCertain ? 'stays down' : 'may stay down'
@@ -145,13 +185,13 @@ function formatEffect({ effect, before, after, downMs, isCertain }: ServiceImpac
 }
 
 const explainFullNode = (memory: MemoryImpact): CaseLine => ({
-  subject: memory.node,
+  subjects: [memory.node],
   text: `${memory.node} ${memory.isCertain ? 'would' : 'may'} use ${formatPercent(measureMemoryShare(memory))} of its memory`,
   cause: `it receives ${formatMemory(memory.addedBytes)}`,
   remedy: 'Reserve the memory that the services use, or add a node: Swarm counts only reservations',
   isHarmful: false,
   isAccepted: false,
-  isCauseObvious: false,
+  isObvious: false,
 })
 
 const markAccepted = (text: string, isAccepted: boolean): string => (isAccepted ? `${text} (accepted)` : text)

@@ -21,6 +21,8 @@ export type WhatIfCase = {
   readonly name: string
   /** Names of nodes. */
   readonly lost: readonly string[]
+  /** The swarm has no other node. */
+  readonly isOnlyNode: boolean
   readonly result: CaseResult
   readonly quorum: QuorumImpact
   /** The worst first. */
@@ -61,7 +63,12 @@ export type ServiceImpact = CauseAndRemedy & {
   /** False if another seed had a better effect or more tasks, or if the effect depends on a task that keeps failing. */
   readonly isCertain: boolean
   readonly isAccepted: boolean
+  /** `null`: the effect is a surprise. */
+  readonly obviousCause: ObviousCause | null
 }
+
+/** The author of a service expects these effects. `tied`: its constraints allow only one node of the swarm. */
+export type ObviousCause = 'no-quorum' | 'tied' | 'one-replica'
 
 /** `usedBytes` includes `addedBytes`. `isCertain`: the node receives as much with each seed. */
 export type MemoryImpact = {

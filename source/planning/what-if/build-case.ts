@@ -1,5 +1,6 @@
 import { sum } from '../../basics/amounts.ts'
 import { compareNaturally } from '../../basics/text.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { toleranceWithoutHosts } from '../../operations/consequences/tolerance.ts'
 import type { Outage } from '../../operations/what-if/outage.ts'
 import {
@@ -8,6 +9,7 @@ import {
   judgeCase,
   type MemoryImpact,
   measureMemoryShare,
+  type ObviousCause,
   type QuorumImpact,
   readAcceptance,
   SERVICE_EFFECTS,
@@ -16,8 +18,9 @@ import {
 } from '../../operations/what-if/what-if-case.ts'
 import type { StoredTask } from '../../simulator/state/objects.ts'
 import { tasksOfNode } from '../../simulator/state/store.ts'
-import type { Cluster, Quorum } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService, Quorum } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { evaluatePlacement } from '../../swarm/cluster/placement.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import type { Baseline } from './baseline.ts'
 import { explainFate, explainLeftData, type FateContext } from './explain-fate.ts'
@@ -42,6 +45,7 @@ export function buildCase(baselines: Baselines, outage: Outage, seeds: readonly 
     kind: outage.kind,
     name: outage.name,
     lost: outage.nodes.map(({ name }) => name),
+    isOnlyNode: baselines[0].cluster.nodes.length === 1,
     result: judgeCase({ quorum, services }),
     quorum,
     services,
@@ -107,8 +111,28 @@ function listServiceImpacts(baseline: Baseline, run: OutageRun, quorum: QuorumIm
       (quorum.isAccepted && !hasData && countOpenNodes(entry, cluster, run.lostIds) > 0) ||
       readAcceptance(service.labels) === 'true' ||
       nodeIds.every(nodeId => isNodeAccepted(nodeId, cluster))
-    return { name: service.name, effect, ...counts, isCertain, isAccepted, ...explained }
+    const obviousCause = quorum.hasQuorum
+      ? findObviousCause({ effect, ...counts }, entry, cluster, run.lostIds)
+      : 'no-quorum'
+    return { name: service.name, effect, ...counts, isCertain, isAccepted, obviousCause, ...explained }
   })
+}
+
+/** An election and a slow start fit into this time. */
+const MAX_USUAL_DOWN_MS = 3 * MINUTE_MS
+
+/** Every effect without a rule here is a surprise. */
+function findObviousCause(
+  { effect, downMs }: Pick<ServiceImpact, 'effect' | 'downMs'>,
+  { service, desired }: ClusterService,
+  { nodes }: Cluster,
+  lostIds: readonly string[],
+): ObviousCause | null {
+  if (effect === 'interrupted') return desired === 1 && (downMs ?? 0) <= MAX_USUAL_DOWN_MS ? 'one-replica' : null
+  if (effect !== 'stays-down') return null
+  const { availableNodes, unavailableNodes } = evaluatePlacement(service, nodes)
+  const allowed = [...availableNodes, ...unavailableNodes]
+  return allowed.length === 1 && allowed.every(({ node }) => lostIds.includes(node.id)) ? 'tied' : null
 }
 
 type TaskCounts = Pick<ServiceImpact, 'before' | 'after' | 'downMs'>

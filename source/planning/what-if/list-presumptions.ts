@@ -17,6 +17,8 @@ export function listPresumptions(
   { outages, memoryByTask }: WhatIfRequest,
   cases: readonly WhatIfCase[],
 ): readonly string[] {
+  // The loss of the only node needs no simulation.
+  if (cluster.nodes.length === 1) return explainIgnoredLabels(cluster)
   const nameServices = (isMeant: (entry: ClusterService) => boolean): readonly string[] =>
     cluster.services.filter(isMeant).map(({ service }) => service.name)
   const working = new Set(listWorkingNodes(cluster))

@@ -64,6 +64,23 @@ for (const [what, options, expected, remedy] of [
   })
 }
 
+const WORKERS = { on, constraints: ['node.role == worker'] }
+
+for (const [what, options, words, expected] of [
+  ['one replica', { on }, 'node4', 'one-replica'],
+  ['one replica and a long restart delay', { on, restart: { Delay: 600e9 } }, 'node4', null],
+  ['one replica and data', { on, container: { Mounts: VOLUME } }, 'node4', null],
+  ['one allowed node', PINNED, 'node4', 'tied'],
+  ['two allowed nodes', WORKERS, 'node4 node5', null],
+  ['no quorum', { on }, 'node1 node2 node4', 'no-quorum'],
+]) {
+  test(`the obvious cause of an effect, with ${what}`, () => {
+    const swarm = simulatedSwarm()
+    runService(swarm, 'db', options)
+    assert.equal(whatIf(swarm, words).cases[0].services[0].obviousCause, expected)
+  })
+}
+
 const spreadBy = label => ({ Preferences: [{ Spread: { SpreadDescriptor: `node.labels.${label}` } }] })
 
 for (const [what, Placement, remedy] of [

@@ -6,6 +6,7 @@ import { capitaliseFirstLetter } from '../../../basics/text.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import {
   ACCEPTANCE_HINT,
+  compareBySurprise,
   compareCases,
   explainCaseBriefly,
   formatCaseCounts,
@@ -91,7 +92,9 @@ const listCaseRows = memoize(({ outages, cases }: WhatIf): readonly CaseRow[] =>
   return outages
     .map(outage => ({ outage, found: casesById.get(identifyOutage(outage)) ?? null }))
     .toSorted(({ found: one }, { found: other }) =>
-      one === null || other === null ? Number(one === null) - Number(other === null) : compareCases(one, other),
+      one === null || other === null
+        ? Number(one === null) - Number(other === null)
+        : compareBySurprise(one, other) || compareCases(one, other),
     )
 })
 
@@ -129,13 +132,13 @@ function listCaseDetails(state: State): readonly Detail[] {
   const passages = [
     ...(whatIf.error === null ? [] : [{ text: `The simulation failed: ${whatIf.error}`, look: DANGER }]),
     ...(row.found === null ? [{ text: 'Not simulated yet', look: QUIET }] : describeCase(row.found)),
-    ...(whatIf.presumptions === null ? [] : [BLANK_LINE, { text: 'Presumed:', look: QUIET }]),
+    ...((whatIf.presumptions ?? []).length === 0 ? [] : [BLANK_LINE, { text: 'Presumed:', look: QUIET }]),
     ...(whatIf.presumptions ?? []).map(text => ({ text, look: QUIET, sign: '· ' })),
   ]
   return [textDetail(state, `Without ${row.outage.name}`, () => passages)]
 }
 
-/** Lines with the same remedy stand together above it. */
+/** Lines with the same remedy stand together above it, but no obvious effect moves up to a surprise. */
 const describeCase = memoize((one: WhatIfCase): readonly Passage[] => {
   const { quorum, kind, lost, result, sampledFrom } = one
   const facts = [
@@ -146,14 +149,16 @@ const describeCase = memoize((one: WhatIfCase): readonly Passage[] => {
     result === 'harmful' && ACCEPTANCE_HINT,
   ]
   return [
-    ...[...Map.groupBy(explainCaseBriefly(one), ({ remedy }) => remedy)].flatMap(([remedy, lines]) => [
-      ...lines.map(line => ({
-        text: formatCaseLine(line, ALL_NAMES),
-        sign: line.isHarmful ? 'x ' : '▲ ',
-        signLook: line.isHarmful ? DANGER : WARNING,
-      })),
-      { text: remedy, sign: '  Remedy: ', signLook: STRONG },
-    ]),
+    ...[...Map.groupBy(explainCaseBriefly(one), ({ isObvious, remedy }) => `${isObvious} ${remedy}`).values()].flatMap(
+      lines => [
+        ...lines.map(line => ({
+          text: formatCaseLine(line, ALL_NAMES),
+          sign: line.isHarmful ? 'x ' : '▲ ',
+          signLook: line.isHarmful ? DANGER : WARNING,
+        })),
+        ...(lines[0]?.remedy ? [{ text: lines[0].remedy, sign: '  Remedy: ', signLook: STRONG }] : []),
+      ],
+    ),
     ...facts.flatMap(text => (text === false ? [] : { text })),
   ]
 })
