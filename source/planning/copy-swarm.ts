@@ -89,6 +89,7 @@ export function copyWorld(
   storeTasks(swarm, Object.values(tasks))
   const world = newWorld({
     scenario: '',
+    isCopy: true,
     epochMs: clock.epochMs,
     now: 0,
     random,

@@ -4,6 +4,7 @@ import { MINUTE_MS } from '../basics/time-units.ts'
 import { scheduleCertificateRenewal } from '../simulator/membership/certificates.ts'
 import { createSimulator, type Simulator } from '../simulator/simulator.ts'
 import type { Machine } from '../simulator/state/machine.ts'
+import { collectDigests } from '../simulator/state/registry.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import { machineOfNode, type World } from '../simulator/state/world.ts'
 import { majorityOf } from '../swarm/rules/quorum.ts'
@@ -32,6 +33,7 @@ export function simulateRecordedSwarm(
       Object.entries(copiedWorld.machines).toSorted(([one], [other]) => compareNaturally(one, other)),
     ),
     scenario: name,
+    digests: collectDigests(listImages(swarm)),
     epochMs: epochMs - (initial.hasQuorum ? 0 : QUORUM_LOSS_MS),
   }
   resumeAgents(world, swarm, { keepIdle: false })
@@ -44,6 +46,14 @@ export function simulateRecordedSwarm(
   simulator.advance(0)
   if (!initial.hasQuorum) simulateQuorumLoss(simulator, swarm, asText(asObject(initial.reading.info.Swarm).NodeID))
   return simulator
+}
+
+/** The present images of the services, and then their previous ones. */
+function listImages(swarm: Swarm): readonly string[] {
+  const services = Object.values(swarm.services)
+  return [...services, ...services.map(({ previous }) => previous)].flatMap(
+    version => version?.spec.TaskTemplate?.ContainerSpec?.Image ?? [],
+  )
 }
 
 /** After this time, all managers have noticed that the quorum is lost. */

@@ -7,6 +7,7 @@ import { isVersionBelow } from '../state/engine-version.ts'
 import { findBehaviour, withTag } from '../state/images.ts'
 import type { Machine } from '../state/machine.ts'
 import { deriveHexId } from '../state/random.ts'
+import { findDigest } from '../state/registry.ts'
 import { formatTime } from '../state/time.ts'
 import type { World } from '../state/world.ts'
 import { readBooleanFilter, readFilters } from './filters.ts'
@@ -38,7 +39,7 @@ export function inspectImage({ world, machine, id, version }: Call): RouteResult
   return jsonResult({
     Id: imageId(image),
     RepoTags: [image],
-    RepoDigests: [],
+    RepoDigests: listRepoDigests(world, image),
     Parent: '',
     Comment: '',
     Created: formatTime(world, -IMAGE_AGE_MS),
@@ -134,12 +135,17 @@ function renderImage(
     Id: imageId(image),
     ParentId: '',
     RepoTags: [image],
-    RepoDigests: [],
+    RepoDigests: listRepoDigests(world, image),
     Created: Math.floor((world.epochMs - IMAGE_AGE_MS) / SECOND_MS),
     ...renderSizes(measureImage(world, image), version),
     Labels: null,
     ...usage,
   }
+}
+
+function listRepoDigests(world: World, image: string): readonly string[] {
+  const digest = findDigest(world, image)
+  return digest === null ? [] : [`${repositoryOf(image)}@${digest}`]
 }
 
 /** Clients up to API 1.43 add up `VirtualSize` instead of `Size`. */

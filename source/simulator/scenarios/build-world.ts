@@ -1,6 +1,7 @@
 import { newRecord } from '../../basics/objects.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import { normaliseImage } from '../../swarm/rules/images.ts'
 import { initialiseAllocator } from '../allocator/allocator.ts'
 import { raftAddress } from '../membership/addresses.ts'
 import { scheduleCertificateRenewal } from '../membership/certificates.ts'
@@ -10,6 +11,7 @@ import { describeMachine, type Machine, newManagerState } from '../state/machine
 import { newSwarm } from '../state/new-swarm.ts'
 import type { NodeSpec, StoredNode } from '../state/objects.ts'
 import { drawHex, drawId, type RandomState, seedRandom } from '../state/random.ts'
+import { collectDigests } from '../state/registry.ts'
 import type { Scenario, ScenarioMachine, ScenarioStep } from '../state/scenario.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { setTimer } from '../state/timers.ts'
@@ -38,6 +40,7 @@ export function buildWorld(scenario: Scenario, seed: number, epochMs: number): W
     machines: Object.fromEntries(machines.map(machine => [machine.name, machine])),
     swarms: Object.fromEntries(swarms.map(swarm => [swarm.key, swarm])),
     images: scenario.images,
+    digests: collectDigests(timeline.flatMap(listImagesOfStep)),
     timeline,
   })
   for (const swarm of swarms) {
@@ -61,6 +64,11 @@ function scheduleServiceCreation({
   })
 }
 
+function listImagesOfStep({ action }: ScenarioStep): readonly string[] {
+  if (action.kind === 'create-service') return [action.spec.TaskTemplate?.ContainerSpec?.Image ?? '']
+  return action.kind === 'change-image' ? action.images : []
+}
+
 function buildMachine(scenario: Scenario, machine: ScenarioMachine, random: RandomState): Machine {
   return {
     name: machine.name,
@@ -78,7 +86,7 @@ function buildMachine(scenario: Scenario, machine: ScenarioMachine, random: Rand
     bootsUntil: null,
     membership: null,
     ...machine.health,
-    images: Object.fromEntries((machine.images ?? []).map(image => [withTag(image), true])),
+    images: Object.fromEntries((machine.images ?? []).map(image => [withTag(normaliseImage(image)), true])),
     pulls: {},
     containers: newRecord(),
     pendingReports: newRecord(),

@@ -4,6 +4,7 @@ import type { YamlPath } from '../../files/yaml.ts'
 import type { ApiServiceSpec, ApiUpdateConfig } from '../../swarm/api/service.ts'
 import { isMachineAction } from '../../swarm/api/simulation.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
+import { toFamiliarName } from '../../swarm/rules/images.ts'
 import { findBehaviourField } from '../state/behaviour-fields.ts'
 import { BUILT_IN_IMAGES, DEFAULT_BEHAVIOUR, findBehaviour, type ImageBehaviour } from '../state/images.ts'
 import type { ContainerSpec } from '../state/objects.ts'
@@ -261,7 +262,8 @@ function entriesOf<T>(map: Readonly<Record<string, T>> | undefined): readonly (r
 /** Returns the built-in images with the changes and additions of the file. A tag inherits from its image. */
 export function toImages(entries: ScenarioFile['images']): Readonly<Record<string, ImageBehaviour>> {
   const images: Record<string, ImageBehaviour> = { ...BUILT_IN_IMAGES }
-  for (const [image, fields] of Object.entries(entries)) {
+  for (const [written, fields] of Object.entries(entries)) {
+    const image = toFamiliarName(written)
     let behaviour = findBehaviour(images, image)
     for (const [name, lines] of Object.entries(fields)) {
       behaviour = findBehaviourField(name)?.apply(behaviour, lines.join('\n')) ?? behaviour

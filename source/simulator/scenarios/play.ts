@@ -12,6 +12,7 @@ import { canCommit, findLeader } from '../raft.ts'
 import { DEFAULT_NETWORK_SETTINGS } from '../state/new-swarm.ts'
 import { isLiveTask, type NodeSpec, type StoredSecret } from '../state/objects.ts'
 import { drawBelow } from '../state/random.ts'
+import { pinImage } from '../state/registry.ts'
 import type { ScenarioAction } from '../state/scenario.ts'
 import { tasksOfService } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
@@ -47,7 +48,7 @@ type SwarmAction = Exclude<ScenarioAction, { readonly kind: 'change-machine' | '
 function changeSwarm(world: World, swarm: Swarm, action: SwarmAction, round: number): void {
   switch (action.kind) {
     case 'create-service':
-      createStoredService(world, swarm, fillInReferences(swarm, action.spec))
+      createStoredService(world, swarm, fillInReferences(swarm, withPinnedImage(world, action.spec)))
       return
     case 'create-network':
       createNetwork(world, swarm, {
@@ -64,17 +65,11 @@ function changeSwarm(world: World, swarm: Swarm, action: SwarmAction, round: num
       createSecret(world, swarm, kind, { name: action.name, labels: {}, data, driver: null, templating: null })
       return
     }
-    case 'change-image': {
-      const image = pickForRound(action.images, round)
-      changeService(world, swarm, action.service, spec => ({
-        ...spec,
-        TaskTemplate: {
-          ...spec.TaskTemplate,
-          ContainerSpec: { ...spec.TaskTemplate?.ContainerSpec, Image: image },
-        },
-      }))
+    case 'change-image':
+      changeService(world, swarm, action.service, spec =>
+        withPinnedImage(world, spec, pickForRound(action.images, round)),
+      )
       return
-    }
     case 'scale': {
       const replicas = pickForRound(action.replicas, round)
       changeService(world, swarm, action.service, spec => ({ ...spec, Mode: { Replicated: { Replicas: replicas } } }))
@@ -136,6 +131,13 @@ function killRandomContainer(world: World, swarm: Swarm, name: string, exitCode:
   )
   const task = running[drawBelow(world.random, running.length)]
   if (task !== undefined) injectFault(world, { kind: 'kill-container', taskId: task.id, exitCode })
+}
+
+/** `image`: replaces that of the spec. */
+function withPinnedImage(world: World, spec: ApiServiceSpec, image?: string): ApiServiceSpec {
+  const container = spec.TaskTemplate?.ContainerSpec
+  const Image = pinImage(world, image ?? container?.Image ?? '')
+  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { ...container, Image } } }
 }
 
 /** Fills in the IDs of the secrets and configs that a spec names, as the docker CLI does. */

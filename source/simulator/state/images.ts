@@ -11,6 +11,8 @@ export type ImageBehaviour = {
   readonly isMissing: boolean
   /** Only a service with a login can pull the image. Every login is accepted. */
   readonly isPrivate?: boolean
+  /** All machines can run the image, but it comes from no registry and has no digest. */
+  readonly isLocal?: boolean
   readonly createMs: Range
   /** The error with which a node rejects the tasks before it has a container. Missing if it prepares them. */
   readonly prepareError?: string
@@ -173,7 +175,7 @@ const WEB: ImageBehaviour = {
   },
 }
 
-const LAB: ImageBehaviour = { ...DEFAULT_BEHAVIOUR, pullMs: NO_PULL_MS }
+const LAB: ImageBehaviour = { ...DEFAULT_BEHAVIOUR, pullMs: NO_PULL_MS, isLocal: true }
 
 /**
  * Images that work without an entry in the scenario: common images for trying things out, and the images of the tests

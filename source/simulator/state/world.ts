@@ -31,6 +31,10 @@ export type World = {
   swarmSerial: number
   /** By `name:tag`, or by `name` for all tags. */
   readonly images: Readonly<Record<string, ImageBehaviour>>
+  /** The digests that the scenario or the copied swarm names, by `name:tag`. */
+  readonly digests?: Readonly<Record<string, string>>
+  /** The world is the copy of a real swarm, and not a scenario. */
+  readonly isCopy?: true
   /** The number of started containers by `behaviourKey`, for images with an `exitPattern`. */
   containerStarts: Record<string, number>
   /** In copied swarms: estimated behaviour, by `nodeBehaviourKey` or `behaviourKey`. It overrides `images`. */

@@ -37,9 +37,13 @@ export const removeDigest = (image: string): string => image.replace(/@sha\d+:.*
  * Source: distribution/reference normalize.go (FamiliarString, TagNameOnly)
  */
 export function normaliseImage(image: string): string {
-  const short = image.replace(/^(?:index\.)?docker\.io\//, '').replace(/^library\/(?!.*\/)/, '')
+  const short = toFamiliarName(image)
   return /[:@][^/]*$/.test(short) ? short : `${short}:latest`
 }
+
+/** Removes the prefixes of Docker Hub: `docker.io/library/nginx` is `nginx`. */
+export const toFamiliarName = (image: string): string =>
+  image.replace(/^(?:index\.)?docker\.io\//, '').replace(/^library\/(?!.*\/)/, '')
 
 export const DEFAULT_REGISTRY = 'docker.io'
 
