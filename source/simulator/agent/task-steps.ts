@@ -209,7 +209,7 @@ function finishPrepare(world: World, machine: Machine, task: AgentTask): void {
   const error =
     task.behaviour.prepareError ??
     checkContainer(world, machine, task.assigned, 'create') ??
-    (hasImage(world, machine, withTag(image)) ? '' : formatPullError(machine, image, lacksLogin(task)))
+    (hasImage(world, machine, withTag(image)) ? '' : formatPullError(machine, image, isPullRefused(task)))
   if (error !== '') {
     reportTaskStatus(world, machine, task, 'rejected', 'preparing', { error })
     return
@@ -291,7 +291,7 @@ function pullMs(world: World, machine: Machine, task: AgentTask): number {
   const pulledAt = machine.pulls[image]
   if (pulledAt !== undefined) return pulledAt - world.now
   const ms = drawWithin(world.random, behaviour.pullMs)
-  if (!behaviour.isMissing && !lacksLogin(task)) machine.pulls[image] = world.now + ms
+  if (!behaviour.isMissing && !isPullRefused(task)) machine.pulls[image] = world.now + ms
   return ms
 }
 
@@ -334,8 +334,8 @@ function formatPullError({ engine }: Machine, image: string, isRefused: boolean)
 const NO_LOGIN_ERROR =
   'pull access denied, repository does not exist or may require authorization: authorization failed: no basic auth credentials'
 
-const lacksLogin = ({ assigned, behaviour }: AgentTask): boolean =>
-  behaviour.isPrivate === true && !containsLogin(assigned.registryAuth)
+const isPullRefused = ({ assigned, behaviour }: AgentTask): boolean =>
+  behaviour.onlyOn !== undefined || (behaviour.isPrivate === true && !containsLogin(assigned.registryAuth))
 
 function withRegistry(image: string): string {
   if (registryOf(image) !== DEFAULT_REGISTRY) return image

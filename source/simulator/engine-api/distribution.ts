@@ -6,10 +6,15 @@ import { findDigest } from '../state/registry.ts'
 import type { Call } from './request.ts'
 import { errorResult, jsonResult } from './result.ts'
 
+/** Docker Hub does not reveal whether a repository is private or does not exist. */
+const UNKNOWN_REPOSITORY_ERROR =
+  'errors:\ndenied: requested access to the resource is denied\nunauthorized: authentication required\n'
+
 /** Answers for the simulated registry. It names no platforms, because its images run on every machine. */
 export function inspectDistribution({ world, request, id }: Call): RouteResult {
   const image = normaliseImage(id)
-  const { isMissing, isPrivate } = findBehaviour(world.images, image)
+  const { isMissing, isPrivate, onlyOn } = findBehaviour(world.images, image)
+  if (onlyOn !== undefined) return errorResult(403, UNKNOWN_REPOSITORY_ERROR)
   if (isPrivate && !containsLogin(request.headers['x-registry-auth']))
     return errorResult(401, 'unauthorized: authentication required')
   if (isMissing) return errorResult(404, 'manifest unknown: manifest unknown')

@@ -1,12 +1,12 @@
 import { newRecord } from '../../basics/objects.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
-import { normaliseImage } from '../../swarm/rules/images.ts'
+import { normaliseImage, repositoryOf } from '../../swarm/rules/images.ts'
 import { initialiseAllocator } from '../allocator/allocator.ts'
 import { raftAddress } from '../membership/addresses.ts'
 import { scheduleCertificateRenewal } from '../membership/certificates.ts'
 import { DEFAULT_ENGINE_VERSION, describeEngine } from '../state/engine-version.ts'
-import { withTag } from '../state/images.ts'
+import { findBehaviour, withTag } from '../state/images.ts'
 import { describeMachine, type Machine, newManagerState } from '../state/machine.ts'
 import { newSwarm } from '../state/new-swarm.ts'
 import type { NodeSpec, StoredNode } from '../state/objects.ts'
@@ -32,6 +32,7 @@ export function buildWorld(scenario: Scenario, seed: number, epochMs: number): W
     ? [buildSwarm(scenario, machines, random, epochMs)]
     : []
   const timeline = [...scenario.services.map(scheduleServiceCreation(scenario)), ...scenario.timeline]
+  const usedImages = timeline.flatMap(listImagesOfStep)
   const world = newWorld({
     scenario: scenario.name,
     epochMs,
@@ -40,9 +41,10 @@ export function buildWorld(scenario: Scenario, seed: number, epochMs: number): W
     machines: Object.fromEntries(machines.map(machine => [machine.name, machine])),
     swarms: Object.fromEntries(swarms.map(swarm => [swarm.key, swarm])),
     images: scenario.images,
-    digests: collectDigests(timeline.flatMap(listImagesOfStep)),
+    digests: collectDigests(usedImages),
     timeline,
   })
+  addBuiltImages(world, usedImages.map(normaliseImage))
   for (const swarm of swarms) {
     allocateAddresses(world, swarm)
     for (const machine of machines) if (machine.membership !== null) scheduleCertificateRenewal(world, swarm, machine)
@@ -67,6 +69,17 @@ function scheduleServiceCreation({
 function listImagesOfStep({ action }: ScenarioStep): readonly string[] {
   if (action.kind === 'create-service') return [action.spec.TaskTemplate?.ContainerSpec?.Image ?? '']
   return action.kind === 'change-image' ? action.images : []
+}
+
+/** Gives the machines the images that were built on them. A name without a tag has the used tags, or else `latest`. */
+function addBuiltImages({ images, machines }: World, usedImages: readonly string[]): void {
+  const usedNames = new Set(usedImages.map(repositoryOf))
+  for (const image of [...usedImages, ...Object.keys(images).filter(name => !usedNames.has(name))]) {
+    for (const name of findBehaviour(images, image).onlyOn ?? []) {
+      const machine = machines[name]
+      if (machine !== undefined) machine.images[withTag(image)] = true
+    }
+  }
 }
 
 function buildMachine(scenario: Scenario, machine: ScenarioMachine, random: RandomState): Machine {

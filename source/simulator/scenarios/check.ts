@@ -13,7 +13,14 @@ import { describeEngine } from '../state/engine-version.ts'
 import { DEFAULT_BEHAVIOUR } from '../state/images.ts'
 import { publishedPortKey } from '../state/objects.ts'
 import { expandMachines, findActionWords, listAllServices, toServiceSpec } from './convert.ts'
-import { ACTION_WORDS, type ActionWord, type ScenarioFile, type ServiceEntry, type TimelineEntry } from './schema.ts'
+import {
+  ACTION_WORDS,
+  type ActionWord,
+  ONLY_ON,
+  type ScenarioFile,
+  type ServiceEntry,
+  type TimelineEntry,
+} from './schema.ts'
 
 const MAX_HISTORY_MS = 31 * DAY_MS
 const MAX_MACHINES = 5_000
@@ -74,13 +81,15 @@ function checkMachines({ machines, services }: ScenarioFile): readonly ProblemAt
   return complaints
 }
 
-function checkImages({ images }: ScenarioFile): readonly ProblemAtPath[] {
+function checkImages({ images, machines }: ScenarioFile): readonly ProblemAtPath[] {
+  const machineNames = expandMachines(machines).map(({ name }) => name)
   return Object.entries(images).flatMap(([image, fields]) =>
     Object.entries(fields).flatMap(([name, lines]) => {
       const path = ['images', image, name]
+      if (name === ONLY_ON) return findUnknownNames(path, 'machine', lines, machineNames)
       const field = findBehaviourField(name)
       if (field === undefined) {
-        return [{ path, text: formatUnknownKey(['images', image], name, Object.keys(BEHAVIOUR_FIELDS)) }]
+        return [{ path, text: formatUnknownKey(['images', image], name, [...Object.keys(BEHAVIOUR_FIELDS), ONLY_ON]) }]
       }
       const text = lines.join('\n')
       if (field.apply(DEFAULT_BEHAVIOUR, text) !== null) return []
@@ -137,10 +146,19 @@ function checkPorts({ services }: ScenarioFile): readonly ProblemAtPath[] {
 /** Networks, secrets and configs of a service must be listed at the top level of the file. */
 function checkReferences(path: YamlPath, service: ServiceEntry, file: ScenarioFile): readonly ProblemAtPath[] {
   return (['networks', 'secrets', 'configs'] as const).flatMap(key =>
-    service[key].flatMap((reference, index) => {
-      if (file[key].includes(reference)) return []
-      return [{ path: [...path, key, index], text: formatUnknownName(key.slice(0, -1), reference, file[key]) }]
-    }),
+    findUnknownNames([...path, key], key.slice(0, -1), service[key], file[key]),
+  )
+}
+
+/** `path`: of the list with `names`. */
+function findUnknownNames(
+  path: YamlPath,
+  kind: string,
+  names: readonly string[],
+  known: readonly string[],
+): readonly ProblemAtPath[] {
+  return names.flatMap((name, index) =>
+    known.includes(name) ? [] : [{ path: [...path, index], text: formatUnknownName(kind, name, known) }],
   )
 }
 
@@ -198,14 +216,9 @@ function checkNames(step: TimelineEntry, action: ActionWord, known: KnownNames):
   if (action === 'create' || (action === 'load' && known.services.length === 0)) return []
   const [kind, names] = findTargets(action, known)
   const value = step[action] ?? []
-  const isUnknown = (name: string) => !names.includes(name)
-  if (Array.isArray(value)) {
-    return value.flatMap((name: string, index) =>
-      isUnknown(name) ? [{ path: [action, index], text: formatUnknownName(kind, name, names) }] : [],
-    )
-  }
+  if (Array.isArray(value)) return findUnknownNames([action], kind, value, names)
   return Object.keys(value).flatMap(name => {
-    if (isUnknown(name)) return [{ path: [action, name], text: formatUnknownName(kind, name, names) }]
+    if (!names.includes(name)) return [{ path: [action, name], text: formatUnknownName(kind, name, names) }]
     if (action !== 'scale' || !known.nonReplicated.includes(name)) return []
     return [{ path: [action, name], text: `Can't scale ${name}: only replicated services can be scaled` }]
   })

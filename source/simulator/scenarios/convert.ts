@@ -13,6 +13,7 @@ import {
   ACTION_WORDS,
   type ActionWord,
   type MachineEntry,
+  ONLY_ON,
   type ScenarioFile,
   type ServiceEntry,
   type TimelineEntry,
@@ -268,6 +269,8 @@ export function toImages(entries: ScenarioFile['images']): Readonly<Record<strin
     for (const [name, lines] of Object.entries(fields)) {
       behaviour = findBehaviourField(name)?.apply(behaviour, lines.join('\n')) ?? behaviour
     }
+    const onlyOn = fields[ONLY_ON]
+    if (onlyOn !== undefined) behaviour = { ...behaviour, onlyOn }
     images[image] = { ...behaviour, setByScenario: findChangedFields(findBehaviour(images, image), behaviour) }
   }
   return images

@@ -204,6 +204,9 @@ const stepSchema = mapWithKeys({
 
 export type TimelineEntry = z.output<typeof stepSchema>
 
+/** The field of an image with the machines on which it was built. Unlike the other fields, no label can set it. */
+export const ONLY_ON = 'only-on'
+
 const DEFAULT_HISTORY_MS = 10 * MINUTE_MS
 
 /**
@@ -220,7 +223,7 @@ export const scenarioSchema = mapWithKeys({
   /** The version of Docker Engine on the machines that name none. */
   engine: engineVersion.optional(),
   machines: z.array(machineSchema).min(1),
-  /** Behaviour of the containers, by image. `state/behaviour-fields.ts` defines the fields. */
+  /** Behaviour of the containers, by image. `state/behaviour-fields.ts` defines the fields, except `ONLY_ON`. */
   images: mapByName(mapByName(possiblyEmptyListOf(z.string()))).default({}),
   /** Names of the overlay networks, secrets and configs that services can use. */
   networks: possiblyEmptyListOf(nonEmptyText).default([]),

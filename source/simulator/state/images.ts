@@ -13,6 +13,8 @@ export type ImageBehaviour = {
   readonly isPrivate?: boolean
   /** All machines can run the image, but it comes from no registry and has no digest. */
   readonly isLocal?: boolean
+  /** The machines on which the image was built. It is in no registry, so all others reject its tasks. */
+  readonly onlyOn?: readonly string[]
   readonly createMs: Range
   /** The error with which a node rejects the tasks before it has a container. Missing if it prepares them. */
   readonly prepareError?: string

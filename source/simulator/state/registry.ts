@@ -6,8 +6,8 @@ import type { World } from './world.ts'
 
 /** The digest of an image in the simulated registry, or null if it has none. The copy of a swarm invents no digest. */
 export function findDigest({ images, digests = {}, isCopy }: World, image: string): string | null {
-  const { isMissing, isLocal } = findBehaviour(images, image)
-  if (isMissing || isLocal) return null
+  const { isMissing, isLocal, onlyOn } = findBehaviour(images, image)
+  if (isMissing || isLocal || onlyOn !== undefined) return null
   const known = digestOf(image) ?? getField(digests, tagOf(image))
   return known ?? (isCopy ? null : `sha256:${deriveHexId(`${tagOf(image)} manifest`)}`)
 }

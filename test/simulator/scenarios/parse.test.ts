@@ -277,6 +277,11 @@ const INVALID: readonly (readonly [yaml: string, ...messages: string[]])[] = [
     'shop.yaml:2:31: Unknown key "strat" in images.nginx: did you mean start?',
   ],
   [
+    `${ONE_MANAGER}\nimages: { api: { only-on: [m1, m2] }, db: { only-in: m1 } }`,
+    'shop.yaml:2:32: There is no machine "m2": did you mean m1?',
+    'shop.yaml:2:45: Unknown key "only-in" in images.db: did you mean only-on?',
+  ],
+  [
     `${ONE_MANAGER}\nservices: { web: { image: nginx } }\ntimeline:\n  - { at: 5s, scale: { wbe: 3 } }\n  - { at: 5s, kill: m2 }\n  - { at: 5s }`,
     'shop.yaml:4:24: There is no service "wbe": did you mean web?',
     'shop.yaml:5:15: There is no machine "m2": did you mean m1?',

@@ -7,7 +7,7 @@ import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
 import { parseScenario } from '../../../source/simulator/scenarios/parse.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'
 import { driveSwarm, EPOCH_MS, type SimulatedSwarm } from '../../helpers/simulated-swarm.ts'
-import { startScenario } from '../../helpers/simulator/scenario-run.ts'
+import { placement, startScenario } from '../../helpers/simulator/scenario-run.ts'
 
 const WRITTEN = `sha256:${'ab'.repeat(32)}`
 
@@ -108,4 +108,41 @@ test('the copy of a swarm has only the digests of its services', () => {
   )
   assert.equal(imageOf(copy, 'web'), 'nginx:1.27')
   assert.deepEqual(copy.call('GET', '/images/nginx:1.27/json').value.RepoDigests, [])
+})
+
+test('an image that was built on some machines is in no registry, and only those machines run it', () => {
+  const swarm = start(`
+images: { recipes: { only-on: [node1, node3] } }
+services: { recipes: { image: recipes, mode: global } }`)
+  assert.deepEqual([lookUp(swarm, 'recipes'), imageOf(swarm, 'recipes')], ['refused', 'recipes:latest'])
+  const names = new Map(swarm.nodes().map(node => [node.ID, node.Description.Hostname]))
+  const ended = swarm.tasks('recipes').filter(({ Status }) => ['running', 'rejected'].includes(Status.State))
+  assert.deepEqual(
+    new Set(ended.map(({ NodeID, Status }) => `${names.get(NodeID)} ${Status.Err ?? Status.State}`)),
+    new Set(['node1 running', 'node2 No such image: recipes:latest', 'node3 running']),
+  )
+})
+
+test('machines have a built image from the start, with the tags that the scenario uses', () => {
+  const swarm = start(`
+images: { shop/api: { only-on: node1 }, shop/api:2: { only-on: node2 }, tool: { only-on: node2 } }
+services: { api: { image: shop/api:1, replicas: 0 } }
+timeline: [{ at: 1h, image: { api: shop/api:3 } }]`)
+  assert.deepEqual(
+    ['node1', 'node2', 'node3'].map(machine => listImages(swarm, machine).flat().toSorted()),
+    [['shop/api:1', 'shop/api:3'], ['shop/api:2', 'tool:latest'], []],
+  )
+})
+
+test('home-lab: recipes runs on mini2 with a clean history, and is rejected after a drain', () => {
+  for (const seed of [1, 2, 3, 4, 5]) {
+    const run = startScenario('home-lab', seed)
+    assert.deepEqual(placement(run.tasks('recipes'), run.nodes()), ['1@mini2'])
+    assert.equal(run.tasks('recipes').length, 1)
+    assert.ok(run.nodes().every(node => node.Spec.Availability === 'active'))
+    driveSwarm(run.simulator, 'nuc').changeNode('mini2', { Availability: 'drain' })
+    run.goTo(60)
+    assert.equal(run.replicas('recipes'), '0/1')
+    assert.ok(run.tasks('recipes').some(task => task.Status.Err === 'No such image: recipes:latest'))
+  }
 })

@@ -1,4 +1,4 @@
-about: One manager and two workers at home. A proxy on the manager, a database with a volume, and no health checks.
+about: One manager and two workers at home. A proxy on the manager, a database with a volume, an image that only one node has, and no health checks.
 history: 30h
 
 machines:
@@ -20,6 +20,7 @@ images:
     log: [GET /en/home 200, GET /en/recipes 200, POST /graphql 200]
   nginx: { cpu: 0.02, memory: 12MiB }
   prom/node-exporter: { cpu: 0.01, memory: 16MiB }
+  recipes: { only-on: [mini2], cpu: 0.05, memory: 90MiB }
 
 networks: [home]
 secrets: [db-password]
@@ -52,3 +53,11 @@ services:
     image: prom/node-exporter:v1.9.1
     stack: home
     mode: global
+
+# The other nodes are paused for a moment, so that recipes starts on the node with its image.
+timeline:
+  - { at: -29h, pause: nuc }
+  - { at: -29h, pause: mini1 }
+  - { at: -29h, create: { recipes: { image: recipes:latest, stack: home, networks: [home] } } }
+  - { at: -28h59m, activate: nuc }
+  - { at: -28h59m, activate: mini1 }

@@ -14,8 +14,16 @@ const untilUser = dashboard => until(dashboard, () => needsUser(dashboard.state(
 const readQuestion = dashboard => JSON.stringify(dashboard.state().swarm.operations.question.question.consequences)
 const readNotice = dashboard => dashboard.state().ui.navigation.notice?.text
 
+/** Starts home-lab without the service that only one node can run. */
+async function startWithoutRecipes(t, size?) {
+  const dashboard = await startDashboard(t, 'home-lab', size)
+  driveSwarm(dashboard.simulator, 'nuc').call('DELETE', '/services/recipes')
+  await dashboard.pass(MINUTE_MS)
+  return dashboard
+}
+
 test('one question covers all nodes, and the screen waits for the manager', async t => {
-  const dashboard = await startDashboard(t, 'home-lab', { columns: 80, rows: 24 })
+  const dashboard = await startWithoutRecipes(t, { columns: 80, rows: 24 })
   await dashboard.enter(':maintenance all --reboot')
   await dashboard.press('enter')
   checkFrame('home-lab-question', dashboard.state())
@@ -30,7 +38,7 @@ test('one question covers all nodes, and the screen waits for the manager', asyn
 })
 
 test('after a service has left its data, a question offers the node with that data', async t => {
-  const dashboard = await startDashboard(t, 'home-lab')
+  const dashboard = await startWithoutRecipes(t)
   const swarm = driveSwarm(dashboard.simulator, 'nuc')
   swarm.changeNode('mini1', { Availability: 'drain' })
   await dashboard.pass(MINUTE_MS)
