@@ -128,8 +128,8 @@ export const FLAGS = {
   measure: {
     commands: ['what-if'],
     example: 'swarmtop what-if --measure',
-    help: 'log in to the nodes, and count the memory that the tasks use',
-    summary: 'count the memory in use',
+    help: 'log in to the nodes, and check their memory, images and volumes',
+    summary: 'also read the nodes',
   },
   traffic: {
     commands: ['check-network'],

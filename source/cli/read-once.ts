@@ -8,10 +8,11 @@ import type { State } from '../dashboard/state/state.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import { explainMissingReading, waitForVerdict } from './wait-for-verdict.ts'
 
-/** `reading`: the answers of the engine. `shown`: the same, as the state has it. `text`: says why there is no reading. */
-type FirstReading =
-  | { readonly ok: true; readonly state: State; readonly reading: ApiReading; readonly shown: Reading }
-  | { readonly ok: false; readonly text: string }
+/** `reading`: the answers of the engine. `shown`: the same, as the state has it. */
+export type FirstReading = { readonly state: State; readonly reading: ApiReading; readonly shown: Reading }
+
+/** `text`: says why there is no reading. */
+type ReadResult = ({ readonly ok: true } & FirstReading) | { readonly ok: false; readonly text: string }
 
 /**
  * Connects to a swarm for one reading, as `status` does. `read` waits up to `waitMs` for a leader, and then ends the
@@ -20,7 +21,7 @@ type FirstReading =
 export function startReading(
   options: Options,
   source: Source,
-): { readonly connection: EngineConnection; readonly read: (waitMs: number) => Promise<FirstReading> } {
+): { readonly connection: EngineConnection; readonly read: (waitMs: number) => Promise<ReadResult> } {
   let reading: ApiReading | null = null
   const connection = connect({
     options,
@@ -29,7 +30,7 @@ export function startReading(
       if (event.kind === 'reading-received') reading = event.reading
     },
   })
-  const read = async (waitMs: number): Promise<FirstReading> => {
+  const read = async (waitMs: number): Promise<ReadResult> => {
     const state = await waitForVerdict(connection, { waitMs })
     connection.program.stop()
     const shown = state.swarm.reading

@@ -1,19 +1,24 @@
+import { once } from 'node:events'
 import { constants } from 'node:os'
 import { isatty } from 'node:tty'
 import { EXIT_NO_READING, exitCodeOfSignal, PLAN_EXIT_CODES } from '../basics/exit-codes.ts'
 import { visibleJson, visibleText } from '../basics/visible-text.ts'
+import type { Engines } from '../dashboard/runtime/engines.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { openCopyInWorker } from '../dashboard/runtime/perform-commands.ts'
 import { startWorker } from '../dashboard/runtime/planner.ts'
+import { isMeasuring } from '../dashboard/state/node-reports.ts'
 import { type CommandPlan, judgePlan, type PlanResult, toPlanJson } from '../operations/commands/command-plan.ts'
+import { addInventoryProblems } from '../operations/commands/inventory-problems.ts'
 import { explainIncompletePlan } from '../operations/commands/list-trouble.ts'
 import { type PlannedCommand, planCommand, type RemoteCopy } from '../planning/sandbox/plan-command.ts'
 import { EXIT_SIGNALS } from './exit-process.ts'
 import { formatPlanAsMarkdown, formatPlanAsText } from './format-plan.ts'
+import { openNodeReader } from './node-reader.ts'
 import type { OutputFormat, ParsedCommand } from './parsed-command.ts'
 import { readTextOptions } from './printer.ts'
-import { startReading } from './read-once.ts'
+import { type FirstReading, startReading } from './read-once.ts'
 import { createProgressLine } from './render-progress.ts'
 
 const EXIT_CODES = {
@@ -58,11 +63,15 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
     })
     interrupted.signal.throwIfAborted()
     if (!planned.ok) return fail(planned.text, EXIT_CODES[planned.reason], options)
+    const plan = await Promise.race([
+      addInventory(planned.plan, found, connection.engines, options),
+      once(interrupted.signal, 'abort').then(() => Promise.reject(interrupted.signal.reason)),
+    ])
     // The text has the failure too, and its verdict has to be the last line of a terminal.
     const isShown = command.format === 'text' && isatty(1) && isatty(2)
-    for (const text of isShown ? [] : explainIncompletePlan(planned.plan)) fail(text, EXIT_CODES.failed, options)
-    process.stdout.write(formatPlan(planned.plan, command.format, options))
-    return EXIT_CODES[judgePlan(planned.plan)]
+    for (const text of isShown ? [] : explainIncompletePlan(plan)) fail(text, EXIT_CODES.failed, options)
+    process.stdout.write(formatPlan(plan, command.format, options))
+    return EXIT_CODES[judgePlan(plan)]
   } catch (error) {
     if (!interrupted.signal.aborted) throw error
     return exitCodeOfSignal(constants.signals[interrupted.signal.reason as NodeJS.Signals])
@@ -70,6 +79,21 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
     void worker.terminate()
     await connection.close()
   }
+}
+
+/** Logs in to the nodes only if the configuration has `measure`. */
+async function addInventory(
+  plan: CommandPlan,
+  found: FirstReading,
+  engines: Engines,
+  options: Options,
+): Promise<CommandPlan> {
+  const showProgress = createProgressLine(process.stderr)
+  const reader = openNodeReader(found, { engines, options, mayLogIn: isMeasuring(found.state), showProgress })
+  const inventory = await reader.readInventory(plan.moves ?? [])
+  const problem = reader.close()
+  if (problem !== null) process.stderr.write(`swarmtop: ${visibleText(problem, options.isAscii)}\n`)
+  return addInventoryProblems(plan, found.shown.cluster, inventory)
 }
 
 /** In a large swarm, the failures take much longer than the plan itself. */

@@ -1,17 +1,10 @@
-import { SYSTEM_CLOCK, withTimeout } from '../basics/clock.ts'
 import { EXIT_NO_READING, EXIT_USAGE, WHAT_IF_EXIT_CODES } from '../basics/exit-codes.ts'
-import { LIMITS } from '../basics/limits.ts'
-import { formatCount } from '../basics/text.ts'
 import { visibleJson, visibleText } from '../basics/visible-text.ts'
-import { listTaskContainers } from '../dashboard/features/connection/node-calls.ts'
-import type { Engines } from '../dashboard/runtime/engines.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
-import { createNodeLinks } from '../dashboard/runtime/node-links.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { findCasesInWorker, startWorker } from '../dashboard/runtime/planner.ts'
-import { createNodeTarget } from '../dashboard/state/hosts.ts'
 import { isMeasuring } from '../dashboard/state/node-reports.ts'
-import type { State } from '../dashboard/state/state.ts'
+import { addInventoryToCases, listMovesOfOutages } from '../operations/what-if/add-inventory.ts'
 import { compareCases } from '../operations/what-if/explain-case.ts'
 import { selectOutages } from '../operations/what-if/outage.ts'
 import {
@@ -21,8 +14,10 @@ import {
   type WhatIfRequest,
 } from '../operations/what-if/what-if-case.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
-import { explainNodeProblem } from '../swarm/nodes/node-problem.ts'
+import type { Cluster } from '../swarm/cluster/cluster.ts'
+import type { Inventory } from '../swarm/cluster/inventory.ts'
 import { formatWhatIfAsMarkdown, formatWhatIfAsText } from './format-what-if.ts'
+import { openNodeReader } from './node-reader.ts'
 import type { OutputFormat, ParsedCommand } from './parsed-command.ts'
 import { readTextOptions } from './printer.ts'
 import { startReading } from './read-once.ts'
@@ -45,7 +40,7 @@ export async function runWhatIf(
     warn(prepared.text)
     return prepared.exitCode
   }
-  const report = await collectCases(prepared.reading, prepared.request, showProgress)
+  const report = await collectCases(prepared, showProgress)
   if (typeof report === 'string') {
     warn(`The simulation failed: ${report}`)
     return EXIT_NO_READING
@@ -57,16 +52,19 @@ export async function runWhatIf(
 
 type Context = { readonly options: Options; readonly showProgress: ShowProgress; readonly warn: (text: string) => void }
 
-type Prepared =
-  | { readonly reading: ApiReading; readonly request: WhatIfRequest }
-  | { readonly exitCode: number; readonly text: string }
+type Prepared = {
+  readonly reading: ApiReading
+  readonly request: WhatIfRequest
+  readonly cluster: Cluster
+  readonly inventory: Inventory
+}
 
 /** The connection ends here, before the first simulation. */
 async function prepareRequest(
   command: ParsedCommand & { kind: 'what-if' },
   source: Source,
   context: Context,
-): Promise<Prepared> {
+): Promise<Prepared | { readonly exitCode: number; readonly text: string }> {
   const { connection, read } = startReading(context.options, source)
   try {
     const found = await read(command.waitMs)
@@ -75,51 +73,23 @@ async function prepareRequest(
     if (typeof outages === 'string') return { exitCode: EXIT_USAGE, text: outages }
     if (outages.length === 0)
       return { exitCode: EXIT_NO_READING, text: 'The manager lists no node that is up: see swarmtop status' }
-    const isWanted = command.measuresMemory || isMeasuring(found.state)
-    const memoryByTask = isWanted ? await measureMemory(found.state, connection.engines, context) : new Map()
-    return { reading: found.reading, request: { outages, memoryByTask } }
+    const { options, showProgress, warn } = context
+    const mayLogIn = command.measuresMemory || isMeasuring(found.state)
+    const reader = openNodeReader(found, { engines: connection.engines, options, mayLogIn, showProgress })
+    const { cluster } = found.shown
+    const memoryByTask = await reader.measureMemory()
+    const inventory = await reader.readInventory(listMovesOfOutages(outages, cluster))
+    const problem = reader.close()
+    if (problem !== null) warn(problem)
+    return { reading: found.reading, request: { outages, memoryByTask }, cluster, inventory }
   } finally {
     await connection.close()
   }
 }
 
-const PARALLEL_NODES = 16
-
-/** Warns of the first node that cannot be measured. The presumptions say how many were. */
-async function measureMemory(
-  state: State,
-  engines: Engines,
-  { options, showProgress, warn }: Context,
-): Promise<WhatIfRequest['memoryByTask']> {
-  const links = createNodeLinks(engines, { rules: options.nodeRules, environment: process.env }, SYSTEM_CLOCK)
-  const nodes = state.swarm.reading?.cluster.nodes.filter(({ running }) => running > 0) ?? []
-  const remaining = nodes.entries()
-  const memoryByTask = new Map<string, number>()
-  const problems: string[] = []
-  const measureRemaining = async (): Promise<void> => {
-    for (const [index, entry] of remaining) {
-      showProgress(`Measuring memory: node ${index + 1} of ${nodes.length}`)
-      const limitMs = entry.isSelf ? LIMITS.callsMs.sharedNodeRead : LIMITS.callsMs.nodeRead
-      const read = await links.use(createNodeTarget(state, entry), link =>
-        withTimeout(SYSTEM_CLOCK, limitMs, signal => link.readUsage(listTaskContainers(entry), signal)),
-      )
-      if (!read.ok) {
-        const { text, command } = explainNodeProblem(entry.name, read.problem)
-        problems.push([text, command].filter(Boolean).join(' '))
-      } else
-        for (const [taskId, { memoryBytes }] of read.value)
-          if (memoryBytes !== null) memoryByTask.set(taskId, memoryBytes)
-    }
-  }
-  await Promise.all(Array.from({ length: PARALLEL_NODES }, measureRemaining)).finally(links.close)
-  if (problems.length > 0) warn(`Can't measure ${formatCount(problems.length, 'node')}. ${problems[0]}`)
-  return memoryByTask
-}
-
 /** A worker simulates, so that this thread handles Ctrl+C at once. Resolves with its error if it fails. */
 async function collectCases(
-  reading: ApiReading,
-  request: WhatIfRequest,
+  { reading, request, cluster, inventory }: Prepared,
   showProgress: ShowProgress,
 ): Promise<WhatIfReport | string> {
   const cases: WhatIfCase[] = []
@@ -131,7 +101,12 @@ async function collectCases(
     presumptions = part.presumptions ?? []
     showCount()
   })
-  return error ?? { cases: cases.toSorted(compareCases), presumptions }
+  return (
+    error ?? {
+      cases: addInventoryToCases(cases, request.outages, cluster, inventory).toSorted(compareCases),
+      presumptions,
+    }
+  )
 }
 
 function formatReport(report: WhatIfReport, format: OutputFormat, options: Options): string {

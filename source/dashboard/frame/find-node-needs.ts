@@ -3,6 +3,7 @@ import { readNodesIfDue } from '../features/nodes/read-nodes.ts'
 import { checkImagesIfDue, dropOldInventories } from '../features/nodes/update-inventory.ts'
 import { listQuestionNeeds } from '../features/operations/question-inventory.ts'
 import { listNodesOfEdit } from '../features/operations/review-edit.ts'
+import { listWhatIfNeeds } from '../features/what-if/what-if-command.ts'
 import { listMaintenanceNeeds, listNodesToCheck } from '../screens/maintenance/maintenance-inputs.ts'
 import { placePanels } from '../screens/place-panels.ts'
 import { findScreen } from '../screens/registry.ts'
@@ -42,6 +43,7 @@ function findInventoryNeeds(state: State): InventoryNeeds {
   const { kind } = currentView(state).screen
   const all = [
     listQuestionNeeds(state),
+    ...(kind === 'what-if' ? [listWhatIfNeeds(state)] : []),
     ...(kind === 'maintenance' || isChecking(state) ? [listMaintenanceNeeds(state)] : []),
   ]
   return { images: [...new Set(all.flatMap(({ images }) => images))], nodeIds: all.flatMap(({ nodeIds }) => nodeIds) }

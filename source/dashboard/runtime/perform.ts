@@ -5,7 +5,7 @@ import { runInSteps } from '../../basics/steps.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
-import { checkImages } from '../../engine/registry/check-images.ts'
+import { askRegistries } from '../../engine/registry/ask-registries.ts'
 import { type ReadLogin, readLogin as readDockerLogin } from '../../engine/registry/read-login.ts'
 import { listFolder } from '../../files/list-folder.ts'
 import type { Operation } from '../../operations/operation.ts'
@@ -107,7 +107,7 @@ export function createPerform(
       case 'look-up-image':
         return askRegistry(effect, dispatch)
       case 'check-images':
-        return checkImages(engineOf(effect.host), effect.images, clock, (image, status) =>
+        return askRegistries(engineOf(effect.host), effect.images, clock, (image, status) =>
           dispatch({ kind: 'image-checked', image, status }),
         )
       case 'cancel-image-lookup':

@@ -1,4 +1,4 @@
-import { NO_INVENTORY } from '../../swarm/nodes/inventory.ts'
+import { NO_INVENTORY } from '../../swarm/cluster/inventory.ts'
 import { NO_MAINTENANCE } from './maintenance.ts'
 import { NO_NODE_REPORTS } from './node-reports.ts'
 import { NO_NODE_REQUESTS } from './node-requests.ts'

@@ -1,5 +1,5 @@
 import type { NodeReport } from '../../recording/line.ts'
-import type { NodeInventory } from '../../swarm/nodes/inventory.ts'
+import type { NodeInventory } from '../../swarm/cluster/inventory.ts'
 import type { NodeAddress, NodeProblem } from '../../swarm/nodes/node-problem.ts'
 
 /** A node whose own engine is called. `host`: the connected engine, from which the way to the node follows. */

@@ -1,11 +1,13 @@
 import type { Outage } from '../../operations/what-if/outage.ts'
 import type { WhatIfPart, WhatIfRequest } from '../../operations/what-if/what-if-case.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
 
 /** The last what-if, with the cases so far. It is never recorded. `words`: the argument of the command. */
 export type WhatIf = WhatIfPart & {
   readonly requestId: number
   readonly words: readonly string[]
   readonly outages: readonly Outage[]
+  readonly cluster: Cluster
   /** When the copied reading arrived. */
   readonly readAt: number
   /** Why the simulation has ended early. */

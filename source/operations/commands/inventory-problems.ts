@@ -1,6 +1,6 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import type { Inventory } from '../../swarm/nodes/inventory.ts'
-import { findInventoryRisks } from '../risks/inventory-risks.ts'
+import type { Inventory } from '../../swarm/cluster/inventory.ts'
+import { findInventoryRisks, isAboutData } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
 import { impliesKind } from '../risks/risk-kinds.ts'
 import type { CommandPlan, PlannedObject, PlannedProblem } from './command-plan.ts'
@@ -18,7 +18,7 @@ export function addInventoryProblems(plan: CommandPlan, cluster: Cluster, invent
 }
 
 const toProblem = ({ kind, weight, text, clause = text }: Risk): PlannedProblem => {
-  const isData = kind === 'data-deleted' || kind === 'image-volume'
+  const isData = isAboutData({ kind })
   // An anonymous volume in the spec is only a warning too.
   const severity = weight === 'danger' && !isData ? 'error' : 'warning'
   return { severity, kind: isData ? 'data' : 'image', text: clause, risk: { kind } }

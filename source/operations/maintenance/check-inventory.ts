@@ -1,7 +1,7 @@
 import { memoizePair } from '../../basics/memoize.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import type { Inventory } from '../../swarm/nodes/inventory.ts'
-import { findInventoryRisks, isConfirmedByNodes } from '../risks/inventory-risks.ts'
+import type { Inventory } from '../../swarm/cluster/inventory.ts'
+import { findInventoryRisks, isAboutData, isConfirmedByNodes } from '../risks/inventory-risks.ts'
 import { listEvictionMoves } from '../risks/service-moves.ts'
 import { failCheck } from './accepted-risks.ts'
 import type { NodeCheck } from './maintenance.ts'
@@ -18,20 +18,16 @@ export function checkInventory(
   const moves = listMovesFromNode(entry, cluster)
   if (isAwaited && moves.length > 0) return [{ kind: 'image', verdict: 'waits', text: 'Reading images and volumes…' }]
   const risks = findInventoryRisks(moves, cluster, known)
-  const confirmed = risks.filter(isConfirmedByNodes)
-  return [
-    ...(confirmed.length === 0 ? [] : [failCheck('image', confirmed)]),
-    ...risks
-      .filter(risk => !isConfirmedByNodes(risk))
-      .map(
-        ({ text, fullText = text }): NodeCheck => ({
-          kind: 'image',
-          verdict: 'good',
-          text: fullText,
-          isUnchecked: true,
-        }),
+  return [...Map.groupBy(risks, risk => (isAboutData(risk) ? 'data' : 'image'))].flatMap(([kind, alike]) => {
+    const confirmed = alike.filter(isConfirmedByNodes)
+    const suspected = alike.filter(risk => !isConfirmedByNodes(risk))
+    return [
+      ...(confirmed.length === 0 ? [] : [failCheck(kind, confirmed)]),
+      ...suspected.map(
+        ({ text, fullText = text }): NodeCheck => ({ kind, verdict: 'good', text: fullText, isUnchecked: true }),
       ),
-  ]
+    ]
+  })
 }
 
 /** Ignores the plan, because the other nodes have other tasks at this node's turn. */

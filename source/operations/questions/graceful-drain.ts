@@ -3,6 +3,7 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { formatPlacementObstacle } from '../../swarm/cluster/format-obstacle.ts'
+import { mayKeepDataInImageVolume } from '../../swarm/cluster/inventory.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { hasClusterMounts } from '../../swarm/snapshot/service.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
@@ -155,7 +156,7 @@ function findReasonToLeave(
     return { isObstacle: false, reason: explainNoBenefit(entry, tasks) }
   }
   // A forced update would also move its tasks on other nodes away from their data.
-  if (findNodeLocalMounts(service).length > 0)
+  if (findNodeLocalMounts(service).length > 0 || mayKeepDataInImageVolume(service))
     return { isObstacle: false, reason: 'the data stays on the node either way' }
   // The tasks that an update has not reached yet can keep the volume from the new ones.
   if (hasClusterMounts(service)) return { isObstacle: false, reason: 'an update could wait for its cluster volume' }

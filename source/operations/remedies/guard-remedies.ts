@@ -1,5 +1,6 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { NO_INVENTORY } from '../../swarm/cluster/inventory.ts'
 import { findRemovedReference } from '../../swarm/cluster/removed-references.ts'
 import { findRollbackTarget, isUpdateFailing } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
@@ -8,8 +9,10 @@ import { explainLostQuorum, guardOperations } from '../guard-operation.ts'
 import { formatLock, readLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
 import { findRisks } from '../risks/find-risks.ts'
+import { findInventoryRisks } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
+import { listExpectedMoves } from '../risks/service-moves.ts'
 import { listWarnings, manualRemedy, operationRemedy, type Proposal, type Remedy } from './remedy.ts'
 
 /**
@@ -69,18 +72,34 @@ function guardRemedy(proposal: Proposal, cluster: Cluster): Remedy | string {
 const outweighsImprovement = ({ kind, weight }: Risk): boolean =>
   weight === 'danger' ? kind !== 'outage' && kind !== 'loses-settings' : DISTURBING_KINDS.includes(kind)
 
-const DISTURBING_KINDS: readonly RiskKind[] = ['rejected', 'failing', 'resumes-update', 'loses-rollback']
+const DISTURBING_KINDS: readonly RiskKind[] = [
+  'rejected',
+  'failing',
+  'resumes-update',
+  'loses-rollback',
+  'image-volume',
+]
 
 function findWarnings(changes: readonly Change[], cluster: Cluster): readonly Risk[] {
   const key = JSON.stringify(changes)
   const known = warningsIn(cluster)
   const risks =
     known.get(key) ??
-    findRisks(changes, cluster).filter(
+    [...findRisks(changes, cluster), ...findSuspicions(changes, cluster)].filter(
       ({ kind, isOngoing, assumesShutdown }) => !isOngoing && !assumesShutdown && !EVIDENT_KINDS.includes(kind),
     )
   known.set(key, risks)
   return risks
+}
+
+/** Remedies read neither registries nor nodes, so only the names of images count. */
+function findSuspicions(changes: readonly Change[], cluster: Cluster): readonly Risk[] {
+  const operations = changes.flatMap((change): readonly Operation[] => {
+    if (change.kind === 'sequence') return change.operations
+    if (change.kind === 'update-service') return change.tasks === 'kept' ? [] : [{ ...change, kind: 'force-update' }]
+    return change.kind === 'restart-engine' ? [] : [change]
+  })
+  return findInventoryRisks(listExpectedMoves(operations, cluster), cluster, NO_INVENTORY)
 }
 
 /** Thousands of slots can have the same remedy, and a screen asks for it in each frame. */

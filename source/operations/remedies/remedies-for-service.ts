@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { lazy } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { mayKeepDataInImageVolume } from '../../swarm/cluster/inventory.ts'
 import { findNodeLocalMounts, formatMountName, type MissingData } from '../../swarm/cluster/local-data.ts'
 import { findEligibleNodes, findPlacementObstacle } from '../../swarm/cluster/placement.ts'
 import {
@@ -208,8 +209,13 @@ function remedyForSecondReplica(service: Service, data: string, cluster: Cluster
     return listingRemedy([data], names =>
       manualRemedy(`Keep a backup of ${names}: a second replica would start without it`),
     )
+  if (mayKeepDataInImageVolume(service))
+    return manualRemedy(
+      'Give it a named volume: its image probably keeps data in an anonymous one, which each new task loses',
+    )
   const shared = service.mounts.filter(
-    ({ type, isReadOnly }) => !isReadOnly && (type === 'volume' || type === 'cluster'),
+    ({ type, isReadOnly, dataAfterMove }) =>
+      !isReadOnly && (type === 'volume' || type === 'cluster' || dataAfterMove === 'shared'),
   )
   if (shared.length > 0) {
     return listingRemedy(shared.map(formatMountName), names =>

@@ -1,8 +1,9 @@
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findImageVolumes, hasImage, type Inventory, runsImage } from '../../swarm/cluster/inventory.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
-import { findImageVolumes, hasImage, type Inventory, runsImage } from '../../swarm/nodes/inventory.ts'
 import { danger, listSubjects, type Risk, warning } from './risk.ts'
+import type { RiskKind } from './risk-kinds.ts'
 import { hasDigest, type ServiceMove } from './service-moves.ts'
 
 /**
@@ -24,10 +25,13 @@ export function findInventoryRisks(
 /** A suspicion neither holds a maintenance nor changes an exit code. */
 export const isConfirmedByNodes = ({ kind }: Pick<Risk, 'kind'>): boolean => !Object.hasOwn(SUSPICIONS, kind)
 
+/** The others are about images. */
+export const isAboutData = ({ kind }: Pick<Risk, 'kind'>): boolean => kind === 'data-deleted' || kind === 'image-volume'
+
 /** The text about several services, after their names. */
 const SUSPICIONS = {
   'local-image': "may not start on other nodes: the manager can't pull their images",
-  'image-volume': 'probably lose their data: their images keep it in anonymous volumes',
+  'image-volume': 'probably lose their data: their images declare anonymous volumes',
 } as const
 
 function mergeSuspicions(risks: readonly Risk[]): readonly Risk[] {
@@ -59,32 +63,34 @@ function checkImage({ entry, to, fallback, keepsTask }: LinkedMove, inventory: I
   const others = to.filter(node => has(node) !== true)
   // The rejections have a risk of their own.
   if (others.every(({ node }) => findRejectingNodes(entry).has(node.id))) return []
-  if (others.some(node => has(node) === null))
-    return [warning('local-image', entry, `${name} may not start on another node: the manager can't pull ${image}`)]
+  if (others.some(node => has(node) === null)) {
+    const clause = `may not start on another node: the manager can't pull its image ${image}`
+    return [{ ...warning('local-image', entry, `${name} ${clause}`), clause }]
+  }
   const names = others.map(node => node.name)
-  const explain = (result: string) => (max: number) =>
-    `${result}: ${image} is not on ${formatList(names, max)}, and the manager can't pull it`
-  if ([...to, ...fallback].some(has)) return [warning('rejected', entry, explain(`New tasks of ${name} may fail`))]
+  const formatCause = (max?: number): string =>
+    `the image ${image} is missing on ${formatList(names, max)}, and the manager can't pull it`
+  const describe = (create: typeof danger, kind: RiskKind, result: string): Risk => ({
+    ...create(kind, entry, max => `${name} ${result}: ${formatCause(max)}`),
+    clause: `${result}: ${formatCause()}`,
+    cause: { one: formatCause(), many: "the other nodes don't have their images" },
+  })
+  if ([...to, ...fallback].some(has)) return [describe(warning, 'rejected', 'may fail to start')]
   return [
     keepsTask
-      ? danger('rejected', entry, explain(`${name} probably stays below target`))
-      : { ...danger('may-stay-down', entry, explain(`${name} probably stays down`)), cause: NO_IMAGE },
+      ? describe(danger, 'rejected', 'probably stays below target')
+      : describe(danger, 'may-stay-down', 'probably stays down'),
   ]
 }
-
-const NO_IMAGE = { one: "the other nodes don't have its image", many: "the other nodes don't have their images" }
 
 function checkData({ entry, from }: LinkedMove, inventory: Inventory): readonly Risk[] {
   if (!stopsServer({ entry, from })) return []
   const { folders, isSeen } = findImageVolumes(entry.service, inventory)
   if (folders.length === 0) return []
-  const loss = `loses its data at ${formatNames(folders)}: its image keeps it in an anonymous volume, which is deleted with the task`
-  const { name } = entry.service
-  return [
-    isSeen
-      ? danger('data-deleted', entry, `${name} ${loss}`)
-      : warning('image-volume', entry, `${name} probably ${loss}`),
-  ]
+  const [where, probably] = [formatNames(folders), isSeen ? '' : 'probably ']
+  const text = `${entry.service.name} ${probably}loses its data at ${where}: its image declares an anonymous volume there`
+  const clause = `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`
+  return [{ ...(isSeen ? danger('data-deleted', entry, text) : warning('image-volume', entry, text)), clause }]
 }
 
 /** A task that is meant to end leaves no data that the next one needs. */
@@ -94,6 +100,8 @@ const stopsServer = ({ entry, from }: Pick<LinkedMove, 'entry' | 'from'>): boole
 /** `images`: the manager asks their registries. `nodeIds`: their engines are read. */
 export type InventoryNeeds = { readonly images: readonly string[]; readonly nodeIds: readonly string[] }
 
+export const NO_INVENTORY_NEEDS: InventoryNeeds = { images: [], nodeIds: [] }
+
 /**
  * The parts of the inventory that decide the risks of these moves, also those that it has already. Registries limit
  * their requests, so an image is needed only if a node that does not run it may get a task.
@@ -101,7 +109,7 @@ export type InventoryNeeds = { readonly images: readonly string[]; readonly node
 export function listInventoryNeeds(
   moves: readonly ServiceMove[],
   cluster: Cluster,
-  { registry }: Inventory,
+  registry: Inventory['registry'],
 ): InventoryNeeds {
   const linked = linkMoves(moves, cluster)
   const doubtful = linked.filter(

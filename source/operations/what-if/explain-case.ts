@@ -8,6 +8,7 @@ import { SECOND_MS } from '../../basics/time-units.ts'
 import {
   ACCEPT_RISK_LABEL,
   CASE_RESULTS,
+  type CaseWarning,
   type CauseAndRemedy,
   isHarmful,
   isUneventful,
@@ -32,7 +33,7 @@ export type CaseLine = CauseAndRemedy & {
   readonly isObvious: boolean
 }
 
-/** The quorum if it is lost, the surprises, the nodes that become full, and then the obvious effects. */
+/** The quorum if it is lost, the surprises, the warnings, the nodes that become full, and then the obvious effects. */
 export const explainCase = (one: WhatIfCase): readonly CaseLine[] => explainGroups(one, ({ name }) => name)
 
 /** The obvious effects share a line for each kind. So do the equal surprises in a long list. */
@@ -103,6 +104,7 @@ function explainGroups(one: WhatIfCase, keyOf: (service: ServiceImpact) => strin
   return [
     ...(one.quorum.hasQuorum ? [] : [explainLostQuorum(one.quorum)]),
     ...lines.filter(({ isObvious }) => !isObvious),
+    ...one.warnings.map(explainWarning),
     ...listFullNodes(one).map(explainFullNode),
     ...lines.filter(({ isObvious }) => isObvious),
   ]
@@ -183,6 +185,17 @@ function formatEffect({ effect, before, after, downMs, isCertain }: ServiceImpac
       return assertNever(effect)
   }
 }
+
+/** Its text names the services. */
+const explainWarning = ({ services, text, remedy }: CaseWarning): CaseLine => ({
+  subjects: [formatList(services)],
+  text,
+  cause: '',
+  remedy,
+  isHarmful: false,
+  isAccepted: false,
+  isObvious: false,
+})
 
 const explainFullNode = (memory: MemoryImpact): CaseLine => ({
   subjects: [memory.node],

@@ -1,4 +1,6 @@
 import { getField } from '../../basics/objects.ts'
+import { compareNaturally } from '../../basics/text.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { Outage } from './outage.ts'
 
 /** `memoryByTask`: the measured bytes, by task ID. */
@@ -31,7 +33,11 @@ export type WhatIfCase = {
   readonly memory: readonly MemoryImpact[]
   /** The nodes that were simulated in place of this one; empty if it was simulated itself. */
   readonly sampledFrom: readonly string[]
+  /** Risks of images and volumes that don't change the result. */
+  readonly warnings: readonly CaseWarning[]
 }
+
+export type CaseWarning = { readonly services: readonly string[]; readonly text: string; readonly remedy: string }
 
 /** The worst first. */
 export const CASE_RESULTS = ['harmful', 'degraded', 'survives'] as const
@@ -96,6 +102,21 @@ export const ACCEPT_RISK_LABEL = 'swarmtop.accept-risk'
 export const readAcceptance = (labels: Readonly<Record<string, string>>): string =>
   getField(labels, ACCEPT_RISK_LABEL)?.toLowerCase() ?? 'false'
 
+export const isNodeAccepted = (nodeId: string, { nodeById }: Cluster): boolean =>
+  readAcceptance(nodeById.get(nodeId)?.node.labels ?? {}) === 'true'
+
+/** Whether a label accepts that the service loses its tasks on these nodes. */
+export const isLossAccepted = ({ service }: ClusterService, nodeIds: readonly string[], cluster: Cluster): boolean =>
+  readAcceptance(service.labels) === 'true' || nodeIds.every(nodeId => isNodeAccepted(nodeId, cluster))
+
+/** The worst first. */
+export const compareEffects = (one: ServiceImpact, other: ServiceImpact): number =>
+  Number(isHarmful(other)) - Number(isHarmful(one)) ||
+  SERVICE_EFFECTS.indexOf(one.effect) - SERVICE_EFFECTS.indexOf(other.effect)
+
+export const compareImpacts = (one: ServiceImpact, other: ServiceImpact): number =>
+  compareEffects(one, other) || compareNaturally(one.name, other.name)
+
 /** An accepted harm counts as `degraded`. */
 export function judgeCase({ quorum, services }: Pick<WhatIfCase, 'quorum' | 'services'>): CaseResult {
   if ((!quorum.hasQuorum && !quorum.isAccepted) || services.some(isHarmful)) return 'harmful'
@@ -116,8 +137,9 @@ const FULL_SHARE = 0.9
 export const listFullNodes = ({ memory }: WhatIfCase): readonly MemoryImpact[] =>
   memory.filter(node => measureMemoryShare(node) >= FULL_SHARE)
 
-/** Whether there is nothing to report. A full node does not change the result, but is reported. */
-export const isUneventful = (one: WhatIfCase): boolean => one.result === 'survives' && listFullNodes(one).length === 0
+/** Whether there is nothing to report. Warnings and full nodes do not change the result, but are reported. */
+export const isUneventful = (one: WhatIfCase): boolean =>
+  one.result === 'survives' && one.warnings.length === 0 && listFullNodes(one).length === 0
 
 /** An outage and its case have the same ID. */
 export const identifyOutage = ({ kind, name }: Pick<Outage, 'kind' | 'name'>): string => `${kind} ${name}`

@@ -1,18 +1,18 @@
 import { sum } from '../../basics/amounts.ts'
-import { compareNaturally } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { toleranceWithoutHosts } from '../../operations/consequences/tolerance.ts'
 import type { Outage } from '../../operations/what-if/outage.ts'
 import {
   type CauseAndRemedy,
-  isHarmful,
+  compareEffects,
+  compareImpacts,
+  isLossAccepted,
+  isNodeAccepted,
   judgeCase,
   type MemoryImpact,
   measureMemoryShare,
   type ObviousCause,
   type QuorumImpact,
-  readAcceptance,
-  SERVICE_EFFECTS,
   type ServiceImpact,
   type WhatIfCase,
 } from '../../operations/what-if/what-if-case.ts'
@@ -51,6 +51,7 @@ export function buildCase(baselines: Baselines, outage: Outage, seeds: readonly 
     services,
     memory: keepFullestOfNodes(impacts.map(({ memory }) => memory)),
     sampledFrom: [],
+    warnings: [],
   }
 }
 
@@ -85,9 +86,6 @@ function suggestManagers({ members, reachable }: Quorum): string {
     : 'Spread the managers so that fewer than half can fail together, as over three zones'
 }
 
-const isNodeAccepted = (nodeId: string, { nodeById }: Cluster): boolean =>
-  readAcceptance(nodeById.get(nodeId)?.node.labels ?? {}) === 'true'
-
 function listServiceImpacts(baseline: Baseline, run: OutageRun, quorum: QuorumImpact): readonly ServiceImpact[] {
   const { cluster, tasksByService, failingTasksByService } = baseline
   return [...Map.groupBy(run.fates, ({ lost }) => lost.serviceId)].flatMap(([id, fates]) => {
@@ -109,8 +107,7 @@ function listServiceImpacts(baseline: Baseline, run: OutageRun, quorum: QuorumIm
     // An accepted loss of the quorum covers only the services that could move with one.
     const isAccepted =
       (quorum.isAccepted && !hasData && countOpenNodes(entry, cluster, run.lostIds) > 0) ||
-      readAcceptance(service.labels) === 'true' ||
-      nodeIds.every(nodeId => isNodeAccepted(nodeId, cluster))
+      isLossAccepted(entry, nodeIds, cluster)
     const obviousCause = quorum.hasQuorum
       ? findObviousCause({ effect, ...counts }, entry, cluster, run.lostIds)
       : 'no-quorum'
@@ -204,12 +201,8 @@ function keepWorstOfServices(runs: readonly (readonly ServiceImpact[])[]): reado
       const equal = impacts.filter(({ effect, after }) => effect === worst.effect && after === worst.after)
       return { ...worst, isCertain: worst.isCertain && equal.length === runs.length }
     })
-    .toSorted((one, other) => compareEffects(one, other) || compareNaturally(one.name, other.name))
+    .toSorted(compareImpacts)
 }
-
-const compareEffects = (one: ServiceImpact, other: ServiceImpact): number =>
-  Number(isHarmful(other)) - Number(isHarmful(one)) ||
-  SERVICE_EFFECTS.indexOf(one.effect) - SERVICE_EFFECTS.indexOf(other.effect)
 
 const compareRuns = (one: ServiceImpact, other: ServiceImpact): number =>
   compareEffects(one, other) || one.after - other.after || (other.downMs ?? 0) - (one.downMs ?? 0)

@@ -13,9 +13,9 @@ import type { ConnectionSettings, Preferences, Settings, State } from '../../../
 import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
 import type { Plan } from '../../../source/operations/plan/plan.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
+import type { NodeInventory, PullStatus, ServiceContainer } from '../../../source/swarm/cluster/inventory.ts'
 import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
 import type { LoginUse, RegistryAnswer } from '../../../source/swarm/connection/image-lookup.ts'
-import type { NodeInventory, PullStatus, ServiceContainer } from '../../../source/swarm/nodes/inventory.ts'
 import { apiReading, NOW } from '../builders/api.ts'
 import { planOf } from '../builders/plan.ts'
 

@@ -1,5 +1,5 @@
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import type { ServiceContainer } from '../../../swarm/nodes/inventory.ts'
+import type { ServiceContainer } from '../../../swarm/cluster/inventory.ts'
 import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { notify, withNavigation, withUi } from '../../state/change-state.ts'

@@ -14,7 +14,7 @@ import {
   replaceQuestion,
   withQuestion,
 } from './ask-question.ts'
-import { explainUnreadNodes, READ_NODES_KEY } from './question-inventory.ts'
+import { READ_NODES_KEY } from './question-inventory.ts'
 import { scrollQuestion } from './scroll-question.ts'
 
 /**
@@ -29,8 +29,7 @@ export function answerQuestion(state: State, key: string, isTogether = false): S
   if (key === 'esc') return stay(cancelQuestion(state, openQuestion))
   if (isDetailsKey(openQuestion, key))
     return stay(withQuestion(state, { ...openQuestion, hasDetails: !openQuestion.hasDetails, scrollOffset: 0 }))
-  if (key === READ_NODES_KEY && explainUnreadNodes(state) !== '')
-    return stay(withQuestion(state, { ...openQuestion, mayLogIn: true }))
+  if (key === READ_NODES_KEY) return stay(withQuestion(state, { ...openQuestion, mayLogIn: true }))
   const isName = openQuestion.question.confirmation.kind === 'type'
   if (!isArmed(state))
     return stay(rejectKey(state, openQuestion, isName || isAnswer(key) ? 'early' : classifyRejectedKey(key), key))

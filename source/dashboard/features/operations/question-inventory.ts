@@ -6,6 +6,7 @@ import {
   findInventoryRisks,
   type InventoryNeeds,
   listInventoryNeeds,
+  NO_INVENTORY_NEEDS,
 } from '../../../operations/risks/inventory-risks.ts'
 import type { Risk } from '../../../operations/risks/risk.ts'
 import { listExpectedMoves, listPlannedMoves, type ServiceMove } from '../../../operations/risks/service-moves.ts'
@@ -42,8 +43,8 @@ const listMovesOfAction = memoizePair((action: Question['action'], cluster: Clus
 )
 
 function listAllNeeds({ swarm: { operations, reading, inventory } }: State): InventoryNeeds {
-  if (operations.question === null || reading === null) return { images: [], nodeIds: [] }
-  return listInventoryNeeds(listMoves(operations.question, reading.cluster), reading.cluster, inventory)
+  if (operations.question === null || reading === null) return NO_INVENTORY_NEEDS
+  return listInventoryNeeds(listMoves(operations.question, reading.cluster), reading.cluster, inventory.registry)
 }
 
 /** The needs of the open question, without the nodes that it may not log in to. */

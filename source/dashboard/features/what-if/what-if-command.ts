@@ -1,11 +1,20 @@
+import { memoizeLast } from '../../../basics/memoize.ts'
 import { splitTypedWords } from '../../../basics/typed-words.ts'
+import {
+  type InventoryNeeds,
+  listInventoryNeeds,
+  NO_INVENTORY_NEEDS,
+} from '../../../operations/risks/inventory-risks.ts'
 import { listNodeGroups } from '../../../operations/values/select-nodes.ts'
-import { listWorkingNodes, selectOutages } from '../../../operations/what-if/outage.ts'
+import { listMovesOfOutages } from '../../../operations/what-if/add-inventory.ts'
+import { listWorkingNodes, type Outage, selectOutages } from '../../../operations/what-if/outage.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import type { Inventory } from '../../../swarm/cluster/inventory.ts'
 import { selectedRow } from '../../screens/registry.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { notify, withSwarm, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import { findMeasuredMemory } from '../../state/node-reports.ts'
+import { findMeasuredMemory, mayReadNode } from '../../state/node-reports.ts'
 import { explainMissingTasks } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -28,6 +37,19 @@ export const WHAT_IF_COMMAND: PromptCommand = {
         ),
   whyNot: explainNoCopy,
 }
+
+/** The needs of the last what-if, without the nodes that need a login which the user has not allowed. */
+export function listWhatIfNeeds(state: State): InventoryNeeds {
+  const { whatIf, inventory } = state.swarm
+  if (whatIf === null) return NO_INVENTORY_NEEDS
+  const { images, nodeIds } = listNeedsOfOutages(whatIf.outages, whatIf.cluster, inventory.registry)
+  return { images, nodeIds: nodeIds.filter(id => mayReadNode(state, id)) }
+}
+
+const listNeedsOfOutages = memoizeLast(
+  (outages: readonly Outage[], cluster: Cluster, registry: Inventory['registry']) =>
+    listInventoryNeeds(listMovesOfOutages(outages, cluster), cluster, registry),
+)
 
 /** Handles the key that refreshes. */
 export const repeatShownWhatIf = (state: State): Step =>
@@ -83,7 +105,16 @@ function startWhatIf(state: State, words: readonly string[]): Step {
   const requestId = operations.lastId + 1
   const started = withSwarm(state, {
     operations: { ...operations, lastId: requestId },
-    whatIf: { requestId, words, outages, readAt: reading.receivedAt, cases: [], presumptions: null, error: null },
+    whatIf: {
+      requestId,
+      words,
+      outages,
+      cluster: reading.cluster,
+      readAt: reading.receivedAt,
+      cases: [],
+      presumptions: null,
+      error: null,
+    },
   })
   const request = { outages, memoryByTask: findMeasuredMemory(state) }
   return {

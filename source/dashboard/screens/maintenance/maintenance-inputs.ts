@@ -8,9 +8,13 @@ import { type CheckedInventory, listMovesFromNode } from '../../../operations/ma
 import type { NodePlan } from '../../../operations/maintenance/check-node.ts'
 import { findCurrentNode, type Maintenance } from '../../../operations/maintenance/maintenance.ts'
 import { suggestRebalance } from '../../../operations/rebalance/suggest-rebalance.ts'
-import { type InventoryNeeds, listInventoryNeeds } from '../../../operations/risks/inventory-risks.ts'
+import {
+  type InventoryNeeds,
+  listInventoryNeeds,
+  NO_INVENTORY_NEEDS,
+} from '../../../operations/risks/inventory-risks.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import type { Inventory } from '../../../swarm/nodes/inventory.ts'
+import type { Inventory } from '../../../swarm/cluster/inventory.ts'
 import { listReachableHosts } from '../../state/hosts.ts'
 import { isRegistryAwaited } from '../../state/inventory.ts'
 import { isStale } from '../../state/last-known.ts'
@@ -100,16 +104,16 @@ const mayWaitForNodes = ({ now, swarm }: State): boolean =>
 
 /** The images and nodes that decide the risks of the next drains. A maintenance logs in to the nodes by itself. */
 export function listMaintenanceNeeds({ swarm: { reading, maintenance, inventory } }: State): InventoryNeeds {
-  if (reading === null || maintenance.run === null) return { images: [], nodeIds: [] }
-  return listNeedsOfDrains(maintenance.run.maintenance, reading.cluster, inventory)
+  if (reading === null || maintenance.run === null) return NO_INVENTORY_NEEDS
+  return listNeedsOfDrains(maintenance.run.maintenance, reading.cluster, inventory.registry)
 }
 
-const listNeedsOfDrains = memoizeLast(({ nodes }: Maintenance, cluster: Cluster, inventory: Inventory) => {
+const listNeedsOfDrains = memoizeLast(({ nodes }: Maintenance, cluster: Cluster, registry: Inventory['registry']) => {
   const next = nodes.filter(isBeforeDrain).slice(0, MAX_CHECKED_NODES)
   const moves = next
     .flatMap(({ nodeId }) => cluster.nodeById.get(nodeId) ?? [])
     .flatMap(entry => listMovesFromNode(entry, cluster))
-  const { images, nodeIds } = listInventoryNeeds(moves, cluster, inventory)
+  const { images, nodeIds } = listInventoryNeeds(moves, cluster, registry)
   return { images, nodeIds: nodeIds.slice(0, MAX_READ_NODES) }
 })
 

@@ -212,7 +212,7 @@ function formatOpenCheck({ kind, verdict }: NodeCheck): string {
 }
 
 /** It passes, but is no good news. */
-const isSuspicion = ({ kind, isUnchecked }: NodeCheck): boolean => kind === 'image' && isUnchecked === true
+const isSuspicion = ({ kind, isUnchecked }: NodeCheck): boolean => kind !== 'disk' && isUnchecked === true
 
 /** `way`: another way into the swarm, by `--host`. */
 const formatCheckName = (kind: CheckKind): string => (kind === 'way' ? 'hosts' : kind)

@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react'
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { memoize } from '../../../basics/memoize.ts'
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { ALL_NAMES, formatList } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter } from '../../../basics/text.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
+import { addInventoryToCases } from '../../../operations/what-if/add-inventory.ts'
 import {
   ACCEPTANCE_HINT,
   compareBySurprise,
@@ -21,6 +22,7 @@ import {
   isUneventful,
   type WhatIfCase,
 } from '../../../operations/what-if/what-if-case.ts'
+import type { Inventory } from '../../../swarm/cluster/inventory.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
@@ -41,7 +43,7 @@ type CaseRow = { readonly outage: Outage; readonly found: WhatIfCase | null }
 const CASES: PanelDefinition<CaseRow, 'what-if'> = {
   name: 'what-if',
   title: 'What if',
-  rows: ({ swarm: { whatIf } }) => (whatIf === null ? NO_ROWS : listCaseRows(whatIf)),
+  rows: ({ swarm: { whatIf, inventory } }) => (whatIf === null ? NO_ROWS : listCaseRows(whatIf, inventory)),
   idOf: ({ outage }) => identifyOutage(outage),
   fieldsOf: ({ outage, found }) => ({
     name: outage.name,
@@ -87,8 +89,10 @@ export const WHAT_IF_SCREEN = { ...screenWith(CASES), details: listCaseDetails }
 const NO_ROWS: readonly CaseRow[] = []
 
 /** The worst first, and the outages without a result last. */
-const listCaseRows = memoize(({ outages, cases }: WhatIf): readonly CaseRow[] => {
-  const casesById = new Map(cases.map(one => [identifyOutage(one), one]))
+const listCaseRows = memoizeLast(({ outages, cases, cluster }: WhatIf, inventory: Inventory): readonly CaseRow[] => {
+  const casesById = new Map(
+    addInventoryToCases(cases, outages, cluster, inventory).map(one => [identifyOutage(one), one]),
+  )
   return outages
     .map(outage => ({ outage, found: casesById.get(identifyOutage(outage)) ?? null }))
     .toSorted(({ found: one }, { found: other }) =>
@@ -109,14 +113,15 @@ function Cases(pane: PaneProps): ReactNode {
 }
 
 function formatProgress(state: State): string {
-  const { whatIf } = state.swarm
+  const { whatIf, inventory } = state.swarm
   if (whatIf === null) return ''
   const { cases, outages, presumptions, error, readAt } = whatIf
   if (presumptions === null)
     return `${error === null ? 'simulated' : 'failed after'} ${cases.length} of ${outages.length}`
   const ageMs = state.now - readAt
   const age = `${formatShortDuration(ageMs - (ageMs % MINUTE_MS))} old${keyHint(state, 'read-now', key => `, ${key} repeats`)}`
-  return ageMs < MINUTE_MS ? formatCaseCounts(cases) : `${formatCaseCounts(cases)} · ${age}`
+  const counts = formatCaseCounts(listCaseRows(whatIf, inventory).flatMap(({ found }) => found ?? []))
+  return ageMs < MINUTE_MS ? counts : `${counts} · ${age}`
 }
 
 function drawSign({ found }: CaseRow): Span {
@@ -142,7 +147,7 @@ function listCaseDetails(state: State): readonly Detail[] {
 const describeCase = memoize((one: WhatIfCase): readonly Passage[] => {
   const { quorum, kind, lost, result, sampledFrom } = one
   const facts = [
-    result === 'survives' && 'All services keep running',
+    result === 'survives' && one.warnings.length === 0 && 'All services keep running',
     quorum.hasQuorum && capitaliseFirstLetter(formatQuorumImpact(quorum)),
     kind !== 'node' && `Lost: ${formatList(lost)}`,
     sampledFrom.length > 0 && `This is the result of ${formatList(sampledFrom)}`,

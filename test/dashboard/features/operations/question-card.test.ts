@@ -45,7 +45,7 @@ test('on a small terminal, the details show the first consequences, their total 
   const shown = lines.filter(line => line.includes('what it means'))
   assert.match(shown[0] ?? '', /what it means, 1 /)
   assert(shown.length >= 4)
-  assert.match(lines.at(-2) ?? '', new RegExp(`lines 1-${shown.length} of 12`))
+  assert.match(lines.at(-2) ?? '', new RegExp(`lines 1-${shown.length} of 13`))
   assert.match(lines.at(-1) ?? '', /y drain/)
 })
 

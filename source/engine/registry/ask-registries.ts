@@ -1,7 +1,7 @@
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
+import type { PullStatus } from '../../swarm/cluster/inventory.ts'
 import type { RegistryAnswer } from '../../swarm/connection/image-lookup.ts'
-import type { PullStatus } from '../../swarm/nodes/inventory.ts'
 import { isImageReference, normaliseImage, registryOf } from '../../swarm/rules/images.ts'
 import type { Engine } from '../engine.ts'
 import { readRegistryAnswer } from './look-up-image.ts'
@@ -9,7 +9,7 @@ import { readRegistryAnswer } from './look-up-image.ts'
 const PARALLEL_IMAGES = 4
 
 /** Lets an engine ask the registries for these images, without a login. Calls `onChecked` once for each image. */
-export async function checkImages(
+export async function askRegistries(
   { askRegistry }: Pick<Engine, 'askRegistry'>,
   images: readonly string[],
   clock: Clock,

@@ -1,10 +1,10 @@
 import { memoize, memoizeText } from '../../basics/memoize.ts'
-import type { ClusterNode } from '../cluster/cluster.ts'
+import { createImageMatcher, type NodeImage } from '../nodes/unused-images.ts'
 import { guessDataFolder } from '../rules/data-folders.ts'
 import { normaliseImage } from '../rules/images.ts'
 import { isWithinPath } from '../snapshot/mount.ts'
 import type { Service } from '../snapshot/service.ts'
-import { createImageMatcher, type NodeImage } from './unused-images.ts'
+import type { ClusterNode } from './cluster.ts'
 
 /** The facts about images and data that no spec has. It has only the images and nodes that were asked for. */
 export type Inventory = {
@@ -66,3 +66,7 @@ function hasOwnStorage({ mounts, settings }: Service, folder: string): boolean {
     mounts.some(({ target }) => isWithinPath(target, folder) && isWithinPath(folder, target))
   )
 }
+
+/** Whether the name of its image suggests that a service has data which each of its tasks deletes. */
+export const mayKeepDataInImageVolume = (service: Service): boolean =>
+  findImageVolumes(service, NO_INVENTORY).folders.length > 0

@@ -1,0 +1,100 @@
+import { memoizeLast } from '../../basics/memoize.ts'
+import { formatNames } from '../../basics/name-lists.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findImageVolumes, type Inventory } from '../../swarm/cluster/inventory.ts'
+import { findInventoryRisks, isConfirmedByNodes } from '../risks/inventory-risks.ts'
+import type { Risk } from '../risks/risk.ts'
+import { listEvictionMoves, predictRenewal, type ServiceMove } from '../risks/service-moves.ts'
+import type { Outage } from './outage.ts'
+import {
+  type CaseWarning,
+  compareImpacts,
+  identifyOutage,
+  isLossAccepted,
+  judgeCase,
+  type ServiceImpact,
+  type WhatIfCase,
+} from './what-if-case.ts'
+
+/** One move for each service on the nodes of these outages. The inventory that they need serves all cases. */
+export function listMovesOfOutages(outages: readonly Outage[], cluster: Cluster): readonly ServiceMove[] {
+  const lostIds = new Set(outages.flatMap(({ nodes }) => nodes.map(({ nodeId }) => nodeId)))
+  return cluster.services
+    .filter(({ service, kind }) => kind === 'server' && service.mode.kind === 'replicated')
+    .map(entry => predictRenewal(entry, cluster))
+    .filter(({ from }) => from.some(id => lostIds.has(id)))
+}
+
+/**
+ * Corrects simulated cases by the inventory, because the copy has neither images nor containers. A harm that the nodes
+ * confirm becomes the effect on its service. The other risks become warnings, which don't change the result.
+ */
+export function addInventoryToCases(
+  cases: readonly WhatIfCase[],
+  outages: readonly Outage[],
+  cluster: Cluster,
+  inventory: Inventory,
+): readonly WhatIfCase[] {
+  const outagesById = new Map(outages.map(outage => [identifyOutage(outage), outage]))
+  return cases.map(found => correctCase(found, outagesById.get(identifyOutage(found))?.nodes ?? [], cluster, inventory))
+}
+
+const correctCase = memoizeLast(
+  (found: WhatIfCase, nodes: Outage['nodes'], cluster: Cluster, inventory: Inventory): WhatIfCase => {
+    if (!found.quorum.hasQuorum) return found
+    const impacts = new Map(found.services.map(impact => [impact.name, impact]))
+    const doubtful: ServiceMove[] = []
+    for (const move of listEvictionMoves(
+      nodes.map(({ nodeId }) => nodeId),
+      cluster,
+    )) {
+      const entry = cluster.serviceById.get(move.serviceId)
+      const simulated = impacts.get(entry?.service.name ?? '')
+      if (entry?.kind !== 'server' || simulated?.effect === 'stays-down') continue
+      const isAccepted = isLossAccepted(entry, move.from, cluster)
+      const harm = describeHarm(findInventoryRisks([move], cluster, inventory), entry, inventory)
+      if (harm !== null)
+        impacts.set(entry.service.name, {
+          ...(simulated ?? describeNoEffect(entry)),
+          ...harm,
+          isAccepted,
+          obviousCause: null,
+        })
+      else if (!isAccepted) doubtful.push(move)
+    }
+    const services = [...impacts.values()].toSorted(compareImpacts)
+    const warnings = findInventoryRisks(doubtful, cluster, inventory).map(toWarning)
+    return { ...found, services, result: judgeCase({ ...found, services }), warnings }
+  },
+)
+
+type Harm = Pick<ServiceImpact, 'effect' | 'cause' | 'remedy'> & Partial<ServiceImpact>
+
+/** A missing image is never certain: the service may have a login for the registry. */
+function describeHarm(risks: readonly Risk[], { service }: ClusterService, inventory: Inventory): Harm | null {
+  const cause = risks.find(({ kind }) => kind === 'may-stay-down')?.cause?.one
+  if (cause !== undefined)
+    return { effect: 'stays-down', after: 0, downMs: null, isCertain: false, cause, remedy: SHARE_IMAGE }
+  if (!risks.some(({ kind }) => kind === 'data-deleted')) return null
+  return {
+    effect: 'without-data',
+    cause: `its image keeps ${formatNames(findImageVolumes(service, inventory).folders)} in an anonymous volume`,
+    remedy: 'Mount a volume there, on shared storage or with a constraint for its node',
+  }
+}
+
+const SHARE_IMAGE = 'Push the image to a registry, or load it on the other nodes'
+
+const describeNoEffect = ({ service, running }: ClusterService) => ({
+  name: service.name,
+  before: running,
+  after: running,
+  downMs: 0,
+  isCertain: true,
+})
+
+const toWarning = (risk: Risk): CaseWarning => ({
+  services: risk.subjects.map(({ name }) => name),
+  text: risk.fullText ?? risk.text,
+  remedy: isConfirmedByNodes(risk) ? SHARE_IMAGE : 'Check the nodes with swarmtop what-if --measure',
+})
