@@ -1,6 +1,12 @@
 import { assertNever } from '../basics/assert-never.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { formatImage, formatImageChange, formatPinnedImage, formatShortImage } from '../swarm/cluster/docker-format.ts'
+import {
+  formatImage,
+  formatImageBeside,
+  formatImageChange,
+  formatPinnedImage,
+  formatShortImage,
+} from '../swarm/cluster/docker-format.ts'
 import {
   isImageReference,
   isSameRepository,
@@ -118,7 +124,7 @@ function explainImage(operation: ChangeImage, entry: ClusterService, cluster: Cl
       ? info(`Image stays the same: ${formatShortImage(image)}`)
       : {
           ...info(`Image: ${formatImageChange(service.image, image)}`),
-          fullText: `Image: ${formatPinnedImage(service.image)} → ${formatPinnedImage(image)}`,
+          fullText: `Image: ${formatImageBeside(service.image, image)} → ${formatImageBeside(image, service.image)}`,
         },
     ...explainOtherImage(entry, image),
     ...explainRenewal(entry, cluster, image),

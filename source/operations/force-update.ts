@@ -1,6 +1,6 @@
 import { incrementCounter } from '../basics/exact-json.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { formatPinnedImage } from '../swarm/cluster/docker-format.ts'
+import { formatImage } from '../swarm/cluster/docker-format.ts'
 import { isApiBelow } from '../swarm/cluster/engine-versions.ts'
 import { asUint64 } from '../swarm/snapshot/read-field.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
@@ -59,5 +59,5 @@ export const canForceUpdates = ({ snapshot }: Cluster): boolean => !isApiBelow(s
 
 export const explainForceUpdate = (entry: ClusterService, cluster: Cluster): readonly Consequence[] => [
   ...explainRenewal(entry, cluster),
-  ...(entry.kind === 'job' ? [] : [info(`Image stays the same: ${formatPinnedImage(entry.service.image)}`)]),
+  ...(entry.kind === 'job' ? [] : [info(`Image stays the same: ${formatImage(entry.service.image)}`)]),
 ]

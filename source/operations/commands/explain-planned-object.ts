@@ -1,7 +1,7 @@
 import { A_MOMENT, formatRoughDuration } from '../../basics/durations.ts'
 import { formatAlternatives, formatNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount, shortenText } from '../../basics/text.ts'
-import { formatImage, formatImageChange, formatPinnedImage } from '../../swarm/cluster/docker-format.ts'
+import { formatImage, formatImageBeside, formatImageChange } from '../../swarm/cluster/docker-format.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import {
   MAX_LISTED_NODES,
@@ -95,7 +95,7 @@ function formatField({ name: fullName, from, to }: PlannedField): string {
     return `${name} removed${from === '' || from === MASK ? '' : ` (was ${shortenText(from, MAX_VALUE_LENGTH)})`}`
   if (from === to || from === MASK || to === MASK) return `${name} changed`
   if (name !== 'image') return `${name} ${formatDifference(from, to)}`
-  const images = `${shortenImage(from, to)} → ${shortenImage(to, from)}`
+  const images = `${formatImageBeside(from, to)} → ${formatImageBeside(to, from)}`
   return `image ${images.length <= MAX_VALUE_LENGTH ? images : formatImageChange(from, to)}`
 }
 
@@ -114,10 +114,6 @@ function formatDifference(from: string, to: string): string {
 }
 
 const CONTEXT_LENGTH = 12
-
-/** Keeps the start of the digest only if nothing else tells the two images apart. */
-const shortenImage = (image: string, other: string): string =>
-  formatImage(image) === formatImage(other) ? formatPinnedImage(image) : formatImage(image)
 
 /** `all 6 tasks replaced`, `2 at a time`, `about 1 min 20 s`, `at least 5 running`. */
 function formatTasks(

@@ -103,6 +103,10 @@ export const formatShortImage = (image: string): string => formatImage(image).re
 /** With 12 digits of its digest: `registry:5000/team/api:1.9@41e449dda835`. */
 export const formatPinnedImage = (image: string): string => image.replace(/@\w+:(\w{12})\w*$/, '@$1')
 
+/** Keeps the start of the digest only if nothing else tells the image from `other`. */
+export const formatImageBeside = (image: string, other: string): string =>
+  formatImage(image) === formatImage(other) ? formatPinnedImage(image) : formatImage(image)
+
 /** `api 1.5.0 → 1.6.0`. */
 export function formatImageChange(from: string, to: string): string {
   const difference = formatImageDifference(from, to)

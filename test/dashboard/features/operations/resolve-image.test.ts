@@ -63,6 +63,22 @@ describe('a new image', () => {
     assert.match(same.notice, /api already has the image api:1\.5\.0@a1a1a1a1a1a1$/)
   })
 
+  test('shows no digest where the tag says enough, also in the details and for a force update', () => {
+    for (const line of ['image api :1.6.0', 'force api']) {
+      const { app, plan, screen } = ask(line)
+      if (line.startsWith('image')) app.lookUp(FOUND)
+      plan()
+      app.press('?')
+      assert.match(screen(), /Assumes that \S+ starts|Image stays the same/)
+      assert.doesNotMatch(screen(), /@/)
+    }
+    const { app, plan, screen } = ask('image api :1.5.0')
+    app.lookUp(FOUND)
+    plan()
+    app.press('?')
+    assert.match(screen(), /1\.5\.0@a1a1a1a1a1a1 → \S+@b2b2b2b2b2b2/)
+  })
+
   test('is presumed to start if only the old build of its tag fails', () => {
     const swarm = createSwarm({ [API]: { exit: { chance: 1, afterMs: [500, 500], code: 1 } } })
     const { updates } = rehearseOn(swarm, [changeImage(swarm, 'api', `${API}:1.5.0@${NEW}`)])
