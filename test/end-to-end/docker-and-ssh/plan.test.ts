@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { onSockets, swarmtop } from '../../helpers/built-program.ts'
@@ -211,3 +211,19 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
     assert.throws(() => process.kill(Number(pid), 0), { code: 'ESRCH' })
   })
 })
+
+for (const [measure, exitCode, line] of [
+  [false, 2, /^! recipes: may not start on another node/m],
+  [true, 1, /^✗ recipes: probably stays down(?!.*recipes: no task runs)/ms],
+]) {
+  test(`the drain of the only node with an image, with measure: ${measure}`, async t => {
+    const folder = temporaryFolder(t)
+    mkdirSync(join(folder, 'swarmtop'))
+    writeFileSync(join(folder, 'swarmtop/config.yaml'), `measure: ${measure}\n`)
+    const drain = ['docker', 'node', 'update', '--availability', 'drain', 'mini2']
+    const env = { XDG_CONFIG_HOME: folder, LC_ALL: 'C.UTF-8' }
+    const { code, out } = await swarmtop(['plan', '--simulate', 'home-lab', '--', ...drain], { env }).run()
+    assert.match(out, line)
+    assert.equal(code, exitCode)
+  })
+}

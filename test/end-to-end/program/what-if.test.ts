@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { test } from 'node:test'
 import { swarmtop } from '../../helpers/built-program.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { runService } from '../../helpers/what-if.ts'
@@ -19,6 +22,8 @@ test('an engine gets only GET, and --measure adds the memory of the nodes that i
     '/nodes': nodes,
     '/services': services,
     '/tasks': tasks,
+    '/images/json': [],
+    '/containers/json': [],
     [stats]: { memory_stats: { usage: 7.6e9 } },
   })
   const run = (...args) => swarmtop(['what-if', '--host', engine.endpoint.name, ...args]).run()
@@ -84,4 +89,18 @@ test('the built dashboard plays a case, and returns', async t => {
     terminal.type(keys)
   }
   await terminal.waitForScreen(/The copy is closed/)
+})
+
+test('an image on one node is a warning, and harmful only after the nodes have confirmed it', async t => {
+  const folder = temporaryFolder(t)
+  mkdirSync(join(folder, 'swarmtop'))
+  writeFileSync(join(folder, 'swarmtop/config.yaml'), 'measure: false\n')
+  const run = async (...args) => {
+    const words = ['what-if', 'mini2', '--simulate', 'home-lab', '--json', ...args]
+    const { code, out } = await swarmtop(words, { env: { XDG_CONFIG_HOME: folder } }).run()
+    const [{ services, warnings }] = JSON.parse(out).cases
+    return [code, services.find(({ name }) => name === 'recipes').effect, warnings.map(warning => warning.services)]
+  }
+  assert.deepEqual(await run(), [0, 'interrupted', [['recipes']]])
+  assert.deepEqual(await run('--measure'), [1, 'stays-down', []])
 })

@@ -116,3 +116,9 @@ test('the remaining steps after a forced new cluster are possible and agree with
   swarm.call('DELETE', `/nodes/node3`, undefined, 'node2')
   assert.equal(checkSteps(), '2 managers, can lose 0: promote node4')
 })
+
+test('the advice for one replica of a database without a mount has no command', () => {
+  const services = [apiService({ name: 'db', image: 'mongo:7', reservations: { MemoryBytes: 1 } })]
+  const advice = reportAdvice(clusterOf({ nodes: [...three, ...workers], services, tasks: apiTasks('db', ['w1']) }))
+  assert.deepEqual(advice.find(({ kind }) => kind === 'single-replica').commands, [])
+})

@@ -85,6 +85,7 @@ services:
     stack: shop
     networks: [shop]
     secrets: [db-password]
+    volumes: [shop_orders:/var/lib/postgresql/data]
     constraints: [node.labels.disk == ssd]
     reserve: { cpus: 1, memory: 2GiB }
 

@@ -15,10 +15,10 @@ services:
     spread: [node.labels.zone]
     load: 80
   db:
-    image: postgres:17
+    image: shop/db:17
     constraints: [node.labels.zone == b]
   cache:
-    image: redis:8
+    image: memcached:1.6
     replicas: 2
     constraints: [node.role == worker]
     spread: [node.labels.zone]

@@ -1,0 +1,136 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { findInventoryRisks, listInventoryNeeds } from '../../../source/operations/risks/inventory-risks.ts'
+import { listExpectedMoves, listPlannedMoves } from '../../../source/operations/risks/service-moves.ts'
+import { NO_INVENTORY } from '../../../source/swarm/cluster/inventory.ts'
+import { apiManager, apiNode, apiService, apiTask, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { bind, readOnly, volume } from '../../helpers/builders/mounts.ts'
+import { forceUpdate, onNode, serviceRef } from '../../helpers/builders/operation.ts'
+import { gap, move, planOf } from '../../helpers/builders/plan.ts'
+
+const DIGEST = `@sha256:${'ab'.repeat(32)}`
+
+/** Each service has one task, on w1 unless `node` is another one. */
+const swarmWith = (services, tasks = []) =>
+  clusterOf({
+    nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2' })],
+    services: services.map(({ node, ...fields }) => apiService(fields)),
+    tasks: [
+      ...services.map(({ name, image, node = 'w1' }) => apiTask({ service: name, slot: 1, node, image })),
+      ...tasks,
+    ],
+  })
+
+const registryWith = (status, ...images) => new Map(images.map(image => [image, { status }]))
+const listing = tags => ({
+  images: tags.map(tag => ({ id: 'sha256:1', tags: [tag], digests: [] })),
+  volumes: new Map(),
+})
+const nodesWith = tagsByNode =>
+  new Map(Object.entries(tagsByNode).map(([name, tags]) => [nodeIdOf(name), listing(tags)]))
+const drainMoves = cluster => listExpectedMoves([onNode('drain', 'w1')], cluster)
+const judge = (moves, cluster, inventory) =>
+  findInventoryRisks(moves, cluster, inventory).map(({ weight, kind }) => `${weight} ${kind}`)
+
+describe('the image of a task that leaves its node', () => {
+  const app = { name: 'app', image: 'app:1' }
+  const cluster = swarmWith([app])
+  const registry = registryWith('unpullable', 'app:1')
+
+  for (const [what, status, tagsByNode, expected] of [
+    ['the registry has it', 'pullable', { m1: [], w2: [] }, []],
+    ['the registry has not answered', 'asked', { m1: [], w2: [] }, []],
+    ['the answer of the registry says nothing', 'unknown', { m1: [], w2: [] }, []],
+    ['no node was read', 'unpullable', {}, ['warning local-image']],
+    ['one node lacks it, and one was not read', 'unpullable', { m1: [] }, ['warning local-image']],
+    ['all nodes list it', 'unpullable', { m1: ['app:1'], w2: ['docker.io/library/app:1'] }, []],
+    ['one node lists it', 'unpullable', { m1: [], w2: ['app:1'] }, ['warning rejected']],
+    ['the nodes list other tags', 'unpullable', { m1: ['app:2'], w2: ['app:latest'] }, ['danger may-stay-down']],
+  ]) {
+    test(`${what}: ${expected[0] ?? 'no risk'}`, () => {
+      const inventory = { registry: registryWith(status, 'app:1'), nodes: nodesWith(tagsByNode) }
+      assert.deepEqual(judge(drainMoves(cluster), cluster, inventory), expected)
+    })
+  }
+
+  test('a node has the image that it runs for any service, but not one that it ran', () => {
+    const other = node => ({ name: `on-${node}`, image: 'app:1', node })
+    const running = swarmWith([app, other('m1'), other('w2')])
+    assert.deepEqual(judge(drainMoves(running), running, { registry, nodes: new Map() }), [])
+    assert.deepEqual(listInventoryNeeds(drainMoves(running), running, new Map()).images, [])
+    const ended = { service: 'app', slot: 1, image: 'app:1', node: 'w2', state: 'shutdown', desired: 'shutdown' }
+    const past = swarmWith([app, other('m1')], [apiTask({ ...ended, id: 'old', createdAgoMs: 9e6 })])
+    assert.deepEqual(judge(drainMoves(past), past, { registry, nodes: new Map() }), ['warning local-image'])
+  })
+
+  test('one line names all suspected services', () => {
+    const two = swarmWith([app, { name: 'blog', image: 'blog:1' }])
+    const inventory = { registry: registryWith('unpullable', 'app:1', 'blog:1'), nodes: new Map() }
+    assert.deepEqual(
+      findInventoryRisks(drainMoves(two), two, inventory).map(({ text }) => text),
+      ["app and blog may not start on other nodes: the manager can't pull their images"],
+    )
+  })
+
+  test('a plan decides which nodes count, and Swarm tries the others after a rejection', () => {
+    const plan = planOf({
+      operations: [onNode('drain', 'w1')],
+      moves: [move('app.1', 'w1', 'w2')],
+      shortages: [gap('app', 0, 1, 5000)],
+    })
+    const judgePlan = tags => judge(listPlannedMoves(plan, cluster), cluster, { registry, nodes: nodesWith(tags) })
+    assert.deepEqual(judgePlan({ m1: [], w2: ['app:1'] }), [])
+    assert.deepEqual(judgePlan({ m1: ['app:1'], w2: [] }), ['warning rejected'])
+    assert.deepEqual(judgePlan({ w2: [] }), ['danger may-stay-down'])
+  })
+
+  test('a force update may return to its node, and a new image has a check of its own', () => {
+    const inventory = { registry, nodes: nodesWith({ m1: [], w2: [] }) }
+    assert.deepEqual(judge(listExpectedMoves([forceUpdate('app')], cluster), cluster, inventory), ['warning rejected'])
+    const operations = [{ kind: 'change-image', ...serviceRef('app'), image: 'app:2' }]
+    const plan = planOf({ operations, moves: [move('app.1', 'w1', 'w2')] })
+    assert.deepEqual(judge(listPlannedMoves(plan, cluster), cluster, inventory), [])
+  })
+
+  test('only an image without a digest needs the registry, and the other nodes only if it cannot be pulled', () => {
+    const needs = (swarm, known) => listInventoryNeeds(drainMoves(swarm), swarm, known)
+    const own = [nodeIdOf('w1')]
+    assert.deepEqual(needs(swarmWith([{ ...app, image: `app:1${DIGEST}` }]), new Map()), { images: [], nodeIds: own })
+    assert.deepEqual(needs(cluster, registryWith('pullable', 'app:1')), { images: ['app:1'], nodeIds: own })
+    assert.deepEqual(needs(cluster, registry).nodeIds, ['w1', 'm1', 'w2'].map(nodeIdOf))
+  })
+})
+
+describe('a volume that the image declares', () => {
+  const at = (Target, mount = volume('db')) => ({ ...mount, Target })
+  const OLD = '/var/lib/postgresql/data'
+
+  for (const [image, mounts, seen, expected] of [
+    ['redis:8', [], null, ['warning image-volume']],
+    [`mirror.example.com:5000/library/mongo:7${DIGEST}`, [], null, ['warning image-volume']],
+    ['redis:8', [], ['/data'], ['danger data-deleted']],
+    ['redis:8', [], [], []],
+    ['queue:1', [], null, []],
+    ['queue:1', [], ['/data'], ['danger data-deleted']],
+    ['bitnami/redis:8', [], null, []],
+    ['redis:8', [at('/data/')], ['/data'], []],
+    ['redis:8', [at('/data', { Type: 'tmpfs' })], null, []],
+    ['redis:8', [at('/data/redis.conf', bind('/srv/redis.conf'))], null, ['warning image-volume']],
+    ['redis:8', [at('/data', readOnly(volume('db')))], ['/data'], []],
+    ['postgres:17.4', [at(OLD)], null, []],
+    ['postgres:17.4', [at(`${OLD}/pgdata`)], [OLD], []],
+    ['postgres:17.4', [at('/var/lib/postgresql')], null, ['warning image-volume']],
+    ['postgres:18', [at('/var/lib/postgresql')], null, []],
+  ]) {
+    const targets = mounts.map(({ Type, Target }) => `${Type} ${Target}`).join() || 'no mount'
+    test(`${image} with ${targets}, ${seen === null ? 'not read' : `seen [${seen}]`}: ${expected[0] ?? 'no risk'}`, () => {
+      const cluster = swarmWith([{ name: 'db', image, mounts }])
+      const node = { images: [], volumes: new Map([[serviceIdOf('db'), seen]]) }
+      const inventory = seen === null ? NO_INVENTORY : { ...NO_INVENTORY, nodes: new Map([[nodeIdOf('w1'), node]]) }
+      assert.deepEqual(judge(drainMoves(cluster), cluster, inventory), expected)
+      assert.deepEqual(judge(listExpectedMoves([forceUpdate('db')], cluster), cluster, inventory), expected)
+      assert.deepEqual(judge(listExpectedMoves([onNode('drain', 'w2')], cluster), cluster, inventory), [])
+    })
+  }
+})
