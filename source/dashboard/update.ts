@@ -45,7 +45,7 @@ import { onSecretAnswered, onSecretEvent } from './features/secrets/ask-about-se
 import { onResumed } from './features/time/resume.ts'
 import { setClock } from './features/time/set-clock.ts'
 import { nextDueAt, runDueTimers } from './features/time/timers.ts'
-import { onWhatIfEvent } from './features/what-if/what-if-command.ts'
+import { onWhatIfEvent, shareInventoryWithWhatIf } from './features/what-if/what-if-command.ts'
 import { readNeededNodes } from './frame/find-node-needs.ts'
 import { onPasted, pressKey, resolveAltKey } from './input/key-press.ts'
 import { onClicked, onWheeled } from './input/mouse.ts'
@@ -164,10 +164,10 @@ function dispatch(state: State, event: AppEvent): Step {
       )
     case 'node-answered':
       return andThen(onNodeAnswered(state, event.requestId, event.nodeId, event.result), next =>
-        followInventory(next, state),
+        followInventory(shareInventoryWithWhatIf(next), state),
       )
     case 'image-checked':
-      return followInventory(onImageChecked(state, event), state)
+      return followInventory(shareInventoryWithWhatIf(onImageChecked(state, event)), state)
     case 'images-listed':
       return onImagesListed(state, event.requestId, event.result)
     case 'leave-route-found':

@@ -119,7 +119,7 @@ const MAX_SMALL_SWARM = 20
 
 /** Whether a node may be read without the user's request: it needs no new login, or measuring is on. */
 export function mayReadNode(state: State, nodeId: string): boolean {
-  const { reading, nodeRequests } = state.swarm
+  const { reading, nodeRequests, polling } = state.swarm
   const isSelf = reading?.cluster.snapshot.self.nodeId === nodeId
-  return isSelf || isMeasuring(state) || isConnectionOpen(nodeRequests.byNode.get(nodeId), state.now)
+  return isSelf || isMeasuring(state) || isConnectionOpen(nodeRequests.byNode.get(nodeId), polling.host, state.now)
 }

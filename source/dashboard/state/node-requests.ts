@@ -20,10 +20,13 @@ export type NodeRequests = {
 }
 
 export type RequestsToNode = { readonly [Topic in NodeTopic]?: NodeAttempt } & {
+  /** The connected engine at the last answer. */
+  readonly host?: number
   /** A node gets one request at a time. `isLimited`: it logs in or reads the health, which few nodes do at once. */
   readonly pending: {
     readonly requestId: number
     readonly topic: NodeTopic
+    readonly host: number
     readonly sentAt: number
     readonly isLimited: boolean
   } | null
@@ -39,9 +42,13 @@ export type NodeAttempt = {
 
 export const NODE_TOPICS: readonly NodeTopic[] = ['inventory', 'health', 'usage']
 
-/** Whether the node has answered so recently that its connection is still open. */
-export const isConnectionOpen = (requests: RequestsToNode | undefined, now: number): boolean =>
-  NODE_TOPICS.some(topic => requests?.[topic]?.problem === null && now - requests[topic].answeredAt < OPEN_FOR_MS)
+/** Whether the last answer of the node is so recent that its connection is still open. Each host has its own. */
+export function isConnectionOpen(requests: RequestsToNode | undefined, host: number, now: number): boolean {
+  const [last] = NODE_TOPICS.flatMap(topic => requests?.[topic] ?? []).toSorted(
+    (one, other) => other.answeredAt - one.answeredAt,
+  )
+  return requests?.host === host && last?.problem === null && now - last.answeredAt < OPEN_FOR_MS
+}
 
 const OPEN_FOR_MS = 150_000
 

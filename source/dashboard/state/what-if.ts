@@ -1,6 +1,7 @@
 import type { Outage } from '../../operations/what-if/outage.ts'
 import type { WhatIfPart, WhatIfRequest } from '../../operations/what-if/what-if-case.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Inventory } from '../../swarm/cluster/inventory.ts'
 
 /** The last what-if, with the cases so far. It is never recorded. `words`: the argument of the command. */
 export type WhatIf = WhatIfPart & {
@@ -8,6 +9,9 @@ export type WhatIf = WhatIfPart & {
   readonly words: readonly string[]
   readonly outages: readonly Outage[]
   readonly cluster: Cluster
+  /** Follows the answers until `collectsUntil`. Then it ages with the cases. */
+  readonly inventory: Inventory
+  readonly collectsUntil: number
   /** When the copied reading arrived. */
   readonly readAt: number
   /** Why the simulation has ended early. */

@@ -11,11 +11,16 @@ export function addInventoryProblems(plan: CommandPlan, cluster: Cluster, invent
   const addProblems = (object: PlannedObject): PlannedObject => {
     const moves = object.kind === 'service' ? movesByName.get(object.name) : undefined
     const risks = findInventoryRisks(moves ?? [], cluster, inventory)
-    const kept = object.problems.filter(({ risk }) => !risks.some(({ kind }) => risk && impliesKind(kind, risk.kind)))
-    return { ...object, problems: [...kept, ...risks.map(toProblem)] }
+    const kept = object.problems.filter(problem => !risks.some(risk => replaces(risk, problem)))
+    // Earlier rejections say more than a suspicion.
+    const added = risks.filter(({ kind }) => !kept.some(({ risk }) => risk && impliesKind(risk.kind, kind)))
+    return { ...object, problems: [...kept, ...added.map(toProblem)] }
   }
   return { ...plan, objects: plan.objects.map(addProblems) }
 }
+
+const replaces = ({ kind }: Risk, { risk }: PlannedProblem): boolean =>
+  risk !== undefined && (impliesKind(kind, risk.kind) || (kind === risk.kind && !isAboutData(risk)))
 
 const toProblem = ({ kind, weight, text, clause = text }: Risk): PlannedProblem => {
   const isData = isAboutData({ kind })

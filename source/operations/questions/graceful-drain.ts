@@ -156,8 +156,10 @@ function findReasonToLeave(
     return { isObstacle: false, reason: explainNoBenefit(entry, tasks) }
   }
   // A forced update would also move its tasks on other nodes away from their data.
-  if (findNodeLocalMounts(service).length > 0 || mayKeepDataInImageVolume(service))
+  if (findNodeLocalMounts(service).length > 0)
     return { isObstacle: false, reason: 'the data stays on the node either way' }
+  if (mayKeepDataInImageVolume(service))
+    return { isObstacle: false, reason: 'an update would probably delete the data of all its tasks' }
   // The tasks that an update has not reached yet can keep the volume from the new ones.
   if (hasClusterMounts(service)) return { isObstacle: false, reason: 'an update could wait for its cluster volume' }
   if (!canForceUpdates(cluster)) return { isObstacle: true, reason: 'force updates need Docker 1.13' }

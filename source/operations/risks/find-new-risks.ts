@@ -17,10 +17,21 @@ export function findNewRisks(before: readonly KnownRisk[], now: readonly Risk[])
 /** Leaves out the risks that a worse one implies: a service that stays down has no outage of five seconds. */
 export function dropImpliedRisks(risks: readonly Risk[]): readonly Risk[] {
   const all = groupBySubject(risks)
-  return risks.filter(
-    ({ kind, subjects }) => !subjects.every(({ id }) => all.get(id)?.some(other => impliesKind(other.kind, kind))),
-  )
+  return risks.filter(risk => {
+    const isCovered = (others: readonly KnownRisk[] = []) =>
+      others.some(({ kind }) => impliesKind(kind, risk.kind)) || isRepeated(risk, others)
+    return !risk.subjects.every(({ id }) => isCovered(all.get(id)))
+  })
 }
+
+/** Earlier rejections and a missing image predict the same harm. The first of the heaviest stands for both. */
+function isRepeated(risk: Risk, ofSubject: readonly KnownRisk[]): boolean {
+  if (risk.kind !== 'may-stay-down' && risk.kind !== 'rejected') return false
+  const [first] = ofSubject.filter(({ kind }) => kind === risk.kind).toSorted(compareByWeight)
+  return first !== risk
+}
+
+const compareByWeight = (one: KnownRisk, other: KnownRisk): number => rankWeight(other) - rankWeight(one)
 
 function covers(old: KnownRisk, risk: Risk): boolean {
   if (old.kind !== risk.kind) return impliesKind(old.kind, risk.kind)

@@ -1,7 +1,6 @@
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findImageVolumes, hasImage, type Inventory, runsImage } from '../../swarm/cluster/inventory.ts'
-import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
 import { danger, listSubjects, type Risk, warning } from './risk.ts'
 import type { RiskKind } from './risk-kinds.ts'
 import { hasDigest, type ServiceMove } from './service-moves.ts'
@@ -61,9 +60,9 @@ function checkImage({ entry, to, fallback, keepsTask }: LinkedMove, inventory: I
   if (inventory.registry.get(image)?.status !== 'unpullable') return []
   const has = (node: ClusterNode): boolean | null => hasImage(node, image, inventory)
   const others = to.filter(node => has(node) !== true)
-  // The rejections have a risk of their own.
-  if (others.every(({ node }) => findRejectingNodes(entry).has(node.id))) return []
-  if (others.some(node => has(node) === null)) {
+  if (others.length === 0) return []
+  const isOnSomeNode = [...to, ...fallback].some(has)
+  if ((isOnSomeNode ? others : [...others, ...fallback]).some(node => has(node) === null)) {
     const clause = `may not start on another node: the manager can't pull its image ${image}`
     return [{ ...warning('local-image', entry, `${name} ${clause}`), clause }]
   }
@@ -75,7 +74,7 @@ function checkImage({ entry, to, fallback, keepsTask }: LinkedMove, inventory: I
     clause: `${result}: ${formatCause()}`,
     cause: { one: formatCause(), many: "the other nodes don't have their images" },
   })
-  if ([...to, ...fallback].some(has)) return [describe(warning, 'rejected', 'may fail to start')]
+  if (isOnSomeNode) return [describe(warning, 'rejected', 'may fail to start')]
   return [
     keepsTask
       ? describe(danger, 'rejected', 'probably stays below target')

@@ -128,7 +128,7 @@ const MISSING_TASKS: readonly RiskKind[] = ['pending', 'not-replaced', 'shortage
 
 const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = {
   'stays-down': ['may-stay-down', 'local-image', 'stays-short', 'long-outage', 'outage', ...MISSING_TASKS],
-  'may-stay-down': ['local-image', 'long-outage', 'outage', 'shortage'],
+  'may-stay-down': ['rejected', 'local-image', 'long-outage', 'outage', 'shortage'],
   rejected: ['local-image'],
   'data-deleted': ['image-volume'],
   'stays-short': MISSING_TASKS,

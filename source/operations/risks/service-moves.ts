@@ -1,5 +1,6 @@
 import { memoizePair } from '../../basics/memoize.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { runsImage } from '../../swarm/cluster/inventory.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -44,7 +45,7 @@ export function listPlannedMoves(
     return {
       serviceId: id,
       from,
-      to: hasNewImage ? [] : listIds('to', 'after'),
+      to: hasNewImage ? [] : listIds('to', 'after').slice(0, MAX_EXAMINED_NODES),
       fallback: listOpenIds(service, update === undefined ? [...drained, ...from] : drained, cluster),
       keepsTask: shortage?.lowestRunning !== 0,
     }
@@ -96,10 +97,20 @@ const listDrainedIds = (operations: readonly Operation[]): readonly string[] =>
 
 /** Any node can pull an image by its digest, so the nodes of such a service are not examined. */
 const listOpenIds = (service: Service, closed: readonly string[], { nodes }: Cluster): readonly string[] =>
-  hasDigest(service) ? [] : listEligibleIds(service, nodes).filter(id => !closed.includes(id))
+  hasDigest(service)
+    ? []
+    : listEligibleIds(service, nodes)
+        .slice(0, MAX_EXAMINED_NODES + closed.length)
+        .filter(id => !closed.includes(id))
+
+/** In a large swarm, these nodes stand for the others: each one needs a login. */
+const MAX_EXAMINED_NODES = 20
 
 export const hasDigest = ({ image }: Service): boolean => image.includes('@')
 
+/** Those that run the image come first, so that a sample never hides them. */
 const listEligibleIds = memoizePair((service: Service, nodes: readonly ClusterNode[]) =>
-  findEligibleNodes(service, nodes).map(({ node }) => node.id),
+  findEligibleNodes(service, nodes)
+    .toSorted((one, other) => Number(runsImage(other, service.image)) - Number(runsImage(one, service.image)))
+    .map(({ node }) => node.id),
 )

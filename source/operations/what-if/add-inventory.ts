@@ -35,9 +35,18 @@ export function addInventoryToCases(
   cluster: Cluster,
   inventory: Inventory,
 ): readonly WhatIfCase[] {
+  if (!hasAnyRisk(cluster, inventory)) return cases
   const outagesById = new Map(outages.map(outage => [identifyOutage(outage), outage]))
   return cases.map(found => correctCase(found, outagesById.get(identifyOutage(found))?.nodes ?? [], cluster, inventory))
 }
+
+/** Most swarms have none, and a large one has a thousand cases. */
+const hasAnyRisk = ({ services }: Cluster, inventory: Inventory): boolean =>
+  services.some(
+    ({ service }) =>
+      inventory.registry.get(service.image)?.status === 'unpullable' ||
+      findImageVolumes(service, inventory).folders.length > 0,
+  )
 
 const correctCase = memoizeLast(
   (found: WhatIfCase, nodes: Outage['nodes'], cluster: Cluster, inventory: Inventory): WhatIfCase => {

@@ -1,8 +1,10 @@
 import { memoize, memoizeText } from '../../basics/memoize.ts'
+import type { ApiServiceSpec } from '../api/service.ts'
 import { createImageMatcher, type NodeImage } from '../nodes/unused-images.ts'
 import { guessDataFolder } from '../rules/data-folders.ts'
 import { normaliseImage } from '../rules/images.ts'
 import { isWithinPath } from '../snapshot/mount.ts'
+import { asTexts } from '../snapshot/read-field.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { ClusterNode } from './cluster.ts'
 
@@ -57,15 +59,20 @@ export function findImageVolumes(service: Service, { nodes }: Inventory): ImageV
   return { folders: declared.filter(folder => !hasOwnStorage(service, folder)), isSeen: seen !== undefined }
 }
 
-/** A mount above the folder does not help: the image's volume hides it. PostgreSQL uses the folder in `PGDATA`. */
-function hasOwnStorage({ mounts, settings }: Service, folder: string): boolean {
-  const written = mounts.filter(({ dataAfterMove, isReadOnly }) => dataAfterMove !== 'files' && !isReadOnly)
-  if (written.length > 0 && settings.environmentNames.includes('PGDATA')) return true
-  return (
-    written.some(({ target }) => isWithinPath(target, folder)) ||
-    mounts.some(({ target }) => isWithinPath(target, folder) && isWithinPath(folder, target))
+/** A mount above the folder does not help, because the volume of the image hides it. */
+function hasOwnStorage(service: Service, folder: string): boolean {
+  const dataPath = folder.includes('postgresql') ? findPostgresPath(service) : undefined
+  if (dataPath !== undefined && !isWithinPath(dataPath, folder)) return true
+  return service.mounts.some(
+    ({ target, isReadOnly, dataAfterMove }) =>
+      isWithinPath(target, folder) && (isWithinPath(folder, target) || !(isReadOnly || dataAfterMove === 'files')),
   )
 }
+
+const findPostgresPath = ({ specs }: Service): string | undefined =>
+  asTexts((specs.present as ApiServiceSpec | undefined)?.TaskTemplate?.ContainerSpec?.Env)
+    .findLast(variable => variable.startsWith('PGDATA=/'))
+    ?.slice('PGDATA='.length)
 
 /** Whether the name of its image suggests that a service has data which each of its tasks deletes. */
 export const mayKeepDataInImageVolume = (service: Service): boolean =>

@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { findRisks } from '../../../source/operations/risks/find-risks.ts'
 import { findInventoryRisks, listInventoryNeeds } from '../../../source/operations/risks/inventory-risks.ts'
 import { listExpectedMoves, listPlannedMoves } from '../../../source/operations/risks/service-moves.ts'
+import { summariseRisks } from '../../../source/operations/risks/summarise-risks.ts'
 import { NO_INVENTORY } from '../../../source/swarm/cluster/inventory.ts'
 import { apiManager, apiNode, apiService, apiTask, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { bind, readOnly, volume } from '../../helpers/builders/mounts.ts'
 import { forceUpdate, onNode, serviceRef } from '../../helpers/builders/operation.ts'
+import { withTemplate } from '../../helpers/builders/placement.ts'
 import { gap, move, planOf } from '../../helpers/builders/plan.ts'
 
 const DIGEST = `@sha256:${'ab'.repeat(32)}`
@@ -82,7 +85,44 @@ describe('the image of a task that leaves its node', () => {
     const judgePlan = tags => judge(listPlannedMoves(plan, cluster), cluster, { registry, nodes: nodesWith(tags) })
     assert.deepEqual(judgePlan({ m1: [], w2: ['app:1'] }), [])
     assert.deepEqual(judgePlan({ m1: ['app:1'], w2: [] }), ['warning rejected'])
-    assert.deepEqual(judgePlan({ w2: [] }), ['danger may-stay-down'])
+    assert.deepEqual(judgePlan({ w2: [] }), ['warning local-image'])
+    assert.deepEqual(judgePlan({ m1: [], w2: [] }), ['danger may-stay-down'])
+  })
+
+  test('earlier rejections do not hide the risk, and share its line', () => {
+    const rejected = node =>
+      apiTask({
+        service: 'app',
+        id: node,
+        slot: 1,
+        image: 'app:1',
+        node,
+        state: 'rejected',
+        desired: 'shutdown',
+        error: 'No such image: app:1',
+        createdAgoMs: 9e6,
+      })
+    const swarm = swarmWith([app], ['m1', 'w2'].map(rejected))
+    const risks = findInventoryRisks(drainMoves(swarm), swarm, { registry, nodes: nodesWith({ m1: [], w2: [] }) })
+    const known = findRisks([onNode('drain', 'w1')], swarm)
+    const count = list => list.filter(({ kind }) => kind === 'may-stay-down').length
+    assert.deepEqual([risks, known, summariseRisks([...risks, ...known])].map(count), [1, 1, 1])
+  })
+
+  test('in a large swarm, a sample of the nodes decides, with those that run the image', () => {
+    const workers = Array.from({ length: 100 }, (_, index) => apiNode({ name: `w${index + 1}` }))
+    const judgeWith = (...hosts) => {
+      const swarm = clusterOf({
+        nodes: workers,
+        services: hosts.map(node => apiService({ name: node, image: 'app:1' })),
+        tasks: hosts.map(node => apiTask({ service: node, slot: 1, node, image: 'app:1' })),
+      })
+      const { nodeIds } = listInventoryNeeds(drainMoves(swarm), swarm, registry)
+      assert.ok(nodeIds.length < 25)
+      return judge(drainMoves(swarm), swarm, { registry, nodes: new Map(nodeIds.map(id => [id, listing([])])) })
+    }
+    assert.deepEqual(judgeWith('w1'), ['danger may-stay-down'])
+    assert.deepEqual(judgeWith('w1', 'w99'), ['warning rejected'])
   })
 
   test('a force update may return to its node, and a new image has a check of its own', () => {
@@ -133,4 +173,17 @@ describe('a volume that the image declares', () => {
       assert.deepEqual(judge(listExpectedMoves([onNode('drain', 'w2')], cluster), cluster, inventory), [])
     })
   }
+
+  test('PostgreSQL has its data where PGDATA points', () => {
+    const judgeWith = path => {
+      const ContainerSpec = { Image: 'postgres:17', Env: [`PGDATA=${path}`], Mounts: [at('/pgdata')] }
+      const cluster = clusterOf({
+        nodes: [apiNode({ name: 'w1' }), apiNode({ name: 'w2' })],
+        services: [withTemplate(apiService({ name: 'db' }), { ContainerSpec })],
+        tasks: [apiTask({ service: 'db', slot: 1, node: 'w1', image: 'postgres:17' })],
+      })
+      return judge(drainMoves(cluster), cluster, NO_INVENTORY)
+    }
+    assert.deepEqual([judgeWith('/pgdata/17'), judgeWith(`${OLD}/pgdata`)], [[], ['warning image-volume']])
+  })
 })

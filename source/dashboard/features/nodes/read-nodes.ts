@@ -59,11 +59,11 @@ function readIfDue(state: State, reading: Reading, nodeId: string, topic: NodeTo
   if (entry === undefined || (entry.node.state === 'down' && !entry.isSelf) || requests.pending !== null)
     return stay(state)
   if (isWaiting(requests[topic], now)) return stay(state)
-  const isLimited = topic === 'health' || !isConnectionOpen(requests, now)
+  const isLimited = topic === 'health' || !isConnectionOpen(requests, reading.host, now)
   const limitedCount = [...byNode.values()].filter(({ pending }) => pending?.isLimited).length
   if (isLimited && limitedCount >= MAX_LIMITED_REQUESTS) return stay(state)
   const requestId = state.swarm.polling.lastRequestId + 1
-  const pending = { requestId, topic, sentAt: now, isLimited }
+  const pending = { requestId, topic, host: reading.host, sentAt: now, isLimited }
   return {
     state: withRequests(withPolling(state, { lastRequestId: requestId }), nodeId, { ...requests, pending }),
     effects: [createEffect(state, reading, entry, pending)],
@@ -93,13 +93,13 @@ export function onNodeAnswered(state: State, requestId: number, nodeId: string, 
   const { nodeRequests } = state.swarm
   const requests = nodeRequests.byNode.get(nodeId)
   if (requests?.pending?.requestId !== requestId) return stay(state)
-  const { topic, sentAt } = requests.pending
+  const { topic, host, sentAt } = requests.pending
   const idle = withRequests(state, nodeId, { ...requests, pending: null })
   if (!result.ok) return readNodesIfDue(storeProblem(idle, nodeId, topic, result.problem), nodeRequests.needs)
   const dueAt = Math.min(sentAt, state.now) + INTERVALS_MS[topic]
   const attempt = { answeredAt: state.now, dueAt, problem: null, failureCount: 0 }
   return readNodesIfDue(
-    withRequests(storeAnswer(state, result.value), nodeId, { ...requests, pending: null, [topic]: attempt }),
+    withRequests(storeAnswer(state, result.value), nodeId, { ...requests, host, pending: null, [topic]: attempt }),
     nodeRequests.needs,
   )
 }

@@ -1,11 +1,17 @@
 import { HOUR_MS, MINUTE_MS } from '../../../basics/time-units.ts'
+import type { PullStatus } from '../../../swarm/cluster/inventory.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { ImageChecked } from '../../state/inventory.ts'
 import type { State } from '../../state/state.ts'
 
 /** Docker Hub counts the request for an existing image as a pull. A missing image may be pushed at any time. */
-const IMAGE_INTERVALS_MS = { pullable: HOUR_MS, other: MINUTE_MS }
+const IMAGE_INTERVALS_MS: Readonly<Record<PullStatus, number>> = {
+  pullable: HOUR_MS,
+  unpullable: MINUTE_MS,
+  unknown: 10 * MINUTE_MS,
+  asked: MINUTE_MS,
+}
 
 /** A node is read several times in this time while it is needed. */
 const NODE_VALID_MS = MINUTE_MS
@@ -16,8 +22,7 @@ export function checkImagesIfDue(state: State, needed: readonly string[]): Step 
   const { now } = state
   const images = needed.filter(image => {
     const known = inventory.registry.get(image)
-    const intervalMs = IMAGE_INTERVALS_MS[known?.status === 'pullable' ? 'pullable' : 'other']
-    return known === undefined || Math.abs(now - known.at) >= intervalMs
+    return known === undefined || Math.abs(now - known.at) >= IMAGE_INTERVALS_MS[known.status]
   })
   if (images.length === 0 || reading === null || polling.link.kind !== 'live') return stay(state)
   const registry = new Map([...inventory.registry].filter(([, { at }]) => now - at < HOUR_MS))
@@ -28,8 +33,11 @@ export function checkImagesIfDue(state: State, needed: readonly string[]): Step 
   }
 }
 
-export function onImageChecked(state: State, { image, status }: ImageChecked): State {
+/** A failed request leaves the earlier answer. */
+export function onImageChecked(state: State, { image, status: answered }: ImageChecked): State {
   const { inventory } = state.swarm
+  const { status: known = 'asked' } = inventory.registry.get(image) ?? {}
+  const status = answered === 'unknown' && known !== 'asked' ? known : answered
   const registry = new Map(inventory.registry).set(image, { status, at: state.now })
   return withSwarm(state, { inventory: { ...inventory, registry } })
 }

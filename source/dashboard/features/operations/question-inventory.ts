@@ -16,6 +16,7 @@ import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import { isRegistryAwaited } from '../../state/inventory.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import { findNodeProblem, mayReadNode } from '../../state/node-reports.ts'
+import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 
@@ -44,7 +45,12 @@ const listMovesOfAction = memoizePair((action: Question['action'], cluster: Clus
 
 function listAllNeeds({ swarm: { operations, reading, inventory } }: State): InventoryNeeds {
   if (operations.question === null || reading === null) return NO_INVENTORY_NEEDS
-  return listInventoryNeeds(listMoves(operations.question, reading.cluster), reading.cluster, inventory.registry)
+  const { images, nodeIds } = listInventoryNeeds(
+    listMoves(operations.question, reading.cluster),
+    reading.cluster,
+    inventory.registry,
+  )
+  return { images, nodeIds: nodeIds.slice(0, MAX_READ_NODES) }
 }
 
 /** The needs of the open question, without the nodes that it may not log in to. */

@@ -41,7 +41,7 @@ export const WHAT_IF_COMMAND: PromptCommand = {
 /** The needs of the last what-if, without the nodes that need a login which the user has not allowed. */
 export function listWhatIfNeeds(state: State): InventoryNeeds {
   const { whatIf, inventory } = state.swarm
-  if (whatIf === null) return NO_INVENTORY_NEEDS
+  if (whatIf === null || state.now > whatIf.collectsUntil) return NO_INVENTORY_NEEDS
   const { images, nodeIds } = listNeedsOfOutages(whatIf.outages, whatIf.cluster, inventory.registry)
   return { images, nodeIds: nodeIds.filter(id => mayReadNode(state, id)) }
 }
@@ -50,6 +50,16 @@ const listNeedsOfOutages = memoizeLast(
   (outages: readonly Outage[], cluster: Cluster, registry: Inventory['registry']) =>
     listInventoryNeeds(listMovesOfOutages(outages, cluster), cluster, registry),
 )
+
+/** Long enough for a registry that does not answer. */
+const COLLECTING_MS = 30_000
+
+/** Passes an answer of a registry or a node on to a what-if that has just started. */
+export function shareInventoryWithWhatIf(state: State): State {
+  const { whatIf, inventory } = state.swarm
+  if (whatIf === null || state.now > whatIf.collectsUntil || whatIf.inventory === inventory) return state
+  return withSwarm(state, { whatIf: { ...whatIf, inventory } })
+}
 
 /** Handles the key that refreshes. */
 export const repeatShownWhatIf = (state: State): Step =>
@@ -110,6 +120,8 @@ function startWhatIf(state: State, words: readonly string[]): Step {
       words,
       outages,
       cluster: reading.cluster,
+      inventory: state.swarm.inventory,
+      collectsUntil: state.now + COLLECTING_MS,
       readAt: reading.receivedAt,
       cases: [],
       presumptions: null,

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { memoize } from '../../../basics/memoize.ts'
 import { ALL_NAMES, formatList } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter } from '../../../basics/text.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
@@ -22,7 +22,6 @@ import {
   isUneventful,
   type WhatIfCase,
 } from '../../../operations/what-if/what-if-case.ts'
-import type { Inventory } from '../../../swarm/cluster/inventory.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
@@ -43,7 +42,7 @@ type CaseRow = { readonly outage: Outage; readonly found: WhatIfCase | null }
 const CASES: PanelDefinition<CaseRow, 'what-if'> = {
   name: 'what-if',
   title: 'What if',
-  rows: ({ swarm: { whatIf, inventory } }) => (whatIf === null ? NO_ROWS : listCaseRows(whatIf, inventory)),
+  rows: ({ swarm: { whatIf } }) => (whatIf === null ? NO_ROWS : listCaseRows(whatIf)),
   idOf: ({ outage }) => identifyOutage(outage),
   fieldsOf: ({ outage, found }) => ({
     name: outage.name,
@@ -89,7 +88,7 @@ export const WHAT_IF_SCREEN = { ...screenWith(CASES), details: listCaseDetails }
 const NO_ROWS: readonly CaseRow[] = []
 
 /** The worst first, and the outages without a result last. */
-const listCaseRows = memoizeLast(({ outages, cases, cluster }: WhatIf, inventory: Inventory): readonly CaseRow[] => {
+const listCaseRows = memoize(({ outages, cases, cluster, inventory }: WhatIf): readonly CaseRow[] => {
   const casesById = new Map(
     addInventoryToCases(cases, outages, cluster, inventory).map(one => [identifyOutage(one), one]),
   )
@@ -113,14 +112,14 @@ function Cases(pane: PaneProps): ReactNode {
 }
 
 function formatProgress(state: State): string {
-  const { whatIf, inventory } = state.swarm
+  const { whatIf } = state.swarm
   if (whatIf === null) return ''
   const { cases, outages, presumptions, error, readAt } = whatIf
   if (presumptions === null)
     return `${error === null ? 'simulated' : 'failed after'} ${cases.length} of ${outages.length}`
   const ageMs = state.now - readAt
   const age = `${formatShortDuration(ageMs - (ageMs % MINUTE_MS))} old${keyHint(state, 'read-now', key => `, ${key} repeats`)}`
-  const counts = formatCaseCounts(listCaseRows(whatIf, inventory).flatMap(({ found }) => found ?? []))
+  const counts = formatCaseCounts(listCaseRows(whatIf).flatMap(({ found }) => found ?? []))
   return ageMs < MINUTE_MS ? counts : `${counts} · ${age}`
 }
 

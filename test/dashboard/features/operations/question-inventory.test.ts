@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import { apiManager, apiNode, apiService, apiTask } from '../../../helpers/builders/api.ts'
 import { gap, move, planOf } from '../../../helpers/builders/plan.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
@@ -75,6 +76,26 @@ describe('the question about a drain', () => {
     const app = askForDrain().consider(PLAN).answerInventory().pass(3000).press('ctrl+n').answerInventory()
     assert.equal(isSent(app.press('y')), false)
     assert.equal(isSent(app.pass(1000).press('y')), true)
+  })
+
+  test('keeps its danger if a later request to the registry fails', () => {
+    const app = askForDrain().consider(PLAN).answerInventory().press('ctrl+n').answerInventory()
+    app.happen({ kind: 'image-checked', image: 'app:1', status: 'unknown' })
+    assert.match(frameOf(app.state), /app probably stays down/)
+  })
+
+  test('uses open logins, but not those through another manager', () => {
+    for (const [host, expected] of [
+      [0, ['m1', 'w1', 'w2']],
+      [1, ['m1']],
+    ]) {
+      const app = askForDrain().answerInventory().press('ctrl+n').answerInventory().press('esc')
+      const { nodeRequests } = app.state.swarm
+      const byNode = new Map([...nodeRequests.byNode].map(([id, requests]) => [id, { ...requests, host }]))
+      app.state = withSwarm(app.state, { nodeRequests: { ...nodeRequests, byNode } })
+      app.pass(20_000).answer(READING).type(':drain w1').press('enter')
+      assert.deepEqual(listRequests(app), expected)
+    }
   })
 
   test('asks only once for an image that the registry has', () => {
