@@ -28,7 +28,7 @@ export type NodeReader = {
   readonly close: () => string | null
 }
 
-/** `mayLogIn`: otherwise no node is read. */
+/** `mayLogIn`: otherwise no node is read. Neither are the nodes of a simulated copy, whose answers are invented. */
 type ReaderOptions = {
   readonly engines: Engines
   readonly options: Options
@@ -51,7 +51,7 @@ export function openNodeReader(
     wanted: readonly ClusterNode[],
     read: (link: NodeLink, entry: ClusterNode, signal: AbortSignal) => Promise<EngineResult<T>>,
   ): Promise<ReadonlyMap<string, T>> {
-    const nodes = mayLogIn ? wanted.filter(entry => !problems.has(entry)) : []
+    const nodes = mayLogIn && !cluster.snapshot.isSimulatedCopy ? wanted.filter(entry => !problems.has(entry)) : []
     const remaining = nodes.entries()
     const answers = new Map<string, T>()
     const readRemaining = async (): Promise<void> => {

@@ -32,12 +32,8 @@ export function copyTasks(
     const { ID, ServiceID } = asObject(entry)
     const service = isId(ServiceID) ? services[ServiceID] : undefined
     if (service === undefined || !isId(ID) || tasks[ID] !== undefined) continue
-    const task = readTask(entry, service, originFinderOf(service)(entry), clock)
     const stateAt = findCorrectedTimes(reading).get(ID)
-    tasks[ID] =
-      stateAt === undefined
-        ? task
-        : { ...task, status: { ...task.status, at: clock.at(new Date(stateAt).toISOString()) } }
+    tasks[ID] = readTask(entry, service, originFinderOf(service)(entry), clock, stateAt)
   }
   return tasks
 }
@@ -50,9 +46,18 @@ const findCorrectedTimes = memoize((reading: ApiReading): ReadonlyMap<string, nu
   )
 })
 
-function readTask(apiTask: ApiTask, service: StoredService, origin: TaskOrigin, clock: ReadingClock): StoredTask {
+/** `stateAt`: replaces the time of the status. */
+function readTask(
+  apiTask: ApiTask,
+  service: StoredService,
+  origin: TaskOrigin,
+  clock: ReadingClock,
+  stateAt: number | undefined,
+): StoredTask {
   const { spec, specVersion, serviceSpec } = origin
   const createdAt = clock.at(apiTask.CreatedAt)
+  const reported = readStatus(apiTask, clock)
+  const status = stateAt === undefined ? reported : { ...reported, at: clock.at(new Date(stateAt).toISOString()) }
   const genericResources = asList(apiTask.GenericResources)
   const volumes = asList(apiTask.Volumes).map(element => {
     const { ID, Source, Target } = asObject(element)
@@ -62,8 +67,8 @@ function readTask(apiTask: ApiTask, service: StoredService, origin: TaskOrigin, 
     id: apiTask.ID,
     version: asCount(asObject(apiTask.Version).Index),
     createdAt,
-    // No decision depends on this time.
-    updatedAt: createdAt,
+    // A status with a later time would prove that the node's clock is ahead.
+    updatedAt: Math.max(createdAt, status.at),
     serviceId: service.id,
     serviceName: service.spec.Name ?? '',
     serviceLabels: service.spec.Labels ?? {},
@@ -74,7 +79,7 @@ function readTask(apiTask: ApiTask, service: StoredService, origin: TaskOrigin, 
     specVersion,
     endpointSpec: serviceSpec.EndpointSpec ?? null,
     desiredState: readDesiredState(apiTask.DesiredState),
-    status: readStatus(apiTask, clock),
+    status,
     ...(genericResources.length > 0 && { assignedGenericResources: genericResources }),
     ...(volumes.length > 0 && { volumes }),
     jobIteration: hasJobMode(service) ? asCount(asObject(apiTask.JobIteration).Index) : null,

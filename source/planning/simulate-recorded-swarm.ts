@@ -7,6 +7,7 @@ import type { Machine } from '../simulator/state/machine.ts'
 import { collectDigests } from '../simulator/state/registry.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import { machineOfNode, type World } from '../simulator/state/world.ts'
+import { COPY_LABEL } from '../swarm/api/simulation.ts'
 import { majorityOf } from '../swarm/rules/quorum.ts'
 import { asObject, asText } from '../swarm/snapshot/read-field.ts'
 import { listVoterIds } from './copied-quorum.ts'
@@ -60,11 +61,11 @@ function listImages(swarm: Swarm): readonly string[] {
 const QUORUM_LOSS_MS = MINUTE_MS
 
 /**
- * Clients recognise a simulated engine by this label. A recorded simulation has a label of its own, which is replaced.
+ * Clients recognise a simulated engine and a copy by these labels. Those of a recorded simulation are replaced.
  */
 function labelAsSimulated(swarm: Swarm, machine: Machine, name: string): void {
   const ownLabels = Object.entries(machine.engineLabels).filter(([key]) => !key.startsWith('swarmtop.'))
-  const engineLabels = { ...Object.fromEntries(ownLabels), 'swarmtop.simulation': name }
+  const engineLabels = { ...Object.fromEntries(ownLabels), 'swarmtop.simulation': name, [COPY_LABEL]: 'true' }
   const node = swarm.nodes[machine.membership?.nodeId ?? '']
   Object.assign(machine, {
     engineLabels,

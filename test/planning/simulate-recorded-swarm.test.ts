@@ -9,6 +9,7 @@ import type { ApiCluster } from '../../source/swarm/api/info.ts'
 import type { ApiNetwork } from '../../source/swarm/api/network.ts'
 import type { ApiSecret } from '../../source/swarm/api/secret.ts'
 import { buildCluster } from '../../source/swarm/cluster/build-cluster.ts'
+import { findNodeClock } from '../../source/swarm/life/node-times.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
 import { readRootCertificates } from '../../source/swarm/snapshot/swarm-settings.ts'
 import { readingOf } from '../helpers/planning-builders.ts'
@@ -56,6 +57,15 @@ function visibleStateOf(swarm: SimulatedSwarm) {
     }),
   }
 }
+
+test('a copy is marked as one, and its tasks show no wrong clock', () => {
+  const original = simulatedSwarm({ images: { redis: { startMs: [9_000, 9_000] } } })
+  original.create(serviceSpec('cache', { image: 'redis:8', replicas: 5 }))
+  original.pass(SIMULATED_MS)
+  const { isSimulatedCopy, reportedTasks } = readSnapshot(readingOf(driveSwarm(simulate(initialSwarmOf(original)))))
+  assert.equal(findNodeClock(reportedTasks), null)
+  assert.deepEqual([isSimulatedCopy, readSnapshot(readingOf(original)).isSimulatedCopy], [true, false])
+})
 
 for (const name of ['quiet-day', 'two-zones', 'lost-leader', 'maintenance', 'crash-loop']) {
   test(`${name}: a simulation starts with the state of the swarm`, () => {

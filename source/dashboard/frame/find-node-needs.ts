@@ -13,7 +13,7 @@ import { listNodesToLocate } from '../state/lost-address.ts'
 import { isMeasuring } from '../state/node-reports.ts'
 import { MAX_READ_NODES, type NodeNeeds, type NodeTopic } from '../state/node-requests.ts'
 import { currentView } from '../state/screen.ts'
-import { isSimulated } from '../state/simulation.ts'
+import { isSimulated, isSimulatedCopy } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
 import { isTerminalTooSmall } from '../state/terminal-size.ts'
 import { layoutDashboard } from './layout-dashboard.ts'
@@ -77,8 +77,9 @@ function findNeedsOfPanels(state: State): readonly Partial<NodeNeeds>[] {
   return screen.kind === 'overview' ? [...ofPanels, ...findDisksToCheck(state)] : ofPanels
 }
 
-/** Simulated nodes need no login, so the overview checks their disks. */
+/** Simulated nodes need no login, so the overview checks their disks. Those of a copy are invented. */
 function findDisksToCheck(state: State): readonly Partial<NodeNeeds>[] {
   const nodes = state.swarm.reading?.cluster.nodes ?? []
-  return isSimulated(state) && nodes.length <= MAX_READ_NODES ? [{ health: nodes.map(({ node }) => node.id) }] : []
+  const isChecked = isSimulated(state) && !isSimulatedCopy(state) && nodes.length <= MAX_READ_NODES
+  return isChecked ? [{ health: nodes.map(({ node }) => node.id) }] : []
 }

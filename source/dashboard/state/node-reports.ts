@@ -15,7 +15,7 @@ import type { KeyBinding } from './key-bindings.ts'
 import { findKeyName } from './key-hints.ts'
 import { isConnectionOpen, type NodeTopic } from './node-requests.ts'
 import type { NodeReports, Reported } from './observations.ts'
-import { isSimulated } from './simulation.ts'
+import { isSimulated, isSimulatedCopy } from './simulation.ts'
 import type { State } from './state.ts'
 
 export const NO_NODE_REPORTS: NodeReports = { usage: new Map(), health: new Map() }
@@ -70,7 +70,9 @@ export const readTaskUsage = (usage: NodeUsage | null, { id }: Task): Usage =>
   usage !== null && Object.hasOwn(usage.tasks, id) ? (usage.tasks[id] ?? NOT_REPORTED) : NOT_REPORTED
 
 /** The bytes of each task at the last measurement of its node, if that was in the last minutes. By task ID. */
-export function findMeasuredMemory({ swarm, now }: State): ReadonlyMap<string, number> {
+export function findMeasuredMemory(state: State): ReadonlyMap<string, number> {
+  if (isSimulatedCopy(state)) return new Map()
+  const { swarm, now } = state
   const latest = [...swarm.nodeReports.usage.values()]
     .map(all => all.at(-1))
     .filter(last => isRecent(last, now, KEPT_MS))
@@ -108,11 +110,13 @@ export function adviseOnNode(bindings: readonly KeyBinding[], name: string, prob
 
 /**
  * Whether the overview reads CPU and memory from the nodes. It logs in to real ones only if the user has asked.
- * Simulated nodes need no login, but a request for each task, which only a small swarm makes cheap.
+ * Simulated nodes need no login, but a request for each task, which only a small swarm makes cheap. The usage
+ * in a copy is invented.
  */
 export function isMeasuring(state: State): boolean {
   const { nodes = [], services = [] } = state.swarm.reading?.cluster ?? {}
-  return state.ui.preferences.isMeasuring ?? (isSimulated(state) && nodes.length + services.length <= MAX_SMALL_SWARM)
+  const isSmall = nodes.length + services.length <= MAX_SMALL_SWARM
+  return state.ui.preferences.isMeasuring ?? (isSimulated(state) && !isSimulatedCopy(state) && isSmall)
 }
 
 const MAX_SMALL_SWARM = 20

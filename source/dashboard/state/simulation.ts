@@ -7,6 +7,9 @@ export function isSimulated({ settings, swarm: { simulation, reading } }: State)
   )
 }
 
+/** Whether the simulation is the copy of a real swarm, so that the data of its nodes' own engines is invented. */
+export const isSimulatedCopy = ({ swarm }: State): boolean => swarm.reading?.cluster.snapshot.isSimulatedCopy ?? false
+
 /** Whether the user may pause the simulation or change its speed. The copy of a what-if has no other user. */
 export function canControlClock(state: State): boolean {
   return isSimulated(state) && (!state.settings.isReadOnly || state.settings.playedOutage !== undefined)

@@ -121,8 +121,10 @@ export function listInventoryNeeds(
   )
   // One container shows the volumes of its image, and the connected manager needs no login.
   const hosts = linked.filter(stopsServer).flatMap(({ from }) => from.find(({ isSelf }) => isSelf) ?? from.slice(0, 1))
+  // The nodes of a simulated copy would invent their answers.
+  const nodes = cluster.snapshot.isSimulatedCopy ? [] : [...hosts, ...receivers]
   return {
     images: [...new Set(doubtful.map(({ entry }) => entry.service.image))],
-    nodeIds: [...new Set([...hosts, ...receivers].flatMap(({ node }) => (node.state === 'down' ? [] : node.id)))],
+    nodeIds: [...new Set(nodes.flatMap(({ node }) => (node.state === 'down' ? [] : node.id)))],
   }
 }

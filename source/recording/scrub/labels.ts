@@ -1,6 +1,7 @@
 import { parseTime } from '../../basics/durations.ts'
 import { LOCK_LABEL } from '../../operations/maintenance/lock.ts'
 import { ACCEPT_RISK_LABEL } from '../../operations/what-if/what-if-case.ts'
+import { COPY_LABEL } from '../../swarm/api/simulation.ts'
 import { ZONE_LABELS } from '../../swarm/cluster/quorum.ts'
 import { CRON_LABEL, KEEPS_RUNNING_LABEL, PROXY_LABEL } from '../../swarm/cluster/service-kind.ts'
 import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
@@ -25,6 +26,7 @@ const KNOWN_LABELS: ReadonlySet<string> = new Set([
   'com.docker.stack.image',
   'com.docker.volume.anonymous',
   'swarmtop.simulation',
+  COPY_LABEL,
 ])
 /** Labels that set the behaviour of a service's containers in a simulation. */
 const BEHAVIOUR_LABEL =

@@ -70,5 +70,8 @@ export const MAX_SPEED = 1000
 
 export const isValidSpeed = (speed: number): boolean => speed >= MIN_SPEED && speed <= MAX_SPEED
 
+/** The engines of a simulation have this label if it is the copy of a real swarm. */
+export const COPY_LABEL = 'swarmtop.copy'
+
 /** The HTTP status with which a simulated engine reports that it has no digest for an image. */
 export const NO_REGISTRY_STATUS = 501

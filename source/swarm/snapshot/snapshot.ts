@@ -4,6 +4,7 @@ import { runToEnd } from '../../basics/steps.ts'
 import type { ApiReading } from '../api/info.ts'
 import type { ApiNode } from '../api/node.ts'
 import type { ApiService } from '../api/service.ts'
+import { COPY_LABEL } from '../api/simulation.ts'
 import type { ApiTask } from '../api/task.ts'
 import type { ClusterVolume } from '../rules/cluster-volumes.ts'
 import { DEFAULT_HISTORY_LIMIT } from '../rules/history-limit.ts'
@@ -28,6 +29,11 @@ export type Snapshot = {
   readonly apiVersion: string
   /** The scenario of a simulation. `''` for a real engine. */
   readonly scenario: string
+  /**
+   * The simulation is the copy of a real swarm. Its objects are real, but the data of its nodes' own engines is invented:
+   * images, containers and their mounts, volumes, disks and usage.
+   */
+  readonly isSimulatedCopy: boolean
   /** The root certificates of the swarm as PEM. `''` if the engine does not report them. */
   readonly trustRoot: string
   readonly isRootRotating: boolean
@@ -88,6 +94,7 @@ export function* readSnapshotInSteps(
     engineVersion: asText(info.ServerVersion) || asText(version.Version),
     apiVersion: asText(version.ApiVersion),
     scenario: readScenarioLabel(info.Labels),
+    isSimulatedCopy: hasCopyLabel(info.Labels),
     trustRoot: asText(asObject(cluster.TLSInfo).TrustRoot),
     isRootRotating: cluster.RootRotationInProgress === true,
     lacksMemoryCgroup: reportsNoMemoryCgroup(info),
@@ -153,5 +160,8 @@ export function readScenarioLabel(labels: ApiReading['info']['Labels']): string 
   const label = asTexts(labels).find(text => text.startsWith(SCENARIO_LABEL))
   return label?.slice(SCENARIO_LABEL.length) ?? ''
 }
+
+export const hasCopyLabel = (labels: ApiReading['info']['Labels']): boolean =>
+  asTexts(labels).some(text => text.startsWith(`${COPY_LABEL}=`))
 
 const SCENARIO_LABEL = 'swarmtop.simulation='

@@ -104,3 +104,10 @@ test('an image on one node is a warning, and harmful only after the nodes have c
   assert.deepEqual(await run(), [0, 'interrupted', [['recipes']]])
   assert.deepEqual(await run('--measure'), [1, 'stays-down', []])
 })
+
+test('the memory of a simulated export is not measured, because it is invented', async t => {
+  const file = join(temporaryFolder(t), 'swarm.jsonl')
+  assert.equal((await swarmtop(['export', ...ZONES, '--output', file]).run()).code, 0)
+  const { out } = await swarmtop(['what-if', 'a-manager1', '--simulate', file, '--measure']).run()
+  assert.match(out, /the memory in use was not measured/)
+})
