@@ -1,8 +1,12 @@
 import { parseTime } from '../basics/durations.ts'
+import { memoize } from '../basics/memoize.ts'
+import { isJsonObject } from '../basics/objects.ts'
 import type { ImageBehaviour } from '../simulator/state/images.ts'
 import type { ApiCluster, ApiReading } from '../swarm/api/info.ts'
 import type { ApiNetwork } from '../swarm/api/network.ts'
 import type { ApiSecret } from '../swarm/api/secret.ts'
+import type { ApiServiceSpec } from '../swarm/api/service.ts'
+import type { ApiTask, ApiTaskSpec } from '../swarm/api/task.ts'
 import { asObject, asText } from '../swarm/snapshot/read-field.ts'
 
 /** The recorded state of a swarm, from which a simulation starts. The data is untrusted. `null`: not recorded. */
@@ -14,6 +18,23 @@ export type InitialSwarm = {
   readonly configs: readonly ApiSecret[] | null
   /** False if the swarm had no quorum. `reading` is then from the time before. */
   readonly hasQuorum: boolean
+}
+
+/** Changes the task templates of all services and tasks. A template that several tasks share stays shared. */
+export function mapTemplates(reading: ApiReading, change: (template: ApiTaskSpec) => ApiTaskSpec): ApiReading {
+  const changeOnce = memoize(change)
+  const mapTemplate = (template: ApiTaskSpec | undefined) => (isJsonObject(template) ? changeOnce(template) : template)
+  const mapSpec = (spec: ApiServiceSpec) =>
+    ({ ...spec, TaskTemplate: mapTemplate(spec.TaskTemplate) }) as ApiServiceSpec
+  return {
+    ...reading,
+    services: reading.services.map(service => ({
+      ...service,
+      ...(service.Spec && { Spec: mapSpec(service.Spec) }),
+      ...(service.PreviousSpec && { PreviousSpec: mapSpec(service.PreviousSpec) }),
+    })),
+    tasks: reading.tasks.map(task => ({ ...task, Spec: mapTemplate(task.Spec) }) as ApiTask),
+  }
 }
 
 /** The IDs of the objects that exist. `null` for a list that was not read. */

@@ -1,9 +1,7 @@
-import type { InitialSwarm } from '../../planning/initial-swarm.ts'
-import type { ApiReading } from '../../swarm/api/info.ts'
+import { type InitialSwarm, mapTemplates } from '../../planning/initial-swarm.ts'
 import type { ApiNetwork } from '../../swarm/api/network.ts'
 import type { ApiSecret } from '../../swarm/api/secret.ts'
-import type { ApiService, ApiServiceSpec } from '../../swarm/api/service.ts'
-import type { ApiTask, ApiTaskSpec } from '../../swarm/api/task.ts'
+import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
 import type { LastMoment } from '../features/history/replay/read-last-moment.ts'
@@ -12,7 +10,7 @@ import type { LastMoment } from '../features/history/replay/read-last-moment.ts'
 export function toInitialSwarm({ reading, otherResources, link }: LastMoment): InitialSwarm {
   const { swarm, networks, secrets, configs } = otherResources
   return {
-    reading: removePlaceholders(reading),
+    reading: mapTemplates(reading, removePlaceholders),
     cluster: swarm,
     networks: networks === null ? null : (Object.values(networks) as readonly ApiNetwork[]),
     secrets: secrets === null ? null : (Object.values(secrets) as readonly ApiSecret[]),
@@ -23,31 +21,7 @@ export function toInitialSwarm({ reading, otherResources, link }: LastMoment): I
 }
 
 /** Removes the placeholders of commands that were not recorded. Otherwise the simulated containers would run them. */
-function removePlaceholders(reading: ApiReading): ApiReading {
-  const cleanedSpecs = new WeakMap<object, ApiTaskSpec>()
-  const cleanTemplate = (spec: ApiTaskSpec | undefined): ApiTaskSpec | undefined => {
-    if (spec === undefined || typeof spec !== 'object' || spec === null) return spec
-    const cleaned = cleanedSpecs.get(spec) ?? removePlaceholder(spec)
-    cleanedSpecs.set(spec, cleaned)
-    return cleaned
-  }
-  const cleanServiceSpec = (spec: ApiServiceSpec): ApiServiceSpec =>
-    ({ ...spec, TaskTemplate: cleanTemplate(spec.TaskTemplate) }) as ApiServiceSpec
-  return {
-    ...reading,
-    services: reading.services.map((service): ApiService => {
-      const { Spec, PreviousSpec } = service
-      return {
-        ...service,
-        ...(Spec && { Spec: cleanServiceSpec(Spec) }),
-        ...(PreviousSpec && { PreviousSpec: cleanServiceSpec(PreviousSpec) }),
-      }
-    }),
-    tasks: reading.tasks.map(task => ({ ...task, Spec: cleanTemplate(task.Spec) }) as ApiTask),
-  }
-}
-
-function removePlaceholder(spec: ApiTaskSpec): ApiTaskSpec {
+function removePlaceholders(spec: ApiTaskSpec): ApiTaskSpec {
   const containerFields = Object.entries(asObject(spec.ContainerSpec)).filter(([, value]) => !isPlaceholder(value))
   const { Healthcheck } = asObject(spec.ContainerSpec)
   const { Test } = asObject(Healthcheck as { readonly Test?: unknown })

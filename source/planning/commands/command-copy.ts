@@ -5,6 +5,7 @@ import { findService } from '../../simulator/control-api/find.ts'
 import type { StoredService } from '../../simulator/state/objects.ts'
 import { seedRandom } from '../../simulator/state/random.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
+import { hasCopyLabel } from '../../swarm/snapshot/snapshot.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
 import { readCopy, readUpdateState } from '../read-copy.ts'
 import { FIRST_SEED, limitRuns, sampleRuns } from '../sample-runs.ts'
@@ -13,6 +14,7 @@ import { buildCommandPlan, type CommandEnd } from './build-command-plan.ts'
 import { type CommandRun, type CopyAnswer, type CopyRequest, startCommandTrial } from './command-trial.ts'
 import { addRacedNodes } from './race-for-nodes.ts'
 import { toRealAnswer, toSimulatedRequest, withJson } from './translate-api.ts'
+import { keepUnrecorded, markUnrecorded } from './unrecorded-settings.ts'
 import { recordWrite, replayWrites, routeOf, type Write } from './writes.ts'
 
 /** Adds the outages that the command makes worse to its plan. */
@@ -34,7 +36,8 @@ export type CommandCopy = {
  * Simulated time stands still while the command works, and passes while it sleeps. If the command waits for the swarm,
  * the swarm settles at once.
  */
-export function openCommandCopy(initial: InitialSwarm): CommandCopy {
+export function openCommandCopy(original: InitialSwarm): CommandCopy {
+  const initial = hasCopyLabel(original.reading.info.Labels) ? markUnrecorded(original) : original
   const trial = startCommandTrial(initial, FIRST_SEED)
   const { swarm } = trial.copy
   const writes: Write[] = []
@@ -59,9 +62,10 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
   }
 
   function write(request: CopyRequest): CopyAnswer {
-    const kept = findServiceOf(request)?.spec.TaskTemplate?.LeftOut
-    const recorded = recordWrite(trial, toSimulatedRequest(request, kept), writes)
-    writes.push(recorded.write)
+    const stored = findServiceOf(request)?.spec ?? {}
+    const { body, uncompared } = keepUnrecorded(request, stored)
+    const recorded = recordWrite(trial, toSimulatedRequest({ ...request, body }, stored.TaskTemplate?.LeftOut), writes)
+    writes.push({ ...recorded.write, sentBody: request.body, uncompared })
     sentServiceIds.add(recorded.write.id)
     reads.clear()
     return recorded.answer

@@ -17,7 +17,7 @@ export function listKnownValues(
   ownSecrets: readonly string[],
 ): KnownValues {
   const bodiesOf = (kind: Write['kind']) =>
-    writes.filter(write => write.kind === kind).map(({ request }) => asObject(parseJsonOrNull(request.body) as object))
+    writes.filter(write => write.kind === kind).map(({ sentBody }) => asObject(parseJsonOrNull(sentBody) as object))
   const dataOf = (kind: 'secret' | 'config') =>
     bodiesOf(kind).map(({ Data }: { readonly Data?: string }) => asText(Data))
   const specs: readonly ApiServiceSpec[] = [

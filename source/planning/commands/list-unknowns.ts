@@ -16,6 +16,8 @@ type UnknownsInput = {
   readonly presumedFixed: readonly string[]
 }
 
+type Unknown = readonly [names: readonly string[], format: (list: string) => string]
+
 /** Everything that the plan of these services can't predict, with what it presumes. */
 export function listUnknowns(
   services: readonly ServiceEffects[],
@@ -37,11 +39,21 @@ export function listUnknowns(
       port => !before?.spec.EndpointSpec?.Ports?.some(old => isSameSpec(old, port)),
     ),
   )
-  const secrets = writes.filter(({ kind, verb, refusal }) => kind === 'secret' && verb === 'update' && refusal === null)
-  const lists: readonly (readonly [names: readonly string[], format: (list: string) => string])[] = [
+  const updates = writes.filter(({ verb, refusal }) => verb === 'update' && refusal === null)
+  const secrets = updates.filter(({ kind }) => kind === 'secret')
+  const configs = updates.filter(({ kind, id }) => kind === 'config' && swarm.configs[id]?.data === '')
+  const settings = [...new Set(writes.flatMap(({ uncompared }) => uncompared))].toSorted(compareNaturally)
+  const lists: readonly Unknown[] = [
+    ...settings.map(
+      (setting): Unknown => [
+        writes.filter(({ uncompared }) => uncompared.includes(setting)).map(({ name }) => name),
+        list => `A setting that the recording lacks: ${setting}. Presumed unchanged: ${list}`,
+      ],
+    ),
     [images, list => `Whether an image exists and starts. Presumed to start: ${list}`],
     [presumedFixed, list => `Whether the change ends a failure. Presumed fixed: ${list}`],
     [secrets.map(({ name }) => name), list => `A secret's content. Swarm refuses the command if it differs: ${list}`],
+    [configs.map(({ name }) => name), list => `A config's content. Swarm refuses the command if it differs: ${list}`],
     [paths.map(({ Source = '' }) => Source), list => `Whether the nodes have a path. Presumed to exist: ${list}`],
     [
       newPorts.flatMap(({ PublishedPort }) => (PublishedPort === undefined ? [] : String(PublishedPort))),

@@ -77,7 +77,7 @@ export function restoreLeftOut(spec: ApiServiceSpec): ApiServiceSpec {
   return { ...spec, TaskTemplate }
 }
 
-function setAt(object: unknown, [name = '', ...rest]: readonly string[], value: unknown): JsonObject {
+export function setAt(object: unknown, [name = '', ...rest]: readonly string[], value: unknown): JsonObject {
   const fields = isJsonObject(object) ? object : {}
   return { ...fields, [name]: rest.length === 0 ? value : setAt(fields[name], rest, value) }
 }

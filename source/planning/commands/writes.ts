@@ -12,7 +12,12 @@ import { type CopyAnswer, type CopyRequest, readErrorMessage } from './command-t
 
 /** A request that changes the swarm, with its result in the copy. Its body can contain secrets. */
 export type Write = {
+  /** As the simulator gets it. */
   readonly request: CopyRequest
+  /** As the command has sent it. */
+  readonly sentBody: string
+  /** The names of the settings that the copy lacks, and presumes to stay as they are. */
+  readonly uncompared: readonly string[]
   /** On the copy's clock. */
   readonly atMs: number
   readonly kind: PlannedKind
@@ -59,6 +64,8 @@ export function recordWrite(
   const object = existing ?? find(newId)
   const write: Write = {
     request,
+    sentBody: request.body,
+    uncompared: [],
     atMs,
     kind,
     verb,
