@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
+import { removeDigest } from '../../../../source/swarm/rules/images.ts'
 import { idsOf, walkthroughByKeys } from './keyboard.ts'
 
 walkthroughByKeys({ scenario: 'lifecycle' }, async (keyboard, section) => {
   const { press, enter, pass, on, agree, shows, settle, until, fillIn } = keyboard
   const { tasks, running, runs, places, cluster, service } = keyboard
-  const updated = () => running('ping').filter(({ image }) => image === 'alpine:3.7')
+  const updated = () => running('ping').filter(({ image }) => removeDigest(image) === 'alpine:3.7')
   const rowCounts = () => service('ping').slots.map(slot => slot.tasks.length)
   const isReplacing = () =>
     service('ping').slots.some(
@@ -89,7 +90,7 @@ walkthroughByKeys({ scenario: 'lifecycle' }, async (keyboard, section) => {
     assert.equal(service('ping').service.update?.state, 'rollback_completed')
     for (const slot of service('ping').slots) {
       assert.deepEqual(
-        slot.tasks.map(({ image }) => image),
+        slot.tasks.map(({ image }) => removeDigest(image)),
         ['alpine:latest', 'alpine:3.7', 'alpine:latest'],
       )
     }

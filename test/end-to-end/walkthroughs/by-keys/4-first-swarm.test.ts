@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
+import { removeDigest } from '../../../../source/swarm/rules/images.ts'
 import { walkthroughByKeys } from './keyboard.ts'
 
 walkthroughByKeys({ scenario: 'first-swarm' }, async (keyboard, section) => {
   const { press, enter, pass, on, agree, shows, settle, until, fillIn, join } = keyboard
   const { nodes, tasks, running, runs, places, service } = keyboard
-  const countImage = (image: string) => running('redis').filter(task => task.image === image).length
+  const countImage = (image: string) => running('redis').filter(task => removeDigest(task.image) === image).length
   const update = () => service('redis').service.update
 
   async function run(command: string, ...wanted: readonly string[]): Promise<void> {

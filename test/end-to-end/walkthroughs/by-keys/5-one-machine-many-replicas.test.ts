@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { removeDigest } from '../../../../source/swarm/rules/images.ts'
 import { dockerClis } from '../../../helpers/docker-cli/docker-clis.ts'
 import { atEnd } from '../../../helpers/process/at-end.ts'
 import { walkthroughByKeys } from './keyboard.ts'
@@ -24,7 +25,7 @@ walkthroughByKeys({ scenario: 'one-machine', skip }, async (keyboard, section, t
   const { tasks, running, runs, cluster, service, load } = keyboard
   const folder = await mkdtemp(join(tmpdir(), 'stack-'))
   atEnd(t, () => rm(folder, { recursive: true }))
-  const countImage = (image: string) => running('swarm_api').filter(task => task.image === image).length
+  const countImage = (image: string) => running('swarm_api').filter(task => removeDigest(task.image) === image).length
   const countState = (name: string, state: string) => tasks(name).filter(task => task.state === state).length
 
   async function deploy(stack: Parameters<typeof formatStack>[0]): Promise<void> {
