@@ -22,7 +22,7 @@ export function watchFinishedNodes(maintenance: Maintenance, input: MaintenanceI
   const node = findCurrentNode(maintenance, cluster)
   if (node === null || maintenance.held !== null) return null
   for (const finished of maintenance.nodes.filter(isRestored)) {
-    const rejections = addRejections(finished, cluster)
+    const rejections = addRejections(finished, maintenance, cluster)
     if (rejections !== null) return changeStep(maintenance, finished, { rejections })
   }
   if (!mayHoldNow(node, session)) return null
@@ -59,17 +59,25 @@ const listRejectedServices = memoize(({ services }: Cluster): readonly ClusterSe
 )
 
 /** The rejections of a node with those that are new; `null` if there are none. */
-function addRejections({ nodeId, rejections = [] }: MaintainedNode, cluster: Cluster): readonly Rejection[] | null {
+function addRejections(
+  { nodeId, rejections = [] }: MaintainedNode,
+  maintenance: Maintenance,
+  cluster: Cluster,
+): readonly Rejection[] | null {
   const added = listRejectedServices(cluster).flatMap(entry => {
     const task = findRejectingNodes(entry).get(nodeId)
     const known = rejections.find(({ serviceId }) => serviceId === entry.service.id)
     if (task === undefined) return []
     const isNew = known === undefined || (known.state === 'earlier' && task.createdAt > known.at)
-    return isNew ? createRejection(entry, task, 'open') : []
+    return isNew ? createRejection(entry, task, isExpectedToStayDown(entry, maintenance) ? 'expected' : 'open') : []
   })
   const kept = rejections.filter(old => !added.some(({ serviceId }) => serviceId === old.serviceId))
   return added.length === 0 ? null : [...kept, ...added]
 }
+
+/** The user has accepted that no other node can start the service. */
+const isExpectedToStayDown = ({ service }: ClusterService, { acceptedRisks = [] }: Maintenance): boolean =>
+  acceptedRisks.some(({ kind, subjects }) => kind === 'may-stay-down' && subjects.some(({ id }) => id === service.id))
 
 /** The services that a node can't start before its maintenance. */
 export const findEarlierRejections = ({ nodeId }: MaintainedNode, cluster: Cluster): readonly Rejection[] =>

@@ -13,6 +13,7 @@ import {
   listInventoryNeeds,
   NO_INVENTORY_NEEDS,
 } from '../../../operations/risks/inventory-risks.ts'
+import type { ServiceMove } from '../../../operations/risks/service-moves.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { Inventory } from '../../../swarm/cluster/inventory.ts'
 import { listReachableHosts } from '../../state/hosts.ts'
@@ -108,14 +109,17 @@ export function listMaintenanceNeeds({ swarm: { reading, maintenance, inventory 
   return listNeedsOfDrains(maintenance.run.maintenance, reading.cluster, inventory.registry)
 }
 
-const listNeedsOfDrains = memoizeLast(({ nodes }: Maintenance, cluster: Cluster, registry: Inventory['registry']) => {
-  const next = nodes.filter(isBeforeDrain).slice(0, MAX_CHECKED_NODES)
-  const moves = next
-    .flatMap(({ nodeId }) => cluster.nodeById.get(nodeId) ?? [])
-    .flatMap(entry => listMovesFromNode(entry, cluster))
-  const { images, nodeIds } = listInventoryNeeds(moves, cluster, registry)
+const listNeedsOfDrains = memoizeLast((maintenance: Maintenance, cluster: Cluster, registry: Inventory['registry']) => {
+  const { images, nodeIds } = listInventoryNeeds(listNextMoves(maintenance, cluster), cluster, registry)
   return { images, nodeIds: nodeIds.slice(0, MAX_READ_NODES) }
 })
+
+export const listNextMoves = ({ nodes }: Maintenance, cluster: Cluster): readonly ServiceMove[] =>
+  nodes
+    .filter(isBeforeDrain)
+    .slice(0, MAX_CHECKED_NODES)
+    .flatMap(({ nodeId }) => cluster.nodeById.get(nodeId) ?? [])
+    .flatMap(entry => listMovesFromNode(entry, cluster))
 
 /** The checks of one node examine all others. */
 export const MAX_CHECKED_NODES = 30

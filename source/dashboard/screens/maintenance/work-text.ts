@@ -12,10 +12,14 @@ import { isLocalNode, type MaintainedNode, workProgressOf } from '../../../opera
 import { formatMaintenanceShortage } from '../../../operations/maintenance/maintenance-plan.ts'
 import { chooseRebootCommand, MASKED_WORK } from '../../../operations/maintenance/node-work.ts'
 import { listWorkWarnings, mayReboot } from '../../../operations/maintenance/work-warnings.ts'
+import { findInventoryRisks, isAboutData } from '../../../operations/risks/inventory-risks.ts'
+import type { Risk } from '../../../operations/risks/risk.ts'
+import { summariseRisks } from '../../../operations/risks/summarise-risks.ts'
 import { findMachineStatus, isCommandRunning, type MaintenanceRun } from '../../state/maintenance.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
 import { findRestartNotes } from './maintenance-checks.ts'
+import { listNextMoves } from './maintenance-inputs.ts'
 import { keyLine, type MaintenanceLine, weightedLine } from './maintenance-line.ts'
 
 /** The commands and their effects, for the decision to start or to continue. */
@@ -25,7 +29,7 @@ export function listWorkPlanLines(state: State, run: MaintenanceRun): readonly M
   const { condition, limitMs } = work
   return [
     ...listCommandLines(run),
-    ...listShortageLines(run),
+    ...listShortageLines(run, findImageRisks(state, run)),
     ...findRestartNotes(state, nodes).map(text => weightedLine('plain', text)),
     weightedLine(
       'quiet',
@@ -62,12 +66,26 @@ export function listCommandLines(run: MaintenanceRun): readonly MaintenanceLine[
 const splitCommand = (weight: MaintenanceLine['weight'], label: string, command: string): readonly MaintenanceLine[] =>
   command.split('\n').map((text, index) => ({ weight, text, sign: index === 0 ? label : ' '.repeat(label.length) }))
 
-function listShortageLines({ session: { plan } }: MaintenanceRun): readonly MaintenanceLine[] {
+const findImageRisks = ({ swarm: { reading, inventory } }: State, { maintenance }: MaintenanceRun): readonly Risk[] =>
+  reading === null
+    ? []
+    : findInventoryRisks(listNextMoves(maintenance, reading.cluster), reading.cluster, inventory).filter(
+        risk => !isAboutData(risk),
+      )
+
+/** The copy presumes that every node has every image, so its times are wrong for a service that stays down. */
+function listShortageLines(
+  { session: { plan } }: MaintenanceRun,
+  imageRisks: readonly Risk[],
+): readonly MaintenanceLine[] {
   if (plan === null) return []
   const { result } = plan
   if (result === null) return [weightedLine('quiet', AWAITED_PLAN)]
   if (typeof result === 'string') return [weightedLine('warning', `The effects are unknown: ${result}`)]
   const { shortages, failing, untriedCount } = result
+  const downNames = imageRisks.flatMap(({ kind, subjects }) =>
+    kind === 'may-stay-down' ? subjects.map(({ name }) => name) : [],
+  )
   const lines = [
     ...(untriedCount === 0
       ? []
@@ -77,9 +95,12 @@ function listShortageLines({ session: { plan } }: MaintenanceRun): readonly Main
             `The copy did not get to ${formatCount(untriedCount, 'node')}: their effects are unknown`,
           ),
         ]),
-    ...shortages.map(one =>
-      weightedLine(one.lowestRunning === 0 ? 'danger' : 'warning', formatMaintenanceShortage(one)),
+    ...summariseRisks(imageRisks).map(({ weight, text }) =>
+      weightedLine(weight === 'danger' ? weight : 'warning', text),
     ),
+    ...shortages
+      .filter(({ service }) => !downNames.includes(service))
+      .map(one => weightedLine(one.lowestRunning === 0 ? 'danger' : 'warning', formatMaintenanceShortage(one))),
     ...(failing.length === 0
       ? []
       : [weightedLine('warning', `Not predicted, because tasks keep failing: ${formatNames(failing)}`)]),

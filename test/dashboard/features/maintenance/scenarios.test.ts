@@ -37,6 +37,22 @@ test('one question covers all nodes, and the screen waits for the manager', asyn
   assert.match(dashboard.screen(), /Finished: 3 nodes/)
 })
 
+test('a maintenance does not hold again for a missing image that the user has accepted', async t => {
+  const dashboard = await startDashboard(t, 'home-lab')
+  await dashboard.enter(':maintenance mini1 mini2 --reboot')
+  assert.doesNotMatch(dashboard.screen(), /recipes will be down/)
+  await dashboard.press('enter')
+  assert.match(readQuestion(dashboard), /recipes probably stays down/)
+  await dashboard.press('y')
+  await untilUser(dashboard)
+  await dashboard.press('enter')
+  const run = () => dashboard.state().swarm.maintenance.run
+  await until(dashboard, () => run().phase === 'over' || run().maintenance.held !== null)
+  assert.equal(run().maintenance.held, null)
+  const { services } = dashboard.state().swarm.reading.cluster
+  assert.equal(services.find(({ service }) => service.name === 'recipes').running, 1)
+})
+
 test('after a service has left its data, a question offers the node with that data', async t => {
   const dashboard = await startWithoutRecipes(t)
   const swarm = driveSwarm(dashboard.simulator, 'nuc')

@@ -196,9 +196,9 @@ describe('on the simulator', () => {
       await enter(`:drain ${node}`)
       assert.equal(JSON.stringify(state().swarm.operations.question.question).includes('/mnt/nfs/nextcloud'), !isShared)
       await press('y')
-      await pass(150_000)
+      await pass(20_000)
       const events = state().swarm.journal.filter(
-        ({ kind, task }) => kind === 'data-left' && task.startsWith(entry.service.name),
+        ({ happening }) => happening?.kind === 'data-left' && happening.task === entry.service.name,
       )
       assert.equal(events.length > 0, !isShared)
     }
