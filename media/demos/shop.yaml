@@ -60,6 +60,7 @@ services:
     max-per-node: 1
   orders:
     image: postgres:17
+    volumes: [orders:/var/lib/postgresql/data]
     constraints: [node.labels.zone == a, node.role == worker]
     reserve: { cpus: 1, memory: 2GiB }
 

@@ -4,6 +4,7 @@ import packageJson from '../../package.json' with { type: 'json' }
 import { readCommandLine } from '../../source/cli/command-line.ts'
 import { listCommands } from '../../source/cli/help.ts'
 import type { ParsedCommand } from '../../source/cli/parsed-command.ts'
+import { READ_NODES_KEY } from '../../source/dashboard/features/operations/question-inventory.ts'
 import { findCommands, splitCommandLine } from '../../source/dashboard/input/commands.ts'
 import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { isScenarioFile } from '../../source/dashboard/runtime/load-scenario.ts'
@@ -83,9 +84,12 @@ test('every command of the dashboard exists', () => {
 })
 
 test('every key exists', () => {
-  const keys = [...KEY_ACTIONS.flatMap(({ keys }) => keys), ...Object.values(SWITCH_KEYS), DELAY_SWITCH_KEY].map(
-    formatKey,
-  )
+  const keys = [
+    ...KEY_ACTIONS.flatMap(({ keys }) => keys),
+    ...Object.values(SWITCH_KEYS),
+    DELAY_SWITCH_KEY,
+    READ_NODES_KEY,
+  ].map(formatKey)
   for (const [page, key] of collect('keys', readCodeLike(/^(?:\w|(?:Ctrl|Shift)\+\S+)$/)))
     assert.ok(keys.includes(key), `${page}: ${key}`)
 })

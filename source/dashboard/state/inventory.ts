@@ -11,14 +11,6 @@ export type CheckImages = { readonly kind: 'check-images'; readonly host: number
 
 export type ImageChecked = { readonly kind: 'image-checked'; readonly image: string; readonly status: PullStatus }
 
-/** Whether the registry has not answered for one of the images, although it was asked less than `limitMs` ago. */
-export const isRegistryAwaited = (
-  { registry }: DatedInventory,
-  images: readonly string[],
-  now: number,
-  limitMs: number,
-): boolean =>
-  images.some(image => {
-    const { status = 'asked', at = now } = registry.get(image) ?? {}
-    return status === 'asked' && now < at + limitMs
-  })
+/** Whether one of the images has no answer of its registry yet. */
+export const lacksRegistryAnswer = ({ registry }: DatedInventory, images: readonly string[]): boolean =>
+  images.some(image => (registry.get(image)?.status ?? 'asked') === 'asked')

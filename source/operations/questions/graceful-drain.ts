@@ -3,7 +3,6 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { formatPlacementObstacle } from '../../swarm/cluster/format-obstacle.ts'
-import { mayKeepDataInImageVolume } from '../../swarm/cluster/inventory.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { hasClusterMounts } from '../../swarm/snapshot/service.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
@@ -158,8 +157,6 @@ function findReasonToLeave(
   // A forced update would also move its tasks on other nodes away from their data.
   if (findNodeLocalMounts(service).length > 0)
     return { isObstacle: false, reason: 'the data stays on the node either way' }
-  if (mayKeepDataInImageVolume(service))
-    return { isObstacle: false, reason: 'an update would probably delete the data of all its tasks' }
   // The tasks that an update has not reached yet can keep the volume from the new ones.
   if (hasClusterMounts(service)) return { isObstacle: false, reason: 'an update could wait for its cluster volume' }
   if (!canForceUpdates(cluster)) return { isObstacle: true, reason: 'force updates need Docker 1.13' }

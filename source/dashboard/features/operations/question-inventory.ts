@@ -13,7 +13,7 @@ import { listExpectedMoves, listPlannedMoves, type ServiceMove } from '../../../
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { explainNodeProblem } from '../../../swarm/nodes/node-problem.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
-import { isRegistryAwaited } from '../../state/inventory.ts'
+import { lacksRegistryAnswer } from '../../state/inventory.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import { findNodeProblem, mayReadNode } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
@@ -67,9 +67,7 @@ const MAX_REGISTRY_WAIT_MS = 2000
 export function waitForRegistryUntil(state: State, { openedAt }: OpenQuestion): number | null {
   const until = openedAt + MAX_REGISTRY_WAIT_MS
   const { now, swarm } = state
-  return now < until && isRegistryAwaited(swarm.inventory, listAllNeeds(state).images, now, MAX_REGISTRY_WAIT_MS)
-    ? until
-    : null
+  return now < until && lacksRegistryAnswer(swarm.inventory, listAllNeeds(state).images) ? until : null
 }
 
 /** Says why nodes are not read yet, and how to read them. `''` if the question needs no further node. */

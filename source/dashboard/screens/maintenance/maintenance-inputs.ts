@@ -17,7 +17,7 @@ import type { ServiceMove } from '../../../operations/risks/service-moves.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { Inventory } from '../../../swarm/cluster/inventory.ts'
 import { listReachableHosts } from '../../state/hosts.ts'
-import { isRegistryAwaited } from '../../state/inventory.ts'
+import { lacksRegistryAnswer } from '../../state/inventory.ts'
 import { isStale } from '../../state/last-known.ts'
 import { findNodeProblem } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
@@ -128,6 +128,11 @@ function findCheckedInventory(state: State): CheckedInventory {
   const { inventory: known } = state.swarm
   const { images, nodeIds } = listMaintenanceNeeds(state)
   const isUnread = (id: string) => !known.nodes.has(id) && findNodeProblem(state, id, 'inventory') === null
-  const awaitsNode = mayWaitForNodes(state) && nodeIds.some(isUnread)
-  return { known, isAwaited: awaitsNode || isRegistryAwaited(known, images, state.now, LIMITS.callsMs.imageLookup) }
+  const isAsked = (image: string): boolean => {
+    const { status, at = 0 } = known.registry.get(image) ?? {}
+    return status === 'asked' && state.now < at + LIMITS.callsMs.imageLookup
+  }
+  const isIncomplete = nodeIds.some(isUnread) || lacksRegistryAnswer(known, images)
+  // A registry that does not answer takes longer than a node, and makes the images unpullable.
+  return { known, isAwaited: (isIncomplete && mayWaitForNodes(state)) || images.some(isAsked) }
 }

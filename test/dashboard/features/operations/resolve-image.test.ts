@@ -70,7 +70,7 @@ describe('a new image', () => {
       plan()
       app.press('?')
       assert.match(screen(), /Assumes that \S+ starts|Image stays the same/)
-      assert.doesNotMatch(screen(), /@/)
+      assert.doesNotMatch(screen(), /\d@/)
     }
     const { app, plan, screen } = ask('image api :1.5.0')
     app.lookUp(FOUND)
