@@ -170,7 +170,7 @@ describe('on the simulator', () => {
     }
   })
 
-  test('a Redis of real-stacks probably loses its data, until its container shows it', async t => {
+  test('the container of a Redis of real-stacks shows the volume of its image', async t => {
     const { enter, press, screen, state } = await open(t, 'real-stacks')
     const { service } = state().swarm.reading.cluster.services.find(({ service }) => service.image.startsWith('redis'))
     await enter(`:force-update ${service.name}`)
