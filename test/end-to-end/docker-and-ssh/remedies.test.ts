@@ -2,13 +2,16 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import {
+  serviceSpec as anyServiceSpec,
   type SimulatedSwarm,
   type SwarmOptions,
-  serviceSpec,
   setHistoryLimit,
   simulatedSwarm,
 } from '../../helpers/simulated-swarm.ts'
 import { followAdvice, listAdvice, skipWithoutCli } from './follow-advice.ts'
+
+/** The doctor proposes no replacement of tasks for the image of a database. */
+const serviceSpec: typeof anyServiceSpec = (name, options) => anyServiceSpec(name, { image: 'app:8', ...options })
 
 /** Each problem is made on the simulator. The docker CLI runs the command that `status` proposes, and the problem ends. */
 
@@ -50,7 +53,7 @@ const startFirst = (replicas: number, more = {}) =>
   serviceSpec('api', { replicas, update: { Parallelism: 1, Order: 'start-first' }, ...more })
 const createSecret = (swarm: SimulatedSwarm, Name: string) =>
   swarm.call('POST', '/secrets/create', { Name, Data: 'eA==' }).value.ID
-const DIGESTS = ['1', '2'].map(digit => `redis:8@sha256:${digit.repeat(64)}`)
+const DIGESTS = ['1', '2'].map(digit => `app:8@sha256:${digit.repeat(64)}`)
 
 const PROBLEMS: Record<string, Problem> = {
   'a memory limit that is too low': {
@@ -85,8 +88,8 @@ const PROBLEMS: Record<string, Problem> = {
     make: swarm => {
       const SecretID = createSecret(swarm, 'key')
       const Secrets = [{ SecretID, SecretName: 'key', File: { Name: 'key', UID: '0', GID: '0', Mode: 0o444 } }]
-      createAndUpdate(swarm, withTemplate(serviceSpec('api'), { ContainerSpec: { Image: 'redis:8', Secrets } }), {
-        Image: 'redis:9',
+      createAndUpdate(swarm, withTemplate(serviceSpec('api'), { ContainerSpec: { Image: 'app:8', Secrets } }), {
+        Image: 'app:9',
       })
       swarm.pass(30_000)
       swarm.call('DELETE', `/secrets/${SecretID}`)
@@ -151,13 +154,13 @@ const PROBLEMS: Record<string, Problem> = {
   'a start-first update at the limit per node': {
     kind: 'update-blocked',
     command: /--replicas-max-per-node/,
-    make: swarm => createAndUpdate(swarm, startFirst(3, { maxReplicasPerNode: 1 }), { Image: 'redis:9' }),
+    make: swarm => createAndUpdate(swarm, startFirst(3, { maxReplicasPerNode: 1 }), { Image: 'app:9' }),
   },
   'a start-first update without memory for both tasks': {
     kind: 'update-blocked',
     command: /--update-order/,
     swarm: { workers: 0 },
-    make: swarm => createAndUpdate(swarm, startFirst(1, { memoryBytes: 5e9 }), { Image: 'redis:9' }),
+    make: swarm => createAndUpdate(swarm, startFirst(1, { memoryBytes: 5e9 }), { Image: 'app:9' }),
   },
   'a limit per node without a spare place': {
     kind: 'no-spare-node',
@@ -201,7 +204,7 @@ const PROBLEMS: Record<string, Problem> = {
     command: /--constraint-add/,
     make: swarm => {
       const Mounts = [{ Type: 'volume', Source: 'data', Target: '/data' }]
-      swarm.create(withTemplate(serviceSpec('api'), { ContainerSpec: { Image: 'redis:8', Mounts } }))
+      swarm.create(withTemplate(serviceSpec('api'), { ContainerSpec: { Image: 'app:8', Mounts } }))
       swarm.pass(3_600_000)
       const [{ NodeID }] = swarm.tasks()
       swarm.changeNode(NodeID, { Availability: 'drain' })

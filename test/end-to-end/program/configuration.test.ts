@@ -34,6 +34,7 @@ describe('the configuration', () => {
       screen: 'overview',
       time: 'utc',
       zoneLabel: null,
+      sharedPaths: [],
       bell: true,
       mouse: true,
       measure: null,
