@@ -24,7 +24,7 @@ export function findInventoryRisks(
 /** A suspicion neither holds a maintenance nor changes an exit code. */
 export const isConfirmedByNodes = ({ kind }: Pick<Risk, 'kind'>): boolean => !Object.hasOwn(SUSPICIONS, kind)
 
-/** The others are about images. */
+/** Whether a risk of the inventory is about data. All its other risks are about images. */
 export const isAboutData = ({ kind }: Pick<Risk, 'kind'>): boolean => kind === 'data-deleted' || kind === 'image-volume'
 
 /** The text about several services, after their names. */

@@ -133,6 +133,6 @@ function findCheckedInventory(state: State): CheckedInventory {
     return status === 'asked' && state.now < at + LIMITS.callsMs.imageLookup
   }
   const isIncomplete = nodeIds.some(isUnread) || lacksRegistryAnswer(known, images)
-  // A registry that does not answer takes longer than a node, and makes the images unpullable.
+  // Waits longer for a registry than for a node, because a slow failure to connect shows that the image can't be pulled.
   return { known, isAwaited: (isIncomplete && mayWaitForNodes(state)) || images.some(isAsked) }
 }
