@@ -1,9 +1,21 @@
 import { memoize } from '../../basics/memoize.ts'
-import { hasFailedToStart } from '../life/outcome.ts'
+import { SLACK_MS } from '../life/node-times.ts'
+import { hasFailedToStart, isEvicted } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
 import { hasRun } from './local-data.ts'
 import { createWantedFilter, isSameVersion } from './task-version.ts'
+
+/**
+ * Whether a service is past its first start. Swarm deletes old tasks: all of them with a task history limit of 0 or 1,
+ * or without replicas. So a service also counts if the tasks from its creation are gone, although they may not have run.
+ */
+export function hasServiceRun({ service, slots }: Pick<ClusterService, 'service' | 'slots'>): boolean {
+  const tasks = slots.flatMap(slot => slot.tasks)
+  if (tasks.length === 0) return service.hasPreviousSpec
+  const hasFirstTask = tasks.some(({ createdAt }) => createdAt - service.createdAt <= SLACK_MS)
+  return !hasFirstTask || tasks.some(task => isEvicted(task) || (hasRun(task) && !hasFailedToStart(task)))
+}
 
 /**
  * Whether the slot of a task has used all restarts of `max_attempts`, so that Swarm does not replace the task. Swarm
