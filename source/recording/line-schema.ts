@@ -115,6 +115,7 @@ const happening = unionOf<SwarmEvent>({
     error: text,
     exitCode: count.nullable(),
     isProbablyUnhealthy,
+    lostWith: oneOf({ node: true, engine: true }).exactOptional(),
   },
   'task-pending': { at: timeSchema, task: text, error: text, cause: text.exactOptional() },
   'tasks-started': taskCount,

@@ -1,33 +1,40 @@
 import { formatRoundedDuration } from '../basics/durations.ts'
+import { formatList } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Visibility } from '../dashboard/features/history/replay/visibility.ts'
-import type { EntryText } from '../dashboard/state/journal-text.ts'
-import { formatFailureReason } from '../swarm/cluster/task-end.ts'
+import { toEventFacts } from '../dashboard/state/journal.ts'
+import { type EntryText, serviceOfTaskName } from '../dashboard/state/journal-text.ts'
+import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
+import { groupByCause } from '../swarm/cluster/failure-series.ts'
+import { formatFailureReason, formatLoss } from '../swarm/cluster/task-end.ts'
 import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { describeMaskedEntry } from './commands.ts'
-import type { ReportFacts } from './facts.ts'
+import type { FailureGroup, ReportFacts, SwarmChange } from './facts.ts'
 import { formatEndState } from './failures.ts'
-import { formatFencedLine, type TimeFormat } from './markdown.ts'
+import { foldEqual, formatFencedLine, type TimeFormat } from './markdown.ts'
 
-/** Formats the most important events in order of time. */
+/** Formats the most important events in order of time. Equal events are folded before any is left out. */
 export function formatEvents(facts: ReportFacts, time: TimeFormat): readonly string[] {
-  const all = [
+  const lines = [
     ...createOutageLines(facts),
     ...createChangeLines(facts),
+    ...createPendingLines(facts),
     ...createFailureLines(facts, time),
     ...createCommandLines(facts),
-  ]
-  if (all.length === 0) return []
-  const ranked = all.map((line, index) => ({ line, index })).toSorted((one, other) => rank(one.line) - rank(other.line))
-  const shown = ranked
-    .slice(0, MAX_LINES)
-    .toSorted((one, other) => one.line.at - other.line.at || one.index - other.index)
-  const hiddenCount = all.length - shown.length
+  ].sort((one, other) => one.at - other.at)
+  if (lines.length === 0) return []
+  const all = foldEqual(lines, MAX_LINES).map(([first, ...others]): Line => {
+    const last = others.at(-1)
+    if (last === undefined) return first
+    return { ...first, text: `${first.text} (${others.length + 1} times, last at ${time.format(last.at)})` }
+  })
+  const shown = new Set(all.toSorted((one, other) => rank(one) - rank(other)).slice(0, MAX_LINES))
+  const hiddenCount = all.length - shown.size
   return [
     '## Events',
     '',
     '```text',
-    ...shown.map(({ line }) => `${time.format(line.at)}  ${formatFencedLine(line.text)}`),
+    ...all.filter(line => shown.has(line)).map(({ at, text }) => `${time.format(at)}  ${formatFencedLine(text)}`),
     '```',
     ...(hiddenCount > 0 ? ['', `${formatCount(hiddenCount, 'less important event')} not shown.`] : []),
   ]
@@ -56,32 +63,67 @@ const OUTAGES: Readonly<Record<Exclude<Visibility, 'seen'>, string>> = {
   unseen: 'not recorded',
 }
 
-/** Swarm tries to place a pending task again and again. Its line appears only once. */
+/** Services that are created or removed one after the other, as by a stack, share a line. */
 function createChangeLines({ changes }: ReportFacts): readonly Line[] {
-  const lines = new Map<string, Line>()
-  for (const { at, event } of changes) {
-    const { weight, text } = describeMaskedEntry({ kind: 'happening', at, happening: event })
-    const key = event.kind === 'task-pending' ? text : String(lines.size)
-    if (!lines.has(key)) lines.set(key, { at, weight, text })
+  const groups: [SwarmChange, ...SwarmChange[]][] = []
+  for (const change of changes.filter(({ event }) => event.kind !== 'task-pending')) {
+    const [group, { event, at }] = [groups.at(-1), change]
+    const isFollowing = group?.[0].event.kind === event.kind && at - group[0].at < MAX_DEPLOY_MS
+    if (isFollowing && (event.kind === 'service-created' || event.kind === 'service-removed')) group.push(change)
+    else groups.push([change])
   }
-  return [...lines.values()]
+  return groups.map(group => {
+    const [{ at, event }] = group
+    const names = group.flatMap(change => ('service' in change.event ? change.event.service : []))
+    const happening = 'service' in event ? { ...event, service: formatList(names) } : event
+    const line = { at, ...describeMaskedEntry({ kind: 'happening', at, happening }) }
+    return RISKY_CHANGES.has(event.kind) ? { ...line, weight: 'warning' } : line
+  })
 }
 
-function createFailureLines({ failures }: ReportFacts, time: TimeFormat): readonly Line[] {
-  return failures.flatMap(({ service, groups }) =>
-    groups.map(group => {
-      const { count, slots, firstAt, lastAt, state, reportedAt } = group
-      const subject = slots.length === 1 ? slots[0] : `${service} (${formatCount(slots.length, 'slot')})`
-      const duration = firstAt === lastAt ? '' : ` in ${formatRoundedDuration(lastAt - firstAt)}`
-      const frequency = count === 1 ? '' : ` (${count} times${duration})`
-      const late = reportedAt === null ? '' : `, ${count === 1 ? '' : 'first '}reported at ${time.format(reportedAt)}`
-      return {
-        at: firstAt,
-        weight: 'danger',
-        text: `${maskTextStrictly(subject ?? '')} ${formatEndState(state)}: ${maskTextStrictly(formatFailureReason(group))}${frequency}${late}`,
-      } as const
-    }),
-  )
+const MAX_DEPLOY_MS = 30_000
+
+/** The dashboard shows these as routine, but they often explain what follows. */
+const RISKY_CHANGES: ReadonlySet<SwarmEvent['kind']> = new Set([
+  'node-joined',
+  'node-removed',
+  'node-availability-changed',
+  'service-removed',
+  'service-image-changed',
+])
+
+/** Swarm tries to place a pending task again and again. Its line appears only once. */
+function createPendingLines({ changes }: ReportFacts): readonly Line[] {
+  const pending = changes.flatMap(({ at, event }) => (event.kind === 'task-pending' ? { ...event, at } : []))
+  return groupByCause(pending, toEventFacts).map(group => {
+    const first = group.at(-1) ?? group[0]
+    const task = formatSlots(serviceOfTaskName(first.task), [...new Set(group.map(event => event.task))])
+    return { at: first.at, ...describeMaskedEntry({ kind: 'happening', at: first.at, happening: { ...first, task } }) }
+  })
+}
+
+const formatSlots = (service: string, slots: readonly string[]): string =>
+  slots.length > 1 ? `${service} (${formatCount(slots.length, 'slot')})` : slots.join()
+
+function createFailureLines({ failureEpisodes }: ReportFacts, time: TimeFormat): readonly Line[] {
+  return failureEpisodes.map(group => {
+    const { count, firstAt, reportedAt, lostWith, nodes, slots } = group
+    const first = count === 1 || lostWith !== null ? '' : 'first '
+    const late = reportedAt === null ? '' : `, ${first}reported at ${time.format(reportedAt)}`
+    const text =
+      lostWith === null
+        ? formatCrashes(group)
+        : formatLoss(lostWith, maskTextStrictly(nodes[0] ?? ''), slots.map(maskTextStrictly))
+    return { at: firstAt, weight: 'danger', text: `${text}${late}` }
+  })
+}
+
+function formatCrashes(group: FailureGroup): string {
+  const { service, count, slots, firstAt, lastAt, state } = group
+  const duration = firstAt === lastAt ? '' : ` in ${formatRoundedDuration(lastAt - firstAt)}`
+  const frequency = count === 1 ? '' : ` (${count} times${duration})`
+  const reason = maskTextStrictly(formatFailureReason(group))
+  return `${maskTextStrictly(formatSlots(service, slots))} ${formatEndState(state)}: ${reason}${frequency}`
 }
 
 function createCommandLines({ commands, journalEntries, span }: ReportFacts): readonly Line[] {

@@ -1,8 +1,11 @@
+import { sum } from '../basics/amounts.ts'
 import type { TimeSpan, Visibility, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { HeaderLine, RecordedEntry } from '../recording/line.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import type { EndedTaskGroup } from '../swarm/cluster/failures.ts'
 import type { SwarmProblem } from '../swarm/doctor/verdict.ts'
+import type { ObservedTask } from '../swarm/life/task-life.ts'
+import type { Task } from '../swarm/snapshot/task.ts'
 
 /**
  * The facts about one swarm in a span of a recording. Times are milliseconds since 1970, by the recorder's clock or by
@@ -20,10 +23,13 @@ export type ReportFacts = {
   readonly visibilityPeriods: readonly VisibilityPeriod[]
   /** The numbers at the last reading; `null` if there was no reading. */
   readonly size: { readonly nodes: number; readonly services: number } | null
-  /** One for each object, in the order in which they began. */
+  /** One for each episode, in the order in which they began. */
   readonly problems: readonly RecordedProblem[]
   readonly services: readonly ServiceShortage[]
+  /** Without lost tasks. */
   readonly failures: readonly ServiceFailures[]
+  /** All failures and losses by their episodes, oldest first. */
+  readonly failureEpisodes: readonly FailureGroup[]
   /** Without failures, and without tasks that started, stopped or finished normally. */
   readonly changes: readonly SwarmChange[]
   readonly updates: readonly UpdateProgress[]
@@ -32,25 +38,42 @@ export type ReportFacts = {
   readonly journalEntries: readonly { readonly at: number; readonly entry: RecordedEntry }[]
 }
 
-/** The worst problem of an object. `totalMs`: how long it had any. `isOpen`: it still had one at the last reading. */
-export type RecordedProblem = SwarmProblem & {
-  readonly firstAt: number
-  readonly totalMs: number
-  readonly isOpen: boolean
+/** A reading for the trackers. `readAt`: the time of the previous one; `null` at the first. */
+export type TrackedReading = {
+  readonly at: number
+  readonly readAt: number | null
+  /** The clock of the report minus the swarm's. */
+  readonly clockOffsetMs: number
+  readonly observe: (task: Task) => ObservedTask
 }
 
+/** The worst problem of an object in one episode. */
+export type RecordedProblem = SwarmProblem & {
+  readonly firstAt: number
+  /** Without breaks, and without the time in which the swarm did not answer. */
+  readonly totalMs: number
+  /** The episode had not ended at the last reading. */
+  readonly isOpen: boolean
+  readonly isOutage?: true
+}
+
+/** A period in which a server had no running task. `text`: its numbers and its cause. */
+export type ServiceOutage = TimeSpan & { readonly text: string; readonly isOpen: boolean }
+
 /**
- * The time that a service was below target, by the rule of the dashboard's verdict. Only the time in which the swarm
- * answered counts.
+ * The time that a service was below target. A first start does not count, unless it fails. Only the time in which the
+ * swarm answered counts.
  */
 export type ServiceShortage = {
+  readonly id: string
   readonly name: string
   readonly belowTargetMs: number
   /** The part of `belowTargetMs` in which a server had no running slot. */
   readonly noneRunningMs: number
   /** The periods below target, oldest first. */
   readonly periods: readonly TimeSpan[]
-  /** When the most slots were missing; `null` if the service was never below target. */
+  readonly outages: readonly ServiceOutage[]
+  /** When the most slots were missing for the longest time; `null` if the service was never below target. */
   readonly worst: { readonly at: number; readonly running: number; readonly desired: number } | null
   /** In order of first appearance. */
   readonly causes: readonly string[]
@@ -63,8 +86,9 @@ export type ServiceFailures = {
   readonly groups: readonly FailureGroup[]
 }
 
-/** The failures of one service that have the same cause. `slots`: their names. */
+/** The failures of one service that have the same cause, or tasks that were lost together. `slots`: their names. */
 export type FailureGroup = EndedTaskGroup & {
+  readonly service: string
   readonly isProbablyUnhealthy?: true
   /** When the first failure was reported, if its node had been away; otherwise `null`. */
   readonly reportedAt: number | null
@@ -118,15 +142,16 @@ export type SentCommand = {
 
 /** Sums up the periods that have one of these visibilities. */
 export function totalDurationMs(periods: readonly VisibilityPeriod[], ...visibilities: readonly Visibility[]): number {
-  return periods
-    .filter(({ visibility }) => visibilities.includes(visibility))
-    .reduce((sum, { from, to }) => sum + to - from, 0)
+  return measureSpans(periods.filter(({ visibility }) => visibilities.includes(visibility)))
 }
+
+/** Their total length in milliseconds. */
+export const measureSpans = (spans: Iterable<TimeSpan>): number => sum(Array.from(spans, ({ from, to }) => to - from))
 
 /** Yields the parts of the spans that lie in the periods. Both lists must be in order of time. */
 export function* intersectPeriods<Span extends TimeSpan>(
   spans: readonly Span[],
-  periods: readonly VisibilityPeriod[],
+  periods: readonly TimeSpan[],
 ): Generator<Span> {
   let [spanIndex, periodIndex] = [0, 0]
   for (;;) {

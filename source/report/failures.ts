@@ -4,14 +4,17 @@ import { compareNaturally, formatCount } from '../basics/text.ts'
 import { slotKeyOf } from '../dashboard/state/task-history.ts'
 import { diffTasks } from '../swarm/cluster/build-cluster.ts'
 import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
-import { createFailureKey, formatFailureTiming, groupEndedTasks } from '../swarm/cluster/failures.ts'
+import { dateFailure } from '../swarm/cluster/events.ts'
+import { type CauseGroup, groupByCause, toFailureFacts } from '../swarm/cluster/failure-series.ts'
+import { createFailureKey, describeGroup, formatFailureTiming } from '../swarm/cluster/failures.ts'
 import { countsAsFailure } from '../swarm/cluster/service-kind.ts'
 import { findCurrentTask } from '../swarm/cluster/slot-task.ts'
-import { formatFailureReason, hasProbablyFailedHealthCheck } from '../swarm/cluster/task-end.ts'
+import { formatFailureReason, formatLoss, hasProbablyFailedHealthCheck } from '../swarm/cluster/task-end.ts'
 import { SLACK_MS } from '../swarm/life/node-times.ts'
 import type { TaskState } from '../swarm/rules/task-states.ts'
+import type { Service } from '../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../swarm/snapshot/task.ts'
-import type { FailureGroup, ReportFacts, ServiceFailures } from './facts.ts'
+import type { FailureGroup, ReportFacts, TrackedReading } from './facts.ts'
 import type { ClusterDiff } from './incremental-cluster.ts'
 import { codeSpan, type TimeFormat } from './markdown.ts'
 
@@ -23,20 +26,17 @@ export function trackFailures() {
    * because one slot may fail a thousand times.
    */
   const open = new Map<string, Map<string, Failure[]>>()
-  const names = new Map<string, { readonly name: string }>()
   return {
-    /**
-     * `readAt`: the time of the previous reading. `null` at the first one, because its failures are older than the
-     * span.
-     */
-    add(diff: ClusterDiff, at: number, readAt: number | null): void {
-      for (const { node, name } of diff.after.nodes) names.set(node.id, { name })
-      for (const { task, previous } of readAt === null ? [] : findNewFailures(diff)) {
-        const failure = createFailure(task, diff.after, { at, readAt: readAt ?? at })
+    /** The failures in the first reading are older than the span. */
+    add(diff: ClusterDiff, reading: TrackedReading): void {
+      const { at } = reading
+      for (const { task, previous, service } of reading.readAt === null ? [] : findNewFailures(diff)) {
+        const failedAt = dateFailure(reading.observe(task), service).at
+        const failure = createFailure(task, failedAt, diff.after, reading)
         failures.push(failure)
         const successor = previous === null ? null : findRunningSuccessor(failure, diff.before)
         if (successor === null) addOpenFailure(open, failure)
-        else failure.ranAgainAt = failure.at + Math.max(0, successor.stateAt - task.stateAt)
+        else failure.ranAgainAt = failure.at + Math.max(0, successor.stateAt - failedAt)
       }
       for (const { service } of [...diff.before.services, ...diff.after.services]) {
         const slots = open.get(service.id)
@@ -44,14 +44,20 @@ export function trackFailures() {
         if (slots?.size === 0) open.delete(service.id)
       }
     },
-    result(): readonly ServiceFailures[] {
-      return [...Map.groupBy(failures, ({ serviceId }) => serviceId).values()]
-        .map(ofService => ({
-          service: ofService.at(-1)?.service ?? '',
-          count: ofService.length,
-          groups: groupByCause(ofService, names),
-        }))
-        .toSorted((one, other) => other.count - one.count || compareNaturally(one.service, other.service))
+    result(nodeNames: ReadonlyMap<string, string>): Pick<ReportFacts, 'failures' | 'failureEpisodes'> {
+      const group = (all: readonly Failure[], span: 'episode' | 'whole history') =>
+        groupByCause(all, ({ task }) => toFailureFacts(task), span).map(members => sumUpFailures(members, nodeNames))
+      const crashes = failures.filter(({ task }) => toFailureFacts(task).lostWith === null)
+      return {
+        failures: [...Map.groupBy(crashes, ({ serviceId }) => serviceId).values()]
+          .map(ofService => ({
+            service: ofService.at(-1)?.service ?? '',
+            count: ofService.length,
+            groups: group(ofService, 'whole history').sort((a, b) => b.count - a.count || a.firstAt - b.firstAt),
+          }))
+          .sort((one, other) => other.count - one.count || compareNaturally(one.service, other.service)),
+        failureEpisodes: group(failures, 'episode').sort((one, other) => one.firstAt - other.firstAt),
+      }
     },
   }
 }
@@ -81,34 +87,29 @@ function addOpenFailure(open: Map<string, Map<string, Failure[]>>, failure: Fail
 }
 
 /** Finds the tasks that failed between two readings. Tasks of removed services are left out. */
-function findNewFailures({
-  before,
-  after,
-}: ClusterDiff): readonly { readonly task: Task; readonly previous: Task | null }[] {
+function findNewFailures({ before, after }: ClusterDiff): readonly NewFailure[] {
   if (before.snapshot.clusterId !== after.snapshot.clusterId) return []
   return diffTasks(before.snapshot, after.snapshot).flatMap(({ before: previous, after: task }) => {
-    const kind = task === null ? undefined : after.serviceById.get(task.serviceId)?.kind
-    if (task === null || kind === undefined) return []
-    return countsAsFailure(task, kind) && (previous === null || !countsAsFailure(previous, kind))
-      ? [{ task, previous }]
-      : []
+    const entry = task === null ? undefined : after.serviceById.get(task.serviceId)
+    if (task === null || entry === undefined) return []
+    const isNew = countsAsFailure(task, entry.kind) && (previous === null || !countsAsFailure(previous, entry.kind))
+    return isNew ? [{ task, previous, service: entry.service }] : []
   })
 }
+
+type NewFailure = { readonly task: Task; readonly previous: Task | null; readonly service: Service }
 
 /**
  * Converts the time of the failure from the engine's clock to the clock of the report. The failure is no earlier than the
  * previous reading, unless its node reported it late.
  */
-function createFailure(
-  task: Task,
-  cluster: ComparableCluster,
-  reading: { readonly at: number; readonly readAt: number },
-): Failure {
-  const offsetMs = reading.at - cluster.snapshot.takenAt
-  const inReading = (time: number) => Math.min(reading.at, Math.max(reading.readAt, time + offsetMs))
-  const failedAt = task.stateAt + offsetMs
-  const isLate = task.sighting.releasedAt !== null && failedAt < reading.readAt - SLACK_MS
-  const at = isLate ? failedAt : inReading(task.stateAt)
+function createFailure(task: Task, failedAt: number, cluster: ComparableCluster, reading: TrackedReading): Failure {
+  const { clockOffsetMs } = reading
+  const readAt = reading.readAt ?? reading.at
+  const inReading = (time: number) => Math.min(reading.at, Math.max(readAt, time + clockOffsetMs))
+  const wasAway = task.sighting.releasedAt !== null || task.lostWith === 'node'
+  const isLate = wasAway && failedAt + clockOffsetMs < readAt - SLACK_MS
+  const at = isLate ? failedAt + clockOffsetMs : inReading(failedAt)
   return {
     task: { ...task, stateAt: at },
     serviceId: task.serviceId,
@@ -150,26 +151,16 @@ function closeFailures(open: Map<string, Failure[]>, service: ClusterService | u
 const needsNoTask = ({ liveTask, downReason, isRunning }: Slot): boolean =>
   !isRunning && (liveTask === null ? downReason === null : liveTask.state === 'complete')
 
-function groupByCause(failures: readonly Failure[], names: ReadonlyMap<string, { readonly name: string }>) {
-  const byKey = Map.groupBy(failures, ({ task }) => createFailureKey(task))
-  const groups = groupEndedTasks(
-    failures.map(({ task }) => task),
-    { nodeById: names },
-  )
-  return groups
-    .map((group): FailureGroup => {
-      const members = byKey.get(group.key) ?? []
-      const slots = new Set(members.map(({ slot }) => slot))
-      const reportedAt = members.find(({ at }) => at === group.firstAt)?.reportedAt ?? null
-      return {
-        ...group,
-        ...(members.every(({ task }) => hasProbablyFailedHealthCheck(task)) && { isProbablyUnhealthy: true }),
-        reportedAt,
-        slots: [...slots].toSorted(compareNaturally),
-        recovery: measureRecovery(members),
-      }
-    })
-    .toSorted((one, other) => other.count - one.count || one.firstAt - other.firstAt)
+function sumUpFailures(members: CauseGroup<Failure>, lastNodeNames: ReadonlyMap<string, string>): FailureGroup {
+  const tasks = members.map(({ task }) => task)
+  return {
+    ...describeGroup(createFailureKey(members[0].task), tasks, { nodeById: new Map(), lastNodeNames }),
+    ...(tasks.every(hasProbablyFailedHealthCheck) && { isProbablyUnhealthy: true }),
+    service: members[0].service,
+    reportedAt: members.at(-1)?.reportedAt ?? null,
+    slots: [...new Set(members.map(({ slot }) => slot))].toSorted(compareNaturally),
+    recovery: measureRecovery(members),
+  }
 }
 
 function measureRecovery(failures: readonly Failure[]): FailureGroup['recovery'] {
@@ -188,8 +179,8 @@ function measureRecovery(failures: readonly Failure[]): FailureGroup['recovery']
 /**
  * Formats the failures of each service by cause: how often, when and where they happened, and how the slots recovered.
  */
-export function formatFailures({ failures }: ReportFacts, time: TimeFormat): readonly string[] {
-  if (failures.length === 0) return []
+export function formatFailures({ failures, failureEpisodes }: ReportFacts, time: TimeFormat): readonly string[] {
+  if (failureEpisodes.length === 0) return []
   const shown = failures.slice(0, MAX_SERVICES)
   const hiddenCount = failures.length - shown.length
   return [
@@ -202,12 +193,26 @@ export function formatFailures({ failures }: ReportFacts, time: TimeFormat): rea
       ...(groups.length > MAX_CAUSES ? [`- and ${formatCount(groups.length - MAX_CAUSES, 'more cause')}`] : []),
       '',
     ]),
-    ...(hiddenCount > 0 ? [`And ${formatCount(hiddenCount, 'more service')} with fewer failures.`] : []),
+    ...(hiddenCount > 0 ? [`And ${formatCount(hiddenCount, 'more service')} with fewer failures.`, ''] : []),
+    ...formatLosses(failureEpisodes, time),
   ]
+}
+
+function formatLosses(episodes: readonly FailureGroup[], time: TimeFormat): readonly string[] {
+  const losses = episodes.flatMap(group => {
+    const { lostWith, firstAt, nodes, slots } = group
+    if (lostWith === null) return []
+    const text = formatLoss(lostWith, codeSpan(nodes[0] ?? ''), slots.map(codeSpan))
+    return `- ${time.format(firstAt)} ${text}; ${formatRecovery(group)}`
+  })
+  const hiddenCount = losses.length - MAX_LOSSES
+  const hidden = hiddenCount > 0 ? [`- and ${hiddenCount} more`] : []
+  return losses.length === 0 ? [] : ['### Lost tasks', '', ...losses.slice(0, MAX_LOSSES), ...hidden]
 }
 
 const MAX_SERVICES = 50
 const MAX_CAUSES = 10
+const MAX_LOSSES = 50
 
 /** The task of a server that is `complete` has failed too. */
 export const formatEndState = (state: TaskState): string => (state === 'complete' ? 'exited' : state)

@@ -68,7 +68,7 @@ function describeSwarm({ header, hosts, size, readingCount }: ReportFacts): stri
 
 /** The most serious problem comes first. Time without a recording is added even if there was no problem. */
 function formatVerdict(facts: ReportFacts): string {
-  const { services, failures, visibilityPeriods, changes, updates, commands } = facts
+  const { services, failures, failureEpisodes, visibilityPeriods, changes, updates, commands } = facts
   const noLeaderMs = totalDurationMs(visibilityPeriods, 'election', 'no-quorum')
   const noAnswerMs = totalDurationMs(visibilityPeriods, 'no-answer')
   const notRecordedMs = totalDurationMs(visibilityPeriods, 'unseen')
@@ -77,17 +77,20 @@ function formatVerdict(facts: ReportFacts): string {
   const causeCount = new Set(failures.flatMap(({ groups }) => groups.map(formatFailureReason))).size
   const leaderChanges = changes.filter(({ event }) => event.kind === 'leader-changed').length
   const downNodes = new Set(changes.flatMap(({ event }) => (isNodeDownEvent(event) ? [codeSpan(event.node)] : [])))
+  const restarted = new Set(
+    failureEpisodes.flatMap(({ lostWith, nodes }) => (lostWith === 'engine' ? nodes.map(codeSpan) : [])),
+  )
   const notUpdated = new Set(updates.filter(hasUpdateFailed).map(({ service }) => codeSpan(service)))
   const failedCommands = commands.filter(({ outcome }) => outcome.kind === 'failed').length
-  const named = new Set([...downNodes, ...notUpdated, ...belowTarget.map(({ name }) => codeSpan(name))])
-  const others = facts.problems
-    .map(({ object }) => ('name' in object ? codeSpan(object.name) : `the ${object.kind}`))
-    .filter(name => !named.has(name))
+  const named = new Set([...downNodes, ...restarted, ...notUpdated, ...belowTarget.map(({ name }) => codeSpan(name))])
+  const objects = facts.problems.map(({ object }) => ('name' in object ? codeSpan(object.name) : `the ${object.kind}`))
+  const others = [...new Set(objects)].filter(name => !named.has(name))
   const problems = [
     ...(noLeaderMs === 0 ? [] : [`the swarm had no leader for ${formatRoundedDuration(noLeaderMs)}`]),
     ...(noAnswerMs === 0 ? [] : [`no engine answered for ${formatRoundedDuration(noAnswerMs)}`]),
     ...(leaderChanges === 0 ? [] : [`the leader changed ${leaderChanges === 1 ? 'once' : `${leaderChanges} times`}`]),
     ...(downNodes.size === 0 ? [] : [`${formatList([...downNodes])} went down`]),
+    ...(restarted.size === 0 ? [] : [`the engine of ${formatList([...restarted])} restarted`]),
     ...(belowTarget.length === 0 ? [] : [formatBelowTarget(belowTarget, services.length)]),
     ...(failureCount === 0
       ? []

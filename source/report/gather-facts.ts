@@ -1,7 +1,12 @@
+import { CopyOnWrite } from '../basics/copy-on-write.ts'
 import { clipPeriods, type TimeSpan, type VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
+import { listOutages, type NodeAbsences, nodeLostAt, updateNodeAbsences } from '../dashboard/state/node-absences.ts'
 import type { HeaderLine, ReadingFacts, RecordedEntry, RecordedLine } from '../recording/line.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
-import { findSwarmEvents } from '../swarm/cluster/events.ts'
+import { findSwarmEvents, nameJoinedNode } from '../swarm/cluster/events.ts'
+import { estimateClockOffset } from '../swarm/life/node-times.ts'
+import type { ObservedTask } from '../swarm/life/task-life.ts'
+import type { Task } from '../swarm/snapshot/task.ts'
 import { trackUpdates } from './changes.ts'
 import { trackCommands } from './commands.ts'
 import type { ReportFacts, SwarmChange } from './facts.ts'
@@ -34,15 +39,21 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
   let hasState = false
   let readingCount = 0
   let hasCustomPace = false
+  let absences: NodeAbsences = new Map()
+  const observe = (task: Task): ObservedTask => ({ task, removedAt: null, nodeLostAt: nodeLostAt(absences, task) })
 
-  const compareWithLast = (at: number) => {
+  const compareWithLast = (at: number, roundTripMs = 0) => {
     const diff = cluster.takeDiff()
+    const { troubledParts } = cluster
+    const { nodes, takenAt } = troubledParts.snapshot
+    absences = updateNodeAbsences(absences, nodes, takenAt, new CopyOnWrite())
     if (diff !== null) {
-      services.add(diff, at)
-      failures.add(diff, at, readAt)
+      const reading = { at, readAt, clockOffsetMs: estimateClockOffset(at, roundTripMs, takenAt), observe }
+      services.add(diff, reading)
+      failures.add(diff, reading)
       if (readAt !== null) addEvents(diff, at, readAt)
     }
-    problems.add(cluster.troubledParts, at)
+    problems.add(troubledParts, at, listOutages(absences))
     readAt = at
   }
   const addEvents = (diff: ClusterDiff, at: number, previousAt: number) => {
@@ -52,7 +63,7 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
     for (const event of events) if (isChange(event)) changes.push({ at, earliestAt, event })
   }
   const addReading = (reading: ReadingFacts, at: number) => {
-    compareWithLast(at)
+    compareWithLast(at, reading.roundTripMs)
     readingCount += 1
     hosts.add(reading.host)
     if (reading.pace !== 1) hasCustomPace = true
@@ -95,6 +106,7 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
   /** `null` if there were no lines: a running recording may delete its oldest lines while it is read. */
   const result = (): ReportFacts | null => {
     if (header === null) return null
+    const shortages = services.result(span, periodsInSpan)
     return {
       header,
       span,
@@ -103,10 +115,13 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
       hasCustomPace,
       visibilityPeriods: periodsInSpan,
       size: readAt === null ? null : cluster.size,
-      problems: problems.result(span, periodsInSpan),
-      services: services.result(span, periodsInSpan),
-      failures: failures.result(),
-      changes,
+      problems: problems.result(periodsInSpan, shortages),
+      services: shortages,
+      ...failures.result(cluster.nodeNames),
+      changes: changes.flatMap(change => {
+        const event = nameJoinedNode(change.event, cluster.nodeNames)
+        return event === null ? [] : { ...change, event }
+      }),
       updates: updates.result(),
       commands: commands.result(),
       journalEntries,

@@ -22,6 +22,7 @@ import type { NodeLookup } from '../swarm/cluster/build-slots.ts'
 import type { Cluster, ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
 import { isTroubled } from '../swarm/cluster/troubled.ts'
 import { dateSlotsOf } from '../swarm/life/date-tasks.ts'
+import { mayHaveEndedWithEngine } from '../swarm/life/outcome.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
 import { followTask, type Task } from '../swarm/snapshot/task.ts'
@@ -60,10 +61,16 @@ export class IncrementalCluster {
   #swarmInfo = readSwarmInfo({})
   /** The time of the last reading, with or without changes, at the last `takeDiff`. */
   #readAt = 0
+  readonly #nodeNames = new Map<string, string>()
 
   /** The numbers at the last `takeDiff`. */
   get size(): { readonly nodes: number; readonly services: number } {
     return { nodes: this.#ofNodes.nodes.length, services: this.#clusterServices.size }
+  }
+
+  /** The last known name of each node by its ID, also after its removal. */
+  get nodeNames(): ReadonlyMap<string, string> {
+    return this.#nodeNames
   }
 
   replace({ info, nodes, services, tasks, specs }: RecordedState): void {
@@ -104,6 +111,7 @@ export class IncrementalCluster {
     this.#swarmInfo = swarmInfo
     const hasChangedNodes = nodes.size > 0
     if (hasChangedNodes) this.#ofNodes = buildNodeCluster(this.#info, [...this.#recorded.nodes.values()])
+    for (const { node, name } of hasChangedNodes ? this.#ofNodes.nodes : []) this.#nodeNames.set(node.id, name)
     const affectedServiceIds = new Set<string>(hasChangedNodes ? this.#services.keys() : [])
     for (const key of services) this.#updateService(key, affectedServiceIds)
     const changedTasks = [...tasks].sort(compareTexts).flatMap(key => this.#readTask(key, lastReadAt) ?? [])
@@ -128,6 +136,7 @@ export class IncrementalCluster {
         ...this.#selectServices(affectedServiceIds),
         nodes: hasChangedNodes ? this.#ofNodes.nodes : [],
         nodeById: this.#ofNodes.nodeById,
+        lastNodeNames: this.#nodeNames,
         quorum: this.#ofNodes.quorum,
         snapshot: { ...this.#swarmInfo, tasks: tasksAfter },
       },
@@ -174,9 +183,11 @@ export class IncrementalCluster {
     return changedKeys
   }
 
-  /** Dates the slots of these tasks. The other tasks of their nodes are not used: a report has seen each change. */
+  /** Dates the slots of these tasks. A report has seen each change, so other tasks only show restarts of their engine. */
   #dateTasks(changed: readonly Task[]): readonly ItemChange<Task>[] {
-    const grouped = { tasksByService: this.#tasksByService, tasksByNode: new Map() }
+    const ended = [...this.#tasksByService.values()].flatMap(listEndedWithEngine)
+    const tasksByNode = Map.groupBy(ended, ({ nodeId }) => nodeId)
+    const grouped = { tasksByService: this.#tasksByService, tasksByNode }
     return runToEnd(dateSlotsOf(changed, id => this.#services.get(id), grouped))
   }
 
@@ -210,6 +221,8 @@ export class IncrementalCluster {
     return { services: [...serviceById.values()], serviceById }
   }
 }
+
+const listEndedWithEngine = memoize((tasks: readonly Task[]): readonly Task[] => tasks.filter(mayHaveEndedWithEngine))
 
 const lookupOf = memoize(({ nodes, nodeById }: Cluster): NodeLookup => ({ nodes, nodeById, builtSlots: new WeakMap() }))
 

@@ -98,3 +98,22 @@ export function createTimeFormat(span: TimeSpan, zone: TimeZone): TimeFormat {
     span: `${formatDateTime(from, zone)} to ${isOneDay ? formatClockTime(to, zone) : formatDateTime(to, zone)}, ${formatTimeZone(span, zone)}`,
   }
 }
+
+/**
+ * Groups lines with equal texts, if a text repeats very often or if there are more than `maxLines`. All other lines are
+ * groups of one. The groups are in the order of their first lines.
+ */
+export function foldEqual<Line extends { readonly text: string }>(
+  lines: readonly Line[],
+  maxLines: number,
+): readonly (readonly [Line, ...Line[]])[] {
+  const maxEqual = lines.length > maxLines ? 1 : MAX_EQUAL_LINES
+  const byText = Map.groupBy(lines, ({ text }) => text)
+  return lines.flatMap((line): (readonly [Line, ...Line[]])[] => {
+    const equal = byText.get(line.text) ?? []
+    if (equal.length <= maxEqual) return [[line]]
+    return equal[0] === line ? [[line, ...equal.slice(1)]] : []
+  })
+}
+
+const MAX_EQUAL_LINES = 10

@@ -1,89 +1,152 @@
 import { sum } from '../basics/amounts.ts'
-import { CopyOnWrite } from '../basics/copy-on-write.ts'
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
 import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
-import { listOutages, type NodeAbsences, updateNodeAbsences } from '../dashboard/state/node-absences.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
+import { JUST_FAILED_MS } from '../swarm/doctor/check-failures.ts'
 import { diagnoseTroubles } from '../swarm/doctor/diagnose.ts'
-import { type Finding, isLastingProblem } from '../swarm/doctor/finding.ts'
+import { type DiagnosisContext, type Finding, isLastingProblem } from '../swarm/doctor/finding.ts'
 import { listSwarmProblems, type SwarmProblem } from '../swarm/doctor/verdict.ts'
-import { intersectPeriods, type RecordedProblem, type ReportFacts } from './facts.ts'
-import { codeSpan, type TimeFormat } from './markdown.ts'
+import {
+  intersectPeriods,
+  measureSpans,
+  type RecordedProblem,
+  type ReportFacts,
+  type ServiceShortage,
+} from './facts.ts'
+import { codeSpan, foldEqual, type TimeFormat } from './markdown.ts'
 
 /**
- * Measures how long each object had a problem, as the dashboard shows them. A reading is valid until the next one. Time
- * in which the swarm did not answer does not count.
+ * Finds the episodes in which an object had a problem, as the dashboard shows them. A reading is valid until the next one.
+ * Time in which the swarm did not answer does not count.
  */
 export function trackProblems() {
-  const histories = new Map<string, ProblemHistory>()
-  let open = new Set<ProblemHistory>()
-  let absences: NodeAbsences = new Map()
+  const episodes: Episode[] = []
+  const latest = new Map<string, Episode>()
+  let open = new Set<Episode>()
 
+  /** A short break does not end an episode, because the dashboard keeps a failure for as long. */
+  const findEpisode = (key: string, at: number): Episode | undefined => {
+    const episode = latest.get(key)
+    return at - (episode?.periods.at(-1)?.to ?? Number.NEGATIVE_INFINITY) < JUST_FAILED_MS ? episode : undefined
+  }
   /** A crash loop needs no text if it can't replace the worst problem of its service. */
-  const findKnownHistory = (finding: Finding): ProblemHistory | undefined =>
-    finding.kind === 'crash-loop' && finding.severity !== 'critical' ? histories.get(finding.spec.id) : undefined
+  const findKnownEpisode = (finding: Finding, at: number): Episode | undefined =>
+    finding.kind === 'crash-loop' && finding.severity !== 'critical' ? findEpisode(finding.spec.id, at) : undefined
 
   return {
-    add(cluster: Cluster, at: number): void {
-      absences = updateNodeAbsences(absences, cluster.snapshot.nodes, cluster.snapshot.takenAt, new CopyOnWrite())
-      const findings = diagnoseTroubles(cluster, listOutages(absences))
-      const present = new Set<ProblemHistory>()
+    add(cluster: Cluster, at: number, nodeOutages: DiagnosisContext['outages']): void {
+      const present = new Set<Episode>()
       const news: Finding[] = []
-      for (const finding of findings.filter(isLastingProblem)) {
-        const known = findKnownHistory(finding)
+      for (const finding of diagnoseTroubles(cluster, nodeOutages).filter(isLastingProblem)) {
+        const known = findKnownEpisode(finding, at)
         if (known === undefined) news.push(finding)
         else present.add(known)
       }
       for (const problem of listSwarmProblems(cluster, news).filter(({ severity }) => severity !== 'advice')) {
-        const { object } = problem
-        const key = 'id' in object ? object.id : object.kind
-        const history = histories.get(key) ?? { worst: problem, periods: [] }
-        histories.set(key, history)
-        if (problem.severity === 'critical' && history.worst.severity !== 'critical') history.worst = problem
-        present.add(history)
+        const key = 'id' in problem.object ? problem.object.id : problem.object.kind
+        const episode = findEpisode(key, at) ?? { key, firsts: [], periods: [{ from: at, to: NOT_ENDED }] }
+        if (episode !== latest.get(key)) episodes.push(episode)
+        latest.set(key, episode)
+        if (episode.firsts.every(({ severity }) => severity !== problem.severity))
+          episode.firsts.push({ ...problem, at })
+        present.add(episode)
       }
-      for (const history of present)
-        if (!open.has(history)) history.periods.push({ from: at, to: Number.POSITIVE_INFINITY })
-      for (const history of open) if (!present.has(history)) endLastPeriod(history, at)
+      for (const { periods } of present) if (periods.at(-1)?.to !== NOT_ENDED) periods.push({ from: at, to: NOT_ENDED })
+      for (const episode of open) {
+        const last = episode.periods.at(-1)
+        if (last !== undefined && !present.has(episode)) last.to = at
+      }
       open = present
     },
 
-    result(span: TimeSpan, periods: readonly VisibilityPeriod[]): readonly RecordedProblem[] {
+    /** Each long outage of a service is an episode of its own, even if its tasks only started slowly. */
+    result(periods: readonly VisibilityPeriod[], services: readonly ServiceShortage[]): readonly RecordedProblem[] {
       const seen = periods.filter(({ visibility }) => visibility === 'seen')
-      for (const history of open) endLastPeriod(history, span.to)
-      return [...histories.values()].flatMap(history => {
-        const parts = [...intersectPeriods(history.periods, seen)]
-        const [first] = parts
-        if (first === undefined) return []
-        const totalMs = sum(parts.map(({ from, to }) => to - from))
-        return [{ ...history.worst, firstAt: first.from, totalMs, isOpen: open.has(history) }]
-      })
+      const outagesById = new Map(services.map(({ id, outages }) => [id, outages.filter(isLong)]))
+      const outageProblems = services.flatMap(({ id, name }) =>
+        (outagesById.get(id) ?? []).map(
+          (outage): RecordedProblem => ({
+            severity: 'critical',
+            object: { kind: 'service', id, name },
+            text: outage.text,
+            firstAt: outage.from,
+            totalMs: measureSpans(intersectPeriods([outage], seen)),
+            isOpen: outage.isOpen,
+            isOutage: true,
+          }),
+        ),
+      )
+      const others = episodes.flatMap(episode => sumUpEpisode(episode, outagesById.get(episode.key) ?? [], seen) ?? [])
+      // With equal times, a node comes before the services that it has broken.
+      const rank = ({ object }: RecordedProblem) => Number(object.kind === 'service')
+      return [...others, ...outageProblems].sort((one, other) => one.firstAt - other.firstAt || rank(one) - rank(other))
     },
   }
 }
 
-/** `worst`: the first problem of the highest severity. */
-type ProblemHistory = { worst: SwarmProblem; readonly periods: { readonly from: number; to: number }[] }
-
-function endLastPeriod({ periods }: ProblemHistory, at: number): void {
-  const last = periods.at(-1)
-  if (last !== undefined) last.to = at
+/** `key`: the ID or the kind of the object. `firsts`: its first problem of each severity, in order of time. */
+type Episode = {
+  readonly key: string
+  readonly firsts: (SwarmProblem & { readonly at: number })[]
+  readonly periods: { readonly from: number; to: number }[]
 }
 
-/** Lists the problems in order of time. */
+const NOT_ENDED = Number.POSITIVE_INFINITY
+
+/** Includes each outage of 30 s: Swarm may notice a lost node 5 s later than usual. */
+const MIN_OUTAGE_MS = 25_000
+const isLong = ({ from, to }: TimeSpan): boolean => to - from >= MIN_OUTAGE_MS
+
+/** The part of an episode outside the outages of its service; `null` if that is only their beginning or their end. */
+function sumUpEpisode(
+  { firsts, periods }: Episode,
+  outages: readonly TimeSpan[],
+  seen: readonly VisibilityPeriod[],
+): RecordedProblem | null {
+  const whole = [...intersectPeriods(periods, seen)]
+  const between = [...outages, null].map((outage, index) => ({
+    from: outages[index - 1]?.to ?? Number.NEGATIVE_INFINITY,
+    to: outage?.from ?? NOT_ENDED,
+  }))
+  const parts = [...intersectPeriods(whole, between)]
+  const totalMs = measureSpans(parts)
+  const isOutside = (at: number) => between.some(({ from, to }) => from <= at && at < to)
+  const outside = firsts.filter(({ at }) => isOutside(at))
+  const worst = outside.find(({ severity }) => severity === 'critical') ?? outside[0] ?? firsts.at(-1)
+  const [first] = parts
+  if (first === undefined || worst === undefined || (totalMs < measureSpans(whole) && totalMs < MIN_OUTAGE_MS))
+    return null
+  const isOpen = periods.at(-1)?.to === NOT_ENDED && parts.at(-1)?.to === whole.at(-1)?.to
+  return { ...worst, firstAt: first.from, totalMs, isOpen }
+}
+
+/** Lists the episodes in order of time. If there are too many, the critical and the long ones stay. */
 export function formatRecordedProblems({ problems }: ReportFacts, time: TimeFormat): readonly string[] {
   if (problems.length === 0) return []
-  const lines = problems.slice(0, MAX_PROBLEMS).map(({ firstAt, totalMs, isOpen, severity, text }) => {
-    const duration = `${formatRoundedDuration(totalMs)} in total${isOpen ? ', not ended' : ''}`
-    return `- ${time.format(firstAt)}, ${severity}, ${duration}: ${codeSpan(text)}`
-  })
-  const hiddenCount = problems.length - lines.length
+  const all = foldEqual(problems, MAX_PROBLEMS).map(group => ({
+    ...group[0],
+    totalMs: sum(group.map(({ totalMs }) => totalMs)),
+    isOpen: group.some(({ isOpen }) => isOpen),
+    times:
+      group.length === 1 ? '' : ` in ${group.length} episodes, the last at ${time.format(group.at(-1)?.firstAt ?? 0)}`,
+  }))
+  const isCritical = ({ severity }: SwarmProblem) => Number(severity === 'critical')
+  const shown = new Set(
+    all.toSorted((a, b) => isCritical(b) - isCritical(a) || b.totalMs - a.totalMs).slice(0, MAX_PROBLEMS),
+  )
+  const lines = all
+    .filter(problem => shown.has(problem))
+    .map(({ firstAt, totalMs, times, isOpen, severity, text }) => {
+      const duration = `${formatRoundedDuration(totalMs)}${times}${isOpen ? ', not ended' : ''}`
+      return `- ${time.format(firstAt)}, ${severity}, ${duration}: ${codeSpan(text)}`
+    })
+  const hiddenCount = all.length - lines.length
   return [
     '## Problems',
     '',
     ...lines,
-    ...(hiddenCount > 0 ? [`- and ${formatCount(hiddenCount, 'later problem')}`] : []),
+    ...(hiddenCount > 0 ? [`- and ${formatCount(hiddenCount, 'smaller problem')}`] : []),
   ]
 }
 

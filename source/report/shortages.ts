@@ -1,11 +1,27 @@
 import { formatRoundedDuration } from '../basics/durations.ts'
+import { memoize } from '../basics/memoize.ts'
 import { listNames } from '../basics/name-lists.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
-import type { ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
-import { formatShortageCause } from '../swarm/cluster/shortage.ts'
+import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
+import { isStartingNormally, SLOW_STARTUP_MS } from '../swarm/cluster/down-reason.ts'
+import { hasServiceRun } from '../swarm/cluster/replacement.ts'
+import { formatShortage, formatShortageCause } from '../swarm/cluster/shortage.ts'
+import { isUpdateRunning } from '../swarm/cluster/update-progress.ts'
 import { rateShortage } from '../swarm/doctor/finding.ts'
-import { intersectPeriods, type ReportFacts, type ServiceShortage, totalDurationMs } from './facts.ts'
+import { findLossTime } from '../swarm/life/task-life.ts'
+import { MISSED_HEARTBEATS_MS } from '../swarm/life/task-times.ts'
+import { isLive } from '../swarm/rules/task-states.ts'
+import type { Service } from '../swarm/snapshot/service.ts'
+import { formatNodeName, type Task } from '../swarm/snapshot/task.ts'
+import {
+  intersectPeriods,
+  measureSpans,
+  type ReportFacts,
+  type ServiceShortage,
+  type TrackedReading,
+  totalDurationMs,
+} from './facts.ts'
 import type { ClusterDiff } from './incremental-cluster.ts'
 import { codeSpan, formatTable, type TimeFormat, tableCodeSpan } from './markdown.ts'
 
@@ -15,96 +31,172 @@ import { codeSpan, formatTable, type TimeFormat, tableCodeSpan } from './markdow
  */
 export function trackShortages() {
   const histories = new Map<string, ShortageHistory>()
-  const setShortage = (history: ShortageHistory, next: Shortage | null, at: number) => {
-    const { current, past } = history
-    if (next?.hasNoneRunning === current?.hasNoneRunning) return
-    if (current !== null) past.push({ ...current, to: at })
-    history.current = next
-  }
   return {
-    add({ before, after }: ClusterDiff, at: number): void {
+    add(diff: ClusterDiff, reading: TrackedReading): void {
+      const { before, after } = diff
       for (const entry of after.services) {
         const { id, name } = entry.service
-        const history = histories.get(id) ?? {
-          name,
-          current: null,
-          worst: null,
-          mostMissing: 0,
-          past: [],
-          causes: new Set(),
-        }
+        const hasRun = reading.readAt === null && hasServiceRun(entry)
+        const history = histories.get(id) ?? { name, reached: hasRun ? entry.desired : 0, current: null, all: [] }
         histories.set(id, history)
         history.name = name
-        setShortage(
-          history,
-          entry.isBelowTarget ? { from: at, hasNoneRunning: rateShortage(entry) === 'critical' } : null,
-          at,
-        )
-        if (entry.isBelowTarget) updateWorst(history, entry, after, at)
+        history.reached = Math.min(entry.desired, Math.max(history.reached, entry.running))
+        const isShort = entry.isBelowTarget && (entry.running < history.reached || hasFailedStart(entry, after))
+        if (isShort) continueShortage(history, entry, diff, reading)
+        else endShortage(history, reading.at)
       }
       for (const { service: previous } of before.services) {
         const history = histories.get(previous.id)
-        if (history !== undefined && !after.serviceById.has(previous.id)) setShortage(history, null, at)
+        if (history !== undefined && !after.serviceById.has(previous.id)) endShortage(history, reading.at)
       }
     },
     result(span: TimeSpan, periods: readonly VisibilityPeriod[]): readonly ServiceShortage[] {
       const seen = periods.filter(({ visibility }) => visibility === 'seen')
-      return Array.from(histories.values(), history => {
-        setShortage(history, null, span.to)
-        return sumUpShortages(history, seen)
-      })
+      return Array.from(histories, ([id, history]) => sumUpShortages(id, history, span, seen))
     },
   }
 }
 
-/** `hasNoneRunning`: no slot of the service was running. */
-type Shortage = { readonly from: number; readonly hasNoneRunning: boolean }
-
 type ShortageHistory = {
   name: string
-  /** `null` if the service is not below target, or was removed. */
+  /** The number of slots that have run together. The others are in their first start. */
+  reached: number
+  /** The last of `all`; `null` if the service is not below target, or was removed. */
   current: Shortage | null
-  worst: ServiceShortage['worst']
-  /** The slots that were missing at the worst time. Unreported ones may have run, and do not count. */
-  mostMissing: number
-  readonly past: (TimeSpan & Shortage)[]
-  readonly causes: Set<string>
+  readonly all: Shortage[]
 }
 
-function updateWorst(history: ShortageHistory, entry: ClusterService, cluster: ComparableCluster, at: number): void {
-  const { running, unreported, desired } = entry
-  const missing = desired - running - unreported
-  if (history.worst === null || missing > history.mostMissing) {
-    history.worst = { at, running, desired }
-    history.mostMissing = missing
+/** A period in which a service was below target, either with or without a running slot. */
+type Shortage = {
+  readonly from: number
+  to: number
+  readonly hasNoneRunning: boolean
+  /** When the most slots were missing. Unreported ones may have run, and do not count. */
+  worst: Pick<ClusterService, 'running' | 'desired'> & { readonly at: number; readonly missing: number }
+  /** The task whose end began the shortage; `undefined` if Swarm has deleted it. */
+  readonly task: Task | undefined
+  /** Why that task ended, if it did not fail: `w1 is drained`. A node can show that later than its tasks. */
+  origin: string
+  /** The first error that kept a slot down; `''` without one. */
+  fault: string
+}
+
+/** Swarm needs a moment to create the tasks of a new service. */
+const hasFailedStart = ({ service, slots }: ClusterService, { snapshot }: ComparableCluster): boolean =>
+  slots.some(
+    slot =>
+      hasFault(slot) ||
+      (slot.downReason?.kind === 'no-task' && snapshot.takenAt - service.updatedAt >= SLOW_STARTUP_MS),
+  )
+
+const hasFault = (slot: Slot): boolean =>
+  slot.downReason !== null && slot.downReason.kind !== 'no-task' && !isStartingNormally(slot)
+
+function continueShortage(
+  history: ShortageHistory,
+  entry: ClusterService,
+  diff: ClusterDiff,
+  reading: TrackedReading,
+): void {
+  const { service, slots, running, unreported, desired } = entry
+  const hasNoneRunning = rateShortage(entry) === 'critical'
+  const counts = { running, desired, missing: desired - running - unreported }
+  if (history.current?.hasNoneRunning !== hasNoneRunning) {
+    const start = findLastEnd(entry, diff, reading)
+    const last = history.all.at(-1)
+    const from = Math.max(start.at, (last === history.current ? last?.from : last?.to) ?? 0)
+    endShortage(history, from)
+    const worst = { ...counts, at: from }
+    history.current = { from, to: NOT_ENDED, hasNoneRunning, worst, task: start.task, origin: '', fault: '' }
+    history.all.push(history.current)
   }
-  const cause = formatShortageCause(entry, cluster)
-  if (cause !== '' && history.causes.size < MAX_STORED_CAUSES) history.causes.add(cause)
+  const { current } = history
+  if (counts.missing > current.worst.missing) current.worst = { ...counts, at: reading.at }
+  current.origin ||= explainEnd(current.task, service, diff.after)
+  current.fault ||= formatShortageCause({ service, slots: slots.filter(hasFault) }, diff.after)
 }
 
-/** The number is limited because an error can be different each time. */
-const MAX_STORED_CAUSES = 20
+const NOT_ENDED = Number.POSITIVE_INFINITY
+
+/**
+ * The last task that has stopped running since the previous reading, and when it did. Swarm notices a lost node only after
+ * three heartbeats, so that can be long before the reading.
+ */
+function findLastEnd(
+  { service, slots }: ClusterService,
+  { before }: ClusterDiff,
+  { at, readAt, clockOffsetMs, observe }: TrackedReading,
+): { readonly at: number; readonly task?: Task } {
+  const previous = before.serviceById.get(service.id)
+  const earlier = previous?.slots.flatMap(({ tasks }) => tasks) ?? []
+  const earliest = previous?.unreported ? 0 : (readAt ?? at) - MISSED_HEARTBEATS_MS
+  const wasRunning = new Set(
+    earlier.flatMap(({ id, state, desired }) => (state === 'running' && isLive(desired) ? id : [])),
+  )
+  const ends = slots
+    .flatMap(({ isRunning, tasks }) => (isRunning ? [] : tasks.filter(({ id }) => wasRunning.has(id))))
+    .map(task => {
+      const lostAt = (findLossTime(observe(task), service) ?? NOT_ENDED) + clockOffsetMs
+      return { task, at: Math.min(at, Math.max(earliest, lostAt)) }
+    })
+  return ends.reduce((one, other) => (other.at > one.at ? other : one), ends[0] ?? { at })
+}
+
+function explainEnd(task: Task | undefined, service: Service, cluster: ComparableCluster): string {
+  const update = isUpdateRunning(service) ? 'an update replaces its tasks' : ''
+  if (task === undefined) return update
+  const name = formatNodeName(task.nodeId, cluster)
+  const node = cluster.nodeById.get(task.nodeId)?.node
+  if (node === undefined) return `${name} was removed`
+  if (task.lostWith === 'engine') return `the engine of ${name} restarted`
+  if (node.state === 'down') return `${name} is down`
+  return node.availability === 'drain' ? `${name} is drained` : update
+}
+
+function endShortage(history: ShortageHistory, at: number): void {
+  if (history.current !== null) history.current.to = at
+  history.current = null
+}
 
 function sumUpShortages(
-  { name, past, worst, causes }: ShortageHistory,
+  id: string,
+  { name, all }: ShortageHistory,
+  span: TimeSpan,
   seen: readonly VisibilityPeriod[],
 ): ServiceShortage {
   const periods: TimeSpan[] = []
   let [belowTargetMs, noneRunningMs] = [0, 0]
-  for (const { from, to, hasNoneRunning } of intersectPeriods(past, seen)) {
+  for (const { from, to, hasNoneRunning } of intersectPeriods(all, seen)) {
     belowTargetMs += to - from
     if (hasNoneRunning) noneRunningMs += to - from
     const last = periods.at(-1)
     if (last?.to === from) periods[periods.length - 1] = { from: last.from, to }
     else periods.push({ from, to })
   }
+  const lengthOf = memoize((shortage: Shortage) => measureSpans(intersectPeriods([shortage], seen)))
+  const [worst] = all.toSorted(
+    (one, other) =>
+      Number(other.hasNoneRunning) - Number(one.hasNoneRunning) ||
+      (one.hasNoneRunning ? 0 : other.worst.missing - one.worst.missing) ||
+      lengthOf(other) - lengthOf(one),
+  )
   return {
+    id,
     name,
     belowTargetMs,
     noneRunningMs,
     periods,
-    worst: belowTargetMs === 0 ? null : worst,
-    causes: [...causes],
+    outages: all
+      .filter(({ hasNoneRunning }) => hasNoneRunning)
+      .map(({ from, to, worst: counts, origin, fault }) => ({
+        from: Math.max(from, span.from),
+        to: Math.min(to, span.to),
+        text: formatShortage(name, { ...counts, kind: 'server', cause: fault || origin }),
+        isOpen: to === NOT_ENDED,
+      })),
+    worst:
+      belowTargetMs === 0 || worst === undefined ? null : { ...worst.worst, at: Math.max(worst.worst.at, span.from) },
+    causes: [...new Set(all.map(({ fault, origin }) => fault || origin).filter(Boolean))],
   }
 }
 

@@ -102,7 +102,15 @@ function recordIncident(): readonly RecordedLine[] {
   tell(124, { at: NOW + 124 * SECOND_MS, kind: 'leader-lost' })
   const [, , , ...workers] = NODES
   const nodesAfterFailure = [
-    apiManager('m1', { address: '10.0.0.1', state: 'down', message: 'heartbeat failure', reachability: 'unreachable' }),
+    {
+      ...apiManager('m1', {
+        address: '10.0.0.1',
+        state: 'down',
+        message: 'heartbeat failure',
+        reachability: 'unreachable',
+      }),
+      UpdatedAt: timeAgo(-137 * SECOND_MS),
+    },
     apiManager('m2', { address: '10.0.0.2', isLeader: true }),
     apiManager('m3', { address: '10.0.0.3' }),
     ...workers,
@@ -561,7 +569,9 @@ suite('a report', () => {
     begin(0)
     read(0, { services: [], tasks: [] })
     read(20)
-    read(-3600, { services: [apiService({ name: 'db' })] })
+    const error = 'no suitable node'
+    const tasks = [apiTask({ service: 'db', slot: 1, state: 'pending', error })]
+    read(-3600, { services: [apiService({ name: 'db' })], tasks })
     read(-3590)
     link(-3580, {
       kind: 'failed',

@@ -11,7 +11,7 @@ import type { OperationResult, RecordedEntry, SequenceResult } from '../../recor
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { formatImageDifference } from '../../swarm/cluster/docker-format.ts'
-import { PROBABLY_UNHEALTHY } from '../../swarm/cluster/task-end.ts'
+import { formatLoss, PROBABLY_UNHEALTHY } from '../../swarm/cluster/task-end.ts'
 import { explainUpdateChange } from '../../swarm/cluster/update-progress.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { JournalEntry, RepeatedFailure } from './observations.ts'
@@ -70,6 +70,8 @@ type DescribedEntry = RecordedEntry & Partial<Pick<JournalEntry, 'number' | 'rep
 /** `api (3 slots) failed on w1, w2: task: non-zero exit (1) (12 times)` */
 function describeRepeated(happening: SwarmEvent, { times, tasks, nodes }: RepeatedFailure): EntryText {
   const [task = ''] = tasks
+  if (happening.kind === 'task-ended' && happening.lostWith !== undefined)
+    return danger(formatLoss(happening.lostWith, happening.node, [...tasks]))
   const subject = tasks.size > 1 ? `${serviceOfTaskName(task)} (${formatCount(tasks.size, 'slot')})` : task
   const where = formatNodes([...nodes].toSorted(compareNaturally))
   const { weight, text } = describeHappening('task' in happening ? { ...happening, task: subject } : happening, where)
@@ -233,6 +235,8 @@ function describeHappening(happening: SwarmEvent, where: string | null = null): 
     case 'update-changed':
       return describeUpdate(happening)
     case 'task-ended':
+      if (happening.lostWith !== undefined)
+        return danger(formatLoss(happening.lostWith, happening.node, [happening.task]))
       return danger(formatTaskEnd(happening, where ?? formatNodes(happening.node === '' ? [] : [happening.node])))
     case 'task-pending':
       return warning(`${happening.task} pending: ${happening.cause ?? happening.error}`)

@@ -1,9 +1,12 @@
 import { CopyOnWrite } from '../../basics/copy-on-write.ts'
+import { memoize } from '../../basics/memoize.ts'
+import { isSameList } from '../../basics/objects.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { definitionOf } from '../../operations/operation.ts'
 import type { RecordedEntry } from '../../recording/entry.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
-import { normaliseError } from '../../swarm/cluster/failures.ts'
+import { isNodeLoss, nameJoinedNode } from '../../swarm/cluster/events.ts'
+import { type FailureFacts, groupByCause, identifyCause } from '../../swarm/cluster/failure-series.ts'
 import { isUpdatingState } from '../../swarm/rules/update-states.ts'
 import { serviceOfTaskName } from './journal-text.ts'
 import type { JournalEntry, RepeatedFailure } from './observations.ts'
@@ -22,7 +25,7 @@ export function appendEntries(
   const copies = new CopyOnWrite()
   for (const entry of entries) {
     const recent = kept.slice(-MERGED_WITHIN)
-    const merge = mergeWithRecent(recent, entry, copies)
+    const merge = mergeWithRecent(isLossEntry(entry) ? kept : recent, entry, copies)
     const replaced =
       merge?.existing ??
       findWithdrawnFailure(kept, entry) ??
@@ -30,10 +33,36 @@ export function appendEntries(
       findOutdatedEntry(recent, entry)
     if (merge === null) highest += 1
     if (replaced !== null) kept.splice(kept.lastIndexOf(replaced), 1)
-    kept.push(merge?.merged ?? ({ ...entry, number: highest } as JournalEntry))
+    const added = merge?.merged ?? ({ ...entry, number: highest } as JournalEntry)
+    kept.splice(findPlace(kept, added), 0, added)
     if (kept.length > MAX_ENTRIES + MERGED_WITHIN) kept = dropOldEntries(kept)
   }
   return dropOldEntries(kept)
+}
+
+/** A node reports its lost tasks when it returns, but their entry belongs before its absence. */
+function findPlace(journal: readonly JournalEntry[], entry: JournalEntry): number {
+  const isLate = entry.kind === 'happening' && isNodeLoss(entry.happening)
+  return isLate ? journal.findLastIndex(({ at }) => at <= entry.at) + 1 : journal.length
+}
+
+const isLoss = (happening: SwarmEvent): boolean => 'lostWith' in happening
+const isLossEntry = (entry: RecordedEntry): boolean => entry.kind === 'happening' && isLoss(entry.happening)
+
+/**
+ * A node has only its ID until its first report. Gives the entries of joins the names of their nodes, and drops those of
+ * tasks that waited for this report. Returns the same list if nothing changes.
+ */
+export function nameJoinedNodes(
+  journal: readonly JournalEntry[],
+  names: ReadonlyMap<string, string>,
+): readonly JournalEntry[] {
+  const named = journal.flatMap(entry => {
+    if (entry.kind !== 'happening') return entry
+    const happening = nameJoinedNode(entry.happening, names)
+    return happening === entry.happening ? entry : happening === null ? [] : { ...entry, happening }
+  })
+  return isSameList(named, journal) ? journal : named
 }
 
 const MAX_ENTRIES = 1000
@@ -75,7 +104,9 @@ function mergeWithRecent(recent: readonly JournalEntry[], entry: RecordedEntry, 
   // Entries with and without a known time stay apart.
   const similar = recent.slice(recent.findLastIndex(other => isInPause(other) !== isInPause(entry)) + 1)
   if ('count' in happening) return mergeRoutineEvent(similar, at, happening)
-  return isFailure(happening) ? mergeFailure(similar, at, happening, copies) : null
+  if (!isFailure(happening)) return null
+  const candidates = isLoss(happening) ? recent : entriesSinceLastChange(similar, serviceOfTaskName(happening.task))
+  return mergeFailure(candidates, at, happening, copies)
 }
 
 export const isInPause = (entry: RecordedEntry): boolean => entry.kind === 'happening' && entry.isInPause === true
@@ -106,60 +137,59 @@ function mergeRoutineEvent(recent: readonly JournalEntry[], at: number, happenin
 /** Usually longer than the restart delay and the start of a container whose image is already on the node. */
 const MAX_GAP_MS = 30_000
 
-type FailureEvent = Extract<SwarmEvent, { readonly kind: 'task-ended' | 'task-pending' }>
+export type FailureEvent = Extract<SwarmEvent, { readonly kind: 'task-ended' | 'task-pending' }>
 
 const isFailure = (happening: SwarmEvent): happening is FailureEvent =>
   happening.kind === 'task-ended' || happening.kind === 'task-pending'
 
 /**
- * Equal failures of a service share one entry, whatever their slots and nodes. Otherwise a crash loop would hide
- * everything else.
+ * Failures with one cause share an entry, whatever their slots and nodes. Otherwise a crash loop would hide everything
+ * else. `candidates`: the entries that may have this cause.
  */
 function mergeFailure(
-  recent: readonly JournalEntry[],
+  candidates: readonly JournalEntry[],
   at: number,
   happening: FailureEvent,
   copies: CopyOnWrite,
 ): Merge | null {
-  const service = serviceOfTaskName(happening.task)
-  const existing = entriesSinceLastChange(recent, service).findLast(
+  const existing = candidates.findLast(
     (other): other is EventEntry<FailureEvent> =>
-      other.kind === 'happening' &&
-      serviceOfEvent(other.happening) === service &&
-      isSameFailure(other.happening, happening),
+      other.kind === 'happening' && isFailure(other.happening) && haveOneCause(other.happening, happening),
   )
   if (existing === undefined) return null
   const before = existing.repeated ?? countOnce(existing.happening)
   const repeated: RepeatedFailure = {
     times: before.times + 1,
     tasks: addName(before.tasks, happening.task, copies),
-    nodes: addName(before.nodes, nodeOfFailure(happening), copies),
+    nodes: addName(before.nodes, toEventFacts(happening).node, copies),
   }
-  return { existing, merged: { ...existing, at, happening, repeated } }
+  const merged = isLoss(happening) ? { ...existing, repeated } : { ...existing, at, happening, repeated }
+  return { existing, merged }
+}
+
+/** The cheap comparison comes first, because each new event is compared with a hundred entries. */
+const haveOneCause = (one: FailureEvent, other: FailureEvent): boolean =>
+  causeOf(one) === causeOf(other) && groupByCause([one, other], toEventFacts).length === 1
+
+const causeOf = memoize((happening: FailureEvent) => identifyCause(toEventFacts(happening)))
+
+/** A task that finds no node counts as a failure here. */
+export function toEventFacts(happening: FailureEvent): FailureFacts {
+  const { at, task, error } = happening
+  const pending = { node: '', state: 'pending', exitCode: null, lostWith: null } as const
+  const end = happening.kind === 'task-ended' ? { lostWith: null, ...happening } : pending
+  return { ...end, at, service: serviceOfTaskName(task), error }
 }
 
 const countOnce = (happening: FailureEvent): RepeatedFailure => ({
   times: 1,
   tasks: new Set([happening.task]),
-  nodes: new Set(nodeOfFailure(happening) === '' ? [] : [nodeOfFailure(happening)]),
+  nodes: new Set('node' in happening && happening.node !== '' ? [happening.node] : []),
 })
-
-const nodeOfFailure = (happening: FailureEvent): string => ('node' in happening ? happening.node : '')
 
 /** Adds names in place: thousands of tasks can fail between two readings. */
 const addName = (known: ReadonlySet<string>, name: string, copies: CopyOnWrite): ReadonlySet<string> =>
   name === '' || known.has(name) ? known : copies.mutableSet(known).add(name)
-
-function isSameFailure(one: SwarmEvent, other: FailureEvent): boolean {
-  if (!isFailure(one)) return false
-  if (one.error !== other.error && normaliseError(one.error) !== normaliseError(other.error)) return false
-  if (one.kind === 'task-pending' || other.kind === 'task-pending') return one.kind === other.kind
-  return (
-    one.state === other.state &&
-    one.exitCode === other.exitCode &&
-    one.isProbablyUnhealthy === other.isProbablyUnhealthy
-  )
-}
 
 /** The entries after the last change of a service. Earlier failures belong to another version of it. */
 function entriesSinceLastChange(recent: readonly JournalEntry[], service: string): readonly JournalEntry[] {

@@ -103,6 +103,8 @@ export type Reading = {
  * `displayNow`.
  */
 export type StatusTimes = {
+  /** A status with this time may be older. Omitted before the first reading. */
+  readonly firstReadAt?: number
   /** `isExact`: swarmtop observed the change of leader. Otherwise this node may have been the leader before `since`. */
   readonly leader: { readonly nodeId: string; readonly since: number; readonly isExact: boolean } | null
   /** By node ID. */

@@ -1,4 +1,4 @@
-import { memoize, memoizeLast } from '../../basics/memoize.ts'
+import { memoizeLast } from '../../basics/memoize.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { NodeStatusTimes, StatusTimes } from './observations.ts'
 
@@ -18,6 +18,7 @@ export function updateStatusTimes(before: StatusTimes, cluster: ClusterStatus, n
   const { nodes } = cluster.snapshot
   if (areUpToDate(nodes, before.nodes)) return leader === before.leader ? before : { ...before, leader }
   return {
+    firstReadAt: before.firstReadAt ?? now,
     leader,
     nodes: Object.fromEntries(nodes.map(node => [node.id, updateNodeTimes(before.nodes[node.id], node, now)])),
   }
@@ -59,11 +60,3 @@ function updateNodeTimes(before: NodeStatusTimes | undefined, node: NodeStatus, 
     availabilitySince: before !== undefined && isSame.availability ? before.availabilitySince : now,
   }
 }
-
-/** The earliest status time, which is usually that of the first reading. A status with this time may be older. */
-export const findFirstReadingTime = memoize(({ nodes }: StatusTimes): number =>
-  Object.values(nodes).reduce(
-    (first, node) => Math.min(first, node.stateSince, node.reachabilitySince, node.availabilitySince),
-    Number.POSITIVE_INFINITY,
-  ),
-)

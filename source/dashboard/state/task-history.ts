@@ -1,12 +1,12 @@
 import { sum } from '../../basics/amounts.ts'
 import { CopyOnWrite } from '../../basics/copy-on-write.ts'
-import { memoize } from '../../basics/memoize.ts'
+import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { diffLists, type ItemChange } from '../../basics/sorted-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { ObservedTask, Period } from '../../swarm/life/task-life.ts'
-import type { Node } from '../../swarm/snapshot/node.ts'
+import { createNodeNames, type Node } from '../../swarm/snapshot/node.ts'
 import type { ServiceMode } from '../../swarm/snapshot/service.ts'
 import type { Sighting } from '../../swarm/snapshot/sighting.ts'
 import { followTask, type Task, withSighting } from '../../swarm/snapshot/task.ts'
@@ -15,6 +15,8 @@ import { type NodeAbsences, nodeLostAt, updateNodeAbsences } from './node-absenc
 /** Observed data about tasks that Swarm does not keep: deleted tasks, earlier states, and times without answers. */
 export type TaskHistory = {
   readonly clusterId: string
+  /** The time of the first reading, by the swarm's clock. */
+  readonly firstReadAt: number
   /** By service ID. */
   readonly services: ReadonlyMap<string, ServiceHistory>
   /**
@@ -25,6 +27,8 @@ export type TaskHistory = {
   /** How many deleted tasks are stored for all services together. */
   readonly taskCount: number
   readonly nodeAbsences: NodeAbsences
+  /** The last known name of each node by its ID, also after its removal. */
+  readonly nodeNames: ReadonlyMap<string, string>
   /** The periods in which the managers did not answer, oldest first. */
   readonly gaps: readonly Period[]
 }
@@ -41,10 +45,12 @@ type ServiceHistory = {
 
 export const NO_TASK_HISTORY: TaskHistory = {
   clusterId: '',
+  firstReadAt: 0,
   services: new Map(),
   sightings: new Map(),
   taskCount: 0,
   nodeAbsences: new Map(),
+  nodeNames: new Map(),
   gaps: [],
 }
 
@@ -97,7 +103,7 @@ export function addGap(
 const MIN_GAP_MS = 5_000
 const MAX_GAPS = 100
 
-/** Updates the absences of nodes, which show whose tasks Swarm cannot reach. */
+/** Updates the names of nodes, and their absences, which show whose tasks Swarm cannot reach. */
 export function addNodeAbsences(
   history: TaskHistory,
   nodes: readonly Node[],
@@ -105,8 +111,18 @@ export function addNodeAbsences(
   copies = new CopyOnWrite(),
 ): TaskHistory {
   const nodeAbsences = updateNodeAbsences(history.nodeAbsences, nodes, takenAt, copies)
-  return nodeAbsences === history.nodeAbsences ? history : { ...history, nodeAbsences }
+  const nodeNames = updateNodeNames(history.nodeNames, nodes, nodeAbsences)
+  const isSame = nodeAbsences === history.nodeAbsences && nodeNames === history.nodeNames
+  return isSame ? history : { ...history, nodeAbsences, nodeNames }
 }
+
+/** The name of a removed node is kept as long as its absences. */
+const updateNodeNames = memoizeLast(
+  (known: TaskHistory['nodeNames'], nodes: readonly Node[], absences: NodeAbsences): TaskHistory['nodeNames'] => {
+    const changed = [...createNodeNames(nodes)].filter(([id, name]) => known.get(id) !== name)
+    return changed.length === 0 ? known : new Map([...known, ...changed].filter(([id]) => absences.has(id)))
+  },
+)
 
 /** The data of a reading that is needed in addition to its tasks. A `Cluster` has all of it. */
 export type ReadingContext = ServiceModes & {
@@ -137,9 +153,9 @@ export function addTaskDifference(
     copies = new CopyOnWrite(),
   }: { readonly limits?: TaskHistoryLimits; readonly copies?: CopyOnWrite } = {},
 ): TaskHistory {
-  const { clusterId } = after.snapshot
-  const isSame = history.clusterId === clusterId && before !== null && before.snapshot.clusterId === clusterId
-  if (!isSame) return history.clusterId === clusterId ? history : { ...NO_TASK_HISTORY, clusterId }
+  const { clusterId, takenAt } = after.snapshot
+  if (history.clusterId !== clusterId) return { ...NO_TASK_HISTORY, clusterId, firstReadAt: takenAt }
+  if (before?.snapshot.clusterId !== clusterId) return history
   const updated = applyDifference(history, differenceBetween(), { before, after, limits, copies })
   return enforceLimits(dropRemovedServices(updated, after), limits)
 }

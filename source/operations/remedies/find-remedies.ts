@@ -158,6 +158,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
         manualRemedy(`On ${it}, look for missed heartbeats and restarts`, 'journalctl --unit docker --since -30min'),
         manualRemedy(`Check ${its} memory and CPU, and port 2377 between it and the managers`),
       ]
+    case 'engine-restarted':
+      return [manualRemedy(`On ${it}, see why it stopped`, 'journalctl --unit docker --since -30min')]
     case 'stop-overdue': {
       const slot = cluster.serviceById.get(serviceId)?.slots.find(other => other.name === name)
       return slot === undefined

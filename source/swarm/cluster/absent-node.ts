@@ -5,7 +5,7 @@ import type { ObservedTask } from '../life/task-life.ts'
 import { removePort } from '../rules/subnets.ts'
 import type { Node, NodeState } from '../snapshot/node.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
-import type { Task } from '../snapshot/task.ts'
+import { formatNodeName, type Task } from '../snapshot/task.ts'
 import type { ClusterNode, NodeIndex } from './cluster.ts'
 import { findActivity } from './find-activity.ts'
 
@@ -61,7 +61,7 @@ const FIRST_REPORT_LIMIT_MS = 10_000
 export function explainAbsence({ task, nodeLostAt }: ObservedTask, cluster: NodeIndex, now: number): string | null {
   const state = findAbsentNodeState(task, cluster)
   if (state === null) return null
-  const name = cluster.nodeById.get(task.nodeId)?.name ?? task.nodeId
+  const name = formatNodeName(task.nodeId, cluster)
   const age = nodeLostAt === null || nodeLostAt === 0 ? '' : formatShortDuration(now - nodeLostAt)
   const duration = age === '' ? '' : ` (${age})`
   switch (state) {

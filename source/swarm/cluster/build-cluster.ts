@@ -26,7 +26,10 @@ import { assessQuorum } from './quorum.ts'
  * `zoneLabel`: the node label that names the zone; `''` tries `ZONE_LABELS`. `previous`: the cluster of an earlier
  * reading, whose unchanged parts are reused.
  */
-export type ClusterOptions = { readonly zoneLabel?: string; readonly previous?: Cluster | null }
+export type ClusterOptions = Pick<Cluster, 'lastNodeNames'> & {
+  readonly zoneLabel?: string
+  readonly previous?: Cluster | null
+}
 
 /**
  * Links the nodes, services and tasks of a snapshot, and dates its tasks. Only the nodes and services that a change
@@ -39,7 +42,7 @@ export const buildCluster = (snapshot: Snapshot, options: ClusterOptions = {}): 
 /** Like `buildCluster`, but yields between small steps. */
 export function* buildClusterInSteps(
   snapshot: Snapshot,
-  { zoneLabel = '', previous = null }: ClusterOptions,
+  { zoneLabel = '', previous = null, lastNodeNames }: ClusterOptions,
 ): Generator<undefined, Cluster> {
   const before = previous ?? NOTHING_JOINED
   const changes = yield* findChanges(before, snapshot)
@@ -53,6 +56,7 @@ export function* buildClusterInSteps(
     services,
     quorum,
     nodeById,
+    ...(lastNodeNames !== undefined && { lastNodeNames }),
     tasksByNode: changes.byNode.groups,
     tasksByService: changes.byService.groups,
     ...summarizeServices(services),

@@ -6,6 +6,7 @@ import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { buildSlots, type NodeLookup } from './build-slots.ts'
 import type { ClusterService, Slot } from './cluster.ts'
+import { isStartingNormally } from './down-reason.ts'
 import { endsByItself, findServiceKind, isAlwaysServer } from './service-kind.ts'
 
 /** Groups the tasks of a service by slot, and counts the running ones. */
@@ -105,12 +106,6 @@ function hasTooFewActive(service: Service, slots: readonly Slot[], remaining: nu
   const maxConcurrent = service.mode.kind === 'replicated-job' ? service.mode.maxConcurrent : remaining
   const active = slots.filter(slot => slot.isRunning || isStartingNormally(slot)).length
   return active < Math.min(maxConcurrent, remaining)
-}
-
-function isStartingNormally({ downReason }: Slot): boolean {
-  if (downReason === null) return false
-  if (downReason.kind === 'pending') return downReason.error === ''
-  return downReason.kind === 'under-way' || downReason.kind === 'waiting-to-start' || downReason.kind === 'stopping'
 }
 
 /**

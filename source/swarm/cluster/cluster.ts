@@ -5,7 +5,7 @@ import type { UpdateState } from '../rules/update-states.ts'
 import type { Node, NodeState } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
-import type { Task } from '../snapshot/task.ts'
+import type { Loss, Task } from '../snapshot/task.ts'
 import type { ServiceKind } from './service-kind.ts'
 
 /** A snapshot with its nodes, services and tasks linked to each other. `diagnose` finds its problems. */
@@ -17,6 +17,8 @@ export type Cluster = {
   readonly services: readonly ClusterService[]
   readonly quorum: Quorum
   readonly nodeById: ReadonlyMap<string, ClusterNode>
+  /** The names that earlier readings had, by node ID. `formatNodeName` uses them for removed nodes. */
+  readonly lastNodeNames?: ReadonlyMap<string, string>
   readonly serviceById: ReadonlyMap<string, ClusterService>
   /** All tasks by `nodeId` and by `serviceId`, including those without a node and those of removed objects. */
   readonly tasksByNode: Groups<Task>
@@ -32,7 +34,7 @@ export type JoinedParts = Pick<
   'nodes' | 'services' | 'nodeById' | 'serviceById' | 'tasksByNode' | 'tasksByService'
 >
 
-export type NodeIndex = Pick<Cluster, 'nodeById'>
+export type NodeIndex = Pick<Cluster, 'nodeById' | 'lastNodeNames'>
 
 export type ClusterNode = {
   readonly node: Node
@@ -151,9 +153,10 @@ export type DownReason =
  * The parts of a cluster that are compared between two readings. Callers may leave out unchanged nodes, services and
  * tasks, if they do so in both.
  */
-export type ComparableCluster = Pick<Cluster, 'nodes' | 'services' | 'nodeById' | 'serviceById' | 'quorum'> & {
-  readonly snapshot: Pick<Snapshot, 'clusterId' | 'takenAt' | 'tasks'>
-}
+export type ComparableCluster = Pick<Cluster, 'nodes' | 'services' | 'serviceById' | 'quorum'> &
+  NodeIndex & {
+    readonly snapshot: Pick<Snapshot, 'clusterId' | 'takenAt' | 'tasks'>
+  }
 
 /**
  * The raft members and their majority. Nodes with the role `manager` do not count by themselves: a node has a
@@ -240,7 +243,7 @@ export type UpdateStop =
 
 /**
  * A change in the swarm between two readings. `at`: milliseconds since 1970 by the engine's clock. Recordings store
- * these objects, so their kinds and fields never change.
+ * these objects, so their kinds and fields never change, and new fields are optional.
  */
 export type SwarmEvent = { readonly at: number } & (
   | { readonly kind: 'leader-changed'; readonly from: string | null; readonly to: string | null }
@@ -286,6 +289,8 @@ export type SwarmEvent = { readonly at: number } & (
       readonly error: string
       readonly exitCode: number | null
       readonly isProbablyUnhealthy?: true
+      /** If it is `node`, `at` is the time of the loss, long before the node reported the end. */
+      readonly lostWith?: Loss
     }
   /** `cause`: the plain reason for the scheduler's `error`, if it is known. */
   | { readonly kind: 'task-pending'; readonly task: string; readonly error: string; readonly cause?: string }

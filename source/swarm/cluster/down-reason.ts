@@ -2,14 +2,13 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { capitalise } from '../../basics/text.ts'
 import { isTerminal, isUnassigned } from '../rules/task-states.ts'
+import type { Node } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { DownReason, NodeIndex, Slot, SlotOwner, StartupState } from './cluster.ts'
-import { normaliseError } from './failures.ts'
+import { findFailureSeries, selectLatestCause } from './failure-series.ts'
 import { findActivity } from './find-activity.ts'
-import { hasCrashed, hasEndedUnexpectedly } from './service-kind.ts'
 import { describeTaskEnd, formatFailureReason, type TaskEnd } from './task-end.ts'
-import { isSameVersion } from './task-version.ts'
 
 /**
  * Finds the reason why `liveTask`, the task that should run in a slot, is not running. The most serious reason counts:
@@ -23,17 +22,28 @@ export function findDownReason(
   nodes: NodeIndex,
 ): DownReason {
   const isPlaced = liveTask.nodeId !== '' && !isUnassigned(liveTask.state)
-  if (!isPlaced && liveTask.error !== '')
+  if (!isPlaced && liveTask.error !== '' && !waitsForNewNode(liveTask, nodes))
     return { kind: 'pending', error: liveTask.error, nodeId: liveTask.nodeId, since: liveTask.stateAt }
   return (
     findAbsence(liveTask, nodes) ??
-    findFailureSeries(liveTask, tasks, owner) ??
+    findFailingReason(tasks, owner) ??
     findAwaitedStop(
       liveTask,
       stoppingTasks.find(task => task === tasks[1]),
     ) ??
     findStartupReason(liveTask)
   )
+}
+
+/** A node sends its hostname with its first report. */
+export const hasNeverReported = ({ state, hostname }: Node): boolean => state === 'unknown' && hostname === ''
+
+/** Swarm creates the tasks of global services before a joining node is ready. The scheduler's error is no fault then. */
+export function waitsForNewNode({ nodeId, createdAt, error }: Task, { nodeById }: NodeIndex): boolean {
+  const node = nodeById.get(nodeId)?.node
+  const isJoining =
+    node !== undefined && node.state !== 'down' && Math.abs(createdAt - node.createdAt) < SLOW_STARTUP_MS
+  return isJoining && node.availability === 'active' && error.includes('not available for new tasks')
 }
 
 /**
@@ -44,9 +54,10 @@ function findAbsence(task: Task, nodes: NodeIndex): DownReason | null {
   const { nodeId } = task
   const activity = findActivity(task, nodes)
   if (nodeId === '' || activity === 'ended') return null
-  const { state = 'down', updatedAt: since = 0 } = nodes.nodeById.get(nodeId)?.node ?? {}
-  if (state === 'down') return { kind: 'on-down-node', nodeId, since }
-  return activity === 'unknown' ? { kind: 'unreported', nodeId, since } : null
+  const node = nodes.nodeById.get(nodeId)?.node
+  const since = node?.updatedAt ?? 0
+  if (node === undefined || node.state === 'down') return { kind: 'on-down-node', nodeId, since }
+  return activity === 'unknown' && !hasNeverReported(node) ? { kind: 'unreported', nodeId, since } : null
 }
 
 /** Swarm creates the new task when it begins to stop its predecessor. */
@@ -64,6 +75,12 @@ export function findCurrentDownReason(
   if (downReason?.kind !== 'failing' || liveTask === null || isTerminal(liveTask.state)) return downReason
   const startup = findStartupReason(liveTask)
   return startup.kind === 'under-way' && now - startup.since >= SLOW_STARTUP_MS ? startup : downReason
+}
+
+/** Whether the slot is on its way to a running task, without an error. */
+export function isStartingNormally({ downReason }: Slot): boolean {
+  if (downReason?.kind === 'pending') return downReason.error === ''
+  return downReason?.kind === 'under-way' || downReason?.kind === 'waiting-to-start' || downReason?.kind === 'stopping'
 }
 
 /** A task that stays in one startup state for longer is slow. */
@@ -86,33 +103,25 @@ export function findReplacementBlocker({
  * already deleted, newest first.
  */
 export function findDownReasonFromHistory(
-  { downReason, liveTask }: Pick<Slot, 'downReason' | 'liveTask'>,
+  { downReason }: Pick<Slot, 'downReason'>,
   tasks: readonly Task[],
   owner: SlotOwner,
 ): DownReason | null {
-  if (downReason?.kind !== 'failing' || liveTask === null) return downReason
-  return findFailureSeries(liveTask, tasks, owner) ?? downReason
+  return downReason?.kind === 'failing' ? (findFailingReason(tasks, owner) ?? downReason) : downReason
 }
 
-/**
- * Finds the unbroken series of failures with the same error that leads up to the live task. An update starts a new
- * series.
- */
-function findFailureSeries(liveTask: Task, tasks: readonly Task[], { service, kind }: SlotOwner): DownReason | null {
-  const ended = hasEndedUnexpectedly(liveTask, kind) ? tasks : tasks.filter(({ id }) => id !== liveTask.id)
-  const [latest] = ended
-  const error = normaliseError(latest?.error ?? '')
-  const isSameFailure = (task: Task) =>
-    hasCrashed(task, kind) && normaliseError(task.error) === error && isSameVersion(task, liveTask, service)
-  if (latest === undefined || !isSameFailure(latest)) return null
-  const seriesEnd = ended.findIndex(task => !isSameFailure(task))
-  const series = seriesEnd < 0 ? ended : ended.slice(0, seriesEnd)
+/** A slot is failing if its live task, or the one before it, has crashed. `tasks`: the live task first. */
+function findFailingReason(tasks: readonly Task[], owner: SlotOwner): DownReason | null {
+  const series = findFailureSeries(tasks, owner)
+  const [latest] = series
+  if (latest === undefined || tasks.indexOf(latest) > 1) return null
+  const sameCause = selectLatestCause(series)
   return {
     kind: 'failing',
-    ...describeTaskEnd(latest, service),
+    ...describeTaskEnd(latest, owner.service),
     nodeId: latest.nodeId,
-    times: series.length,
-    since: series.at(-1)?.stateAt ?? latest.stateAt,
+    times: sameCause.length,
+    since: (sameCause.at(-1) ?? latest).stateAt,
   }
 }
 

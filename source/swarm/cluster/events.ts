@@ -1,11 +1,14 @@
 import { compareNaturally } from '../../basics/text.ts'
 import { hasFailedOrWasLost } from '../life/outcome.ts'
+import { findLossTime, type ObservedTask } from '../life/task-life.ts'
 import { isLive, isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
 import type { Service, ServiceUpdateStatus } from '../snapshot/service.ts'
-import { formatNodeName, formatTaskName, type NameLookup, type Task } from '../snapshot/task.ts'
+import { formatNodeName, formatTaskName, type Loss, type NameLookup, type Task } from '../snapshot/task.ts'
 import { diffTasks } from './build-cluster.ts'
 import type { ClusterNode, ClusterService, ComparableCluster, QuorumMember, SwarmEvent } from './cluster.ts'
+import { hasNeverReported, waitsForNewNode } from './down-reason.ts'
+import { toFailureFacts } from './failure-series.ts'
 import { findDataLeftEvents } from './local-data.ts'
 import { findPendingCause } from './pending-tasks.ts'
 import { countsAsFailure, type ServiceKind } from './service-kind.ts'
@@ -16,15 +19,50 @@ import { isFailingAfterUpdate } from './updates.ts'
 /**
  * Finds the events between two readings, oldest first. Two readings of different swarms have none. The time of an event
  * is the one that the swarm recorded, or else that of the later reading. It is limited to the period between the
- * readings, because the clocks of nodes differ.
+ * readings, because the clocks of nodes differ. Only the loss of a task with its node is older. `observe`: adds what
+ * earlier readings have shown about a task.
  */
-export function findSwarmEvents(before: ComparableCluster, after: ComparableCluster): readonly SwarmEvent[] {
+export function findSwarmEvents(
+  before: ComparableCluster,
+  after: ComparableCluster,
+  observe: Observe = task => ({ task, removedAt: null, nodeLostAt: null }),
+): readonly SwarmEvent[] {
   if (before.snapshot.clusterId !== after.snapshot.clusterId) return []
   const latest = after.snapshot.takenAt
   const earliest = Math.min(before.snapshot.takenAt, latest)
-  return [...findNodeEvents(before, after), ...findServiceEvents(before, after), ...findTaskEvents(before, after)]
-    .map(event => ({ ...event, at: clampTime(event.at, earliest, latest) }))
+  return [
+    ...findNodeEvents(before, after),
+    ...findServiceEvents(before, after),
+    ...findTaskEvents(before, after, observe),
+  ]
+    .map(event => ({ ...event, at: clampTime(event.at, isNodeLoss(event) ? 0 : earliest, latest) }))
     .toSorted((a, b) => a.at - b.at || ORDER[a.kind] - ORDER[b.kind])
+}
+
+type Observe = (task: Task) => ObservedTask
+
+/** Whether the event is the late report of a task that was lost with its node. */
+export const isNodeLoss = (event: SwarmEvent): boolean => event.kind === 'task-ended' && event.lostWith === 'node'
+
+/** The time and the kind of a task's end, as its slot shows them. */
+export function dateFailure(
+  observed: ObservedTask,
+  service: Service,
+): { readonly at: number; readonly lostWith?: Loss } {
+  const { at, lostWith } = toFailureFacts(observed.task)
+  if (lostWith === null) return { at }
+  return { at: lostWith === 'node' ? Math.min(at, findLossTime(observed, service) ?? at) : at, lostWith }
+}
+
+/**
+ * The event after its node has reported its name. `names`: by node ID. `null` for a task that only waited for that report.
+ */
+export function nameJoinedNode(event: SwarmEvent, names: ReadonlyMap<string, string>): SwarmEvent | null {
+  if (event.kind !== 'node-joined' && event.kind !== 'task-pending') return event
+  const id = event.kind === 'node-joined' ? event.node : event.task.slice(event.task.indexOf('.') + 1)
+  const name = names.get(id) ?? id
+  if (name === id) return event
+  return event.kind === 'node-joined' ? { ...event, node: name } : null
 }
 
 const clampTime = (at: number, earliest: number, latest: number) =>
@@ -97,7 +135,8 @@ function compareNode(before: ClusterNode | undefined, after: ClusterNode, now: n
   const previous = before.node
   const at = node.updatedAt
   const events: SwarmEvent[] = []
-  if (previous.state !== node.state && !isCausedByLeaderChange(previous, node)) {
+  const isFirstReport = hasNeverReported(previous) && node.state === 'ready'
+  if (previous.state !== node.state && !isFirstReport && !isCausedByLeaderChange(previous, node)) {
     const change = { node: name, from: previous.state, to: node.state, message: node.stateMessage }
     events.push({ at, kind: 'node-state-changed', ...change })
   }
@@ -190,7 +229,7 @@ function findUpdateTime(update: ServiceUpdateStatus): number {
  * Reports each failure once, also if the task has already failed when it first appears. Started, stopped and completed
  * tasks are grouped by service.
  */
-function findTaskEvents(before: ComparableCluster, after: ComparableCluster): readonly SwarmEvent[] {
+function findTaskEvents(before: ComparableCluster, after: ComparableCluster, observe: Observe): readonly SwarmEvent[] {
   const names = withRemovedNodes(before, after)
   const taskEvents: SwarmEvent[] = []
   const started: Task[] = []
@@ -203,7 +242,7 @@ function findTaskEvents(before: ComparableCluster, after: ComparableCluster): re
     if (!isOfService(current)) return
     // A completed task of a removed service is no failure.
     const kind = after.serviceById.get(current.serviceId)?.kind ?? 'job'
-    taskEvents.push(...compareTask(previous, current, kind, names, after))
+    taskEvents.push(...compareTask(previous, current, { kind, names, after, observe }))
     if (current.state === 'running' && previous?.state !== 'running') started.push(current)
     if (previous === undefined || isTerminal(previous.state)) return
     if (current.state === 'complete' && kind !== 'server') finished.push(current)
@@ -229,30 +268,37 @@ function withRemovedNodes(before: ComparableCluster, after: ComparableCluster): 
   const removed = findRemovedNodes(before, after)
   if (removed.length === 0) return after
   const removedById = removed.map(entry => [entry.node.id, entry] as const)
-  return { serviceById: after.serviceById, nodeById: new Map([...after.nodeById, ...removedById]) }
+  return { ...after, nodeById: new Map([...after.nodeById, ...removedById]) }
+}
+
+type TaskContext = {
+  readonly kind: ServiceKind
+  readonly names: NameLookup
+  readonly after: ComparableCluster
+  readonly observe: Observe
 }
 
 function compareTask(
   previous: Task | undefined,
   current: Task,
-  kind: ServiceKind,
-  names: NameLookup,
-  after: ComparableCluster,
+  { kind, names, after, observe }: TaskContext,
 ): readonly SwarmEvent[] {
   const { stateAt: at, error, exitCode } = current
   if (countsAsFailure(current, kind) && (previous === undefined || !countsAsFailure(previous, kind))) {
     const state = hasFailedOrWasLost(current) ? current.state : 'complete'
     const node = formatNodeName(current.nodeId, names)
+    const service = after.serviceById.get(current.serviceId)?.service
     const end = {
       error,
       exitCode,
       ...(hasProbablyFailedHealthCheck(current) && { isProbablyUnhealthy: true as const }),
+      ...(service !== undefined && dateFailure(observe(current), service)),
     }
     return [{ at, kind: 'task-ended', task: formatTaskName(current, names), node, state, ...end }]
   }
   const isRejectedByScheduler = isUnassigned(current.state) && error !== '' && isLive(current.desired)
   const wasRejectedByScheduler = previous !== undefined && previous.error !== ''
-  if (!isRejectedByScheduler || wasRejectedByScheduler) return []
+  if (!isRejectedByScheduler || wasRejectedByScheduler || waitsForNewNode(current, after)) return []
   const cause = findPendingCause(current, after)
   return [{ at, kind: 'task-pending', task: formatTaskName(current, names), error, ...(cause !== null && { cause }) }]
 }

@@ -5,10 +5,11 @@ import { SECOND_MS } from '../../basics/time-units.ts'
 import { hasFailedOrWasLost } from '../life/outcome.ts'
 import { measureSeenRuntime } from '../life/task-life.ts'
 import type { TaskState } from '../rules/task-states.ts'
-import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
+import { formatNodeName, type Loss, type NameLookup, type Task } from '../snapshot/task.ts'
+import { groupByCause, identifyCause, toFailureFacts } from './failure-series.ts'
 
 /**
- * Failed tasks with the same error, or all completed tasks. Times are milliseconds since 1970, by the swarm's
+ * Failed tasks with the same cause, or all completed tasks. Times are milliseconds since 1970, by the swarm's
  * clock.
  */
 export type EndedTaskGroup = {
@@ -18,6 +19,7 @@ export type EndedTaskGroup = {
   /** The error of the latest failure; `''` if it has none. Untrusted text. */
   readonly error: string
   readonly exitCode: number | null
+  readonly lostWith: Loss | null
   readonly count: number
   /** Names in natural order. */
   readonly nodes: readonly string[]
@@ -30,34 +32,33 @@ export type EndedTaskGroup = {
   readonly typicalRuntimeMs: number | null
 }
 
-/** Groups failed tasks by their errors. The group with the latest failure comes first. */
-export function groupFailures(tasks: readonly Task[], names: Pick<NameLookup, 'nodeById'>): readonly EndedTaskGroup[] {
-  return groupEndedTasks(tasks.filter(hasFailedOrWasLost), names)
-}
-
-/** Like `groupFailures`, but for tasks in any state. */
-export function groupEndedTasks(
+/** Groups failed tasks by their cause. The group with the latest failure comes first. */
+export function groupFailures(
   tasks: readonly Task[],
-  names: Pick<NameLookup, 'nodeById'>,
+  names: Omit<NameLookup, 'serviceById'>,
 ): readonly EndedTaskGroup[] {
-  const groups = Map.groupBy(tasks, createFailureKey)
-  return [...groups].map(([key, members]) => describeGroup(key, members, names)).toSorted((a, b) => b.lastAt - a.lastAt)
+  return groupByCause(tasks.filter(hasFailedOrWasLost), toFailureFacts, 'whole history').map(group =>
+    describeGroup(createFailureKey(group[0]), group, names),
+  )
 }
 
 /** Puts all completed tasks into one group; `null` if there are none. */
 export function groupCompletedTasks(
   tasks: readonly Task[],
-  names: Pick<NameLookup, 'nodeById'>,
+  names: Omit<NameLookup, 'serviceById'>,
 ): EndedTaskGroup | null {
   const ended = tasks.filter(task => task.state === 'complete')
   return ended.length === 0 ? null : describeGroup('complete', ended, names)
 }
 
 /** Failures with the same key belong to one group. */
-export const createFailureKey = ({ state, exitCode, error }: Task): string =>
-  JSON.stringify([state, exitCode, normaliseError(error)])
+export const createFailureKey = (task: Task): string => identifyCause(toFailureFacts(task))
 
-function describeGroup(key: string, members: readonly Task[], names: Pick<NameLookup, 'nodeById'>): EndedTaskGroup {
+export function describeGroup(
+  key: string,
+  members: readonly Task[],
+  names: Omit<NameLookup, 'serviceById'>,
+): EndedTaskGroup {
   const newestFirst = members.toSorted((a, b) => b.stateAt - a.stateAt)
   const times = newestFirst.map(task => task.stateAt)
   const [latest] = newestFirst
@@ -68,6 +69,7 @@ function describeGroup(key: string, members: readonly Task[], names: Pick<NameLo
     state: latest.state,
     error: latest.error,
     exitCode: latest.exitCode,
+    lostWith: toFailureFacts(latest).lostWith,
     count: members.length,
     nodes: [...nodes].toSorted(compareNaturally),
     images: [...new Set(newestFirst.map(task => task.image))],
@@ -81,46 +83,6 @@ function describeGroup(key: string, members: readonly Task[], names: Pick<NameLo
 function median(values: readonly number[]): number | null {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? null
 }
-
-/**
- * Replaces the parts of an error that differ between tasks although the cause is the same: IDs, digests, addresses,
- * times and long numbers. Short numbers stay, because they are part of tags and exit codes.
- */
-export function normaliseError(error: string): string {
-  const known = NORMALISED_ERRORS.get(error)
-  if (known !== undefined) return known
-  if (NORMALISED_ERRORS.size >= MAX_NORMALISED_ERRORS) NORMALISED_ERRORS.clear()
-  const normalised = replaceVariableParts(error)
-  NORMALISED_ERRORS.set(error, normalised)
-  return normalised
-}
-
-/** Caches the results, because a crash loop repeats few errors thousands of times. */
-const NORMALISED_ERRORS = new Map<string, string>()
-const MAX_NORMALISED_ERRORS = 500
-
-function replaceVariableParts(error: string): string {
-  return VARIABLE_PARTS.reduce(
-    (text, [pattern, placeholder]) => text.replace(pattern, placeholder),
-    error.slice(0, MAX_COMPARED_LENGTH),
-  )
-}
-
-/** Longer errors are compared by their beginning only. */
-const MAX_COMPARED_LENGTH = 2_000
-
-const VARIABLE_PARTS: readonly (readonly [pattern: RegExp, placeholder: string])[] = [
-  [/\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[.\d]*(?:Z|[+-]\d\d:?\d\d)?/g, '<time>'],
-  [/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/gi, '<id>'],
-  [/\bsha256:[0-9a-f]{8,}/gi, '<digest>'],
-  [/\b(?:\d{1,3}\.){3}\d{1,3}(?::\d+)?\b/g, '<address>'],
-  [/\[[0-9a-f:.]*:[0-9a-f:.]*\](?::\d+)?/gi, '<address>'],
-  [/\b[0-9a-z]{25}\b/g, '<id>'],
-  [/\b[0-9a-f]{12,64}\b/gi, '<id>'],
-  [/\b\d+(?:\.\d+)?(?:ns|µs|us|ms|s)\b/g, '<duration>'],
-  [/\bpid[ :=]+\d+/gi, '<pid>'],
-  [/\d{5,}/g, '<number>'],
-]
 
 /**
  * Formats the number of failures, their period and their nodes: `4 × in 2 min on w2, w4`; `once on w2`. Contains names

@@ -87,7 +87,7 @@ export const hasEndedUnexpectedly = ({ state }: Pick<Task, 'state'>, kind: Servi
 
 /** Whether the task counts towards a series of failures. The loss of a node ends a run, but is no crash of a server. */
 export const hasCrashed = (task: Task, kind: ServiceKind): boolean =>
-  hasEndedUnexpectedly(task, kind) && !(task.isLost && kind === 'server')
+  hasEndedUnexpectedly(task, kind) && (task.lostWith === null || kind !== 'server')
 
 /** Whether the task ended unexpectedly, or was lost with its node. */
 export const countsAsFailure = (task: Pick<Task, 'state'>, kind: ServiceKind): boolean =>

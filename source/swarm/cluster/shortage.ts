@@ -84,8 +84,8 @@ function formatCause(
   const isSlow = 'since' in reason && cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS
   switch (reason.kind) {
     case 'pending':
-      if (reason.error === '') return isSlow ? 'no node has been chosen yet' : ''
-      return findPendingCause(liveTask, cluster) ?? reason.error
+      if (reason.error === '' && !isSlow) return ''
+      return findPendingCause(liveTask, cluster) ?? (reason.error || 'no node has been chosen yet')
     case 'under-way':
       return isSlow ? formatStuckTask({ name, downReason: reason }, cluster) : ''
     case 'waiting-to-start':

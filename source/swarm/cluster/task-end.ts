@@ -1,9 +1,11 @@
+import { formatList } from '../../basics/name-lists.ts'
+import { compareNaturally } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { isStartError } from '../life/outcome.ts'
 import { measureSeenRuntime } from '../life/task-life.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
-import type { Task } from '../snapshot/task.ts'
+import type { Loss, Task } from '../snapshot/task.ts'
 
 /** How a task ended. `isProbablyUnhealthy`: it has no error, but ended when its health check would have stopped it. */
 export type TaskEnd = {
@@ -42,6 +44,17 @@ export function hasProbablyFailedHealthCheck(task: Task): boolean {
 }
 
 const USUAL_PULL_MS = 10 * MINUTE_MS
+
+/** `the engine of w1 restarted, which ended 11 tasks`, or `api.2 and db.1 were lost with w1`. `tasks`: their names. */
+export function formatLoss(loss: Loss, node: string, tasks: readonly string[]): string {
+  const subject =
+    tasks.length > MAX_NAMED_TASKS ? `${tasks.length} tasks` : formatList(tasks.toSorted(compareNaturally))
+  return loss === 'engine'
+    ? `the engine of ${node} restarted, which ended ${subject}`
+    : `${subject} ${tasks.length === 1 ? 'was' : 'were'} lost with ${node}`
+}
+
+const MAX_NAMED_TASKS = 3
 
 export const PROBABLY_UNHEALTHY = 'probably stopped by its health check'
 

@@ -5,7 +5,6 @@ import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { findAgentRejections, isRejectedByAgent } from '../cluster/stopped-agent.ts'
 import { findIrregularServices, findIrregularSlots, findNotableNodes } from '../cluster/troubled.ts'
-import { hasEndedByItself } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
 import { formatSubjects, nodeSubject } from './subject.ts'
@@ -34,7 +33,7 @@ const listRejectedSlots = memoize((entry: ClusterService): readonly Slot[] =>
 
 /** The rejections of a slot that Swarm does not restart count only for a few minutes. */
 function listPresentFailures({ downReason, tasks }: Slot, now: number): readonly Task[] {
-  if (downReason?.kind === 'failing') return tasks.filter(hasEndedByItself).slice(0, downReason.times)
+  if (downReason?.kind === 'failing') return tasks.filter(({ stateAt }) => stateAt >= downReason.since)
   return downReason?.kind === 'ended' && now - downReason.since < GIVEN_UP_MS ? tasks : []
 }
 

@@ -3,14 +3,13 @@ import { type IsBefore, memoize, memoizeByTime, memoizeLast } from '../../basics
 import { formatCount } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
-import { createFailureKey } from '../cluster/failures.ts'
-import { hasCrashed, hasEndedUnexpectedly, type ServiceKind } from '../cluster/service-kind.ts'
+import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from '../cluster/failure-series.ts'
+import { hasEndedUnexpectedly, type ServiceKind } from '../cluster/service-kind.ts'
 import { findCurrentTask } from '../cluster/slot-task.ts'
 import { describeTaskEnd, formatFailureReason, type TaskEnd } from '../cluster/task-end.ts'
-import { isSameVersion } from '../cluster/task-version.ts'
 import { findTroubledSlots } from '../cluster/troubled.ts'
 import { explainError } from '../errors/explain-error.ts'
-import { hasFailedToStart, mayHaveEndedWithEngine } from '../life/outcome.ts'
+import { hasFailedToStart } from '../life/outcome.ts'
 import { hidesCrashLoops } from '../rules/history-limit.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -61,10 +60,8 @@ type Rules = { readonly isBefore: IsBefore; readonly minFailures: number }
 const MIN_LOOP_FAILURES = 3
 const LOOP_WITHIN_MS = 15 * MINUTE_MS
 const LOOP_LATEST_MS = 5 * MINUTE_MS
-/** While a slot is not running, its failures are a crash loop if they are at most this far apart on average. */
-const MAX_LOOP_INTERVAL_MS = 30 * MINUTE_MS
 
-/** Does not depend on the clock, so it is cached. Failures of earlier versions do not count: the update may have been the fix. */
+/** Does not depend on the clock, so it is cached. */
 const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[] =>
   findTroubledSlots(entry)
     .map(failureFinderOf(entry.service, entry.kind))
@@ -75,15 +72,9 @@ const failureFinderOf = memoizeLast((service: Service, kind: ServiceKind) =>
   memoize((slot: Slot): FailingSlot | null => {
     const { liveTask, tasks } = slot
     if (liveTask === null || slot.idleReason !== null) return null
-    const latest = tasks.find(task => hasEndedUnexpectedly(task, kind))
-    if (latest === undefined || !hasCrashed(latest, kind)) return null
-    const counts = (task: Task) =>
-      hasCrashed(task, kind) &&
-      // A quick reboot looks like an exit with 255, so such ends count only with each other.
-      mayHaveEndedWithEngine(task) === mayHaveEndedWithEngine(latest) &&
-      isSameVersion(task, liveTask, service) &&
-      !(slot.isRunning && hasRecycledItself(task, service))
-    return toFailingSlot(slot, tasks.filter(counts))
+    const series = findFailureSeries(tasks, { service, kind })
+    if (series[0] !== tasks.find(task => hasEndedUnexpectedly(task, kind))) return null
+    return toFailingSlot(slot, slot.isRunning ? series.filter(task => !hasRecycledItself(task, service)) : series)
   }),
 )
 
@@ -113,6 +104,7 @@ function countKeptTasks(service: Service, historyLimit: number): number {
   return isJob(service) || limit < 0 ? Number.POSITIVE_INFINITY : limit
 }
 
+/** While a slot is not running, failures with one cause are a crash loop even if they are far apart. */
 function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rules): FailingSlot | null {
   const { slot, failures } = failing
   const { downReason } = slot
@@ -122,12 +114,9 @@ function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rul
   if (
     downReason?.kind === 'failing' &&
     downReason.times >= minFailures &&
-    isWithin(downReason.times * MAX_LOOP_INTERVAL_MS, downReason.since)
+    isWithin(downReason.times * MAX_SERIES_BREAK_MS, downReason.since)
   ) {
-    return toFailingSlot(
-      slot,
-      failures.filter(task => createFailureKey(task) === createFailureKey(latest)),
-    )
+    return toFailingSlot(slot, selectLatestCause(failures))
   }
   if (!isWithin(LOOP_LATEST_MS, latest.stateAt)) return null
   const isRecent = ({ stateAt }: Task) => isWithin(LOOP_WITHIN_MS, stateAt)
@@ -154,7 +143,7 @@ function isLooping({ slot, failures }: FailingSlot, { isBefore, minFailures }: R
 
 const MAX_PROOF_MS = 2 * MINUTE_MS
 /** Without this, a crash loop would flicker on the screen until its third failure. */
-const JUST_FAILED_MS = 30_000
+export const JUST_FAILED_MS = 30_000
 
 /** `addLoopCause` adds the cause. */
 function reportCrashLoop(entry: ClusterService, looping: readonly FailingSlot[]): readonly CheckResult[] {

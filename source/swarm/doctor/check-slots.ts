@@ -45,7 +45,7 @@ function findPending(service: ClusterService, cluster: Cluster): readonly CheckR
     const { downReason } = slot
     if (downReason?.kind !== 'pending' || (downReason.error === '' && now - downReason.since < LONG_PENDING_MS))
       return []
-    return [{ slot, error: downReason.error, since: downReason.since }]
+    return [{ slot, error: slot.liveTask?.error ?? '', since: downReason.since }]
   })
   return [...Map.groupBy(waiting, ({ error }) => error)].flatMap(([error, group], index) =>
     groupIntoFinding(

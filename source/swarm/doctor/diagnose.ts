@@ -8,7 +8,7 @@ import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa, checkRootRotation } from './check-managers.ts'
 import { checkFreeAddresses, checkOverlays } from './check-networks.ts'
 import { checkNodeSetup, checkNodes } from './check-nodes.ts'
-import { checkOutages } from './check-outages.ts'
+import { checkEngineRestarts, checkOutages } from './check-outages.ts'
 import { checkRedundancy } from './check-redundancy.ts'
 import { checkRoles } from './check-roles.ts'
 import { checkImages, checkLabels, checkLocalData } from './check-services.ts'
@@ -93,6 +93,7 @@ type Check = (cluster: Cluster) => readonly CheckResult[]
 const TROUBLE_CHECKS: readonly Check[] = [
   checkManagers,
   checkAgents,
+  checkEngineRestarts,
   checkRootCa,
   checkSlots,
   checkExtraTasks,
@@ -143,6 +144,7 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'duplicate-task': 8,
   'node-down': 9,
   'node-flapping': 10,
+  'engine-restarted': 10,
   'agent-stuck': 10,
   'agent-was-stuck': 10,
   'data-left': 10,

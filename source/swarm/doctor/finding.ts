@@ -163,6 +163,8 @@ type FindingData =
   | { readonly kind: 'node-unready' }
   /** The `detail` of each node says how often it was down. */
   | { readonly kind: 'node-flapping' }
+  /** The engine of a node has restarted. `tasks`: how many it lost. `starting`: how many of their slots do not run yet. */
+  | { readonly kind: 'engine-restarted'; readonly tasks: number; readonly starting: number }
   /** Slots with an old task that does not stop, or with several running tasks. Their `detail` names tasks and nodes. */
   | { readonly kind: 'stop-overdue' }
   | { readonly kind: 'duplicate-task'; readonly service: string }

@@ -2,7 +2,7 @@ import type { Groups, ItemChange } from '../../basics/sorted-lists.ts'
 import { compareTexts } from '../../basics/text.ts'
 import { readService, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import { findDatedTogetherInService, findDatedTogetherOnNode, findNodeClock } from './node-times.ts'
+import { findDatedTogetherInService, findDatedTogetherOnNode, findEndedTogether, findNodeClock } from './node-times.ts'
 import {
   dateState,
   findEnding,
@@ -13,24 +13,24 @@ import {
   type Surroundings,
 } from './task-times.ts'
 
-/** Sets `stateAt` and `isLost` of the tasks of one slot. They keep their order, and stay the same objects if both are right. */
+/** Sets `stateAt` and `lostWith` of the tasks of one slot. They keep their order, and stay the same objects if both are right. */
 export function dateSlot(tasks: readonly Task[], surroundings: Surroundings): readonly Task[] {
   const slot = tasks.length === 1 ? tasks : tasks.toSorted((one, other) => one.createdAt - other.createdAt)
   const dated = new Map<Task, Task>()
   for (const [index, task] of slot.entries()) {
-    const { stateAt, isLost } = dateTask(placeTask(surroundings, slot, index))
-    if (stateAt !== task.stateAt || isLost !== task.isLost) dated.set(task, { ...task, stateAt, isLost })
+    const { stateAt, lostWith } = dateTask(placeTask(surroundings, slot, index))
+    if (stateAt !== task.stateAt || lostWith !== task.lostWith) dated.set(task, { ...task, stateAt, lostWith })
   }
   return dated.size === 0 ? tasks : tasks.map(task => dated.get(task) ?? task)
 }
 
-function dateTask(placed: PlacedTask): Pick<Task, 'stateAt' | 'isLost'> {
+function dateTask(placed: PlacedTask): Pick<Task, 'stateAt' | 'lostWith'> {
   const { task } = placed
-  if (task.state === 'running') return { stateAt: findStart(placed, null)?.earliest ?? task.createdAt, isLost: false }
+  if (task.state === 'running') return { stateAt: findStart(placed, null)?.earliest ?? task.createdAt, lostWith: null }
   const ending = findEnding(placed)
   return {
     stateAt: (ending ?? dateState(placed, task.sighting)).latest,
-    isLost: ending?.isLost === true || hasEndedWithEngine(placed),
+    lostWith: ending?.isLost ? 'node' : hasEndedWithEngine(placed) ? 'engine' : null,
   }
 }
 
@@ -68,7 +68,8 @@ const REMOVED_SERVICE = readService({ ID: '' })
 
 /** The tasks of a node whose times depend on the node's other tasks. */
 export function listDependentOnNode(tasks: readonly Task[]): readonly Task[] {
-  return findNodeClock(tasks) === null ? selectByIds(tasks, findDatedTogetherOnNode(tasks)) : tasks
+  if (findNodeClock(tasks) !== null) return tasks
+  return [...selectByIds(tasks, findDatedTogetherOnNode(tasks)), ...selectByIds(tasks, findEndedTogether(tasks))]
 }
 
 /** The tasks of a service whose times depend on its other slots. */

@@ -3,7 +3,7 @@ import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
 import type { Sighting } from '../snapshot/sighting.ts'
 import type { Task } from '../snapshot/task.ts'
-import { isEvicted } from './outcome.ts'
+import { isEvicted, mayHaveEndedWithEngine } from './outcome.ts'
 
 /** A time by the leader's clock, in milliseconds since 1970. Both limits are equal if the time is known. */
 export type Bounds = { readonly earliest: number; readonly latest: number }
@@ -12,6 +12,13 @@ export const exactly = (at: number): Bounds => ({ earliest: at, latest: at })
 
 /** The clocks of a healthy swarm, and an event and its report, can differ by this much. */
 export const SLACK_MS = 2_000
+
+/**
+ * Our clock minus the swarm's. An engine tells its time at some moment of a reading, so the clocks count as equal if
+ * the duration of the reading allows that.
+ */
+export const estimateClockOffset = (receivedAt: number, roundTripMs: number, takenAt: number): number =>
+  Math.min(receivedAt - takenAt, Math.max(0, receivedAt - roundTripMs - takenAt))
 
 /** A node reports late while it looks for a new leader. */
 export const MAX_REPORT_DELAY_MS = MINUTE_MS
@@ -120,3 +127,19 @@ export const findDatedTogetherOnNode = memoize((tasks: readonly Task[]) =>
 export const findDatedTogetherInService = memoize((tasks: readonly Task[]) =>
   findDatedTogether(tasks, state => state === 'running', { maxGapMs: 0, clockMs: 0 }),
 )
+
+/**
+ * The IDs of the tasks that an engine found dead when it started, although their start was seen. Replicas of one program
+ * may exit with 255 together, so it takes tasks of two services.
+ */
+export const findEndedTogether = memoize((tasks: readonly Task[]): ReadonlySet<string> => {
+  const suspects = tasks.filter(
+    task => mayHaveEndedWithEngine(task) && task.sighting.storedAt - task.createdAt > SHORT_LIFE_MS,
+  )
+  const isTogether = (one: Task, other: Task) =>
+    one.serviceId !== other.serviceId && Math.abs(one.sighting.at - other.sighting.at) <= MAX_END_GAP_MS
+  return new Set(suspects.filter(one => suspects.some(other => isTogether(one, other))).map(({ id }) => id))
+})
+
+/** An overloaded engine needs about half of this to date all its dead tasks. */
+const MAX_END_GAP_MS = 100

@@ -12,6 +12,7 @@ import {
   exactly,
   findDatedTogetherInService,
   findDatedTogetherOnNode,
+  findEndedTogether,
   findNodeClock,
   MAX_REPORT_DELAY_MS,
   type NodeClock,
@@ -108,13 +109,14 @@ function findLastSignOfLife(placed: PlacedTask, reported: Bounds): number {
 }
 
 /**
- * Whether other tasks prove that the engine stopped: they ended in the same instant, or the next task of a global service
- * had no restart delay, because Swarm created it for a node that returned.
+ * Whether the data proves that the engine stopped: the container of a running task was gone, other tasks ended in the
+ * same instant, or the next task of a global service had no restart delay, because Swarm created it for a node that returned.
  */
 export function hasEndedWithEngine(placed: PlacedTask): boolean {
-  const { task, service } = placed
+  const { task, service, tasksByNode } = placed
   if (!mayHaveEndedWithEngine(task)) return false
-  if (isDatedTogether(placed)) return true
+  if (hasLostContainer(task) && hasCertainlyRun(task)) return true
+  if (isDatedTogether(placed) || findEndedTogether(tasksByNode.get(task.nodeId) ?? NO_TASKS).has(task.id)) return true
   const next = findSuccessor(placed)
   if (service.mode.kind !== 'global' || next?.desired !== 'running' || !isSameProgram(task, next)) return false
   return next.updatedAt - next.createdAt < task.template.restartDelayMs

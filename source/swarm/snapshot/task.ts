@@ -25,8 +25,8 @@ export type Task = {
    * clock, the earliest possible start of a running task, and the latest possible end of an ended one.
    */
   readonly stateAt: number
-  /** Whether the task ended because its node was lost. Like `stateAt`, it is decided by `life/`. */
-  readonly isLost: boolean
+  /** `null` unless the task ended because it was lost. Like `stateAt`, it is decided by `life/`. */
+  readonly lostWith: Loss | null
   readonly sighting: Sighting
   readonly template: TaskTemplate
   readonly message: string
@@ -57,6 +57,9 @@ export type Task = {
   readonly updatedAt: number
 }
 
+/** `node`: Swarm gave the task up while its node was away. `engine`: the engine restarted before Swarm did so. */
+export type Loss = 'node' | 'engine'
+
 export function readTask(raw: ApiTask): Task {
   const task = asObject(raw)
   const spec = asObject(task.Spec)
@@ -74,7 +77,7 @@ export function readTask(raw: ApiTask): Task {
     state,
     desired,
     stateAt: sighting.at,
-    isLost: false,
+    lostWith: null,
     sighting,
     template: readTaskTemplate(task.Spec),
     message: asMessage(status.Message),
@@ -151,6 +154,7 @@ function readExitCode(
 /** The part of a `Cluster` that is needed to find names. */
 export type NameLookup = {
   readonly nodeById: ReadonlyMap<string, { readonly name: string }>
+  readonly lastNodeNames?: ReadonlyMap<string, string>
   readonly serviceById: ReadonlyMap<string, { readonly service: { readonly name: string; readonly mode: ServiceMode } }>
 }
 
@@ -167,6 +171,6 @@ export function formatTaskName(task: Task, names: NameLookup): string {
 /** For the task of a container that `docker run` has attached to a network of the swarm. */
 const NO_SERVICE = '(no service)'
 
-/** Returns the ID for a removed node, like the docker CLI. */
-export const formatNodeName = (nodeId: string, names: Pick<NameLookup, 'nodeById'>): string =>
-  names.nodeById.get(nodeId)?.name ?? nodeId
+/** A removed node has its last known name, or else its ID, as in the docker CLI. */
+export const formatNodeName = (nodeId: string, names: Omit<NameLookup, 'serviceById'>): string =>
+  names.nodeById.get(nodeId)?.name ?? names.lastNodeNames?.get(nodeId) ?? nodeId

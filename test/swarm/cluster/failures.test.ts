@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
-import { formatFailureTiming, groupFailures, normaliseError } from '../../../source/swarm/cluster/failures.ts'
+import { normaliseError } from '../../../source/swarm/cluster/failure-series.ts'
+import { formatFailureTiming, groupFailures } from '../../../source/swarm/cluster/failures.ts'
 import { formatFailureReason } from '../../../source/swarm/cluster/task-end.ts'
 import type { Task } from '../../../source/swarm/snapshot/task.ts'
 import { apiTask, NOW } from '../../helpers/builders/api.ts'
@@ -32,10 +33,11 @@ test('equal errors form one group with their count, nodes, times, interval and r
   const tasks = [0, 1, 2, 3].map(times => failure(times * 40 * SECOND_MS, { node: times % 2 === 0 ? 'w2' : 'w1' }))
   assert.deepEqual(groupFailures(tasks, cluster), [
     {
-      key: '["failed",137,"task: non-zero exit (137)"]',
+      key: 'service-api failed 137 task: non-zero exit (137)',
       state: 'failed',
       error: 'task: non-zero exit (137)',
       exitCode: 137,
+      lostWith: null,
       count: 4,
       nodes: ['w1', 'w2'],
       images: ['api:1'],

@@ -225,8 +225,12 @@ function checkHistory(context: TestContext, settings, history, met: Set<string>)
   span.to = NOW + seen.seconds * 1000
   const gatherer = createFactGatherer([{ ...span, visibility: 'seen' }], span)
   for (const line of seen.recording.lines) gatherer.add(line)
-  const reported = gatherer.result()?.problems.map(({ object, totalMs }) => [object.name, totalMs] as const)
-  assert.deepEqual(new Map(reported), totalsMs)
+  const episodes = Map.groupBy(gatherer.result()?.problems ?? [], ({ object }) => object.name)
+  // An outage includes the time before it became a problem. `truth.test.ts` checks its times.
+  const hasOutage = name => episodes.get(name)?.some(({ isOutage }) => isOutage)
+  const reported = [...episodes].map(([name, all]) => [name, sum(all.map(({ totalMs }) => totalMs))] as const)
+  const withoutOutages = totals => new Map([...totals].filter(([name]) => !hasOutage(name)))
+  assert.deepEqual(withoutOutages(reported), withoutOutages(totalsMs))
 }
 
 /** Too rare in random histories. */

@@ -412,10 +412,7 @@ test('a node that was down before the recording began is in its report', async c
   const seen = watch(context)
   seen.swarm.strike('node2', 'kill')
   seen.swarm.pass(30_000)
-  assert.match(
-    await seen.pass(10).report(),
-    /`node2` had a problem.*degraded, 9 s in total, not ended: `node2 is down/s,
-  )
+  assert.match(await seen.pass(10).report(), /`node2` had a problem.*degraded, 9 s, not ended: `node2 is down/s)
 })
 
 describe('a node that has rejected tasks on overlay networks', () => {

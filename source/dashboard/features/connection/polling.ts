@@ -263,7 +263,8 @@ function startReading(state: State, { followsPing = false, earlierSilenceMs = 0 
 }
 
 /** How the next reading is turned into a cluster. */
-export const clusterOptionsOf = ({ ui: { preferences }, swarm: { reading } }: State): ClusterOptions => ({
+export const clusterOptionsOf = ({ ui: { preferences }, swarm: { reading, taskHistory } }: State): ClusterOptions => ({
+  lastNodeNames: taskHistory.nodeNames,
   zoneLabel: preferences.zoneLabel,
   previous: reading?.cluster ?? null,
 })

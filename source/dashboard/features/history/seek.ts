@@ -263,7 +263,7 @@ function buildMomentCluster(api: ApiReading, history: TaskHistory, state: State)
   const cache = clusterCacheOf(api, zoneLabel)
   cache.cluster ??= buildCluster(
     readSnapshot({ ...api, sharedPaths }, previous?.snapshot, task => recallTask(history, task)),
-    { zoneLabel, previous },
+    { zoneLabel, previous, lastNodeNames: history.nodeNames },
   )
   return cache.cluster
 }

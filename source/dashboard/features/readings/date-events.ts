@@ -1,5 +1,7 @@
 import type { RecordedEntry } from '../../../recording/entry.ts'
 import type { SwarmEvent } from '../../../swarm/cluster/cluster.ts'
+import { isNodeLoss } from '../../../swarm/cluster/events.ts'
+import { estimateClockOffset, SLACK_MS } from '../../../swarm/life/node-times.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { isReadFromSimulation } from '../../state/clock.ts'
 import type { Reading } from '../../state/observations.ts'
@@ -7,20 +9,25 @@ import type { State } from '../../state/state.ts'
 
 /**
  * Turns the events before the next reading into journal entries. Events of a simulation keep their own times. The clocks
- * of real engines differ from ours, so their events get our time, unless they were missed in a pause.
+ * of real engines differ from ours, so their events get our time, unless they were missed in a pause, or a task ended
+ * clearly earlier.
  */
 export function dateEvents(state: State, next: Reading, events: readonly SwarmEvent[]): readonly RecordedEntry[] {
   const { reading, polling } = state.swarm
   const { pause, leaderless } = polling
   const isSimulated = isReadFromSimulation(withSwarm(state, { reading: next }))
   if (pause === null || reading === null) {
-    return events.map(event => ({ kind: 'happening', at: isSimulated ? event.at : state.now, happening: event }))
+    const { takenAt } = next.cluster.snapshot
+    const offsetMs = estimateClockOffset(state.now, next.roundTripMs, takenAt)
+    const dateLate = ({ kind, at }: SwarmEvent) =>
+      kind === 'task-ended' && at < takenAt - SLACK_MS ? at + offsetMs : state.now
+    return events.map(event => ({ kind: 'happening', at: isSimulated ? event.at : dateLate(event), happening: event }))
   }
   // If an election or a long outage has followed the pause, an event may belong to either.
   const isOnlyGap = leaderless === null && state.now - pause.endedAt < pause.durationMs
   // `findSwarmEvents` gives the time of a reading to an event that has none of its own.
   const hasOwnTime = (event: SwarmEvent) =>
-    event.at > reading.cluster.snapshot.takenAt &&
+    (event.at > reading.cluster.snapshot.takenAt || isNodeLoss(event)) &&
     event.at < next.cluster.snapshot.takenAt &&
     !isTimeOverwritten(event, events)
   return events.map(event => ({

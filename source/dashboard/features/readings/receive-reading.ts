@@ -1,4 +1,5 @@
 import { runToEnd } from '../../../basics/steps.ts'
+import type { RecordedEntry } from '../../../recording/entry.ts'
 import type { ApiReading } from '../../../swarm/api/info.ts'
 import type { Cluster, SwarmEvent } from '../../../swarm/cluster/cluster.ts'
 import { findSwarmEvents } from '../../../swarm/cluster/events.ts'
@@ -8,10 +9,11 @@ import { withSwarm } from '../../state/change-state.ts'
 import { displayNow } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { isOtherSwarm } from '../../state/hosts.ts'
+import { nameJoinedNodes } from '../../state/journal.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 import { updateStatusTimes } from '../../state/status-times.ts'
-import { addGap, updateTaskHistory } from '../../state/task-history.ts'
+import { addGap, type TaskHistory, updateTaskHistory, withObservedHistory } from '../../state/task-history.ts'
 import { addReadingToTrends } from '../../state/trends.ts'
 import { withoutEarlyReading } from '../connection/early-reading.ts'
 import { hostName } from '../connection/explain-failure.ts'
@@ -51,27 +53,25 @@ export function onReadingReceived(
     tasksAgeMs: received.tasksAgeMs ?? 0,
   }
   const previous = state.swarm.reading?.cluster ?? null
-  const events = previous === null ? [] : findSwarmEvents(previous, cluster)
-  const updated: State = withSwarm(addChangesToJournal(state, reading, events), {
+  const taskHistory = state.settings.hasHistory === false ? state.swarm.taskHistory : extendHistory(state, reading)
+  const events =
+    previous === null ? [] : findSwarmEvents(previous, cluster, task => withObservedHistory(taskHistory, task))
+  const hasNewNames = taskHistory.nodeNames !== state.swarm.taskHistory.nodeNames
+  const journal = hasNewNames ? nameJoinedNodes(state.swarm.journal, taskHistory.nodeNames) : state.swarm.journal
+  const updated: State = withSwarm(addChangesToJournal(withSwarm(state, { journal }), reading, events), {
     reading,
     trends: addReadingToTrends(state, reading, events),
-    taskHistory:
-      state.settings.hasHistory === false
-        ? state.swarm.taskHistory
-        : updateTaskHistory(
-            addGap(
-              state.swarm.taskHistory,
-              { link: state.swarm.polling.link, roundTripMs: received.roundTripMs },
-              previous,
-              cluster,
-            ),
-            previous,
-            cluster,
-          ),
+    taskHistory,
     statusTimes: updateStatusTimes(state.swarm.statusTimes, cluster, displayNow(withSwarm(state, { reading }))),
     simulation: detectSimulation(state, received.host, snapshot.scenario !== ''),
   })
   return andThen(follow(finishReading(updated), state, cluster), findHostsIfManagersChanged)
+}
+
+function extendHistory({ swarm }: State, { cluster, roundTripMs }: Reading): TaskHistory {
+  const previous = swarm.reading?.cluster ?? null
+  const history = addGap(swarm.taskHistory, { link: swarm.polling.link, roundTripMs }, previous, cluster)
+  return updateTaskHistory(history, previous, cluster)
 }
 
 /** `processed` is outdated if another reading arrived in the meantime. The cluster is then built again. */
@@ -88,7 +88,10 @@ function addChangesToJournal(state: State, next: Reading, events: readonly Swarm
   const { link, pause } = polling
   const wasDisconnected = link.kind === 'no-leader' || link.kind === 'failed'
   const at = displayNow(withSwarm(state, { reading: next }))
+  const entries = dateEvents(state, next, events)
+  const isMissed = (entry: RecordedEntry) => wasDisconnected && pause === null && entry.at < at
   return addToJournal(state, [
+    ...entries.filter(isMissed),
     ...(reading.host === next.host
       ? []
       : [
@@ -100,7 +103,7 @@ function addChangesToJournal(state: State, next: Reading, events: readonly Swarm
           },
         ]),
     ...(wasDisconnected ? [{ kind: 'answers-again' as const, at, afterMs: now - link.since }] : []),
-    ...dateEvents(state, next, events),
+    ...entries.filter(entry => !isMissed(entry)),
     ...(pause === null ? [] : [{ kind: 'resumed' as const, at, pausedMs: pause.durationMs }]),
   ])
 }

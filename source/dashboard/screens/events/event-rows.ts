@@ -2,6 +2,8 @@ import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { formatAge, formatShortImage } from '../../../swarm/cluster/docker-format.ts'
+import { groupByCause, toFailureFacts } from '../../../swarm/cluster/failure-series.ts'
+import { formatLoss } from '../../../swarm/cluster/task-end.ts'
 import { hasFailed } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { formatNodeName, formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
@@ -11,29 +13,29 @@ import type { JournalEntry } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
-import { findFirstReadingTime } from '../../state/status-times.ts'
 import type { TaskHistory } from '../../state/task-history.ts'
 
 export type EventRow = JournalEntry | EarlierEvent
 
-/** The creation or the failure of a task before the first reading. `at`: by the swarm's clock. */
+/**
+ * The creation or the failure of a task before the first reading. `at`: by the swarm's clock. `lostTasks`: the tasks that
+ * were lost together with this one, itself included.
+ */
 export type EarlierEvent = {
   readonly kind: 'earlier'
   readonly at: number
   readonly task: Task
   readonly isFailure: boolean
+  readonly lostTasks?: readonly Task[]
 }
 
 /** The journal, then the earlier events, the newest first. Only the events screen has routine events. */
 export function listEventRows(state: State): readonly EventRow[] {
-  const { journal, reading, statusTimes, taskHistory } = state.swarm
+  const { journal, reading, taskHistory } = state.swarm
   const isComplete = currentView(state).screen.kind === 'events'
   const entries = (isComplete ? newestFirst : withoutRoutine)(journal)
   if (reading === null || (!isComplete && reading.cluster.snapshot.tasks.length > MAX_TASKS_ON_OVERVIEW)) return entries
-  const events = sortTaskEvents(reading.cluster.services, taskHistory)
-  const firstReadingAt = toSwarmTime(state, findFirstReadingTime(statusTimes))
-  const first = events.findIndex(({ at }) => at < firstReadingAt)
-  return first < 0 ? entries : appendEvents(entries, events, first)
+  return appendEvents(entries, listEarlierEvents(reading.cluster.services, taskHistory))
 }
 
 /** Sorting the events of more tasks would delay each reading. */
@@ -42,8 +44,15 @@ const MAX_TASKS_ON_OVERVIEW = 2_000
 /** `at`: by the clock of the journal. */
 export const toSwarmTime = (state: State, at: number): number => at - displayNow(state) + swarmNow(state)
 
-export function formatEarlierEvent({ task, isFailure }: EarlierEvent, { swarm: { reading } }: State): string {
+export function formatEarlierEvent(
+  { task, isFailure, lostTasks }: EarlierEvent,
+  { swarm: { reading } }: State,
+): string {
   if (reading === null) return ''
+  if (lostTasks !== undefined && task.lostWith !== null) {
+    const names = lostTasks.map(lost => formatTaskName(lost, reading.cluster))
+    return formatLoss(task.lostWith, formatNodeName(task.nodeId, reading.cluster), names)
+  }
   const name = formatTaskName(task, reading.cluster)
   const node = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, reading.cluster)}`
   return isFailure
@@ -64,21 +73,27 @@ const withoutRoutine = memoize((journal: readonly JournalEntry[]) =>
 )
 
 const appendEvents = memoizeLast(
-  (entries: readonly JournalEntry[], events: readonly EarlierEvent[], first: number): readonly EventRow[] => [
-    ...entries,
-    ...events.slice(first),
-  ],
+  (entries: readonly JournalEntry[], events: readonly EarlierEvent[]): readonly EventRow[] =>
+    events.length === 0 ? entries : [...entries, ...events],
 )
 
-const sortTaskEvents = memoizeLast((services: readonly ClusterService[], history: TaskHistory) =>
-  services
+const listEarlierEvents = memoizeLast((services: readonly ClusterService[], history: TaskHistory) => {
+  const events = services
     .flatMap(entry => listTaskEvents(observedTasksBySlot(history)(entry)))
-    .toSorted((one, other) => other.at - one.at),
-)
+    .filter(({ at }) => at < history.firstReadAt)
+  const isLoss = ({ task, isFailure }: EarlierEvent) => isFailure && toFailureFacts(task).lostWith !== null
+  const losses = groupByCause(events.filter(isLoss), ({ task }) => toFailureFacts(task)).map(group => ({
+    ...group[0],
+    lostTasks: group.map(({ task }) => task),
+  }))
+  return [...events.filter(event => !isLoss(event)), ...losses].sort((one, other) => other.at - one.at)
+})
 
+/** The journal has the failure of each task that was seen before its end, however old the failure is. */
 const listTaskEvents = memoize((bySlot: ReadonlyMap<string, readonly ObservedTask[]>): readonly EarlierEvent[] =>
   [...bySlot.values()].flat().flatMap(({ task }) => {
     const created: EarlierEvent = { kind: 'earlier', at: task.createdAt, task, isFailure: false }
-    return hasFailed(task) ? [{ ...created, at: task.stateAt, isFailure: true }, created] : [created]
+    const isUnseenFailure = hasFailed(task) && task.sighting.earlier === null
+    return isUnseenFailure ? [{ ...created, at: task.stateAt, isFailure: true }, created] : [created]
   }),
 )

@@ -15,6 +15,7 @@ export function findEventScreen(entry: EventRow, cluster: Cluster): ScreenRef | 
   if (entry.kind === 'earlier') return findSlotScreen(formatTaskName(entry.task, cluster), cluster)
   if (entry.kind === 'happening') {
     const [task = '', secondTask] = entry.repeated?.tasks ?? []
+    if (secondTask !== undefined && 'lostWith' in entry.happening) return findNodeScreen(entry.happening.node, cluster)
     return secondTask !== undefined
       ? findServiceScreen(serviceOfTaskName(task), cluster)
       : findSwarmEventScreen(entry.happening, cluster)

@@ -1,13 +1,13 @@
 import { findEngineAddresses } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
+import { formatRestartedTasks } from '../../../swarm/doctor/check-outages.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { afterComma, formatMaintenance } from '../../../swarm/doctor/subject.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import { isEndOfPause } from '../../state/journal.ts'
 import type { State } from '../../state/state.ts'
-import { findFirstReadingTime } from '../../state/status-times.ts'
 import { measureNodeStateAgeMs } from '../node/node-state-age.ts'
 import { type Age, type Cause, measureAge } from './cause.ts'
 
@@ -60,6 +60,8 @@ function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Clust
       return 'is down, and a newer node has the same host name'
     case 'node-flapping':
       return `was down ${subject.detail}: usually packet loss, overload or restarts`
+    case 'engine-restarted':
+      return `its engine restarted, and ${formatRestartedTasks(finding)}`
     case 'node-unready':
       return `no reports, state ${state}${message}`
     case 'down-but-answers': {
@@ -87,6 +89,7 @@ function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Clust
 
 function measureFindingAge(state: State, { kind, subjects }: Finding, { node, tasks }: ClusterNode): Age | null {
   const { statusTimes, nodeReports } = state.swarm
+  const isFromFirstReading = (since: number) => since <= (statusTimes.firstReadAt ?? since)
   switch (kind) {
     case 'manager-unreachable':
     case 'manager-moved': {
@@ -95,11 +98,13 @@ function measureFindingAge(state: State, { kind, subjects }: Finding, { node, ta
         ? null
         : {
             ms: displayNow(state) - since,
-            isMinimum: since <= findFirstReadingTime(statusTimes) || isEndOfPause(state.swarm.journal, since),
+            isMinimum: isFromFirstReading(since) || isEndOfPause(state.swarm.journal, since),
           }
     }
     case 'node-flapping':
       return null
+    case 'engine-restarted':
+      return measureAge(state, subjects[0].since ?? 0)
     case 'no-raft-member':
     case 'still-raft-member':
       return measureAge(state, subjects[0].since ?? node.updatedAt, true)
@@ -116,7 +121,7 @@ function measureFindingAge(state: State, { kind, subjects }: Finding, { node, ta
     default: {
       const ms = measureNodeStateAgeMs(state, node.id)
       const since = statusTimes.nodes[node.id]?.stateSince ?? 0
-      return ms === null ? null : { ms, isMinimum: since <= findFirstReadingTime(statusTimes) }
+      return ms === null ? null : { ms, isMinimum: isFromFirstReading(since) }
     }
   }
 }

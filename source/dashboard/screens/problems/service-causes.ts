@@ -1,8 +1,13 @@
-import { memoizeLast } from '../../../basics/memoize.ts'
-import { MINUTE_MS } from '../../../basics/time-units.ts'
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
-import { hasCrashed, hasEndedUnexpectedly, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
+import {
+  findFailureSeries,
+  groupByCause,
+  MAX_SERIES_BREAK_MS,
+  toFailureFacts,
+} from '../../../swarm/cluster/failure-series.ts'
+import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
 import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
@@ -11,7 +16,6 @@ import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
-import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { swarmNow } from '../../state/clock.ts'
@@ -32,13 +36,15 @@ export function listServiceCauses(
   if (worst === undefined || worst.idleReason !== null) return others
   const { failures, since, isMinimum } = summarizeSlots(problem, entry, state.swarm.taskHistory)
   const isOver = problem.findings.some(({ kind }) => kind === 'recovered') && findReplacementBlocker(worst) === null
-  const text = [
-    formatSlotCause(worst, entry, cluster),
-    failures < 2 ? '' : `${failures} failures`,
-    isOver ? 'runs again' : '',
-  ]
+  const text = [formatSlotCause(worst, entry, cluster), formatFailureTotal(failures), isOver ? 'runs again' : '']
   return [...others, { text: text.filter(Boolean).join(', '), age: measureAge(state, since, isMinimum) }]
 }
+
+/** The error beside the number is only the latest one, so other causes are counted. */
+const formatFailureTotal = memoize((failures: readonly Task[]): string => {
+  const causes = groupByCause(failures, toFailureFacts, 'whole history').length
+  return failures.length < 2 ? '' : `${failures.length} failures${causes > 1 ? ` with ${causes} causes` : ''}`
+})
 
 /** For the findings that no slot explains. `needsReason`: no broken slot gives a reason, so the text of an update has it. */
 function explainOther(state: State, finding: Finding, entry: ClusterService, needsReason: boolean): Cause | null {
@@ -97,51 +103,38 @@ export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, c
 }
 
 /** `since`: by the swarm's clock. */
-type Trouble = { readonly failures: number; readonly since: number; readonly isMinimum: boolean }
+type Trouble = { readonly failures: readonly Task[]; readonly since: number; readonly isMinimum: boolean }
 
 const summarizeSlots = memoizeLast((problem: BrokenObject, entry: ClusterService, history: TaskHistory): Trouble => {
   const tasksBySlot = observedTasksBySlot(history)(entry)
-  return problem.slots
-    .map(slot => measureTrouble(slot, tasksBySlot.get(slot.key) ?? [], entry))
-    .reduce((all, one) => ({ ...(one.since < all.since ? one : all), failures: all.failures + one.failures }))
+  const troubles = problem.slots.map(slot => measureTrouble(slot, tasksBySlot.get(slot.key) ?? [], entry))
+  const oldest = troubles.reduce((one, other) => (other.since < one.since ? other : one))
+  return { ...oldest, failures: troubles.flatMap(({ failures }) => failures) }
 })
 
 function measureTrouble(slot: Slot, observed: readonly ObservedTask[], { service, kind }: ClusterService): Trouble {
   const tasks = observed.map(({ task }) => task)
   const reason = slot.downReason ?? findReplacementBlocker(slot)
   const series =
-    reason === null || reason.kind === 'failing' || reason.kind === 'ended' ? findFailureSeries(tasks, kind) : []
+    reason === null || reason.kind === 'failing' || reason.kind === 'ended'
+      ? findFailureSeries(tasks, { service, kind })
+      : []
   const first = series.at(-1)
   if (first !== undefined) {
-    return { failures: series.length, since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
+    return { failures: series, since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
   }
   // The scheduler dates a pending task again whenever its reason changes.
   const since =
     reason?.kind === 'pending' ? slot.liveTask?.createdAt : reason !== null && 'since' in reason ? reason.since : null
-  return { failures: 0, since: since ?? service.updatedAt, isMinimum: false }
+  return { failures: [], since: since ?? service.updatedAt, isMinimum: false }
 }
 
 /** Swarm keeps only the last tasks of a slot, so earlier failures may be missing. */
 function isFirstFailure(task: Task, tasks: readonly Task[], service: Service): boolean {
   const before = tasks[tasks.indexOf(task) + 1]
-  const hasRunLong = task.stateAt - task.createdAt > MAX_FAILURE_GAP_MS
+  const hasRunLong = task.stateAt - task.createdAt > MAX_SERIES_BREAK_MS
   const followsChange = task.createdAt - service.updatedAt < FIRST_TASK_WITHIN_MS
   return hasRunLong || followsChange || (before !== undefined && task.createdAt - before.stateAt < FIRST_TASK_WITHIN_MS)
 }
 
 const FIRST_TASK_WITHIN_MS = 5_000
-
-/** The latest failures of one version in a row, newest first. A task that ran for long before it failed began the series. */
-function findFailureSeries(tasks: readonly Task[], kind: ServiceKind): readonly Task[] {
-  const ended = tasks.filter((task, index) => index > 0 || isTerminal(task.state))
-  const end = ended.findIndex((task, index) => {
-    const newer = ended[index - 1]
-    const isConnected =
-      newer === undefined ||
-      (newer.template.version === task.template.version && newer.stateAt - task.stateAt < MAX_FAILURE_GAP_MS)
-    return !hasCrashed(task, kind) || !isConnected
-  })
-  return end < 0 ? ended : ended.slice(0, end)
-}
-
-const MAX_FAILURE_GAP_MS = 30 * MINUTE_MS

@@ -178,7 +178,9 @@ const drawBar = memoizeLast(
 
 export function findBarNames(state: State, service: ClusterService, columns: SlotColumns): BarNames {
   const versions = versionsOf(service.service, observedTasksBySlot(state.swarm.taskHistory)(service))
-  return createBarNames(versions, typesetterOf(state), state.swarm.reading?.cluster.nodes ?? NO_NODES, columns.node)
+  const { reading, taskHistory } = state.swarm
+  const nodes = reading?.cluster.nodes ?? NO_NODES
+  return createBarNames(versions, typesetterOf(state), nodes, taskHistory.nodeNames, columns.node)
 }
 
 const NO_NODES: readonly ClusterNode[] = []
@@ -188,6 +190,7 @@ const createBarNames = memoizeLast(
     { names, versionOf }: Versions,
     { shorten }: Typesetter,
     nodes: readonly ClusterNode[],
+    lastNames: ReadonlyMap<string, string>,
     nodeWidth: number,
   ): BarNames => {
     const shortNode = shorten(nodeNames({ nodes }), nodeWidth)
@@ -195,7 +198,7 @@ const createBarNames = memoizeLast(
       versionOf,
       versionName: shorten(names, MAX_VERSION_WIDTH),
       nodeName: nodeId => {
-        const name = namesById(nodes).get(nodeId)
+        const name = namesById(nodes).get(nodeId) ?? lastNames.get(nodeId)
         return name === undefined ? nodeId.slice(0, Math.max(MIN_ID_LENGTH, nodeWidth)) : shortNode(name)
       },
     }

@@ -9,7 +9,7 @@ import { findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/sl
 import { findOldestRecentFailure, findTroubledServices, findTroubledSlots } from '../../../swarm/cluster/troubled.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
-import { formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
+import { formatNodeName, formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { servicesByStack } from '../services/services.tsx'
@@ -27,7 +27,7 @@ export function taskFields(cluster: Cluster, task: Task, name: string) {
   return {
     name,
     id: task.id,
-    node: cluster.nodeById.get(task.nodeId)?.name ?? task.nodeId,
+    node: formatNodeName(task.nodeId, cluster),
     service: service?.name ?? '',
     stack: service === undefined ? '' : stackOf(service),
     state: task.state,

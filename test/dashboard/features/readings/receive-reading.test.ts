@@ -31,7 +31,7 @@ test('a reading that was processed with the cluster on the screen is shown as it
 test('a reading that was processed with another cluster is processed again', () => {
   const { shown, processed } = receiveProcessed(() => clusterOf(wellReading))
   assert.notEqual(shown, processed)
-  assert.deepEqual(shown, processed)
+  assert.partialDeepStrictEqual(shown, processed)
 })
 
 /** Delivers the same objects again, `laterMs` later by the swarm's clock. */

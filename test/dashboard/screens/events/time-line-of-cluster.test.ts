@@ -8,7 +8,7 @@ import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const services = [apiService({ name: 'api', replicas: 100 })]
 const runningTask = (slot: number, image: string, node: string) =>
-  apiTask({ id: `${image}-${slot}`, service: 'api', slot, node, image, createdAgoMs: SECOND_MS })
+  apiTask({ id: `${image}-${slot}`, service: 'api', slot, node, image, createdAgoMs: 0 })
 const stoppedTask = (slot: number) =>
   apiTask({
     id: `api:1-${slot}`,

@@ -9,7 +9,7 @@ import type { ApiNode } from '../../../../swarm/api/node.ts'
 import type { ApiService, ApiServiceSpec } from '../../../../swarm/api/service.ts'
 import type { ApiTask, ApiTaskSpec } from '../../../../swarm/api/task.ts'
 import { type Node, readNode } from '../../../../swarm/snapshot/node.ts'
-import { readService } from '../../../../swarm/snapshot/service.ts'
+import { readService, type Service } from '../../../../swarm/snapshot/service.ts'
 import { readSnapshot, type Snapshot } from '../../../../swarm/snapshot/snapshot.ts'
 import { readTask, type Task } from '../../../../swarm/snapshot/task.ts'
 import { isClusterVolume } from '../../../../swarm/snapshot/volume.ts'
@@ -18,6 +18,11 @@ import { RecordedCollection } from './recorded-collection.ts'
 
 /** The changes made by a patch. `haveNodesChanged` is also true if a node was added or removed. */
 export type SwarmDifference = { readonly tasks: TaskDifference; readonly haveNodesChanged: boolean }
+
+type RecordedContext = Pick<ReadingContext, 'snapshot'> & {
+  readonly serviceById: ReadonlyMap<string, { readonly service: Service }>
+  readonly isSimulated: boolean
+}
 
 /** The state of the swarm at one line of a recording. Patches change it in place. */
 export class RecordedSwarm {
@@ -28,8 +33,8 @@ export class RecordedSwarm {
   #tasks: RecordedCollection<RecordedTask>
   #specs: RecordedCollection<ApiTaskSpec>
   #otherResources: OtherResources
-  #context: (ReadingContext & { readonly isSimulated: boolean }) | null = null
-  #serviceById: ReadingContext['serviceById'] | null = null
+  #context: RecordedContext | null = null
+  #serviceById: RecordedContext['serviceById'] | null = null
 
   constructor(state: RecordedState) {
     const { info, version, nodes, services, tasks, specs, ...otherResources } = state
@@ -91,7 +96,7 @@ export class RecordedSwarm {
   /**
    * The data that the task history needs about the swarm. Much faster than building a whole cluster from the reading.
    */
-  context(): ReadingContext & { readonly isSimulated: boolean } {
+  context(): RecordedContext {
     this.#serviceById ??= new Map(
       Array.from(this.#services.values(), service => {
         const read = readServiceCached(restoreService(service, this.#findSpec))

@@ -4,9 +4,10 @@ import { compareNaturally } from '../../../../basics/text.ts'
 import type { ReadingFacts, RecordedEntry, RecordedLine, RecordedState } from '../../../../recording/line.ts'
 import { diffJson, type Patch } from '../../../../recording/patch.ts'
 import { isAwaitingFirstReport } from '../../../../swarm/cluster/absent-node.ts'
+import { estimateClockOffset } from '../../../../swarm/life/node-times.ts'
 import type { Node } from '../../../../swarm/snapshot/node.ts'
 import { moveLinkBack } from '../../../state/clock.ts'
-import { appendEntries } from '../../../state/journal.ts'
+import { appendEntries, nameJoinedNodes } from '../../../state/journal.ts'
 import { addNodeReport, NO_NODE_REPORTS } from '../../../state/node-reports.ts'
 import type { PastMoment, PastReading, TrendSample } from '../../../state/observations.ts'
 import type { SwarmState } from '../../../state/state.ts'
@@ -21,6 +22,7 @@ import {
 import { addCountsToTrends, countEndedTasks } from '../../../state/trends.ts'
 import { sampleUsage } from '../../../state/usage-sample.ts'
 import { clockSetBackMs } from './clock-history.ts'
+import { type ComparedReading, markLosses } from './mark-losses.ts'
 import { type OtherResources, RecordedSwarm, restoreResources, type SwarmDifference } from './recorded-swarm.ts'
 
 /** The parts of the dashboard's state that depend on all earlier readings and events, not only on the last reading. */
@@ -61,6 +63,7 @@ export class ReplayState {
   /** A new leader's wait for a node ends with time alone, so the next reading may change the absences. */
   #mayAwaitNode = true
   #reading: PastReading | null = null
+  #compared: ComparedReading | null = null
   #resources: PastMoment['resources'] | null = null
 
   constructor(at: number, derived: DerivedState = initialDerivedState(at)) {
@@ -247,8 +250,13 @@ export class ReplayState {
     )
     const nodes = haveNodesChanged || this.#mayAwaitNode ? swarm.nodes() : null
     this.#mayAwaitNode = nodes?.some(node => isAwaitingFirstReport(node, takenAt)) ?? false
+    const taskHistory = nodes === null ? history : addNodeAbsences(history, nodes, takenAt, this.#ownCollections)
+    const { nodeNames } = taskHistory
+    const clockOffsetMs = after.isSimulated ? 0 : estimateClockOffset(this.at, roundTripMs, takenAt)
+    this.#compared = { changed: tasks.changed, serviceById: after.serviceById, clockOffsetMs }
     this.#setDerived({
       link: { kind: 'live' },
+      ...(nodeNames !== derived.taskHistory.nodeNames && { journal: nameJoinedNodes(derived.journal, nodeNames) }),
       trends: addCountsToTrends(derived.trends, {
         at,
         isSameSwarm: before?.snapshot.clusterId === clusterId,
@@ -262,7 +270,7 @@ export class ReplayState {
           ...sampleUsage(derived.nodeReports, this.at, derived.trends.at(-1)?.usage, id => swarm.findServiceId(id)),
         },
       }),
-      taskHistory: nodes === null ? history : addNodeAbsences(history, nodes, takenAt, this.#ownCollections),
+      taskHistory,
       ...(nodes === null ? {} : { statusTimes: updateStatusTimes(derived.statusTimes, toClusterStatus(nodes), at) }),
     })
   }
@@ -270,8 +278,11 @@ export class ReplayState {
   /** Adds journal entries. They belong to the reading before them, so failures are counted in its trend sample. */
   #addEntries(entries: readonly RecordedEntry[]): void {
     const failures = countEndedTasks(entries.flatMap(entry => (entry.kind === 'happening' ? [entry.happening] : [])))
+    const { journal, taskHistory } = this.#derived
+    const marked =
+      failures === 0 || this.#compared === null ? entries : markLosses(entries, this.#compared, taskHistory)
     this.#setDerived({
-      journal: appendEntries(this.#derived.journal, entries),
+      journal: appendEntries(journal, marked),
       ...(failures === 0 ? {} : { trends: addFailures(this.#derived.trends, failures) }),
     })
   }
