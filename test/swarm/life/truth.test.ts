@@ -3,23 +3,26 @@ import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import fc from 'fast-check'
 import { drawTimeLine, type TimeLineMoment } from '../../../source/dashboard/components/slots/time-line.ts'
+import { createVisibilityTracker } from '../../../source/dashboard/features/history/replay/visibility.ts'
 import { findSlotLives, observedTasksBySlot } from '../../../source/dashboard/state/slot-tasks.ts'
-import { hasSession } from '../../../source/simulator/agent/reports.ts'
-import { canCommit, findLeader } from '../../../source/simulator/raft.ts'
-import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
-import { createSimulator } from '../../../source/simulator/simulator.ts'
-import type { StoredTask } from '../../../source/simulator/state/objects.ts'
-import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
-import { hasFailed } from '../../../source/swarm/life/outcome.ts'
+import { createFactGatherer } from '../../../source/report/gather-facts.ts'
 import type { TaskLife } from '../../../source/swarm/life/task-life.ts'
 import type { Task } from '../../../source/swarm/snapshot/task.ts'
-import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
+import {
+  briefTraces,
+  healthyUpdates,
+  histories,
+  type Played,
+  play,
+  record,
+  type Second,
+} from '../../helpers/dashboard/play-history.ts'
 import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import { SIGNS } from '../../helpers/rendering/slot-pictures.ts'
-import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec, setHistoryLimit } from '../../helpers/simulated-swarm.ts'
+import { EPOCH_MS } from '../../helpers/simulated-swarm.ts'
 import { sweepRuns } from '../../helpers/sweeps.ts'
 
-/** Compares the slots of a dashboard with the containers that really ran in the simulator, second by second. */
+/** Compares the slots and the summaries of a dashboard with the containers that really ran in the simulator, second by second. */
 
 /** Readings are a second apart, so are the cells, and a failure takes a cell of its own. */
 const TOLERANCE_S = 3
@@ -31,208 +34,6 @@ const STALE_LEADER_S = 20
 const NEW_LEADER_S = 35
 /** A start whose time Swarm has overwritten is taken to be no later than this after Swarm let the task start. */
 const USUAL_START_S = 15
-
-const IMAGES = {
-  'good:1': {},
-  'good:2': { stopMs: [500, 6000] as const },
-  'slow:1': { pullMs: [8000, 40_000] as const },
-  'crash:1': { exit: { chance: 1, afterMs: [1000, 8000] as const, code: 1 } },
-  'shaky:1': { exit: { chance: 0.7, afterMs: [5000, 60_000] as const, code: 137 } },
-  'broken:1': { startError: 'no such file or directory' },
-  'missing:1': { isMissing: true },
-}
-
-const SERVICES = [
-  serviceSpec('web', {
-    image: 'good:1',
-    replicas: 3,
-    ports: [80],
-    update: { FailureAction: 'rollback', Parallelism: 1 },
-  }),
-  serviceSpec('api', { image: 'good:1', replicas: 2, ports: [81], update: { Parallelism: 1, Order: 'start-first' } }),
-  serviceSpec('db', { image: 'good:1', ports: [5432], constraints: ['node.hostname == node4'] }),
-  serviceSpec('worker', { image: 'good:2', replicas: 2, restart: { Delay: 15e9 } }),
-  serviceSpec('agent', { image: 'good:1', replicas: 'global' }),
-]
-
-const MANAGERS = ['node1', 'node2', 'node3']
-const service = fc.constantFrom(...SERVICES.map(({ Name }) => Name ?? ''))
-const machine = fc.constantFrom(...MANAGERS, 'node4', 'node4', 'node5')
-
-const changes = fc.oneof(
-  fc.record({ kind: fc.constant('crash' as const), service }),
-  fc.record({ kind: fc.constant('update' as const), service, image: fc.constantFrom(...Object.keys(IMAGES)) }),
-  fc.record({ kind: fc.constant('scale' as const), replicas: fc.integer({ min: 1, max: 4 }) }),
-  fc.record({ kind: fc.constant('prune' as const), machine }),
-  {
-    weight: 3,
-    arbitrary: fc.record({
-      kind: fc.constantFrom(
-        'poweroff' as const,
-        'poweroff' as const,
-        'stop' as const,
-        'cut' as const,
-        'drain' as const,
-      ),
-      machine,
-      seconds: fc.constantFrom(5, 40, 75, 120),
-    }),
-  },
-)
-
-const histories = fc.record({
-  seed: fc.nat(1000),
-  clockS: fc.constantFrom(0, 0, -420, -42, 30, 7200),
-  steps: fc.array(fc.record({ change: changes, pauseS: fc.constantFrom(10, 45, 70) }), { minLength: 3, maxLength: 6 }),
-})
-
-type History = typeof histories extends fc.Arbitrary<infer Value> ? Value : never
-
-/** One second of the simulator. Slots are named `web 1`, or by the ID of the node for a global service. */
-type Second = {
-  readonly running: ReadonlySet<string>
-  readonly runningTasks: ReadonlySet<string>
-  readonly failedTasks: ReadonlySet<string>
-  readonly listedTasks: ReadonlySet<string>
-  readonly shownTasks: ReadonlySet<string>
-  /** The IDs of the nodes that have no session with a leader. */
-  readonly silent: ReadonlySet<string>
-  readonly hasLeader: boolean
-  readonly isAnswered: boolean
-}
-
-const slotOf = ({ serviceName, slot, nodeId }: StoredTask) => `${serviceName} ${slot || nodeId}`
-
-/** Settings under which Swarm keeps few traces of a task. Left out: Swarm's defaults. */
-const briefTraces = fc.record({
-  historyLimit: fc.constantFrom(0, 1, 1, 2, 5),
-  restart: fc.constantFrom({ Delay: 0 }, { Delay: 0 }, { Delay: 1e9 }, { Condition: 'on-failure' }, {}),
-})
-
-type Traces = Partial<typeof briefTraces extends fc.Arbitrary<infer Value> ? Value : never>
-
-function play({ seed, clockS, steps }: History, { historyLimit, restart }: Traces = {}) {
-  const scenario = emptyScenario({ images: IMAGES })
-  const machines = scenario.machines.map(one =>
-    one.name === 'node4' ? { ...one, health: { clockOffsetMs: clockS * 1000 } } : one,
-  )
-  const simulator = createSimulator(buildWorld({ ...scenario, machines }, seed, EPOCH_MS))
-  const { world } = simulator
-  const swarm = driveSwarm(simulator)
-  if (historyLimit !== undefined) setHistoryLimit(swarm, historyLimit)
-  for (const spec of SERVICES) swarm.create({ ...spec, TaskTemplate: { RestartPolicy: restart, ...spec.TaskTemplate } })
-  const watcher = new AppOnSwarm(swarm, { machines: MANAGERS })
-  const store = () => Object.values(world.swarms)[0] ?? assert.fail('no swarm')
-  const seconds = new Map<number, Second>()
-  /** The ID of the next task in the slot, by task ID. */
-  const successors = new Map<string, string>()
-  const undo = new Map<string, { readonly at: number; readonly run: () => unknown }>()
-
-  /** Returns false while the swarm has no leader that answers. */
-  const asLeader = (act: (client: typeof swarm) => void) => {
-    const leader = findLeader(world, store())
-    try {
-      if (leader !== undefined) act(driveSwarm(simulator, leader.name))
-      return leader !== undefined
-    } catch {
-      return false
-    }
-  }
-  const changeSpec = (name: string, change: (spec: ApiServiceSpec) => ApiServiceSpec) =>
-    asLeader(client => client.changeService(name, change))
-
-  function look() {
-    const onMachines = Object.values(world.machines)
-    const silent = new Set(
-      onMachines.flatMap(one =>
-        hasSession(world, store(), one) && canCommit(world, store()) ? [] : (one.membership?.nodeId ?? ''),
-      ),
-    )
-    const running = onMachines
-      .flatMap(one => Object.values(one.tasks).filter(task => one.containers[task.containerId]?.state === 'running'))
-      .filter(({ status }) => status.state === 'running')
-    const followed = running
-      // Swarm no longer follows a task that it has deleted, or that it has given up with its node.
-      .filter(({ taskId, assigned }) => {
-        const stored = store().tasks[taskId]
-        return (
-          stored !== undefined &&
-          !(stored.desiredState !== 'running' && wasGivenUp(taskId, silent.has(assigned.nodeId)))
-        )
-      })
-    seconds.set(Math.round(world.now / 1000), {
-      running: new Set(running.map(({ assigned }) => slotOf(assigned))),
-      runningTasks: new Set(followed.map(({ taskId }) => taskId)),
-      failedTasks: new Set(
-        onMachines.flatMap(one =>
-          Object.values(one.tasks).flatMap(task => (hasFailed(task.status) ? task.taskId : [])),
-        ),
-      ),
-      listedTasks: new Set(Object.keys(store().tasks)),
-      shownTasks: new Set(watcher.app.state.swarm.reading?.cluster.snapshot.tasks.map(({ id }) => id)),
-      silent,
-      hasLeader: findLeader(world, store()) !== undefined && canCommit(world, store()),
-      isAnswered: watcher.app.state.swarm.polling.link.kind === 'live',
-    })
-    for (const tasks of Map.groupBy(Object.values(store().tasks), slotOf).values()) {
-      for (const [index, { id }] of tasks.slice(1).entries()) {
-        const before = tasks[index]?.id ?? ''
-        if (!successors.has(before)) successors.set(before, id)
-      }
-    }
-    for (const [name, { at, run }] of undo) if (world.now >= at && run() !== false) undo.delete(name)
-  }
-  const givenUp = new Set<string>()
-  const wasGivenUp = (id: string, isSilent: boolean) => (isSilent ? givenUp.add(id) : givenUp).has(id)
-
-  function apply(change: History['steps'][number]['change']) {
-    if (change.kind === 'crash') {
-      const task = Object.values(store().tasks).find(
-        one => one.serviceName === change.service && one.status.state === 'running',
-      )
-      if (task !== undefined) simulator.inject({ kind: 'kill-container', taskId: task.id, exitCode: 1 })
-    } else if (change.kind === 'update') {
-      changeSpec(change.service, spec => ({
-        ...spec,
-        TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { Image: change.image, Env: [`AT=${world.now}`] } },
-      }))
-    } else if (change.kind === 'scale') {
-      changeSpec('web', spec => ({ ...spec, Mode: { Replicated: { Replicas: change.replicas } } }))
-    } else if (undo.has(change.machine)) {
-      // The machine has a fault already.
-    } else if (change.kind === 'prune') {
-      swarm.begin('POST', '/containers/prune', undefined, change.machine)
-    } else {
-      const { kind, machine: name } = change
-      const setAvailability = (Availability: 'drain' | 'active') =>
-        asLeader(client => client.changeNode(name, { Availability }))
-      if (kind === 'drain') setAvailability('drain')
-      else swarm.strike(name, kind)
-      const run = () =>
-        kind === 'drain' ? setAvailability('active') : swarm.strike(name, kind === 'cut' ? 'heal' : 'start')
-      undo.set(name, { at: world.now + change.seconds * 1000, run })
-    }
-  }
-
-  watcher.pass(60, look)
-  for (const { change, pauseS } of steps) {
-    apply(change)
-    watcher.pass(pauseS, look)
-  }
-  const isCalm = () =>
-    [...seconds.values()].slice(-10).every(({ silent, isAnswered }) => silent.size === 0 && isAnswered)
-  watcher.passUntil('all machines are back', () => undo.size === 0 && isCalm(), look)
-  return {
-    seconds,
-    successors,
-    wrongClockId: clockS === 0 ? null : world.machines.node4?.membership?.nodeId,
-    watcher,
-    latecomer: new AppOnSwarm(swarm, { machines: MANAGERS }),
-    now: Math.round(world.now / 1000),
-  }
-}
-
-type Played = ReturnType<typeof play>
 
 /** A cell of one second, and what is needed to judge it. */
 type Cell = {
@@ -349,20 +150,96 @@ function compare(played: Played, who: 'watcher' | 'latecomer', counts: Record<st
   )
 }
 
-test('the slots show what really ran, for a dashboard that watched and for one that starts afterwards', async () => {
+/** The periods of over 30 s in which a service that had run had no running container, in seconds. */
+function listRealOutages({ seconds }: Played, service: string): readonly { from: number; to: number }[] {
+  const upAt = [...seconds].flatMap(([at, { up }]) => (up.has(service) ? at : []))
+  const ends = [...upAt.slice(1), Math.max(...seconds.keys()) + 1]
+  return upAt.map((at, index) => ({ from: at + 1, to: ends[index] ?? at })).filter(({ from, to }) => to - from > 30)
+}
+
+/** Describes each all-clear during an outage, and each outage that the report misses, repeats, misdates or invents. */
+async function compareSummaries(played: Played, counts: Record<string, number>): Promise<readonly string[]> {
+  const { seconds } = played
+  const between = (from: number, to: number) => [...seconds].flatMap(([at, one]) => (at >= from && at <= to ? one : []))
+  const isBlind = (second: Second) => !second.isAnswered || !second.hasLeader
+  const hasSilentNode = (second: Second) => second.silent.size > 0
+  /** A node that returns before Swarm misses it leaves no trace of when it left. */
+  const hasQuickReturn = (at: number) =>
+    [...(seconds.get(at)?.silent ?? [])].some(id =>
+      between(at, at + HEARTBEATS_S).some(({ silent }) => !silent.has(id)),
+    )
+  /** How much later than its start Swarm can show an outage. */
+  const measureDelay = (at: number) => {
+    if (between(at - TOLERANCE_S, at + HEARTBEATS_S).some(isBlind)) return STALE_LEADER_S + NEW_LEADER_S
+    return between(at - 1, at + 1).some(hasSilentNode) ? HEARTBEATS_S + TOLERANCE_S : TOLERANCE_S
+  }
+  const [visibility, lines] = [createVisibilityTracker(), await record(played)]
+  for (const line of lines) visibility.add(line, line.at)
+  const { periods, recorded } = visibility.result()
+  const gatherer = createFactGatherer(periods, recorded)
+  for (const line of lines) gatherer.add(line)
+  const { services, problems } = gatherer.result() ?? assert.fail('no report')
+  const toSecond = (at: number) => Math.round((at - EPOCH_MS) / 1000)
+
+  return services.flatMap(({ name, outages }) => {
+    const listed = problems
+      .filter(({ object, isOutage }) => isOutage && 'name' in object && object.name === name)
+      .map(({ firstAt }) => outages.find(({ from }) => from === firstAt) ?? assert.fail('an unknown outage'))
+      .map(({ from, to }) => ({ from: toSecond(from), to: toSecond(to) }))
+    const invented = listed.filter(({ from, to }) =>
+      between(from + HEARTBEATS_S, to - TOLERANCE_S).every(second => second.serving.has(name)),
+    )
+    const firstRunAt = [...seconds].find(([, { up }]) => up.has(name))?.[0] ?? Number.POSITIVE_INFINITY
+    const falseAllClear = [...seconds].filter(
+      ([at, { isAllClear }]) =>
+        isAllClear && at > firstRunAt && !between(at - findUnnoticed(at), at).some(({ up }) => up.has(name)),
+    )
+    function findUnnoticed(at: number): number {
+      const lastUpAt = [...seconds].findLast(([other, { up }]) => other <= at && up.has(name))?.[0] ?? at
+      return measureDelay(lastUpAt + 1)
+    }
+    const wrong = listRealOutages(played, name).filter(real => {
+      const found = listed.filter(({ from, to }) => from < real.to && to > real.from + TOLERANCE_S)
+      const blindS = between(real.from - TOLERANCE_S, real.to).filter(isBlind).length
+      // Nothing shows an outage while no manager answers.
+      if (found.length === 0 && blindS > 0 && real.to - real.from - blindS - measureDelay(real.from) <= 30) return false
+      counts.outages = (counts.outages ?? 0) + 1
+      // Swarm does not count a task that is stopping, or that it can't reach.
+      const lastServedAt = [...seconds].findLast(([at, { serving }]) => at < real.from && serving.has(name))?.[0] ?? 0
+      const [{ from } = { from: Number.NaN }] = found
+      const lateS = blindS > 0 || hasQuickReturn(real.from) ? blindS + measureDelay(real.from) : 2 * TOLERANCE_S
+      return found.length !== 1 || !(from >= lastServedAt - 2 * TOLERANCE_S && from <= real.from + lateS)
+    })
+    return [
+      ...falseAllClear.slice(0, 1).map(([at]) => `${name} is down, but all is clear in second ${at}`),
+      ...invented.map(({ from, to }) => `${name} ran from ${from} to ${to}, but the report has an outage`),
+      ...wrong.map(
+        ({ from, to }) => `${name} was down from ${from} to ${to}, but the report has ${JSON.stringify(listed)}`,
+      ),
+    ]
+  })
+}
+
+test('the slots and the summaries show what really ran, for a dashboard that watched and for one that starts afterwards', async () => {
   const counts = { watcher: {}, latecomer: {} } as Record<'watcher' | 'latecomer', Record<string, number>>
+  const summaries = { outages: 0 }
   await fc.assert(
     fc.asyncProperty(histories, async history => {
       // Caches hold their weak references until the event loop turns.
       await setImmediate()
       const played = play(history)
       assert.deepEqual(findMissedTasks(played), [])
-      const wrong = [...compare(played, 'watcher', counts.watcher), ...compare(played, 'latecomer', counts.latecomer)]
+      const wrong = [
+        ...compare(played, 'watcher', counts.watcher),
+        ...compare(played, 'latecomer', counts.latecomer),
+        ...(await compareSummaries(played, summaries)),
+      ]
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
     { ...seeded(15), endOnFailure: true },
   )
   if (!HAS_USUAL_CASES) return
+  assert.ok(summaries.outages >= 5, 'the histories have outages')
   for (const { running = 0, waiting = 0, lost = 0, failed = 0, unknown = 0 } of Object.values(counts)) {
     assert.ok(waiting > 0 && lost > 0 && failed > 0 && unknown > 0, 'the histories have all kinds of trouble')
     assert.ok(unknown < running / 4, 'unknown time is the exception')
@@ -391,9 +268,20 @@ test('the slots have every task that was listed for two intervals, with a low hi
       const crash = { change: { kind: 'crash', service: 'web' }, pauseS: 10 } as const
       const played = play({ ...history, steps: [crash, ...history.steps] }, traces)
       assert.deepEqual(findMissedTasks(played), [])
-      const wrong = compare(played, 'watcher', {})
+      const wrong = [...compare(played, 'watcher', {}), ...(await compareSummaries(played, {}))]
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
     { ...seeded(sweepRuns(10)), endOnFailure: true },
+  )
+})
+
+test('healthy rolling updates raise no alert', async () => {
+  await fc.assert(
+    fc.asyncProperty(healthyUpdates, async history => {
+      await setImmediate()
+      const played = play(history)
+      assert.deepEqual([...played.alerts, ...(await compareSummaries(played, {}))], [])
+    }),
+    { ...seeded(sweepRuns(5)), endOnFailure: true },
   )
 })
