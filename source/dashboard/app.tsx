@@ -68,14 +68,14 @@ export function DashboardProvider({ state, children }: ProviderProps): ReactNode
 
 function Frame(): ReactNode {
   const state = useDashboardState()
-  const { banner, hasBannerRow, isFullScreen, body } = layoutDashboard(state)
+  const { banner, bannerRows, isFullScreen, body } = layoutDashboard(state)
   const { prompt, isHelpOpen } = state.ui.navigation
   return (
     <>
       {!isFullScreen && <Header />}
-      {banner !== null && hasBannerRow && <Banner message={banner} />}
+      <Banner rows={bannerRows} />
       <Box flexDirection="column" flexShrink={0} height={body.height} overflowY="hidden">
-        <BannerContext value={hasBannerRow ? null : banner}>
+        <BannerContext value={bannerRows.length > 0 ? null : banner}>
           {isHelpOpen && state.swarm.operations.question === null ? <BodyWithHelp body={body} /> : <Body body={body} />}
         </BannerContext>
       </Box>

@@ -30,7 +30,7 @@ test('a problem of the connection takes a row from the screen', () => {
 
 test('the overview has a problem of the connection among its problems, unless the help covers them', () => {
   const app = appWith(wellReading).refuse(2)
-  assert.match(linesOf(app).slice(1, 3).join('\n'), /^┌─ Problems .*\n│ +▲ Data is 2 s old/)
+  assert.match(linesOf(app).slice(1, 4).join('\n'), /^┌─ Problems .*\n│ +▲ managers .*\n│ +▲ Data is 2 s old/)
   assert.match(linesOf(app.press('?'))[1] ?? '', /^ ▲ Data is 2 s old/)
 })
 

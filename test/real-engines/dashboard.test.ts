@@ -22,7 +22,7 @@ test('of two hosts, the loss of ours is survived, and it is used again when it i
   const dashboard = open(t, ours, other)
   await shows(dashboard, '● live', `${ours} * `)
   await lab.kill(ours)
-  await shows(dashboard, '● live', `${other} * `, `✗ ${ours} `, /connected to .* instead of/)
+  await shows(dashboard, '● live', `${other} * `, `✗ ${ours} `, /▲ connected to /)
   await lab.start(ours)
   await shows(dashboard, '● live', `${ours} * `, '3 of 3 managers')
 })

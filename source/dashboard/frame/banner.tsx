@@ -5,13 +5,15 @@ import { Line } from '../components/line.tsx'
 import type { Row } from '../components/text/row.ts'
 import { WARNING } from '../components/theme/theme.ts'
 
+export const BANNER_SIGN = ' ▲ '
+
 /** A problem of the connection or of the engine, below the header. */
-export function Banner({ message }: { readonly message: Row }): ReactNode {
-  const sign = ' ▲ '
-  return (
-    <Box>
-      <Line look={WARNING}>{sign}</Line>
-      <Line width={useWidth() - sign.length}>{message}</Line>
+export function Banner({ rows }: { readonly rows: readonly Row[] }): ReactNode {
+  const width = useWidth() - BANNER_SIGN.length
+  return rows.map((row, index) => (
+    <Box key={index}>
+      <Line look={WARNING}>{index === 0 ? BANNER_SIGN : ' '.repeat(BANNER_SIGN.length)}</Line>
+      <Line width={width}>{row}</Line>
     </Box>
-  )
+  ))
 }

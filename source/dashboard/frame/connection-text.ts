@@ -19,12 +19,12 @@ import {
 } from '../features/connection/explain-failure.ts'
 import { formatMachineUrl, isSimulationSilent } from '../features/connection/simulation.ts'
 import { findRecoveryCard } from '../features/recovery/recovery.ts'
+import { adviseWithoutLeader } from '../screens/problems/problem-list.ts'
 import { isDiscoveredHost } from '../state/hosts.ts'
-import { machineOfSocket } from '../state/journal-text.ts'
 import { keyHint } from '../state/key-hints.ts'
 import { lacksTasks } from '../state/live-state.ts'
 import { listLockedManagers, measureLeaderlessMs } from '../state/lost-quorum.ts'
-import { isMajorityMissing, listKnownManagers } from '../state/manager-states.ts'
+import { isMajorityMissing } from '../state/manager-states.ts'
 import { findAwaitedManager, isHostAway } from '../state/planned-outage.ts'
 import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
@@ -176,26 +176,6 @@ function otherHostRow(state: State): Row | null {
   return [span(text)]
 }
 
-/**
- * Names the managers that the last leader did not reach. Elections may fail until they, or the leader's own network,
- * are back.
- */
-function explainElection(state: State): string {
-  const { settings } = state
-  const { simulation, polling, reading } = state.swarm
-  const machine = machineOfSocket(settings.hosts[polling.host] ?? '')
-  if (simulation?.status?.machines.some(({ name, isCut }) => isCut && name === machine)) {
-    return `${machine} is cut off: heal its network, or connect to another manager`
-  }
-  const locked = listLockedManagers(state)
-  if (locked.length > 0) return `${formatLocked(locked)}: run ${UNLOCK_COMMAND} there`
-  if (reading?.cluster.snapshot.swarm.isAutolocked && simulation?.status == null)
-    return `run ${UNLOCK_COMMAND} on restarted managers`
-  const silent = listKnownManagers(state).flatMap(({ name, condition }) => (condition === 'unreachable' ? name : []))
-  if (silent.length === 0 || !isMajorityMissing(state)) return 'elections take 10 to 90 s; tasks keep running'
-  return `${silent.join(', ')} didn't answer: check their engines and the network`
-}
-
 /** The engine in use works, but reports a problem. */
 function engineStateRow({ swarm: { reading } }: State): Row | null {
   const text = reading === null ? null : explainEngineState(reading.cluster)
@@ -216,15 +196,7 @@ function reasonSpans(link: Exclude<ConnectionStatus, { readonly kind: 'live' }>,
         ),
       ]
     case 'no-leader':
-      return link.phase === 'election'
-        ? [span(explainElection(state))]
-        : [
-            span(
-              state.swarm.recovery.isCardClosed
-                ? 'changes fail; :recovery shows what to do'
-                : "you can't change the swarm; running tasks keep running",
-            ),
-          ]
+      return [span(adviseWithoutLeader(state, link))]
     case 'failed':
       return [
         span(formatRetry(link, state)),

@@ -1,18 +1,20 @@
 import type { Area } from '../components/area.ts'
 import type { Row } from '../components/text/row.ts'
+import { typesetterOf } from '../components/text/typesetter.ts'
 import { isFormPrompt } from '../features/forms/form.ts'
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { isLogFullScreen } from '../screens/logs/log-options.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { bodySize } from '../state/terminal-size.ts'
+import { BANNER_SIGN } from './banner.tsx'
 import { bannerRow } from './connection-text.ts'
 
 /** The parts of a frame. `bodyTop`: the first row of the body. The event strip follows the body. */
 export type DashboardLayout = {
   readonly banner: Row | null
-  /** The overview has the banner among its problems, unless something covers them. */
-  readonly hasBannerRow: boolean
+  /** The rows below the header. The overview has the banner among its problems, unless something covers them. */
+  readonly bannerRows: readonly Row[]
   /** A log fills the screen: there is no header and no event strip. */
   readonly isFullScreen: boolean
   readonly body: Area
@@ -23,16 +25,24 @@ export type DashboardLayout = {
 export function layoutDashboard(state: State): DashboardLayout {
   const banner = state.swarm.reading === null ? null : bannerRow(state)
   const isFullScreen = isLogFullScreen(state)
-  const hasBannerRow = banner !== null && (currentView(state).screen.kind !== 'overview' || isBodyCovered(state))
-  const bannerRows = Number(hasBannerRow)
-  const { columns, rows } = bodySize(state.ui.size, isFullScreen, bannerRows + countPastBarRows(state))
+  const bannerRows = banner === null ? [] : layOutBanner(state, banner)
+  const { columns, rows } = bodySize(state.ui.size, isFullScreen, bannerRows.length + countPastBarRows(state))
   return {
     banner,
-    hasBannerRow,
+    bannerRows,
     isFullScreen,
     body: { width: columns, height: rows },
-    bodyTop: (isFullScreen ? 0 : 1) + bannerRows,
+    bodyTop: (isFullScreen ? 0 : 1) + bannerRows.length,
   }
+}
+
+/** The screen of the swarm has the whole text. */
+function layOutBanner(state: State, banner: Row): readonly Row[] {
+  const { kind } = currentView(state).screen
+  if (isBodyCovered(state) || (kind !== 'overview' && kind !== 'swarm')) return [banner]
+  const { columns, rows } = state.ui.size
+  const maxRows = Math.ceil(rows / 3)
+  return kind === 'overview' ? [] : typesetterOf(state).wrap(banner, columns - BANNER_SIGN.length, { maxRows })
 }
 
 function isBodyCovered(state: State): boolean {

@@ -56,9 +56,9 @@ type CaseWithData = Exclude<keyof typeof REPORTED_SWARMS, 'expired-certificate' 
 
 const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
   'moved-network': [
-    /^web 2 h (closet and office are down|no suitable node \(2 nodes not available)/,
     /^closet 60 min\+ node is down: heartbeat failure$/,
     /^office 60 min\+ answers, but is listed as Down: its address changed fr…$/,
+    /^web 2 h (closet and office are down|no suitable node \(2 nodes not available)/,
   ],
   'twelve-managers': [],
   'stuck-tasks': [
@@ -67,9 +67,9 @@ const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
     /^agent 3 h agent.w1 is still Assigned: w1 has not accepted it$/,
   ],
   'odd-nodes': [
+    /^third 2 min\+ the other managers can't reach it$/,
     /^node-fifth 60 min\+ no reports, state unknown$/,
     /^node-fourth 60 min\+ no reports/,
-    /^third 2 min\+ the other managers can't reach it$/,
     /^win 60 min\+ no reports, state disconnected$/,
   ],
   'ghost-tasks': [],
@@ -82,19 +82,19 @@ const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
   'cloud-names': [/^ip-10-20-130-12 60 min\+ node is down$/],
   'manager-at-new-address': [/^m3 2 min\+ unreachable: its address is 10.0.0.53, but the others use 10.0.0.3:2377$/],
   'swarm-error-on-worker': [
-    /^agent 30 s\+ cannot create a swarm scoped network/,
     /^w1 30 s\+ rejects tasks on overlay/,
+    /^agent 30 s\+ cannot create a swarm scoped network/,
   ],
   'stuck-promotion': [/^m3 60 min\+ manager is down$/, /^w1 60 min\+ promoted, but has not joined the managers/],
   'data-on-nodes': [/^paused 60 min update paused: a new task failed$/],
   'stalled-update': [/^shop 2 d update stalled at 1\/4/],
   'global-on-absent-nodes': [
-    /^agent 5 min w2 does not report/,
-    /^w1 60 min\+ node is down/,
     /^w2 5 min\+ no reports/,
     /^w3 5 min\+ no reports/,
+    /^agent 5 min w2 does not report/,
+    /^w1 60 min\+ node is down/,
   ],
-  'two-managers-off': [/^m2 60 min\+ manager is down$/, /^web 60 min update paused/, /^m3 60 min\+ manager is down$/],
+  'two-managers-off': [/^m2 60 min\+ manager is down$/, /^m3 60 min\+ manager is down$/, /^web 60 min update paused/],
 }
 
 for (const [name, expected] of Object.entries(MOCK_PROBLEMS)) {
@@ -130,10 +130,10 @@ for (const [scenario, seconds, expected] of [
     'two-zones',
     70,
     [
-      /^db 4\d s no available node meets node.labels.zone == b/,
       /^b-manager1 \d+ s manager is down/,
       /^b-worker1 \d+ s node is down/,
       /^b-worker2 /,
+      /^db 4\d s no available node meets node.labels.zone == b/,
     ],
   ],
   ['full-disk', 150, [/^node4 2 min\+ low on disk: 1.9 GiB free/]],
@@ -148,7 +148,7 @@ for (const [scenario, seconds, expected] of [
 test('a long cause is whole on a wider terminal, and continues in a row that is left', () => {
   const { reading } = REPORTED_SWARMS['moved-network']
   const wide = frameOf(stateOf({ columns: 200, rows: 50, reading }))
-  assert.match(readProblems(wide)[2], /its address changed from 192.168.0.46 to 192.168.1.46$/)
+  assert.match(readProblems(wide)[1], /its address changed from 192.168.0.46 to 192.168.1.46$/)
   const small = frameOf(stateOf({ ...SMALL, reading: REPORTED_SWARMS['manager-at-new-address'].reading }))
   assert.match(readPanel(small, 'Problems').rows[1], /^ {10,}.*10.0.0.3:2377 /)
 })

@@ -23,7 +23,7 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { emptyText, findSelectedId, findSelectedRow, listRows } from '../panels/rows.ts'
 import { useClickableRows } from '../panels/use-list.ts'
 import { groupProblems, listNodesToActivate, type ProblemGroup } from '../problems/problem-groups.ts'
-import { type ListedProblem, listProblems } from '../problems/problem-list.ts'
+import { adviseWithoutLeader, type ListedProblem, listProblems } from '../problems/problem-list.ts'
 import { problemLook } from '../problems/problems.ts'
 import { findShownNodeId } from '../shown-service.ts'
 import { drawProblems, measureProblem } from './problem-lines.ts'
@@ -58,21 +58,23 @@ export const BannerContext = createContext<Row | null>(null)
 
 function ProblemsPanel(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const { measure, fitDomain, wrap, truncate } = useTypesetter()
+  const { measure, fitDomain, truncate } = useTypesetter()
   const banner = use(BannerContext)
   const width = listWidth(pane)
   const room = pane.height - BORDER_ROWS
-  // Without a leader, the banner says what to do. That matters more than the problems in the old data.
-  const isBannerFirst = state.swarm.polling.link.kind === 'no-leader' && !pane.isFocused
-  const maxBannerRows = isBannerFirst ? room : Math.max(1, room - Math.min(1, PROBLEMS.rows(state).length))
-  const bannerRows = banner === null ? [] : wrap([span('▲ ', WARNING), ...banner], width, { maxRows: maxBannerRows })
-  const height = room - bannerRows.length
-  const { lines, hidden } = layOutProblems(state, { width, height }, pane.isFocused)
-  useClickableRows(PROBLEMS.name, { top: BORDER_ROWS / 2 + bannerRows.length, ids: lines.map(({ id }) => id) })
-  const [worst] = PROBLEMS.rows(state)
+  const emptyRows = drawEmpty(state, banner !== null)
+  const bannerHeight =
+    banner === null ? 0 : measureBanner(state, { width, height: room - emptyRows.length }, pane.isFocused)
+  const bannerRows =
+    banner === null || bannerHeight === 0 ? [] : drawBanner(state, banner, { width, height: bannerHeight })
+  const { lines, hidden } = layOutProblems(state, { width, height: room - bannerRows.length }, pane.isFocused)
+  useClickableRows(PROBLEMS.name, { top: BORDER_ROWS / 2, ids: lines.map(({ id }) => id) })
+  const worst = PROBLEMS.rows(state).find(({ severity }) => severity === 'critical') ?? PROBLEMS.rows(state)[0]
   const title = pane.isFocused || worst === undefined ? pane.title : [span(textOfRow(pane.title), problemLook(worst))]
   const hasQuorumPanel = pane.width < state.ui.size.columns
-  const captions = [drawActivateHint(state), nameHidden(hidden, width)].filter(({ length }) => length > 0)
+  const notes = [drawActivateHint(state), nameHidden(hidden, width)].filter(({ length }) => length > 0)
+  const bannerArea = { width: notes.length === 0 ? width : Math.floor(width / 2), height: 1 }
+  const captions = banner === null || bannerHeight > 0 ? notes : [...drawBanner(state, banner, bannerArea), ...notes]
   const caption = truncate(fitDomain(joinRows(captions), width), width)
   return (
     <Unfaded>
@@ -83,7 +85,6 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
         note={hasQuorumPanel ? noteTips(state) : drawQuorumNote(state, titleWidth(pane) - measure(title) - NOTE_MARGIN)}
         caption={captions.length === 0 ? [] : addMargins(caption)}
       >
-        <ListRows rows={bannerRows} />
         {lines.length > 0 && (
           <List
             rows={lines}
@@ -94,15 +95,43 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
             {({ row }) => <ListRow>{row}</ListRow>}
           </List>
         )}
-        {lines.length === 0 && banner === null && <ListRow>{drawEmpty(state, emptyText(state, PROBLEMS))}</ListRow>}
+        <ListRows rows={[...emptyRows, ...bannerRows]} />
         <ListRows rows={listTips(state, { width, height: room }).map(tip => fitDomain(tip, width))} />
       </Panel>
     </Unfaded>
   )
 }
 
-const drawEmpty = (state: State, text: string): Row =>
-  PROBLEMS.rows(state).length > 0 ? [span(text, QUIET)] : [span(`${typesetterOf(state).glyphs.done} ${text}`, GOOD)]
+/** A banner replaces the check mark. */
+function drawEmpty(state: State, hasBanner: boolean): readonly Row[] {
+  if (listRows(state, PROBLEMS).length > 0) return []
+  if (PROBLEMS.rows(state).length > 0) return [[span(emptyText(state, PROBLEMS), QUIET)]]
+  return hasBanner ? [] : [[span(`${typesetterOf(state).glyphs.done} ${emptyText(state, PROBLEMS)}`, GOOD)]]
+}
+
+/**
+ * The most rows that the banner gets: one, if the problems leave it. With none, it is in the border. Without a leader,
+ * it says what to do, which matters more than the problems in the old data.
+ */
+function measureBanner(state: State, area: Area, isFocused: boolean): number {
+  const { kind } = state.swarm.polling.link
+  if (kind === 'no-leader') return Math.max(0, area.height - 1)
+  const problems = (isFocused ? listRows(state, PROBLEMS) : groupProblems(state)).slice(0, area.height)
+  const spare = Math.max(0, area.height - sum(problems.map(problem => measureProblem(state, problem, area, false))))
+  const isOnlyTrouble = kind !== 'live' && problems.length === 0
+  return isOnlyTrouble ? spare : Math.min(1, spare)
+}
+
+function drawBanner(state: State, banner: Row, { width, height }: Area): readonly Row[] {
+  const { wrap, truncate, measure } = typesetterOf(state)
+  const whole = [span('▲ ', WARNING), ...banner]
+  const rows = wrap(whole, width, { maxRows: height })
+  if (width < MIN_WIDTH_FOR_HINT || wrap(whole, width, { maxRows: height + 1 }).length <= height) return rows
+  const hint = [span(' more in :swarm', QUIET)]
+  return rows.with(-1, [...truncate(rows.at(-1) ?? [], width - measure(hint)), ...hint])
+}
+
+const MIN_WIDTH_FOR_HINT = 50
 
 /** `id`: of the problem. `index`: the number of its lines above this one. */
 type ProblemLine = { readonly id: string; readonly index: number; readonly row: Row }
@@ -121,17 +150,27 @@ function layOutProblems(state: State, area: Area, isFocused: boolean): ProblemLa
 }
 
 /**
- * The height that shows every cause, within `limit`. One problem asks for none, so that it moves no panel. A group names
- * all its services only if the list of services, with `serviceRows` rows, is too short for them.
+ * The height that shows every cause, and the advice without a leader, within `limit`. One other problem asks for none,
+ * so that it moves no panel. A group names all its services only if the list of services, with `serviceRows` rows, is too
+ * short for them.
  */
 export function measureProblems(state: State, limit: Area, serviceRows: number): number {
   const problems = listProblems(state)
-  if (problems.length < 2) return 0
+  const { link } = state.swarm.polling
+  // Without a quorum, the recovery card has the advice until the user closes it.
+  const hasAdvice = link.kind === 'no-leader' && (link.phase === 'election' || state.swarm.recovery.isCardClosed)
+  const advice = hasAdvice ? adviseWithoutLeader(state, link) : ''
+  if (problems.length < 2 && advice === '') return 0
   const inner = { width: listWidth(limit), height: limit.height - BORDER_ROWS }
+  const adviceRows = advice === '' ? 0 : typesetterOf(state).wrap([span(BEFORE_ADVICE + advice)], inner.width).length
   const hasMembers = problems.filter(({ kind }) => kind === 'service').length >= serviceRows
   const groups = groupProblems(state).slice(0, inner.height)
-  return Math.min(limit.height, BORDER_ROWS + sum(groups.map(group => measureProblem(state, group, inner, hasMembers))))
+  const problemRows = sum(groups.map(group => measureProblem(state, group, inner, hasMembers)))
+  return Math.min(limit.height, BORDER_ROWS + problemRows + adviceRows)
 }
+
+/** As wide as the start of the banner at any age, so that the panel keeps its height. */
+const BEFORE_ADVICE = '▲ Data is 99 min old · '
 
 function nameHidden(hidden: readonly ProblemGroup[], width: number): Row {
   const names = hidden.slice(0, width).map(({ name }) => name)

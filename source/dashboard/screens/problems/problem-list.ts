@@ -1,8 +1,20 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { formatList } from '../../../basics/name-lists.ts'
+import type { ConnectionStatus } from '../../../recording/entry.ts'
+import { formatLocked, UNLOCK_COMMAND } from '../../../swarm/cluster/autolock.ts'
+import type { ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { evaluatePlacement } from '../../../swarm/cluster/placement.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
-import { findManagerMachines, type ManagerMachine, measureLeaderlessMs } from '../../state/lost-quorum.ts'
-import { isMajorityMissing } from '../../state/manager-states.ts'
+import type { Finding } from '../../../swarm/doctor/finding.ts'
+import { isTerminal } from '../../../swarm/rules/task-states.ts'
+import { machineOfSocket } from '../../state/journal-text.ts'
+import {
+  findManagerMachines,
+  listLockedManagers,
+  type ManagerMachine,
+  measureLeaderlessMs,
+} from '../../state/lost-quorum.ts'
+import { isMajorityMissing, listKnownManagers } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
 import type { Cause } from './cause.ts'
 import { explainProblem } from './explain-problem.ts'
@@ -13,17 +25,27 @@ export type ListedProblem = Pick<BrokenObject, 'kind' | 'id' | 'name' | 'severit
   readonly explain: (state: State) => Cause
 }
 
-/** A missing leader, then the broken objects, the worst first. */
+/** A missing leader, then the nodes that break other things, then the other broken objects, the worst first. */
 export function listProblems(state: State): readonly ListedProblem[] {
-  const { link } = state.swarm.polling
-  if (link.kind !== 'no-leader') return listCached(problemsOf(state), null)
-  return listCached(problemsOf(state), link.phase === 'no-quorum' || isMajorityMissing(state) ? 'critical' : 'degraded')
+  const {
+    polling: { link },
+    reading,
+  } = state.swarm
+  const problems = problemsOf(state)
+  const sorted =
+    reading === null || problems.size === 0
+      ? NONE
+      : putCausesFirst(problems, reading.cluster.nodes, reading.cluster.serviceById)
+  if (link.kind !== 'no-leader') return listCached(sorted, null)
+  return listCached(sorted, link.phase === 'no-quorum' || isMajorityMissing(state) ? 'critical' : 'degraded')
 }
+
+const NONE: readonly BrokenObject[] = []
 
 /** `severity`: of the missing leader; `null` if there is a leader. */
 const listCached = memoizeLast(
-  (problems: Problems, severity: ListedProblem['severity'] | null): readonly ListedProblem[] => {
-    const broken = takeTurns([...problems.values()]).map(problem => ({
+  (problems: readonly BrokenObject[], severity: ListedProblem['severity'] | null): readonly ListedProblem[] => {
+    const broken = problems.map(problem => ({
       ...problem,
       explain: (state: State) => explainProblem(state, problem),
     }))
@@ -34,7 +56,40 @@ const listCached = memoizeLast(
 
 export const NO_LEADER_ID = 'no leader'
 
-/** Services and nodes take turns, so that many broken services do not hide the node that broke them. */
+/** Other nodes are not put first: many swarms list old nodes that are down, and those would hide a broken service. */
+const putCausesFirst = memoizeLast(
+  (problems: Problems, nodes: readonly ClusterNode[], serviceById: ReadonlyMap<string, ClusterService>) => {
+    const all = [...problems.values()]
+    const absent = new Set(nodes.flatMap(({ node, isAbsent }) => (isAbsent ? node.id : [])))
+    const needed = new Set(
+      absent.size === 0 ? [] : all.flatMap(one => listNeededNodeIds(one, serviceById.get(one.id), nodes)),
+    )
+    const isCause = ({ id, findings }: BrokenObject) =>
+      (absent.has(id) && needed.has(id)) || findings.some(({ kind }) => CAUSES.has(kind))
+    return [...all.filter(isCause), ...takeTurns(all.filter(one => !isCause(one)))]
+  },
+)
+
+const CAUSES: ReadonlySet<Finding['kind']> = new Set([
+  'manager-down',
+  'manager-unreachable',
+  'manager-moved',
+  'agent-stuck',
+])
+
+/** The nodes with tasks of the broken slots. If a service waits and no node that it may use is available, also those. */
+function listNeededNodeIds(
+  { slots, findings }: BrokenObject,
+  entry: ClusterService | undefined,
+  nodes: readonly ClusterNode[],
+): readonly string[] {
+  const ids = slots.flatMap(({ tasks }) => tasks.flatMap(({ state, nodeId }) => (isTerminal(state) ? [] : nodeId)))
+  if (entry === undefined || !findings.some(({ kind }) => kind === 'pending' || kind === 'no-node')) return ids
+  const { availableNodes, unavailableNodes } = evaluatePlacement(entry.service, nodes)
+  return availableNodes.length > 0 ? ids : [...ids, ...unavailableNodes.map(({ node }) => node.id)]
+}
+
+/** Services and nodes take turns, so that many broken objects of one kind do not hide the others. */
 const takeTurns = (problems: readonly BrokenObject[]): readonly BrokenObject[] =>
   [...Map.groupBy(problems, ({ kind }) => kind).values()]
     .flatMap(alike => alike.map((problem, turn) => ({ problem, turn })))
@@ -60,4 +115,34 @@ const MACHINE_STATES: Readonly<Record<ManagerMachine['state'], string>> = {
   cut: 'cut off',
   left: 'outside the swarm',
   locked: 'locked',
+}
+
+export function adviseWithoutLeader(
+  state: State,
+  { phase }: ConnectionStatus & { readonly kind: 'no-leader' },
+): string {
+  if (phase === 'election') return explainElection(state)
+  return state.swarm.recovery.isCardClosed
+    ? 'changes fail; :recovery shows what to do'
+    : "you can't change the swarm; running tasks keep running"
+}
+
+/**
+ * Names the managers that the last leader did not reach. Elections may fail until they, or the leader's own network,
+ * are back.
+ */
+function explainElection(state: State): string {
+  const { settings } = state
+  const { simulation, polling, reading } = state.swarm
+  const machine = machineOfSocket(settings.hosts[polling.host] ?? '')
+  if (simulation?.status?.machines.some(({ name, isCut }) => isCut && name === machine)) {
+    return `${machine} is cut off: heal its network, or connect to another manager`
+  }
+  const locked = listLockedManagers(state)
+  if (locked.length > 0) return `${formatLocked(locked)}: run ${UNLOCK_COMMAND} there`
+  if (reading?.cluster.snapshot.swarm.isAutolocked && simulation?.status == null)
+    return `run ${UNLOCK_COMMAND} on restarted managers`
+  const silent = listKnownManagers(state).flatMap(({ name, condition }) => (condition === 'unreachable' ? name : []))
+  if (silent.length === 0 || !isMajorityMissing(state)) return 'elections take 10 to 90 s; tasks keep running'
+  return `${silent.join(', ')} didn't answer: check their engines and the network`
 }

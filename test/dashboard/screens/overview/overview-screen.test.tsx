@@ -139,7 +139,7 @@ describe('the quorum', () => {
       '○ m1 was leader · ○ m2 · ○ m3',
       '2 of 3 must be up',
     ])
-    assert.match(readRows(frame, 'Problems').at(-1) ?? '', /^▲ managers \d s no leader: the last one was m1$/)
+    assert.match(readRows(frame, 'Problems')[0], /^▲ managers \d s no leader: the last one was m1$/)
     assert.doesNotMatch(frame + drawAt(state, 80, 24), /★/)
   })
 })
@@ -223,14 +223,14 @@ describe('the problems', () => {
   test('have a selection only with the focus, which selects the node or the service too', () => {
     const app = appWith(troubledReading)
     assert.deepEqual(readSelected(app), [undefined, 'm1', 'web'])
-    assert.deepEqual(readSelected(focusProblems(app)), ['web', 'm1', 'web'])
-    assert.deepEqual(readSelected(app.press('down')), ['m3', 'm3', 'web'])
+    assert.deepEqual(readSelected(focusProblems(app)), ['m3', 'm3', 'web'])
+    assert.deepEqual(readSelected(app.press('down')), ['web', 'm3', 'web'])
     assert.deepEqual(readSelected(app.press('down')), ['agent', 'm3', 'agent'])
     assert.deepEqual(readSelected(app.press('tab')), [undefined, 'm3', 'agent'])
   })
 
   test('do not change the selected node or service when they end', () => {
-    const app = focusProblems(appWith(troubledReading)).press('down')
+    const app = focusProblems(appWith(troubledReading))
     app.press('R').answer({ ...troubledReading, nodes: wellReading.nodes })
     assert.deepEqual(readSelected(app).slice(1), ['m3', 'web'])
   })
@@ -250,12 +250,12 @@ describe('the problems', () => {
   })
 
   test('Enter explains a service by its broken slot', () => {
-    const frame = frameOf(focusProblems(appWith(troubledReading)).press('enter').state)
+    const frame = frameOf(focusProblems(appWith(troubledReading)).press('down', 'enter').state)
     assert.match(readRows(frame, 'Why: web.2').join(' '), /No such image: web:1/)
   })
 
   test('Enter explains a node by its finding', () => {
-    const frame = frameOf(focusProblems(appWith(troubledReading)).press('down', 'enter').state)
+    const frame = frameOf(focusProblems(appWith(troubledReading)).press('enter').state)
     assert.match(readRows(frame, 'Doctor').find(row => row.startsWith('›')) ?? '', /m3/)
   })
 

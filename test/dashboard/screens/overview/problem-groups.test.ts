@@ -67,7 +67,7 @@ test('a node that is down shares the entry of its services, until the panel has 
   ])
   assert.equal(readHint(session), '')
   while (session.app.view.focus !== 'problems') session.press('tab')
-  assert.match(readProblems(session).join('\n'), /^› ▲ db: node5 is down, .*\n▲ node5: node is down/)
+  assert.match(readProblems(session).join('\n'), /^› ▲ node5: node is down.*\n▲ db: node5 is down, /)
   assert.match(readProblems(session.press('down', 'down')).at(-1), /^› ▲ queue: /)
 })
 
