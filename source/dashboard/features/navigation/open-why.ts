@@ -15,6 +15,7 @@ import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { diagnosisOf } from '../../screens/doctor/diagnosis.ts'
+import { formatDownServices } from '../../screens/problems/down-services.ts'
 import { formatProblem } from '../../screens/problems/explain-problem.ts'
 import { problemsOf } from '../../screens/problems/problems.ts'
 import { selectedId, selectedRow } from '../../screens/registry.ts'
@@ -141,6 +142,7 @@ function explainTask(state: State, task: Task, cluster: Cluster): State {
 function isSlotOfNode({ downReason, liveTask, tasks }: Slot, nodeId: string): boolean {
   if (liveTask?.nodeId === nodeId || (downReason !== null && 'nodeId' in downReason && downReason.nodeId === nodeId))
     return true
+  if (downReason !== null && tasks[1]?.nodeId === nodeId) return true
   return tasks.some(task => task.nodeId === nodeId && !isTerminal(task.state))
 }
 
@@ -176,6 +178,8 @@ function openWorstSlot(
     const failed = findSlotThatStoppedUpdate(entry)
     if (failed !== undefined) return openSlot(state, entry.service.id, failed.key)
   }
+  const down = formatDownServices(state, services)
+  if (down !== null) return notify(state, 'info', down)
   const [only, ...others] = services
   if (only === undefined || others.length > 0) return notify(state, 'info', healthyText)
   const idle = only.kind === 'job' ? undefined : only.slots.find(({ idleReason }) => idleReason !== null)

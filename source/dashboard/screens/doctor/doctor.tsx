@@ -20,6 +20,7 @@ import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, listRows, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
+import { formatDownServices } from '../problems/down-services.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
 import { diagnosisOf } from './diagnosis.ts'
 import { type DoctorRow, keyOf, useExplanation } from './explanation.ts'
@@ -78,7 +79,7 @@ export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {
   taskOf: ({ subject }, state) => (subject?.kind === 'slot' ? findSlotTask(subject, state) : null),
   nodeNeeds: ({ state }) => ({ health: listAllNodes(state) }),
   measure: ({ state }) => measureList(state, DOCTOR, 3),
-  empty: 'No problems and no tips',
+  empty: state => formatDownServices(state) ?? 'No problems and no tips',
   Component: Doctor,
 }
 

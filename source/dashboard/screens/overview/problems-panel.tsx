@@ -22,6 +22,7 @@ import { diagnosisOf } from '../doctor/diagnosis.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { emptyText, findSelectedId, findSelectedRow, listRows } from '../panels/rows.ts'
 import { useClickableRows } from '../panels/use-list.ts'
+import { formatDownServices } from '../problems/down-services.ts'
 import { groupProblems, listNodesToActivate, type ProblemGroup } from '../problems/problem-groups.ts'
 import { adviseWithoutLeader, type ListedProblem, listProblems } from '../problems/problem-list.ts'
 import { problemLook } from '../problems/problems.ts'
@@ -49,7 +50,7 @@ export const PROBLEMS: PanelDefinition<ListedProblem, 'problems'> = {
     return (kind === 'node' || kind === 'service') && currentView(state).selection[`${kind}s`] === id ? [kind] : []
   },
   inspects: ({ kind, id }) => ({ kind, id: kind === 'swarm' ? '' : id }),
-  empty: 'No problems',
+  empty: '',
   Component: ProblemsPanel,
 }
 
@@ -102,11 +103,18 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
   )
 }
 
+/** The row of the panel while it has no problems. The check mark needs current data; otherwise the row is empty. */
+export function drawNoProblems(state: State): Row {
+  const down = formatDownServices(state)
+  if (down !== null) return [span(down)]
+  return state.swarm.polling.link.kind === 'live' ? [span(`${typesetterOf(state).glyphs.done} No problems`, GOOD)] : []
+}
+
 /** A banner replaces the check mark. */
 function drawEmpty(state: State, hasBanner: boolean): readonly Row[] {
   if (listRows(state, PROBLEMS).length > 0) return []
   if (PROBLEMS.rows(state).length > 0) return [[span(emptyText(state, PROBLEMS), QUIET)]]
-  return hasBanner ? [] : [[span(`${typesetterOf(state).glyphs.done} ${emptyText(state, PROBLEMS)}`, GOOD)]]
+  return hasBanner && formatDownServices(state) === null ? [] : [drawNoProblems(state)]
 }
 
 /**
