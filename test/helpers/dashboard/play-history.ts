@@ -2,8 +2,11 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { findOpenProblems } from '../../../source/cli/watch/find-open-problems.ts'
 import { followProblems } from '../../../source/cli/watch/follow-problems.ts'
+import { textOfRow } from '../../../source/dashboard/components/text/row.ts'
 import { createLineBuilder } from '../../../source/dashboard/features/history/recorder/line-builder.ts'
 import { observeStep, type StepObservation } from '../../../source/dashboard/features/history/recorder/observe-step.ts'
+import { drawNoProblems } from '../../../source/dashboard/screens/overview/problems-panel.tsx'
+import { listProblems } from '../../../source/dashboard/screens/problems/problem-list.ts'
 import type { RecordedLine } from '../../../source/recording/line.ts'
 import { hasSession } from '../../../source/simulator/agent/reports.ts'
 import { canCommit, findLeader } from '../../../source/simulator/raft.ts'
@@ -154,6 +157,7 @@ export function play({ seed, clockS, steps }: History, { historyLimit, restart }
     asLeader(client => client.changeService(name, change))
 
   function look() {
+    const { state } = watcher.app
     const onMachines = Object.values(world.machines)
     const silent = new Set(
       onMachines.flatMap(one =>
@@ -180,7 +184,7 @@ export function play({ seed, clockS, steps }: History, { historyLimit, restart }
           store().tasks[taskId]?.desiredState === 'running' && !silent.has(assigned.nodeId) ? assigned.serviceName : [],
         ),
       ),
-      isAllClear: false,
+      isAllClear: listProblems(state).length === 0 && textOfRow(drawNoProblems(state)).includes('No problems'),
       runningTasks: new Set(followed.map(({ taskId }) => taskId)),
       failedTasks: new Set(
         onMachines.flatMap(one =>

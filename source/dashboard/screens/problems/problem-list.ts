@@ -75,6 +75,7 @@ const CAUSES: ReadonlySet<Finding['kind']> = new Set([
   'manager-unreachable',
   'manager-moved',
   'agent-stuck',
+  'engine-restarted',
 ])
 
 /** The nodes with tasks of the broken slots. If a service waits and no node that it may use is available, also those. */

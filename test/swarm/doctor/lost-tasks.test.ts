@@ -1,0 +1,133 @@
+import assert from 'node:assert/strict'
+import { describe, type TestContext, test } from 'node:test'
+import { createTimeline } from '../../../source/dashboard/features/history/replay/timeline.ts'
+import { formatEarlierEvent, listEventRows } from '../../../source/dashboard/screens/events/event-rows.ts'
+import { listProblems } from '../../../source/dashboard/screens/problems/problem-list.ts'
+import { isRoutine } from '../../../source/dashboard/state/journal.ts'
+import { describeEntry } from '../../../source/dashboard/state/journal-text.ts'
+import type { JournalEntry } from '../../../source/dashboard/state/observations.ts'
+import { NOW } from '../../helpers/builders/api.ts'
+import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
+import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+
+const constraints = ['node.role == worker']
+
+/** Four tasks of two services have run on node2 for a minute. */
+function watch(context: TestContext, workers = 1): Onlookers {
+  const swarm = simulatedSwarm({ managers: 1, workers, images: { 'app:1': {} } })
+  swarm.create(serviceSpec('api', { image: 'app:1', replicas: 3, constraints }))
+  swarm.create(serviceSpec('db', { image: 'app:1', ports: [5432], constraints: ['node.hostname == node2'] }))
+  return new Onlookers(context, swarm).pass(60, 10)
+}
+
+function switchOff(seen: Onlookers, action: 'stop' | 'kill', seconds: number): Onlookers {
+  seen.swarm.strike('node2', action)
+  seen.pass(seconds).swarm.strike('node2', 'start')
+  return seen
+}
+
+function passUntil(seen: Onlookers, isSo: () => boolean): Onlookers {
+  for (let second = 0; second < 60 && !isSo(); second++) seen.pass(1)
+  return seen
+}
+
+const problemsOf = ({ app: { state } }: Onlookers) =>
+  listProblems(state).map(({ name, explain }) => `${name}: ${explain(state).text}`)
+
+const textsOf = (journal: readonly JournalEntry[]) =>
+  journal.filter(entry => !isRoutine(entry)).map(entry => describeEntry(entry).text)
+
+const earlierFailuresOf = ({ app: { state } }: Onlookers) =>
+  listEventRows(state).flatMap(row => (row.kind === 'earlier' && row.isFailure ? formatEarlierEvent(row, state) : []))
+
+for (const [name, action] of Object.entries({ 'a restart of Docker': 'stop', 'a short power loss': 'kill' } as const)) {
+  describe(name, () => {
+    function restart(context: TestContext): Onlookers {
+      const seen = switchOff(watch(context), action, 1)
+      return passUntil(seen, () => problemsOf(seen).length > 0)
+    }
+
+    test('is one problem and one event, and the problem ends by itself', async context => {
+      const seen = restart(context)
+      assert.deepEqual(problemsOf(seen), ['node2: its engine restarted, and 4 tasks start again'])
+      assert.match(seen.status().text, /The engine of node2 restarted, and 4 tasks start again/)
+      assert.deepEqual(problemsOf(seen.pass(15, 5)), ['node2: its engine restarted, and 4 tasks run again'])
+      assert.equal(seen.status().code, 0)
+      assert.deepEqual(problemsOf(seen.pass(30, 10)), [])
+      assert.deepEqual(textsOf(seen.app.state.swarm.journal), ['the engine of node2 restarted, which ended 4 tasks'])
+      assert.deepEqual(seen.alerts, [])
+      const report = await seen.report()
+      assert.match(report, /## Problems\n\n[^\n]*`The engine of node2 restarted, and 4 tasks start again`\n\n/)
+      assert.doesNotMatch(report, /No such container|exit \(255\)|tasks failed/)
+    })
+
+    test('counts toward no series of failures', context => {
+      const seen = restart(context).pass(60, 10)
+      const db = seen.swarm.tasks('db').find(({ Status }) => Status?.State === 'running')
+      seen.swarm.simulator.inject({ kind: 'kill-container', taskId: db?.ID ?? '', exitCode: 1 })
+      assert.deepEqual(problemsOf(seen.pass(2)), ['db: task: non-zero exit (1)'])
+    })
+
+    test('is one earlier event for a dashboard that starts afterwards', context => {
+      const latecomer = new Onlookers(context, restart(context).pass(20, 10).swarm).pass(1)
+      assert.deepEqual(earlierFailuresOf(latecomer), ['the engine of node2 restarted, which ended 4 tasks'])
+    })
+  })
+}
+
+describe('tasks that a node reports when it returns', () => {
+  const loseNode = (context: TestContext) => switchOff(watch(context), 'kill', 90).pass(40, 2)
+  const LOSS = '4 tasks were lost with node2'
+
+  function assertLossAt(journal: readonly JournalEntry[], second: number): void {
+    const texts = textsOf(journal)
+    assert.deepEqual([texts[0], texts.filter(text => /lost|failed/.test(text))], [LOSS, [LOSS]])
+    const at = journal.find(entry => describeEntry(entry).text === LOSS)?.at ?? 0
+    assert.ok(Math.abs(at - NOW - second * 1000) <= 6000, `${at - NOW}`)
+  }
+
+  test('are one event at the time of the loss', context => {
+    const seen = loseNode(context)
+    assertLossAt(seen.app.state.swarm.journal, 60)
+    assert.deepEqual(earlierFailuresOf(seen), [])
+  })
+
+  test('are the same event in a recording that has them as plain failures', context => {
+    const seen = switchOff(watch(context), 'kill', 90)
+    const hasFailed = ({ Status }) => Status?.State === 'failed'
+    const at = NOW + passUntil(seen, () => seen.swarm.tasks().some(hasFailed)).seconds * 1000
+    const end = {
+      kind: 'task-ended',
+      at,
+      node: 'node2',
+      state: 'failed',
+      error: 'task: non-zero exit (255)',
+      exitCode: 255,
+    } as const
+    for (const task of ['api.1', 'api.2', 'api.3', 'db.1'])
+      seen.recording.tell(seen.seconds, { kind: 'happening', at, happening: { ...end, task } })
+    const timeline = createTimeline()
+    for (const line of seen.recording.lines) timeline.append(line)
+    assertLossAt(timeline.momentAt(NOW + seen.seconds * 1000).journal, 60)
+  })
+
+  test('leave an outage in the report that begins with the loss', async context => {
+    const report = await loseNode(context).report()
+    assert.match(report, /- 12:0(0:5[5-9]|1:0[0-5]), critical, 1 min \d+ s: `db: 0 of 1 running; node2 is down/)
+    assert.match(report, /\| `db` \|.* 0 of 1 at 12:0(0:5[5-9]|1:0[0-5]) \|/)
+  })
+})
+
+test('a removed node keeps its name in the slots', context => {
+  const seen = watch(context, 2)
+  seen.swarm.strike('node3', 'kill')
+  const id =
+    seen
+      .pass(30, 5)
+      .swarm.nodes()
+      .find(({ Description }) => Description?.Hostname === 'node3')?.ID ?? ''
+  seen.swarm.call('DELETE', `/nodes/${id}?force=true`)
+  const screen = seen.pass(10, 5).screen()
+  assert.match(screen, / on node3 ━/)
+  assert.doesNotMatch(screen, new RegExp(id.slice(0, 6)))
+})
