@@ -6,6 +6,7 @@ import { findLives, type ObservedTask, type Period, type TaskLife } from '../../
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { findKnownUntil, isStale } from './last-known.ts'
+import { absentSince, type NodeAbsences } from './node-absences.ts'
 import type { State } from './state.ts'
 import { type TaskHistory, withObservedHistory } from './task-history.ts'
 
@@ -59,7 +60,15 @@ export function findSlotLives(
   const { reading, taskHistory } = state.swarm
   const { tasksByNode = NO_GROUPS, tasksByService = NO_GROUPS } = reading?.cluster ?? {}
   const staleSince = isStale(state) ? findKnownUntil(state) : null
-  return findLivesOnce(tasks, service, tasksByNode, tasksByService, taskHistory.gaps, staleSince)
+  return findLivesOnce(
+    tasks,
+    service,
+    tasksByNode,
+    tasksByService,
+    taskHistory.gaps,
+    taskHistory.nodeAbsences,
+    staleSince,
+  )
 }
 
 const findLivesOnce = memoizeLast(
@@ -69,11 +78,13 @@ const findLivesOnce = memoizeLast(
     tasksByNode: Groups<Task>,
     tasksByService: Groups<Task>,
     gaps: readonly Period[],
+    absences: NodeAbsences,
     staleSince: number | null,
   ) =>
     findLives(
       tasks,
       { service, tasksByNode, tasksOfService: tasksByService.get(service.id) ?? NO_TASKS },
       staleSince === null ? gaps : [...gaps, { from: staleSince, to: Number.POSITIVE_INFINITY }],
+      nodeId => absentSince(absences, nodeId),
     ),
 )

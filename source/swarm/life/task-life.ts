@@ -57,12 +57,13 @@ type Activity = Exclude<TaskActivity, 'ended'> | 'lost'
 
 /**
  * Decides the lives of all known tasks of a slot, oldest first. `gaps`: the periods in which the managers did not
- * answer, oldest first.
+ * answer, oldest first. `findSilence`: since when a node has not reported; `null` if it does.
  */
 export function findLives(
   tasks: readonly ObservedTask[],
   surroundings: Surroundings,
   gaps: readonly Period[] = [],
+  findSilence: (nodeId: string) => number | null = () => null,
 ): readonly TaskLife[] {
   const oldestFirst = tasks.toSorted((one, other) => one.task.createdAt - other.task.createdAt)
   const slot = oldestFirst.map(({ task }) => task)
@@ -72,7 +73,9 @@ export function findLives(
   return lives.map((life, index) => {
     const { start, ending, lostAt, states, endsAt } = life
     const { task, removedAt, nodeLostAt } = oldestFirst[index] as ObservedTask
-    const phases = gaps.reduce(hideGap, life.phases)
+    // A task never starts twice, so a sign of life after a gap closes it.
+    const aliveAt = Math.min(lostAt ?? ending?.earliest ?? NEVER, endsAt, findSilence(task.nodeId) ?? NEVER)
+    const phases = gaps.filter(({ to }) => aliveAt <= to + SLACK_MS).reduce(hideGap, life.phases)
     const result = {
       task,
       removedAt,

@@ -6,10 +6,19 @@ import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
 import { measureRuntime, type TaskLife } from '../../../source/swarm/life/task-life.ts'
-import { apiInfo, apiNode, apiService, apiTask, NOW, nodeIdOf, timeAgo } from '../../helpers/builders/api.ts'
+import {
+  apiInfo,
+  apiManager,
+  apiNode,
+  apiService,
+  apiTask,
+  NOW,
+  nodeIdOf,
+  timeAgo,
+} from '../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
-import { appWith } from '../../helpers/dashboard/app.ts'
+import { type App, appWith } from '../../helpers/dashboard/app.ts'
 import { drawMoments, findApiLives, livesOf } from '../../helpers/rendering/slot-pictures.ts'
 
 /** All times of this file are in seconds before now. */
@@ -213,13 +222,54 @@ describe('a dashboard that watched', () => {
     const app = watch([101, { at: 895 }], [100, { ...crashed, at: 520, stored: 100 }])
     assert.deepEqual(listTimes(findApiLives(app.state)), [100])
   })
+})
 
-  test('keeps the time without a leader unknown', () => {
-    const tasks = [task({ created: DAY_SECONDS, at: DAY_SECONDS })]
-    const app = appWith(reading(100, tasks)).refuse(50)
-    assert.equal(draw(findApiLives(app.state)), '##########~~~~~~~~~~~~~~~~~~~~')
-    app.readNext(reading(50, tasks))
-    assert.equal(draw(findApiLives(app.state)), '##########~~~~~~~~~~##########')
+describe('a time without answers from the managers', () => {
+  const old = { created: DAY_SECONDS, at: DAY_SECONDS }
+  const running = [task(old)]
+  const interrupt = (tasks = running) => appWith(reading(100, tasks)).refuse(50)
+  const withWorker = (fields: Partial<Parameters<typeof apiNode>[0]>) => ({
+    nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', ...fields })],
+  })
+  const unreported = (ago: number) =>
+    withWorker({ state: 'unknown', message: 'leadership change in cluster', updatedAgoMs: ago * SECOND_MS })
+  const drawApp = (app: App) => draw(findApiLives(app.state))
+
+  test('is unknown while it lasts', () => {
+    assert.equal(drawApp(interrupt()), '##########~~~~~~~~~~~~~~~~~~~~')
+  })
+
+  test('is closed for a task that still runs, also after its later end', () => {
+    const app = interrupt().readNext(reading(50, running))
+    assert.equal(drawApp(app), '##############################')
+    app.readNext(reading(20, [task({ ...old, ...crashed, at: 21 })]))
+    assert.equal(drawApp(app), '#########################x    ')
+  })
+
+  test('is closed for a task that still waits', () => {
+    const pending = [task({ ...old, state: 'pending', node: undefined })]
+    assert.equal(drawApp(interrupt(pending).readNext(reading(50, pending))), '..............................')
+  })
+
+  test('is closed only when the node has reported to the new leader', () => {
+    const app = interrupt().readNext(reading(50, running, unreported(49)))
+    assert.equal(drawApp(app), '##########~~~~~~~~~~##########')
+    assert.equal(drawApp(app.readNext(reading(45, running))), '##############################')
+  })
+
+  test('stays closed in the next election', () => {
+    const app = interrupt().readNext(reading(50, running))
+    assert.equal(drawApp(app.readNext(reading(2, running, unreported(3)))), '##############################')
+  })
+
+  test('stays unknown for a task that ended meanwhile', () => {
+    const app = interrupt().readNext(reading(50, [task({ ...old, ...crashed, at: 61 })]))
+    assert.equal(drawApp(app), '##########~~~~~~~x            ')
+  })
+
+  test('stays unknown for a task whose node was lost meanwhile', () => {
+    const app = interrupt().readNext(reading(50, running, withWorker({ state: 'down', updatedAgoMs: 50 * SECOND_MS })))
+    assert.equal(drawApp(app), '##########~~~~~~~?????????????')
   })
 })
 
