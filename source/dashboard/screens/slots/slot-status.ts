@@ -83,17 +83,18 @@ export function slotStatusRow(
     ]
   const paddedState = taskState.padEnd(task.state.length + 1 + SHORT_DURATION_WIDTH)
   if (slot.liveTask !== null && slot.liveTask !== task) {
+    const { liveTask } = slot
     const blocker = findReplacementBlocker(slot)
+    const which = liveTask.nodeId === '' ? 'task' : `on ${formatNodeName(liveTask.nodeId, cluster)}`
+    if (width < MIN_WIDTH_WITH_NEW_TASK) {
+      const news = blocker === null ? `new ${which}` : 'new task waits'
+      const fits = typesetterOf(state).measure(`Running, ${news}`) <= width
+      if (!fits && blocker !== null) return [span('New task waits', WARNING)]
+      return [span('Running, '), span(fits ? news : '1 new', WARNING)]
+    }
     const newTask =
-      blocker === null ? formatTaskState(slot.liveTask, findActivity(slot.liveTask, cluster), now) : explain(blocker)
-    if (isNarrow)
-      return [
-        span(
-          blocker === null ? withAge(slot.liveTask.state, now - slot.liveTask.stateAt, width) : 'New task waits',
-          WARNING,
-        ),
-      ]
-    return [span(paddedState), span(` ${back} new task: ${newTask}`, WARNING)]
+      blocker === null ? formatTaskState(liveTask, findActivity(liveTask, cluster), now) : explain(blocker)
+    return [span(paddedState), span(` ${back} new ${which}: ${newTask}`, WARNING)]
   }
   const failure = tasks.find(
     observed =>
@@ -160,6 +161,9 @@ function withAge(taskState: TaskState | 'stopping', ageMs: number, width: number
 
 /** The first words of a reason help nobody. The problems and `w` have all of it. */
 const MIN_WIDTH_WITH_REASON = 29
+
+/** Fits `Running 119 min ← new on node4: Starting 9 s`. */
+const MIN_WIDTH_WITH_NEW_TASK = 44
 
 /** Fits `Running 39 min x 40 min ago`. */
 export const MIN_WIDTH_WITH_FAILURE = 27
