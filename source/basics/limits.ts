@@ -106,7 +106,7 @@ export const LIMITS = {
   /** The end of the output of a command, which is the only part that is kept. */
   keptOutputBytes: 256 * KIB,
   /** The end of a failed task's log. More lines are read than shown, because blank ones are dropped. */
-  logTail: { lines: 20, lineLength: 500 },
+  logTail: { lines: 100, lineLength: 500 },
   /** The end of the output of a command on a node. */
   nodeOutput: { lines: 1000, lineLength: 300 },
   /** From SIGTERM to SIGKILL. swarmtop ends within a second of Ctrl+C. */

@@ -31,7 +31,7 @@ test('The end of a log has both streams, and a last line without a line break', 
   const { fake, read } = await startEngine(context, sending(Buffer.concat(frames)))
   assert.deepEqual(await read(), { ok: true, value: { lines: ['starts', 'panic'], missingLogs: '' } })
   const query = new URLSearchParams(fake.requests.at(-1)?.split('?')[1])
-  assert.deepEqual([query.get('follow'), query.get('tail')], ['false', '20'])
+  assert.deepEqual([query.get('follow'), query.get('tail')], ['false', '100'])
 })
 
 test('The log of a task with a terminal has no frames', async context => {

@@ -23,3 +23,11 @@ export function createLogTail(texts: readonly string[], missingLogs: string): Lo
     .map(line => line.replaceAll('\t', '  ').slice(0, lineLength).trimEnd())
   return { lines: lines.filter(line => line !== ''), missingLogs }
 }
+
+/** The index of the last line that reports an error; -1 if there is none. */
+export const findLastErrorLine = (lines: readonly string[]): number =>
+  lines.findLastIndex(line => ERROR_WORD.test(line) && !STACK_FRAME.test(line))
+
+const ERROR_WORD = /error|exception|fatal|emerg|panic/i
+/** Names of functions and files contain these words too. In order: JavaScript and Java, Python, the two lines of Go. */
+const STACK_FRAME = /^\s+at |^\s+File "|^\s+\S+:\d+(?: \+0x\w+)?$|^[\w./*()-]+\([^()]*\)$/

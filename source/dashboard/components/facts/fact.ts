@@ -18,8 +18,8 @@ export type Fact = {
   readonly isHeading?: true
   /** The last part is an image, whose tag is never cut. */
   readonly isImage?: true
-  /** The text keeps to one row, also on a page that wraps its facts. */
-  readonly isCut?: true
+  /** On a page that wraps its facts, the text is cut after this number of rows. */
+  readonly maxRows?: number
   /** This line and the following ones may give their rows to the log of a failed task. */
   readonly isSecondary?: true
   /** The screen that Enter opens. */

@@ -8,11 +8,11 @@ import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
 import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { hasFailedToStart } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
-import type { LogTail } from '../../../swarm/logs/tail.ts'
+import { findLastErrorLine, type LogTail } from '../../../swarm/logs/tail.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
-import { type Fact, factList } from '../../components/facts/fact.ts'
+import { type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
-import { QUIET } from '../../components/theme/theme.ts'
+import { QUIET, STRONG } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
@@ -28,10 +28,14 @@ import { countFreeRows } from './why-size.ts'
 export function insertLastLines(state: State, facts: readonly Fact[]): readonly Fact[] {
   const failure = findFailure(state, facts)
   if (failure === null) return facts
-  const inserted = facts.toSpliced(failure.factIndex + 1, 0, ...logFacts(state, failure, countFreeRows(state, facts)))
+  const inserted = facts.toSpliced(
+    failure.factIndex + 1,
+    0,
+    ...logFacts(state, facts, failure, countFreeRows(state, facts)),
+  )
   // The last row is the state of the service, which the summary shows too. Only a later remedy with a warning may be pushed out of the panel.
   const fits = countFreeRows(state, inserted) >= -1
-  return fits ? inserted : [...facts, ...logFacts(state, failure, Number.POSITIVE_INFINITY)]
+  return fits ? inserted : [...facts, ...logFacts(state, facts, failure, Number.POSITIVE_INFINITY)]
 }
 
 /** The log that `insertLastLines` needs. A log that cannot be read is not requested: the call could hang. */
@@ -69,7 +73,7 @@ function findFailure(state: State, facts: readonly Fact[]): Failure | null {
  * Nothing moves when the next attempt fails: the lines of the previous attempt stay until the new ones arrive, and the
  * rows are as many as the longest of the recent logs needs.
  */
-function logFacts(state: State, failure: Failure, freeRows: number): readonly Fact[] {
+function logFacts(state: State, facts: readonly Fact[], failure: Failure, freeRows: number): readonly Fact[] {
   const answers = failure.tasks.flatMap(task => {
     const resource = findResource(state, tailRef(task))
     const isAnswered = resource !== null && (resource.value ?? resource.problem) !== null
@@ -79,21 +83,52 @@ function logFacts(state: State, failure: Failure, freeRows: number): readonly Fa
   const unreadable = answer?.task === failure.latest.task ? null : explainUnreadable(failure)
   if (unreadable !== null) return [noteFact(unreadable), ...remedyFacts(failure)]
   if (answer === undefined) return [noteFact('Reading the last lines…')]
-  const longest = Math.max(...answers.map(({ resource }) => tailOf(resource).lines.length))
-  const count = Math.max(1, Math.min(longest, freeRows, maxLines(state)))
-  const lines = tailOf(answer.resource).lines.slice(-count)
-  const note = lines.length > 0 ? '' : explainNoLines(state, answer.resource, answer.task, failure.cluster)
+  const tails = answers.map(({ resource }) => measureTail(state, facts, tailOf(resource).lines))
+  const height = Math.max(1, Math.min(freeRows, Math.max(...tails.map(({ rows }) => rows))))
+  const [tail] = tails as [MeasuredTail]
+  const note = tail.lines.length > 0 ? '' : explainNoLines(state, answer.resource, answer.task, failure.cluster)
   const opens = { kind: 'logs', ref: { kind: 'task', id: answer.task.id } } as const
   const rows = factList(
     LABEL,
-    Array.from({ length: count }, (_, index) => ({
-      name: String(index),
-      parts: [span(lines[index] ?? '')],
-      isCut: true,
-      opens,
-    })),
+    fitLines(tail, height).map((line, index) => ({ ...line, name: String(index), opens })),
   )
   return note === '' ? rows : rows.with(0, { ...noteFact(note), opens })
+}
+
+/** `errorIndex`: of the last line with an error, or -1. That line wraps to `errorRows`. `rows`: for it and the last lines. */
+type MeasuredTail = {
+  readonly lines: readonly string[]
+  readonly errorIndex: number
+  readonly errorRows: number
+  readonly rows: number
+}
+
+function measureTail(state: State, facts: readonly Fact[], lines: readonly string[]): MeasuredTail {
+  const errorIndex = findLastErrorLine(lines)
+  const error = { ...noteFact(lines[errorIndex] ?? ''), maxRows: MAX_ERROR_ROWS }
+  const errorRows = errorIndex < 0 ? 0 : countFreeRows(state, facts) - countFreeRows(state, [error, ...facts])
+  const others = [...lines.keys()].slice(-maxLines(state)).filter(index => index !== errorIndex)
+  return { lines, errorIndex, errorRows, rows: errorRows + others.length }
+}
+
+const MAX_ERROR_ROWS = 4
+
+/** Fills exactly `height` rows. The error gets its rows first, and the last lines get the others. */
+function fitLines({ lines, errorIndex, errorRows }: MeasuredTail, height: number): readonly Omit<FactLine, 'name'>[] {
+  const maxRows = Math.min(errorRows, height)
+  const room = height - maxRows
+  const others = [...lines.keys()].filter(index => index !== errorIndex)
+  const last = others.slice(Math.max(0, others.length - room))
+  const shown = [...lines.keys()].filter(index => index === errorIndex || last.includes(index))
+  return [
+    ...shown.map((index, place) => {
+      const text = lines[index] ?? ''
+      if (index === errorIndex) return { parts: [span(text, STRONG)], maxRows }
+      const followsGap = place > 0 && shown[place - 1] !== index - 1
+      return { parts: [...(followsGap ? [span('… ', QUIET)] : []), span(text)], maxRows: 1 }
+    }),
+    ...Array.from({ length: room - last.length }, () => ({ parts: [span('')], maxRows: 1 })),
+  ]
 }
 
 const LABEL = 'log'

@@ -23,17 +23,19 @@ export function countFreeRows(state: State, facts: readonly Fact[]): number {
 export function wrapFacts(
   facts: readonly Fact[],
   panelWidth: number,
-  { layOut, fit, truncate, glyphs }: Typesetter,
+  { layOut, fit, truncate, wrap, glyphs }: Typesetter,
 ): readonly (readonly Row[])[] {
   const labelWidth = Math.max(0, ...facts.map(({ label }) => textWidth(label))) + LABEL_GAP
   const width = Math.max(1, panelWidth - BORDER_COLUMNS - POINTER_WIDTH - labelWidth)
-  return facts.map(({ label, parts, command, isCut }) => {
+  return facts.map(({ label, parts, command, maxRows }) => {
     const text = partsRow(parts, glyphs)
     const passages = [
       ...(parts.length === 0 ? [] : [{ text }]),
       ...(command === undefined ? [] : [{ command, look: PLAIN }]),
     ]
-    const rows = isCut ? [truncate(text, width)] : layOut(passages, width)
+    // Wrapping would drop the indentation of a single row.
+    const cut = (count: number) => (count === 1 ? [truncate(text, width)] : wrap(text, width, { maxRows: count }))
+    const rows = maxRows === undefined ? layOut(passages, width) : cut(maxRows)
     return rows.map((row, index) => [...fit([span(index === 0 ? label : '', QUIET)], labelWidth), ...row])
   })
 }

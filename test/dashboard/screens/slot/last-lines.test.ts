@@ -120,6 +120,12 @@ describe('the last lines of a failed task', () => {
     assert.match(third ?? '', /^x+…$/)
   })
 
+  test('keep their indentation', () => {
+    const rows = why(send(openWhy(readingOf([attempt(1)])), ['first', '    second']))
+    const columnOf = (word: string) => rows.find(row => row.endsWith(word))?.indexOf(word) ?? 0
+    assert.equal(columnOf('second') - columnOf('first'), 4)
+  })
+
   test('keep the words of common errors', () => {
     const lines = [
       'FATAL: password authentication failed for user "app"',
@@ -142,6 +148,65 @@ describe('the last lines of a failed task', () => {
     const app = send(openWhy(readingOf([attempt(1)])), numbered(3))
     app.readNext(readingOf([attempt(1), attempt(2)])).pass(0)
     assert.deepEqual(logRows(app), numbered(3))
+    assert.deepEqual(logRows(send(app, ['short'])), ['short', '', ''])
+  })
+})
+
+describe('the last line with an error', () => {
+  const TALL = { columns: 80, rows: 36 }
+  const show = (lines: readonly string[], size = TALL) => logRows(send(openWhy(readingOf([attempt(1)]), size), lines))
+  const long = `Error: ${'no module named shop '.repeat(4)}in /app`
+
+  test('stands above the last lines, also above a long stack trace', () => {
+    const lines = ['error: an earlier one', 'Error: no module named shop', ...numbered(80)]
+    assert.deepEqual(show(lines), ['Error: no module named shop', '… line 75', ...numbered(80).slice(-5)])
+  })
+
+  for (const line of [
+    'FATAL: role "app" does not exist',
+    'nginx: [emerg] host not found in upstream "api"',
+    "thread 'main' panicked at src/main.rs:4:5",
+    'TypeError: port is not a number',
+    'Caused by: java.net.ConnectException: refused',
+  ])
+    test(`can be: ${line}`, () => assert.equal(show([line, ...numbered(9)])[0], line))
+
+  for (const frame of [
+    '    at new NodeError (node:internal/errors:405:5)',
+    '\tat org.shop.ErrorHandler.run(ErrorHandler.java:12)',
+    '  File "/app/errors.py", line 3, in <module>',
+    '\t/usr/local/go/src/runtime/panic.go:770 +0x132',
+    'log.(*Logger).Fatal(0xc000010000, {0x4b2f20, 0x1})',
+  ])
+    test(`is no frame of a stack trace: ${frame.trim()}`, () =>
+      assert.equal(show(['panic: no config', frame, ...numbered(9)])[0], 'panic: no config'))
+
+  test('is wrapped, and shown once in its place among the last lines', () => {
+    const rows = show(['starts', long, 'ends'])
+    assert.deepEqual([rows.length, rows.join(' ')], [4, `starts ${long} ends`])
+    assert.deepEqual(show(['error: one', ...numbered(6)]), ['error: one', ...numbered(6)])
+  })
+
+  test('is masked and made visible', () => {
+    const [row] = show(['\u001b[31mERROR\u001b[0m dial postgres://app:s3cret@db\r\u0008', ...numbered(9)])
+    assert.equal(row, 'ERROR dial postgres://app:•••@db␍␈')
+  })
+
+  test('has at most four rows, gets the last free row, and pushes no remedy out of the panel', () => {
+    const lines = [`Error: ${'x '.repeat(240)}`, ...numbered(9)]
+    assert.match(show(lines).slice(3, 5).join('|'), /x ?…\|… line 4$/)
+    const layouts = Array.from({ length: 12 }, (_, index) => {
+      const reading = readingOf([attempt(1, { error: 'another error' }), attempt(2)])
+      const app = send(openWhy(reading, { columns: 80, rows: 28 - index }), lines)
+      return { rows: logRows(app), hasNextStep: labels(app).includes('next') }
+    }).filter(({ rows }) => rows.length > 0)
+    assert.ok(layouts.some(({ rows }) => rows.length === 1))
+    assert.ok(layouts.every(({ rows, hasNextStep }) => hasNextStep && rows[0]?.startsWith('Error: x')))
+  })
+
+  test('keeps its rows when the next attempt has none', () => {
+    const app = send(openWhy(readingOf([attempt(1)]), TALL), [long, 'ends'])
+    app.readNext(readingOf([attempt(1), attempt(2)])).pass(0)
     assert.deepEqual(logRows(send(app, ['short'])), ['short', '', ''])
   })
 })
