@@ -5,7 +5,7 @@ import { discardsLog } from '../../swarm/cluster/log-driver.ts'
 import { findReferenceInError } from '../../swarm/cluster/removed-references.ts'
 import { isAlwaysServer, KEEPS_RUNNING_LABEL } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
-import { inspectHealthCheck } from '../../swarm/errors/exit-errors.ts'
+import { extendStartPeriod, inspectHealthCheck } from '../../swarm/errors/exit-errors.ts'
 import { explainError } from '../../swarm/errors/explain-error.ts'
 import type { Fix } from '../../swarm/errors/known-error.ts'
 import { hasEndedByItself, hasFailed, hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
@@ -87,8 +87,12 @@ export function remediesForStuckTask(
 
 /** The remedies for the cause of the task's error. Empty if the cause is in the log of its program. */
 export function listFixes(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
+  const wasSeenRunning = task.sighting.earlier?.state === 'running'
   const fixes = describeTaskEnd(task, service).isProbablyUnhealthy
-    ? [inspectHealthCheck(task, formatNodeName(task.nodeId, cluster))]
+    ? [
+        inspectHealthCheck(task, formatNodeName(task.nodeId, cluster)),
+        ...(wasSeenRunning ? [] : extendStartPeriod(task, service)),
+      ]
     : explainError(task, cluster).fixes
   return fixes.map(fix => toProposal(fix, task, service, cluster))
 }

@@ -4,8 +4,8 @@ import { MINUTE_MS } from '../../basics/time-units.ts'
 import { isStartError } from '../life/outcome.ts'
 import { measureSeenRuntime } from '../life/task-life.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
-import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
 import type { Loss, Task } from '../snapshot/task.ts'
+import { longestHealthCheckMs, shortestHealthCheckMs } from '../snapshot/service-settings.ts'
 
 /** How a task ended. `isProbablyUnhealthy`: it has no error, but ended when its health check would have stopped it. */
 export type TaskEnd = {
@@ -38,7 +38,7 @@ export function hasProbablyFailedHealthCheck(task: Task): boolean {
   const { state, createdAt, stateAt, template } = task
   const { healthCheck: check, restartDelayMs } = template
   if (state !== 'complete' || check === null) return false
-  const shortestMs = (check.retries || 3) * (check.intervalMs || 30_000)
+  const shortestMs = shortestHealthCheckMs(check)
   const longestMs = restartDelayMs + USUAL_PULL_MS + longestHealthCheckMs(check)
   return (measureSeenRuntime(task) ?? stateAt - createdAt) >= shortestMs && stateAt - createdAt <= longestMs
 }

@@ -1,6 +1,11 @@
 import { formatMemory } from '../../basics/amounts.ts'
+import { formatDuration } from '../../basics/durations.ts'
+import { isSameData } from '../../basics/objects.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { findHeadroom } from '../cluster/placement.ts'
+import type { Service } from '../snapshot/service.ts'
+import { type HealthCheck, shortestHealthCheckMs } from '../snapshot/service-settings.ts'
 import type { Task } from '../snapshot/task.ts'
 import {
   advise,
@@ -23,8 +28,14 @@ export const RUN: ErrorStep = {
     {
       // The engine kills an unhealthy container that ignores the stop signal, so this row wins over the code 137.
       sentence: /dockerexec: unhealthy container/,
-      cause: () => 'Its health check failed, so the engine stopped it',
-      fixes: ({ task, node }) => [inspectHealthCheck(task, node)],
+      cause: ({ task }) =>
+        wasStarting(task)
+          ? `It never became healthy in ${formatAllowedTime(task.template.healthCheck)} that its health check allows`
+          : 'Its health check failed, so the engine stopped it',
+      fixes: ({ task, node, service }) => [
+        inspectHealthCheck(task, node),
+        ...(wasStarting(task) ? extendStartPeriod(task, service) : []),
+      ],
     },
     {
       sentence: /^task: non-zero exit \(137\)/,
@@ -89,6 +100,24 @@ export const inspectHealthCheck = (task: Task, node: string): Fix =>
   task.containerId === ''
     ? advise('Correct the health check, or give the program a longer start period')
     : { instruction: `On ${node}, see why the health check fails`, command: formatInspect(task, 'json .State.Health') }
+
+/** A task with a health check runs when a check has passed, and a failed task keeps the message of its last state. */
+const wasStarting = ({ message }: Task): boolean => message === 'starting'
+
+/** The engine takes missing fields from the image, which a reading does not show. */
+const formatAllowedTime = (check: HealthCheck | null): string =>
+  check?.intervalMs && check.retries ? `the ${formatDuration(allowedStartMs(check))}` : 'the time'
+
+/** Failed checks count only after the start period. */
+const allowedStartMs = (check: HealthCheck | null): number => (check?.startPeriodMs ?? 0) + shortestHealthCheckMs(check)
+
+/** Triples the time, in whole minutes. That slows no start, because the first check that passes ends the period. */
+export function extendStartPeriod({ template: { healthCheck } }: Task, service: Service | null): readonly Fix[] {
+  // An old task keeps its check until the update reaches its slot.
+  if (service !== null && !isSameData(service.settings.healthCheck, healthCheck)) return []
+  const minutes = Math.ceil((3 * allowedStartMs(healthCheck)) / MINUTE_MS)
+  return [fixWithFlags('If it only starts slowly, give it more time', '--health-start-period', `${minutes}m`)]
+}
 
 function confirmOutOfMemory({ task, node }: Failure): readonly Fix[] {
   if (task.containerId === '') return []

@@ -72,6 +72,10 @@ export function longestHealthCheckMs(check: HealthCheck | null): number {
   return startPeriodMs + (retries || 3) * ((intervalMs || 30_000) + (timeoutMs || 30_000))
 }
 
+/** The time in which all retries of a health check fail, if each fails at once. */
+export const shortestHealthCheckMs = (check: HealthCheck | null): number =>
+  (check?.retries || 3) * (check?.intervalMs || 30_000)
+
 type RestartSettings = {
   readonly delayMs: number
   /** 0: no limit. */

@@ -23,6 +23,7 @@ const exits = (code: number, afterMs: number, exitPattern: boolean[] = []) => ({
 const IMAGES = {
   'typo:1': { isMissing: true },
   'hungry:1': { memoryBytes: 400 * 2 ** 20 },
+  'slow:1': { healthyAfterMs: [30_000, 30_000], stopCode: 143 },
   'crash:late': exits(1, 20_000),
   'crash:once': exits(1, 2000, [true, false, false, false]),
   'done:1': exits(0, 2000),
@@ -63,6 +64,14 @@ const PROBLEMS: Record<string, Problem> = {
       swarm.create(
         withTemplate(serviceSpec('api', { image: 'hungry:1' }), { Resources: { Limits: { MemoryBytes: 2 ** 28 } } }),
       ),
+  },
+  'a start that is too slow for the health check': {
+    kind: 'crash-loop',
+    command: /--health-start-period/,
+    make: swarm => {
+      const Healthcheck = { Test: ['CMD', 'check'], Interval: 5e9, Retries: 3 }
+      swarm.create(withTemplate(serviceSpec('api'), { ContainerSpec: { Image: 'slow:1', Healthcheck } }))
+    },
   },
   'an update to a missing image': {
     kind: 'update-paused',

@@ -228,3 +228,36 @@ test('the password of a share is masked in the error of its mount', () => {
   assert.match(errorWith('user=app,password=a: b,,c,vers=3.0'), /,password=•••,vers=3.0: permission denied$/)
   assert.match(errorWith('pass=hunter2'), / pass=•••: permission denied$/)
 })
+
+describe('an unhealthy container', () => {
+  const error = 'task: non-zero exit (137): dockerexec: unhealthy container'
+  const healthCheck = { Test: ['CMD', 'check'], Interval: 5e9, Timeout: 3e9, StartPeriod: 5e9, Retries: 3 }
+  const NEVER = 'It never became healthy in the 20 s that its health check allows'
+  const UNTIMED = 'It never became healthy in the time that its health check allows'
+  const CASES = [
+    ['that was still starting', { message: 'starting', healthCheck }, NEVER, '1m'],
+    [
+      'that had run',
+      { message: 'started', healthCheck },
+      'Its health check failed, so the engine stopped it',
+      undefined,
+    ],
+    ['with the check of its image', { message: 'starting' }, UNTIMED, '5m'],
+    ['whose image may set the interval', { message: 'starting', healthCheck: { Retries: 3 } }, UNTIMED, '5m'],
+    ['whose image may set the retries', { message: 'starting', healthCheck: { Interval: 5e9 } }, UNTIMED, '1m'],
+    ['with a long start period', { message: 'starting', healthCheck: { StartPeriod: 600e9 } }, UNTIMED, '35m'],
+    [
+      'whose service already has a longer start period',
+      { message: 'starting', healthCheck, serviceHealthCheck: { ...healthCheck, StartPeriod: 120e9 } },
+      NEVER,
+      undefined,
+    ],
+  ] as const
+  for (const [name, fields, expected, period] of CASES) {
+    test(name, () => {
+      const { cause, fixes } = explain({ error, ...fields })
+      assert.deepEqual([cause, /--health-start-period (\S+)/.exec(fixes)?.[1]], [expected, period])
+      assert.match(fixes, /docker inspect/)
+    })
+  }
+})

@@ -98,6 +98,37 @@ test('a task that is killed at its memory limit names the limit and the next ste
     assert.match(text, /memory limit of 256 MiB.*docker service update --limit-memory 512M api/s)
 })
 
+describe('a program that starts too slowly for its health check', () => {
+  const Healthcheck = { Test: ['CMD', 'check'], Interval: 2e9, Retries: 3 }
+  const template = { ContainerSpec: { Image: 'shop/api:2', Healthcheck } }
+  const healthyAfterMs = [30_000, 30_000] as const
+
+  test('never became healthy, and needs a start period', context => {
+    const seen = watch(context, { healthyAfterMs, stopCode: 143 }, template)
+    for (const text of [readWhy(seen), seen.status().text])
+      assert.match(text.replaceAll(/\s+/g, ' '), /never became healthy in the 6 s.*--health-start-period 1m api/)
+  })
+
+  test('gets the same advice without that cause if it exits with 0', context => {
+    const seen = watch(context, { healthyAfterMs, stopCode: 0 }, template)
+    for (const text of [readWhy(seen), seen.status().text]) {
+      assert.match(text, /--health-start-period 1m api/)
+      assert.doesNotMatch(text, /never became/)
+    }
+  })
+
+  test('is not assumed for a task that was seen running', context => {
+    const seen = watch(
+      context,
+      { unhealthy: { chance: 1, afterMs: [5000, 5000] }, healthyAfterMs: [0, 0], stopCode: 0 },
+      template,
+    )
+    const why = readWhy(seen.pass(40, 4))
+    assert.match(why, /why the health check fails/)
+    assert.doesNotMatch(why, /start-period/)
+  })
+})
+
 test('a service without a log is not told to read it', context => {
   const exit = { chance: 1, afterMs: [100, 100], code: 1 } as const
   assert.match(watch(context, { exit }).status().text, /Read its logs/)
