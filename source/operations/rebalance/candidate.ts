@@ -102,7 +102,7 @@ export type RebalanceEligibility =
   | { readonly kind: 'unless-chosen'; readonly reason: string }
   | { readonly kind: 'open' }
 
-function checkEligibility(entry: ClusterService, nodes: readonly ClusterNode[]): RebalanceEligibility {
+export function checkEligibility(entry: ClusterService, nodes: readonly ClusterNode[]): RebalanceEligibility {
   const { service } = entry
   const obstacle = explainNever(entry, nodes)
   if (obstacle !== null) return { kind: 'never', reason: obstacle }

@@ -231,6 +231,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     }
     case 'node-paused':
       return [operationRemedy(`Activate ${it}`, { kind: 'activate', nodeId, name }, cluster)]
+    case 'idle-node':
+      return [viewRemedy('rebalance', 'See which services would move, and move them, with :rebalance')]
     case 'drained-with-tasks':
       return [viewRemedy('open', 'Check which tasks', formatNodeCommand(['ps'], [nodeId], cluster))]
     case 'mixed-engines':

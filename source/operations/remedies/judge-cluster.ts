@@ -7,6 +7,7 @@ import { listSwarmProblems, type SwarmProblem } from '../../swarm/doctor/verdict
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { AdviceReport } from '../../swarm/status-report.ts'
 import { readLock } from '../maintenance/lock.ts'
+import { checkIdleNodes } from '../rebalance/idle-nodes.ts'
 import { findRemedies } from './find-remedies.ts'
 import { formatRemedy, mergeRemedies } from './remedy.ts'
 
@@ -54,12 +55,16 @@ function reportFinding(finding: Finding, cluster: Cluster): Advice {
   }
 }
 
-/** Calls `diagnose` with the operators of all nodes in maintenance, which it reads from the labels of the nodes. */
+/**
+ * Calls `diagnose` with the operators of all nodes in maintenance, which it reads from the labels of the nodes. Adds the
+ * tip to rebalance, unless a maintenance is about to move the tasks again.
+ */
 export function diagnoseWithMaintenance(
   cluster: Cluster,
   context: Omit<DiagnosisContext, 'maintainedBy'>,
 ): readonly Finding[] {
-  return diagnose(cluster, { ...context, maintainedBy: findOperators(cluster.snapshot.nodes) })
+  const maintainedBy = findOperators(cluster.snapshot.nodes)
+  return diagnose(cluster, { ...context, maintainedBy }, maintainedBy.size > 0 ? [] : checkIdleNodes(cluster))
 }
 
 const findOperators = memoize(

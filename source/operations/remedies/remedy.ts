@@ -12,7 +12,7 @@ import { summariseRisks } from '../risks/summarise-risks.ts'
 /** A remedy that has not passed `guardRemedies` yet. It must not be shown. */
 export type Proposal = {
   /** The name of the key binding that starts the operation or opens the view; `null` if there is no such key. */
-  readonly keyAction: OperationKind | 'open' | 'why' | 'logs' | 'maintenance' | null
+  readonly keyAction: OperationKind | ViewAction | null
   /** `Activate w1`. */
   readonly instruction: string
   /** The equivalent shell command; `''` if no command does the same. */
@@ -26,6 +26,8 @@ export type Proposal = {
   /** The names in the instruction, and the same instruction for other names. `mergeRemedies` needs them. */
   readonly listing?: { readonly names: readonly string[]; readonly format: (names: readonly string[]) => string }
 }
+
+type ViewAction = 'open' | 'why' | 'logs' | 'maintenance' | 'rebalance'
 
 /** `risks`: shown between the instruction and the command. */
 export type Remedy = Proposal & { readonly risks: readonly Risk[] }
@@ -42,11 +44,12 @@ export const manualRemedy = (instruction: string, command = '', ...changes: read
 })
 
 /** A remedy whose key opens a view. */
-export const viewRemedy = (
-  keyAction: 'open' | 'why' | 'logs' | 'maintenance',
-  instruction: string,
-  command = '',
-): Proposal => ({ keyAction, instruction, command, changes: [] })
+export const viewRemedy = (keyAction: ViewAction, instruction: string, command = ''): Proposal => ({
+  keyAction,
+  instruction,
+  command,
+  changes: [],
+})
 
 /** A remedy whose key starts an operation. */
 export const operationRemedy = (instruction: string, operation: Operation, cluster: Cluster): Proposal => ({

@@ -275,6 +275,10 @@ export const NODE_EXPLANATIONS = {
     text: formatSubjects(subjects, 'node', `is paused${afterComma(formatMinimumAge(subjects[0], now))}`, 'are paused'),
     why: 'A paused node keeps its tasks but gets no new ones. Tasks that fail there start on other nodes, which fill up',
   }),
+  'idle-node': ({ subjects }) => ({
+    text: `${formatSubjects(subjects, 'node', 'is', 'are')} idle, and a rebalance would move tasks there`,
+    why: "Swarm doesn't move running tasks to a node that joins or returns",
+  }),
   'mixed-engines': ({ usualVersion, subjects }) => ({
     text: formatSubjects(
       subjects,

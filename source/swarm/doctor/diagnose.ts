@@ -39,8 +39,13 @@ export const EMPTY_CONTEXT: DiagnosisContext = {
  * Returns all problems and risks of a swarm, the most severe first. The dashboard, `status`, `watch` and reports have no
  * rules of their own. Similar problems are one finding with many subjects.
  * Without a quorum or a list of nodes, the findings describe the last known state.
+ * `others`: the results of checks that need a higher folder.
  */
-export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CONTEXT): readonly Finding[] {
+export function diagnose(
+  cluster: Cluster,
+  context: DiagnosisContext = EMPTY_CONTEXT,
+  others: readonly CheckResult[] = [],
+): readonly Finding[] {
   const results: readonly CheckResult[] = [
     ...CLUSTER_CHECKS.flatMap(check => check(cluster)),
     ...checkNodes(cluster, context),
@@ -49,6 +54,7 @@ export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CON
     ...checkFreeAddresses(context),
     ...checkOverlays(context.networks, cluster),
     ...checkHealth(cluster, context),
+    ...others,
   ]
   return toFindings(results.flatMap(result => separateMaintained(result, context)))
 }
@@ -151,6 +157,8 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'low-disk': 10,
   'rotation-waits': 10,
   'no-tolerance': 11,
+  // The overview often has one row for tips, and those about the managers can stay for years.
+  'idle-node': 11,
   'single-manager': 12,
   'one-zone': 13,
   'too-many-managers': 14,

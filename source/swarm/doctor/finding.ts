@@ -188,6 +188,8 @@ type FindingData =
   | { readonly kind: 'node-drained' }
   | { readonly kind: 'drained-with-tasks' }
   | { readonly kind: 'node-paused' }
+  /** Nodes without replicas, to which a rebalance would move some. */
+  | { readonly kind: 'idle-node' }
   | { readonly kind: 'mixed-engines'; readonly usualVersion: string }
   /** The `detail` of each node has its numbers as text. */
   | { readonly kind: 'low-disk' }

@@ -4,6 +4,7 @@ import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
+import { formatSubjects } from '../../../swarm/doctor/subject.ts'
 import { type Area, BORDER_ROWS, titleWidth } from '../../components/area.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
@@ -14,7 +15,7 @@ import { typesetterOf } from '../../components/text/typesetter.ts'
 import { GOOD, KEY, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { Unfaded } from '../../components/unfaded.tsx'
 import { formatKey } from '../../state/key-groups.ts'
-import { listChangeBindings } from '../../state/key-hints.ts'
+import { keyHint, listChangeBindings } from '../../state/key-hints.ts'
 import { isUnderWay } from '../../state/maintenance.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -228,6 +229,10 @@ function listTips(state: State, { width, height: count }: Area): readonly Row[] 
 
 /** With as many whole names as fit. */
 function formatTip(state: State, tip: Finding, now: number, width: number): string {
+  if (tip.kind === 'idle-node') {
+    const start = keyHint(state, 'rebalance', key => `press ${key} to rebalance`) || 'type :rebalance'
+    return `Tip: ${formatSubjects(tip.subjects, 'node', 'is', 'are')} idle; ${start}`
+  }
   const text = `Tip: ${explainFinding(tip, now).text}`
   if (tip.subjects.length === 1) return text
   const names = tip.subjects.map(({ name }) => name)

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { rebindKeys } from '../../../../source/cli/configuration/rebind-keys.ts'
 import { activeKeyGroups } from '../../../../source/dashboard/features/navigation/active-keys.ts'
+import { KEY_ACTIONS } from '../../../../source/dashboard/input/key-actions.ts'
 import { diagnosisOf } from '../../../../source/dashboard/screens/doctor/diagnosis.ts'
 import { selectedId } from '../../../../source/dashboard/screens/registry.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
@@ -16,6 +18,7 @@ import {
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { troubledReading } from '../../../helpers/builders/readings.ts'
 import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const reserved = { MemoryBytes: 2 ** 20 }
@@ -134,22 +137,22 @@ describe('a key on a finding', () => {
       services: [apiService({ name: 'api', replicas: 2 })],
       tasks: apiTasks('api', ['w1', 'w1']),
     }
-    assert.deepEqual(rows(openDoctor(fields)), ['all-on-one-node api'])
-    const app = openDoctor(fields).press('f')
+    assert.deepEqual(rows(openDoctor(fields)), ['idle-node …', 'all-on-one-node api'])
+    const app = openDoctor(fields).press('down', 'f')
     assert.equal(titleOf(app), 'Force update api?')
-    assert.deepEqual(openDoctor(fields).press('l').view.screen, {
+    assert.deepEqual(openDoctor(fields).press('down', 'l').view.screen, {
       kind: 'logs',
       ref: { kind: 'service', id: serviceIdOf('api') },
     })
-    assert.deepEqual(openDoctor(fields).press('i').view.screen, {
+    assert.deepEqual(openDoctor(fields).press('down', 'i').view.screen, {
       kind: 'inspect',
       ref: { kind: 'service', id: serviceIdOf('api') },
     })
-    assert.deepEqual(openDoctor(fields).press('t').view.screen, {
+    assert.deepEqual(openDoctor(fields).press('down', 't').view.screen, {
       kind: 'lanes',
       ref: { kind: 'service', id: serviceIdOf('api') },
     })
-    assert.match(openDoctor(fields).press('w').notice, /No problems in api/)
+    assert.match(openDoctor(fields).press('down', 'w').notice, /No problems in api/)
   })
 
   test('w on a pending slot explains why it is not running', () => {
@@ -184,6 +187,31 @@ test('if the selected finding disappears, the next one is selected and a notice 
   })
   assert.equal(selectedId(app.state, 'doctor'), 'node-paused')
   assert.match(app.notice, /is gone/)
+})
+
+describe("the tip for an idle node has the user's key", () => {
+  const reading = {
+    nodes: [...managers, apiNode({ name: 'w1' })],
+    services: [apiService({ name: 'api', replicas: 6, reservations: reserved })],
+    tasks: apiTasks('api', ['m1', 'm1', 'm2', 'm2', 'm3', 'm3']),
+  }
+  test('and stands above the advice about a single manager', () => {
+    const nodes = [...managers.slice(0, 1), ...['m2', 'm3', 'w1'].map(name => apiNode({ name }))]
+    assert.match(/Tip: .*/.exec(frameOf(appWith({ ...reading, nodes }).state))?.[0] ?? '', /w1 is idle/)
+  })
+
+  for (const [keys, tip, remedy] of [
+    [['B'], 'press B to rebalance', 'B  See which'],
+    [['Z'], 'press Z to rebalance', 'Z  See which'],
+    [[], 'type :rebalance', '· See which'],
+  ] as const) {
+    test(tip, () => {
+      const app = appWith(reading, { bindings: rebindKeys(KEY_ACTIONS, { rebalance: keys }) })
+      assert.match(frameOf(app.state), new RegExp(`Tip: w1 is idle; ${tip}`))
+      assert.match(frameOf(app.press(':').type('doctor').press('enter').state), new RegExp(`${remedy}.*:rebalance`))
+      for (const key of keys) assert.equal(app.press(key).view.screen.kind, 'rebalance')
+    })
+  }
 })
 
 test('a filter by node finds the findings about this node', () => {
