@@ -174,6 +174,7 @@ const RECENT_MS = HOUR_MS
 const LOUD_MS = 5 * MINUTE_MS
 
 function formatFailure(task: Task, cluster: Cluster): string {
+  if (task.lostWith === 'engine') return `The engine of ${formatNodeName(task.nodeId, cluster)} restarted`
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
   const error = task.error === '' ? '' : `: ${task.error}`
   return `${capitalise(task.state)}${where}${error}`
