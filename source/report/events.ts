@@ -1,9 +1,9 @@
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatList } from '../basics/name-lists.ts'
-import { formatCount } from '../basics/text.ts'
+import { compareNaturally, formatCount } from '../basics/text.ts'
 import type { Visibility } from '../dashboard/features/history/replay/visibility.ts'
 import { toEventFacts } from '../dashboard/state/journal.ts'
-import { type EntryText, serviceOfTaskName } from '../dashboard/state/journal-text.ts'
+import type { EntryText } from '../dashboard/state/journal-text.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import { groupByCause } from '../swarm/cluster/failure-series.ts'
 import { formatFailureReason, formatLoss } from '../swarm/cluster/task-end.ts'
@@ -97,13 +97,10 @@ function createPendingLines({ changes }: ReportFacts): readonly Line[] {
   const pending = changes.flatMap(({ at, event }) => (event.kind === 'task-pending' ? { ...event, at } : []))
   return groupByCause(pending, toEventFacts).map(group => {
     const first = group.at(-1) ?? group[0]
-    const task = formatSlots(serviceOfTaskName(first.task), [...new Set(group.map(event => event.task))])
+    const task = formatList([...new Set(group.map(event => event.task))].sort(compareNaturally))
     return { at: first.at, ...describeMaskedEntry({ kind: 'happening', at: first.at, happening: { ...first, task } }) }
   })
 }
-
-const formatSlots = (service: string, slots: readonly string[]): string =>
-  slots.length > 1 ? `${service} (${formatCount(slots.length, 'slot')})` : slots.join()
 
 function createFailureLines({ failureEpisodes }: ReportFacts, time: TimeFormat): readonly Line[] {
   return failureEpisodes.map(group => {
@@ -122,8 +119,9 @@ function formatCrashes(group: FailureGroup): string {
   const { service, count, slots, firstAt, lastAt, state } = group
   const duration = firstAt === lastAt ? '' : ` in ${formatRoundedDuration(lastAt - firstAt)}`
   const frequency = count === 1 ? '' : ` (${count} times${duration})`
+  const subject = slots.length === 1 ? slots.join() : `${service} (${formatCount(slots.length, 'slot')})`
   const reason = maskTextStrictly(formatFailureReason(group))
-  return `${maskTextStrictly(formatSlots(service, slots))} ${formatEndState(state)}: ${reason}${frequency}`
+  return `${maskTextStrictly(subject)} ${formatEndState(state)}: ${reason}${frequency}`
 }
 
 function createCommandLines({ commands, journalEntries, span }: ReportFacts): readonly Line[] {

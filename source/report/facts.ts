@@ -26,9 +26,8 @@ export type ReportFacts = {
   /** One for each episode, in the order in which they began. */
   readonly problems: readonly RecordedProblem[]
   readonly services: readonly ServiceShortage[]
-  /** Without lost tasks. */
   readonly failures: readonly ServiceFailures[]
-  /** All failures and losses by their episodes, oldest first. */
+  /** The same failures by their episodes, oldest first. */
   readonly failureEpisodes: readonly FailureGroup[]
   /** Without failures, and without tasks that started, stopped or finished normally. */
   readonly changes: readonly SwarmChange[]
@@ -50,15 +49,21 @@ export type TrackedReading = {
 /** The worst problem of an object in one episode. */
 export type RecordedProblem = SwarmProblem & {
   readonly firstAt: number
-  /** Without breaks, and without the time in which the swarm did not answer. */
+  /** Without breaks. Only an outage includes time in which the swarm did not answer. */
   readonly totalMs: number
   /** The episode had not ended at the last reading. */
   readonly isOpen: boolean
   readonly isOutage?: true
 }
 
-/** A period in which a server had no running task. `text`: its numbers and its cause. */
-export type ServiceOutage = TimeSpan & { readonly text: string; readonly isOpen: boolean }
+/** A period in which a server had no running task. It ends with the last time at which the swarm answered. */
+export type ServiceOutage = TimeSpan & {
+  /** The numbers and the cause. */
+  readonly text: string
+  readonly isOpen: boolean
+  /** How much earlier it may have begun: Swarm does not miss an engine that is back within three heartbeats. */
+  readonly maxUnseenMs: number
+}
 
 /**
  * The time that a service was below target. A first start does not count, unless it fails. Only the time in which the

@@ -5,11 +5,11 @@ import { slotKeyOf } from '../dashboard/state/task-history.ts'
 import { diffTasks } from '../swarm/cluster/build-cluster.ts'
 import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
 import { dateFailure } from '../swarm/cluster/events.ts'
-import { type CauseGroup, groupByCause, toFailureFacts } from '../swarm/cluster/failure-series.ts'
+import { type CauseGroup, type CauseSpan, groupByCause, toFailureFacts } from '../swarm/cluster/failure-series.ts'
 import { createFailureKey, describeGroup, formatFailureTiming } from '../swarm/cluster/failures.ts'
 import { countsAsFailure } from '../swarm/cluster/service-kind.ts'
 import { findCurrentTask } from '../swarm/cluster/slot-task.ts'
-import { formatFailureReason, formatLoss, hasProbablyFailedHealthCheck } from '../swarm/cluster/task-end.ts'
+import { formatFailureReason, hasProbablyFailedHealthCheck } from '../swarm/cluster/task-end.ts'
 import { SLACK_MS } from '../swarm/life/node-times.ts'
 import type { TaskState } from '../swarm/rules/task-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
@@ -45,11 +45,10 @@ export function trackFailures() {
       }
     },
     result(nodeNames: ReadonlyMap<string, string>): Pick<ReportFacts, 'failures' | 'failureEpisodes'> {
-      const group = (all: readonly Failure[], span: 'episode' | 'whole history') =>
+      const group = (all: readonly Failure[], span: CauseSpan) =>
         groupByCause(all, ({ task }) => toFailureFacts(task), span).map(members => sumUpFailures(members, nodeNames))
-      const crashes = failures.filter(({ task }) => toFailureFacts(task).lostWith === null)
       return {
-        failures: [...Map.groupBy(crashes, ({ serviceId }) => serviceId).values()]
+        failures: [...Map.groupBy(failures, ({ serviceId }) => serviceId).values()]
           .map(ofService => ({
             service: ofService.at(-1)?.service ?? '',
             count: ofService.length,
@@ -179,8 +178,8 @@ function measureRecovery(failures: readonly Failure[]): FailureGroup['recovery']
 /**
  * Formats the failures of each service by cause: how often, when and where they happened, and how the slots recovered.
  */
-export function formatFailures({ failures, failureEpisodes }: ReportFacts, time: TimeFormat): readonly string[] {
-  if (failureEpisodes.length === 0) return []
+export function formatFailures({ failures }: ReportFacts, time: TimeFormat): readonly string[] {
+  if (failures.length === 0) return []
   const shown = failures.slice(0, MAX_SERVICES)
   const hiddenCount = failures.length - shown.length
   return [
@@ -193,42 +192,30 @@ export function formatFailures({ failures, failureEpisodes }: ReportFacts, time:
       ...(groups.length > MAX_CAUSES ? [`- and ${formatCount(groups.length - MAX_CAUSES, 'more cause')}`] : []),
       '',
     ]),
-    ...(hiddenCount > 0 ? [`And ${formatCount(hiddenCount, 'more service')} with fewer failures.`, ''] : []),
-    ...formatLosses(failureEpisodes, time),
+    ...(hiddenCount > 0 ? [`And ${formatCount(hiddenCount, 'more service')} with fewer failures.`] : []),
   ]
-}
-
-function formatLosses(episodes: readonly FailureGroup[], time: TimeFormat): readonly string[] {
-  const losses = episodes.flatMap(group => {
-    const { lostWith, firstAt, nodes, slots } = group
-    if (lostWith === null) return []
-    const text = formatLoss(lostWith, codeSpan(nodes[0] ?? ''), slots.map(codeSpan))
-    return `- ${time.format(firstAt)} ${text}; ${formatRecovery(group)}`
-  })
-  const hiddenCount = losses.length - MAX_LOSSES
-  const hidden = hiddenCount > 0 ? [`- and ${hiddenCount} more`] : []
-  return losses.length === 0 ? [] : ['### Lost tasks', '', ...losses.slice(0, MAX_LOSSES), ...hidden]
 }
 
 const MAX_SERVICES = 50
 const MAX_CAUSES = 10
-const MAX_LOSSES = 50
 
 /** The task of a server that is `complete` has failed too. */
 export const formatEndState = (state: TaskState): string => (state === 'complete' ? 'exited' : state)
 
+const LOSSES = { node: 'lost with its node', engine: 'ended by a restart of its engine' } as const
+
 function formatCause(group: FailureGroup, time: TimeFormat): readonly string[] {
-  const { count, state, firstAt, lastAt, slots, nodes, images } = group
+  const { count, state, lostWith, firstAt, lastAt, slots, nodes, images } = group
   const timing = formatFailureTiming(count > 2 ? group : { ...group, typicalIntervalMs: null })
   const onNodes = nodes.length === 0 ? '' : ` on ${formatList(nodes.map(codeSpan))}`
   const withImages =
     images.length === 0 ? '' : `, ${images.length === 1 ? 'image' : 'images'} ${formatList(images.map(codeSpan))}`
   const when =
-    count === 1
-      ? `once, at ${time.format(firstAt)}`
+    count === 1 || (lostWith !== null && lastAt - firstAt < SLACK_MS)
+      ? `${count === 1 ? 'once' : `${count} tasks`}, at ${time.format(firstAt)}`
       : `${count} times, first at ${time.format(firstAt)}, last at ${time.format(lastAt)}`
   return [
-    `- ${formatEndState(state)}: ${codeSpan(formatFailureReason(group))}`,
+    lostWith === null ? `- ${formatEndState(state)}: ${codeSpan(formatFailureReason(group))}` : `- ${LOSSES[lostWith]}`,
     `  - ${when}${timing === '' ? '' : `, ${timing}`}`,
     `  - ${formatList(slots.map(codeSpan))}${onNodes}${withImages}`,
     `  - ${formatRecovery(group)}`,

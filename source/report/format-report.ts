@@ -68,13 +68,14 @@ function describeSwarm({ header, hosts, size, readingCount }: ReportFacts): stri
 
 /** The most serious problem comes first. Time without a recording is added even if there was no problem. */
 function formatVerdict(facts: ReportFacts): string {
-  const { services, failures, failureEpisodes, visibilityPeriods, changes, updates, commands } = facts
+  const { services, failureEpisodes, visibilityPeriods, changes, updates, commands } = facts
   const noLeaderMs = totalDurationMs(visibilityPeriods, 'election', 'no-quorum')
   const noAnswerMs = totalDurationMs(visibilityPeriods, 'no-answer')
   const notRecordedMs = totalDurationMs(visibilityPeriods, 'unseen')
   const belowTarget = services.filter(({ belowTargetMs }) => belowTargetMs > 0)
-  const failureCount = failures.reduce((sum, { count }) => sum + count, 0)
-  const causeCount = new Set(failures.flatMap(({ groups }) => groups.map(formatFailureReason))).size
+  const crashes = failureEpisodes.filter(({ lostWith }) => lostWith === null)
+  const failureCount = crashes.reduce((sum, { count }) => sum + count, 0)
+  const causeCount = new Set(crashes.map(formatFailureReason)).size
   const leaderChanges = changes.filter(({ event }) => event.kind === 'leader-changed').length
   const downNodes = new Set(changes.flatMap(({ event }) => (isNodeDownEvent(event) ? [codeSpan(event.node)] : [])))
   const restarted = new Set(

@@ -22,7 +22,6 @@ import type { NodeLookup } from '../swarm/cluster/build-slots.ts'
 import type { Cluster, ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
 import { isTroubled } from '../swarm/cluster/troubled.ts'
 import { dateSlotsOf } from '../swarm/life/date-tasks.ts'
-import { mayHaveEndedWithEngine } from '../swarm/life/outcome.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
 import { followTask, type Task } from '../swarm/snapshot/task.ts'
@@ -50,6 +49,7 @@ export class IncrementalCluster {
   readonly #tasks = new Map<string, Task>()
   readonly #services = new Map<string, Service>()
   #tasksByService: Groups<Task> = new Map()
+  #tasksByNode: Groups<Task> = new Map()
   readonly #clusterServices = new Map<string, ClusterService>()
   readonly #clockDependent = new Set<ClusterService>()
   /** The nodes alone, without their tasks. */
@@ -173,21 +173,16 @@ export class IncrementalCluster {
       if (change.after === null) this.#tasks.delete(changedItem(change).id)
       else this.#tasks.set(change.after.id, change.after)
     }
-    const { groups, changedKeys } = updateGroups(
-      this.#tasksByService,
-      changes,
-      ({ serviceId }) => serviceId,
-      ({ id }) => id,
-    )
+    const idOf = ({ id }: Task) => id
+    this.#tasksByNode = updateGroups(this.#tasksByNode, changes, ({ nodeId }) => nodeId, idOf).groups
+    const { groups, changedKeys } = updateGroups(this.#tasksByService, changes, ({ serviceId }) => serviceId, idOf)
     this.#tasksByService = groups
     return changedKeys
   }
 
-  /** Dates the slots of these tasks. A report has seen each change, so other tasks only show restarts of their engine. */
+  /** Dates the slots of these tasks. Other slots keep their times: a report has seen each change. */
   #dateTasks(changed: readonly Task[]): readonly ItemChange<Task>[] {
-    const ended = [...this.#tasksByService.values()].flatMap(listEndedWithEngine)
-    const tasksByNode = Map.groupBy(ended, ({ nodeId }) => nodeId)
-    const grouped = { tasksByService: this.#tasksByService, tasksByNode }
+    const grouped = { tasksByService: this.#tasksByService, tasksByNode: this.#tasksByNode }
     return runToEnd(dateSlotsOf(changed, id => this.#services.get(id), grouped))
   }
 
@@ -221,8 +216,6 @@ export class IncrementalCluster {
     return { services: [...serviceById.values()], serviceById }
   }
 }
-
-const listEndedWithEngine = memoize((tasks: readonly Task[]): readonly Task[] => tasks.filter(mayHaveEndedWithEngine))
 
 const lookupOf = memoize(({ nodes, nodeById }: Cluster): NodeLookup => ({ nodes, nodeById, builtSlots: new WeakMap() }))
 

@@ -100,20 +100,22 @@ export function createTimeFormat(span: TimeSpan, zone: TimeZone): TimeFormat {
 }
 
 /**
- * Groups lines with equal texts, if a text repeats very often or if there are more than `maxLines`. All other lines are
+ * Groups lines with equal texts, the most frequent first, until there are at most `maxLines` groups. All other lines are
  * groups of one. The groups are in the order of their first lines.
  */
 export function foldEqual<Line extends { readonly text: string }>(
   lines: readonly Line[],
   maxLines: number,
 ): readonly (readonly [Line, ...Line[]])[] {
-  const maxEqual = lines.length > maxLines ? 1 : MAX_EQUAL_LINES
-  const byText = Map.groupBy(lines, ({ text }) => text)
+  const folded = new Map<string, readonly Line[]>()
+  let count = lines.length
+  for (const [text, equal] of [...Map.groupBy(lines, line => line.text)].sort(([, a], [, b]) => b.length - a.length)) {
+    if (count <= maxLines) break
+    folded.set(text, equal)
+    count -= equal.length - 1
+  }
   return lines.flatMap((line): (readonly [Line, ...Line[]])[] => {
-    const equal = byText.get(line.text) ?? []
-    if (equal.length <= maxEqual) return [[line]]
+    const equal = folded.get(line.text) ?? [line]
     return equal[0] === line ? [[line, ...equal.slice(1)]] : []
   })
 }
-
-const MAX_EQUAL_LINES = 10

@@ -5,19 +5,20 @@ import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/r
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { JUST_FAILED_MS } from '../swarm/doctor/check-failures.ts'
 import { diagnoseTroubles } from '../swarm/doctor/diagnose.ts'
-import { type DiagnosisContext, type Finding, isLastingProblem } from '../swarm/doctor/finding.ts'
+import { type DiagnosisContext, type Finding, type FindingKind, isLastingProblem } from '../swarm/doctor/finding.ts'
 import { listSwarmProblems, type SwarmProblem } from '../swarm/doctor/verdict.ts'
 import {
   intersectPeriods,
   measureSpans,
   type RecordedProblem,
   type ReportFacts,
+  type ServiceOutage,
   type ServiceShortage,
 } from './facts.ts'
 import { codeSpan, foldEqual, type TimeFormat } from './markdown.ts'
 
 /**
- * Finds the episodes in which an object had a problem, as the dashboard shows them. A reading is valid until the next one.
+ * Finds the episodes in which an object had a problem of one kind, as the dashboard shows them. A reading is valid until the next one.
  * Time in which the swarm did not answer does not count.
  */
 export function trackProblems() {
@@ -32,7 +33,9 @@ export function trackProblems() {
   }
   /** A crash loop needs no text if it can't replace the worst problem of its service. */
   const findKnownEpisode = (finding: Finding, at: number): Episode | undefined =>
-    finding.kind === 'crash-loop' && finding.severity !== 'critical' ? findEpisode(finding.spec.id, at) : undefined
+    finding.kind === 'crash-loop' && finding.severity !== 'critical'
+      ? findEpisode(keyOf(finding.spec.id, finding.kind), at)
+      : undefined
 
   return {
     add(cluster: Cluster, at: number, nodeOutages: DiagnosisContext['outages']): void {
@@ -44,8 +47,9 @@ export function trackProblems() {
         else present.add(known)
       }
       for (const problem of listSwarmProblems(cluster, news).filter(({ severity }) => severity !== 'advice')) {
-        const key = 'id' in problem.object ? problem.object.id : problem.object.kind
-        const episode = findEpisode(key, at) ?? { key, firsts: [], periods: [{ from: at, to: NOT_ENDED }] }
+        const id = 'id' in problem.object ? problem.object.id : problem.object.kind
+        const key = keyOf(id, problem.kind)
+        const episode = findEpisode(key, at) ?? { id, firsts: [], periods: [{ from: at, to: NOT_ENDED }] }
         if (episode !== latest.get(key)) episodes.push(episode)
         latest.set(key, episode)
         if (episode.firsts.every(({ severity }) => severity !== problem.severity))
@@ -71,13 +75,13 @@ export function trackProblems() {
             object: { kind: 'service', id, name },
             text: outage.text,
             firstAt: outage.from,
-            totalMs: measureSpans(intersectPeriods([outage], seen)),
+            totalMs: outage.to - outage.from,
             isOpen: outage.isOpen,
             isOutage: true,
           }),
         ),
       )
-      const others = episodes.flatMap(episode => sumUpEpisode(episode, outagesById.get(episode.key) ?? [], seen) ?? [])
+      const others = episodes.flatMap(episode => sumUpEpisode(episode, outagesById.get(episode.id) ?? [], seen) ?? [])
       // With equal times, a node comes before the services that it has broken.
       const rank = ({ object }: RecordedProblem) => Number(object.kind === 'service')
       return [...others, ...outageProblems].sort((one, other) => one.firstAt - other.firstAt || rank(one) - rank(other))
@@ -85,9 +89,12 @@ export function trackProblems() {
   }
 }
 
-/** `key`: the ID or the kind of the object. `firsts`: its first problem of each severity, in order of time. */
+/** A crash loop begins as a plain shortage. */
+const keyOf = (id: string, kind: FindingKind | undefined): string => `${id} ${kind === 'crash-loop' ? 'short' : kind}`
+
+/** `id`: the ID or the kind of the object. `firsts`: its first problem of each severity, in order of time. */
 type Episode = {
-  readonly key: string
+  readonly id: string
   readonly firsts: (SwarmProblem & { readonly at: number })[]
   readonly periods: { readonly from: number; to: number }[]
 }
@@ -96,7 +103,7 @@ const NOT_ENDED = Number.POSITIVE_INFINITY
 
 /** Includes each outage of 30 s: Swarm may notice a lost node 5 s later than usual. */
 const MIN_OUTAGE_MS = 25_000
-const isLong = ({ from, to }: TimeSpan): boolean => to - from >= MIN_OUTAGE_MS
+const isLong = ({ from, to, maxUnseenMs }: ServiceOutage): boolean => to - from + maxUnseenMs >= MIN_OUTAGE_MS
 
 /** The part of an episode outside the outages of its service; `null` if that is only their beginning or their end. */
 function sumUpEpisode(

@@ -69,6 +69,8 @@ type ShortageHistory = {
 /** A period in which a service was below target, either with or without a running slot. */
 type Shortage = {
   readonly from: number
+  /** The time of the first reading that showed it. */
+  readonly seenAt: number
   to: number
   readonly hasNoneRunning: boolean
   /** When the most slots were missing. Unreported ones may have run, and do not count. */
@@ -107,7 +109,16 @@ function continueShortage(
     const from = Math.max(start.at, (last === history.current ? last?.from : last?.to) ?? 0)
     endShortage(history, from)
     const worst = { ...counts, at: from }
-    history.current = { from, to: NOT_ENDED, hasNoneRunning, worst, task: start.task, origin: '', fault: '' }
+    history.current = {
+      from,
+      seenAt: reading.at,
+      to: NOT_ENDED,
+      hasNoneRunning,
+      worst,
+      task: start.task,
+      origin: '',
+      fault: '',
+    }
     history.all.push(history.current)
   }
   const { current } = history
@@ -120,11 +131,11 @@ const NOT_ENDED = Number.POSITIVE_INFINITY
 
 /**
  * The last task that has stopped running since the previous reading, and when it did. Swarm notices a lost node only after
- * three heartbeats, so that can be long before the reading.
+ * three heartbeats, so that can be long before the reading. The tasks of the answering engine ended when it stopped answering.
  */
 function findLastEnd(
   { service, slots }: ClusterService,
-  { before }: ClusterDiff,
+  { before, after }: ClusterDiff,
   { at, readAt, clockOffsetMs, observe }: TrackedReading,
 ): { readonly at: number; readonly task?: Task } {
   const previous = before.serviceById.get(service.id)
@@ -136,6 +147,7 @@ function findLastEnd(
   const ends = slots
     .flatMap(({ isRunning, tasks }) => (isRunning ? [] : tasks.filter(({ id }) => wasRunning.has(id))))
     .map(task => {
+      if (task.lostWith === 'engine' && after.nodeById.get(task.nodeId)?.isSelf) return { task, at: readAt ?? at }
       const lostAt = (findLossTime(observe(task), service) ?? NOT_ENDED) + clockOffsetMs
       return { task, at: Math.min(at, Math.max(earliest, lostAt)) }
     })
@@ -188,12 +200,16 @@ function sumUpShortages(
     periods,
     outages: all
       .filter(({ hasNoneRunning }) => hasNoneRunning)
-      .map(({ from, to, worst: counts, origin, fault }) => ({
-        from: Math.max(from, span.from),
-        to: Math.min(to, span.to),
-        text: formatShortage(name, { ...counts, kind: 'server', cause: fault || origin }),
-        isOpen: to === NOT_ENDED,
-      })),
+      .map(shortage => {
+        const from = Math.max(shortage.from, span.from)
+        return {
+          from,
+          to: [...intersectPeriods([shortage], seen)].at(-1)?.to ?? from,
+          text: formatShortage(name, { ...shortage.worst, kind: 'server', cause: shortage.fault || shortage.origin }),
+          isOpen: shortage.to === NOT_ENDED,
+          maxUnseenMs: shortage.task?.lostWith === 'engine' && from === shortage.seenAt ? MISSED_HEARTBEATS_MS : 0,
+        }
+      }),
     worst:
       belowTargetMs === 0 || worst === undefined ? null : { ...worst.worst, at: Math.max(worst.worst.at, span.from) },
     causes: [...new Set(all.map(({ fault, origin }) => fault || origin).filter(Boolean))],

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { foldEqual } from '../../source/report/markdown.ts'
 import { Onlookers } from '../helpers/dashboard/onlookers.ts'
+import { withContainer } from '../helpers/operations/command-plans.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
 const IMAGES = { 'app:1': {}, 'slow:1': { pullMs: [20_000, 20_000] as const }, 'missing:1': { isMissing: true } }
@@ -53,11 +54,28 @@ test('equal events are folded before any is cut, so the removal of a node stays'
   assert.doesNotMatch(events, /not shown/)
 })
 
-test('while there is room, equal lines are folded only if there are more than ten', () => {
-  const countGroups = (length: number) =>
-    foldEqual(
-      Array.from({ length }, () => ({ text: 'a' })),
-      60,
-    ).length
-  assert.deepEqual([countGroups(10), countGroups(11)], [10, 1])
+test('only as many equal lines are folded as the limit needs, the most frequent first', () => {
+  const lines = [...'abbabb'].map(text => ({ text }))
+  const fold = (maxLines: number) => foldEqual(lines, maxLines).map(group => group.map(({ text }) => text).join(''))
+  assert.deepEqual([fold(6).length, fold(5), fold(2)], [6, ['a', 'bbbb', 'a'], ['aa', 'bbbb']])
+})
+
+test('another kind of problem of one service is another episode', async context => {
+  const seen = watch(context)
+  seen.swarm.create(serviceSpec('api', { image: 'app:1', replicas: 3, ports: [80] }))
+  seen.pass(20, 2).swarm.changeService('api', withContainer({ Image: 'missing:1' }))
+  const problems = findSection(await seen.pass(60, 2).report(), 'Problems').join('\n')
+  assert.match(problems, /`api: 2 of 3 running; No such image/)
+  assert.match(problems, /`The update of api is paused/)
+})
+
+test('the outage of a single node begins when its engine stops answering', async context => {
+  const seen = watch(context, 0)
+  seen.swarm.create(serviceSpec('db', { image: 'app:1', ports: [5432] }))
+  seen.pass(58, 2).swarm.strike('node1', 'stop')
+  seen.pass(120, 2).swarm.strike('node1', 'start')
+  assert.match(
+    await seen.pass(60, 2).report(),
+    /- 12:01:00, critical, 2 min[ \ds]*: `db: 0 of 1 running; the engine of node1 restarted`/,
+  )
 })

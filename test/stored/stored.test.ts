@@ -374,6 +374,10 @@ function shapeOf(line: RecordedLine): readonly unknown[] {
   return [line.at, line.kind, ...told]
 }
 
+/** A lost task has the time of its loss, not that of its report. The worst shortage is the longest, not the first. */
+const CORRECTED_TIMES =
+  /^[\d:]{8}(?= .* failed: .*(?:exit \(255\)|No such container))|(?<=of \d+ at )[\d:]{8}(?= \|$)/gm
+
 for (const [file, page] of [
   ['c10f333/shop.jsonl', 'c10f333/shop.md'],
   ['c10f333/every.jsonl.gz', 'c10f333/every.md'],
@@ -384,7 +388,7 @@ for (const [file, page] of [
   test(`the report of ${file} names at each time what it named then`, async () => {
     const reported = await runReport(stored(file), { from: null, to: null }, 'utc')
     assert.ok(reported.ok)
-    const before = read(page)
+    const before = read(page).replaceAll(CORRECTED_TIMES, '')
     const names = new Set(Array.from(before.matchAll(/`([^\s`]+)`/g), ([, name = '']) => name))
     const facts = factsOf(reported.markdown, names)
     assert.deepEqual(

@@ -99,12 +99,12 @@ function isVisible(drawn: State, state: State): boolean {
   )
 }
 
-/** A cluster keeps its parts while they do not change. Its snapshot has the time of the reading. */
+/** A cluster keeps its parts while they do not change. Its snapshot has the time of the reading, and its last names lag by one. */
 export function hasOtherContent(drawn: State, state: State): boolean {
   const [before, after] = [drawn.swarm.reading, state.swarm.reading]
   return (
     before?.host !== after?.host ||
-    differs(before?.cluster ?? null, after?.cluster ?? null, ['snapshot']) ||
+    differs(before?.cluster ?? null, after?.cluster ?? null, ['snapshot', 'lastNodeNames']) ||
     diagnosisOf(drawn) !== diagnosisOf(state) ||
     problemsOf(drawn) !== problemsOf(state)
   )

@@ -115,7 +115,7 @@ function findFailingReason(tasks: readonly Task[], owner: SlotOwner): DownReason
   const series = findFailureSeries(tasks, owner)
   const [latest] = series
   if (latest === undefined || tasks.indexOf(latest) > 1) return null
-  const sameCause = selectLatestCause(series)
+  const sameCause = selectLatestCause(series, 'whole history')
   return {
     kind: 'failing',
     ...describeTaskEnd(latest, owner.service),

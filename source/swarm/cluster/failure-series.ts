@@ -18,18 +18,21 @@ export type FailureFacts = {
   readonly lostWith: Loss | null
 }
 
+/** An episode ends with a long break. */
+export type CauseSpan = 'episode' | 'whole history'
+
 /** The latest comes first. */
 export type CauseGroup<Item> = readonly [Item, ...Item[]]
 
 /**
  * Groups failures by their cause, for problems, events, the doctor and reports. Tasks that were lost together have one
- * cause, whatever their services. Other failures have one if their service and error are equal. A long break begins a new
- * group, unless `span` is `whole history`. The group with the latest failure comes first.
+ * cause, whatever their services. Other failures have one if their service and error are equal. The group with the latest
+ * failure comes first.
  */
 export function groupByCause<Item>(
   items: readonly Item[],
   describe: (item: Item) => FailureFacts,
-  span: 'episode' | 'whole history' = 'episode',
+  span: CauseSpan = 'episode',
 ): readonly CauseGroup<Item>[] {
   const groups: [Item, ...Item[]][] = []
   const open = new Map<string, { readonly group: Item[]; readonly oldestAt: number }>()
@@ -67,9 +70,8 @@ export const toFailureFacts = memoize((task: Task): FailureFacts => {
 })
 
 /**
- * The latest crashes of a slot, newest first, whatever their errors. Only the version of the first task counts, because an
- * update may have been the fix. A completed run or a long break ends the series; a lost or stopped task does not.
- * A quick reboot may look like an exit with 255, so such ends count only with each other.
+ * The crashes of a slot since its last completed run, newest first. Only the version of the first task counts, because an
+ * update may have been the fix. A quick reboot may look like an exit with 255, so such ends count only with each other.
  * `tasks`: the live task first, then the newest first.
  */
 export function findFailureSeries(tasks: readonly Task[], { service, kind }: SlotOwner): readonly Task[] {
@@ -77,18 +79,16 @@ export function findFailureSeries(tasks: readonly Task[], { service, kind }: Slo
   const series: Task[] = []
   for (const task of tasks) {
     if (current === undefined || !isTerminal(task.state) || !isSameVersion(task, current, service)) continue
-    const breakMs = (series.at(-1) ?? task).stateAt - task.stateAt - service.settings.restart.delayMs
-    if (breakMs >= MAX_SERIES_BREAK_MS) break
     if (task.state === 'complete' && kind !== 'server') break
-    if (hasCrashed(task, kind) && mayHaveEndedWithEngine(task) === mayHaveEndedWithEngine(series[0] ?? task))
-      series.push(task)
+    const isAlike = mayHaveEndedWithEngine(task) === mayHaveEndedWithEngine(series[0] ?? task)
+    if (hasCrashed(task, kind) && isAlike) series.push(task)
   }
   return series
 }
 
 /** The failures of a series that have the cause of the latest one. */
-export const selectLatestCause = (series: readonly Task[]): readonly Task[] =>
-  groupByCause(series, toFailureFacts, 'whole history').find(group => group.includes(series[0] as Task)) ?? []
+export const selectLatestCause = (series: readonly Task[], span: CauseSpan): readonly Task[] =>
+  groupByCause(series, toFailureFacts, span).find(group => group.includes(series[0] as Task)) ?? []
 
 /**
  * Replaces the parts of an error that differ between tasks although the cause is the same: names of tasks, IDs,

@@ -85,9 +85,9 @@ const HAS_RUN: ReadonlySet<string> = new Set(['running', 'complete', 'failed', '
 export const hasEndedUnexpectedly = ({ state }: Pick<Task, 'state'>, kind: ServiceKind): boolean =>
   state === 'failed' || state === 'rejected' || (state === 'complete' && kind === 'server')
 
-/** Whether the task counts towards a series of failures. The loss of a node ends a run, but is no crash of a server. */
+/** Whether the task counts towards a series of failures. The loss of a node ends a run, but is no crash of a server or a job. */
 export const hasCrashed = (task: Task, kind: ServiceKind): boolean =>
-  hasEndedUnexpectedly(task, kind) && (task.lostWith === null || kind !== 'server')
+  hasEndedUnexpectedly(task, kind) && (task.lostWith === null || endsByItself(kind))
 
 /** Whether the task ended unexpectedly, or was lost with its node. */
 export const countsAsFailure = (task: Pick<Task, 'state'>, kind: ServiceKind): boolean =>

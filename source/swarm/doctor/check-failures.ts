@@ -58,8 +58,8 @@ type Rules = { readonly isBefore: IsBefore; readonly minFailures: number }
 
 /** A slot is in a crash loop after this many failures in this time, if the latest one is recent. */
 const MIN_LOOP_FAILURES = 3
-const LOOP_WITHIN_MS = 15 * MINUTE_MS
-const LOOP_LATEST_MS = 5 * MINUTE_MS
+export const LOOP_WITHIN_MS = 15 * MINUTE_MS
+export const LOOP_LATEST_MS = 5 * MINUTE_MS
 
 /** Does not depend on the clock, so it is cached. */
 const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[] =>
@@ -116,7 +116,7 @@ function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rul
     downReason.times >= minFailures &&
     isWithin(downReason.times * MAX_SERIES_BREAK_MS, downReason.since)
   ) {
-    return toFailingSlot(slot, selectLatestCause(failures))
+    return toFailingSlot(slot, selectLatestCause(failures, 'whole history'))
   }
   if (!isWithin(LOOP_LATEST_MS, latest.stateAt)) return null
   const isRecent = ({ stateAt }: Task) => isWithin(LOOP_WITHIN_MS, stateAt)

@@ -5,10 +5,11 @@ import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { isStartingNormally } from '../cluster/down-reason.ts'
 import { groupByCause, toFailureFacts } from '../cluster/failure-series.ts'
+import { endsByItself } from '../cluster/service-kind.ts'
 import { findTroubledServices, findTroubledSlots } from '../cluster/troubled.ts'
 import { MAX_REPORT_DELAY_MS } from '../life/node-times.ts'
 import type { Task } from '../snapshot/task.ts'
-import { JUST_FAILED_MS } from './check-failures.ts'
+import { JUST_FAILED_MS, LOOP_LATEST_MS, LOOP_WITHIN_MS } from './check-failures.ts'
 import {
   type CheckResult,
   type DiagnosisContext,
@@ -37,26 +38,30 @@ export function checkOutages({ nodeById, snapshot }: Cluster, { outages }: Diagn
 const MIN_OUTAGES = 3
 const WINDOW_MS = 30 * MINUTE_MS
 
-/** A restart of an engine is one problem until its tasks run again, and not a failure of each service. */
+/**
+ * A restart of an engine is one problem until its tasks run again, and not a failure of each service. An engine that keeps
+ * restarting stays a problem, like a crash loop.
+ */
 export function checkEngineRestarts({ services, nodeById, snapshot }: Cluster): readonly CheckResult[] {
-  const [latestByNode, now] = [new Set<string>(), snapshot.takenAt]
-  return groupRestarts(services).flatMap((lost): readonly CheckResult[] => {
-    const { nodeId, stateAt: since } = lost[0].task
-    const node = nodeById.get(nodeId)
-    if (node === undefined || latestByNode.has(nodeId)) return []
-    latestByNode.add(nodeId)
-    const starting = lost.filter(({ slot }) => isStartingNormally(slot)).length
-    const lastStartAt = lost.reduce((at, { slot }) => Math.max(at, slot.runningTasks[0]?.stateAt ?? 0), 0)
-    // Without a task that runs again, each service has a problem of its own.
-    if (starting === 0 && now - lastStartAt >= JUST_FAILED_MS) return []
+  const now = snapshot.takenAt
+  return [...groupRestarts(services)].flatMap(([nodeId, restarts]): readonly CheckResult[] => {
+    const [node, [latest = []]] = [nodeById.get(nodeId), restarts]
+    const [since = 0, ...earlier] = restarts.map(([{ task }]) => task.stateAt)
+    const times = now - since < LOOP_LATEST_MS ? 1 + earlier.filter(at => now - at < LOOP_WITHIN_MS).length : 1
+    const slots = latest.filter(isJustReplaced).map(({ slot }) => slot)
+    const starting = slots.filter(isStartingNormally).length
+    const isLasting = starting > 0 || times >= MIN_OUTAGES
+    const hasJustEnded = slots.some(({ runningTasks: [task] }) => now - (task?.stateAt ?? 0) < JUST_FAILED_MS)
+    if (node === undefined || !(isLasting || hasJustEnded)) return []
     return [
       {
         id: `engine-restarted ${nodeId}`,
         kind: 'engine-restarted',
-        ...(starting > 0 ? { severity: 'degraded' } : { severity: 'advice', phase: 'just-ended' }),
+        ...(isLasting ? { severity: 'degraded' } : { severity: 'advice', phase: 'just-ended' }),
         subjects: [nodeSubject(node, { since })],
-        tasks: lost.filter(({ slot }) => slot.isRunning || isStartingNormally(slot)).length,
+        times,
         starting,
+        running: slots.filter(({ isRunning }) => isRunning).length,
       },
     ]
   })
@@ -64,29 +69,36 @@ export function checkEngineRestarts({ services, nodeById, snapshot }: Cluster): 
 
 type LostTask = { readonly slot: Slot; readonly task: Task }
 
-const groupRestarts = memoize((services: readonly ClusterService[]) =>
-  groupByCause(findTroubledServices(services).flatMap(listLostTasks), ({ task }) => toFailureFacts(task)),
-)
+/** The restarts of each engine by the ID of its node, the latest first. */
+const groupRestarts = memoize((services: readonly ClusterService[]) => {
+  const restarts = groupByCause(findTroubledServices(services).flatMap(listLostTasks), ({ task }) =>
+    toFailureFacts(task),
+  )
+  return Map.groupBy(restarts, ([{ task }]) => task.nodeId)
+})
 
-/** The tasks of a server that were lost with their engine, and whose successors are the live tasks. */
+/** Other kinds of services have lost a run, which is their own problem. */
 const listLostTasks = memoize((entry: ClusterService): readonly LostTask[] =>
-  (entry.kind === 'server' ? findTroubledSlots(entry) : []).flatMap(slot => {
-    const task = slot.tasks.slice(0, 2).find(({ lostWith }) => lostWith === 'engine')
-    const isRestarted =
-      (slot.liveTask?.createdAt ?? Number.POSITIVE_INFINITY) - (task?.stateAt ?? 0) < MAX_REPORT_DELAY_MS
-    return task !== undefined && isRestarted ? [{ slot, task }] : []
-  }),
+  (endsByItself(entry.kind) ? [] : findTroubledSlots(entry)).flatMap(slot =>
+    slot.tasks.flatMap(task => (task.lostWith === 'engine' ? { slot, task } : [])),
+  ),
 )
 
-/** `11 tasks start again`, or that they run again. */
-export function formatRestartedTasks({ tasks, starting }: FindingOf<'engine-restarted'>): string {
-  const verb = starting > 0 ? 'start' : 'run'
-  return `${formatCount(tasks, 'task')} ${verb}${tasks === 1 ? 's' : ''} again`
+/** Whether the live task of the slot is the successor of the lost one. */
+const isJustReplaced = ({ slot: { tasks, liveTask }, task }: LostTask): boolean =>
+  tasks.indexOf(task) <= 1 && liveTask !== null && liveTask.createdAt - task.stateAt < MAX_REPORT_DELAY_MS
+
+/** `restarted, and 11 tasks start again`. A slot that neither starts nor runs has a problem of its own. */
+export function formatRestart({ times, starting, running }: FindingOf<'engine-restarted'>): string {
+  const tasks = starting + running
+  const restarted = times < MIN_OUTAGES ? 'restarted' : `restarted ${times} times`
+  const verb = `${starting > 0 ? 'start' : 'run'}${tasks === 1 ? 's' : ''}`
+  return tasks === 0 ? restarted : `${restarted}, and ${formatCount(tasks, 'task')} ${verb} again`
 }
 
 export const OUTAGE_EXPLANATIONS = {
   'engine-restarted': finding => ({
-    text: `The engine of ${finding.subjects[0].name} restarted, and ${formatRestartedTasks(finding)}`,
+    text: `The engine of ${finding.subjects[0].name} ${formatRestart(finding)}`,
     why: 'A restart of Docker or of its machine ends all tasks there. Swarm lists them as failed, and replaces them',
   }),
   'node-flapping': ({ subjects }) => ({

@@ -163,8 +163,8 @@ type FindingData =
   | { readonly kind: 'node-unready' }
   /** The `detail` of each node says how often it was down. */
   | { readonly kind: 'node-flapping' }
-  /** The engine of a node has restarted. `tasks`: how many it lost. `starting`: how many of their slots do not run yet. */
-  | { readonly kind: 'engine-restarted'; readonly tasks: number; readonly starting: number }
+  /** `times`: the recent restarts of a node's engine. `starting` and `running`: the slots of the latest one. */
+  | { readonly kind: 'engine-restarted'; readonly times: number; readonly starting: number; readonly running: number }
   /** Slots with an old task that does not stop, or with several running tasks. Their `detail` names tasks and nodes. */
   | { readonly kind: 'stop-overdue' }
   | { readonly kind: 'duplicate-task'; readonly service: string }

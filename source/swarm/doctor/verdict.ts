@@ -26,6 +26,8 @@ export type SwarmProblem = {
    * match it: problems have no code there.
    */
   readonly jsonText?: string
+  /** Of the finding that the line describes; a warning and the state of a node have none. */
+  readonly kind?: FindingKind
   /** The missing tasks of the service start as usual. */
   readonly isStarting?: true
 }
@@ -93,6 +95,7 @@ function listOwners(nodes: readonly ClusterNode[], byOwner: ReadonlyMap<string, 
 
 const describeFinding = (finding: Finding, { snapshot }: Cluster): ProblemLine => ({
   severity: finding.severity,
+  kind: finding.kind,
   text: explainFinding(finding, snapshot.takenAt).text,
   ...(finding.kind === 'quorum-lost' &&
     !finding.hasLeader && { jsonText: explainFinding({ ...finding, hasLeader: true }, snapshot.takenAt).text }),
@@ -194,6 +197,7 @@ function describeShortage(entry: ClusterService, finding: Finding, cluster: Clus
   const counts = running + unreported === 0 ? `has nothing running, ${desired} wanted` : `runs ${running} of ${desired}`
   return {
     severity,
+    kind: finding.kind,
     text: formatShortage(service.name, {
       ...entry,
       cause,

@@ -133,13 +133,29 @@ export const findDatedTogetherInService = memoize((tasks: readonly Task[]) =>
  * may exit with 255 together, so it takes tasks of two services.
  */
 export const findEndedTogether = memoize((tasks: readonly Task[]): ReadonlySet<string> => {
-  const suspects = tasks.filter(
-    task => mayHaveEndedWithEngine(task) && task.sighting.storedAt - task.createdAt > SHORT_LIFE_MS,
-  )
-  const isTogether = (one: Task, other: Task) =>
-    one.serviceId !== other.serviceId && Math.abs(one.sighting.at - other.sighting.at) <= MAX_END_GAP_MS
-  return new Set(suspects.filter(one => suspects.some(other => isTogether(one, other))).map(({ id }) => id))
+  const suspects = tasks
+    .filter(task => mayHaveEndedWithEngine(task) && task.sighting.storedAt - task.createdAt > SHORT_LIFE_MS)
+    .sort((one, other) => one.sighting.at - other.sighting.at)
+  const groups: Task[][] = []
+  for (const [index, task] of suspects.entries()) {
+    const gapMs = task.sighting.at - (suspects[index - 1]?.sighting.at ?? Number.NEGATIVE_INFINITY)
+    if (gapMs <= MAX_END_GAP_MS) groups.at(-1)?.push(task)
+    else groups.push([task])
+  }
+  const together = groups.filter(group => group.some(({ serviceId }) => serviceId !== group[0]?.serviceId))
+  return new Set(together.flat().map(({ id }) => id))
 })
+
+/** Whether a task that still runs on the node is clearly older than the end of this one. Its engine did not stop then. */
+export const hasSurvivor = ({ sighting }: Task, tasksOnNode: readonly Task[]): boolean =>
+  findOldestRunning(tasksOnNode) < sighting.storedAt - SHORT_LIFE_MS
+
+const findOldestRunning = memoize((tasks: readonly Task[]): number =>
+  tasks.reduce(
+    (oldest, task) => (task.state === 'running' ? Math.min(oldest, task.createdAt) : oldest),
+    Number.POSITIVE_INFINITY,
+  ),
+)
 
 /** An overloaded engine needs about half of this to date all its dead tasks. */
 const MAX_END_GAP_MS = 100

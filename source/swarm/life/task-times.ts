@@ -14,6 +14,7 @@ import {
   findDatedTogetherOnNode,
   findEndedTogether,
   findNodeClock,
+  hasSurvivor,
   MAX_REPORT_DELAY_MS,
   type NodeClock,
   SLACK_MS,
@@ -110,13 +111,15 @@ function findLastSignOfLife(placed: PlacedTask, reported: Bounds): number {
 
 /**
  * Whether the data proves that the engine stopped: the container of a running task was gone, other tasks ended in the
- * same instant, or the next task of a global service had no restart delay, because Swarm created it for a node that returned.
+ * same instant and none survived, or the next task of a global service had no restart delay, because Swarm created it for a
+ * node that returned.
  */
 export function hasEndedWithEngine(placed: PlacedTask): boolean {
   const { task, service, tasksByNode } = placed
   if (!mayHaveEndedWithEngine(task)) return false
   if (hasLostContainer(task) && hasCertainlyRun(task)) return true
-  if (isDatedTogether(placed) || findEndedTogether(tasksByNode.get(task.nodeId) ?? NO_TASKS).has(task.id)) return true
+  const onNode = tasksByNode.get(task.nodeId) ?? NO_TASKS
+  if (isDatedTogether(placed) || findEndedTogether(onNode).has(task.id)) return !hasSurvivor(task, onNode)
   const next = findSuccessor(placed)
   if (service.mode.kind !== 'global' || next?.desired !== 'running' || !isSameProgram(task, next)) return false
   return next.updatedAt - next.createdAt < task.template.restartDelayMs

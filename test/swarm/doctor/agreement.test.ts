@@ -228,9 +228,13 @@ function checkHistory(context: TestContext, settings, history, met: Set<string>)
   const episodes = Map.groupBy(gatherer.result()?.problems ?? [], ({ object }) => object.name)
   // An outage includes the time before it became a problem. `truth.test.ts` checks its times.
   const hasOutage = name => episodes.get(name)?.some(({ isOutage }) => isOutage)
-  const reported = [...episodes].map(([name, all]) => [name, sum(all.map(({ totalMs }) => totalMs))] as const)
-  const withoutOutages = totals => new Map([...totals].filter(([name]) => !hasOutage(name)))
-  assert.deepEqual(withoutOutages(reported), withoutOutages(totalsMs))
+  for (const name of new Set([...episodes.keys(), ...totalsMs.keys()].filter(name => !hasOutage(name)))) {
+    const [all, totalMs] = [episodes.get(name) ?? [], totalsMs.get(name) ?? 0]
+    // Only episodes of different kinds overlap.
+    const byKind = [...Map.groupBy(all, ({ kind }) => (kind === 'crash-loop' ? 'short' : kind)).values()]
+    const kindTotals = byKind.map(ofKind => sum(ofKind.map(episode => episode.totalMs)))
+    assert.ok(Math.max(...kindTotals) <= totalMs && totalMs <= sum(kindTotals), `${name}: ${totalMs} of ${kindTotals}`)
+  }
 }
 
 /** Too rare in random histories. */

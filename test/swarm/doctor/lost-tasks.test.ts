@@ -57,7 +57,7 @@ for (const [name, action] of Object.entries({ 'a restart of Docker': 'stop', 'a 
       assert.deepEqual(textsOf(seen.app.state.swarm.journal), ['the engine of node2 restarted, which ended 4 tasks'])
       assert.deepEqual(seen.alerts, [])
       const report = await seen.report()
-      assert.match(report, /## Problems\n\n[^\n]*`The engine of node2 restarted, and 4 tasks start again`\n\n/)
+      assert.match(report, /## Problems\n\n[^\n]*`The engine of node2 restarted, and 4 tasks start again`\n/)
       assert.doesNotMatch(report, /No such container|exit \(255\)|tasks failed/)
     })
 
@@ -74,6 +74,28 @@ for (const [name, action] of Object.entries({ 'a restart of Docker': 'stop', 'a 
     })
   })
 }
+
+test('an engine that keeps restarting stays a problem between its restarts', context => {
+  const seen = watch(context)
+  for (let round = 0; round < 3; round++) switchOff(seen, 'stop', 1).pass(70, 5)
+  assert.deepEqual(problemsOf(seen), ['node2: its engine restarted 3 times, and 4 tasks run again'])
+  assert.deepEqual([seen.status().code, seen.alerts], [1, ['begin degraded node node2']])
+  assert.deepEqual(problemsOf(seen.pass(300, 60)), [])
+})
+
+test('services that exit with 255 together are no restart if another task runs on', context => {
+  const seen = watch(context)
+  for (const service of ['api', 'db'])
+    seen.swarm.simulator.inject({
+      kind: 'kill-container',
+      taskId: seen.swarm.tasks(service)[0]?.ID ?? '',
+      exitCode: 255,
+    })
+  assert.deepEqual(
+    problemsOf(seen.pass(2)).map(text => text.slice(0, 18)),
+    ['db: task: non-zero', 'api: task: non-zer'],
+  )
+})
 
 describe('tasks that a node reports when it returns', () => {
   const loseNode = (context: TestContext) => switchOff(watch(context), 'kill', 90).pass(40, 2)

@@ -10,7 +10,7 @@ import type { State } from '../../state/state.ts'
 /**
  * Turns the events before the next reading into journal entries. Events of a simulation keep their own times. The clocks
  * of real engines differ from ours, so their events get our time, unless they were missed in a pause, or a task ended
- * clearly earlier.
+ * while its node or the managers did not answer.
  */
 export function dateEvents(state: State, next: Reading, events: readonly SwarmEvent[]): readonly RecordedEntry[] {
   const { reading, polling } = state.swarm
@@ -19,8 +19,10 @@ export function dateEvents(state: State, next: Reading, events: readonly SwarmEv
   if (pause === null || reading === null) {
     const { takenAt } = next.cluster.snapshot
     const offsetMs = estimateClockOffset(state.now, next.roundTripMs, takenAt)
-    const dateLate = ({ kind, at }: SwarmEvent) =>
-      kind === 'task-ended' && at < takenAt - SLACK_MS ? at + offsetMs : state.now
+    const wasDisconnected = polling.link.kind === 'no-leader' || polling.link.kind === 'failed'
+    const isLate = (event: SwarmEvent) =>
+      isNodeLoss(event) || (wasDisconnected && event.kind === 'task-ended' && event.at < takenAt - SLACK_MS)
+    const dateLate = (event: SwarmEvent) => (isLate(event) ? event.at + offsetMs : state.now)
     return events.map(event => ({ kind: 'happening', at: isSimulated ? event.at : dateLate(event), happening: event }))
   }
   // If an election or a long outage has followed the pause, an event may belong to either.

@@ -1,7 +1,7 @@
 import { findEngineAddresses } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
-import { formatRestartedTasks } from '../../../swarm/doctor/check-outages.ts'
+import { formatRestart } from '../../../swarm/doctor/check-outages.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { afterComma, formatMaintenance } from '../../../swarm/doctor/subject.ts'
@@ -61,7 +61,7 @@ function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Clust
     case 'node-flapping':
       return `was down ${subject.detail}: usually packet loss, overload or restarts`
     case 'engine-restarted':
-      return `its engine restarted, and ${formatRestartedTasks(finding)}`
+      return `its engine ${formatRestart(finding)}`
     case 'node-unready':
       return `no reports, state ${state}${message}`
     case 'down-but-answers': {

@@ -1,12 +1,7 @@
-import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
-import {
-  findFailureSeries,
-  groupByCause,
-  MAX_SERIES_BREAK_MS,
-  toFailureFacts,
-} from '../../../swarm/cluster/failure-series.ts'
+import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from '../../../swarm/cluster/failure-series.ts'
 import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
@@ -36,15 +31,13 @@ export function listServiceCauses(
   if (worst === undefined || worst.idleReason !== null) return others
   const { failures, since, isMinimum } = summarizeSlots(problem, entry, state.swarm.taskHistory)
   const isOver = problem.findings.some(({ kind }) => kind === 'recovered') && findReplacementBlocker(worst) === null
-  const text = [formatSlotCause(worst, entry, cluster), formatFailureTotal(failures), isOver ? 'runs again' : '']
+  const text = [
+    formatSlotCause(worst, entry, cluster),
+    failures < 2 ? '' : `${failures} failures`,
+    isOver ? 'runs again' : '',
+  ]
   return [...others, { text: text.filter(Boolean).join(', '), age: measureAge(state, since, isMinimum) }]
 }
-
-/** The error beside the number is only the latest one, so other causes are counted. */
-const formatFailureTotal = memoize((failures: readonly Task[]): string => {
-  const causes = groupByCause(failures, toFailureFacts, 'whole history').length
-  return failures.length < 2 ? '' : `${failures.length} failures${causes > 1 ? ` with ${causes} causes` : ''}`
-})
 
 /** For the findings that no slot explains. `needsReason`: no broken slot gives a reason, so the text of an update has it. */
 function explainOther(state: State, finding: Finding, entry: ClusterService, needsReason: boolean): Cause | null {
@@ -103,13 +96,13 @@ export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, c
 }
 
 /** `since`: by the swarm's clock. */
-type Trouble = { readonly failures: readonly Task[]; readonly since: number; readonly isMinimum: boolean }
+type Trouble = { readonly failures: number; readonly since: number; readonly isMinimum: boolean }
 
 const summarizeSlots = memoizeLast((problem: BrokenObject, entry: ClusterService, history: TaskHistory): Trouble => {
   const tasksBySlot = observedTasksBySlot(history)(entry)
-  const troubles = problem.slots.map(slot => measureTrouble(slot, tasksBySlot.get(slot.key) ?? [], entry))
-  const oldest = troubles.reduce((one, other) => (other.since < one.since ? other : one))
-  return { ...oldest, failures: troubles.flatMap(({ failures }) => failures) }
+  return problem.slots
+    .map(slot => measureTrouble(slot, tasksBySlot.get(slot.key) ?? [], entry))
+    .reduce((all, one) => ({ ...(one.since < all.since ? one : all), failures: all.failures + one.failures }))
 })
 
 function measureTrouble(slot: Slot, observed: readonly ObservedTask[], { service, kind }: ClusterService): Trouble {
@@ -117,16 +110,16 @@ function measureTrouble(slot: Slot, observed: readonly ObservedTask[], { service
   const reason = slot.downReason ?? findReplacementBlocker(slot)
   const series =
     reason === null || reason.kind === 'failing' || reason.kind === 'ended'
-      ? findFailureSeries(tasks, { service, kind })
+      ? selectLatestCause(findFailureSeries(tasks, { service, kind }), 'episode')
       : []
   const first = series.at(-1)
   if (first !== undefined) {
-    return { failures: series, since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
+    return { failures: series.length, since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
   }
   // The scheduler dates a pending task again whenever its reason changes.
   const since =
     reason?.kind === 'pending' ? slot.liveTask?.createdAt : reason !== null && 'since' in reason ? reason.since : null
-  return { failures: [], since: since ?? service.updatedAt, isMinimum: false }
+  return { failures: 0, since: since ?? service.updatedAt, isMinimum: false }
 }
 
 /** Swarm keeps only the last tasks of a slot, so earlier failures may be missing. */

@@ -40,13 +40,12 @@ function findLosses(
   history: TaskHistory,
 ): ReadonlyMap<string, ReturnType<typeof dateFailure>> {
   const tasks = changed.flatMap(({ after }) => (mayBeLost(after) ? recallTask(history, after) : []))
-  const tasksByNode = Map.groupBy(tasks, ({ nodeId }) => nodeId)
   const names = { serviceById, nodeById: new Map(), lastNodeNames: history.nodeNames }
   return new Map(
     tasks.flatMap(task => {
       const service = serviceById.get(task.serviceId)?.service
       if (service === undefined) return []
-      const [dated = task] = dateSlot([task], { service, tasksOfService: [], tasksByNode })
+      const [dated = task] = dateSlot([task], { service, tasksOfService: [], tasksByNode: new Map() })
       return [
         [`${formatTaskName(task, names)} ${task.error}`, dateFailure(withObservedHistory(history, dated), service)],
       ]
