@@ -139,13 +139,14 @@ function findLastEnd(
   { at, readAt, clockOffsetMs, observe }: TrackedReading,
 ): { readonly at: number; readonly task?: Task } {
   const previous = before.serviceById.get(service.id)
-  const earlier = previous?.slots.flatMap(({ tasks }) => tasks) ?? []
+  const down = new Map(slots.flatMap(({ key, isRunning, tasks }) => (isRunning ? [] : [[key, tasks] as const])))
+  const earlier = previous?.slots.filter(({ key }) => down.has(key)).flatMap(({ tasks }) => tasks) ?? []
   const earliest = previous?.unreported ? 0 : (readAt ?? at) - MISSED_HEARTBEATS_MS
   const wasRunning = new Set(
     earlier.flatMap(({ id, state, desired }) => (state === 'running' && isLive(desired) ? id : [])),
   )
-  const ends = slots
-    .flatMap(({ isRunning, tasks }) => (isRunning ? [] : tasks.filter(({ id }) => wasRunning.has(id))))
+  const ends = [...down.values()]
+    .flatMap(tasks => tasks.filter(({ id }) => wasRunning.has(id)))
     .map(task => {
       if (task.lostWith === 'engine' && after.nodeById.get(task.nodeId)?.isSelf) return { task, at: readAt ?? at }
       const lostAt = (findLossTime(observe(task), service) ?? NOT_ENDED) + clockOffsetMs

@@ -79,10 +79,12 @@ const groupRestarts = memoize((services: readonly ClusterService[]) => {
 
 /** Other kinds of services have lost a run, which is their own problem. */
 const listLostTasks = memoize((entry: ClusterService): readonly LostTask[] =>
-  (endsByItself(entry.kind) ? [] : findTroubledSlots(entry)).flatMap(slot =>
-    slot.tasks.flatMap(task => (task.lostWith === 'engine' ? { slot, task } : [])),
-  ),
+  (endsByItself(entry.kind) ? [] : findTroubledSlots(entry))
+    .filter(({ tasks }) => tasks.some(isLostWithEngine))
+    .flatMap(slot => slot.tasks.filter(isLostWithEngine).map(task => ({ slot, task }))),
 )
+
+const isLostWithEngine = ({ lostWith }: Task): boolean => lostWith === 'engine'
 
 /** Whether the live task of the slot is the successor of the lost one. */
 const isJustReplaced = ({ slot: { tasks, liveTask }, task }: LostTask): boolean =>

@@ -220,7 +220,8 @@ function hideGap(phases: readonly TaskPhase[], gap: Period): readonly TaskPhase[
 
 /** When a task was lost with its node; `null` if it was not. A node that is removed may have reported until then. */
 export function findLossTime(observed: ObservedTask, service: Surroundings['service']): number | null {
-  const { state, sighting } = observed.task
+  const { state, sighting, lostWith } = observed.task
+  if (observed.nodeLostAt === null && lostWith !== 'node') return null
   if (state === 'orphaned' && sighting.releasedAt === null) return null
   return findLives([observed], { service, tasksOfService: [], tasksByNode: new Map() })[0]?.lostAt ?? null
 }
