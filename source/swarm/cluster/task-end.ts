@@ -4,8 +4,8 @@ import { MINUTE_MS } from '../../basics/time-units.ts'
 import { isStartError } from '../life/outcome.ts'
 import { measureSeenRuntime } from '../life/task-life.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
-import type { Loss, Task } from '../snapshot/task.ts'
 import { longestHealthCheckMs, shortestHealthCheckMs } from '../snapshot/service-settings.ts'
+import type { Loss, Task } from '../snapshot/task.ts'
 
 /** How a task ended. `isProbablyUnhealthy`: it has no error, but ended when its health check would have stopped it. */
 export type TaskEnd = {
