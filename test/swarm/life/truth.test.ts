@@ -220,6 +220,13 @@ async function compareSummaries(played: Played, counts: Record<string, number>):
   })
 }
 
+/** Too rare in random histories: a service is down for many seconds before that is a problem. */
+const SLOW_REPLACEMENT = {
+  seed: 1,
+  clockS: 0,
+  steps: [{ change: { kind: 'update', service: 'db', image: 'slow:1' }, pauseS: 70 }],
+} as const
+
 test('the slots and the summaries show what really ran, for a dashboard that watched and for one that starts afterwards', async () => {
   const counts = { watcher: {}, latecomer: {} } as Record<'watcher' | 'latecomer', Record<string, number>>
   const summaries = { outages: 0 }
@@ -236,7 +243,7 @@ test('the slots and the summaries show what really ran, for a dashboard that wat
       ]
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
-    { ...seeded(15), endOnFailure: true },
+    { ...seeded(16), examples: [[SLOW_REPLACEMENT]], endOnFailure: true },
   )
   if (!HAS_USUAL_CASES) return
   assert.ok(summaries.outages >= 5, 'the histories have outages')
