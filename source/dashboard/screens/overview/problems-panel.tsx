@@ -2,6 +2,7 @@ import { createContext, type ReactNode, use } from 'react'
 import { sum } from '../../../basics/amounts.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
+import { findNotableNodes } from '../../../swarm/cluster/troubled.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { formatSubjects } from '../../../swarm/doctor/subject.ts'
@@ -104,10 +105,15 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
   )
 }
 
-/** The row of the panel while it has no problems. The check mark needs current data; otherwise the row is empty. */
+/**
+ * The row of the panel while it has no problems. The check mark needs current data, also from each node: a new leader
+ * lists the tasks of a dead node as running.
+ */
 export function drawNoProblems(state: State): Row {
   const down = formatDownServices(state)
   if (down !== null) return [span(down)]
+  const nodes = findNotableNodes(state.swarm.reading?.cluster.nodes ?? [])
+  if (nodes.some(({ node }) => node.state === 'unknown')) return [span('Waiting for nodes to report', QUIET)]
   return state.swarm.polling.link.kind === 'live' ? [span(`${typesetterOf(state).glyphs.done} No problems`, GOOD)] : []
 }
 

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import type { ApiSwarm } from '../../../../source/swarm/api/info.ts'
-import { apiNode, apiService, apiTask, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { apiNode, apiService, apiTask, nodeIdOf, timeAgo } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
@@ -135,4 +135,11 @@ test('after a lost node has been removed, its service is down until it runs else
   session.passUntil('node4 is down', () => session.swarm.nodes().some(node => node.Status?.State === 'down'))
   session.swarm.call('DELETE', '/nodes/node4')
   assert.match(follow(session).join('\n'), /^db is down (while its task moves|until its new task runs)\n√ No problems$/)
+})
+
+test('there is no check mark until all nodes have reported to a new leader', () => {
+  const message = 'Node moved to "unknown" state due to leadership change in cluster'
+  const doubted = { ...apiNode({ name: 'w3', state: 'unknown', message }), UpdatedAt: timeAgo(SECOND_MS) }
+  const { state } = appWith({ ...wellReading, nodes: [...wellReading.nodes, doubted] })
+  assert.equal(readRows(frameOf(state), 'Problems')[0], 'Waiting for nodes to report')
 })
