@@ -137,7 +137,7 @@ function mergeRoutineEvent(recent: readonly JournalEntry[], at: number, happenin
 /** Usually longer than the restart delay and the start of a container whose image is already on the node. */
 const MAX_GAP_MS = 30_000
 
-export type FailureEvent = Extract<SwarmEvent, { readonly kind: 'task-ended' | 'task-pending' }>
+type FailureEvent = Extract<SwarmEvent, { readonly kind: 'task-ended' | 'task-pending' }>
 
 const isFailure = (happening: SwarmEvent): happening is FailureEvent =>
   happening.kind === 'task-ended' || happening.kind === 'task-pending'

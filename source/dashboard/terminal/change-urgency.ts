@@ -99,7 +99,10 @@ function isVisible(drawn: State, state: State): boolean {
   )
 }
 
-/** A cluster keeps its parts while they do not change. Its snapshot has the time of the reading, and its last names lag by one. */
+/**
+ * A cluster keeps its parts while they do not change. Its snapshot has the time of the reading, and `lastNodeNames` changes
+ * one reading after the nodes.
+ */
 export function hasOtherContent(drawn: State, state: State): boolean {
   const [before, after] = [drawn.swarm.reading, state.swarm.reading]
   return (
