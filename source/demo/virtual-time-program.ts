@@ -198,6 +198,8 @@ const MAY_NEED_TIME: ReadonlySet<Effect['kind']> = new Set([
   'look-up-secrets',
   'read-usage',
   'read-health',
+  'read-inventory',
+  'check-images',
   'list-images',
   'delete-images',
   'open-shell',
