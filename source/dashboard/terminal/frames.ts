@@ -2,7 +2,6 @@ import type { Clock } from '../../basics/clock.ts'
 import { isSameList } from '../../basics/objects.ts'
 import { hasUnfinishedUpdate } from '../../swarm/cluster/update-progress.ts'
 import { loadCharts, loadedCharts } from '../components/chart/load-charts.ts'
-import { isOperating } from '../features/connection/reading-scope.ts'
 import { layoutDashboard } from '../frame/layout-dashboard.ts'
 import type { FrameLimits } from '../runtime/options.ts'
 import type { Program } from '../runtime/program.ts'
@@ -121,3 +120,8 @@ const FRESH_MS = 1_500
 
 const isFresh = ({ now, swarm: { reading } }: State): boolean =>
   reading !== null && !reading.tasksAgeMs && now - reading.receivedAt < FRESH_MS
+
+const isOperating = ({ swarm: { operations, maintenance } }: State): boolean =>
+  operations.question !== null ||
+  operations.running.length + operations.sequences.length > 0 ||
+  maintenance.run?.phase === 'going'

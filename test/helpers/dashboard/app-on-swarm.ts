@@ -88,7 +88,7 @@ export class AppOnSwarm {
   /** Presses each key after the time that a user needs to read the screen. */
   press(...keys: string[]): this {
     for (const key of keys) {
-      this.app.consider().press(key)
+      this.app.readScreen().press(key)
       this.settle()
     }
     return this

@@ -1,3 +1,4 @@
+import { withPolling } from '../../../source/dashboard/features/connection/polling.ts'
 import { isFullReadingAwaited } from '../../../source/dashboard/features/connection/reading-scope.ts'
 import { questionRemarks } from '../../../source/dashboard/features/operations/question-remarks.ts'
 import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
@@ -111,10 +112,21 @@ export class App {
     return this
   }
 
-  /** Lets the time pass that a user needs to read the screen, and delivers the data and the plan of the open question. */
+  /** Like `readScreen`, for tests in which a yes need not wait for its full reading. */
   consider(plan: Plan = planOf()): this {
+    return this.readScreen(plan).keepFresh()
+  }
+
+  /** As if a full reading had just found no change. */
+  keepFresh(): this {
+    this.state = withPolling(this.state, { fullReadingAt: this.now })
+    return this
+  }
+
+  /** Lets the time pass that a user needs to read the screen, and delivers the data and the plan of the open question. */
+  readScreen(plan: Plan = planOf()): this {
     const { question } = this.state.swarm.operations
-    const isAwaited = () => question !== null && isFullReadingAwaited(this.state, question.openedAt)
+    const isAwaited = () => question !== null && isFullReadingAwaited({ ...this.state, now: question.openedAt })
     // A reading of changes may be in flight before the full one.
     for (let count = 0; count < 2 && this.#lastAnswer !== null && isAwaited(); count += 1) {
       if (this.state.swarm.polling.inFlight === null) this.pass(250)

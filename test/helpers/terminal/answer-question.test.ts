@@ -31,7 +31,7 @@ for (const withdrawals of [0, 2]) {
         const nodes = wellReading.nodes?.map(node => (node.ID === changed.ID ? changed : node))
         app.readNext({ ...wellReading, nodes }).plan()
       }
-      app.press('y')
+      app.keepFresh().press('y')
     })
     assert.equal(answers, withdrawals + 1)
     assert.equal(app.effects.filter(({ kind }) => kind === 'operate').length, 1)

@@ -12,7 +12,7 @@ import { addLeaderlessSign, isEngineHanging, judgeLeaderlessPhase, MAX_ELECTION_
 import type { Polling, ReadingInFlight } from '../../state/polling.ts'
 import type { State } from '../../state/state.ts'
 import { wantsEarlyReading, withoutEarlyReading } from './early-reading.ts'
-import { chooseScope } from './reading-scope.ts'
+import { chooseScope, isFullReadingAwaited } from './reading-scope.ts'
 import { followUpAt, isPingSlow, MAX_SILENCE_MS, notLiveSince, slowReadingMs } from './reading-timeouts.ts'
 
 /** Without a leader, the swarm is read at least this often, even if the interval is longer: elections end soon. */
@@ -46,6 +46,14 @@ export function readNow(before: State): Step {
   const minWaitMs = link.kind === 'live' ? Math.max(SECOND_MS, slowReadingMs(state)) : SECOND_MS
   if (state.now - inFlight.lastDataAt >= minWaitMs) return andThen(abandonReading(state), startReading)
   return stay(inFlight.isFull ? state : withPolling(state, { needsAnotherReading: true }))
+}
+
+/** Requests the full reading that a decision waits for, unless the last one is fresh or the next one is in flight. */
+export function readForDecision(state: State): Step {
+  const { inFlight } = state.swarm.polling
+  if (!isFullReadingAwaited(state) || inFlight?.isFull) return stay(state)
+  const requested = withPolling(state, { needsFullReading: true })
+  return inFlight === null ? startReading(requested) : stay(withPolling(requested, { needsAnotherReading: true }))
 }
 
 /** More data has arrived: the connection is slow or the swarm is large, but nothing hangs. */

@@ -8,22 +8,14 @@ export function chooseScope(state: State): ReadingScope {
   if (reading?.host !== polling.host || polling.link.kind !== 'live') return FULL
   const periodMs = findPeriodMs('tasks', reading.cluster.snapshot.tasks.length, intervalMs)
   const isDue = polling.needsFullReading || state.now - polling.fullReadingAt >= periodMs
-  return isDue || isOperating(state) ? FULL : { kind: 'changes', intervalMs }
+  return isDue ? FULL : { kind: 'changes', intervalMs }
 }
 
 const FULL: ReadingScope = { kind: 'full' }
 
-export const isOperating = ({ swarm: { operations, maintenance } }: State): boolean =>
-  operations.question !== null ||
-  operations.running.length + operations.sequences.length > 0 ||
-  maintenance.run?.phase === 'going'
-
-/**
- * Whether a decision that was requested at this time has to wait for a full reading. While the swarm does not answer,
- * the guards refuse on their own.
- */
-export function isFullReadingAwaited({ swarm: { reading, polling } }: State, requestedAt: number): boolean {
-  return reading !== null && polling.link.kind === 'live' && polling.fullReadingAt < requestedAt - FRESH_MS
+/** Whether a decision has to wait for a full reading. While the swarm does not answer, the guards refuse on their own. */
+export function isFullReadingAwaited({ swarm: { reading, polling }, now }: State): boolean {
+  return reading !== null && polling.link.kind === 'live' && polling.fullReadingAt < now - FRESH_MS
 }
 
 const FRESH_MS = 1_000

@@ -15,7 +15,7 @@ import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { Reading } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { readNow } from '../connection/polling.ts'
+import { readForDecision } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { findObstacle, findReasonToWait, sendOperation } from '../operations/send-operation.ts'
 import { loadMaintenanceIfDue, maintenanceFileOf } from './maintenance-file.ts'
@@ -92,11 +92,13 @@ function onOperationDone(state: State, run: MaintenanceRun, { cluster }: Reading
   )
 }
 
+/** Readings of changes are enough to keep waiting. Every other action is decided again on a full reading. */
 function takeNextAction(state: State, run: MaintenanceRun, reading: Reading): Step {
   if (state.swarm.polling.pause !== null) return stay(state)
-  if (isFullReadingAwaited(state, reading.receivedAt))
-    return state.swarm.polling.needsFullReading ? stay(state) : readNow(state)
   const next = decideNextAction(run.maintenance, maintenanceInputOf(state, reading))
+  const waitReason = next.kind === 'do' ? findReasonToWait(state, next.operation) : null
+  if (waitReason !== null) return stay(setWaitReason(state, run, waitReason))
+  if (next.kind !== 'waits' && isFullReadingAwaited(state)) return readForDecision(state)
   switch (next.kind) {
     case 'changed':
       return changeMaintenance(state, permitCommand(run, next.permittedNodeId), next.maintenance)
@@ -115,8 +117,6 @@ const permitCommand = (run: MaintenanceRun, nodeId: string | undefined): Mainten
   nodeId === undefined ? run : { ...run, session: { ...run.session, command: { nodeId, requestId: null } } }
 
 function startOperation(state: State, run: MaintenanceRun, { operation }: NextAction & { readonly kind: 'do' }): Step {
-  const waitReason = findReasonToWait(state, operation)
-  if (waitReason !== null) return stay(setWaitReason(state, run, waitReason))
   const obstacle = findObstacle(state, operation)
   if (obstacle !== null)
     return changeMaintenance(state, run, holdAfterRefusal(run.maintenance, operation, obstacle, state))

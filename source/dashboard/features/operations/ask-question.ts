@@ -17,7 +17,7 @@ import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { ChangeRequest, ImageRequest, OpenQuestion, OperationsState } from '../../state/operations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { readNow } from '../connection/polling.ts'
+import { readForDecision } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { sendFault } from '../connection/simulation.ts'
 import { sendProbes } from '../network/run-network-check.ts'
@@ -77,7 +77,7 @@ export function requestChange(state: State, request: ChangeRequest): Step {
     case 'no-question':
       return execute(state, review.action)
     case 'question':
-      return andThen(requestPlan(showQuestion(state, request, review.question)), readIfAwaited)
+      return andThen(requestPlan(showQuestion(state, request, review.question)), readForDecision)
     default:
       return assertNever(review)
   }
@@ -110,8 +110,6 @@ export function preselectNo(state: State): State {
     isNoPreselected: true,
   })
 }
-
-const readIfAwaited = (state: State): Step => (isFullReadingAwaited(state, state.now) ? readNow(state) : stay(state))
 
 /**
  * The other way to drain the same node: graceful instead of plain, or plain instead of graceful. Null if the request is
@@ -265,15 +263,13 @@ const UNREAD_MS = 2000
 /** Executes a yes that waited for the plan or the swarm, as soon as the wait is over. */
 export function confirmIfDue(state: State): Step {
   const openQuestion = state.swarm.operations.question
-  return openQuestion?.isConfirmed === true && !mustWait(state, openQuestion)
-    ? confirm(state, openQuestion)
-    : stay(state)
+  if (openQuestion?.isConfirmed !== true || mustWait(state, openQuestion)) return stay(state)
+  return isFullReadingAwaited(state) ? readForDecision(state) : confirm(state, openQuestion)
 }
 
 const mustWait = (state: State, openQuestion: OpenQuestion): boolean =>
   isLookupAwaited(openQuestion) ||
   isPlanAwaited(state) ||
-  isFullReadingAwaited(state, openQuestion.openedAt) ||
   waitForRegistryUntil(state, openQuestion) !== null ||
   waitForSwarmUntil(state, openQuestion) !== null
 
@@ -342,10 +338,10 @@ function showQuestion(state: State, request: ChangeRequest, baseQuestion: Questi
   })
 }
 
-/** Executes the request, or lets it wait. Guards run again first, because the swarm may have changed. */
+/** Executes the request, or lets it wait. Guards run again on a full reading, because the swarm may have changed. */
 export function confirm(state: State, openQuestion: OpenQuestion): Step {
-  if (mustWait(state, openQuestion))
-    return stay(withQuestion(state, { ...openQuestion, isConfirmed: true, rejectedKey: null }))
+  if (mustWait(state, openQuestion) || isFullReadingAwaited(state))
+    return confirmIfDue(withQuestion(state, { ...openQuestion, isConfirmed: true, rejectedKey: null }))
   const { request, question } = openQuestion
   const review = reviewRequest(state, request)
   if (review.kind === 'refused') return stay(refuse(state, review.reason))

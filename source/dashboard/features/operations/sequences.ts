@@ -10,6 +10,8 @@ import { compareEngineVersions } from '../../../swarm/cluster/engine-versions.ts
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { RunningSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
+import { readForDecision } from '../connection/polling.ts'
+import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { dropWayBack, findLateFailure, listWatchedServices, reportDone, reportStop } from './end-sequence.ts'
 import { findReasonToWait, sendOperation, withOperations } from './send-operation.ts'
 
@@ -67,19 +69,22 @@ function findUpdatedService(
 }
 
 /**
- * Checks the finished services and the guards before each operation, because the swarm may have changed since the
- * sequence started.
+ * Checks the finished services and the guards on a full reading before each operation, because the swarm may have
+ * changed since the sequence started.
  */
 function startNextOperation(state: State, running: RunningSequence): Step {
   const { sequence, operationIndex } = running
   const failure = findLateFailure(state, listWatchedServices(running))
   if (failure !== null) return abortSequence(state, running, failure)
   const operation = sequence.operations[operationIndex]
-  if (operation === undefined) return stay(reportDone(removeSequence(state, running), running))
+  const readFirst = (): Step => readForDecision(updateSequence(state, running))
+  if (operation === undefined)
+    return isFullReadingAwaited(state) ? readFirst() : stay(reportDone(removeSequence(state, running), running))
   if (running.phase === 'stopping') return abortSequence(state, running, { kind: 'requested' })
   const waitReason = findReasonToWait(state, operation)
   if (waitReason !== null || state.swarm.reading === null)
     return stay(updateSequence(state, { ...running, waitReason }))
+  if (isFullReadingAwaited(state)) return readFirst()
   const { cluster } = state.swarm.reading
   if (isAlreadyDone(operation, cluster))
     return startNextOperation(state, { ...running, operationIndex: operationIndex + 1 })

@@ -5,6 +5,8 @@ import { findPeriodMs } from '../../../../source/swarm/connection/reading-period
 import { apiReading, nodeIdOf } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
+import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 
 /** The scopes of the readings that were requested since the last call. */
 const takeScopes = (app: App) =>
@@ -40,9 +42,13 @@ describe('a reading is full', () => {
     assert.deepEqual(takeScopes(watchChanges().refuse(2)), ['changes', 'full'])
   })
 
-  test('while a question is open, and while its operation runs', () => {
-    const app = watchChanges().press('f').answer(wellReading).readNext(wellReading)
-    assert.deepEqual(takeScopes(app.consider().press('y').readNext(wellReading)), ['full', 'full', 'full'])
+  test('when a question opens and after the yes, but not between them or while the operation runs', () => {
+    const app = watchChanges().press('f').answer(wellReading).plan().readNext(wellReading).readNext(wellReading)
+    assert.deepEqual(takeScopes(app), ['full', 'changes', 'changes'])
+    app.press('y')
+    assert.deepEqual([takeScopes(app), app.state.swarm.operations.running.length], [['full'], 0])
+    app.answer(wellReading).readNext(wellReading)
+    assert.deepEqual([takeScopes(app), app.state.swarm.operations.running.length], [['changes'], 1])
   })
 })
 
@@ -77,7 +83,43 @@ test('a maintenance takes its first step after a full reading', () => {
   assert.deepEqual([app.state.swarm.maintenance.run?.phase, takeScopes(app)], ['going', ['full']])
   app.answer(wellReading)
   assert.notEqual(findStep(), first)
-  assert.deepEqual(takeScopes(app.pass(1000)), ['full'])
+  assert.deepEqual(takeScopes(app.pass(1000)), ['changes'])
+})
+
+describe('on a simulated swarm', () => {
+  /** `ages`: of the last full reading, for each change that was sent. */
+  function openSession() {
+    const swarm = simulatedSwarm({ epochMs: EPOCH_MS })
+    for (const name of ['api', 'web'])
+      swarm.create(serviceSpec(name, { replicas: 5, update: { Order: 'start-first' } }))
+    swarm.pass(30_000)
+    const [ages, fullReadings] = [[], new Set()]
+    const observe = (_, before, { now, swarm: { polling, operations } }) => {
+      fullReadings.add(polling.fullReadingAt)
+      if (operations.running.some(({ id }) => id > before.swarm.operations.lastId))
+        ages.push(now - polling.fullReadingAt)
+    }
+    return { session: new AppOnSwarm(swarm, { observe }).pass(5).press('2', 'G'), ages, fullReadings }
+  }
+
+  test('each step of a sequence follows a full reading', () => {
+    const { session, ages } = openSession()
+    session.press('d', 'g', 'y').passUntil('the drain', () => session.sent.includes('drain node5'))
+    assert.deepEqual(
+      ages.map(ms => ms <= 1000),
+      [true, true, true, true],
+    )
+  })
+
+  test('a maintenance reads everything before each change, and only as usual while it waits', () => {
+    const { session, ages, fullReadings } = openSession()
+    session.press('M', 'enter').passUntil('the turn of the user', () => session.steps().includes('node5 in-hand'))
+    const count = fullReadings.size
+    session.pass(65)
+    assert.equal(fullReadings.size - count, 2)
+    session.press('enter').passUntil('the return', () => session.sent.includes('activate node5'))
+    assert(ages.length >= 2 && ages.every(ms => ms <= 1000), String(ages))
+  })
 })
 
 test('the header shows the age of tasks that wait for their check, until a reading has checked all', () => {

@@ -75,13 +75,14 @@ test('after a no, Ctrl+R restores the edit, with the changes of others; Esc drop
 })
 
 test('changes of other settings and other variables stay, even if no reading has shown them', async () => {
-  const { press, fill, spec, interfere } = startEditSession()
+  const { press, fill, spec, interfere, session } = startEditSession()
   await press('e')
   fill('Variables', 'A=1')
   await press('enter', 'tab')
   interfere(REPLICAS, 4)
   interfere(ENV, ['DB=rotated', 'B=2'])
-  await press('y')
+  session.app.consider().press('y')
+  session.settle()
   assert.deepEqual(
     [spec().Mode.Replicated.Replicas, spec().TaskTemplate.ContainerSpec.Env],
     [4, ['DB=rotated', 'B=2', 'A=1']],
@@ -100,7 +101,9 @@ for (const [field, path, theirs] of [
       if (moment !== 'form') await press('enter', 'tab')
       interfere(path, theirs)
       if (moment !== 'call') session.pass(2)
-      if (moment !== 'question') await press(moment === 'form' ? 'enter' : 'y')
+      else session.app.consider().press('y')
+      session.settle()
+      if (moment === 'form') await press('enter')
       assert.match(screen(), /someone else has/i)
       assert.equal(session.app.state.swarm.operations.question, null)
       assert.equal(readPath(spec(), path.split('.')), theirs)

@@ -29,7 +29,7 @@ describe('the question about a drain', () => {
   })
 
   test('ignores y right after g, before the user can have read the new question', () => {
-    assert.deepEqual(askToDrain().press('g', 'y').asked(), ['read 0'])
+    assert.deepEqual(askToDrain().press('g', 'y').asked(), [])
   })
 
   test('starts a graceful drain by pausing the node', () => {

@@ -46,7 +46,7 @@ describe('a plan', () => {
     const slow = askToDrain()
     slow.now += 400
     assert.ok(!slow.press('y').pass(1000).asked().includes('operate 0'))
-    assert.ok(slow.pass(600).asked().includes('operate 0'))
+    assert.ok(slow.keepFresh().pass(600).asked().includes('operate 0'))
     const failing = askToDrain()
     const requestId = failing.state.swarm.operations.question?.planRequest?.requestId ?? -1
     failing.now += 400
@@ -61,7 +61,7 @@ describe('a plan', () => {
     assert.deepEqual(app.asked(), [])
     assert.match(app.remarks, /^Not done yet, this is new: api is down for 6 s. Press y again to confirm$/)
     app.now += 1200
-    assert.deepEqual(app.press('y').asked(), ['operate 0'])
+    assert.deepEqual(app.keepFresh().press('y').asked(), ['operate 0'])
   })
 
   test('that only adds how long a single task is down keeps an earlier yes', () => {
@@ -187,7 +187,7 @@ describe('the plan on the screen', () => {
     app.plan(planOf({ ...harmless, moves: [move('api.3', 'w2', 'm1')] }))
     assert.ok(texts(app).includes('Moves api.3 from w2 to m1; 2 of 3 running for 6 s'))
     assert.equal(app.notice, '')
-    assert.deepEqual(app.press('y').asked().includes('operate 0'), true)
+    assert.deepEqual(app.press('y').answer(changedReading).asked().includes('operate 0'), true)
   })
 
   test('needs a new answer and selects No if it shows a new risk', () => {
@@ -246,7 +246,7 @@ describe('a question about a service whose tasks keep failing', () => {
         assert.equal(app.remarks, '', `${runningSlots} then ${next}`)
       }
       app.effects = []
-      assert.ok(app.press('y').asked().includes('operate 0'))
+      assert.ok(app.keepFresh().press('y').asked().includes('operate 0'))
     }
   })
 

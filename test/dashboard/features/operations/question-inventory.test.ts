@@ -74,7 +74,7 @@ describe('the question about a drain', () => {
 
   test('needs a fresh yes after a worse answer of a node', () => {
     const app = askForDrain().consider(PLAN).answerInventory().pass(3000).press('ctrl+n').answerInventory()
-    assert.equal(isSent(app.press('y')), false)
+    assert.equal(isSent(app.keepFresh().press('y')), false)
     assert.equal(isSent(app.pass(1000).press('y')), true)
   })
 

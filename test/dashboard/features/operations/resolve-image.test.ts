@@ -121,7 +121,7 @@ describe('a new image', () => {
     app.pass(300).press('y')
     for (let second = 0; second < 5; second++) app.readNext(readingOf(swarm))
     assert.deepEqual(sent(), [])
-    app.lookUp(FOUND, SENT).consider()
+    app.lookUp(FOUND, SENT).plan().answer(readingOf(swarm))
     assert.deepEqual([sent()[0].resolution.image, sent()[0].resolution.sendsLogin], [`${API}:2@${NEW}`, false])
   })
 

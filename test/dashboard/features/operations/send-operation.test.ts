@@ -89,7 +89,7 @@ describe('a yes', () => {
 
   test('during the return to the preferred manager goes to the manager of the question', () => {
     const app = returnToFirstHost(onSecondHost().press('p').consider())
-    assert.deepEqual(operated(app.press('y')), ['operate 1'])
+    assert.deepEqual(operated(app.keepFresh().press('y')), ['operate 1'])
   })
 
   test('can be asked for during that return, and goes to the manager of the fresh reading', () => {
