@@ -1,13 +1,38 @@
 import { EXIT_INPUT, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import type { findSource, Source } from '../dashboard/runtime/find-source.ts'
+import { UNATTENDED_LOGINS } from '../dashboard/runtime/connect.ts'
+import { findSource, type Source } from '../dashboard/runtime/find-source.ts'
 import type { SourceOptions } from '../dashboard/runtime/options.ts'
+import type { HostLogin } from '../dashboard/runtime/terminal-port.ts'
+import { hasLoginTerminal, isInForeground, logInOnTerminal } from '../dashboard/terminal/log-in.ts'
+import { type LoginOptions, SharedLogin } from '../engine/shared-login.ts'
 import { failCommand } from './exit-process.ts'
+
+/** Like `resolveSource`. If the user can answer, it also makes the first ssh login, before any time limit begins. */
+export async function openSource(
+  options: SourceOptions,
+  loginOptions: LoginOptions = UNATTENDED_LOGINS,
+): Promise<Source | null> {
+  const source = await resolveSource(options, findSource)
+  if (source?.endpoints[0]?.kind !== 'ssh' || !hasLoginTerminal() || !isInForeground()) return source
+  const hosts: HostLogin[] = []
+  for (const endpoint of source.endpoints) {
+    if (endpoint.kind !== 'ssh') break
+    hosts.push({ endpoint, login: new SharedLogin({ ...loginOptions, hasTerminal: true }) })
+  }
+  await logInOnTerminal(hosts)
+  const logins = hosts.map(({ login }) => login)
+  const close = (): Promise<void> => {
+    for (const login of logins) login.close()
+    return source.close()
+  }
+  return { ...source, logins, close }
+}
 
 /**
  * Finds the source and prints its warning. Without a source it prints the reason, sets the exit code and returns null.
  */
-export async function openSource(options: SourceOptions, find: typeof findSource): Promise<Source | null> {
+export async function resolveSource(options: SourceOptions, find: typeof findSource): Promise<Source | null> {
   const found = await find(options)
   if (!found.ok) {
     failCommand(found.text, found.isUsage ? EXIT_USAGE : EXIT_INPUT)

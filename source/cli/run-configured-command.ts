@@ -1,7 +1,7 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { EXIT_INPUT, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import { describeSource, findSource } from '../dashboard/runtime/find-source.ts'
+import { describeSource } from '../dashboard/runtime/find-source.ts'
 import type { GivenOptions, Options } from '../dashboard/runtime/options.ts'
 import { DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
@@ -9,7 +9,7 @@ import { explainUnusableTerminal } from '../dashboard/terminal/capabilities.ts'
 import type { Start } from './bundle.ts'
 import { exitOnSignals, failCommand } from './exit-process.ts'
 import { type LoadedConfiguration, loadConfiguration } from './load-configuration.ts'
-import { openSource } from './open-source.ts'
+import { openSource, resolveSource } from './open-source.ts'
 import type { ParsedCommand } from './parsed-command.ts'
 import { resolveOptions } from './resolve-options.ts'
 
@@ -61,7 +61,7 @@ async function exportSource(command: ParsedCommand & { kind: 'export' }): Promis
   else {
     const options = await loadOptions({ ...DEFAULT_OPTIONS, source: command.source })
     if (options === null) return
-    const source = await openSource(command.source, findSource)
+    const source = await openSource(command.source)
     if (source === null) return
     process.exitCode = await exportMoment(command, options, source)
   }
@@ -72,7 +72,7 @@ async function plan(command: ParsedCommand & { kind: 'plan' }): Promise<void> {
   const removeSignalHandlers = exitOnSignals()
   const options = await loadOptions(command.options)
   if (options === null) return
-  const source = await openSource(options.source, findSource)
+  const source = await openSource(options.source)
   if (source === null) return
   const { runPlan } = await import('./run-plan.ts')
   process.exitCode = await runPlan(command, { options, source, removeSignalHandlers })
@@ -82,7 +82,7 @@ async function whatIf(command: ParsedCommand & { kind: 'what-if' }): Promise<voi
   exitOnSignals()
   const options = await loadOptions(command.options)
   if (options === null) return
-  const source = await openSource(options.source, findSource)
+  const source = await openSource(options.source)
   if (source === null) return
   const { runWhatIf } = await import('./run-what-if.ts')
   process.exitCode = await runWhatIf(command, options, source)
@@ -94,7 +94,7 @@ async function checkNetwork(command: ParsedCommand & { kind: 'check-network' }):
   if (options === null) return
   if (options.isReadOnly && command.image !== null)
     return failCommand('--traffic creates services, which read-only mode refuses: check without --traffic', EXIT_USAGE)
-  const source = await openSource(options.source, findSource)
+  const source = await openSource(options.source)
   if (source === null) return
   const { runCheckNetwork } = await import('./run-check-network.ts')
   process.exitCode = await runCheckNetwork(command, { options, source, removeSignalHandlers })
@@ -114,7 +114,7 @@ const DEFAULT_OPTIONS: Omit<GivenOptions, 'source'> = {
 async function runPrintConfig(command: ParsedCommand & { kind: 'print-config' }): Promise<void> {
   const options = await loadOptions(command.options)
   if (options === null) return
-  const source = await openSource(options.source, describeSource)
+  const source = await resolveSource(options.source, describeSource)
   if (source === null) return
   const { formatConfig } = await import('./format-config.ts')
   process.stdout.write(formatConfig(options, source))
@@ -127,7 +127,7 @@ async function watchForProblems(
   exitOnSignals()
   const options = await loadOptions(given)
   if (options === null) return
-  const source = await openSource(options.source, findSource)
+  const source = await openSource(options.source)
   if (source === null) return
   const { runWatch } = await import('./run-watch.ts')
   start.saveCompileCache(false)
@@ -148,7 +148,7 @@ async function runStatusOrDashboard(
   if (options.source.kind === 'recording') return printEndOfRecording(options, options.source.file)
   if (options.record !== null || options.castFile !== null)
     process.stderr.write('swarmtop: nothing is recorded, since the dashboard needs a terminal\n')
-  const source = await openSource(options.source, findSource)
+  const source = await openSource(options.source)
   if (source === null) return
   const { runStatus } = await import('./run-status.ts')
   const { asJson, waitMs } = command.kind === 'status' ? command : { asJson: false, waitMs: MAX_ELECTION_MS }

@@ -3,7 +3,6 @@ import { EXIT_INPUT } from '../basics/exit-codes.ts'
 import type { OpenedRecorder } from '../dashboard/features/history/recorder/flight-recorder.ts'
 import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import { connect } from '../dashboard/runtime/connect.ts'
-import { findSource } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { startWorker } from '../dashboard/runtime/planner.ts'
 import { firstView } from '../dashboard/screens/registry.ts'
@@ -31,7 +30,7 @@ async function showSwarm(options: Options, bundle: Bundle, hooks: DashboardHooks
   const recording = await openRecorder(options)
   if (!recording.ok) return failCommand(recording.text, EXIT_INPUT)
   const { recorder } = recording
-  const source = await openSource(options.source, findSource)
+  const source = await openSource(options.source, { loginPauseMs: Number.POSITIVE_INFINITY })
   if (source === null) return recorder?.close()
   const externalPrograms = createExternalPrograms()
   const ui = {

@@ -1,7 +1,7 @@
 import { onConnectionEvent } from './features/connection/connection-events.ts'
 import { onContextChanged, onContextRefused, onContextsListed } from './features/connection/contexts.ts'
 import { onEarlyReadingReceived } from './features/connection/early-reading.ts'
-import { readNow } from './features/connection/polling.ts'
+import { onLoginEnded, readNow } from './features/connection/polling.ts'
 import {
   onClockRefused,
   onFaultInjected,
@@ -172,6 +172,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return onImagesListed(state, event.requestId, event.result)
     case 'leave-route-found':
       return onLeaveRouteFound(state, event.requestId, event.change)
+    case 'login-ended':
+      return onLoginEnded(state)
     case 'shell-opened':
       return stay(
         addToJournal(state, [{ kind: 'shell', task: event.task, node: event.node, isCommand: event.isCommand }]),

@@ -8,8 +8,8 @@ import { SshError } from './ssh-connection.ts'
 /** Explains why a connection failed. `path`: the path of the failed call. */
 export async function diagnoseConnectionError(error: Error, endpoint: Endpoint, path: string): Promise<EngineProblem> {
   if (error instanceof SshError) {
-    const { target = formatEndpointAddress(endpoint), stderr, exitCode } = error
-    return { kind: 'ssh', target, stderr, exitCode }
+    const { stderr, exitCode, details } = error
+    return { kind: 'ssh', target: formatEndpointAddress(endpoint), stderr, exitCode, ...details }
   }
   if (error instanceof AnswerLimitError) return { kind: 'over-limit', path, ...error.exceeded }
   if (error instanceof ProxyError) {

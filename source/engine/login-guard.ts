@@ -32,16 +32,16 @@ export class LoginGuard {
 
   /** Calls `logIn`. After a refusal, it returns a connection that fails with the same error instead. */
   connect(logIn: () => Duplex): Duplex {
-    const refusal = this.#findRefusal()
-    return refusal === null ? logIn().on('error', error => this.#onError(error)) : failWith(refusal)
+    const refusal = this.findRefusal()
+    return refusal === null ? logIn().on('error', error => this.report(error)) : failWith(refusal)
   }
 
   /** Like `connect`, for a login that resolves when it has succeeded. */
   async attempt<T>(logIn: () => Promise<T>): Promise<T> {
-    const refusal = this.#findRefusal()
+    const refusal = this.findRefusal()
     if (refusal !== null) throw refusal
     return logIn().catch(error => {
-      this.#onError(error)
+      this.report(error)
       throw error
     })
   }
@@ -50,12 +50,12 @@ export class LoginGuard {
     this.#refusal = null
   }
 
-  #findRefusal(): SshError | null {
+  findRefusal(): SshError | null {
     const refusal = this.#refusal
     return refusal !== null && elapsedNow(this.#clock) - refusal.at < this.#pauseMs ? refusal.error : null
   }
 
-  #onError(error: unknown): void {
+  report(error: unknown): void {
     if (error instanceof SshError && this.#isRefusal(error)) this.#refusal = { error, at: elapsedNow(this.#clock) }
   }
 }

@@ -8,24 +8,21 @@ import { type Engine, type EngineResult, failedResult, okResult, type RawAnswer 
 import { EngineAgent } from './engine-agent.ts'
 import { createResourceFetcher, listIds } from './fetch-resource.ts'
 import { followLogs } from './follow-logs.ts'
-import { LoginGuard } from './login-guard.ts'
 import type { ConnectUnixSocket } from './open-socket.ts'
 import { performOperation } from './perform-operation.ts'
 import { createSwarmReader } from './read-swarm.ts'
 import { readAnswerBody, requestTyped } from './request.ts'
-import { SharedLogin } from './shared-login.ts'
+import { type LoginOptions, SharedLogin } from './shared-login.ts'
 import { VersionNegotiation } from './version-negotiation.ts'
 import { watchEvents } from './watch-events.ts'
 
 /**
  * `clock` and `connect` belong to an engine that is simulated in this process. `apiVersion`: the version in
- * `DOCKER_API_VERSION`, or `null` for the engine's version. `loginPauseMs`: as in `LoginGuard`.
+ * `DOCKER_API_VERSION`, or `null` for the engine's version.
  */
-export type EngineOptions = {
-  readonly clock?: Clock
+export type EngineOptions = LoginOptions & {
   readonly connect?: ConnectUnixSocket
   readonly apiVersion?: string | null
-  readonly loginPauseMs?: number
 }
 
 /** `client`: for the calls in `nodes/`, which share the connections of readings. */
@@ -33,14 +30,14 @@ export type OpenEngine = Engine & { readonly client: EngineClient; readonly logi
 
 /**
  * Creates the client of an engine. The first call connects. Connections stay open between calls until `close`.
- * `borrowedLogin` belongs to another client of the same engine, which closes it.
+ * `borrowedLogin` is closed by its owner.
  */
 export function openEngine(
   endpoint: Endpoint,
-  { clock = SYSTEM_CLOCK, connect, apiVersion = null, loginPauseMs }: EngineOptions = {},
+  { clock = SYSTEM_CLOCK, connect, apiVersion = null, ...loginOptions }: EngineOptions = {},
   borrowedLogin?: SharedLogin,
 ): OpenEngine {
-  const logins = borrowedLogin ?? new SharedLogin(new LoginGuard({ pauseMs: loginPauseMs, clock }), clock)
+  const logins = borrowedLogin ?? new SharedLogin({ ...loginOptions, clock })
   const isSsh = endpoint.kind === 'ssh'
   const maxSockets = isSsh ? SSH_CONNECTIONS : Number.POSITIVE_INFINITY
   const callAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect, logins)

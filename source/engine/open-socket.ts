@@ -38,7 +38,7 @@ export function openSocket(
     }
     case 'ssh':
       if (logins === undefined) throw new Error('A connection over ssh needs a login')
-      return logins.guard.connect(() => logins.connect(endpoint, createDialCommand(endpoint)))
+      return logins.connect(endpoint, createDialCommand(endpoint))
     default:
       return assertNever(endpoint)
   }

@@ -1,11 +1,13 @@
 import type { Duplex } from 'node:stream'
-import type { Clock } from '../basics/clock.ts'
+import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
+import { EXIT_SSH_FAILED } from '../basics/exit-codes.ts'
 import { formatEndpointAddress, type SshEndpoint } from './endpoint.ts'
-import type { LoginGuard } from './login-guard.ts'
-import { createSshArguments, type SshCommand } from './ssh-arguments.ts'
+import { LoginGuard } from './login-guard.ts'
+import { createSshArguments, type SshCommand, withSshSettings } from './ssh-arguments.ts'
 import { inheritIdentity, readSshConfiguration } from './ssh-configuration.ts'
 import { SshConnection, SshError } from './ssh-connection.ts'
-import { CLOSED, createControlPath, SshMaster } from './ssh-master.ts'
+import { CLOSED, createControlPath, NO_OWN_LOGIN, SshMaster } from './ssh-master.ts'
+import type { LoginTerminal } from './terminal-login.ts'
 
 /** The way to the manager. `master`: `null` if each connection has to log in. */
 type Route = { readonly endpoint: SshEndpoint; readonly master: SshMaster | null }
@@ -13,23 +15,55 @@ type Route = { readonly endpoint: SshEndpoint; readonly master: SshMaster | null
 /** Connections that start at the same time wait for one search. It is aborted when all of them have given up. */
 type Search = { readonly route: Promise<Route>; readonly abandoned: AbortController; waitingCount: number }
 
+/** `loginPauseMs`: as in `LoginGuard`. `hasTerminal`: the user can log in with `logInOnTerminal`. */
+export type LoginOptions = { readonly clock?: Clock; readonly loginPauseMs?: number; readonly hasTerminal?: boolean }
+
 /**
  * One ssh login for all connections to a manager, and through it to nodes. The login is checked before a connection
- * starts, and replaced if it has ended or hangs. So no request has to be sent twice.
+ * starts, and replaced if it has ended or hangs. So no request has to be sent twice. A login that needs an answer
+ * of the user stays for as long as ssh keeps it, and only `logInOnTerminal` replaces it.
  */
 export class SharedLogin {
   readonly guard: LoginGuard
   readonly #clock: Clock
+  readonly #hasTerminal: boolean
   readonly #closed = new AbortController()
   #current: SshMaster | null = null
   /** Includes replaced masters that still have sessions. */
   #masters: readonly SshMaster[] = []
   #search: Search | null = null
   #canCreateSocket = true
+  #needsAnswer = false
+  /** Why the last login on the terminal has failed. The next connection reports that instead of trying again. */
+  #terminalFailure: SshError | null = null
 
-  constructor(guard: LoginGuard, clock: Clock) {
-    this.guard = guard
+  constructor({ clock = SYSTEM_CLOCK, loginPauseMs, hasTerminal = false }: LoginOptions) {
+    this.guard = new LoginGuard({ pauseMs: loginPauseMs, clock })
     this.#clock = clock
+    this.#hasTerminal = hasTerminal
+  }
+
+  /** Whether a login without a terminal is known to fail. */
+  get needsUser(): boolean {
+    return this.#needsAnswer || this.guard.findRefusal() !== null
+  }
+
+  get isWaitingForTerminal(): boolean {
+    return this.#hasTerminal && this.needsUser && this.#current === null
+  }
+
+  /** Logs in unless a master runs, and lets ssh ask the user. Resolves with the failure, or with null. */
+  async logInOnTerminal(manager: SshEndpoint, terminal: LoginTerminal): Promise<SshError | null> {
+    try {
+      await this.#findRoute(manager, this.#closed.signal, terminal)
+      this.#terminalFailure = null
+      this.guard.allow()
+    } catch (error) {
+      if (!(error instanceof SshError)) throw error
+      this.#terminalFailure = error
+      this.guard.report(error)
+    }
+    return this.#terminalFailure
   }
 
   /** Returns the input and output of the command. `target`: the manager, or a node whose `jump` is the manager. */
@@ -41,6 +75,7 @@ export class SharedLogin {
       .then(route => {
         if (connection.destroyed) return
         route.master?.addSession(connection)
+        if (target.jump === undefined) connection.on('error', error => this.guard.report(error))
         connection.start(createSshArguments(applyRoute(target, route), command))
       })
       .catch(error => connection.destroy(error))
@@ -69,13 +104,17 @@ export class SharedLogin {
     try {
       return await search.route
     } catch (error) {
-      throw error instanceof SshError
-        ? new SshError(error.stderr, error.exitCode, formatEndpointAddress(manager))
-        : error
+      throw error instanceof SshError ? this.#addDetails(error, manager) : error
     } finally {
       signal.removeEventListener('abort', giveUp)
       if (this.#search === search) this.#search = null
     }
+  }
+
+  #addDetails({ stderr, exitCode, details }: SshError, manager: SshEndpoint): SshError {
+    const target = formatEndpointAddress(manager)
+    const needs = manager.foundThrough === undefined ? this.isWaitingForTerminal && 'terminal' : this.needsUser && 'key'
+    return new SshError(stderr, exitCode, { ...details, target, ...(needs && { needs }) })
   }
 
   #startSearch(manager: SshEndpoint): Search {
@@ -84,45 +123,57 @@ export class SharedLogin {
     return { route, abandoned, waitingCount: 0 }
   }
 
-  async #findRoute(manager: SshEndpoint, signal: AbortSignal): Promise<Route> {
+  async #findRoute(manager: SshEndpoint, signal: AbortSignal, terminal?: LoginTerminal): Promise<Route> {
     signal.throwIfAborted()
     const previous = this.#current
     const wasListening = previous !== null && (await previous.isListening())
-    if (wasListening && (await previous.isAnswering())) return this.#use(previous, signal)
+    if (wasListening && (this.needsUser || (await previous.isAnswering()))) return this.#use(previous, signal)
     if (this.#current === previous) this.#current = null
     void previous?.retire()
+    // For a host that the user has named, a master of the user may have started since the failure.
+    if (manager.foundThrough !== undefined) this.#throwKnownFailure()
 
     const endpoint = await inheritIdentity(manager)
-    const { controlpath: [path] = [], controlmaster, controlpersist } = await readSshConfiguration(endpoint)
+    const configuration = await readSshConfiguration(endpoint)
+    const { controlpath: [path] = [], controlmaster, controlpersist } = configuration
     signal.throwIfAborted()
+    const hasUsersMasterHung = wasListening && previous.isUsers
+    const users =
+      path === undefined || hasUsersMasterHung ? null : this.#add(new SshMaster(endpoint, path, 'user', this.#clock))
+    const isUsersListening = users !== null && (await users.isListening())
+    if (isUsersListening) {
+      if (await users.isAnswering()) return this.#use(users, signal)
+      users.close()
+    }
+
+    if (terminal === undefined) this.#throwKnownFailure()
+    const logIn = async (master: SshMaster): Promise<Route> => {
+      signal.throwIfAborted()
+      if (terminal === undefined) await this.guard.attempt(() => master.logIn(signal))
+      else this.#needsAnswer = await master.logInOnTerminal({ terminal, configuration, signal })
+      return this.#use(master, signal)
+    }
     // This ssh is not OpenSSH, or its configuration has an error, which the connection then reports.
     if (controlmaster === undefined) return { endpoint, master: null }
-    if (path !== undefined && !(wasListening && previous.isUsers)) {
-      const master = this.#add(new SshMaster(endpoint, path, 'user', this.#clock))
-      if (await master.isListening()) {
-        if (await master.isAnswering()) return this.#use(master, signal)
-        master.close()
-      } else if (controlmaster[0] === 'auto' && controlpersist?.[0] !== 'no') {
-        // Without `ControlPersist`, the user's other sessions would join this master and end with swarmtop.
-        await this.guard.attempt(() => master.logIn(signal))
-        return this.#use(master, signal)
-      }
-    }
-    return this.guard.attempt(() => this.#openOwnMaster(endpoint, signal))
+    // Without `ControlPersist`, the user's other sessions would join this master and end with swarmtop.
+    const isKept = controlmaster[0] === 'auto' && controlpersist?.[0] !== 'no'
+    return users !== null && !isUsersListening && isKept ? logIn(users) : this.#openOwnMaster(endpoint, logIn)
   }
 
-  async #openOwnMaster(endpoint: SshEndpoint, signal: AbortSignal): Promise<Route> {
-    signal.throwIfAborted()
-    const unshared = {
-      endpoint: { ...endpoint, settings: ['ControlPath=none', ...(endpoint.settings ?? [])] },
-      master: null,
-    }
+  /** Prevents a login that would only count as another refusal. */
+  #throwKnownFailure(): void {
+    const failure = this.#terminalFailure ?? (this.#needsAnswer ? LOST : this.guard.findRefusal())
+    if (!this.needsUser) this.#terminalFailure = null
+    if (failure !== null) throw failure
+  }
+
+  async #openOwnMaster(endpoint: SshEndpoint, logIn: (master: SshMaster) => Promise<Route>): Promise<Route> {
+    const unshared = { endpoint: withSshSettings(endpoint, 'ControlPath=none'), master: null }
     const path = this.#canCreateSocket ? createControlPath() : null
     if (path === null) return unshared
     const master = this.#add(new SshMaster(endpoint, path, 'swarmtop', this.#clock))
     try {
-      await master.logIn(signal)
-      return this.#use(master, signal)
+      return await logIn(master)
     } catch (error) {
       master.close()
       // Some file systems have no sockets or no hard links.
@@ -133,16 +184,18 @@ export class SharedLogin {
   }
 
   #add(master: SshMaster): SshMaster {
-    this.#masters = [...this.#masters.filter(({ hasEnded }) => !hasEnded), master]
+    this.#masters = [...this.#masters.filter(other => other !== master && !other.hasEnded), master]
     return master
   }
 
   #use(master: SshMaster, signal: AbortSignal): Route {
     signal.throwIfAborted()
-    this.#current = master
-    return { endpoint: master.endpoint, master }
+    this.#current = this.#add(master)
+    return { endpoint: this.needsUser ? withSshSettings(master.endpoint, NO_OWN_LOGIN) : master.endpoint, master }
   }
 }
+
+const LOST = new SshError('', EXIT_SSH_FAILED, { isLost: true })
 
 const applyRoute = (target: SshEndpoint, { endpoint }: Route): SshEndpoint =>
   target.jump === undefined ? endpoint : { ...target, jump: endpoint }

@@ -1,8 +1,12 @@
 import { formatPortableCommand } from '../basics/shell-command.ts'
 import type { SshEndpoint } from './endpoint.ts'
 
-/** `options`: of ssh. `words`: the command on the remote host. */
-export type SshCommand = { readonly options: readonly string[]; readonly words: readonly string[] }
+/** `options`: of ssh. `words`: the command on the remote host. `mayAsk`: ssh has the terminal. */
+export type SshCommand = {
+  readonly options: readonly string[]
+  readonly words: readonly string[]
+  readonly mayAsk?: true
+}
 
 /** Source: docker/cli cli/connhelper/connhelper.go */
 export const createDialCommand = (endpoint: SshEndpoint): SshCommand => ({
@@ -15,25 +19,34 @@ export const listDockerOptions = ({ socketPath }: SshEndpoint): readonly string[
   socketPath === '' ? [] : ['--host', `unix://${socketPath}`]
 
 /** ssh uses the first value of a setting, so the command's options override all others. */
-export function createSshArguments(endpoint: SshEndpoint, { options, words }: SshCommand): readonly string[] {
-  const { user, host, port, jump, requiresKnownHostKey, settings = [] } = endpoint
+export function createSshArguments(endpoint: SshEndpoint, { options, words, mayAsk }: SshCommand): readonly string[] {
+  const { jump, requiresKnownHostKey, settings = [] } = endpoint
   return [
     ...options,
     '-C',
-    ...toSshOptions([...COMMON_SETTINGS, ...settings]),
+    ...(mayAsk ? [] : ['-o', 'BatchMode=yes']),
+    ...toSshOptions([...settings, ...COMMON_SETTINGS]),
     ...(requiresKnownHostKey ? ['-o', 'StrictHostKeyChecking=yes'] : []),
     ...(jump === undefined ? [] : ['-o', `ProxyCommand=${formatProxyCommand(jump)}`]),
-    ...(user === '' ? [] : ['-l', user]),
-    ...(port === null ? [] : ['-p', String(port)]),
-    '--',
-    host,
+    ...listDestination(endpoint),
     ...(words.length === 0 ? [] : [formatPortableCommand(words)]),
   ]
 }
 
+export const listDestination = ({ user, host, port }: SshEndpoint): readonly string[] => [
+  ...(user === '' ? [] : ['-l', user]),
+  ...(port === null ? [] : ['-p', String(port)]),
+  '--',
+  host,
+]
+
+/** Returns the endpoint with settings that override its own. */
+export const withSshSettings = (endpoint: SshEndpoint, ...settings: readonly string[]): SshEndpoint => ({
+  ...endpoint,
+  settings: [...settings, ...(endpoint.settings ?? [])],
+})
+
 const COMMON_SETTINGS = [
-  // A question of ssh would appear on the dashboard.
-  'BatchMode=yes',
   'ConnectTimeout=30',
   // With QUIET in the user's configuration, a refused login would look like any other failure.
   'LogLevel=INFO',
@@ -42,6 +55,10 @@ const COMMON_SETTINGS = [
   'ServerAliveCountMax=2',
   // A master refuses a session whose forwarded port is in use.
   'ClearAllForwardings=yes',
+  // ssh refuses a command beside a configured one.
+  'RemoteCommand=none',
+  // With `auto`, later connections would join this one, and end with it.
+  'ControlMaster=no',
 ]
 
 export const toSshOptions = (settings: readonly string[]): readonly string[] =>
@@ -55,7 +72,7 @@ export const formatSshSetting = (name: string, value: string): string =>
 export const escapeSshTokens = (text: string): string => text.replaceAll('%', '%%')
 
 /** Does the same as `-J`, which passes no options to the ssh for the jump host. */
-function formatProxyCommand(jump: SshEndpoint): string {
-  const login = formatPortableCommand(createSshArguments(jump, { options: [], words: [] }))
+export function formatProxyCommand(jump: SshEndpoint, command: SshCommand = { options: [], words: [] }): string {
+  const login = formatPortableCommand(createSshArguments(jump, command))
   return `ssh -W '[%h]:%p' ${escapeSshTokens(login)}`
 }

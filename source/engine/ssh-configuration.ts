@@ -1,23 +1,15 @@
-import { execFile } from 'node:child_process'
 import { userInfo } from 'node:os'
 import type { SshEndpoint } from './endpoint.ts'
-import { createSshArguments, escapeSshTokens, formatSshSetting } from './ssh-arguments.ts'
-import { PIPE_GRACE_MS } from './ssh-connection.ts'
-import { releaseProcess, TOOL_OPTIONS } from './stop-process.ts'
-import { killOnExit } from './watchdog.ts'
+import { escapeSshTokens, formatSshSetting, listDestination, toSshOptions } from './ssh-arguments.ts'
+import { runSshTool } from './ssh-connection.ts'
 
 /** The values of each setting, by its name in lower case. */
 export type SshConfiguration = Readonly<Partial<Record<string, readonly string[]>>>
 
 /** The user's configuration for this host; empty if ssh does not print it. `-G` does not connect. */
-export function readSshConfiguration(endpoint: SshEndpoint): Promise<SshConfiguration> {
-  return new Promise(resolve => {
-    const words = createSshArguments(endpoint, { options: ['-G', '-T'], words: [] })
-    const ssh = execFile('ssh', words, TOOL_OPTIONS, (_, output) => resolve(parseConfiguration(output)))
-    killOnExit(ssh)
-    ssh.stdin?.end()
-    ssh.once('exit', () => setTimeout(releaseProcess, PIPE_GRACE_MS, ssh).unref())
-  })
+export async function readSshConfiguration(endpoint: SshEndpoint): Promise<SshConfiguration> {
+  const words = ['-G', '-T', ...toSshOptions(endpoint.settings ?? []), ...listDestination(endpoint)]
+  return parseConfiguration((await runSshTool('ssh', words)).stdout)
 }
 
 function parseConfiguration(output: string): SshConfiguration {

@@ -1,9 +1,10 @@
-import { type ChildProcessByStdio, spawn } from 'node:child_process'
+import { type ChildProcessByStdio, execFile, spawn } from 'node:child_process'
 import { constants } from 'node:os'
 import { Duplex, type Readable, type Writable } from 'node:stream'
 import { EXIT_SSH_FAILED, exitCodeOfSignal } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
-import { releaseProcess, stopProcess } from './stop-process.ts'
+import type { SshFailure } from '../swarm/connection/explain-ssh.ts'
+import { releaseProcess, stopProcess, TOOL_OPTIONS } from './stop-process.ts'
 import { killOnExit } from './watchdog.ts'
 
 type Ssh = ChildProcessByStdio<Writable, Readable, Readable>
@@ -15,15 +16,27 @@ type Ssh = ChildProcessByStdio<Writable, Readable, Readable>
 export class SshError extends Error {
   readonly stderr: string
   readonly exitCode: number | null
-  /** The host whose shared login has failed, as in `ops@m1`. For a node, that is the jump host. */
-  readonly target: string | undefined
+  readonly details: SshDetails
 
-  constructor(stderr: string, exitCode: number | null, target?: string) {
+  constructor(stderr: string, exitCode: number | null, details: SshDetails = {}) {
     super('ssh has ended')
     this.stderr = stderr
     this.exitCode = exitCode
-    this.target = target
+    this.details = details
   }
+}
+
+/** `target`: the host whose shared login has failed, as in `ops@m1`. For a node, that is the jump host. */
+type SshDetails = Partial<Pick<SshFailure, 'target' | 'isLost' | 'needs'>>
+
+/** Runs a program of OpenSSH that connects to no server, and resolves with its output, also after a failure. */
+export function runSshTool(program: string, words: readonly string[]): Promise<Record<'stdout' | 'stderr', string>> {
+  return new Promise(resolve => {
+    const tool = execFile(program, words, TOOL_OPTIONS, (_, stdout, stderr) => resolve({ stdout, stderr }))
+    killOnExit(tool)
+    tool.stdin?.end()
+    tool.once('exit', () => setTimeout(releaseProcess, PIPE_GRACE_MS, tool).unref())
+  })
 }
 
 export const startSsh = (words: readonly string[]): SshConnection => new SshConnection().start(words)
@@ -37,6 +50,7 @@ export class SshConnection extends Duplex {
   #ssh: Ssh | null = null
   #stderr = ''
   #masterLog = ''
+  #hasOutput = false
 
   constructor() {
     super({ allowHalfOpen: false })
@@ -49,6 +63,7 @@ export class SshConnection extends Duplex {
     this.#ssh = ssh
     this.#input.resolve(ssh.stdin)
     ssh.stdout.on('data', chunk => {
+      this.#hasOutput = true
       this.emit('output')
       if (!this.push(chunk)) ssh.stdout.pause()
     })
@@ -75,7 +90,8 @@ export class SshConnection extends Duplex {
 
   /** The master's lines about refused channels may belong to other connections. */
   #readReason(code: number | null): string {
-    const own = removeDebug(this.#stderr.replaceAll(REFUSED_SESSION, ''))
+    const isRefusalCause = code === EXIT_SSH_FAILED && !this.#hasOutput
+    const own = removeDebug(isRefusalCause ? this.#stderr : this.#stderr.replaceAll(REFUSED_SESSION, ''))
     if (own === '' && code === EXIT_SSH_FAILED) return removeDebug(this.#masterLog.replaceAll(REFUSED_CHANNEL, ''))
     if (!/stdio forwarding request failed/i.test(own)) return own
     const [reason, ...others] = new Set(Array.from(this.#masterLog.matchAll(REFUSED_CHANNEL), ([, text]) => text))
@@ -84,10 +100,9 @@ export class SshConnection extends Duplex {
 
   /** After ssh has exited, the pipe may still contain the end of an answer that the caller reads slowly. */
   #finish({ stdout }: Ssh, code: number | null, signal: NodeJS.Signals | null): void {
-    if (code !== 0)
-      this.destroy(
-        new SshError(this.#readReason(code), signal === null ? code : exitCodeOfSignal(constants.signals[signal])),
-      )
+    const exitCode = signal === null ? code : exitCodeOfSignal(constants.signals[signal])
+    const isLost = code === EXIT_SSH_FAILED && this.#hasOutput
+    if (code !== 0) this.destroy(new SshError(this.#readReason(code), exitCode, isLost ? { isLost } : {}))
     else if (stdout.closed) this.push(null)
     else stdout.once('close', () => this.push(null))
   }
@@ -129,7 +144,7 @@ export const PIPE_GRACE_MS = 250
 const REFUSED_SESSION = /^mux_client_request_session: .*/gm
 const REFUSED_CHANNEL = /^channel \d+: (open failed: .*)/gm
 
-function removeDebug(stderr: string): string {
+export function removeDebug(stderr: string): string {
   return stderr
     .replaceAll(/^debug\d: .*\r?\n?/gm, '')
     .trim()

@@ -8,28 +8,33 @@ import { EXIT_SSH_FAILED } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { chooseSocketFolderPrefix } from '../basics/socket-paths.ts'
 import type { SshEndpoint } from './endpoint.ts'
-import { createSshArguments, escapeSshTokens, formatSshSetting, type SshCommand } from './ssh-arguments.ts'
-import { type SshConnection, SshError, startSsh } from './ssh-connection.ts'
-import { removeSocketOnExit } from './watchdog.ts'
+import {
+  createSshArguments,
+  escapeSshTokens,
+  formatSshSetting,
+  type SshCommand,
+  withSshSettings,
+} from './ssh-arguments.ts'
+import { runSshTool, type SshConnection, SshError, startSsh } from './ssh-connection.ts'
+import { startTerminalLogin, type TerminalLoginOptions } from './terminal-login.ts'
+import { killPidOnExit, removeSocketOnExit } from './watchdog.ts'
 
 /** An ssh process that is logged in, and runs the sessions of other ssh processes: see `ControlMaster` in ssh_config. */
 export class SshMaster {
   /** Leads through this master. If the server refuses a session (`MaxSessions`), ssh logs in again by itself. */
   readonly endpoint: SshEndpoint
-  readonly #host: SshEndpoint
   readonly #path: string
   readonly #clock: Clock
   /** `null` for the user's master, which is never ended. */
   readonly #removeSocket: (() => void) | null
   readonly #sessions = new Set<SshConnection>()
-  #login: SshConnection | null = null
+  /** Ends the process that has logged in. `null` while there is none. */
+  #stop: (() => void) | null = null
   #probe: SshConnection | null = null
   #answeredAt = Number.NEGATIVE_INFINITY
 
   constructor(host: SshEndpoint, path: string, owner: 'swarmtop' | 'user', clock: Clock) {
-    const settings = ['ControlMaster=no', formatSshSetting('ControlPath', escapeSshTokens(path))]
-    this.endpoint = { ...host, settings: [...settings, ...(host.settings ?? [])] }
-    this.#host = host
+    this.endpoint = withSshSettings(host, formatSshSetting('ControlPath', escapeSshTokens(path)))
     this.#path = path
     this.#clock = clock
     this.#removeSocket = owner === 'user' ? null : removeSocketOnExit(path)
@@ -41,20 +46,39 @@ export class SshMaster {
 
   /** Starts the master. Rejects with an `SshError` if the login fails, or if `signal` aborts first. */
   async logIn(signal: AbortSignal): Promise<void> {
-    // With the user's `ControlPersist`, the master moves to the background and outlives the command.
-    const login = this.isUsers
-      ? run(this.#host, { options: ['-T'], words: ['true'] })
-      : run(this.endpoint, { options: ['-N', '-o', 'ControlMaster=yes', '-o', 'ControlPersist=no'], words: [] })
-    this.#login = login
-    login.once('close', () => this.#removeSocket?.())
-    login.on('log', (text: string) => {
-      for (const session of this.#sessions) session.addMasterLog(text)
-    })
+    const command = this.isUsers ? { options: ['-T'], words: ['true'] } : { options: ['-N'], words: [] }
+    const login = run(this.#loginEndpoint, command)
+    this.#stop = () => login.destroy()
+    login.once('close', () => this.#onEnd())
+    login.on('log', (text: string) => this.#onLog(text))
     // ssh reports a successful login only by creating the socket.
     while (!login.destroyed && !(await this.isListening()))
       await delay(LOGIN_POLL_MS, null, { signal }).catch(() => login.destroy(CLOSED))
     if (login.errored !== null) throw login.errored
     this.#answeredAt = elapsedNow(this.#clock)
+  }
+
+  /** Like `logIn`, but ssh may ask the user. Resolves with whether the next login needs an answer too. */
+  async logInOnTerminal(options: TerminalLoginOptions): Promise<boolean> {
+    const { needsAnswer, whenEnded } = await startTerminalLogin(this.#loginEndpoint, options, text => this.#onLog(text))
+    if (!this.isUsers) {
+      const { stderr } = await runSshTool(
+        'ssh',
+        createSshArguments(this.endpoint, { options: ['-O', 'check'], words: [] }),
+      )
+      const [, pid] = /\(pid=(\d+)\)/.exec(stderr) ?? []
+      if (pid === undefined) throw new SshError(stderr, EXIT_SSH_FAILED, { isLost: true })
+      this.#stop = killPidOnExit(Number(pid), whenEnded)
+      void whenEnded.then(() => this.#onEnd())
+    }
+    this.#answeredAt = elapsedNow(this.#clock)
+    return needsAnswer
+  }
+
+  /** With the user's `ControlPersist`, the master moves to the background and outlives swarmtop. */
+  get #loginEndpoint(): SshEndpoint {
+    const settings = this.isUsers ? ['ControlMaster=auto'] : ['ControlMaster=yes', 'ControlPersist=no']
+    return withSshSettings(this.endpoint, ...settings)
   }
 
   isListening(): Promise<boolean> {
@@ -74,10 +98,9 @@ export class SshMaster {
   /** Whether the server answers through this master. Without recent output, an empty command tests that. */
   async isAnswering(): Promise<boolean> {
     if (elapsedNow(this.#clock) - this.#answeredAt < RECENT_ANSWER_MS) return true
-    // A refused session is an answer too. The proxy command prevents the login that would follow it.
-    this.#probe ??= run(this.endpoint, { options: ['-T', '-o', 'ProxyCommand=false'], words: ['true'] }).once(
-      'close',
-      () => this.#onAnswer(),
+    // A refused session is an answer too.
+    this.#probe ??= run(this.endpoint, { options: ['-T', '-o', NO_OWN_LOGIN], words: ['true'] }).once('close', () =>
+      this.#onAnswer(),
     )
     return (await this.#waitForProbe(LIMITS.sharedLoginMs.replace)) && this.isListening()
   }
@@ -90,13 +113,22 @@ export class SshMaster {
 
   /** True if `close` has nothing left to end. */
   get hasEnded(): boolean {
-    return this.#login?.destroyed !== false && this.#probe === null && this.#sessions.size === 0
+    return this.#stop === null && this.#probe === null && this.#sessions.size === 0
   }
 
   close(reason: SshError = CLOSED): void {
     for (const session of this.#sessions) if (!session.hasOwnLogin) session.destroy(reason)
     this.#probe?.destroy()
-    this.#login?.destroy()
+    this.#stop?.()
+    this.#removeSocket?.()
+  }
+
+  #onLog(text: string): void {
+    for (const session of this.#sessions) session.addMasterLog(text)
+  }
+
+  #onEnd(): void {
+    this.#stop = null
     this.#removeSocket?.()
   }
 
@@ -129,12 +161,15 @@ export function createControlPath(): string | null {
   }
 }
 
+/** Prevents the login that follows if the master gives no session. */
+export const NO_OWN_LOGIN = 'ProxyCommand=false'
+
 const LOGIN_POLL_MS = 20
 /** Shorter than the silence after which the dashboard sends a ping, so that a ping tests the master. */
 const RECENT_ANSWER_MS = 1500
 
 export const CLOSED = new SshError('the connection was closed', EXIT_SSH_FAILED)
-const TIMED_OUT = new SshError('the shared connection timed out', EXIT_SSH_FAILED)
+const TIMED_OUT = new SshError('the shared connection timed out', EXIT_SSH_FAILED, { isLost: true })
 
 /** Runs ssh without input, and drops its output. */
 const run = (endpoint: SshEndpoint, command: SshCommand): SshConnection =>

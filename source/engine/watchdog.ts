@@ -11,6 +11,19 @@ export function killOnExit(child: ChildProcess): void {
   child.once('exit', unregister)
 }
 
+/** Like `killOnExit`, for a process that is not a child, until `whenReleased`. Returns a function that ends it earlier. */
+export function killPidOnExit(pid: number, whenReleased: Promise<unknown>): () => void {
+  const kill = (): void => {
+    try {
+      if (cleanUps.get(String(pid)) === kill) for (const signal of ['SIGTERM', 'SIGCONT']) process.kill(pid, signal)
+    } catch {
+      // The process has just ended.
+    }
+  }
+  void whenReleased.then(register(String(pid), kill))
+  return kill
+}
+
 /**
  * Removes a socket and its folder when this process ends. Returns a function that does so earlier. The path must be
  * absolute and have no spaces or wildcards.

@@ -12,11 +12,13 @@ import { typesetterOf } from '../components/text/typesetter.ts'
 import { DANGER, GOOD, QUIET, WARNING } from '../components/theme/theme.ts'
 import {
   explainFailure,
+  formatLoginHint,
   formatRetry,
   hostName,
   RESTART_REQUEST,
   waitsForRetryKey,
 } from '../features/connection/explain-failure.ts'
+import { isLoginAwaited } from '../features/connection/polling.ts'
 import { formatMachineUrl, isSimulationSilent } from '../features/connection/simulation.ts'
 import { findRecoveryCard } from '../features/recovery/recovery.ts'
 import { adviseWithoutLeader } from '../screens/problems/problem-list.ts'
@@ -173,7 +175,7 @@ function otherHostRow(state: State): Row | null {
   const instead = `${hostName(state, host)}${found} instead of ${hostName(state, failedHost.host)}`
   const reason = isHostAway(state, failedHost.host) ? 'it is in maintenance' : explainEngineProblem(failedHost.problem)
   const text = `connected to ${instead}: ${reason}`
-  return [span(text)]
+  return isLoginAwaited(state) ? joinRows([[span(formatLoginHint(state), WARNING)], [span(text)]]) : [span(text)]
 }
 
 /** The engine in use works, but reports a problem. */

@@ -1,6 +1,6 @@
 import { hasFailedOrWasLost } from '../../swarm/life/outcome.ts'
 import { openSelectedContext } from '../features/connection/contexts.ts'
-import { readNow } from '../features/connection/polling.ts'
+import { isLoginAwaited, readNow } from '../features/connection/polling.ts'
 import { fetchNow } from '../features/connection/screen-resources.ts'
 import { goToNow } from '../features/history/past-keys.ts'
 import { openInspect } from '../features/inspect/inspect-keys.ts'
@@ -209,16 +209,17 @@ export const GENERAL_KEYS: readonly Action[] = [
     run: copySelected,
     isUseful: state => copySelected(state).effects.length > 0,
   }),
-  key('read-now', ['R', 'f5'], 'refresh', {
-    run: state =>
-      [readNow, fetchNow, readNodesNow, repeatShownWhatIf].reduce<Step>(andThen, {
-        state,
-        effects: [{ kind: 'allow-logins' }],
-      }),
-    whyNot: explainReadOnlyPast,
-  }),
+  key('read-now', ['R', 'f5'], 'refresh', { run: refresh, whyNot: explainReadOnlyPast }),
   key('last-view', ['-'], 'previous screen', { run: state => stay(goToPreviousScreen(state)) }),
 ]
+
+/** Repeats refused logins too. Without a working manager, a login on the terminal comes before all others. */
+function refresh(state: State): Step {
+  const logIn = isLoginAwaited(state) ? [{ kind: 'log-in' } as const] : []
+  if (logIn.length > 0 && state.swarm.polling.link.kind === 'failed') return { state, effects: logIn }
+  const allowed: Step = { state, effects: [...logIn, { kind: 'allow-logins' }] }
+  return [readNow, fetchNow, readNodesNow, repeatShownWhatIf].reduce(andThen, allowed)
+}
 
 function pressEnter(state: State): Step {
   if (findSelectedPart(state) !== null) return toggleSelectedPart(state)

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { SYSTEM_CLOCK } from '../../basics/clock.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { visibleText } from '../../basics/visible-text.ts'
+import type { LoginOptions } from '../../engine/shared-login.ts'
 import type { FlightRecorder } from '../features/history/recorder/flight-recorder.ts'
 import { HEADLESS_LOGIC } from '../headless.ts'
 import { notify } from '../state/change-state.ts'
@@ -54,7 +55,7 @@ const NO_USER_INTERFACE: UserInterface = {
 }
 
 /** Without a terminal, no key can repeat a refused login. SSHGuard and fail2ban count refusals for up to 30 min. */
-const UNATTENDED_LOGIN_PAUSE_MS = 35 * MINUTE_MS
+export const UNATTENDED_LOGINS: LoginOptions = { loginPauseMs: 35 * MINUTE_MS }
 
 /** Opens the source's engines and starts the program, which requests the first reading at once. */
 export function connect(options: {
@@ -79,7 +80,10 @@ export function connect(options: {
   } = options
   const { intervalMs, isReadOnly, preferences, record, nodeRules, work } = options.options
   const { logic, view, bindings, terminal, columns, rows } = ui
-  const engines = openEngines(source, terminal === NO_TERMINAL ? { loginPauseMs: UNATTENDED_LOGIN_PAUSE_MS } : {})
+  const engines = openEngines(
+    source,
+    terminal === NO_TERMINAL ? UNATTENDED_LOGINS : { hasTerminal: 'logIn' in terminal },
+  )
   const settings = {
     ...engines.connectionSettings(),
     intervalMs,
@@ -106,7 +110,11 @@ export function connect(options: {
   const state = source.warning ? notify(initialState, 'warning', source.warning) : initialState
   const { promise: whenQuit, resolve: quit } = Promise.withResolvers<void>()
   const history = hasHistory ? createSessionHistory() : NO_SESSION_HISTORY
-  const lastWarnings: string[] = []
+  const lastWarnings = new Set<string>()
+  const printWarnings = (): void => {
+    for (const text of lastWarnings) process.stderr.write(`swarmtop: ${visibleText(text)}\n`)
+    lastWarnings.clear()
+  }
   const perform = createPerform(
     engines,
     { ...terminal, quit },
@@ -118,7 +126,7 @@ export function connect(options: {
         const { playOutage } = await import('./play-outage.ts')
         await playOutage(outage, reading, { program, terminal, clock: SYSTEM_CLOCK, startPlanWorker })
       },
-      warnAtExit: text => void lastWarnings.push(text),
+      warnAtExit: text => void lastWarnings.add(text),
     },
   )
   const main = startProgram({
@@ -140,8 +148,9 @@ export function connect(options: {
     // After a crash, `quit` was never performed. Without it, open streams keep the process alive.
     void perform({ kind: 'quit' }, () => {})
     terminal.close()
+    printWarnings()
     await Promise.all([engines.close(), recorder?.close()])
-    for (const text of lastWarnings.splice(0)) process.stderr.write(`swarmtop: ${visibleText(text)}\n`)
+    printWarnings()
   }
   const onMemoryShort = () => program.dispatch({ kind: 'memory-short', outline: history.outline() })
   return {

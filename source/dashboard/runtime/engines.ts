@@ -8,6 +8,7 @@ import type { ManagerAddress } from '../state/hosts.ts'
 import type { ConnectionSettings } from '../state/state.ts'
 import { findEngines, type Source } from './find-source.ts'
 import { deriveManagerEndpoint, isSameEndpoint } from './manager-endpoint.ts'
+import type { HostLogin } from './terminal-port.ts'
 
 /** The engines of the current docker context. */
 export type Engines = {
@@ -22,8 +23,10 @@ export type Engines = {
   readonly openAgain: (host: number) => OpenEngine
   /** The environment in which a docker CLI uses this host. Null if it cannot. */
   readonly dockerEnvironment: (host: number, environment: NodeJS.ProcessEnv) => NodeJS.ProcessEnv | null
-  /** Allows ssh logins again after a refusal. */
+  /** Allows ssh logins again after a refusal, except for those that wait for the terminal. */
   readonly allowLogins: () => void
+  /** The named hosts whose login waits for the terminal. */
+  readonly listWaitingLogins: () => readonly HostLogin[]
   readonly connectionSettings: () => Required<ConnectionSettings>
   readonly listContexts: () => Promise<readonly ListedContext[]>
   /** Adds these managers as hosts if they can be reached in the same way as `host`. Does not connect to them. */
@@ -46,7 +49,7 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
   const open = (endpoint: Endpoint) => openEngine(endpoint, withVersion())
   /** The hosts that the user named, followed by the managers that were found. */
   let endpoints = source.endpoints
-  let engines = endpoints.map(open)
+  let engines = endpoints.map((endpoint, host) => openEngine(endpoint, withVersion(), source.logins?.[host]))
   let usableHosts = [...endpoints.keys()]
   const addEndpoint = (endpoint: Endpoint): number => {
     const known = endpoints.findIndex(other => isSameEndpoint(other, endpoint))
@@ -63,6 +66,11 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     for (const engine of engines) engine.close()
     await source.close()
   }
+  const listWaitingLogins = (): readonly HostLogin[] =>
+    source.endpoints.flatMap((endpoint, host) => {
+      const { logins: login } = pickHost(engines, host)
+      return endpoint.kind === 'ssh' && login.isWaitingForTerminal ? { endpoint, login } : []
+    })
   return {
     at: host => pickHost(engines, host),
     endpointAt: host => pickHost(endpoints, host),
@@ -72,8 +80,10 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     dockerEnvironment: (host, environment) =>
       withEndpoint(environment, pickHost(endpoints, host), host < source.endpoints.length),
     allowLogins: () => {
-      for (const { logins } of engines) logins.guard.allow()
+      const waiting = listWaitingLogins().map(({ login }) => login)
+      for (const { logins } of engines) if (!waiting.includes(logins)) logins.guard.allow()
     },
+    listWaitingLogins,
     connectionSettings: () => ({
       source: { kind: source.kind, name: source.name, context: source.endpoints[0]?.context ?? '' },
       hosts: endpoints.map(endpoint => endpoint.name),

@@ -5,6 +5,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { chooseSocketFolderPrefix } from '../../basics/socket-paths.ts'
 import type { Endpoint } from '../../engine/endpoint.ts'
 import { findEndpoints } from '../../engine/find-endpoints.ts'
+import type { SharedLogin } from '../../engine/shared-login.ts'
 import { readApiVersion } from '../../engine/version-negotiation.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { SimulationStart } from './load-scenario.ts'
@@ -20,7 +21,9 @@ export type Source = {
   readonly apiVersion?: string | null
   /** One sentence about an error that did not prevent finding the engines. */
   readonly warning?: string
-  /** Ends the simulation if there is one. */
+  /** The ssh logins that were tried before the start, in the order of the endpoints. */
+  readonly logins?: readonly SharedLogin[]
+  /** Ends these logins, and the simulation if there is one. */
   readonly close: () => Promise<void>
 }
 

@@ -130,6 +130,7 @@ export const NO_ENGINES: Engines = {
     controlSockets: [],
   }),
   allowLogins: () => {},
+  listWaitingLogins: () => [],
   findHosts: () => {},
   listContexts: async () => [],
   changeContext: async () => ({ ok: false, text: 'A recording has no contexts' }),

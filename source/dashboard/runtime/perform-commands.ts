@@ -1,9 +1,14 @@
 import { basename } from 'node:path'
+import type { Duplex } from 'node:stream'
 import { formatMemory } from '../../basics/amounts.ts'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { LIMITS } from '../../basics/limits.ts'
+import { withDockerHost } from '../../engine/docker-environment.ts'
+import { withLocalSocket } from '../../engine/local-socket.ts'
 import { type ProgramEnd, runProgram } from '../../engine/run-program.ts'
+import { createDialCommand } from '../../engine/ssh-arguments.ts'
+import { readSshConfiguration } from '../../engine/ssh-configuration.ts'
 import { digestStackFiles } from '../../files/stack-files.ts'
 import { acceptedOutcome, type Outcome, refusedOutcome } from '../../operations/changes/calls.ts'
 import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
@@ -100,10 +105,14 @@ export async function openCopyInWorker(
   }
 }
 
-/** Runs a planned command on the real swarm. It continues if the dashboard quits. */
+/**
+ * Runs a planned command on the real swarm. It continues if the dashboard quits. `keepLoginUntil` receives the end of a
+ * command that uses swarmtop's own ssh login.
+ */
 export async function runUserCommand(
   { host, command, filesDigest }: Effect & { readonly kind: 'run-command' },
   context: CommandContext,
+  keepLoginUntil: (whenEnded: Promise<unknown>) => void,
 ): Promise<Outcome> {
   const notRun = (text: string) => refusedOutcome({ kind: 'not-run', text })
   const environment = context.engines.dockerEnvironment(host, context.environment)
@@ -111,8 +120,14 @@ export async function runUserCommand(
     return notRun("the docker CLI can't use the certificates of the context for this manager; use a context for it")
   if ((await digestFiles(command)) !== filesDigest)
     return notRun('a file of the stack changed after the plan; deploy again')
+  const runIn = (variables: NodeJS.ProcessEnv): Promise<ProgramEnd> =>
+    runProgram(wordsOf(command), { environment: variables, limit: LIMITS.programs.confirmed })
   try {
-    const ended = await runProgram(wordsOf(command), { environment, limit: LIMITS.programs.confirmed })
+    const connect = await findSharedConnection(context.engines, host)
+    const running =
+      connect === null ? runIn(environment) : withLocalSocket(connect, url => runIn(withDockerHost(environment, url)))
+    if (connect !== null) keepLoginUntil(Promise.allSettled([running]))
+    const ended = await running
     const { exitCode, exceededLimit } = ended
     if (exitCode === 0 && exceededLimit === null) return acceptedOutcome()
     const text = exceededLimit === null ? findError(command, ended, environment) : STOP_REASONS[exceededLimit]
@@ -120,6 +135,15 @@ export async function runUserCommand(
   } catch (error) {
     return notRun(error instanceof Error ? error.message : String(error))
   }
+}
+
+/** Null if the docker CLI can connect by itself. Its ssh can't ask the user, and fails on a `RemoteCommand`. */
+async function findSharedConnection(engines: Engines, host: number): Promise<(() => Duplex) | null> {
+  const endpoint = engines.endpointAt(host)
+  if (endpoint.kind !== 'ssh') return null
+  const { logins } = engines.at(host)
+  const isNeeded = logins.needsUser || (await readSshConfiguration(endpoint)).remotecommand !== undefined
+  return isNeeded ? () => logins.connect(endpoint, createDialCommand(endpoint)) : null
 }
 
 const STOP_REASONS = {

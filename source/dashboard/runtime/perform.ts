@@ -82,6 +82,7 @@ export function createPerform(
   let imageLookup: AbortController | null = null
   let nodes: Promise<NodePerformer> | null = null
   let contextChanges = 0
+  let commandsOnLogin = 0
   const commandContext = { engines, environment, clock, startPlanWorker }
   const registryContext = { engines, readLogin, clock }
 
@@ -133,7 +134,7 @@ export function createPerform(
       case 'run-command': {
         const { runUserCommand } = await import('./perform-commands.ts')
         const { requestId, operation } = effect
-        const outcome = await runUserCommand(effect, commandContext)
+        const outcome = await runUserCommand(effect, commandContext, keepLoginUntil)
         return dispatch({ kind: 'operation-answered', requestId, operation, outcome })
       }
       case 'change-membership': {
@@ -176,6 +177,9 @@ export function createPerform(
       case 'allow-logins':
         engines.allowLogins()
         return (await nodes)?.allowLogins()
+      case 'log-in':
+        if (!(await terminal.logIn?.(engines.listWaitingLogins()))) engines.allowLogins()
+        return dispatch({ kind: 'login-ended' })
       case 'follow-logs':
         return logs.follow(engineOf(effect.host), effect, dispatch)
       case 'unfollow-logs':
@@ -238,6 +242,8 @@ export function createPerform(
         return dispatch({ ...effect, kind: 'folder-listed', names: await listFolder(effect.path) })
       case 'quit':
         stopWork()
+        if (commandsOnLogin > 0)
+          warnAtExit('waiting for a docker command that needs this ssh login; Ctrl+C interrupts it')
         return terminal.quit()
       default:
         return assertNever(effect)
@@ -249,6 +255,13 @@ export function createPerform(
     planner.reset()
     imageLookup?.abort()
     commandPlan?.abort()
+  }
+
+  async function keepLoginUntil(whenEnded: Promise<unknown>): Promise<void> {
+    engines.onClose(() => whenEnded)
+    commandsOnLogin += 1
+    await whenEnded
+    commandsOnLogin -= 1
   }
 
   async function loadNodePerformer(): Promise<NodePerformer> {

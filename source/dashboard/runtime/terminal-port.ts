@@ -1,5 +1,7 @@
 import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
+import type { SshEndpoint } from '../../engine/endpoint.ts'
 import type { Exec } from '../../engine/nodes/exec.ts'
+import type { SharedLogin } from '../../engine/shared-login.ts'
 
 /** A process in a container. `heading`: untrusted text. `program`: the words of a local command that runs it. */
 export type Shell = {
@@ -27,6 +29,8 @@ export type OpenedFile = { readonly name: string; readonly text: string | Uint8A
 /** `text`: the bytes, decoded. `hasFailed`: the editor has ended with an error, as vi does with `:cq`. */
 export type SavedFile = { readonly text: string; readonly bytes: Uint8Array; readonly hasFailed: boolean }
 
+export type HostLogin = { readonly endpoint: SshEndpoint; readonly login: SharedLogin }
+
 /** What effects can do with the terminal of this process. */
 export type TerminalPort = {
   /** Copies the text to the clipboard. Resolves with false if only the terminal was asked, which may ignore that. */
@@ -40,6 +44,8 @@ export type TerminalPort = {
   readonly edit: (file: OpenedFile) => Promise<SavedFile | string>
   /** Gives the terminal to the shell. Resolves with its exit code; `null` if the connection ended first. */
   readonly openShell: (shell: Shell) => Promise<number | null>
+  /** Gives the terminal to ssh. Resolves with false if all hosts have failed. Omitted if ssh must not ask. */
+  readonly logIn?: (hosts: readonly HostLogin[]) => Promise<boolean>
   readonly close: () => void
 }
 

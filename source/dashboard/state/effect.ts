@@ -146,6 +146,8 @@ export type Effect =
   | { readonly kind: 'forget'; readonly before: number }
   /** Allows ssh logins at managers and nodes again after a refusal. */
   | { readonly kind: 'allow-logins' }
+  /** Gives the terminal to ssh, for the hosts whose login waits for it. */
+  | { readonly kind: 'log-in' }
   | { readonly kind: 'list-contexts' }
   /** Closes these engines and opens those of another docker context. */
   | { readonly kind: 'change-context'; readonly requestId: number; readonly name: string }

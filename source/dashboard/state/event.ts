@@ -126,6 +126,7 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'shell-ended'; readonly requestId: number; readonly end: ShellEnd }
   | { readonly kind: 'leave-route-found'; readonly requestId: number; readonly change: LeaveSwarm }
   /** `runsOn`: the node on which the user has to run the command; `''` for this machine. */
+  | { readonly kind: 'login-ended' }
   /** `notice`: its text continues the word "Copied"; `null` for a form. `isConfirmed`: a clipboard program has the text. */
   | { readonly kind: 'copied'; readonly isConfirmed: boolean; readonly notice: Notice | null }
   /**

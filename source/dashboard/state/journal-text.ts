@@ -42,6 +42,7 @@ export function describeEntry(entry: DescribedEntry): EntryText {
       return describeMembership(entry)
     case 'no-answer':
       if (entry.isSimulated) return danger(`${machineOfSocket(entry.host)} stopped responding`)
+      if (entry.problem.kind === 'ssh' && entry.problem.isLost) return danger(explainEngineProblem(entry.problem))
       return danger(`lost the connection to ${entry.host}: ${explainEngineProblem(entry.problem)}`)
     case 'host-changed':
       return warning(`connected to ${entry.to} instead of ${entry.from}`)

@@ -3,7 +3,7 @@ import { readLock } from '../../operations/maintenance/lock.ts'
 import { isNodeAway } from '../../operations/maintenance/maintenance.ts'
 import { DEFAULT_WORK_SETTINGS } from '../../operations/maintenance/node-work.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { type EngineProblem, isCountedLogin } from '../../swarm/connection/engine-problem.ts'
+import { type EngineProblem, isCountedLogin, needsTerminalLogin } from '../../swarm/connection/engine-problem.ts'
 import { findManagerOfHost } from './hosts.ts'
 import { isStale } from './last-known.ts'
 import { isUnderWay } from './maintenance.ts'
@@ -54,7 +54,9 @@ export function isHostAway(state: State, host: number): boolean {
 
 /** Other problems need the user, so their own message must stay in sight. */
 const mayBeReboot = (problem: EngineProblem): boolean =>
-  problem.kind === 'ssh' ? !isCountedLogin(problem) : PROBLEMS_OF_REBOOT.includes(problem.kind)
+  problem.kind === 'ssh'
+    ? !isCountedLogin(problem) && !needsTerminalLogin(problem)
+    : PROBLEMS_OF_REBOOT.includes(problem.kind)
 
 const PROBLEMS_OF_REBOOT: readonly EngineProblem['kind'][] = [
   'no-socket',

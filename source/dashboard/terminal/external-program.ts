@@ -8,7 +8,8 @@ import { EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND } from '../../basics/exit-codes.ts'
 import { stopProcess } from '../../engine/stop-process.ts'
 import { decodeText } from '../../files/decode-text.ts'
 import { readWholeFile } from '../../files/read-text-file.ts'
-import type { OpenedFile, SavedFile, Shell, TerminalPort } from '../runtime/terminal-port.ts'
+import type { HostLogin, OpenedFile, SavedFile, Shell, TerminalPort } from '../runtime/terminal-port.ts'
+import { logInOnTerminal } from './log-in.ts'
 
 /** Releases the terminal while `run` is pending, and restores the dashboard afterwards, also after an error. */
 export type SuspendTerminal = (run: () => Promise<void>) => Promise<void>
@@ -18,6 +19,7 @@ export type ExternalPrograms = {
   readonly open: (program: 'pager' | 'editor', file: OpenedFile) => Promise<string | null>
   readonly edit: TerminalPort['edit']
   readonly openShell: TerminalPort['openShell']
+  readonly logIn: NonNullable<TerminalPort['logIn']>
   /** Stops this process, as Ctrl+Z does, until the shell continues it. */
   readonly suspendProcess: () => Promise<void>
   /** Whether this process was stopped and is not in the foreground again. It can still receive a signal to end. */
@@ -32,7 +34,7 @@ export type ExternalPrograms = {
   readonly close: () => void
 }
 
-/** Lends the terminal to a pager, an editor or a shell. Texts are temporary files that only the user can read. */
+/** Lends the terminal to a pager, an editor, a shell or ssh. Texts are temporary files that only the user can read. */
 export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.env): ExternalPrograms {
   let suspendTerminal: SuspendTerminal | null = null
   let isOpen = false
@@ -107,6 +109,16 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
     return lendTerminal(() => runShell(shell, AbortSignal.any([closed.signal])))
   }
 
+  async function logIn(hosts: readonly HostLogin[]): Promise<boolean> {
+    // A key that is held down asks several times.
+    if (isOpen) return true
+    const result = await lendTerminal(() => {
+      process.stderr.write('\nLogging in with ssh. Ctrl+C returns to swarmtop.\n')
+      return logInOnTerminal(hosts)
+    })
+    return result ?? true
+  }
+
   /**
    * Uses a shell, because the setting may contain options, as in `less -R`. A simple command replaces the shell, so
    * that killing the child process ends the program itself.
@@ -157,6 +169,7 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
     open: (program, file) => open(program, file, async () => null),
     edit: async file => (await open('editor', file, readSavedFile)) ?? 'The editor was not opened',
     openShell,
+    logIn,
     suspendProcess,
     setSuspendTerminal: suspend => {
       suspendTerminal = suspend

@@ -160,6 +160,8 @@ function handleSignals(
   process.on('SIGWINCH', onResize)
   // The terminal is gone.
   process.stdout.on('error', onSignal)
+  // A message that no terminal receives must not interrupt the cleanup.
+  process.stderr.on('error', () => {})
   process.on('SIGINT', onInterrupt)
   process.on('SIGTSTP', externalPrograms.suspendProcess)
   // These signals can arrive twice: from a closed terminal and its shell, or from `timeout`, which also signals the

@@ -5,7 +5,7 @@ import { EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { MIN_USEFUL_HISTORY_LIMIT } from '../rules/history-limit.ts'
-import { explainSsh } from './explain-ssh.ts'
+import { explainSsh, type SshFailure } from './explain-ssh.ts'
 
 /**
  * An expected failure of a connection or a call to an engine. `explainEngineProblem` formats it as one sentence. Its
@@ -28,7 +28,7 @@ export type EngineProblem =
       readonly address: string
       readonly detail: string
     }
-  | { readonly kind: 'ssh'; readonly target: string; readonly stderr: string; readonly exitCode: number | null }
+  | ({ readonly kind: 'ssh' } & SshFailure)
   /** The login shell of `target` printed `text` before the engine's answer. */
   | { readonly kind: 'shell-output'; readonly target: string; readonly text: string }
   | { readonly kind: 'not-a-swarm'; readonly node: string }
@@ -188,6 +188,9 @@ export const isRefusedLogin = ({ stderr, exitCode }: Pick<ProblemOf<'ssh'>, 'std
 /** Whether a server counts this login against the client's address. ssh ends a login with a wrong host key halfway. */
 export const isCountedLogin = (failure: Pick<ProblemOf<'ssh'>, 'stderr' | 'exitCode'>): boolean =>
   isRefusedLogin(failure) || /host key verification failed/i.test(failure.stderr)
+
+export const needsTerminalLogin = (problem: EngineProblem): boolean =>
+  problem.kind === 'ssh' && problem.needs === 'terminal'
 
 type ProblemOf<Kind extends EngineProblem['kind']> = Extract<EngineProblem, { readonly kind: Kind }>
 

@@ -1,13 +1,21 @@
-import { EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
+import { EXIT_SIGINT, EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
 
-/** `exitCode`: `null` if ssh could not be started. */
-type SshFailure = { readonly target: string; readonly stderr: string; readonly exitCode: number | null }
+export type SshFailure = {
+  readonly target: string
+  readonly stderr: string
+  /** `null` if ssh could not be started. */
+  readonly exitCode: number | null
+  /** The connection had worked. */
+  readonly isLost?: boolean
+  /** `terminal`: the next login waits for the user, whom ssh may ask. `key`: ssh never asks for this host. */
+  readonly needs?: 'terminal' | 'key'
+}
 
 /**
  * Puts the reason at the start of the sentence. A changed host key can be an attack, so the sentence must not say how
  * to accept the new key.
  */
-export function explainSsh({ target, stderr, exitCode }: SshFailure): string {
+export function explainSsh({ target, stderr, exitCode, isLost, needs }: SshFailure): string {
   const lines = stderr
     .split(/[\r\n]+/)
     .map(line => line.trim().replaceAll(/\s+/g, ' ').replace(/\.+$/, '').replace(DISCONNECT, ''))
@@ -15,6 +23,11 @@ export function explainSsh({ target, stderr, exitCode }: SshFailure): string {
   const last = lines.findLast(line => !NOISE.test(line)) ?? lines.at(-1) ?? ''
   if (exitCode === null)
     return `Can't run ssh to connect to ${target}${last === '' ? '' : ` (${last})`}; check that ssh is installed and in your PATH`
+  if (isLost) {
+    const lost = `The connection to ${target} was lost${last === '' ? '' : ` (${last})`}`
+    return needs === 'terminal' ? `${lost}; log in again` : lost
+  }
+  if (exitCode === EXIT_SIGINT) return `The login at ${target} was cancelled`
   if (/remote host identification has changed/i.test(stderr))
     return `The ssh host key of ${target} has changed: the machine was reinstalled, or someone intercepts the connection; find out which before you connect`
   if (/revoked host key detected/i.test(stderr))
@@ -23,22 +36,23 @@ export function explainSsh({ target, stderr, exitCode }: SshFailure): string {
   const relevantLines = lines.filter(line => isLoginRefused || !KEY_ERROR.test(line))
   for (const { line: pattern, advice } of SSH_CAUSES) {
     const reason = relevantLines.find(line => pattern.test(line))
-    if (reason !== undefined) return `ssh to ${target} failed: ${reason}; ${advice}`
+    if (reason !== undefined)
+      return `ssh to ${target} failed: ${reason}; ${typeof advice === 'string' ? advice : advice(needs, reason)}`
   }
   const failure =
     last === '' ? `ssh to ${target} failed with exit code ${exitCode}` : `ssh to ${target} failed: ${last}`
-  return `${failure}; check that ${exitCode === EXIT_SSH_FAILED ? 'ssh connects without asking anything' : 'this user can run docker there'}`
+  return `${failure}; check that ${exitCode === EXIT_SSH_FAILED ? 'ssh connects in a shell' : 'this user can run docker there'}`
 }
 
 /** `line` matches the line of ssh's output that contains the reason. Banners, warnings and later errors surround it. */
 type SshCause = {
   readonly line: RegExp
-  readonly advice: string
+  readonly advice: string | ((needs: SshFailure['needs'], line: string) => string)
 }
 
 /**
  * The first match in this order counts: errors of the remote host, then errors of the login, then errors of the
- * connection. ssh can't ask the user anything, because swarmtop draws on the terminal.
+ * connection.
  */
 const SSH_CAUSES: readonly SshCause[] = [
   {
@@ -62,10 +76,11 @@ const SSH_CAUSES: readonly SshCause[] = [
     line: /no such identity|identity file .* not accessible|load key .*:|permissions .* are too open/i,
     advice: 'correct this key, or load another one with ssh-add',
   },
-  { line: /permission denied \(/i, advice: "swarmtop can't ask for a passphrase, so load your key with ssh-add" },
+  { line: /permission denied \(/i, advice: adviseAfterRefusal },
   {
     line: /no .* host key is known|host key verification failed/i,
-    advice: 'connect once with ssh in a shell, compare the host key and accept it',
+    advice: needs =>
+      `${needs === 'terminal' ? 'log in again' : 'connect once with ssh in a shell'}, compare the host key and accept it`,
   },
   { line: /could not resolve hostname/i, advice: 'correct the name, or HostName and ProxyJump in ~/.ssh/config' },
   {
@@ -81,7 +96,27 @@ const SSH_CAUSES: readonly SshCause[] = [
     line: /connect to host|timed out/i,
     advice: 'check that the machine is on, the address, the network and the firewall',
   },
+  { line: /session open refused/i, advice: 'the login has too many sessions; raise MaxSessions in sshd_config there' },
 ]
+
+/** `line` lists the methods that the server offers: `Permission denied (publickey,password)`. */
+function adviseAfterRefusal(needs: SshFailure['needs'], line: string): string {
+  if (needs === 'key') return 'other managers need a key: copy yours there, and load it with ssh-add'
+  const methods = /\((.*)\)/.exec(line)?.[1]?.split(',') ?? []
+  const answer = methods.includes('password')
+    ? 'a password'
+    : methods.includes('keyboard-interactive')
+      ? 'a password or code'
+      : null
+  const hasKeys = methods.includes('publickey')
+  if (answer === null && !hasKeys) return 'check that ssh connects in a shell'
+  if (needs === 'terminal')
+    return answer === null
+      ? 'the server needs a key that it accepts, with its passphrase'
+      : `the server asks for ${answer}`
+  const terminal = `run swarmtop in a terminal to type ${answer ?? 'its passphrase'}`
+  return `${hasKeys ? 'load your key with ssh-add, ' : ''}${terminal}, or log in first with ssh -fNM and a ControlPath in ~/.ssh/config`
+}
 
 /** Errors about one key. They matter only if the login failed: otherwise ssh continued with the next key. */
 const KEY_ERROR = /identity|load key|too open/i

@@ -28,7 +28,9 @@ async function run(t: TestContext, script: string, { edited = '', isScript = fal
     : { kind: 'deploy', stack: 'shop', files, switches: [], resolveImage: '' }
   const filesDigest = await digestStackFiles(files)
   if (edited !== '') writeFileSync(join(PATH, edited), '\n# edited', { flag: 'a' })
-  const context = { engines: { dockerEnvironment: () => ({ PATH }) } } as unknown as CommandContext
+  const context = {
+    engines: { dockerEnvironment: () => ({ PATH }), endpointAt: () => ({ kind: 'unix' }) },
+  } as unknown as CommandContext
   const operation = toOperation(command, null)
   // Nothing else keeps the process alive, since a deploy may outlive it.
   const alive = setInterval(() => {}, 1_000)

@@ -21,7 +21,7 @@ const NODE = { id: 'n1', name: 'w1', hostname: 'w1', address: '127.0.0.1', engin
 const TARGET = { host: 0, node: NODE, isSimulated: false }
 
 /** A manager and a node, each with an sshd. Only the manager's `Host` block names the key that both accept. */
-async function start(t: TestContext, { onManager = [], onNode = [], inHostBlock = [], rules = [] } = {}) {
+async function start(t: TestContext, { onManager = [], onNode = [], inHostBlock = [], forAll = [], rules = [] } = {}) {
   const fake = await startFakeEngine(t)
   const folder = temporaryFolder(t)
   const manager = await startSshServer(t, onManager)
@@ -48,7 +48,7 @@ async function start(t: TestContext, { onManager = [], onNode = [], inHostBlock 
     'PubkeyAuthentication yes',
     ...[`Host ${MANAGER}`, `Port ${manager.port}`, `IdentityFile "${folder}/key of %n"`, ...inHostBlock],
     ...['Host w1', `ProxyJump ${MANAGER}`, `IdentityFile ${manager.keyFile}`],
-    ...['Host *', `Port ${node.port}`],
+    ...['Host *', `Port ${node.port}`, ...forAll],
   ]
   manager.configureClient({ isHostKnown: true, hasKey: false, lines })
   const endpoint = { ...SSH_ENDPOINT, user: '', host: MANAGER, socketPath: fake.endpoint.path }
@@ -89,6 +89,15 @@ describe('through a manager', { skip: findSshServerObstacle() }, () => {
     const [ssh, ...words] = listDockerWords((await openLinks().findRoute(TARGET)).value.commandLine)
     for (const word of ['-J', MANAGER, ...inHostBlock]) assert(words.includes(word), word)
     assert.equal(execFileSync(ssh, [...words, 'swarm', 'leave']).toString(), '<swarm><leave>')
+  })
+
+  test('no connection to a node becomes the master of another one, or runs a RemoteCommand', async t => {
+    const forAll = ['ControlMaster auto', `ControlPath ${temporaryFolder(t)}/%p`, 'RemoteCommand tmux attach']
+    const { node, openLinks, reach } = await start(t, { forAll })
+    const [first, second] = [openLinks(), openLinks()]
+    assert.deepEqual([await reach(first), await reach(second), node.count().logins], ['ok', 'ok', 2])
+    first.close()
+    assert.deepEqual([await reach(second), node.count().logins], ['ok', 2])
   })
 
   test('another manager gets the key too', async t => {

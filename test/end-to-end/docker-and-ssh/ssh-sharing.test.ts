@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, statSync } from 'node:fs'
+import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { LIMITS } from '../../../source/basics/limits.ts'
 import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
+import { explainEngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
 import { swarmtop } from '../../helpers/built-program.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
@@ -124,7 +125,7 @@ describe('the shared login', { skip: findSshServerObstacle() }, () => {
     clock.advance(60_000)
     await ping()
     assert.equal(ssh.count().logins, 2)
-    assert(ssh.started().every(line => line.includes(' -C ')))
+    assert(ssh.started().every(line => line.startsWith('-G') || line.includes(' -C ')))
   })
 
   test('is replaced once after it has died', async t => {
@@ -181,6 +182,21 @@ describe('the shared login', { skip: findSshServerObstacle() }, () => {
     await ping()
   })
 
+  test("ignores the user's RemoteCommand", async t => {
+    const { ssh, ping } = await start(t)
+    ssh.configureClient({ isHostKnown: true, hasKey: true, lines: ['RemoteCommand tmux attach', 'RequestTTY force'] })
+    await Promise.all([ping(), ping()])
+    assert.equal(ssh.count().logins, 1)
+  })
+
+  test('reports that it was lost if it had worked', async t => {
+    const { engine, findSocket } = await start(t)
+    assert((await engine.readSwarm(t.signal, IGNORE)).ok)
+    process.kill(findMasterPid(findSocket()), 'SIGKILL')
+    const { problem } = await engine.readSwarm(t.signal, IGNORE)
+    assert.match(explainEngineProblem(problem), /^The connection to \S+ was lost/)
+  })
+
   test('ends with status', async t => {
     const { ssh, name, findSocket, waitForOpenLogins } = await start(t)
     await swarmtop(['status', '--host', name]).run()
@@ -201,6 +217,41 @@ describe('the shared login', { skip: findSshServerObstacle() }, () => {
   })
 })
 
+describe('a shared login that needed a passphrase', { skip: findSshServerObstacle() }, () => {
+  async function logIn(t: TestContext, serverSettings: readonly string[] = []) {
+    const stage = await start(t, serverSettings)
+    execFileSync('ssh-keygen', ['-p', '-a', '1', '-P', '', '-N', 'secret', '-f', stage.ssh.keyFile])
+    const askpass = join(temporaryFolder(t), 'askpass')
+    writeFileSync(askpass, '#!/bin/sh\necho secret\n', { mode: 0o755 })
+    t.mock.property(process, 'env', { ...process.env, SSH_ASKPASS: askpass, SSH_ASKPASS_REQUIRE: 'force' })
+    const terminal = { showLine: IGNORE, onConnected: IGNORE }
+    const failure = await stage.engine.logins.logInOnTerminal(stage.engines.endpointAt(0), terminal)
+    t.mock.restoreAll()
+    assert.equal(failure, null)
+    return stage
+  }
+
+  test('is kept while it hangs', async t => {
+    const { ssh, clock, ping, findSocket } = await logIn(t)
+    const resume = suspendMaster(t, findSocket())
+    clock.advance(2000)
+    const answered = ping()
+    await waitFor('the ping', () => ssh.started().some(line => line.endsWith('dial-stdio')))
+    clock.advance(LIMITS.sharedLoginMs.replace + LIMITS.sharedLoginMs.close)
+    resume()
+    await answered
+    assert.equal(ssh.count().connections, 1)
+  })
+
+  test('names MaxSessions instead of logging in again', async t => {
+    const { ssh, engine } = await logIn(t, ['MaxSessions 1'])
+    assert((await engine.readSwarm(t.signal, IGNORE)).ok)
+    assert.match(explainEngineProblem((await engine.ping(t.signal)).problem), /raise MaxSessions/)
+    assert((await engine.readSwarm(t.signal, IGNORE)).ok)
+    assert.equal(ssh.count().connections, 1)
+  })
+})
+
 describe("the user's master", { skip: findSshServerObstacle() }, () => {
   test('is used, and stays', async t => {
     const { ssh, name, configureSharing } = await start(t)
@@ -210,6 +261,17 @@ describe("the user's master", { skip: findSshServerObstacle() }, () => {
     await swarmtop(['status', '--host', name]).run()
     assert(ssh.started().some(line => line.endsWith('dial-stdio')))
     assert.deepEqual([ssh.count().logins, findMasterPid(socket)], [1, master.pid])
+  })
+
+  test('is used if the user starts it after a refusal, as the message says', async t => {
+    const { ssh, engine, ping, configureSharing } = await start(t)
+    configureSharing('PubkeyAuthentication no')
+    assert.match(explainEngineProblem((await engine.ping(t.signal)).problem), /ssh -fNM/)
+    execFileSync('ssh', ['-fNM', '-o', 'PubkeyAuthentication=yes', '-p', String(ssh.port), '127.0.0.1'], {
+      stdio: 'ignore',
+    })
+    await ping()
+    assert.equal(ssh.count().connections, 2)
   })
 
   test('is started once with ControlPersist, and stays', async t => {

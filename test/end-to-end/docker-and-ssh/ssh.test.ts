@@ -12,7 +12,7 @@ const NOBODY_STOPS_IT = new AbortController().signal
 const NOT_LISTENING = () => {}
 
 const QUIET =
-  '-T -C -o BatchMode=yes -o ConnectTimeout=30 -o LogLevel=INFO -o ServerAliveInterval=15 -o ServerAliveCountMax=2 -o ClearAllForwardings=yes'
+  '-T -C -o BatchMode=yes -o ConnectTimeout=30 -o LogLevel=INFO -o ServerAliveInterval=15 -o ServerAliveCountMax=2 -o ClearAllForwardings=yes -o RemoteCommand=none -o ControlMaster=no'
 
 for (const [part, said] of [
   [{}, `${QUIET} -l ops -- m1 docker system dial-stdio`],

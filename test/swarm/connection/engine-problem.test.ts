@@ -192,7 +192,7 @@ const sshErrors: readonly {
     title: 'a key that the host rejects',
     stderr: 'Authorized access only!\r\nops@m1: Permission denied (publickey).\r\n',
     reason: 'ops@m1: Permission denied (publickey)',
-    advice: /load your key with ssh-add$/,
+    advice: /load your key with ssh-add, .* to type its passphrase, or log in first with ssh -fNM/,
   },
   {
     title: 'an identity that does not exist',
@@ -301,7 +301,7 @@ kex_exchange_identification: Connection closed by remote host\r\nConnection clos
     title: 'an unknown error of ssh',
     stderr: 'one\ntwo.\r\nConnection closed by 10.0.0.1 port 22\r\n',
     reason: 'two',
-    advice: /connects without asking anything$/,
+    advice: /connects in a shell$/,
   },
   {
     title: 'an unknown error of the host',
@@ -323,6 +323,22 @@ for (const { title, stderr, exitCode, reason, advice } of sshErrors) {
       assert.match(sentence, advice)
       assert.doesNotMatch(sentence, /\n|\.$/)
     }
+  })
+}
+
+for (const [methods, needs, advice] of [
+  ['publickey,password', undefined, /^load your key with ssh-add, run .* to type a password, or .* ControlPath/],
+  ['keyboard-interactive', undefined, /^run .* to type a password or code, or .* ControlPath/],
+  ['gssapi-with-mic', undefined, /^check that ssh connects/],
+  ['publickey,password', 'terminal', /^the server asks for a password$/],
+  ['publickey,password', 'key', /^other managers need a key/],
+]) {
+  test(`ssh: a server that offers ${methods}, for a login that needs ${needs ?? 'nothing'}`, () => {
+    const stderr = `ops@m1: Permission denied (${methods}).`
+    assert.match(
+      explainEngineProblem({ kind: 'ssh', target: 'ops@m1', stderr, exitCode: 255, needs }).split('; ')[1],
+      advice,
+    )
   })
 }
 

@@ -1,7 +1,12 @@
 import { formatShellCommand } from '../../../basics/shell-command.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../../recording/entry.ts'
-import { type EngineProblem, explainEngineProblem, isCountedLogin } from '../../../swarm/connection/engine-problem.ts'
+import {
+  type EngineProblem,
+  explainEngineProblem,
+  isCountedLogin,
+  needsTerminalLogin,
+} from '../../../swarm/connection/engine-problem.ts'
 import { machineOfSocket } from '../../state/journal-text.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
@@ -51,15 +56,19 @@ function findSilentSocket(problem: EngineProblem): string | null {
 
 /** The time until the next request to the failed host: `retry in 4 s`. */
 export function formatRetry(link: ConnectionStatus & { readonly kind: 'failed' }, state: State): string {
+  if (state.past === null && needsTerminalLogin(link.problem)) return formatLoginHint(state)
   if (waitsForRetryKey(link, state)) return `no retry${keyHint(state, 'read-now', key => ` until you press ${key}`)}`
   const seconds = Math.ceil((link.retryAt - state.now) / SECOND_MS)
   return state.past === null && seconds > 0 ? `retry in ${seconds} s` : 'retrying'
 }
 
+export const formatLoginHint = (state: State): string =>
+  keyHint(state, 'read-now', key => `press ${key} to log in`) || 'restart swarmtop to log in'
+
 export const waitsForRetryKey = (
   { problem }: ConnectionStatus & { readonly kind: 'failed' },
   { past }: State,
-): boolean => past === null && problem.kind === 'ssh' && isCountedLogin(problem)
+): boolean => past === null && problem.kind === 'ssh' && (isCountedLogin(problem) || needsTerminalLogin(problem))
 
 export const hostName = (state: State, host: number): string => state.settings.hosts[host] ?? ''
 

@@ -18,6 +18,7 @@ import { listLockedManagers } from '../../state/lost-quorum.ts'
 import { isMajorityMissing } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
 import { describeFailure, formatRetry, hostName, RESTART_REQUEST } from './explain-failure.ts'
+import { isLoginAwaited } from './polling.ts'
 
 /**
  * Shown before the first reading: the host that is being connected or, after a failure, the reason and the next
@@ -56,7 +57,9 @@ function explainMaintenanceWait({ swarm: { maintenance } }: State): readonly Pas
 function listKeys(state: State): readonly KeyHint[] {
   const hint = (action: string, label: string): KeyHint => [keyHint(state, action, key => key), label]
   const init = canInit(state) ? [hint('init', 'create a swarm')] : []
-  return [...init, hint('read-now', 'retry now'), hint('leave', 'quit')].filter(([key]) => key !== '')
+  return [...init, hint('read-now', isLoginAwaited(state) ? 'log in' : 'retry now'), hint('leave', 'quit')].filter(
+    ([key]) => key !== '',
+  )
 }
 
 const canInit = ({ settings, swarm: { polling } }: State): boolean =>

@@ -1,7 +1,7 @@
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../../recording/entry.ts'
 import type { ClusterOptions } from '../../../swarm/cluster/build-cluster.ts'
-import { type EngineProblem, isEngineSilent } from '../../../swarm/connection/engine-problem.ts'
+import { type EngineProblem, isEngineSilent, needsTerminalLogin } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { isReadFromSimulation } from '../../state/clock.ts'
@@ -55,6 +55,19 @@ export function readForDecision(state: State): Step {
   const requested = withPolling(state, { needsFullReading: true })
   return inFlight === null ? startReading(requested) : stay(withPolling(requested, { needsAnotherReading: true }))
 }
+
+/** Whether the screen reports a host whose ssh login waits for the terminal. */
+export const isLoginAwaited = ({
+  swarm: {
+    polling: { link, failedHost },
+  },
+}: State): boolean =>
+  link.kind === 'failed'
+    ? needsTerminalLogin(link.problem)
+    : link.kind === 'live' && failedHost !== null && needsTerminalLogin(failedHost.problem)
+
+/** Tries the host at once, also if another manager serves meanwhile. */
+export const onLoginEnded = (state: State): Step => readNow(withPolling(state, { nextProbeAt: state.now }))
 
 /** More data has arrived: the connection is slow or the swarm is large, but nothing hangs. */
 export function onReadingProgress(state: State, requestId: number): Step {
@@ -323,17 +336,15 @@ function markLeaderless(
 
 const HANGING_ENGINE: EngineProblem = { kind: 'hanging', node: '', paths: ['/info'], forMs: MAX_ELECTION_MS }
 
-/** The failure of a named host matters more than that of a discovered host that was tried instead. */
-function problemToReport(
-  {
-    settings,
-    swarm: {
-      polling: { host, link },
-    },
-  }: State,
-  problem: EngineProblem,
-): EngineProblem {
-  return isDiscoveredHost(settings, host) && link.kind === 'failed' ? link.problem : problem
+/**
+ * The failure of a named host matters more than that of a discovered host that was tried instead. Within one round, a
+ * login that waits for the user matters most.
+ */
+function problemToReport({ settings, swarm: { polling } }: State, problem: EngineProblem): EngineProblem {
+  const { host, link, consecutiveFailures } = polling
+  if (link.kind !== 'failed') return problem
+  const isSameRound = consecutiveFailures % listUsableHosts(settings).length > 0
+  return isDiscoveredHost(settings, host) || (isSameRound && needsTerminalLogin(link.problem)) ? link.problem : problem
 }
 
 function isAnswering(link: ConnectionStatus): boolean {

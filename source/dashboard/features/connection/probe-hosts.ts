@@ -1,4 +1,4 @@
-import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
+import { type EngineProblem, needsTerminalLogin } from '../../../swarm/connection/engine-problem.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { isOlderHost, isOtherSwarm, listPreferredHosts, listUsableHosts, sortNewestFirst } from '../../state/hosts.ts'
 import { isHostAway } from '../../state/planned-outage.ts'
@@ -36,8 +36,16 @@ export function onProbeAnswered(state: State, requestId: number, clusterId: stri
 }
 
 export function onProbeFailed(state: State, requestId: number, problem: EngineProblem): Step {
-  const { probe } = state.swarm.polling
-  return stay(probe?.requestId === requestId ? endProbe(noteHostProblem(state, probe.host, problem)) : state)
+  const { probe, failedHost } = state.swarm.polling
+  if (probe?.requestId !== requestId) return stay(state)
+  const ended = endProbe(noteHostProblem(state, probe.host, problem))
+  // The banner offers the login for as long as the host needs one.
+  const wasOffered = failedHost?.host === probe.host && needsTerminalLogin(failedHost.problem)
+  return stay(
+    wasOffered || needsTerminalLogin(problem)
+      ? withPolling(ended, { failedHost: { host: probe.host, problem } })
+      : ended,
+  )
 }
 
 /** All targets are probed in turn. */
