@@ -7,6 +7,9 @@ import { atEnd } from '../helpers/process/at-end.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 import { callSocket } from '../helpers/servers/served-world.ts'
 import { findSshServerObstacle, startSshServer } from '../helpers/servers/ssh-server.ts'
+import { QUESTION_WITH_PLAN } from '../helpers/terminal/answer-question.ts'
+import { allShown } from '../helpers/terminal/dashboard-screen.ts'
+import { pressUntilShown } from '../helpers/terminal/maintenance-keys.ts'
 import { openTerminal, type Terminal } from '../helpers/terminal/terminal.ts'
 import { labObstacle } from '../real-engines/lab/obstacle.ts'
 import { median, quantile, type Report } from './figures.ts'
@@ -50,7 +53,11 @@ export async function benchSsh(report: Report): Promise<void> {
           '--host',
           `ssh://${user}@127.0.0.1:${link.port}${swarm.socket}`,
         ]
-        const terminal = openTerminal({ ...SCREEN, command, env: { PATH: process.env.PATH ?? '' } })
+        const terminal = openTerminal({
+          ...SCREEN,
+          command,
+          env: { PATH: process.env.PATH ?? '', XDG_STATE_HOME: temporaryFolder(scope) },
+        })
         atEnd(scope, terminal.close)
         return { terminal, link }
       },
@@ -64,6 +71,7 @@ export async function benchSsh(report: Report): Promise<void> {
     const [{ kilobytes }] = await Promise.all([measureRest(large), benchRest(small, record)])
     await benchSlowLink(small)
     await benchFailures(small)
+    await benchWaits(small)
     large.report({ what: 'the dashboard on the wire', value: kilobytes, unit: 'kB a second', bar: { atMost: 100 } })
     await benchFailures(large)
   } finally {
@@ -95,10 +103,37 @@ async function benchRest(stage: Stage, record: readonly string[]): Promise<void>
   stage.report({ what: '`--record` on the wire', ...traffic, value: recording.kilobytes })
 }
 
+/** The maintenance leaves its node drained, so it comes last. */
+async function benchWaits(stage: Stage): Promise<void> {
+  const traffic = { unit: 'kB a second', bar: { atMost: 10 } }
+  const askToDrain = async (terminal: Terminal) => {
+    terminal.type(':drain node5\r')
+    await terminal.waitForScreen(allShown(...QUESTION_WITH_PLAN))
+  }
+  const own = await measureRest(stage, {}, askToDrain)
+  const other = OTHER_BUILD === null ? null : await measureRest(stage, { build: OTHER_BUILD }, askToDrain)
+  stage.report({
+    what: 'an open question on the wire',
+    ...traffic,
+    ...besideOtherBuild([own.kilobytes, other?.kilobytes]),
+  })
+  const { kilobytes } = await measureRest(stage, {}, startMaintenance)
+  stage.report({ what: 'a waiting maintenance on the wire', ...traffic, value: kilobytes })
+}
+
+async function startMaintenance(terminal: Terminal): Promise<void> {
+  terminal.type(':maintenance node5\r')
+  await terminal.waitForScreen('plain drain')
+  const screen = await pressUntilShown(terminal, 'enter', /node5 is empty|W continue anyway/)
+  // The plan may expect more failures of the services whose containers were killed.
+  if (!screen.includes('node5 is empty')) await pressUntilShown(terminal, 'W', 'node5 is empty')
+}
+
 /** Measures for the time between two full readings, so that one of them is included. */
-async function measureRest({ swarm, open }: Stage, start: Start = {}) {
+async function measureRest({ swarm, open }: Stage, start: Start = {}, prepare = async (_: Terminal) => {}) {
   const { terminal, link } = await open(start)
   await terminal.waitForScreen(start.words?.[0] === 'watch' ? /watching/i : SHOWS_ALL, { limitMs: LIMIT_MS })
+  await prepare(terminal)
   await pause(4000)
   const [periodMs, before] = [findPeriodMs('tasks', swarm.world.tasks, 1000), link.countBytes()]
   const enginePercent = await measureEngine(swarm, periodMs)
