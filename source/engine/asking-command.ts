@@ -43,7 +43,12 @@ const SSH_FORWARDING = /^(?:\S*\/)?ssh (?:.* )?-\w*W/
 
 /** The last jump host forwards the connection. It is reached through the others, or as its own configuration says. */
 async function formatJumps(jumps: readonly string[], hops: number): Promise<string | null> {
-  const parsed = parseHost(`ssh://${jumps.at(-1)?.replace('ssh://', '')}`, null)
+  // `ssh -G` puts brackets around IPv4 addresses too.
+  const address = jumps
+    .at(-1)
+    ?.replace('ssh://', '')
+    .replace(/\[([\d.]+)\]/, '$1')
+  const parsed = parseHost(`ssh://${address}`, null)
   if (!parsed.ok || parsed.address.kind !== 'ssh') return null
   const last = { ...parsed.address, name: '', context: '' }
   const way = jumps.length > 1 ? { proxyjump: [jumps.slice(0, -1).join()] } : await readSshConfiguration(last)

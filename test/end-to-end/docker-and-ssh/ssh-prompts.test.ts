@@ -184,14 +184,14 @@ describe('a login that needed an answer', { skip }, () => {
 
   for (const [way, logins] of [
     ['ProxyJump none', 1],
-    ['ProxyJump bastion', 2],
+    ['ProxyJump 127.0.0.2', 2],
     ['ProxyJump bastion,bastion', 3],
     ['ProxyCommand ssh -W %h:%p bastion', 2],
     ['ProxyCommand busybox nc %h %p', 1],
   ]) {
     test(`outlives Ctrl+C in a pager and Ctrl+Z, and ends after kill -9: ${way}`, async t => {
       const { ssh, program, configure, findControlPath, waitForLogout } = await start(t)
-      configure('Host bastion', 'HostName 127.0.0.1', `Port ${ssh.port}`, 'Host 127.0.0.1', way)
+      configure('Host bastion 127.0.0.2', 'HostName 127.0.0.1', `Port ${ssh.port}`, 'Host 127.0.0.1', way)
       const terminal = await openShell(t)
       terminal.type(`${program().commandLine}\r`)
       for (let number = 1; number <= logins; number += 1) await answerPrompt(terminal, number)
