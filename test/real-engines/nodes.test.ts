@@ -53,9 +53,10 @@ after(async () => {
 describe('through the manager, without rules', () => {
   test('tasks are measured over one connection to each node, and the overview opens none', async t => {
     const dashboard = await open(t, 'ssh://root@node1')
-    assert.ok(ssh.listCommands().every(command => !command.includes('ssh -W') && !command.includes('sh -c')))
+    assert.ok(ssh.listCommands().every(command => !command.includes('ssh -W') && !command.includes('while read')))
     dashboard.press('4')
     await shows(dashboard, ...['node1', 'node2', 'node3'].map(measured), unmeasured('node4'), unmeasured('node5'))
+    assert.ok(ssh.listCommands().some(command => command.includes('while read')))
     await run(dashboard, 'node node2', /disk +.*free of/, /images +\d unused images/, /clock +within/)
     assert.deepEqual(['node1', 'node2', 'node3', 'node4'].map(ssh.countLogins), [1, 1, 1, 0])
 
