@@ -13,9 +13,15 @@ export function collectNotices(): Plugin {
       for (const folder of modules.flatMap(id => PACKAGE_FOLDER.exec(id)?.[0] ?? [])) folders.add(folder)
       const notices = [...new Set(Array.from(folders, formatPackageNotice))].toSorted()
       const credits = `# SwarmKit, Moby and others\n\n${readOwnText('credits')}\n\n${readOwnText('Apache-2.0')}\n`
-      this.emitFile({ type: 'asset', fileName: 'licences.txt', source: [credits, ...notices].join('\n') })
+      this.emitFile({ type: 'asset', fileName: 'licences.txt', source: [credits, ...mergeNotices(notices)].join('\n') })
     },
   }
+}
+
+/** Packages with exactly the same notice share one copy, below all their titles. */
+function mergeNotices(notices: readonly string[]): readonly string[] {
+  const byText = Map.groupBy(notices, notice => notice.slice(notice.indexOf('\n')))
+  return Array.from(byText, ([text, alike]) => alike.map(notice => notice.slice(0, -text.length)).join('\n') + text)
 }
 
 const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(@[^/]+\/)?[^/]+/
