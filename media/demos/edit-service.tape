@@ -13,7 +13,11 @@ Sleep 1s
 Type "e"
 Sleep 2s
 Tab 2
-Type "LOG_LEVEL=debug"
+Type "level"
+Sleep 1s
+Down
+Sleep 1s
+Type "debug"
 Sleep 1s
 Tab
 Type@200ms "256M"

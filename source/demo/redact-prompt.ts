@@ -1,9 +1,18 @@
-import { previewEdit, readEditPrompt } from '../dashboard/features/forms/edit-fields.ts'
-import type { FormPrompt } from '../dashboard/features/forms/form.ts'
+import { previewEdit } from '../dashboard/features/forms/edit-fields.ts'
+import { withTypedText } from '../dashboard/features/forms/form.ts'
+import {
+  ENTRY_FIELD,
+  findFocusedRow,
+  isRowChanged,
+  valueOfRow,
+  withRow,
+} from '../dashboard/features/forms/variable-rows.ts'
 import { cutPossiblePassword, findCommands, splitCommandLine } from '../dashboard/input/commands.ts'
 import { isTyping } from '../dashboard/input/key-press.ts'
+import type { EditForm, FormValues } from '../dashboard/state/form.ts'
 import type { Prompt, State } from '../dashboard/state/state.ts'
-import { VARIABLES } from '../operations/service-edit/settings.ts'
+import type { ShowsValue } from '../operations/service-edit/update-flags.ts'
+import { looksLikePassword } from '../swarm/masking/find-passwords.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 
 /**
@@ -12,7 +21,7 @@ import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
  */
 export function redactPrompt(prompt: Prompt): Prompt {
   const { form } = prompt
-  if (form?.kind === 'edit') return redactVariables(fixPreview({ ...prompt, form }))
+  if (form?.kind === 'edit') return redactVariables(prompt, withTypedText(form, prompt.text))
   if (form?.values.COMMAND === undefined && form?.focus !== 'COMMAND')
     return prompt.kind === 'command' ? withText(prompt, redactCommandLine(prompt.text)) : prompt
   const values = { ...form.values, COMMAND: keepStart(form.values.COMMAND ?? '', PROGRAM) }
@@ -21,19 +30,39 @@ export function redactPrompt(prompt: Prompt): Prompt {
 }
 
 /** The command of an edit is made before its fields are masked, because a mask would count as a changed value. */
-export function fixPreview(prompt: FormPrompt): FormPrompt {
-  const { form } = prompt
-  if (form.kind !== 'edit' || form.maskedPreview !== undefined) return prompt
-  const maskedPreview = previewEdit(form.service, readEditPrompt(form.service, prompt), false)
-  return { ...prompt, form: { ...form, maskedPreview } }
+const fixPreview = (form: EditForm, mayRecord: ShowsValue): EditForm => ({
+  ...form,
+  maskedPreview: form.maskedPreview ?? previewEdit(form, mayRecord),
+})
+
+/** Leaves out the variables of the form, with their names. */
+function redactVariables(prompt: Prompt, form: EditForm): Prompt {
+  const focus = findFocusedRow(form) === undefined ? form.focus : ENTRY_FIELD
+  const values = { ...form.values, [ENTRY_FIELD]: NOT_RECORDED }
+  const redacted = { ...prompt, form: { ...fixPreview(form, () => false), focus, values, variables: [] } }
+  if (focus !== ENTRY_FIELD) return redacted
+  return withText({ ...redacted, ...(prompt.error !== undefined && { error: NOT_RECORDED }) }, NOT_RECORDED)
 }
 
-function redactVariables(prompt: FormPrompt): Prompt {
-  const { form } = prompt
-  const values = { ...form.values, [VARIABLES.label]: NOT_RECORDED }
-  const redacted = { ...prompt, form: { ...form, values } }
-  if (form.focus !== VARIABLES.label) return redacted
-  return withText({ ...redacted, ...(prompt.error !== undefined && { error: NOT_RECORDED }) }, NOT_RECORDED)
+/** Masks the variables that the user has revealed, and typed passwords. `mask`: finds those in an unfinished text. */
+export function maskVariableRows(prompt: Prompt, mask: (text: string) => string): Prompt {
+  if (prompt.form?.kind !== 'edit') return prompt
+  const open = withTypedText(prompt.form, prompt.text)
+  const mayRecord: ShowsValue = (name, value) =>
+    !open.variables.some(row => row.name === name && row.isRevealed) &&
+    !looksLikePassword(name, value) &&
+    mask(value) === value
+  const form = open.variables
+    .filter(row => row.isMasked || !mayRecord(row.name, valueOfRow(open, row)))
+    .reduce(
+      (next, row) =>
+        withRow(next, { ...row, isMasked: true, stored: row.stored && '' }, isRowChanged(open, row) ? MASK : ''),
+      fixPreview(open, mayRecord),
+    )
+  // A password without quotes can go on after a space.
+  const entry = mask(form.values[ENTRY_FIELD] ?? '').replace(/(?<=•) .*/s, '')
+  const values: FormValues = { ...form.values, [ENTRY_FIELD]: entry }
+  return withText({ ...prompt, form: { ...form, values } }, values[form.focus] ?? '')
 }
 
 function redactCommandLine(text: string): string {

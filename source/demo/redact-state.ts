@@ -1,5 +1,4 @@
 import { memoize, memoizeLast } from '../basics/memoize.ts'
-import { isFormPrompt } from '../dashboard/features/forms/form.ts'
 import { RecordedSwarm } from '../dashboard/features/history/replay/recorded-swarm.ts'
 import { withNavigation, withSwarm, withUi } from '../dashboard/state/change-state.ts'
 import type { LogChunk } from '../dashboard/state/log.ts'
@@ -8,9 +7,10 @@ import type { Resource } from '../dashboard/state/observations.ts'
 import type { OpenQuestion } from '../dashboard/state/operations.ts'
 import { currentView } from '../dashboard/state/screen.ts'
 import type { Navigation, State } from '../dashboard/state/state.ts'
-import type { Consequence } from '../operations/consequences/consequence.ts'
+import type { EditService } from '../operations/edit-service.ts'
 import { mapWorkCommands } from '../operations/maintenance/node-work.ts'
-import { summariseQuestion } from '../operations/questions/summary.ts'
+import { formatDockerCommand } from '../operations/operation.ts'
+import { rewordQuestion } from '../operations/questions/summary.ts'
 import { RECORDERS } from '../recording/allowed-fields.ts'
 import { recordState } from '../recording/record-state.ts'
 import type { ObjectKind } from '../swarm/api/references.ts'
@@ -20,17 +20,17 @@ import type { LogTail } from '../swarm/logs/tail.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
-import { fixPreview, redactArguments, redactPrompt } from './redact-prompt.ts'
+import { maskVariableRows, redactArguments, redactPrompt } from './redact-prompt.ts'
 
 /**
  * Replaces data that a recording of the swarm does not contain either: commands and their arguments, environment
  * variables, health checks, the content of configs and log lines. `maskTexts` masks the passwords in other texts.
  */
 export function redactState(state: State): State {
-  const { reading, resources, inspectBaseline, log, operations, maintenance } = state.swarm
+  const { reading, resources, inspectBaseline, log, maintenance } = state.swarm
   const { screen } = currentView(state)
   const { prompt } = state.ui.navigation
-  return withSwarm(prompt === null ? state : withNavigation(state, { prompt: redactPrompt(prompt) }), {
+  return withSwarm(redactQuestion(prompt === null ? state : withNavigation(state, { prompt: redactPrompt(prompt) })), {
     reading:
       reading === null || screen.kind !== 'service' ? reading : { ...reading, cluster: redactCluster(reading.cluster) },
     resources: Object.fromEntries(Object.entries(resources).map(([key, resource]) => [key, redactResource(resource)])),
@@ -40,7 +40,6 @@ export function redactState(state: State): State {
         : { ...inspectBaseline, value: redactObject(inspectBaseline.value, screen.ref.kind) },
     log: log === null ? null : { ...log, chunks: log.chunks.map(redactLogChunk) },
     maintenance: { ...maintenance, run: maintenance.run && redactMaintenance(maintenance.run) },
-    operations: { ...operations, question: operations.question === null ? null : redactQuestion(operations.question) },
   })
 }
 
@@ -115,16 +114,26 @@ const redactLogChunk = memoize(
   }),
 )
 
-function redactQuestion(openQuestion: OpenQuestion): OpenQuestion {
-  const { question } = openQuestion
-  const { effects, risks } = summariseQuestion(question)
-  const summary = { effects: effects.map(redactConsequence), risks: risks.map(redactConsequence) }
-  const consequences = question.consequences.map(redactConsequence)
-  return { ...openQuestion, question: { ...question, consequences, summary } }
+/** Removes arguments and the values of variables from the open question. */
+function redactQuestion(state: State): State {
+  const { operations, reading } = state.swarm
+  const open = operations.question
+  if (open === null) return state
+  const { action } = open.question
+  const question = {
+    ...rewordQuestion(open.question, ({ recorded }) => recorded),
+    ...(action.kind === 'edit-service' && {
+      commands: reading === null ? [] : [formatMaskedEdit(action, reading.cluster)],
+    }),
+  }
+  return withSwarm(state, { operations: { ...operations, question: { ...open, question, isRevealed: false } } })
 }
 
-const redactConsequence = ({ recorded, ...consequence }: Consequence): Consequence =>
-  recorded === undefined ? consequence : { ...consequence, text: recorded, fullText: recorded }
+const formatMaskedEdit = ({ revealed: _, ...operation }: EditService, cluster: Cluster): string =>
+  formatDockerCommand(operation, cluster)
+
+const hasRevealedValues = ({ isRevealed, question: { action } }: OpenQuestion): boolean =>
+  isRevealed === true || (action.kind === 'edit-service' && (action.revealed ?? []).length > 0)
 
 /**
  * Masks the secrets that the user has revealed or typed: join tokens, and values whose name or place shows that they
@@ -136,11 +145,13 @@ export function maskUserSecrets(state: State): State {
   const masked: Navigation = {
     ...navigation,
     revealedScreen: null,
-    prompt: prompt === null ? null : maskForm(maskPrompt(isFormPrompt(prompt) ? fixPreview(prompt) : prompt)),
+    prompt: prompt === null ? null : maskForm(maskPrompt(maskVariableRows(prompt, maskTypedText))),
     notice: notice === null ? null : keepIfSame(notice, { ...notice, text: maskLabels(notice.text) }),
   }
   const isSame = revealedScreen === null && masked.prompt === prompt && masked.notice === notice
-  return isSame ? state : withUi(state, { navigation: masked })
+  const { question } = state.swarm.operations
+  const next = isSame ? state : withUi(state, { navigation: masked })
+  return question !== null && hasRevealedValues(question) ? redactQuestion(next) : next
 }
 
 /** Moves the caret to the end if masking changes the text, because its position belongs to the old text. */

@@ -2,6 +2,7 @@ import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement.ts'
 import { haveSameTasks } from '../swarm/cluster/task-version.ts'
+import { looksLikePassword } from '../swarm/masking/find-passwords.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { explainFailureAction, explainOtherImage } from './change-image.ts'
@@ -13,24 +14,29 @@ import { formatServiceProgress, RUNS_COMMAND } from './commands/follow-services.
 import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainPace, explainReplacement, mayReplaceTasks } from './consequences/renewal.ts'
-import { explainSettingChange, listSettingChanges } from './consequences/setting-changes.ts'
+import { explainTypedChange, listSettingChanges } from './consequences/setting-changes.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
+import { explainDroppedMounts } from './data/explain-data-loss.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
 import { pairOptions } from './new-service/service-options.ts'
 import { converged, describeReplicas, type Progress, type WatchedOperation } from './progress/progress.ts'
+import { warning } from './risks/risk.ts'
 import { explainDataOfScaled, explainFewReplicas } from './scale.ts'
 import { findEditConflict } from './service-edit/check-edit.ts'
 import { listChangedPaths, type MergedSpec, mergeEdit, type SpecEdit, specOf } from './service-edit/merge-specs.ts'
 import type { Flag } from './service-edit/setting.ts'
 import { VARIABLES } from './service-edit/settings.ts'
-import { formatUpdateCommand } from './service-edit/update-flags.ts'
+import { formatUpdateCommand, type ShowsValue } from './service-edit/update-flags.ts'
+import { explainOddVariables } from './service-edit/variables.ts'
 
 /** Changes any settings of a service. `image`: `''` if it stays. */
 export type EditService = {
   readonly kind: 'edit-service'
   /** Left out in the journal and in recordings. */
   readonly edit?: SpecEdit
+  /** The names of the variables whose old values the user has seen. If left out, the command masks all values. */
+  readonly revealed?: readonly string[]
   /** The flags of `docker service update` apart from the image, each followed by its value. */
   readonly options: readonly string[]
   /** False if the flags can't describe the edit. */
@@ -46,6 +52,7 @@ export const editService: OperationDefinition<EditService> = {
     serviceId: 'service-id',
     name: 'service',
     edit: 'unrecorded',
+    revealed: 'unrecorded',
     options: 'arguments',
     hasCommand: 'flag',
     isPartial: 'flag',
@@ -66,8 +73,14 @@ export const editService: OperationDefinition<EditService> = {
     const next = predictService(operation, entry)
     const scaled = explainDataOfScaled(countReplicas(next, entry), entry, cluster)
     if (countReplacedTasks(entry, next, cluster) === 0) return scaled
-    const updated = findDataEffectOfUpdate(next, findDataOfService(entry, cluster), cluster)
-    return { ...scaled, ...updated, otherRisks: [...(scaled.otherRisks ?? []), ...(updated.otherRisks ?? [])] }
+    const data = findDataOfService(entry, cluster)
+    const updated = findDataEffectOfUpdate(next, data, cluster)
+    const dropped = data === null ? [] : explainDroppedMounts(data, next.mounts)
+    return {
+      ...scaled,
+      ...updated,
+      otherRisks: [...dropped, ...(scaled.otherRisks ?? []), ...(updated.otherRisks ?? [])],
+    }
   },
   mayStopTasks: (operation, entry) => {
     const next = predictService(operation, entry)
@@ -82,7 +95,7 @@ export const editService: OperationDefinition<EditService> = {
     }),
   replaces: 'service',
   follow: (operation, watch) => followService(operation, watch, entry => followEdit(entry, watch)),
-  removeSecrets: ({ edit: _, ...operation }) => {
+  removeSecrets: ({ edit: _, revealed: __, ...operation }) => {
     const options = pairOptions(operation.options)
       .filter(([name]) => !VARIABLES.flags.includes(name))
       .flat()
@@ -90,7 +103,7 @@ export const editService: OperationDefinition<EditService> = {
   },
 }
 
-export type ProposedEdit = EditService & { readonly edit: SpecEdit }
+export type ProposedEdit = EditService & { readonly edit: SpecEdit; readonly revealed: readonly string[] }
 
 /** `flags`: those that lead from `before` to `spec`; `null` if there are none that do. */
 export function createEditOperation(
@@ -101,7 +114,16 @@ export function createEditOperation(
 ): ProposedEdit {
   const edit = { before, after: image.image === '' ? spec : setImage(spec, image) }
   const options = flags?.flat() ?? []
-  return { kind: 'edit-service', ...target, ...image, edit, options, hasCommand: flags !== null, isPartial: false }
+  return {
+    kind: 'edit-service',
+    ...target,
+    ...image,
+    edit,
+    revealed: [],
+    options,
+    hasCommand: flags !== null,
+    isPartial: false,
+  }
 }
 
 const NO_EDIT: SpecEdit = { before: {}, after: {} }
@@ -131,7 +153,8 @@ function formatEditCommand(operation: EditService, cluster: Cluster): string {
   const spec = service === undefined ? {} : specOf(service)
   // The last value of a flag counts, and that must be the user's.
   const options = [...listDelayFlags(operation, spec), ...operation.options]
-  return formatUpdateCommand({ ...operation, options }, name, spec)
+  const showsValue: ShowsValue = (...variable) => operation.revealed !== undefined && !looksLikePassword(...variable)
+  return formatUpdateCommand({ ...operation, options, showsValue }, name, spec)
 }
 
 function explainEdit(operation: EditService, entry: ClusterService, cluster: Cluster): readonly Consequence[] {
@@ -142,12 +165,13 @@ function explainEdit(operation: EditService, entry: ClusterService, cluster: Clu
   )
   const settings =
     changes.length > 0
-      ? changes.map(explainSettingChange)
-      : [info('Only an order, an empty field or a small amount differs')]
+      ? changes.map(change => explainTypedChange(change, operation.revealed ?? []))
+      : [info('Only an order, an empty field or a default value differs')]
   const replaced = countReplacedTasks(entry, next, cluster)
   const replicas = countReplicas(next, entry)
   return [
     ...settings.map(setting => ({ ...setting, isEffect: false, isSetting: true })),
+    ...explainOddVariables(operation.edit ?? NO_EDIT).map(text => warning('odd-variable', entry, text)),
     ...(entry.kind === 'job'
       ? []
       : explainPace({ ...entry, service: next }, replaced, { keepsSome: false }).map(guess)),

@@ -104,7 +104,7 @@ const explainResumedFailure = (entry: ClusterService, cluster: Cluster): readonl
 const NOTHING_DIFFERS = {
   same: 'The previous settings are the same as now',
   'same as recorded': 'The previous settings are the same as now, as far as they are recorded',
-  'other form': 'The previous settings mean the same: only their order or empty fields differ',
+  'other form': 'The previous settings mean the same: only their order, empty fields or defaults differ',
 } as const
 
 function explainCancelledUpdate(entry: ClusterService): readonly Consequence[] {

@@ -4,10 +4,12 @@ import packageJson from '../../package.json' with { type: 'json' }
 import { readCommandLine } from '../../source/cli/command-line.ts'
 import { listCommands } from '../../source/cli/help.ts'
 import type { ParsedCommand } from '../../source/cli/parsed-command.ts'
+import { REMOVE_VARIABLE_KEY } from '../../source/dashboard/features/forms/variable-keys.ts'
 import { READ_NODES_KEY } from '../../source/dashboard/features/operations/question-inventory.ts'
 import { findCommands, splitCommandLine } from '../../source/dashboard/input/commands.ts'
 import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { isScenarioFile } from '../../source/dashboard/runtime/load-scenario.ts'
+import { REVEAL_KEY } from '../../source/dashboard/state/form.ts'
 import { formatKey } from '../../source/dashboard/state/key-groups.ts'
 import { SWITCH_KEYS } from '../../source/operations/commands/ask-command.ts'
 import { DELAY_SWITCH_KEY } from '../../source/operations/questions/offer-delay.ts'
@@ -89,6 +91,8 @@ test('every key exists', () => {
     ...Object.values(SWITCH_KEYS),
     DELAY_SWITCH_KEY,
     READ_NODES_KEY,
+    REVEAL_KEY,
+    REMOVE_VARIABLE_KEY,
   ].map(formatKey)
   for (const [page, key] of collect('keys', readCodeLike(/^(?:\w|(?:Ctrl|Shift)\+\S+)$/)))
     assert.ok(keys.includes(key), `${page}: ${key}`)

@@ -132,6 +132,13 @@ export function cutPossiblePassword(text: string): string {
   return text.slice(0, argumentAt) + text.slice(argumentAt).replace(/^(\S+\s+)\S.*/s, '$1')
 }
 
+/** The line for the history of commands, without possible passwords. */
+export function toHistoryEntry(text: string): string {
+  const { command, argumentAt } = findTypedCommand(text) ?? {}
+  if (command?.maskArgument === undefined || argumentAt == null) return cutPossiblePassword(text)
+  return text.slice(0, argumentAt) + command.maskArgument(text.slice(argumentAt))
+}
+
 /** The full name comes before the aliases. */
 export const findNamesWithPrefix = ({ name, aliases = [] }: PromptCommand, beginning: string): readonly string[] =>
   [name, ...aliases].filter(word => word.startsWith(beginning))

@@ -1,4 +1,5 @@
 import { REVERT_DEPLOY } from '../features/deploy/revert-deploy.ts'
+import { EDIT_DOCUMENT } from '../features/forms/edit-commands.ts'
 import { EDIT_SERVICE } from '../features/forms/edit-form.ts'
 import { INIT_SWARM } from '../features/forms/init-form.ts'
 import { JOIN_SWARM } from '../features/forms/join-form.ts'
@@ -52,6 +53,7 @@ export const KEY_ACTIONS: readonly Action[] = [
   SWITCH_TOP,
   ...LOG_KEYS,
   ...INSPECT_KEYS,
+  EDIT_DOCUMENT,
   ...SWARM_KEYS,
   ...REBALANCE_KEYS,
   ...MAINTENANCE_KEYS,

@@ -1,8 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { expandHome } from '../../basics/typed-words.ts'
-import { pasteHiddenText } from '../features/forms/content-form.ts'
 import { isFormPrompt, withoutCopyNote } from '../features/forms/form.ts'
-import { fillForm, pressFormKey } from '../features/forms/form-keys.ts'
+import { pasteIntoForm, pressFormKey } from '../features/forms/form-keys.ts'
 import { findEvent } from '../features/history/past-keys.ts'
 import { saveLog } from '../features/logs/log-keys.ts'
 import { type EditLine, editLine, insertText } from '../features/navigation/line-edit.ts'
@@ -11,7 +10,7 @@ import { addToCommandHistory, withNavigation } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { AppEvent } from '../state/event.ts'
 import type { Prompt, State } from '../state/state.ts'
-import { cutPossiblePassword, findTypedCommand } from './commands.ts'
+import { findTypedCommand, toHistoryEntry } from './commands.ts'
 import { findTypedFile } from './complete-file.ts'
 import { commonPrefix, findCompletion } from './complete-prompt.ts'
 import { runTypedCommand } from './run-command.ts'
@@ -43,8 +42,8 @@ export function pressPromptKey(state: State, prompt: Prompt, key: string, isBatc
  * in a shell.
  */
 export function typeIntoPrompt(state: State, prompt: Prompt, text: string): Step {
-  if (isFormPrompt(prompt) && 'hiddenText' in prompt.form) return stay(pasteHiddenText(state, prompt.form, text))
-  if (isFormPrompt(prompt) && fillForm(state, prompt).focused?.choices !== undefined) return stay(state)
+  const pasted = isFormPrompt(prompt) ? pasteIntoForm(state, prompt, text) : null
+  if (pasted !== null) return stay(pasted)
   const line = removeSelection(prompt)
   const isCommand = prompt.kind === 'command'
   const lines = text.replace(/\r\n?/g, '\n')
@@ -191,7 +190,7 @@ function enterPrompt(state: State, prompt: Prompt): Step {
   const closed = withNavigation(state, { prompt: null })
   switch (kind) {
     case 'command':
-      return runTypedCommand(addToCommandHistory(closed, cutPossiblePassword(text)), text)
+      return runTypedCommand(addToCommandHistory(closed, toHistoryEntry(text)), text)
     case 'save':
       return saveLog(closed, text)
     case 'find':

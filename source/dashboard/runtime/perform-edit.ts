@@ -18,15 +18,18 @@ import type { EditDraft, EditorResult } from '../state/form.ts'
 import { type FileProblem, formatSpecFile, locateProblem, parseSpecFile } from './spec-file.ts'
 import type { TerminalPort } from './terminal-port.ts'
 
+type EditSpec = Effect & { readonly kind: 'edit-spec' }
+
 /** Opens the spec in the user's editor, and again after each error, until it is valid or the user leaves it as it is. */
 export async function editSpec(
-  { draft, problem: firstProblem }: Effect & { readonly kind: 'edit-spec' },
+  effect: EditSpec,
   terminal: Pick<TerminalPort, 'edit'>,
 ): Promise<{ readonly draft: EditDraft; readonly result: EditorResult }> {
+  const draft = switchMasks(effect)
   const name = `service-${draft.name.replace(/[^\w.-]+/g, '_').slice(0, 100)}.yaml`
   let current = draft
-  let text = draft.text ?? formatSpecFile(draft.after)
-  let problem = firstProblem && locateProblem(text, firstProblem)
+  let text = draft.text ?? formatSpecFile(draft.after, showsValues(draft), effect.revealKey)
+  let problem = effect.problem && locateProblem(text, effect.problem)
   const end = (result: EditorResult) => ({ draft: current, result })
   for (;;) {
     const isKept = current.text !== undefined
@@ -37,7 +40,7 @@ export async function editSpec(
     text = edited
     current = { ...draft, text }
     if (text.replace(/#.*/g, '').trim() === '') return end({ kind: 'unchanged' })
-    const parsed = parseSpecFile(text, draft.after)
+    const parsed = parseSpecFile(text, draft.after, showsValues(draft))
     if ('spec' in parsed && isSameSpec(parsed.spec, draft.before)) return end({ kind: 'unchanged' })
     if (saved.hasFailed) return end({ kind: 'unfinished' })
     if ('spec' in parsed) {
@@ -46,6 +49,18 @@ export async function editSpec(
       problem = locateProblem(text, refusal)
     } else problem = parsed
   }
+}
+
+const showsValues = ({ revealed }: Pick<EditDraft, 'revealed'>): boolean => revealed.length > 0
+
+/** Writes a kept file again if the user has revealed or masked the values since. A file with an error stays as it is. */
+function switchMasks(effect: EditSpec): EditDraft {
+  const { draft, revealed, revealKey } = effect
+  if (draft.text === undefined) return { ...draft, revealed }
+  if (showsValues(draft) === showsValues(effect)) return draft
+  const parsed = parseSpecFile(draft.text, draft.after, showsValues(draft))
+  if (!('spec' in parsed)) return draft
+  return { ...draft, revealed, after: parsed.spec, text: formatSpecFile(parsed.spec, showsValues(effect), revealKey) }
 }
 
 /** This line moves the others down by one. */

@@ -1,40 +1,69 @@
 import { parseBoolean, parseNumber } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
+import { formatDuration } from '../../basics/durations.ts'
 import { isInteger, parseExactJson } from '../../basics/exact-json.ts'
 import { isJsonObject, isSameData, type JsonObject } from '../../basics/objects.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import { parseYaml } from '../../files/yaml.ts'
 import { formatUnknownKey } from '../../files/yaml-problems.ts'
 import { BYTE_SIZE, CPU_COUNT, DURATION_NS } from '../../operations/new-service/service-options.ts'
 import type { EditProblem } from '../../operations/service-edit/check-edit.ts'
 import { findInnerField, nameItem, readPath, type SpecPath } from '../../operations/service-edit/merge-specs.ts'
+import { formatCpuFlag, formatSizeFlag } from '../../operations/service-edit/settings.ts'
+import { readVariables } from '../../operations/service-edit/variables.ts'
 import { type Field, flag, int64, list, struct, text as textField } from '../../swarm/api/field.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { SERVICE_SPEC } from '../../swarm/api/service-spec.ts'
 import { hasPartOfMask, MASK } from '../../swarm/masking/masking.ts'
+import { DEFAULT_RESTART_POLICY, DEFAULT_UPDATE_CONFIG } from '../../swarm/rules/service-defaults.ts'
 import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { textOfLine } from '../screens/inspect/document.ts'
 import { maskDocument } from '../screens/inspect/mask-document.ts'
 import { yamlLines } from '../screens/inspect/yaml-lines.ts'
 
-/** The spec of a service as YAML, with the same masks as on the screen. */
-export function formatSpecFile(spec: ApiServiceSpec): string {
-  const masked = maskDocument(spec, { kind: 'service', format: 'yaml', isRevealed: false })
-  const [, ...lines] = yamlLines(masked, '', new Set()).map(textOfLine)
-  return `${[...HEADER, ...lines].join('\n')}\n`
+/** The spec of a service as YAML, with the same masks as on the screen. `revealKey`: shows them there. */
+export function formatSpecFile(spec: ApiServiceSpec, isRevealed = false, revealKey = ''): string {
+  const masked = maskDocument(spec, { kind: 'service', format: 'yaml', isRevealed })
+  const [, ...lines] = yamlLines(masked, '', new Set()).map(line => addUnit(textOfLine(line), line.valuePath))
+  const hasMaskedVariables = !isRevealed && readVariables(spec).size > 0
+  const header = [
+    '# Save and close to see the plan. An empty file cancels the edit.',
+    ...(isRevealed ? [] : [`# A value with ${MASK} stays as it is. To change it, type the whole value.`]),
+    ...(hasMaskedVariables && revealKey !== ''
+      ? [`# To see the values here, open the service and press ${revealKey} before :edit.`]
+      : []),
+    '# Write durations, sizes, CPUs and modes as 10s, 512M, 0.5 and 0444.',
+  ]
+  return `${[...header, ...lines].join('\n')}\n`
 }
 
-const HEADER = [
-  '# Save and close to see the plan. An empty file cancels the edit.',
-  `# A value with ${MASK} stays as it is. To change it, type the whole value.`,
-  '# Durations, sizes and CPUs can also be written as 10s, 512M and 0.5.',
-]
+/** Writes the number at the end of a line as people do, if that text is read back as exactly the same number. */
+function addUnit(line: string, path: string): string {
+  const field = path
+    .split('/')
+    .slice(1)
+    .reduce<Field | undefined>(
+      (outer, key) => (outer?.type === 'list' ? outer.item : findInnerField(outer, key)),
+      SERVICE_SPEC,
+    )
+  if (field?.type !== 'number' || field.unit === null) return line
+  const { format } = UNITS[field.unit]
+  return line.replace(/(?<= )[1-9]\d*$/, digits => {
+    const text = format(Number(digits))
+    return String(readNumber(text, field)) === digits ? text : digits
+  })
+}
 
 /** `line`: `null` if the problem is not in one place. */
 export type FileProblem = { readonly line: number | null; readonly text: string }
 
 /** Reads an edited file. `original`: the spec from which it was made. Unchanged parts are taken from there. */
-export function parseSpecFile(text: string, original: ApiServiceSpec): { readonly spec: ApiServiceSpec } | FileProblem {
-  const [edited, written] = [parseYaml(text), parseYaml(formatSpecFile(original))]
+export function parseSpecFile(
+  text: string,
+  original: ApiServiceSpec,
+  isRevealed = false,
+): { readonly spec: ApiServiceSpec } | FileProblem {
+  const [edited, written] = [parseYaml(text), parseYaml(formatSpecFile(original, isRevealed))]
   if ('problems' in edited) return edited.problems[0] ?? { line: null, text: 'The file is not YAML' }
   if ('problems' in written) return { line: null, text: "This spec can't be edited as YAML: use :update" }
   const problems: EditProblem[] = []
@@ -71,6 +100,7 @@ function readPart(part: Part, problems: EditProblem[]): unknown {
   const reject = (expected: string): undefined => {
     problems.push({ path, text: `${path.findLast(key => typeof key === 'string') ?? 'The file'} needs ${expected}` })
   }
+  const words = listAllowedWords(field, path)
   switch (field.type) {
     case 'struct':
     case 'map':
@@ -87,12 +117,20 @@ function readPart(part: Part, problems: EditProblem[]): unknown {
     case 'base64':
       if (typeof edited !== 'string') return reject('a text here: put it in quotes, and write variables as NAME=VALUE')
       if (DAMAGED.test(edited)) return reject('valid characters: type the value again, and save the file as UTF-8')
+      if (words !== null)
+        return words.find(word => word === edited.toLowerCase()) ?? reject(`one of ${words.join(', ')}`)
       return hasPartOfMask(edited)
         ? reject(`the whole value here, because a changed line can't keep its ${MASK}`)
         : edited
     default:
       return assertNever(field)
   }
+}
+
+/** The engine ignores the case of these values. In a port, it silently replaces an unknown value with the default. */
+function listAllowedWords(field: Field, path: SpecPath): readonly string[] | null {
+  const isChecked = path.includes('Ports') || path.includes('Mounts')
+  return isChecked && field.type === 'text' && typeof field.content === 'object' ? field.content : null
 }
 
 /** A character or a mask that was saved in another encoding. */
@@ -124,7 +162,17 @@ function readFields(edited: JsonObject, part: Part, problems: EditProblem[]): Js
     const read = readPart(inner, problems)
     return read === undefined ? [] : [[name, read]]
   })
-  return Object.fromEntries(entries)
+  const defaults = field?.type === 'struct' && original == null ? NEW_SECTIONS[field.goType] : undefined
+  return { ...defaults, ...Object.fromEntries(entries) }
+}
+
+/**
+ * The values with which the docker CLI begins a section. The engine would read a missing `Parallelism` as "all at once".
+ * Source: docker/cli cli/command/service/opts.go (updateConfig, rollbackConfig, ToRestartPolicy)
+ */
+const NEW_SECTIONS: Readonly<Record<string, JsonObject>> = {
+  'swarm.UpdateConfig': DEFAULT_UPDATE_CONFIG,
+  'swarm.RestartPolicy': DEFAULT_RESTART_POLICY,
 }
 
 /** Items are matched by their names, so that a mask keeps its value when the items before it change. */
@@ -174,12 +222,20 @@ function describeNumber({ goType, unit }: NumberField): string {
 
 /** `notRaw`: whole numbers that nobody means in the unit of the API, such as 10 nanoseconds or the decimal mode 440. */
 const UNITS = {
-  nanoseconds: { ...DURATION_NS, notRaw: /^\d{1,6}$/ },
-  'nano CPUs': { ...CPU_COUNT, notRaw: /^\d{1,4}$/ },
-  bytes: { ...BYTE_SIZE, notRaw: null },
+  nanoseconds: {
+    ...DURATION_NS,
+    notRaw: /^\d{1,6}$/,
+    format: (ns: number) =>
+      formatDuration(ns / MILLISECOND_NS)
+        .replace('min', 'm')
+        .replaceAll(' ', ''),
+  },
+  'nano CPUs': { ...CPU_COUNT, notRaw: /^\d{1,4}$/, format: formatCpuFlag },
+  bytes: { ...BYTE_SIZE, notRaw: null, format: formatSizeFlag },
   'file mode': {
     expects: 'a mode such as 0440',
     notRaw: /^[4-7][0-7]{2}$/,
+    format: (mode: number) => `0${mode.toString(8).padStart(3, '0')}`,
     parse: (text: string) => (/^0o?[0-7]{1,4}$/.test(text) ? Number.parseInt(text.replace('o', ''), 8) : null),
   },
 }

@@ -57,6 +57,8 @@ export type PromptCommand = {
   readonly takesScript?: boolean
   /** The words after the first one may be a password that was typed instead of a file. */
   readonly mayHavePassword?: boolean
+  /** Masks values for the history of commands. The command must refuse an argument with a mask. */
+  readonly maskArgument?: (argument: string) => string
   /** The words that can follow these words of the argument. For completions. */
   readonly listNextWords?: (state: State, words: readonly string[]) => readonly string[]
   /** Requested while the argument is typed. For completions. */

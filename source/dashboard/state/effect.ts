@@ -163,7 +163,13 @@ export type Effect =
       readonly text: string
     }
   /** Opens the spec of a service in the user's editor. */
-  | { readonly kind: 'edit-spec'; readonly draft: EditDraft; readonly problem: EditProblem | null }
+  | {
+      readonly kind: 'edit-spec'
+      readonly draft: EditDraft
+      readonly problem: EditProblem | null
+      readonly revealed: EditDraft['revealed']
+      readonly revealKey: string
+    }
   | { readonly kind: 'look-up-references'; readonly requestId: number; readonly host: number; readonly edit: SpecEdit }
   /** For the completion of the command `text`. */
   | { readonly kind: 'list-folder'; readonly path: string; readonly text: string; readonly direction: 1 | -1 }

@@ -19,7 +19,7 @@ export type OpenForm = FormSubject & {
 
 type FormSubject =
   | { readonly kind: 'service' | 'init' | 'join' | 'promote' }
-  | { readonly kind: 'edit'; readonly service: FormService }
+  | { readonly kind: 'edit'; readonly service: FormService; readonly variables: readonly VariableRow[] }
   | { readonly kind: 'content'; readonly request: ContentRequest; readonly hiddenText: string }
   | { readonly kind: 'unlock'; readonly name: string; readonly hiddenText: string }
 
@@ -27,6 +27,22 @@ type FormSubject =
 export type HiddenForm = Extract<OpenForm, { readonly hiddenText: string }>
 
 export type ContentForm = OpenForm & { readonly kind: 'content' }
+
+export type EditForm = OpenForm & { readonly kind: 'edit' }
+
+/** A variable in the form of a service. Its edited value is in the form's `values`, even while it is masked. */
+export type VariableRow = {
+  readonly name: string
+  /** The value in the service. `null` for a new variable. */
+  readonly stored: string | null
+  readonly isMasked: boolean
+  /** The user has asked to see the value, so the edited one may contain parts of the stored one. */
+  readonly isRevealed: boolean
+  readonly isRemoved: boolean
+}
+
+/** Reveals masked values in forms and questions, where letters are text. Many terminals take Ctrl+V for pasting. */
+export const REVEAL_KEY = 'ctrl+o'
 
 export type FormValues = Readonly<Record<string, string>>
 
@@ -38,12 +54,18 @@ export type FormService = OnService & { readonly spec: ApiServiceSpec }
 
 /**
  * An edit of a service in a form or a file, until the engine accepts it. It stays in memory. `text`: the file as the
- * user has saved it. Its masks stand for the values in `after`, from which it was made.
+ * user has saved it. Its masks stand for the values in `after`, from which it was made. `revealed`: the names of the
+ * variables that are not masked. A file masks all of them or none.
  */
-export type EditDraft = OnService & SpecEdit & { readonly kind: 'form' | 'file'; readonly text?: string }
+export type EditDraft = OnService &
+  SpecEdit & { readonly kind: 'form' | 'file'; readonly text?: string; readonly revealed: readonly string[] }
 
-/** `draft`: `null` for a command, which stays in the history of the prompt. */
-export type EditProposal = { readonly operation: ProposedEdit; readonly draft: EditDraft | null }
+/** `draft`: `null` for a command, which stays in the history of the prompt. `form`: as it was submitted. */
+export type EditProposal = {
+  readonly operation: ProposedEdit
+  readonly draft: EditDraft | null
+  readonly form?: EditForm
+}
 
 /** `unfinished`: the user has left the file with an error, or the editor has failed. `failed`: it did not run. */
 export type EditorResult =

@@ -14,7 +14,7 @@ import type { EndedRotation } from '../../operations/secrets/way-back.ts'
 import type { Sequence } from '../../operations/sequence.ts'
 import type { OperationResult } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import type { EditProposal } from './form.ts'
+import type { EditForm, EditProposal } from './form.ts'
 
 /** The operations of this session, and the question about the next one. */
 export type OperationsState = {
@@ -96,6 +96,10 @@ export type OpenQuestion = {
   readonly planRequest: QuestionPlanRequest | null
   /** The user has allowed new logins, to read the images and volumes on the nodes. */
   readonly mayLogIn?: true
+  /** The form that has led to the question. Esc returns to it. */
+  readonly form?: EditForm
+  /** The user has asked for the masked values of the changed settings. */
+  readonly isRevealed?: boolean
   /** Whether the card shows all consequences instead of the summary. */
   readonly hasDetails: boolean
   /** Of the details, in rows. */

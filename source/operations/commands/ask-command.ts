@@ -63,7 +63,7 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
   return {
     ...question,
     risks,
-    consequences: [...countWorstRisks(risks), ...lines],
+    consequences: [...countWorstRisks(risks), ...lines, ...(command.typedVariables ?? [])],
     summary: { effects: summariseCommandEffects(shown), risks: summariseRisks(risks) },
     confirmation: chooseConfirmation(command, shown),
   }

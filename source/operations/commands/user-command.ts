@@ -1,5 +1,6 @@
 import { suggestWord } from '../../basics/text.ts'
 import { expandHome, splitTypedWords } from '../../basics/typed-words.ts'
+import type { Consequence } from '../consequences/consequence.ts'
 import type { Deploy } from '../deploy.ts'
 import type { RunCommand } from '../run-command.ts'
 import type { CommandPlan } from './command-plan.ts'
@@ -7,6 +8,8 @@ import type { CommandPlan } from './command-plan.ts'
 /** A command that the user has typed into the dashboard, to plan it and then to run it. `editedId`: the service of `:update`. */
 export type UserCommand = (DeployCommand | { readonly kind: 'other'; readonly words: readonly string[] }) & {
   readonly editedId?: string
+  /** Lines about the variables that the user has typed for `:update`. The plan has no values. */
+  readonly typedVariables?: readonly Consequence[]
 }
 
 /** `resolveImage`: `''` for the default of the docker CLI. */

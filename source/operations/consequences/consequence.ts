@@ -16,6 +16,8 @@ export type Consequence = {
   readonly label?: string
   /** The text for files; left out if `text` has no secret. */
   readonly recorded?: string
+  /** The text with the values that `text` masks. The user has to ask for it. */
+  readonly revealed?: string
   readonly isGuess?: boolean
   readonly isRemark?: boolean
   /** Says what the operation does, for the short question. Not needed if the first harmless consequence does. */

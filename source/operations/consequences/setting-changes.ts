@@ -1,24 +1,74 @@
 import { formatImageChange } from '../../swarm/cluster/docker-format.ts'
+import { looksLikePassword } from '../../swarm/masking/find-passwords.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
+import { toEffectiveSpec } from '../../swarm/rules/effective-spec.ts'
 import { diffSpecs, joinReferences, type SettingChange, shortenTitle } from '../../swarm/snapshot/diff-specs.ts'
 import { type Consequence, effect } from './consequence.ts'
 
-/** The settings that differ between two specs of a service. */
+/** The settings whose effective values differ between two specs of a service. */
 export const listSettingChanges = (older: unknown, newer: unknown): readonly SettingChange[] =>
-  joinReferences(diffSpecs(older, newer))
+  joinReferences(diffSpecs(toEffectiveSpec(older), toEffectiveSpec(newer)))
     .filter(({ before, after }) => before !== after)
     .map(change => ({ ...change, title: shortenTitle(change.title) }))
 
 /** The arguments of a command can contain passwords, so the text for files only says that they change. */
 export function explainSettingChange(change: SettingChange): Consequence {
-  const consequence = effect(formatChange(change))
-  return change.isCommand ? { ...consequence, recorded: formatChange({ ...change, isSecret: true }) } : consequence
+  if (change.isSecret) return { ...effect(formatHiddenChange(change)), revealed: describeChange(change).text }
+  return { ...describeChange(change), ...(change.isCommand && { recorded: formatHiddenChange(change) }) }
+}
+
+/**
+ * Explains a change that the user has typed. A variable shows its new value, and its old one if its name is in
+ * `revealed`. Passwords stay masked.
+ */
+export function explainTypedChange(change: SettingChange, revealed: readonly string[]): Consequence {
+  const { listItem, before, after } = change
+  const masked = explainSettingChange(change)
+  if (listItem?.field !== 'Env' || looksLikePassword(listItem.name, after ?? '')) return masked
+  const showsBefore = before === null || (revealed.includes(listItem.name) && !looksLikePassword(listItem.name, before))
+  if (showsBefore) return { ...describeChange(change), recorded: masked.text }
+  return after === null ? masked : { ...masked, ...describeChange({ ...change, before: MASK }), recorded: masked.text }
+}
+
+function formatHiddenChange({ title, before, after }: SettingChange): string {
+  if (before === null) return `${title}: added`
+  return after === null ? `${title}: removed` : `${title}: changes (${MASK})`
 }
 
 /** `image: api 1.9 → 1.8`. */
-function formatChange({ title, before, after, isSecret }: SettingChange): string {
-  if (before === null) return `${title}: added${after === '' || isSecret ? '' : ` (${after})`}`
-  if (after === null) return `${title}: removed${before === '' || isSecret ? '' : ` (was ${before})`}`
-  if (title === 'image') return `${title}: ${formatImageChange(before, after)}`
-  return isSecret ? `${title}: changes (${MASK})` : `${title}: ${before} → ${after}`
+function describeChange({ title, before, after, isCommand }: SettingChange): Consequence {
+  if (before === null) return effect(`${title}: added${after === '' ? '' : ` (${after})`}`)
+  if (after === null) return effect(`${title}: removed${before === '' ? '' : ` (was ${before})`}`)
+  if (title === 'image') return effect(`${title}: ${formatImageChange(before, after)}`)
+  const words = isCommand || before.length > MAX_SHORT_VALUE ? formatChangedWords(before, after) : null
+  if (words !== null) return { ...effect(`${title}: ${words}`), fullText: `${title}: ${words} (result: ${after})` }
+  const isAllAtOnce = after === '0' && ['update parallelism', 'rollback parallelism'].includes(title)
+  return effect(`${title}: ${quoteSpaces(before)} → ${quoteSpaces(after)}${isAllAtOnce ? ' (all tasks at once)' : ''}`)
 }
+
+const MAX_SHORT_VALUE = 24
+
+/** `removed --debug`, `-Xmx1g → -Xmx2g`. `null` if the texts have no word in common, or only their order differs. */
+function formatChangedWords(before: string, after: string): string | null {
+  const [old, edited] = [sortOutWords(before, after), sortOutWords(after, before)]
+  if (old.common === '') return null
+  const [removed, added] = [old.own.join(' '), edited.own.join(' ')]
+  const order = old.common === edited.common ? '' : '; the order differs too'
+  if (old.own.length === edited.own.length) return removed === '' ? null : `${removed} → ${added}${order}`
+  return [removed && `removed ${removed}`, added && `added ${added}`].filter(Boolean).join('; ') + order
+}
+
+/** Separates the words that the other text has too from the rest. */
+function sortOutWords(text: string, other: string): { readonly common: string; readonly own: readonly string[] } {
+  const unused = Map.groupBy(other.match(WORD) ?? [], word => word)
+  const { common = [], own = [] } = Object.groupBy(text.match(WORD) ?? [], word =>
+    unused.get(word)?.pop() === undefined ? 'own' : 'common',
+  )
+  return { common: common.join(' '), own }
+}
+
+/** An option and its value count as one word: `--port 80`. */
+const WORD = /-[\w.-]+ [^\s-]\S*|\S+/g
+
+/** Makes an empty text visible, and spaces at its ends. */
+const quoteSpaces = (text: string): string => (text === '' || text !== text.trim() ? `"${text}"` : text)

@@ -4,7 +4,7 @@ import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { formatMountName, formatSharingCaveat, isPath } from '../../swarm/cluster/local-data.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Consequence } from '../consequences/consequence.ts'
-import { danger, type Risk, warning } from '../risks/risk.ts'
+import { createClauseRisk, danger, type Risk, warning } from '../risks/risk.ts'
 import type { ServiceData } from './service-data.ts'
 
 /** Tasks of one service that start on other nodes than those with their data. */
@@ -133,3 +133,20 @@ export const explainAnonymousVolumes = (services: readonly ServiceData[]): reado
     const clause = `its data at ${formatNames(targets, ALL_NAMES)} is deleted with the tasks`
     return targets.length === 0 ? [] : { ...danger('data-deleted', data, explain), clause }
   })
+
+/** The data stays behind because the service no longer mounts it. A removed service keeps no mounts. */
+export function explainDroppedMounts(data: ServiceData, kept: readonly Mount[]): readonly Risk[] {
+  const dropped = data.persistentMounts.filter(({ source }) => !kept.some(mount => mount.source === source))
+  return explainStay(data, dropped, () => true)
+}
+
+/** `isLeft`: whether no task uses these mounts on the node afterwards. */
+export function explainStay(
+  data: ServiceData,
+  mounts: readonly Mount[],
+  isLeft: (nodeId: string) => boolean,
+): readonly Risk[] {
+  const nodes = data.nodes.flatMap(({ nodeId, name, tasks }) => (tasks > 0 && isLeft(nodeId) ? name : []))
+  if (mounts.length === 0 || nodes.length === 0) return []
+  return [createClauseRisk('danger', 'data-unused', data, formatStay(mounts, nodes))]
+}

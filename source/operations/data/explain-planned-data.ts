@@ -1,12 +1,12 @@
 import { ALL_NAMES, formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
-import { createClauseRisk, danger, type Risk } from '../risks/risk.ts'
+import { danger, type Risk } from '../risks/risk.ts'
 import {
   explainAnonymousVolumes,
   explainEmptyStart,
+  explainStay,
   explainTasksLeavingData,
   formatMounts,
   formatStay,
@@ -38,25 +38,9 @@ export function explainPlannedData(plan: Plan, services: readonly ServiceData[])
   ]
 }
 
-/** The data stays behind because the service no longer mounts it. A removed service keeps no mounts. */
-export function explainDroppedMounts(data: ServiceData, kept: readonly Mount[]): readonly Risk[] {
-  const dropped = data.persistentMounts.filter(({ source }) => !kept.some(mount => mount.source === source))
-  return explainStay(data, dropped, () => true)
-}
-
 /** The data stays behind on nodes that have no task of the service after its moves. */
 export const explainEmptiedNodes = (data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] =>
   explainStay(data, data.persistentMounts, nodeId => isEmptied(nodeId, data, moves))
-
-function explainStay(
-  data: ServiceData,
-  mounts: readonly Mount[],
-  isLeft: (nodeId: string) => boolean,
-): readonly Risk[] {
-  const nodes = data.nodes.flatMap(({ nodeId, name, tasks }) => (tasks > 0 && isLeft(nodeId) ? name : []))
-  if (mounts.length === 0 || nodes.length === 0) return []
-  return [createClauseRisk('danger', 'data-unused', data, formatStay(mounts, nodes))]
-}
 
 /** Groups tasks that may start on the same nodes. */
 function findTasksLeavingData(

@@ -7,6 +7,17 @@ import type { Question, QuestionSummary, RequestedAction } from './question.ts'
 export const summariseQuestion = ({ summary, consequences, risks }: Question): QuestionSummary =>
   summary ?? { effects: findEffects(consequences), risks: summariseRisks(risks) }
 
+/** Replaces the texts of the consequences for which `reword` has another one, also in the short form. */
+export function rewordQuestion(question: Question, reword: (consequence: Consequence) => string | undefined): Question {
+  const change = (consequence: Consequence): Consequence => {
+    const text = reword(consequence)
+    return text === undefined ? consequence : { ...consequence, text, fullText: text }
+  }
+  const { effects, risks } = summariseQuestion(question)
+  const summary = { effects: effects.map(change), risks: risks.map(change) }
+  return { ...question, consequences: question.consequences.map(change), summary }
+}
+
 /** The consequences that are marked as the effect, or else the first harmless one. */
 export function findEffects(consequences: readonly Consequence[]): readonly Consequence[] {
   const marked = consequences.filter(({ isEffect }) => isEffect)

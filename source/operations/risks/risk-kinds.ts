@@ -83,6 +83,7 @@ type UpdateRisk =
   | 'failed-before'
   | 'expired'
   | 'encoding'
+  | 'odd-variable'
 
 type DataRisk =
   | 'data-unused'

@@ -2,8 +2,10 @@ import { formatCores } from '../../basics/amounts.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { isImageReference } from '../../swarm/rules/images.ts'
+import { findForeignOptions } from '../../swarm/rules/mount-options.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { DEFAULT_UPDATE_CONFIG } from '../../swarm/rules/service-defaults.ts'
+import { asList, asObject } from '../../swarm/snapshot/read-field.ts'
 import { type Port, readPorts } from '../../swarm/snapshot/service.ts'
 import { explainSettingChange, listSettingChanges } from '../consequences/setting-changes.ts'
 import { explainNewOption, explainTakenPort } from '../create-service.ts'
@@ -39,7 +41,22 @@ export function findEditProblem(edit: SpecEdit, serviceId: string, cluster: Clus
     ...REFERENCE_KINDS.flatMap(kind => checkFiles(after, kind)),
     ...checkApiVersion(after, cluster),
   ]
-  return problems.find(({ path }) => !isSameSpec(readPath(before, path), readPath(after, path))) ?? null
+  return (
+    problems.find(({ path }) => !isSameSpec(readPath(before, path), readPath(after, path))) ??
+    checkMounts(edit)[0] ??
+    null
+  )
+}
+
+/** Finds the options that stay behind when a mount gets another type. */
+function checkMounts({ before, after }: SpecEdit): readonly EditProblem[] {
+  const old = asList(before.TaskTemplate?.ContainerSpec?.Mounts)
+  return asList(after.TaskTemplate?.ContainerSpec?.Mounts).flatMap((mount, index) => {
+    const options = old.some(one => isSameSpec(one, mount)) ? null : findForeignOptions(asObject(mount))
+    if (options === null) return []
+    const text = `Nodes reject a ${mount.Type || 'bind'} mount with ${options}: remove that section`
+    return { path: ['TaskTemplate', 'ContainerSpec', 'Mounts', index, options], text }
+  })
 }
 
 /** Finds a setting that someone else has changed too since the edit began. */

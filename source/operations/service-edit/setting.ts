@@ -5,7 +5,7 @@ import { DEFAULT_UPDATE_CONFIG } from '../../swarm/rules/service-defaults.ts'
 import { asList } from '../../swarm/snapshot/read-field.ts'
 import { explainBadValue, SERVICE_OPTIONS, type ServiceOption } from '../new-service/service-options.ts'
 import { acceptValue, type Parsed, rejectValue } from '../values/typed-value.ts'
-import { readPath, type SpecEdit, type SpecPath, writePath } from './merge-specs.ts'
+import { readPath, type SpecPath, writePath } from './merge-specs.ts'
 
 /** A setting of a service that swarmtop changes without the docker CLI. It is a field of the form, and has its flags. */
 export type EditableSetting = {
@@ -18,8 +18,8 @@ export type EditableSetting = {
   readonly flags: readonly string[]
   /** Whether only the docker CLI can read the value. */
   readonly needsCli?: (flag: Flag) => boolean
-  /** The text of the field for the edited spec. It has no secret of the spec before. */
-  readonly format: (edit: SpecEdit) => string
+  /** The text of the field for this spec. It has no secret. */
+  readonly format: (spec: ApiServiceSpec) => string
   /** The flags that give the spec this text. */
   readonly toFlags: (text: string, spec: ApiServiceSpec) => Parsed<readonly Flag[]>
   /** `flags`: at least one, and only its own. An error is the rest of a sentence that begins with a flag or label. */
@@ -56,7 +56,7 @@ export function defineValue({ flag, formatNumber, hint = '', ...texts }: SingleV
     isList: false,
     flags: [flag],
     needsCli: ([, value]) => option.needsCli?.test(value) === true,
-    format: ({ after }) => format(after),
+    format,
     toFlags: (text, spec) =>
       acceptValue(text === format(spec) ? [] : [[flag, text === '' && formatNumber !== undefined ? '0' : text]]),
     apply: (flags, spec) => {
@@ -100,7 +100,7 @@ export function defineList<Item>(list: ListDefinition<Item>): EditableSetting {
     isList: true,
     flags: [add, remove],
     ...(needsCli !== undefined && { needsCli }),
-    format: ({ after }) => joinFieldWords(wordsOf(itemsOf(after))),
+    format: spec => joinFieldWords(wordsOf(itemsOf(spec))),
     toFlags,
     apply,
   }
@@ -125,7 +125,7 @@ export function defineList<Item>(list: ListDefinition<Item>): EditableSetting {
   }
 
   function apply(typed: readonly Flag[], spec: ApiServiceSpec): AppliedFlags | FlagError {
-    const present = itemsOf(spec)
+    const present = list.arrange?.(itemsOf(spec)) ?? itemsOf(spec)
     const removed = new Set<Item>()
     const added: Item[] = []
     const flags = typed.map(([name, word]): Flag => [name, name === remove ? nameWord(word) : word])
@@ -153,5 +153,5 @@ export function defineList<Item>(list: ListDefinition<Item>): EditableSetting {
 export const OPEN_QUOTE = 'has a quote that is not closed'
 
 /** The blank at the end lets the user type the next word at once. No shell reads the text, so few words need quotes. */
-export const joinFieldWords = (words: readonly string[]): string =>
+const joinFieldWords = (words: readonly string[]): string =>
   words.map(word => `${/[\s'"\\]/.test(word) ? quoteForShell(word) : word} `).join('')

@@ -1,12 +1,10 @@
 import { compareTexts } from '../../basics/text.ts'
 import { SECOND_NS } from '../../basics/time-units.ts'
-import { QUOTED_PART, splitQuotedWords } from '../../basics/typed-words.ts'
 import type { ApiPort, ApiServiceSpec } from '../../swarm/api/service.ts'
-import { hasPartOfMask, MASK } from '../../swarm/masking/masking.ts'
+import { hasPartOfMask } from '../../swarm/masking/masking.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
-import { asText, asTexts } from '../../swarm/snapshot/read-field.ts'
+import { asText } from '../../swarm/snapshot/read-field.ts'
 import { SERVICE_OPTIONS } from '../new-service/service-options.ts'
-import { acceptValue, type Parsed, rejectValue } from '../values/typed-value.ts'
 import { nameOfVariable, type SpecPath } from './merge-specs.ts'
 import {
   type ApiReference,
@@ -16,7 +14,7 @@ import {
   REFERENCE_KINDS,
   type ReferenceKind,
 } from './references.ts'
-import { defineList, defineValue, type EditableSetting, type Flag, joinFieldWords, OPEN_QUOTE } from './setting.ts'
+import { defineList, defineValue, type EditableSetting } from './setting.ts'
 
 /*
  * The settings of the form, and the flags that change them.
@@ -31,16 +29,17 @@ export const IMAGE_PATH: SpecPath = [...CONTAINER, 'Image']
 
 export const REPLICAS = defineValue({ label: 'Replicas', flag: '--replicas', path: ['Mode', 'Replicated', 'Replicas'] })
 
-const formatCpus = (nanoCpus: number): string => String(nanoCpus / 1e9)
+export const formatCpuFlag = (nanoCpus: number): string => String(nanoCpus / 1e9)
 const formatSeconds = (ns: number): string => `${ns / SECOND_NS}s`
 
-function formatBytes(bytes: number): string {
+/** A size without rounding, as the docker CLI reads it: `512M`. */
+export function formatSizeFlag(bytes: number): string {
   const power = [3, 2, 1].find(one => bytes % 1024 ** one === 0)
   return power === undefined ? String(bytes) : `${bytes / 1024 ** power}${' KMG'[power]}`
 }
 
-const CPUS = { hint: 'such as 0.5; empty: none', formatNumber: formatCpus }
-const MEMORY = { hint: 'such as 512M; empty: none', formatNumber: formatBytes }
+const CPUS = { hint: 'such as 0.5; empty: none', formatNumber: formatCpuFlag }
+const MEMORY = { hint: 'such as 512M; empty: none', formatNumber: formatSizeFlag }
 
 export const MEMORY_LIMIT = defineValue({
   ...MEMORY,
@@ -67,60 +66,24 @@ export const CPU_RESERVATION = defineValue({
   path: [...RESERVATIONS, 'NanoCPUs'],
 })
 
+/** Each variable has a row of its own, so this field starts empty. */
 export const VARIABLES: EditableSetting = {
   ...defineList<string>({
     label: 'Variables',
-    hint: 'NAME=VALUE sets, NAME- removes',
+    hint: 'NAME=VALUE, or a name to find',
     flag: '--env',
     path: [...CONTAINER, 'Env'],
-    expects: `NAME=VALUE with the whole value, in quotes if it has blanks`,
+    expects: 'NAME=VALUE with the whole value',
     isPrivate: true,
     // The docker CLI takes the value from its own environment.
     needsCli: ([name, value]) => name === '--env-add' && /^[^=]+$/.test(value),
     parse: word => (/^[^=]+=/.test(word) && !hasPartOfMask(word) ? word : null),
     formatItem: variable => (typeof variable === 'string' ? variable : null),
     nameOf: nameOfVariable,
-    arrange: variables => [...mapVariables(variables).values()],
+    // The last value of a name counts, as in a container.
+    arrange: variables => [...new Map(variables.map(variable => [nameOfVariable(variable), variable])).values()],
   }),
-  format: ({ before, after }) => {
-    const known = new Set(variablesOf(before))
-    return joinFieldWords(variablesOf(after).map(variable => (known.has(variable) ? hideValue(variable) : variable)))
-  },
-  toFlags: toVariableFlags,
-}
-
-const variablesOf = (spec: ApiServiceSpec): readonly string[] => asTexts(spec.TaskTemplate?.ContainerSpec?.Env)
-const hideValue = (variable: string): string => variable.replace(/=.*/s, `=${MASK}`)
-
-/** The last value of a name counts, as in a container. */
-const mapVariables = (variables: readonly string[]): ReadonlyMap<string, string> =>
-  new Map(variables.map(variable => [nameOfVariable(variable), variable]))
-
-/** Only a quote at the start of a word or value is syntax, so that pasted JSON and passwords stay as they are. */
-function splitVariables(text: string): readonly string[] | null {
-  const words = [...text.matchAll(VARIABLE_WORD)].flatMap(([word, quoted]) =>
-    quoted === undefined ? word : splitQuotedWords(word),
-  )
-  return words.every(word => word !== null) ? words : null
-}
-
-const VARIABLE_WORD = new RegExp(String.raw`((?:[^\s='"]+=)?(?=\$?['"])(?:${QUOTED_PART.source}|\S)+)|\S+`, 'gs')
-
-function toVariableFlags(text: string, spec: ApiServiceSpec): Parsed<readonly Flag[]> {
-  const words = splitVariables(text)
-  if (words === null) return rejectValue(OPEN_QUOTE)
-  const present = variablesOf(spec).map(hideValue)
-  const typed = words.filter(word => !present.includes(word))
-  const isRemoval = (word: string): boolean => /^[^=]+-$/.test(word)
-  const names = new Set(words.map(nameOfVariable))
-  const removed = [
-    ...present.map(nameOfVariable).filter(name => !names.has(name)),
-    ...typed.filter(isRemoval).map(word => word.slice(0, -1)),
-  ]
-  return acceptValue([
-    ...[...new Set(removed)].map((name): Flag => ['--env-rm', name]),
-    ...typed.filter(word => !isRemoval(word)).map((word): Flag => ['--env-add', word]),
-  ])
+  format: () => '',
 }
 
 export const PUBLISHED_PORTS = defineList<ApiPort>({

@@ -1,6 +1,7 @@
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
-import { splitQuotedWords } from '../../basics/typed-words.ts'
+import { findOpenQuote, findTypedWords, splitQuotedWords } from '../../basics/typed-words.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import { MASK } from '../../swarm/masking/masking.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { toImageArguments, type WithImage } from '../changes/image-resolution.ts'
@@ -11,7 +12,8 @@ import { acceptValue, type Parsed, rejectValue } from '../values/typed-value.ts'
 import { nameOfVariable, type SpecEdit, writePath } from './merge-specs.ts'
 import { completeReferences } from './references.ts'
 import type { AppliedFlags, EditableSetting, Flag, FlagError } from './setting.ts'
-import { findSettingOfFlag, formatPortFlag, IMAGE_PATH, listSettingsOf } from './settings.ts'
+import { findSettingOfFlag, formatPortFlag, IMAGE_PATH, listSettingsOf, VARIABLES } from './settings.ts'
+import { listVariableChanges, splitAssignment, toVariableFlag, type VariableChange } from './variables.ts'
 
 /** `image`: `''` if it stays. `cliArgument`: the first one that only the docker CLI or a shell can read. */
 export type UpdateArguments = {
@@ -37,10 +39,11 @@ export function parseUpdateArguments(text: string): Parsed<UpdateArguments> {
     if (setting !== undefined || name === '--image') {
       const flag: Flag = [name, assigned ?? words.shift() ?? '']
       flags.push(flag)
+      if (name === '--env-add' && Array.isArray(split) && !NEXT_OPTION.test(words[0] ?? '--'))
+        return rejectValue(STRAY_WORD)
       if (setting?.needsCli?.(flag)) cliArgument ??= `this ${name}`
     } else if (word.startsWith('-')) cliArgument ??= name.startsWith('--') ? name : name.slice(0, 2)
-    // The word may be a part of a password, so the message does not repeat it.
-    else if (cliArgument === null) return rejectValue('Each value needs its flag, and quotes if it has blanks')
+    else if (cliArgument === null) return rejectValue(STRAY_WORD)
   }
   const [, image] = flags.findLast(([name]) => name === '--image') ?? []
   if (image === '') return rejectValue('--image needs an image, such as nginx:1.27')
@@ -51,6 +54,25 @@ export function parseUpdateArguments(text: string): Parsed<UpdateArguments> {
     cliArgument,
   })
 }
+
+/** The word may be a part of a password, so the message does not repeat it. */
+const STRAY_WORD = 'Each value needs its flag, and quotes if it has blanks'
+
+/** `docker service update` has only these short options. A word such as `-Dfoo=bar` belongs to the value before it. */
+const NEXT_OPTION = /^(?:--|-[dqtuw])/
+
+/** Masks the values of the variables in typed options, also if their quotes are missing. */
+export function maskVariableFlags(text: string): string {
+  const options: string[] = []
+  for (const { source } of findTypedWords(text)) {
+    const startsOption =
+      options.length === 0 || (NEXT_OPTION.test(source) && findOpenQuote(options.at(-1) ?? '') === '')
+    options.push(startsOption ? source : `${options.pop()} ${source}`)
+  }
+  return options.map(option => option.replace(VARIABLE_OPTION, `$<flag>$<name>=${MASK}`)).join(' ')
+}
+
+const VARIABLE_OPTION = /(?<flag>(?:^--env[\w-]*| -e)[= ])(?:\$?['"])?(?<name>[^=\s'"]*)['"]?[=\s].*/s
 
 /** Changes a spec as the docker CLI does with these flags. */
 export function applyFlags(flags: readonly Flag[], spec: ApiServiceSpec): AppliedFlags | FlagError {
@@ -65,15 +87,17 @@ export function applyFlags(flags: readonly Flag[], spec: ApiServiceSpec): Applie
   return applied
 }
 
-/** Changes a spec to the texts of its settings. */
+/** Changes a spec to the texts of its settings, and changes its variables. */
 export function applyTexts(
   textOf: (setting: EditableSetting) => string,
+  variables: readonly VariableChange[],
   spec: ApiServiceSpec,
 ): AppliedFlags | FlagError {
   const flags: Flag[] = []
   for (const setting of listSettingsOf(spec)) {
+    if (setting === VARIABLES) flags.push(...variables.map(toVariableFlag))
     const text = textOf(setting)
-    if (text === setting.format({ before: spec, after: spec })) continue
+    if (text === setting.format(spec)) continue
     const own = setting.toFlags(text.trim(), spec)
     if (!own.ok) return { flag: setting.flags[0] ?? '', error: own.error }
     flags.push(...own.value)
@@ -85,7 +109,7 @@ export function applyTexts(
 export function findFlags(edit: SpecEdit): readonly Flag[] | null {
   const { before } = edit
   const after = writePath(completeReferences(edit), IMAGE_PATH, imageOf(before))
-  const applied = applyTexts(setting => setting.format({ before, after }), before)
+  const applied = applyTexts(setting => setting.format(after), listVariableChanges(edit), before)
   if ('error' in applied) return null
   const isComplete = listSettingChanges(completeReferences({ before, after: applied.spec }), after).length === 0
   return isComplete && (applied.flags.length > 0 || isSameSpec(before, after)) ? applied.flags : null
@@ -93,11 +117,13 @@ export function findFlags(edit: SpecEdit): readonly Flag[] | null {
 
 export const imageOf = (spec: ApiServiceSpec): string => asText(spec.TaskTemplate?.ContainerSpec?.Image)
 
-/** `showsValues`: the values of variables are not masked. */
+/** Whether a command shows the value of a variable. */
+export type ShowsValue = (name: string, value: string) => boolean
+
 type UpdateCommand = WithImage & {
   readonly options: readonly string[]
   readonly isPartial: boolean
-  readonly showsValues?: boolean
+  readonly showsValue: ShowsValue
 }
 
 /**
@@ -120,7 +146,7 @@ export function formatUpdateCommand(update: UpdateCommand, service: string, spec
     .join(' && ')
 
   function toShellWords([name, value]: Flag): readonly ShellWord[] {
-    const isMasked = name === '--env-add' && !update.showsValues
+    const isMasked = name === '--env-add' && !update.showsValue(...splitAssignment(value))
     return [name, isMasked ? { maskedAfter: `${nameOfVariable(value)}=` } : value]
   }
 }

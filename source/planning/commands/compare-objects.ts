@@ -16,6 +16,7 @@ import type { StoredCluster } from '../../simulator/state/swarm.ts'
 import { collectLocalNetworks } from '../../simulator/state/world.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
+import { toEffectiveSpec } from '../../swarm/rules/effective-spec.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { diffSpecs, joinReferences, type SettingChange, shortenTitle } from '../../swarm/snapshot/diff-specs.ts'
 import type { SwarmCopy } from '../copy-swarm.ts'
@@ -68,7 +69,8 @@ function compareObject(kind: PlannedKind, id: string, old?: ListedObject, now?: 
   if (now === undefined) return { ...object, change: 'removed', fields: [] }
   if (old !== undefined && isSameSpec(old.stored, now.stored)) return { ...object, change: 'unchanged', fields: [] }
   const [before, after] = [old?.settings(), now.settings()]
-  const changes = listChanges(before, after)
+  const isUpdate = kind === 'service' && before !== undefined
+  const changes = isUpdate ? listChanges(toEffectiveSpec(before), toEffectiveSpec(after)) : listChanges(before, after)
   const fields = changes.map(toMaskedField)
   const outlined =
     kind === 'service' ? { ...object, outline: outlineService(before, after, changes).map(toMaskedField) } : object
@@ -85,7 +87,7 @@ function compareObject(kind: PlannedKind, id: string, old?: ListedObject, now?: 
 export const listChangedFields = (old: object | undefined, now: object): readonly PlannedField[] =>
   listChanges(old, now).map(toMaskedField)
 
-const listChanges = (old: object | undefined, now: object): readonly SettingChange[] =>
+const listChanges = (old: unknown, now: unknown): readonly SettingChange[] =>
   joinReferences(diffSpecs(old ?? {}, now)).filter(
     ({ before, after }) => before !== after && (old !== undefined || after !== 'no'),
   )

@@ -1,4 +1,5 @@
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
+import { findForeignOptions } from '../../swarm/rules/mount-options.ts'
 import { parseIpv4Address } from '../../swarm/rules/subnets.ts'
 import { expandFields, type TemplateValues } from '../../swarm/rules/templates.ts'
 import { isVersionBelow } from '../state/engine-version.ts'
@@ -102,12 +103,12 @@ const VOLUME_NAME_RULE =
   'only "[a-zA-Z0-9][a-zA-Z0-9_.-]" are allowed. If you intended to pass a host directory, use absolute path'
 
 /** Source: moby/moby daemon/volume/mounts/linux_parser.go (validateMountConfigImpl) */
-function checkMountConfig(
-  { Type, Source = '', Target = '', ReadOnly, VolumeOptions }: Mount,
-  { engine }: Machine,
-): string | null {
+function checkMountConfig(mount: Mount, { engine }: Machine): string | null {
+  const { Type, Source = '', Target = '', ReadOnly, VolumeOptions } = mount
   if (splitPath(Target).length === 0) return "invalid specification: destination can't be '/'"
   if (Type === 'npipe') return 'mount type unknown'
+  const foreign = findForeignOptions(mount)
+  if (foreign !== null) return `field ${foreign} must not be specified`
   if (Type !== 'volume') return null
   const subpath = VolumeOptions?.Subpath ?? ''
   if (subpath !== '' && Source === '') return 'must not set Subpath when using anonymous volumes'

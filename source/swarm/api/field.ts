@@ -26,6 +26,7 @@ type FieldMarks = {
   /** The name that comparisons display. */
   readonly title?: string
   readonly isTitleComplete?: boolean
+  readonly isOrdered?: boolean
   readonly isPointer?: boolean
   readonly isUnrecorded?: boolean
   readonly isRecordedApart?: boolean
@@ -178,6 +179,8 @@ export const named = <F extends Field>(title: string, field: F): F => ({ ...fiel
 export const unnamed = <F extends Field>(field: F): F => ({ ...field, title: '' })
 /** Comparisons use this name without those of the objects around the field. */
 export const namedAlone = <F extends Field>(title: string, field: F): F => ({ ...field, title, isTitleComplete: true })
+/** Comparisons treat this list of texts as one value, because its order matters. */
+export const ordered = <F extends Field>(field: F): F => ({ ...field, isOrdered: true })
 
 export const unrecorded = <F extends Field>(field: F): F => ({ ...field, isUnrecorded: true })
 /** The value is recorded separately from its object. If a recording has the field, it is scrubbed as usual. */

@@ -18,6 +18,7 @@ import {
   nullable,
   oneOf,
   options,
+  ordered,
   pointer,
   recordedAsKey,
   scrubbedAway,
@@ -153,8 +154,8 @@ const containerSpec = struct('swarm.ContainerSpec', {
   Hosts: named('host', list(text)),
   DNSConfig: scrubbedAway(
     struct('swarm.DNSConfig', {
-      Nameservers: list(text),
-      Search: list(text),
+      Nameservers: ordered(list(text)),
+      Search: ordered(list(text)),
       Options: named('option', list(text)),
     }),
   ),
@@ -166,7 +167,7 @@ const containerSpec = struct('swarm.ContainerSpec', {
   CapabilityDrop: since('1.41', list(text)),
   Ulimits: since(
     '1.41',
-    scrubbedAway(list(pointer(struct('container.Ulimit', { Name: text, Hard: int64, Soft: int64 })))),
+    scrubbedAway(list(pointer(struct('container.Ulimit', { Name: text, Hard: int64, Soft: int64 })), 'Name')),
   ),
   OomScoreAdj: since('1.46', scrubbedAway(int64)),
 })

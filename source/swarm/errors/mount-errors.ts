@@ -28,6 +28,11 @@ export const MOUNT: ErrorStep = {
       fixes: () => [advise('Use type=bind for a path, or give the volume a name')],
     },
     {
+      sentence: /for type "(\w+)": field (\w+Options) must not be specified/,
+      cause: (_, type, options) => `A mount of the type ${type} has ${options}, which belong to another type`,
+      fixes: (_, __, options) => [advise(`Remove ${options} from the mount`)],
+    },
+    {
       sentence: /destination can't be '\/'/,
       cause: () => 'The target of a mount is /',
       fixes: () => [advise('Choose another target')],

@@ -63,6 +63,9 @@ export const findSettingSecrets = (settings: Readonly<Record<string, string>>): 
     .flatMap(([name, value]) => [...findMaskedParts(value, maskSettingStrictly(name, value)), ...findPasswords(value)])
     .filter(isDistinctive)
 
+/** Whether the name or the form of a variable's value suggests a secret. */
+export const looksLikePassword = (name: string, value: string): boolean => maskSettingStrictly(name, value) !== value
+
 /** The values of the user's own variables whose names suggest a secret. */
 export const listSecretValues = (environment: NodeJS.ProcessEnv): readonly string[] =>
   Object.entries(environment).flatMap(([name, value = '']) =>

@@ -1,6 +1,7 @@
-import { formatCores, formatMemory } from '../../basics/amounts.ts'
+import { formatMemory } from '../../basics/amounts.ts'
 import { formatDuration } from '../../basics/durations.ts'
 import { getField, isJsonObject, type JsonObject } from '../../basics/objects.ts'
+import { quoteForShell } from '../../basics/shell-command.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { Field } from '../api/field.ts'
 import { SERVICE_SPEC } from '../api/service-spec.ts'
@@ -30,7 +31,11 @@ type ListItem = { readonly field: string; readonly name: string }
 export function diffSpecs(older: unknown, newer: unknown): readonly SettingChange[] {
   const before = settingsOf(older)
   const after = settingsOf(newer)
-  return sortTitles(before, after).map(title => createChange(title, before.get(title), after.get(title)))
+  // An item that gets its first setting, such as the alias of a network, is not removed.
+  const isKeptItem = (title: string): boolean => before.items.has(title) && after.items.has(title)
+  return sortTitles(before.settings, after.settings)
+    .map(title => createChange(title, before.settings.get(title), after.settings.get(title)))
+    .filter(change => change.before === change.after || !isKeptItem(change.title))
 }
 
 /**
@@ -70,14 +75,17 @@ function findReferenceTitle({ title, listItem }: SettingChange): string {
   return listItem?.field === 'Configs' ? `config ${listItem.name}` : title
 }
 
-const createChange = (title: string, before: Setting | undefined, after: Setting | undefined): SettingChange => ({
-  title,
-  listItem: (before ?? after)?.listItem ?? null,
-  before: before?.text ?? null,
-  after: after?.text ?? null,
-  isSecret: before?.isSecret === true || after?.isSecret === true,
-  isCommand: (before ?? after)?.isCommand ?? false,
-})
+function createChange(title: string, before: Setting | undefined, after: Setting | undefined): SettingChange {
+  const form = before?.text === after?.text && before?.exact !== after?.exact ? 'exact' : 'text'
+  return {
+    title,
+    listItem: (before ?? after)?.listItem ?? null,
+    before: before?.[form] ?? null,
+    after: after?.[form] ?? null,
+    isSecret: before?.isSecret === true || after?.isSecret === true,
+    isCommand: (before ?? after)?.isCommand ?? false,
+  }
+}
 
 /** Groups the settings by kind. The kinds have the order of the newer spec. */
 function sortTitles(before: Settings, after: Settings): readonly string[] {
@@ -90,29 +98,33 @@ type Settings = ReadonlyMap<string, Setting>
 
 const kindOf = (title: string): string => title.split(' ', 1)[0] ?? title
 
-/** `text`: the value in words; `''` for an element of a set, which is there or not. */
-type Setting = { readonly text: string } & Pick<SettingChange, 'listItem' | 'isSecret' | 'isCommand'>
+/** `text`: the value in words; `''` for an element of a set, which is there or not. `exact`: without rounding. */
+type Setting = { readonly text: string; readonly exact?: string } & Pick<
+  SettingChange,
+  'listItem' | 'isSecret' | 'isCommand'
+>
 
 /**
  * The settings of a service's spec by their titles, so that two specs can be compared line by line. The title of an
  * item in a list contains its name and not its position: Swarm ignores the order of variables, constraints, mounts,
  * ports and networks. The spec comes from an engine and may contain anything.
  */
-function settingsOf(spec: unknown): ReadonlyMap<string, Setting> {
-  const found: Found = { settings: new Map(), counts: new Map(), leftOut: [] }
-  collect(spec, { title: '', field: SERVICE_SPEC, name: '', depth: 0, isInNamed: false, listItem: null }, found)
+function settingsOf(spec: unknown): Found {
+  const found: Found = { settings: new Map(), items: new Set(), counts: new Map(), leftOut: [] }
+  collect(spec, { title: '', field: SERVICE_SPEC, name: '', depth: 0, listItem: null }, found)
   for (const { title, value } of found.leftOut) {
     found.settings.set(title, { text: toText(value), listItem: null, isSecret: true, isCommand: false })
   }
-  return found.settings
+  return found
 }
 
 /**
  * `counts`: how many settings have each title, so that many equal items don't take quadratic time. `leftOut`: parts
- * that are not recorded, with a number that distinguishes their values.
+ * that are not recorded, with a number that distinguishes their values. `items`: the titles of objects in lists.
  */
 type Found = {
   readonly settings: Map<string, Setting>
+  readonly items: Set<string>
   readonly counts: Map<string, number>
   readonly leftOut: { readonly title: string; readonly value: unknown }[]
 }
@@ -123,8 +135,6 @@ type Place = {
   readonly field: Field | undefined
   readonly name: string
   readonly depth: number
-  /** Whether the title contains a name that a user chose. */
-  readonly isInNamed: boolean
   readonly listItem: ListItem | null
 }
 
@@ -136,11 +146,11 @@ function placeOf(parent: Place, name: string): Place {
   return { ...parent, title: titleOf(parent.title, field, name), field, name, depth: parent.depth + 1 }
 }
 
-/** The place of an item with a name that a user chose. The first such name in a title is not spelled as a field. */
+/** The place of an item with a name that a user chose. */
 function placeNamed(parent: Place, name: string): Place {
-  const title = joinTitles(parent.title, parent.isInNamed ? spell(name) : name)
+  const title = joinTitles(parent.title, name)
   const field = parent.field?.type === 'list' ? parent.field.item : undefined
-  return { ...parent, title, field, name, depth: parent.depth + 1, isInNamed: true }
+  return { ...parent, title, field, name, depth: parent.depth + 1 }
 }
 
 function titleOf(parent: string, field: Field | undefined, name: string): string {
@@ -155,7 +165,12 @@ function collect(value: unknown, place: Place, found: Found): void {
   if (value === null || value === undefined || place.depth > MAX_DEPTH) return
   if (Array.isArray(value)) collectList(value, place, found)
   else if (typeof value === 'object') collectFields(value as JsonObject, place, found)
-  else add(found, place, formatValue(value, place.field), isHidden(place, value))
+  else
+    add(found, place, {
+      text: formatValue(value, place.field),
+      exact: formatExactly(value, place.field),
+      isSecret: isHidden(place, value),
+    })
 }
 
 /** Deeper than any spec. */
@@ -177,9 +192,10 @@ function collectFields(fields: JsonObject, place: Place, found: Found): void {
 function collectList(list: readonly unknown[], place: Place, found: Found): void {
   const type = place.field?.type
   if (list.length === 1 && list[0] === NOT_RECORDED) {
-    add(found, place, NOT_RECORDED, true)
-  } else if (type === 'command') {
-    if (list.length > 0) add(found, place, list.map(toText).join(' '))
+    add(found, place, { text: NOT_RECORDED, isSecret: true })
+  } else if (type === 'command' || place.field?.isOrdered) {
+    const words = list.map(toText)
+    if (words.length > 0) add(found, place, { text: words.join(' '), exact: words.map(quoteForShell).join(' ') })
   } else {
     list.forEach((item, index) => {
       if (type === 'variables') addVariable(toText(item), place, found)
@@ -195,7 +211,8 @@ const toText = (value: unknown): string => (typeof value === 'string' ? value : 
 
 function addVariable(variable: string, place: Place, found: Found): void {
   const [name = ''] = variable.split('=', 1)
-  add(found, placeNamed(place, name), variable.slice(name.length + 1), true)
+  const text = name === variable ? '(no value)' : variable.slice(name.length + 1)
+  add(found, { ...placeNamed(place, name), listItem: { field: place.name, name } }, { text, isSecret: true })
 }
 
 /** The fields that name the item are in its title, and no settings. */
@@ -205,8 +222,10 @@ function collectItem(item: JsonObject, place: Place, index: number, found: Found
   const name = names.length === 0 ? String(index + 1) : names.join('/')
   const itemPlace = { ...placeNamed(place, name), listItem: place.listItem ?? { field: place.name, name } }
   const rest = Object.entries(item).filter(([field]) => !naming.includes(field))
-  if (rest.length === 0) add(found, itemPlace)
+  const { size } = found.settings
   for (const [field, value] of rest) collect(value, placeOf(itemPlace, field), found)
+  if (found.settings.size === size) add(found, itemPlace)
+  found.items.add(itemPlace.title)
 }
 
 /** Users choose the names in a map, and nothing is known about the fields of a later API. */
@@ -214,12 +233,21 @@ const isHidden = ({ field, name }: Place, value: unknown): boolean =>
   (field === undefined || (field.type === 'map' && field.content !== 'sysctls')) && hasSecretPart(name, String(value))
 
 /** Settings with the same title get a number. */
-function add({ settings, counts }: Found, { title, field, listItem }: Place, text = '', isSecret = false): void {
+function add({ settings, counts }: Found, { title, field, listItem }: Place, value: Partial<Setting> = {}): void {
   const number = (counts.get(title) ?? 0) + 1
   counts.set(title, number)
   const isCommand = field?.type === 'command'
-  settings.set(number === 1 ? title : `${title} (${number})`, { text, listItem, isSecret, isCommand })
+  settings.set(number === 1 ? title : `${title} (${number})`, {
+    text: '',
+    listItem,
+    isSecret: false,
+    isCommand,
+    ...value,
+  })
 }
+
+const formatExactly = (value: unknown, field: Field | undefined): string =>
+  field?.type === 'number' && field.unit !== null ? `${value} ${field.unit}` : String(value)
 
 function formatValue(value: unknown, field: Field | undefined): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no'
@@ -230,7 +258,7 @@ function formatValue(value: unknown, field: Field | undefined): string {
     case 'nanoseconds':
       return formatDuration(value / MILLISECOND_NS)
     case 'nano CPUs':
-      return formatCores(value)
+      return String(value / 1e9)
     case 'bytes':
       return value < 0 ? 'unlimited' : formatMemory(value)
     case 'file mode':

@@ -37,6 +37,7 @@ import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { NOTATIONS, QUOTING_ERRORS } from '../../helpers/texts/notations.ts'
 import { stateWithText } from '../../helpers/texts/state-with-text.ts'
 import { fillTexts, TEXT_FIELDS } from '../../helpers/texts/text-fields.ts'
+import { startEditSession } from '../features/forms/edit-session.ts'
 
 /** Realistic passwords that no other text contains by chance. */
 const password = fc
@@ -419,5 +420,90 @@ test('casts contain no password that is typed as the argument of a program, at a
       assert.match(frame, /•••/)
       assertNoPassword(frame, secret, `${start}${typed}`)
     }
+  }
+})
+
+/** Nothing in the name or the form of these values suggests a password. */
+const [STORED, TYPED] = ['walrus-tuba', 'quince-kayak']
+
+/** A step is a key, a typed text after `+`, or a pasted text after `>`. */
+const WAYS_TO_EDIT = {
+  'a revealed row': [
+    'e',
+    'tab',
+    'tab',
+    'down',
+    'ctrl+o',
+    `+${TYPED}`,
+    'ctrl+o',
+    'ctrl+o',
+    'enter',
+    '?',
+    'esc',
+    'tab',
+    'enter',
+    'y',
+  ],
+  'a restored edit': ['e', 'ctrl+o', 'tab', 'tab', 'down', `+${TYPED}`, 'enter', 'n', 'e', 'ctrl+r', 'enter', 'y'],
+  'a revealed question': ['e', 'tab', 'tab', 'down', `+${TYPED}`, 'enter', 'ctrl+o', '?', 'y'],
+  'a pasted file': ['e', 'tab', 'tab', `>A=1\n${TYPED}\n`, `>A=${TYPED}\nB=2\n`, 'ctrl+o', 'ctrl+y', 'enter', 'y'],
+  'a value with spaces and a new image': ['e', '+2', 'tab', 'tab', `+A=a ${TYPED}`, 'ctrl+o', 'enter', '?', 'y'],
+  'a broken template': ['e', 'ctrl+o', 'tab', 'tab', 'down', `+ ${TYPED}{{`, 'enter', '?', 'y'],
+  ':update': [`+:update api --env-add 'NOTE=a ${TYPED}' --env-add=B=${TYPED}`, 'enter', 'ctrl+o', 'y', ':', 'up'],
+  'slips in :update': [
+    `+:update api --env-add A=a -D${TYPED}`,
+    'enter',
+    `+:update --env-add A ${TYPED} api`,
+    'enter',
+    'e',
+    'ctrl+o',
+  ],
+  'a file that is pasted into the image': ['e', `>A=${TYPED}\n`, 'ctrl+o'],
+  'the page of the service and :edit': [
+    'enter',
+    'v',
+    'down',
+    'c',
+    '+:edit',
+    'enter',
+    '?',
+    'y',
+    'tab',
+    'down',
+    'down',
+    'c',
+  ],
+  'the YAML': ['i', 'v', '+/NOTE', 'enter', 'c', 'e', 'y'],
+}
+
+for (const [way, steps] of Object.entries(WAYS_TO_EDIT)) {
+  test(`revealed and typed variables reach no cast, recording or history of commands: ${way}`, async () => {
+    const { app, session, press, interfere, saves, recorded, screen } = startEditSession()
+    interfere('TaskTemplate.ContainerSpec.Env', [`NOTE=${STORED}`])
+    session.pass(60)
+    saves.push(text => text.replace(STORED, `${STORED} ${TYPED}`))
+    let seen = ''
+    for (const step of steps) {
+      if (step.startsWith('+')) app.type(step.slice(1))
+      else if (step.startsWith('>')) app.happen({ kind: 'pasted', text: step.slice(1) })
+      else await press(step)
+      session.pass(1)
+      seen += screen()
+      const kept =
+        (await drawFrame(redactState(app.state))) + JSON.stringify([recorded, app.state.ui.navigation.commandHistory])
+      for (const secret of [STORED, TYPED]) assertNoPassword(kept, secret, `the step ${step}`)
+      assertNoPassword(await drawFrame(app.state), STORED, `the picture of a tape after ${step}`)
+    }
+    assert.ok(seen.includes(STORED) && seen.includes(TYPED), seen)
+  })
+}
+
+test('the picture of a tape has no password that is typed as a variable', async () => {
+  for (const text of [`DB_PASSWORD=a ${TYPED}`, `URL=amqp://shop:${TYPED}`]) {
+    const { app, press, fill } = startEditSession()
+    await press('e')
+    fill('Variables', text)
+    assertNoPassword(await drawFrame(app.state), TYPED, text)
+    assertNoPassword(await drawFrame(app.press('down').type(TYPED).state), TYPED, `the row of ${text}`)
   }
 })

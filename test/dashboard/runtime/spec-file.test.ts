@@ -65,3 +65,23 @@ test('a mask in a changed or damaged text is an error', () => {
   assert.match(parseWith('A=•••', 'A=â€¢â€¢â€¢').text, /save the file as UTF-8/)
   assert.match(parseWith('A=•••', 'A=???').text, /save the file as UTF-8/)
 })
+
+test('numbers have units where that is exact', () => {
+  const file = formatSpecFile({
+    Labels: { Delay: '1000000000' },
+    TaskTemplate: {
+      ContainerSpec: {
+        Healthcheck: { Interval: 10e9, Timeout: 90e9, StartPeriod: 1e9 + 1 },
+        Secrets: [{ File: { Mode: 292 } }],
+      },
+      Resources: {
+        Limits: { NanoCPUs: 5e8, MemoryBytes: 2 ** 29 },
+        Reservations: { NanoCPUs: 125e6, MemoryBytes: 200000001 },
+      },
+    },
+  })
+  assert.equal(
+    file.match(/(?<=^ .*: ).+/gm).join(' '),
+    "'1000000000' 10s 1m30s 1000000001 0444 0.5 512M 0.125 200000001",
+  )
+})

@@ -90,11 +90,13 @@ export async function compareEdits(t: TestContext, socket: string, docker: Docke
 
   terminal.press('e tab 3 tab')
   terminal.type('NEW=battery-staple')
-  terminal.press('tab tab tab tab tab ctrl+w')
+  terminal.press('down down down down ctrl+o')
+  await terminal.waitForScreen(/TOKEN +correct-horse/)
+  terminal.press('2 tab tab tab tab tab ctrl+w')
   await terminal.waitForScreen(/--publish-rm.*&&.*--publish-add/s)
   terminal.press('enter')
   await confirmAndCompare(
-    '--replicas 3 --env-add NEW=battery-staple --publish-rm target=80,mode=host',
+    '--replicas 3 --env-add NEW=battery-staple --env-add TOKEN=correct-horse2 --publish-rm target=80,mode=host',
     '--publish-add published=8081,target=80,mode=host',
   )
 
@@ -112,7 +114,7 @@ export async function compareEdits(t: TestContext, socket: string, docker: Docke
 
   await terminal.waitForScreen(/0\/4/)
   run('update ours --user 9 --env-add LAST=battery-staple')
-  await terminal.waitForScreen(/Run .*\? details/s)
+  await terminal.waitForScreen(/Run .*LAST: added \(battery-staple\).*\? details/s)
   await confirmAndCompare('--user 9 --env-add LAST=battery-staple')
 
   terminal.kill('SIGTERM')

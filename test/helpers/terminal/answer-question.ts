@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Shown } from './dashboard-screen.ts'
 import type { Terminal } from './terminal.ts'
 
-const HINT = /Esc cancel {3}(?:g \w+ {3})?\? (?:details|summary)/
+const HINT = /Esc (?:cancel|back) {3}(?:(?:g|Ctrl\+O) \w+ {3})?\? (?:details|summary)/
 const PLANNING = /Still working out the effects…|Working out the effects takes long/
 const OPEN = new RegExp(`${HINT.source}|read first|Esc takes it back`)
 

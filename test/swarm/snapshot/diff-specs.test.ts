@@ -181,7 +181,7 @@ test('what should be a text and is none is written as it came', () => {
   assert.deepEqual(
     diffSpecs({}, spec).map(({ title, after }) => [title, after]),
     [
-      ['environment {"toString":1}', ''],
+      ['environment {"toString":1}', '(no value)'],
       ['environment A', '1'],
       ['command', 'sh {"toString":1} null 7'],
       ['host null', ''],

@@ -3,34 +3,41 @@ import { quoteForShell } from '../../../basics/shell-command.ts'
 import { parseNewImage } from '../../../operations/change-image.ts'
 import { UNRESOLVED, type WithImage } from '../../../operations/changes/image-resolution.ts'
 import { parseOtherCommand } from '../../../operations/commands/user-command.ts'
+import type { Consequence } from '../../../operations/consequences/consequence.ts'
+import { explainTypedChange, listSettingChanges } from '../../../operations/consequences/setting-changes.ts'
 import { createEditOperation } from '../../../operations/edit-service.ts'
 import { IMPLIED_OPTIONS } from '../../../operations/new-service/parse-arguments.ts'
 import { findEditProblem } from '../../../operations/service-edit/check-edit.ts'
 import { specOf } from '../../../operations/service-edit/merge-specs.ts'
+import type { Flag } from '../../../operations/service-edit/setting.ts'
 import { CPU_LIMIT, MEMORY_LIMIT } from '../../../operations/service-edit/settings.ts'
 import {
   applyFlags,
   findFlags,
   imageOf,
+  maskVariableFlags,
   parseUpdateArguments,
   type UpdateArguments,
 } from '../../../operations/service-edit/update-flags.ts'
 import { acceptValue } from '../../../operations/values/typed-value.ts'
+import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
 import { normaliseImage, removeDigest } from '../../../swarm/rules/images.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
-import type { PromptCommand } from '../../state/action.ts'
+import type { Action, PromptCommand } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { EditDraft, EditorResult } from '../../state/form.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { startPlan } from '../deploy/plan-command.ts'
+import { OPEN_COPY } from '../inspect/inspect-keys.ts'
 import { explainAmbiguity, findByName } from '../navigation/find-by-name.ts'
 import { NO_DATA_YET } from '../operations/send-operation.ts'
 import { targetServices } from '../operations/targets.ts'
 import { EDIT_SERVICE, openEditForm, withEditedService } from './edit-form.ts'
-import { createDraft, dropDraft, findDraft, keepDraft, proposeEdit } from './propose-edit.ts'
+import { createDraft, dropDraft, findDraft, keepDraft, openSpecFile, proposeEdit } from './propose-edit.ts'
 
 const UPDATE_USAGE = 'update api --env-add DEBUG=1'
 
@@ -41,6 +48,7 @@ export const EDIT_COMMANDS: readonly PromptCommand[] = [
     description: `as docker service update: ${UPDATE_USAGE}`,
     run: EDIT_SERVICE.run,
     runWith: updateFromArguments,
+    maskArgument: maskUpdateArguments,
     whyNot: explainNoChangeNow,
   },
   {
@@ -52,6 +60,17 @@ export const EDIT_COMMANDS: readonly PromptCommand[] = [
     whyNot: explainNoChangeNow,
   },
 ]
+
+/** In the YAML of a service, the key for the editor runs `:edit` where changes are allowed. */
+export const EDIT_DOCUMENT: Action = {
+  ...OPEN_COPY,
+  description: 'edit a service in $EDITOR; of other objects, open a copy',
+  run: state => {
+    const { ref } = currentView(state).screen
+    const canEdit = ref?.kind === 'service' && state.past === null && !state.settings.isReadOnly
+    return canEdit ? openEditor(state, [ref.id]) : OPEN_COPY.run(state)
+  },
+}
 
 /** The service comes first, or last as in the manual of the docker CLI. */
 function updateFromArguments(state: State, text: string): Step {
@@ -76,6 +95,11 @@ function updateFromArguments(state: State, text: string): Step {
 
 const NAME_FIRST = /^(?<name>\w[\w.-]*)(?:\s+(?<options>.*))?$/s
 const NAME_LAST = /^(?<options>-.*)\s(?<name>[\w.-]+)$/s
+
+function maskUpdateArguments(text: string): string {
+  const { name, options } = NAME_LAST.exec(text.trim())?.groups ?? {}
+  return options === undefined ? maskVariableFlags(text) : `${maskVariableFlags(options)} ${name}`
+}
 
 function updateWithOptions(state: State, service: Service, options: string): Step {
   const parsed = parseUpdateArguments(options)
@@ -109,18 +133,31 @@ function updateWithCli(state: State, service: Service, options: string, { flags,
   const command = parseOtherCommand(`docker service update --detach ${quoteForShell(service.name)} ${options}`)
   const isEdit = options.split(/\s+/).some(word => !['--force', '--rollback', ...IMPLIED_OPTIONS].includes(word))
   const noted = notify(state, 'info', `The docker CLI runs this command, because of ${cliArgument}`)
-  return startPlan(noted, isEdit ? { ...command, editedId: service.id } : command)
+  return startPlan(
+    noted,
+    isEdit ? { ...command, editedId: service.id, typedVariables: explainTypedVariables(flags, before) } : command,
+  )
+}
+
+/** Leaves out the values that a shell or the docker CLI may fill in. */
+function explainTypedVariables(flags: readonly Flag[], spec: ApiServiceSpec): readonly Consequence[] {
+  const applied = applyFlags(
+    flags.filter(([name, value]) => name === '--env-add' && /^[\w.-]+=[^$`~]*$/.test(value)),
+    spec,
+  )
+  const changes = 'error' in applied ? [] : listSettingChanges(spec, applied.spec)
+  return changes.map(change => ({ ...explainTypedChange(change, []), isSetting: true }))
 }
 
 const openEditor = (state: State, ids: readonly string[]): Step =>
   withEditedService(state, ids, service => {
-    const draft = findDraft(state, { kind: 'file', serviceId: service.id }) ?? createDraft('file', service)
-    return { state, effects: [{ kind: 'edit-spec', draft, problem: null }] }
+    const fresh = createDraft(state, 'file', service)
+    return openSpecFile(state, findDraft(state, fresh) ?? fresh, null, fresh.revealed)
   })
 
 /** The user has closed the editor. `draft` has the text of the file. */
 export function onSpecEdited(state: State, draft: EditDraft, result: EditorResult): Step {
-  const { serviceId, name, before } = draft
+  const { serviceId, name, before, revealed } = draft
   switch (result.kind) {
     case 'failed':
       return warn(draft.text === undefined ? state : keepDraft(state, draft), result.text)
@@ -132,7 +169,8 @@ export function onSpecEdited(state: State, draft: EditDraft, result: EditorResul
       const { spec } = result
       const changes = { spec, flags: findFlags({ before, after: spec }) }
       const image = findNewImage(imageOf(before), imageOf(spec))
-      return proposeEdit(state, { operation: createEditOperation({ serviceId, name }, before, changes, image), draft })
+      const operation = { ...createEditOperation({ serviceId, name }, before, changes, image), revealed }
+      return proposeEdit(state, { operation, draft })
     }
     default:
       return assertNever(result)

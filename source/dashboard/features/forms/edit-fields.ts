@@ -3,68 +3,108 @@ import { createEditOperation, type ProposedEdit } from '../../../operations/edit
 import type { EditProblem } from '../../../operations/service-edit/check-edit.ts'
 import type { SpecEdit, SpecPath } from '../../../operations/service-edit/merge-specs.ts'
 import { findSettingOfFlag, listSettingsOf } from '../../../operations/service-edit/settings.ts'
-import { applyTexts, formatUpdateCommand, imageOf } from '../../../operations/service-edit/update-flags.ts'
+import {
+  applyTexts,
+  formatUpdateCommand,
+  imageOf,
+  type ShowsValue,
+} from '../../../operations/service-edit/update-flags.ts'
 import { acceptValue } from '../../../operations/values/typed-value.ts'
-import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
+import { NOT_RECORDED } from '../../../swarm/masking/masking.ts'
 import { removeDigest } from '../../../swarm/rules/images.ts'
-import type { EditDraft, FormPreview, FormService, FormValues } from '../../state/form.ts'
+import type { EditDraft, EditForm, FormPreview, FormValues } from '../../state/form.ts'
 import type { State } from '../../state/state.ts'
-import { type FormError, type FormField, type FormPrompt, selectText, showForm } from './form.ts'
+import { type FormError, type FormField, focusField } from './form.ts'
+import {
+  addVariableRows,
+  commitEntry,
+  ENTRY_FIELD,
+  isEditingVariables,
+  isRowChanged,
+  listFoundRows,
+  listRowChanges,
+  listRowFields,
+} from './variable-rows.ts'
 
 /** The fields of the form for an existing service are named by their labels. */
-const IMAGE_FIELD = 'Image'
+const IMAGE: FormField = { name: 'Image', label: 'Image', findSelection: findTagStart }
 
-export function listEditFields(spec: ApiServiceSpec): readonly FormField[] {
-  const values = formatValues({ before: spec, after: spec })
-  const fields = [
-    { label: IMAGE_FIELD, hint: '', findSelection: findTagStart },
-    ...listSettingsOf(spec).map(({ label, hint, choices, isList }) => ({
+export function listEditFields(form: EditForm): readonly FormField[] {
+  const { spec } = form.service
+  const initial = formatValues({ before: spec, after: spec })
+  const settings = listSettingsOf(spec).map(
+    ({ label, hint, choices, isList }): FormField => ({
+      name: label,
       label,
       hint,
-      ...(choices !== undefined && { choices: [...new Set([...choices, values[label] ?? ''])] }),
+      ...(choices !== undefined && { choices: [...new Set([...choices, initial[label] ?? ''])] }),
       ...(choices === undefined && !isList && { findSelection: () => 0 }),
-    })),
-  ]
-  return fields.map(field => ({ ...field, name: field.label, initial: values[field.label] ?? '' }))
+    }),
+  )
+  return [IMAGE, ...settings].flatMap(field => {
+    const value = form.values[field.name]?.trim()
+    const marked = { ...field, isChanged: value !== NOT_RECORDED && value !== initial[field.name]?.trim() }
+    return field.name === ENTRY_FIELD ? [describeEntry(form, marked), ...listRowFields(form)] : marked
+  })
 }
 
-function formatValues(edit: SpecEdit): FormValues {
-  const image = imageOf(edit.after)
-  const values = listSettingsOf(edit.before).map(setting => [setting.label, setting.format(edit)])
-  return { [IMAGE_FIELD]: image === imageOf(edit.before) ? removeDigest(image) : image, ...Object.fromEntries(values) }
+/** A search is no change, and the next typed text replaces it. */
+function describeEntry(form: EditForm, field: FormField): FormField {
+  const isSearch = listFoundRows(form).length > 0
+  return {
+    ...field,
+    itemCount: form.variables.length,
+    isChanged: (field.isChanged && !isSearch) || listRowChanges(form).length > 0,
+    ...(isSearch && { hint: '↓ selects, =VALUE adds', findSelection: () => 0 }),
+  }
+}
+
+function formatValues({ before, after }: SpecEdit): FormValues {
+  const image = imageOf(after)
+  const values = listSettingsOf(before).map(setting => [setting.label, setting.format(after)])
+  return { [IMAGE.name]: image === imageOf(before) ? removeDigest(image) : image, ...Object.fromEntries(values) }
 }
 
 /** Opens the form with the values of an edit. The field of a problem gets the focus. */
-export function showEditForm(
-  state: State,
-  { serviceId, name, before, after }: EditDraft,
-  problem: EditProblem | null,
-): State {
+export function showEditForm(state: State, draft: EditDraft, problem: EditProblem | null): State {
+  const { serviceId, name, before } = draft
   const overlaps = (path: SpecPath) => problem?.path.every((key, index) => key === (path[index] ?? key))
-  const focus = listSettingsOf(before).find(({ path }) => overlaps(path))?.label ?? IMAGE_FIELD
-  const values = formatValues({ before, after })
-  const form = { kind: 'edit', focus, values, service: { serviceId, name, spec: before } } as const
-  return selectText(showForm(state, form, problem?.text), listEditFields(before))
+  const focus = listSettingsOf(before).find(({ path }) => overlaps(path))?.label ?? IMAGE.name
+  const service = { serviceId, name, spec: before }
+  const form = addVariableRows({ kind: 'edit', focus, values: formatValues(draft), service }, draft)
+  return focusField(state, form, listEditFields(form).find(field => field.name === focus) ?? IMAGE, problem?.text)
 }
 
 /** The operation for the values of the form. */
-export function readEditForm({ spec, ...target }: FormService, values: FormValues): ProposedEdit | FormError {
-  const typed = (values[IMAGE_FIELD] ?? '').trim()
+export function readEditForm(open: EditForm): ProposedEdit | FormError {
+  const { spec, ...target } = open.service
+  const typed = (open.values[IMAGE.name] ?? '').trim()
   const image = typed === removeDigest(imageOf(spec)) ? acceptValue({ image: '' }) : parseNewImage(typed, imageOf(spec))
-  if (!image.ok) return { error: image.error, field: IMAGE_FIELD }
-  const applied = applyTexts(({ label }) => values[label] ?? '', spec)
-  if (!('error' in applied)) return createEditOperation(target, spec, applied, image.value)
-  const { label = '' } = findSettingOfFlag(applied.flag) ?? {}
-  return { error: `${label} ${applied.error}`, field: label }
+  if (!image.ok) return { error: image.error, field: IMAGE.name }
+  const form = commitEntry(open)
+  if ('error' in form) return form
+  const applied = applyTexts(({ label }) => form.values[label] ?? '', listRowChanges(form), spec)
+  if ('error' in applied) {
+    const { label = '' } = findSettingOfFlag(applied.flag) ?? {}
+    return { error: `${label} ${applied.error}`, field: label }
+  }
+  const revealed = form.variables.filter(row => row.isRevealed && isRowChanged(form, row)).map(({ name }) => name)
+  return { ...createEditOperation(target, spec, applied, image.value), revealed }
 }
 
-/** The same for an open form, with the text that is being typed. */
-export const readEditPrompt = (service: FormService, { form, text }: FormPrompt): ProposedEdit | FormError =>
-  readEditForm(service, { ...form.values, [form.focus]: text })
+export const NO_VARIABLE_DIFFERS = 'No variable differs from its present value'
 
-export function previewEdit(service: FormService, read: ProposedEdit | FormError, showsValues: boolean): FormPreview {
-  if ('error' in read) return showsValues ? read.error : `${read.field} is not valid yet`
+/** The command masks the same values as the rows. `mayRecord`: for a cast, which masks more, and repeats no error. */
+export function previewEdit(form: EditForm, mayRecord?: ShowsValue): FormPreview {
+  const read = readEditForm(form)
+  if ('error' in read) return mayRecord === undefined ? read.error : `${read.field} is not valid yet`
   if (read.image === '' && read.options.length === 0)
-    return 'Change a field, or press Enter to look for a new build of this tag. For more settings, use :edit or :update.'
-  return { command: formatUpdateCommand({ ...read, showsValues }, service.name, service.spec) }
+    return isEditingVariables(form)
+      ? NO_VARIABLE_DIFFERS
+      : 'Change a field, or press Enter to look for a new build of this tag. For more settings, use :edit or :update.'
+  const committed = commitEntry(form)
+  const shown = 'error' in committed ? [] : committed.variables.filter(({ isMasked }) => !isMasked)
+  const showsValue: ShowsValue = (name, value) =>
+    shown.some(row => row.name === name) && (mayRecord?.(name, value) ?? true)
+  return { command: formatUpdateCommand({ ...read, showsValue }, form.service.name, form.service.spec) }
 }

@@ -1,13 +1,13 @@
-import { memoize } from '../../../basics/memoize.ts'
 import { UNRESOLVED } from '../../../operations/changes/image-resolution.ts'
 import { imageOf } from '../../../operations/service-edit/update-flags.ts'
+import { explainOddVariables } from '../../../operations/service-edit/variables.ts'
 import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import { normaliseImage, removeDigest } from '../../../swarm/rules/images.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Action } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import type { EditDraft, FormService, FormValues } from '../../state/form.ts'
+import type { EditDraft, EditForm } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
@@ -15,9 +15,11 @@ import { extendToTasks } from '../operations/operation-keys.ts'
 import { NO_DATA_YET } from '../operations/send-operation.ts'
 import { serviceTarget, targetServices } from '../operations/targets.ts'
 import { valueCommand } from '../operations/value-commands.ts'
-import { listEditFields, previewEdit, readEditForm, showEditForm } from './edit-fields.ts'
-import type { FormDefinition } from './form.ts'
+import { listEditFields, NO_VARIABLE_DIFFERS, previewEdit, readEditForm, showEditForm } from './edit-fields.ts'
+import type { FormDefinition, FormError } from './form.ts'
 import { createDraft, dropDraft, findDraft, findEditObstacle, proposeEdit, rebaseDraft } from './propose-edit.ts'
+import { listVariableKeys, pasteVariables, pressVariableKey } from './variable-keys.ts'
+import { isEditingVariables, listFoundRows } from './variable-rows.ts'
 
 /** Configurations bind the key by this name. */
 export const EDIT_SERVICE: Action = extendToTasks({
@@ -52,42 +54,54 @@ function findServiceToEdit(state: State, [id, other]: readonly string[]): Servic
 
 /** An edit that was not sent needs a key. Otherwise it would go out with the next tag that the user types by habit. */
 export const openEditForm = (state: State, service: Service): Step =>
-  stay(showEditForm(state, createDraft('form', service), null))
+  stay(showEditForm(state, createDraft(state, 'form', service), null))
 
 const RESTORE_KEY = 'ctrl+r'
 
-function restoreDraft(state: State, kept: EditDraft, present: ApiServiceSpec): Step {
+function restoreDraft(state: State, kept: EditDraft, present: ApiServiceSpec): State {
   const { draft, conflict } = rebaseDraft(kept, present)
-  return stay(showEditForm(state, draft, conflict))
+  return showEditForm(state, draft, conflict)
 }
 
-export const createEditForm = memoize((service: FormService): FormDefinition => {
-  const fields = listEditFields(service.spec)
+/** `form`: with the text that is being typed. */
+export function createEditForm(form: EditForm): FormDefinition {
+  const { service } = form
+  const fields = listEditFields(form)
   const draftKey = { kind: 'form', serviceId: service.serviceId } as const
-  const findOfferedDraft = (state: State, values: FormValues): EditDraft | undefined =>
-    fields.every(({ name, initial }) => values[name] === initial) ? findDraft(state, draftKey) : undefined
+  const findOfferedDraft = (state: State): EditDraft | undefined =>
+    fields.some(({ isChanged }) => isChanged) ? undefined : findDraft(state, draftKey)
   return {
     title: `Edit ${service.name}`,
     listFields: () => fields,
-    preview: (_, values) => previewEdit(service, readEditForm(service, values), true),
-    warn: (state, values) =>
-      findOfferedDraft(state, values) === undefined
-        ? ''
-        : `Your last edit was not sent: ${formatKey(RESTORE_KEY)} restores it`,
-    pressKey: (state, values, key) => {
-      const kept = key === RESTORE_KEY ? findOfferedDraft(state, values) : undefined
-      return kept === undefined ? null : restoreDraft(state, kept, service.spec)
+    preview: () => previewEdit(form),
+    warn: state => {
+      if (findOfferedDraft(state) !== undefined)
+        return `Your last edit was not sent: ${formatKey(RESTORE_KEY)} restores it`
+      const read = readEditForm(form)
+      return 'error' in read ? '' : (explainOddVariables(read.edit)[0] ?? '')
     },
+    ...(listFoundRows(form).length > 0 && { cancelLabel: 'show all' }),
+    keys: listVariableKeys(form),
+    pressKey: (state, key) => {
+      const kept = key === RESTORE_KEY ? findOfferedDraft(state) : undefined
+      return kept === undefined ? pressVariableKey(state, form, key) : restoreDraft(state, kept, service.spec)
+    },
+    paste: (state, text) => pasteVariables(state, form, text),
     cancel: state => dropDraft(state, draftKey),
-    submit: (state, values) => {
-      const read = readEditForm(service, values)
-      if ('error' in read) return read
-      const obstacle = findEditObstacle(state, service)
-      if (obstacle !== null) return { error: obstacle }
-      const { serviceId, name, spec } = service
-      const sameTag = { image: normaliseImage(removeDigest(imageOf(spec))), resolution: UNRESOLVED }
-      const operation = read.image === '' && read.options.length === 0 ? { ...read, ...sameTag } : read
-      return proposeEdit(state, { operation, draft: { kind: 'form', serviceId, name, ...read.edit } })
-    },
+    submit: state => submitEdit(state, form),
   }
-})
+}
+
+function submitEdit(state: State, form: EditForm): Step | FormError {
+  const read = readEditForm(form)
+  if ('error' in read) return read
+  const obstacle = findEditObstacle(state, form.service)
+  if (obstacle !== null) return { error: obstacle }
+  const { serviceId, name, spec } = form.service
+  const sameTag = { image: normaliseImage(removeDigest(imageOf(spec))), resolution: UNRESOLVED }
+  const isUnchanged = read.image === '' && read.options.length === 0
+  if (isUnchanged && isEditingVariables(form)) return { error: NO_VARIABLE_DIFFERS }
+  const operation = isUnchanged ? { ...read, ...sameTag } : read
+  const draft: EditDraft = { kind: 'form', serviceId, name, revealed: read.revealed, ...read.edit }
+  return proposeEdit(state, { operation, draft, form })
+}

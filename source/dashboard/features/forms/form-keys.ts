@@ -1,11 +1,22 @@
+import type { KeyHint } from '../../components/key-hints.tsx'
 import { withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues, HiddenForm, OpenForm } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { State } from '../../state/state.ts'
-import { createContentForm, pressHiddenKey } from './content-form.ts'
+import { createContentForm, pasteHiddenText, pressHiddenKey } from './content-form.ts'
 import { createEditForm } from './edit-form.ts'
-import { type FormDefinition, type FormField, type FormPrompt, readValues, selectText, showForm } from './form.ts'
+import {
+  FOCUS_STEPS,
+  type FormDefinition,
+  type FormField,
+  type FormPrompt,
+  findNextField,
+  focusField,
+  readValues,
+  showForm,
+  withTypedText,
+} from './form.ts'
 import { INIT_FORM } from './init-form.ts'
 import { JOIN_FORM } from './join-form.ts'
 import { PROMOTE_FORM } from './promote-form.ts'
@@ -29,7 +40,7 @@ export type FilledForm = {
 }
 
 export function fillForm(state: State, prompt: FormPrompt): FilledForm {
-  const definition = findDefinition(prompt.form)
+  const definition = findDefinition(prompt)
   const fields = definition.listFields(state)
   return {
     definition,
@@ -40,10 +51,10 @@ export function fillForm(state: State, prompt: FormPrompt): FilledForm {
   }
 }
 
-function findDefinition(form: OpenForm): FormDefinition {
+function findDefinition({ form, text }: FormPrompt): FormDefinition {
   if (form.kind === 'content') return createContentForm(form)
   if (form.kind === 'unlock') return createUnlockForm(form)
-  return form.kind === 'edit' ? createEditForm(form.service) : FORMS[form.kind]
+  return form.kind === 'edit' ? createEditForm(withTypedText(form, text)) : FORMS[form.kind]
 }
 
 /** Handles a key in a form. `null` if the key edits the text of the field. */
@@ -54,20 +65,25 @@ export function pressFormKey(state: State, prompt: FormPrompt, key: string, isBa
   const filled = fillForm(state, prompt)
   const { definition, fields, focused, values, isCopyOnly } = filled
   const form = { ...prompt.form, values }
+  const own = definition.pressKey?.(state, key) ?? null
+  if (own !== null) return stay(own)
   if (key === 'esc' || (isCopyOnly && key === 'q'))
     return stay(withNavigation(definition.cancel?.(state) ?? state, { prompt: null }))
   if (key === COPY_KEY || (isCopyOnly && (key === 'enter' || key === 'c'))) return copyCommand(state, form, filled)
   if (key === 'enter') return submit(state, form, filled)
-  const own = definition.pressKey?.(state, values, key) ?? null
-  if (own !== null) return own
+  const next = findNextField(fields, focused?.name ?? '', key)
+  if (next !== null) return stay(focusField(state, form, next))
   const focusStep = FOCUS_STEPS.get(key)
-  if (focusStep !== undefined && fields.length > 1) {
-    const focus = findNeighbour(fields, focused, focusStep)?.name ?? form.focus
-    return stay(selectText(showForm(state, { ...form, focus }), fields))
-  }
   if (focused?.choices === undefined) return focusStep === undefined ? null : stay(state)
   const choice = findNeighbour(focused.choices, values[focused.name], focusStep ?? CHOICE_STEPS.get(key) ?? 0)
   return stay(showForm(state, { ...form, focus: focused.name, values: { ...values, [focused.name]: choice ?? '' } }))
+}
+
+/** Handles pasted text in a form. `null` if it is inserted into the field as one line. */
+export function pasteIntoForm(state: State, prompt: FormPrompt, text: string): State | null {
+  if ('hiddenText' in prompt.form) return pasteHiddenText(state, prompt.form, text)
+  const { definition, focused } = fillForm(state, prompt)
+  return focused?.choices === undefined ? (definition.paste?.(state, text) ?? null) : state
 }
 
 /** A password manager types the unlock key and Enter at once. */
@@ -77,7 +93,6 @@ const isComplete = ({ kind, hiddenText }: HiddenForm): boolean =>
 /** Letters are text in a form. */
 export const COPY_KEY = 'ctrl+y'
 
-const FOCUS_STEPS = new Map(Object.entries({ tab: 1, down: 1, 'shift+tab': -1, up: -1 }))
 const CHOICE_STEPS = new Map(Object.entries({ right: 1, l: 1, space: 1, left: -1, h: -1 }))
 
 const findNeighbour = <T>(items: readonly T[], item: T | undefined, step: number): T | undefined =>
@@ -97,13 +112,16 @@ function copyCommand(state: State, form: OpenForm, { definition, values }: Fille
 }
 
 /** The keys for the last line of the screen. */
-export function listFormKeys(state: State, prompt: FormPrompt): readonly (readonly [key: string, label: string])[] {
+export function listFormKeys(state: State, prompt: FormPrompt): readonly KeyHint[] {
   const { definition, fields, focused, isCopyOnly } = fillForm(state, prompt)
   return [
     ['Enter', isCopyOnly ? 'copy' : (definition.submitLabel ?? 'continue')],
     ...((focused?.choices?.length ?? 0) > 1 ? [['← →', 'choose'] as const] : []),
     ...(fields.length > 1 ? [['Tab', 'next field'] as const] : []),
-    ...(isCopyOnly || definition.hasCommand === false ? [] : [[formatKey(COPY_KEY), 'copy'] as const]),
-    ['Esc', isCopyOnly ? 'close' : 'cancel'],
+    ...(focused?.choices === undefined ? (definition.keys ?? []) : []),
+    ...(isCopyOnly || definition.hasCommand === false || focused?.isItem
+      ? []
+      : [[formatKey(COPY_KEY), 'copy'] as const]),
+    ['Esc', isCopyOnly ? 'close' : (definition.cancelLabel ?? 'cancel')],
   ]
 }

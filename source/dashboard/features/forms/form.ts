@@ -1,3 +1,4 @@
+import type { KeyHint } from '../../components/key-hints.tsx'
 import { withNavigation } from '../../state/change-state.ts'
 import type { Step } from '../../state/effect.ts'
 import type { FormPreview, FormValues, OpenForm } from '../../state/form.ts'
@@ -8,6 +9,8 @@ export type FormDefinition = {
   readonly title: string
   /** The label of Enter. Omitted if a question follows. */
   readonly submitLabel?: string
+  /** The label of Esc, while `pressKey` handles it. */
+  readonly cancelLabel?: string
   /** Omitted: the preview is a command that the user can copy. */
   readonly hasCommand?: false
   readonly listFields: (state: State) => readonly FormField[]
@@ -19,7 +22,11 @@ export type FormDefinition = {
   /** Whether Enter copies the command instead of calling `submit`. */
   readonly isCopyOnly?: (state: State) => boolean
   /** Handles a key that only this form has. `null` for other keys. */
-  readonly pressKey?: (state: State, values: FormValues, key: string) => Step | null
+  readonly pressKey?: (state: State, key: string) => State | null
+  /** Those keys, for the last line of the screen. */
+  readonly keys?: readonly KeyHint[]
+  /** Handles pasted text. `null` if it is inserted into the field as one line. */
+  readonly paste?: (state: State, text: string) => State | null
   /** Drops the draft of the form, after Esc. */
   readonly cancel?: (state: State) => State
   /** `state` has the form closed. After an error, the form stays open. */
@@ -32,8 +39,14 @@ export type FormField = {
   readonly label: string
   readonly hint?: string
   readonly choices?: readonly string[]
-  /** The present value of a setting. The field is marked if it has another. */
-  readonly initial?: string
+  /** Marks a setting whose value differs from the present one. */
+  readonly isChanged?: boolean
+  /** The length of the list below this field, with the items that a search hides. A form has at most one list. */
+  readonly itemCount?: number
+  /** A row of that list. The arrow keys reach it, and Tab skips it. */
+  readonly isItem?: true
+  /** Shown instead of the value. */
+  readonly cover?: string
   /** When the field gets the focus, its text is selected from this index, so that typing replaces it. */
   readonly findSelection?: (text: string) => number
 }
@@ -55,14 +68,34 @@ export function showForm(state: State, form: OpenForm, error?: string): State {
 
 export const withoutCopyNote = ({ copyNote: _, ...form }: OpenForm): OpenForm => form
 
-/** Selects the text of the field in focus, if the field asks for that. */
-export function selectText(state: State, fields: readonly FormField[]): State {
-  const { prompt } = state.ui.navigation
-  const findSelection = fields.find(({ name }) => name === prompt?.form?.focus)?.findSelection
+/** Gives a field the focus, and selects its text if the field asks for that. */
+export function focusField(state: State, form: OpenForm, { name, findSelection }: FormField, error?: string): State {
+  const shown = showForm(state, { ...form, focus: name }, error)
+  const { prompt } = shown.ui.navigation
   return prompt === null || findSelection === undefined
-    ? state
-    : withNavigation(state, { prompt: { ...prompt, selectionStart: findSelection(prompt.text) } })
+    ? shown
+    : withNavigation(shown, { prompt: { ...prompt, selectionStart: findSelection(prompt.text) } })
 }
+
+/** The field to which a key moves the focus. `null` if the key does not move it. */
+export function findNextField(fields: readonly FormField[], focus: string, key: string): FormField | null {
+  const step = FOCUS_STEPS.get(key)
+  if (step === undefined || fields.length < 2) return null
+  const stops = key.endsWith('tab') ? fields.filter(({ name, isItem }) => !isItem || name === focus) : fields
+  const index = stops.findIndex(({ name }) => name === focus) + step
+  const isPage = Math.abs(step) > 1
+  return stops.at(isPage ? Math.max(0, Math.min(stops.length - 1, index)) : index % stops.length) ?? null
+}
+
+export const FOCUS_STEPS: ReadonlyMap<string, number> = new Map(
+  Object.entries({ tab: 1, down: 1, 'shift+tab': -1, up: -1, pagedown: 8, pageup: -8 }),
+)
+
+/** The form with the text that is being typed. */
+export const withTypedText = <Form extends OpenForm>(form: Form, text: string): Form => ({
+  ...form,
+  values: { ...form.values, [form.focus]: text },
+})
 
 /** The values of all fields. A choice that is no longer offered becomes the first one. */
 export function readValues({ form, text }: FormPrompt, fields: readonly FormField[]): FormValues {
@@ -70,5 +103,5 @@ export function readValues({ form, text }: FormPrompt, fields: readonly FormFiel
     const value = name === form.focus ? text : (form.values[name] ?? '')
     return [name, choices === undefined || choices.includes(value) ? value : (choices[0] ?? '')]
   })
-  return Object.fromEntries(values)
+  return { ...form.values, ...Object.fromEntries(values) }
 }

@@ -12,13 +12,17 @@ import {
 import { mergeEdit, type SpecEdit, specOf } from '../../../operations/service-edit/merge-specs.ts'
 import { listNewReferences } from '../../../operations/service-edit/references.ts'
 import { imageOf } from '../../../operations/service-edit/update-flags.ts'
+import { readVariables } from '../../../operations/service-edit/variables.ts'
 import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
+import { isRevealed } from '../../screens/inspect/inspected-document.ts'
 import { notify, withNavigation } from '../../state/change-state.ts'
-import { type Step, stay } from '../../state/effect.ts'
+import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { EditDraft, EditProposal } from '../../state/form.ts'
+import { findKeyName } from '../../state/key-hints.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { isUserBusy } from '../operations/ask-question.ts'
+import { isUserBusy, withQuestion } from '../operations/ask-question.ts'
 import { askForTypedOperations } from '../operations/resolve-image.ts'
 import { findObstacle, withOperations } from '../operations/send-operation.ts'
 import { showEditForm } from './edit-fields.ts'
@@ -61,11 +65,19 @@ export function onReferencesLookedUp(state: State, requestId: number, result: Sp
   if (isUserBusy(state)) return stay(notify(next, 'warning', `The edit of ${operation.name} was not sent`))
   return 'path' in result
     ? returnEdit(next, draft, result)
-    : askAboutEdit(next, { draft, operation: { ...operation, edit: result } })
+    : askAboutEdit(next, { ...editLookup, operation: { ...operation, edit: result } })
+}
+
+function askAboutEdit(state: State, proposal: EditProposal): Step {
+  const { form } = proposal
+  return andThen(openQuestion(state, proposal), asked => {
+    const { question } = asked.swarm.operations
+    return stay(question === null || form === undefined ? asked : withQuestion(asked, { ...question, form }))
+  })
 }
 
 /** A new image alone is the same operation as with `:image`. The form keeps no draft of it: the next tag is typed over it. */
-function askAboutEdit(state: State, { operation, draft }: EditProposal): Step {
+function openQuestion(state: State, { operation, draft }: EditProposal): Step {
   const { serviceId, name, image, resolution, options, edit } = operation
   if (image === '' || options.length > 0 || draft?.kind === 'file') return askForTypedOperations(state, [operation])
   const replaced = { image: imageOf(edit.before) }
@@ -76,9 +88,18 @@ function askAboutEdit(state: State, { operation, draft }: EditProposal): Step {
 
 function returnEdit(state: State, draft: EditDraft | null, problem: EditProblem): Step {
   if (draft === null) return stay(notify(state, 'warning', problem.text))
-  return draft.kind === 'form'
-    ? stay(showEditForm(state, draft, problem))
-    : { state, effects: [{ kind: 'edit-spec', draft, problem }] }
+  return draft.kind === 'form' ? stay(showEditForm(state, draft, problem)) : openSpecFile(state, draft, problem)
+}
+
+/** `revealed`: differs from that of a kept draft if the user has switched the masks since. */
+export function openSpecFile(
+  state: State,
+  draft: EditDraft,
+  problem: EditProblem | null,
+  revealed = draft.revealed,
+): Step {
+  const revealKey = findKeyName(state.settings.bindings, 'reveal')
+  return { state, effects: [{ kind: 'edit-spec', draft, problem, revealed, revealKey }] }
 }
 
 /** Drops the draft of an accepted edit. A file that the engine refuses is opened again. */
@@ -97,10 +118,16 @@ export function onEditAnswered(state: State, operation: Operation, outcome: Outc
 export const findEditObstacle = (state: State, { serviceId, name }: OnService): string | null =>
   findObstacle(state, { kind: 'change-image', serviceId, name, image: '', resolution: UNRESOLVED })
 
-/** Each draft has its own copy of the spec, by which its operation is recognised. */
-export function createDraft(kind: EditDraft['kind'], service: Service): EditDraft {
+/**
+ * Each draft has its own copy of the spec, by which its operation is recognised. Variables that the user has revealed on
+ * the screen stay revealed.
+ */
+export function createDraft(state: State, kind: EditDraft['kind'], service: Service): EditDraft {
   const spec = { ...specOf(service) }
-  return { kind, serviceId: service.id, name: service.name, before: spec, after: spec }
+  const { ref } = currentView(state).screen
+  const isShown = isRevealed(state) && ref?.kind === 'service' && ref.id === service.id
+  const revealed = isShown ? [...readVariables(spec).keys()] : []
+  return { kind, serviceId: service.id, name: service.name, before: spec, after: spec, revealed }
 }
 
 /** Moves an edit to the present spec, with the changes of others. */

@@ -2,22 +2,21 @@ import { type DocumentLine, isWithin, pathOfValue } from '../../screens/inspect/
 import { findObjectName, maskedDocumentOf, unfoldedLines } from '../../screens/inspect/document-lines.ts'
 import { documentText } from '../../screens/inspect/document-text.ts'
 import {
-  countMaskedValues,
   findInspectedDocument,
   type InspectedDocument,
-  isRevealed,
   listDocumentLines,
 } from '../../screens/inspect/inspected-document.ts'
 import { findNextHit, unfoldPath } from '../../screens/inspect/search-document.ts'
 import { selectedId } from '../../screens/registry.ts'
 import { findInspectedObject } from '../../screens/selection.ts'
 import type { Action } from '../../state/action.ts'
-import { notify, withNavigation, withView } from '../../state/change-state.ts'
+import { notify, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
-import { currentView, type DocumentOptions, screenKey } from '../../state/screen.ts'
+import { currentView, type DocumentOptions } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { push } from '../navigation/views.ts'
+import { REVEAL } from './reveal-values.ts'
 
 /** Shows the selected object as the engine sends it. */
 export function openInspect(state: State): State {
@@ -45,26 +44,19 @@ export const INSPECT_KEYS: readonly Action[] = [
     isUseful: state => findFoldableLine(state) !== undefined,
   },
   documentKey('fold-all', 'z', { description: 'fold or unfold everything', barLabel: 'fold all' }, foldOrUnfoldAll),
-  {
-    name: 'reveal',
-    keys: ['v'],
-    group: 'inspect',
-    description: 'show masked values, for example passwords and tokens',
-    barLabel: 'reveal',
-    run: state => stay(toggleMasks(state)),
-    isUseful: state => isRevealed(state) || countMaskedValues(state) > 0,
-  },
+  REVEAL,
   documentKey('format', 'y', { description: 'YAML or JSON', barLabel: 'format' }, changeFormat),
   documentKey('pager', 'P', { description: 'open in $PAGER' }, (state, shown, object) =>
     openInProgram(state, shown, object, 'pager'),
   ),
-  documentKey(
-    'editor',
-    'e',
-    { description: 'open a copy in $EDITOR; changes are not sent', menuLabel: 'open in $EDITOR' },
-    (state, shown, object) => openInProgram(state, shown, object, 'editor'),
-  ),
 ]
+
+export const OPEN_COPY: Action = documentKey(
+  'editor',
+  'e',
+  { description: 'open a copy in $EDITOR; changes are not sent', menuLabel: 'open in $EDITOR' },
+  (state, shown, object) => openInProgram(state, shown, object, 'editor'),
+)
 
 /** Folds the selected part, or unfolds it. */
 export const foldSelected = (state: State): Step => withDocument(state, toggleFold)
@@ -106,15 +98,6 @@ export function searchInspect(state: State, text: string): State {
 
 export function inspectSearch(state: State): string {
   return findInspectedDocument(state)?.options.search ?? ''
-}
-
-/** Shows masked values, or masks them again. They are also masked when the user leaves the screen. */
-export function toggleMasks(state: State): State {
-  if (isRevealed(state)) return withNavigation(state, { revealedScreen: null })
-  const { screen } = currentView(state)
-  if (screen.kind === 'inspect' && countMaskedValues(state) === 0)
-    return notify(state, 'info', 'Nothing is masked here')
-  return withNavigation(state, { revealedScreen: screenKey(screen) })
 }
 
 function withOptions(state: State, { options }: InspectedDocument, change: Partial<DocumentOptions>): State {
@@ -182,7 +165,5 @@ const MAX_FILE_NAME_LENGTH = 100
 /** `problem`: why the program could not start. */
 export function onProgramClosed(state: State, program: 'pager' | 'editor', problem: string | null): State {
   if (problem !== null) return notify(state, 'warning', problem)
-  return program === 'pager'
-    ? state
-    : notify(state, 'info', 'That was a copy: your changes are not sent to the swarm. See :edit')
+  return program === 'pager' ? state : notify(state, 'info', 'That was a copy: your changes are not sent to the swarm')
 }

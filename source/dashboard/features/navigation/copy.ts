@@ -2,7 +2,7 @@ import { MASKED_VALUE } from '../../../basics/shell-command.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
 import { documentText } from '../../screens/inspect/document-text.ts'
-import { findInspectedDocument } from '../../screens/inspect/inspected-document.ts'
+import { findInspectedDocument, isRevealed } from '../../screens/inspect/inspected-document.ts'
 import { filterLogLines } from '../../screens/logs/log-lines.ts'
 import { logOptionsOf } from '../../screens/logs/log-options.ts'
 import { logArea, maxTopIndex, topIndex } from '../../screens/logs/log-size.ts'
@@ -22,6 +22,8 @@ type Copied = {
   readonly label: string
   /** Set if the text is the name of an object that also has an ID. */
   readonly name?: string
+  /** The label repeats the text. */
+  readonly isLine?: true
 }
 
 /**
@@ -33,13 +35,15 @@ export function copySelected(state: State): Step {
   const { focus } = currentView(state)
   const copied = findTextToCopy(state, focus)
   if (copied === null || copied.text === '') return stay(notify(state, 'info', 'Nothing to copy here'))
+  // Casts have the notice, so it must not repeat a revealed value.
+  const label = copied.isLine && isRevealed(state) ? 'the line' : copied.label
   const bytes = new TextEncoder().encode(copied.text).length
   if (bytes > MAX_BYTES) {
     return stay(
       notify(
         state,
         'warning',
-        `Can't copy ${copied.label}: a terminal takes at most ${MAX_BYTES} bytes` +
+        `Can't copy ${label}: a terminal takes at most ${MAX_BYTES} bytes` +
           (focus === 'inspect' ? keyHint(state, 'pager', key => `; ${key} opens it`) : ''),
       ),
     )
@@ -47,7 +51,7 @@ export function copySelected(state: State): Step {
   const isMasked = copied.text.includes(MASK) || copied.text.includes(MASKED_VALUE)
   const remembered = withNavigation(state, { copiedName: copied.name ?? null })
   const masks = isMasked ? `; masked values stay masked${formatRevealHint(state, focus)}` : ''
-  return copyText(remembered, copied.text, ` ${copied.label}${masks}`)
+  return copyText(remembered, copied.text, ` ${label}${masks}`)
 }
 
 /** `ending`: the rest of the notice, after "Copied". */
@@ -96,6 +100,7 @@ function copyLogLines(state: State): Copied | null {
 
 const copyLine = (text: string): Copied => ({
   text,
+  isLine: true,
   label: text.length > MAX_LABEL_LENGTH ? `${text.slice(0, MAX_LABEL_LENGTH)}…` : text,
 })
 

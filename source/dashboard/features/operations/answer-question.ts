@@ -1,5 +1,7 @@
-import { notify } from '../../state/change-state.ts'
+import { rewordQuestion } from '../../../operations/questions/summary.ts'
+import { notify, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
+import { REVEAL_KEY } from '../../state/form.ts'
 import { isNonLatinKey, LAYOUT_NOTICE } from '../../state/keyboard-layout.ts'
 import type { OpenQuestion, RejectedKey } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
@@ -26,7 +28,9 @@ import { scrollQuestion } from './scroll-question.ts'
 export function answerQuestion(state: State, key: string, isTogether = false): Step {
   const openQuestion = state.swarm.operations.question
   if (openQuestion === null) return stay(state)
-  if (key === 'esc') return stay(cancelQuestion(state, openQuestion))
+  if (key === 'esc') return stay(returnToForm(cancelQuestion(state, openQuestion), openQuestion))
+  if (key === REVEAL_KEY && hasMaskedValues(openQuestion))
+    return stay(withQuestion(state, { ...openQuestion, isRevealed: !openQuestion.isRevealed }))
   if (isDetailsKey(openQuestion, key))
     return stay(withQuestion(state, { ...openQuestion, hasDetails: !openQuestion.hasDetails, scrollOffset: 0 }))
   if (key === READ_NODES_KEY) return stay(withQuestion(state, { ...openQuestion, mayLogIn: true }))
@@ -36,7 +40,7 @@ export function answerQuestion(state: State, key: string, isTogether = false): S
   if (openQuestion.isConfirmed) return stay(pressKeyAfterYes(state, openQuestion, key))
   const otherWay = isName || isTogether || isTypedInto(openQuestion) ? null : findOtherDrain(openQuestion.request)
   if (key === 'g' && otherWay !== null) return replaceQuestion(state, otherWay)
-  const scrolled = scrollQuestion(state, openQuestion, key, isName)
+  const scrolled = scrollQuestion(state, revealQuestion(openQuestion), key, isName)
   if (scrolled !== null) return stay(withQuestion(state, { ...openQuestion, hasDetails: true, scrollOffset: scrolled }))
   const { obstacle } = openQuestion.question
   if (obstacle !== undefined) {
@@ -45,6 +49,21 @@ export function answerQuestion(state: State, key: string, isTogether = false): S
   }
   if (isName) return pressNameKey(state, openQuestion, key)
   return isTogether ? stay(rejectKey(state, openQuestion, 'typed', key)) : pressAnswerKey(state, openQuestion, key)
+}
+
+/** Without its form, the correction that the user types next would run as keys. */
+const returnToForm = (state: State, { form }: OpenQuestion): State =>
+  form === undefined
+    ? state
+    : withNavigation(state, { prompt: { kind: 'form', form, text: form.values[form.focus] ?? '' } })
+
+export const hasMaskedValues = ({ question }: OpenQuestion): boolean =>
+  question.consequences.some(({ revealed }) => revealed !== undefined)
+
+/** The question with its masked values, if the user has asked for them. */
+export function revealQuestion(open: OpenQuestion): OpenQuestion {
+  if (open.isRevealed !== true) return open
+  return { ...open, question: rewordQuestion(open.question, ({ revealed }) => revealed) }
 }
 
 /** `?` is typed only if the required name continues with it. */
@@ -63,7 +82,7 @@ function pressAnswerKey(state: State, openQuestion: OpenQuestion, key: string): 
     case 'enter':
       if (isTyping) return stay(rejectKey(state, openQuestion, 'typed', key))
       if (openQuestion.selectedAnswer === 'no')
-        return stay(notify(decline(state), 'info', 'Cancelled (No was selected)'))
+        return stay(returnToForm(notify(decline(state), 'info', 'Cancelled (No was selected)'), openQuestion))
       return canConfirmWithEnter(openQuestion)
         ? confirm(state, openQuestion)
         : stay(rejectKey(state, openQuestion, 'other', key))

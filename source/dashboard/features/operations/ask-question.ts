@@ -89,11 +89,13 @@ export const isUserBusy = ({ ui, swarm }: State): boolean =>
 
 /** Replaces the open question. The details stay open if the user was reading them. */
 export function replaceQuestion(state: State, request: ChangeRequest): Step {
-  const { hasDetails = false, isNoPreselected = false, mayLogIn } = state.swarm.operations.question ?? {}
+  const { hasDetails = false, isNoPreselected = false, mayLogIn, form } = state.swarm.operations.question ?? {}
   return andThen(requestChange(decline(state), request), asked => {
     const { question } = asked.swarm.operations
     const replaced =
-      question === null ? asked : withQuestion(asked, { ...question, hasDetails, ...(mayLogIn && { mayLogIn }) })
+      question === null
+        ? asked
+        : withQuestion(asked, { ...question, hasDetails, ...(mayLogIn && { mayLogIn }), ...(form && { form }) })
     return stay(isNoPreselected ? preselectNo(replaced) : replaced)
   })
 }

@@ -6,9 +6,11 @@ import { type KeyHint, KeyHints, keyHintsRow } from '../../components/key-hints.
 import { Line } from '../../components/line.tsx'
 import { span } from '../../components/text/row.ts'
 import { KEY, QUIET, STRONG } from '../../components/theme/theme.ts'
+import { REVEAL_KEY } from '../../state/form.ts'
+import { formatKey } from '../../state/key-groups.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { EditLine } from '../navigation/line-edit.ts'
-import { canConfirmWithEnter, typedLineOf } from './answer-question.ts'
+import { canConfirmWithEnter, hasMaskedValues, typedLineOf } from './answer-question.ts'
 import { findOtherDrain, isArmed, isTypedInto } from './ask-question.ts'
 import { fitsNameInRow } from './scroll-question.ts'
 
@@ -20,6 +22,7 @@ export function Answers({ openQuestion }: Props): ReactNode {
   const { question, isConfirmed, hasDetails } = openQuestion
   const { confirmation, obstacle } = question
   const details: KeyHint = ['?', hasDetails ? 'summary' : 'details']
+  const reveal: KeyHint = [formatKey(REVEAL_KEY), openQuestion.isRevealed ? 'mask' : 'reveal']
   if (isConfirmed) {
     const awaited = state.swarm.polling.link.kind === 'live' ? 'the effects are known' : 'the swarm responds'
     return (
@@ -42,7 +45,10 @@ export function Answers({ openQuestion }: Props): ReactNode {
     <Indented>
       {confirmation.kind === 'type' && <TypedName name={confirmation.name} typed={typedLineOf(openQuestion)} />}
       {isArmed(state) ? (
-        <KeyHints hints={[...listAnswerKeys(openQuestion), details]} gap={GAP} />
+        <KeyHints
+          hints={[...listAnswerKeys(openQuestion), ...(hasMaskedValues(openQuestion) ? [reveal] : []), details]}
+          gap={GAP}
+        />
       ) : (
         <Line look={QUIET}>read first</Line>
       )}
@@ -81,7 +87,7 @@ function listAnswerKeys(openQuestion: OpenQuestion): readonly KeyHint[] {
   const other = findOtherDrain(request)
   return [
     ['y', verb, selectedAnswer === 'yes' && canConfirmWithEnter(openQuestion)],
-    ['Esc', 'cancel', selectedAnswer === 'no'],
+    ['Esc', openQuestion.form === undefined ? 'cancel' : 'back', selectedAnswer === 'no'],
     ...(other === null ? [] : [['g', other.kind === 'graceful-drain' ? 'graceful' : 'plain'] as const]),
   ]
 }

@@ -17,6 +17,7 @@ import { KEY, PLAIN, QUIET, STRONG, weightLook } from '../../components/theme/th
 import { formatKey } from '../../state/key-groups.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
+import { revealQuestion } from './answer-question.ts'
 import { isLookupAwaited, isPlanAwaited } from './plan-question.ts'
 import { Answers, countAnswerRows } from './question-answers.tsx'
 import { explainUnreadNodes } from './question-inventory.ts'
@@ -29,7 +30,7 @@ type Props = { readonly body: Area; readonly openQuestion: OpenQuestion }
 /** Shows the risks of an operation, its effect and its docker command before it runs, or all its consequences. */
 export function QuestionCard({ body, openQuestion }: Props): ReactNode {
   const state = useDashboardState()
-  const { question, hasDetails, scrollOffset } = openQuestion
+  const { question, hasDetails, scrollOffset } = revealQuestion(openQuestion)
   const { switches = [] } = question
   const width = cardTextWidth(body)
   const count = useCountRows(width)
@@ -66,11 +67,15 @@ function Summary({ question, planning, height }: TextProps): ReactNode {
   const riskRows = Math.max(2, Math.min(countRiskRows(risks, count), height - count(...effect, ...planning) - 2))
   const warnings = fitRisks(risks, riskRows, count)
   const [first = '', ...others] = question.commands
-  const settingRows = height - count(...warnings, ...effect, ...planning, { command: first }) - 1
+  const freeRows = height - count(...warnings, ...effect, ...planning) - 1
+  const commandRows = count({ command: first })
+  // One row replaces a command that can't fit.
+  const fitsCommand = commandRows + count(...fitSettings(question.consequences, 0)) <= freeRows
+  const settingRows = freeRows - (fitsCommand ? commandRows : 1)
   const notes = fitNotes(state, all, settingRows - count(...fitSettings(question.consequences, 0)), count)
   const settings = fitSettings(question.consequences, settingRows - count(...notes))
   const text = [...warnings, ...settings, ...effect, ...notes, ...planning]
-  const maxCommandRows = others.length === 0 ? height : Math.max(MAX_COMMAND_ROWS, count({ command: first }) + 1)
+  const maxCommandRows = others.length === 0 ? height : Math.max(MAX_COMMAND_ROWS, commandRows + 1)
   const commands = listCommands(question.commands, Math.min(maxCommandRows, height - count(...text) - 1), width)
   return (
     <Box flexDirection="column" maxHeight={Math.max(0, height)} overflowY="hidden">

@@ -65,12 +65,13 @@ function formatRebootHint(state: State, note: Consequence): string {
   )
 }
 
-/** A row for each changed setting. The last row counts those that do not fit. */
+/** A row for each changed setting, or several if there is room. The last row counts those that do not fit. */
 export function fitSettings(consequences: readonly Consequence[], height: number): readonly Passage[] {
   const texts = consequences.filter(({ isSetting }) => isSetting).map(({ text }) => text)
   const shown = texts.length <= Math.max(2, height) ? texts : texts.slice(0, Math.max(1, height - 1))
   const more = shown.length < texts.length ? [`and ${texts.length - shown.length} more changes: press ?`] : []
-  return [...shown, ...more].map(text => ({ text, sign: INDENT, maxRows: 1 }))
+  const maxRows = Math.max(1, Math.floor(height / texts.length))
+  return [...shown, ...more].map(text => ({ text, sign: INDENT, maxRows }))
 }
 
 /**

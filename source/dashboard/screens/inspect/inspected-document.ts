@@ -1,4 +1,5 @@
 import type { ObjectKind, Ref } from '../../../swarm/api/references.ts'
+import { keyHint } from '../../state/key-hints.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { currentView, type DocumentOptions, screenKey, type View } from '../../state/screen.ts'
@@ -41,6 +42,12 @@ export const objectOf = (resource: Resource | null): object | null => {
 /** The user has made masked values visible, until the screen is left. */
 export const isRevealed = (state: State): boolean =>
   state.ui.navigation.revealedScreen === screenKey(currentView(state).screen)
+
+/** Names the key for the masks, behind a heading. The past has no values to show. */
+export const formatMaskHint = (state: State): string =>
+  state.past === null
+    ? keyHint(state, 'reveal', key => `  ${key} ${isRevealed(state) ? 'masks' : 'shows'} the values`)
+    : ''
 
 /** The lines on the screen. A folded value takes one line. */
 export function listDocumentLines(state: State): readonly DocumentLine[] {

@@ -1,7 +1,9 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
+import { listSettingChanges } from '../../../operations/consequences/setting-changes.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
+import { toEffectiveSpec } from '../../../swarm/rules/effective-spec.ts'
 import { diffSpecs, type SettingChange, whyNothingDiffers } from '../../../swarm/snapshot/diff-specs.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { type Fact, heading } from '../../components/facts/fact.ts'
@@ -10,6 +12,7 @@ import { DANGER, GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
+import { formatMaskHint, isRevealed } from '../inspect/inspected-document.ts'
 import { findShownService } from '../shown-service.ts'
 
 /**
@@ -18,30 +21,50 @@ import { findShownService } from '../shown-service.ts'
  */
 export function lastChangeFacts(state: State): readonly Fact[] {
   const service = findShownService(state)
-  return service === null ? [] : factsOf(service, findResource(state, { kind: 'networks' }))
+  return service === null
+    ? []
+    : factsOf(
+        service,
+        findResource(state, { kind: 'networks' }),
+        state.past === null && isRevealed(state),
+        formatMaskHint(state),
+      )
 }
 
-const factsOf = memoizeLast((entry: ClusterService, networks: Resource | null): readonly Fact[] => {
-  const { present, previous } = entry.service.specs
-  if (typeof previous !== 'object' || previous === null) return noPreviousSpecFacts(entry)
-  const names = new Map(readNetworkList(networks?.value).map(({ id, name }) => [id, name]))
-  const settings = diffSpecs(previous, present).map(setting => replaceNetworkId(setting, names))
-  const changed = settings.filter(isChanged).length
-  return [
-    heading(
-      changed === 0
-        ? NOTHING_DIFFERS[whyNothingDiffers(previous, present)]
-        : `${formatCount(changed, 'setting')} changed`,
-      span(isRolledBack(entry) ? '  by the rollback' : '', QUIET),
-    ),
-    ...settingLines(settings),
-  ]
-})
+/** Whether the page masks values that the user can reveal. */
+export function hasSecretChanges(state: State): boolean {
+  const { present, previous } = findShownService(state)?.service.specs ?? {}
+  return (
+    state.past === null && previous != null && listSettingChanges(previous, present).some(({ isSecret }) => isSecret)
+  )
+}
+
+const factsOf = memoizeLast(
+  (entry: ClusterService, networks: Resource | null, showsValues: boolean, maskHint: string): readonly Fact[] => {
+    const { present, previous } = entry.service.specs
+    if (typeof previous !== 'object' || previous === null) return noPreviousSpecFacts(entry)
+    const names = new Map(readNetworkList(networks?.value).map(({ id, name }) => [id, name]))
+    const settings = diffSpecs(toEffectiveSpec(previous), toEffectiveSpec(present)).map(setting =>
+      replaceNetworkId(setting, names),
+    )
+    const changed = settings.filter(isChanged).length
+    return [
+      heading(
+        changed === 0
+          ? NOTHING_DIFFERS[whyNothingDiffers(previous, present)]
+          : `${formatCount(changed, 'setting')} changed`,
+        span(isRolledBack(entry) ? '  by the rollback' : '', QUIET),
+        span(settings.some(setting => setting.isSecret && isChanged(setting)) ? maskHint : '', QUIET),
+      ),
+      ...settingLines(showsValues ? settings.map(setting => ({ ...setting, isSecret: false })) : settings),
+    ]
+  },
+)
 
 const NOTHING_DIFFERS = {
   same: 'No settings changed',
   'same as recorded': 'No settings changed, as far as they are recorded',
-  'other form': 'Only the order of settings changed, or empty ones',
+  'other form': 'Only an order, empty settings or defaults changed',
 } as const
 
 /** An automatic rollback leaves no previous spec to compare with: it restored that spec. */

@@ -7,7 +7,7 @@ import { factsDetail, slotsDetail } from '../details/details.tsx'
 import type { Detail } from '../panels/panel.ts'
 import { findShownService } from '../shown-service.ts'
 import { progressFacts } from './progress-facts.ts'
-import { CONTAINER_HEADING, serviceFacts } from './service-facts.ts'
+import { CONTAINER_HEADING, serviceFacts, VARIABLES_TITLE } from './service-facts.ts'
 
 /** A service below a list: the progress of its update, its slots and its settings. */
 export function serviceDetails(state: State, entry: ClusterService | null | undefined): readonly Detail[] {
@@ -19,12 +19,12 @@ export function serviceDetails(state: State, entry: ClusterService | null | unde
   return [...slotsDetail(`Slots of ${name}`, [entry]), factsDetail(state, `Service ${name}`, facts)]
 }
 
-/** Arguments and health checks can contain passwords, so they stay on the page that the user opens for them. */
+/** Arguments, variables and health checks can contain passwords, so they stay on the page that the user opens for them. */
 export const listOpenSettings = (state: State, entry = findShownService(state)): readonly Fact[] =>
   withoutContainer(serviceFacts(state, entry))
 
 const withoutContainer = memoize((facts: readonly Fact[]): readonly Fact[] =>
   listSections(facts)
-    .filter(([first]) => first?.id !== CONTAINER_HEADING.id)
+    .filter(([first]) => first?.id !== CONTAINER_HEADING.id && first?.id !== heading(VARIABLES_TITLE).id)
     .flat(),
 )

@@ -4,6 +4,8 @@ import { formatDockerDuration, formatDuration } from '../../../basics/durations.
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
+import { specOf } from '../../../operations/service-edit/merge-specs.ts'
+import { readVariables } from '../../../operations/service-edit/variables.ts'
 import type { ObjectKind } from '../../../swarm/api/references.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { MASK, maskSetting, NOT_RECORDED } from '../../../swarm/masking/masking.ts'
@@ -29,6 +31,7 @@ import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { formatMaskHint, isRevealed } from '../inspect/inspected-document.ts'
 import { labelFacts } from '../panels/label-facts.ts'
 import { findShownService } from '../shown-service.ts'
 import { placementFacts } from './placement-facts.ts'
@@ -38,11 +41,25 @@ export function serviceFacts(state: State, service = findShownService(state)): r
   const cluster = state.swarm.reading?.cluster
   if (service === null || cluster === undefined) return []
   const now = Math.floor(swarmNow(state) / SECOND_MS) * SECOND_MS
-  return factsOf(service, cluster, now, findResource(state, { kind: 'networks' }))
+  return factsOf(
+    service,
+    cluster,
+    now,
+    findResource(state, { kind: 'networks' }),
+    isRevealed(state),
+    formatMaskHint(state),
+  )
 }
 
 const factsOf = memoizeLast(
-  (entry: ClusterService, cluster: Cluster, now: number, networks: Resource | null): readonly Fact[] => {
+  (
+    entry: ClusterService,
+    cluster: Cluster,
+    now: number,
+    networks: Resource | null,
+    showsValues: boolean,
+    maskHint: string,
+  ): readonly Fact[] => {
     const { service } = entry
     return [
       ...identityFacts(service, now),
@@ -50,6 +67,7 @@ const factsOf = memoizeLast(
       ...networkFacts(service, networks),
       ...fileFacts(service),
       ...containerFacts(service, supportsStartInterval(cluster)),
+      ...variableFacts(service, showsValues, maskHint),
       ...resourceFacts(service),
       ...lifecycleFacts(service.settings, service.restartCondition),
       heading('Update'),
@@ -159,7 +177,7 @@ const supportsStartInterval = ({ nodes }: Cluster): boolean =>
   nodes.every(({ node }) => node.engineVersion === '' || Number.parseInt(node.engineVersion, 10) >= 25)
 
 function containerFacts({ settings }: Service, hasStartInterval: boolean): readonly Fact[] {
-  const { command, args, environmentNames, user, workingDirectory, hostname, hosts, nameServers, isReadOnly } = settings
+  const { command, args, user, workingDirectory, hostname, hosts, nameServers, isReadOnly } = settings
   const facts = [
     ...textFact('command', command.map(quoteWord).join(' ')),
     ...textFact('arguments', args.map(quoteWord).join(' ')),
@@ -172,19 +190,28 @@ function containerFacts({ settings }: Service, hasStartInterval: boolean): reado
     ),
     ...textFact('name servers', nameServers.join(' ')),
     ...(isReadOnly ? [fact('root file system', span('read-only'))] : []),
-    ...factList(
-      'environment',
-      environmentNames.map((name, index) => ({
-        name: String(index),
-        parts: [span(name), span(name === NOT_RECORDED ? '' : `=${MASK}`, QUIET)],
-      })),
-    ),
     ...healthCheckFacts(settings.healthCheck, hasStartInterval),
   ]
   return facts.length === 0 ? [] : [CONTAINER_HEADING, ...facts]
 }
 
 export const CONTAINER_HEADING = heading('Container')
+export const VARIABLES_TITLE = 'Variables'
+
+function variableFacts(service: Service, showsValues: boolean, maskHint: string): readonly Fact[] {
+  const values = readVariables(specOf(service))
+  const lines = [...new Set(service.settings.environmentNames)].map((name): FactLine => {
+    const value = showsValues ? span(`=${values.get(name) ?? ''}`, STRONG) : span(`=${MASK}`, QUIET)
+    return { name, parts: name === NOT_RECORDED ? [span(name)] : [span(name), value] }
+  })
+  return lines.length === 0 ? [] : [heading(VARIABLES_TITLE, span(maskHint, QUIET)), ...factList('environment', lines)]
+}
+
+/** The lines of the variables that the user can reveal. */
+export function listVariableFactIds(state: State): readonly string[] {
+  const entry = state.past === null ? findShownService(state) : null
+  return entry === null ? [] : variableFacts(entry.service, false, '').map(({ id }) => id)
+}
 
 const textFact = (label: string, text: string): readonly Fact[] => (text === '' ? [] : [fact(label, span(text))])
 

@@ -199,6 +199,37 @@ services:
     stack: shop
     networks: [shop_default, traefik-public]
     replicas: 3
+    env:
+      - BASKET_TTL=72h
+      - CATALOG_URL=http://catalog-api:8080
+      - CORS_ORIGINS=https://shop.example.com,https://checkout.example.com
+      - CURRENCY=EUR
+      - DB_HOST=postgres
+      - DB_NAME=shop
+      - DB_PASSWORD_FILE=/run/secrets/shop_postgres_password
+      - DB_POOL_SIZE=20
+      - DB_USER=checkout
+      - FEATURE_FLAGS={"giftCards":true,"expressPay":false}
+      - HTTP_PROXY=
+      - JAVA_OPTS=-Xms256m -Xmx512m -XX:+UseG1GC -XX:+ExitOnOutOfMemoryError -Dfile.encoding=UTF-8
+      - LOG_FORMAT=json
+      - LOG_LEVEL=info
+      - MAIL_FROM=Example Shop <orders@example.com>
+      - OTEL_EXPORTER_OTLP_ENDPOINT=http://otel.example.com:4317
+      - OTEL_SERVICE_NAME=checkout
+      - PAYMENT_API_KEY=example-4f9c27d1b8e6
+      - PAYMENT_RETRIES=3
+      - PAYMENT_TIMEOUT=20s
+      - PAYMENT_URL=https://pay.example.com/v2
+      - PUBLIC_URL=https://checkout.example.com
+      - RABBITMQ_URL=amqp://checkout:example-71c0@rabbitmq:5672/orders
+      - REDIS_URL=redis://redis:6379/1
+      - SERVER_PORT=8080
+      - SESSION_SECRET=example-a83d05e7c942
+      - SHIPPING_COUNTRIES=AT,BE,DE,FI,FR,NL
+      - SPRING_PROFILES_ACTIVE=production
+      - TAX_MODE=gross
+      - TZ=Europe/Berlin
     secrets: [shop_postgres_password]
     health: { test: "wget -qO- http://localhost:8080/healthz", interval: 10s, retries: 3, start-period: 30s }
     reserve: { cpus: 0.25, memory: 256MiB }
@@ -216,6 +247,15 @@ services:
     stack: shop
     networks: [shop_default]
     replicas: 2
+    env:
+      - LOG_LEVEL=info
+      - MAIL_FROM=Example Shop <orders@example.com>
+      - RABBITMQ_URL=amqp://mailer:example-52be@rabbitmq:5672/orders
+      - SMTP_HOST=smtp.example.com
+      - SMTP_PASSWORD_FILE=/run/secrets/smtp_password
+      - SMTP_PORT=587
+      - SMTP_USER=orders
+      - TZ=Europe/Berlin
     secrets: [smtp_password]
   shop_image-resizer:
     image: darthsim/imgproxy:v3.27@sha256:6f9043ffab16c2e3b31a77d6d6f8fc693ea0bf5e85f15268437465d591afae16
@@ -237,6 +277,10 @@ services:
     stack: shop
     networks: [shop_default]
     replicas: 2
+    env:
+      - ES_JAVA_OPTS=-Xms3g -Xmx3g
+      - cluster.name=shop
+      - discovery.seed_hosts=tasks.elasticsearch
     max-per-node: 1
     constraints: [node.labels.tier == app]
     volumes: [shop_search-data:/usr/share/elasticsearch/data]

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { startEditSession } from './edit-session.ts'
+import { PASSWORD, startEditSession } from './edit-session.ts'
 
 describe(':update', () => {
   for (const line of [
@@ -66,7 +66,7 @@ describe(':edit', () => {
         .replace('Labels:', 'Labels:\n  v: 1.10'),
     )
     await run('edit api')
-    assert.match(screen(), /label v: added \(1\.10\).*environment MODE: changes \(•••\)/s)
+    assert.match(screen(), /label v: added \(1\.10\).*environment MODE: ••• → staple/s)
     await press('y')
     const container = expected.TaskTemplate.ContainerSpec
     expected.Labels.v = '1.10'
@@ -79,11 +79,12 @@ describe(':edit', () => {
   for (const [right, wrong, cause] of [
     ['    Image:', '\tImage:', 'Indent lines with spaces'],
     ['Image:', 'Imgae:', 'did you mean Image?'],
-    ['Mode: 256', 'Mode: 400', 'Mode needs a mode such as 0440'],
+    ['Mode: 0400', 'Mode: 400', 'Mode needs a mode such as 0440'],
     ['DB=•••', 'DB2=•••', 'Env needs the whole value'],
     ['- MODE=•••', '- MODE: x', 'write variables as NAME=VALUE'],
     ['Name: api', 'Name: api2', "Swarm can't rename a service"],
     ['Name: api', 'Name: api\nUpdateConfig: { Order: random }', 'random'],
+    ['Name: api', 'Name: api\nEndpointSpec: { Ports: [PublishMode: hots] }', 'PublishMode needs one of ingress, host'],
     ['SecretName: cert', 'SecretName: none', 'There is no secret "none"'],
   ]) {
     test(`${JSON.stringify(wrong)} opens the file again with the line, the cause and the other edits`, async () => {
@@ -155,6 +156,97 @@ describe(':edit', () => {
     await press('n')
     await run('edit api')
     assert.match(screen(), /# edited spec of api, through the API/)
+  })
+
+  test('a new section gets the defaults of the docker CLI, and a lost parallelism is named', async () => {
+    const { run, press, saves, spec, screen, session } = startEditSession()
+    await run('update api --update-delay 15s')
+    assert.deepEqual(screen().match(/update [a-z ]+:.*?(?= {2})/g), ['update delay: 0 s → 15 s'])
+    await press('n')
+    saves.push(
+      text => `${text}UpdateConfig:\n  Delay: 10s\n`,
+      text => text.replace(/ +Parallelism: 1\n/, ''),
+    )
+    await run('edit api')
+    assert.match(screen(), /\$ docker service update --update-delay 10s api/)
+    await press('y')
+    assert.equal(spec().UpdateConfig.Parallelism, 1)
+    session.pass(30)
+    await run('edit api')
+    assert.match(screen(), /update parallelism: 1 → 0 \(all tasks at once\)/)
+  })
+
+  test('a volume that becomes a bind mount must lose its options, and leaves its data', async () => {
+    const { run, saves, files, screen, session, interfere, swarm } = startEditSession()
+    const volume = { Type: 'volume', Source: 'pages', Target: '/data', VolumeOptions: { NoCopy: true } }
+    interfere('TaskTemplate.ContainerSpec.Mounts', [volume])
+    session.pass(60)
+    saves.push(
+      text => text.replace('Type: volume', 'Type: bind').replace('Source: pages', 'Source: /mnt/pages'),
+      text => text.replace(/ +VolumeOptions:\n.*\n/, ''),
+    )
+    await run('edit api')
+    const [, line] = /^# ERROR in line (\d+): Nodes reject a bind mount with VolumeOptions/.exec(files[1])
+    assert.equal(files[1].split('\n')[Number(line) - 1].trim(), 'VolumeOptions:')
+    assert.match(screen(), /▲ api: its volume pages stays on node/)
+    interfere('TaskTemplate.ContainerSpec.Mounts', [{ ...volume, Type: 'bind', Source: '/mnt/pages' }])
+    swarm.pass(20_000)
+    const rejected = swarm.call('GET', '/tasks').value.find(({ Status }) => Status.State === 'rejected')
+    assert.equal(rejected.Status.Err, 'invalid mount config for type "bind": field VolumeOptions must not be specified')
+  })
+
+  test('the question has the arguments that differ, at 80 columns', async () => {
+    const { run, saves, screen, session, interfere } = startEditSession()
+    const args = [
+      '--providers.swarm',
+      '--entrypoints.websecure.address=:443',
+      '--accesslog.fields.headers.defaultmode=keep',
+      '--ping',
+      '--accesslog.format=json',
+    ]
+    interfere('TaskTemplate.ContainerSpec.Args', args)
+    session.pass(60)
+    saves.push(text => text.replace(/.*--accesslog.*\n/g, ''))
+    await run('edit api')
+    assert.match(
+      screen(),
+      /arguments: removed --accesslog.fields.headers.defaultmode=keep[\s┃]+--accesslog.format=json /,
+    )
+  })
+
+  test('e in the YAML of a service edits it, but opens a copy with --read-only', async () => {
+    const { press, saves, screen } = startEditSession()
+    saves.push(scale)
+    await press('i', 'e')
+    assert.match(screen(), /replicas: 2 → 3/)
+    const readOnly = startEditSession({ isReadOnly: true })
+    await readOnly.press('i')
+    assert.equal(readOnly.app.press('e').effects.at(-1).kind, 'open-elsewhere')
+  })
+
+  test('the file has the values only while the screen shows them, also for a kept edit', async () => {
+    const { run, press, saves, files, screen, spec } = startEditSession()
+    saves.push(scale, text => text.replace('MODE=prod', 'MODE=test\n      - B = x'), leave)
+    await run('edit api')
+    assert.match(files[0], /press v before :edit/)
+    await press('n', 'enter', 'v')
+    await run('edit')
+    assert.match(screen(), /▲ The name "B " is unusual.*MODE: prod → test.*replicas: 2 → 3/s)
+    await press('n', 'v')
+    await run('edit')
+    assert.deepEqual(
+      files.map(file => file.includes(PASSWORD)),
+      [false, true, false],
+    )
+    await press('y')
+    assert.deepEqual(spec().TaskTemplate.ContainerSpec.Env, [`DB=${PASSWORD}`, 'MODE=test', 'B = x'])
+  })
+
+  test('a variable that a later line overrides gets a warning', async () => {
+    const { run, saves, screen } = startEditSession()
+    saves.push(text => text.replace('Env:', 'Env:\n      - MODE=test'))
+    await run('edit api')
+    assert.match(screen(), /▲ MODE is set more than once/)
   })
 
   test('a new tag does not keep the digest of the old one', async () => {

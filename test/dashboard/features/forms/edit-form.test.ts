@@ -14,9 +14,9 @@ test('the form shows its command, and sends only the changed fields', async () =
   const { press, fill, screen, spec, session, recorded } = startEditSession()
   const expected = spec()
   await press('e')
-  assert.match(screen(), /Variables +DB=••• MODE=•••/)
+  assert.match(screen(), /Variables .*\n┃ +DB +••• .*\n┃ +MODE +•••/)
   fill('Variables', 'URL=a?b&c$d MODE-')
-  assert.match(screen(), /┃ +NAME=VALUE sets, NAME- removes/)
+  assert.match(screen(), /NAME=VALUE, or a name to find/)
   fill('Memory limit', '1G')
   assert.match(screen(), /\$ docker service update --env-rm MODE --env-add 'URL=a\?b&c\$d'.*--limit-memory.*1G api/s)
   await press('enter', 'y')
@@ -33,7 +33,7 @@ test('the form shows its command, and sends only the changed fields', async () =
 for (const [field, text, error] of [
   ['Image', 'A B', '"api:A B" is not a valid image'],
   ['Replicas', '-1', 'Replicas needs a whole number, not "-1"'],
-  ['Variables', 'two=words here', 'Variables needs NAME=VALUE'],
+  ['Variables', 'two words=here', 'Variables needs NAME=VALUE'],
   ['Variables', 'RENAMED=•••', 'Variables needs NAME=VALUE with the whole value'],
   ['Variables', 'DB=••x', 'Variables needs NAME=VALUE with the whole value'],
   ['Variables', "A='x", 'Variables has a quote that is not closed'],
@@ -69,7 +69,7 @@ test('after a no, Ctrl+R restores the edit, with the changes of others; Esc drop
   await press('e')
   assert.match(screen(), /Variables {2}.*Ctrl\+R restores it/s)
   await press('ctrl+r')
-  assert.match(screen(), /Replicas +4.*Variables\* +DB=••• MODE=••• A=1/s)
+  assert.match(screen(), /Replicas +4.*Variables\* .* A\* +1 .* DB +•••/s)
   await press('esc', 'e')
   assert.doesNotMatch(screen(), /A=1|restores/)
 })
@@ -142,7 +142,7 @@ test('a cast has no value of a variable, from the form, the prompt or the questi
   await press('e')
   fill('Variables', 'A=staple')
   const frames = [await draw()]
-  for (const key of ['tab', 'enter', '?', 'esc']) frames.push(await press(key).then(draw))
+  for (const key of ['tab', 'enter', '?', 'esc', 'esc']) frames.push(await press(key).then(draw))
   for (const name of ['MODE', 'NONE']) {
     frames.push(await run(`update api --env-rm ${name}=staple`).then(draw))
     await press('esc')

@@ -5,6 +5,7 @@ import { lookUpReferences } from '../../../../source/dashboard/runtime/look-up-r
 import { editSpec } from '../../../../source/dashboard/runtime/perform-edit.ts'
 import type { OpenedFile, SavedFile } from '../../../../source/dashboard/runtime/terminal-port.ts'
 import type { Effect } from '../../../../source/dashboard/state/effect.ts'
+import { resourceKey } from '../../../../source/dashboard/state/resource.ts'
 import type { Settings } from '../../../../source/dashboard/state/state.ts'
 import { type Engine, okResult } from '../../../../source/engine/engine.ts'
 import { writePath } from '../../../../source/operations/service-edit/merge-specs.ts'
@@ -64,6 +65,8 @@ export function startEditSession(settings: Partial<Settings> = {}) {
       }
       session.settle()
     }
+    const service = swarm.call('GET', '/services/api').value
+    app.pass(0).fetched({ [resourceKey({ kind: 'service', id: service.ID })]: service })
   }
 
   return {

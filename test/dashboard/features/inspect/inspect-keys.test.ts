@@ -137,8 +137,8 @@ describe('a document', () => {
     assert.equal(app.notice, 'there is no pager')
   })
 
-  test('has a safe file name in an editor', () => {
-    const app = inspectService({ Spec: { Name: '../../etc/passwd\n\u001b' } }).press('e')
+  test('has a safe file name in a pager', () => {
+    const app = inspectService({ Spec: { Name: '../../etc/passwd\n\u001b' } }).press('P')
     const opened = app.effects.at(-1)
     assert.equal(opened?.kind === 'open-elsewhere' && opened.name, 'service-.._.._etc_passwd_.yaml')
   })

@@ -47,7 +47,7 @@ test('changed settings are listed, unchanged ones are counted, and values of var
   const networks = answered({ kind: 'networks' }, [{ Id: 'n2', Name: 'back' }])
   const lines = linesWith({ Spec, PreviousSpec }, networks)
   assert.deepEqual(lines, [
-    '# 5 settings changed',
+    '# 5 settings changed  v shows the values',
     '  1 setting unchanged',
     '- image: api:1.8',
     '+ image: api:1.9',
@@ -55,8 +55,9 @@ test('changed settings are listed, unchanged ones are counted, and values of var
     '- environment GONE=•••',
     '  1 setting unchanged',
     '+ environment NEW=•••',
-    '  1 setting unchanged',
+    '  3 settings unchanged',
     '+ network back',
+    '  19 settings unchanged',
   ])
   assert.doesNotMatch(lines.join('\n'), /hush/)
 })
@@ -64,6 +65,6 @@ test('changed settings are listed, unchanged ones are counted, and values of var
 test('equal specs have no changed settings, and an invalid answer has no changes', () => {
   const Spec = specWith('api:1', ['A=1', 'B=2'])
   const PreviousSpec = specWith('api:1', ['A=1', 'B=2'])
-  assert.deepEqual(linesWith({ Spec, PreviousSpec }), ['# No settings changed', '  4 settings unchanged'])
+  assert.deepEqual(linesWith({ Spec, PreviousSpec }), ['# No settings changed', '  25 settings unchanged'])
   assert.deepEqual(linesWith({ PreviousSpec: 'nonsense' }), ['never changed since it was created'])
 })

@@ -1,0 +1,103 @@
+import { compareTexts } from '../../../basics/text.ts'
+import { VARIABLES } from '../../../operations/service-edit/settings.ts'
+import {
+  listVariableChanges,
+  parseTypedVariables,
+  readVariables,
+  type VariableChange,
+} from '../../../operations/service-edit/variables.ts'
+import { looksLikePassword } from '../../../swarm/masking/find-passwords.ts'
+import { hasPartOfMask, MASK } from '../../../swarm/masking/masking.ts'
+import type { EditDraft, EditForm, VariableRow } from '../../state/form.ts'
+import type { FormError, FormField } from './form.ts'
+
+/** The field above the rows of the variables. Its text adds variables, or finds them. */
+export const ENTRY_FIELD = VARIABLES.label
+
+export const fieldOfRow = ({ name }: Pick<VariableRow, 'name'>): string => `$${name}`
+
+export const valueOfRow = ({ values }: EditForm, row: VariableRow): string => values[fieldOfRow(row)] ?? ''
+
+export const isRowChanged = (form: EditForm, row: VariableRow): boolean =>
+  row.isRemoved || valueOfRow(form, row) !== row.stored
+
+export const findFocusedRow = ({ variables, focus }: EditForm): VariableRow | undefined =>
+  variables.find(row => fieldOfRow(row) === focus)
+
+/** Gives a form the variables of a draft. */
+export function addVariableRows(form: Omit<EditForm, 'variables'>, draft: EditDraft): EditForm {
+  const variables = [...readVariables(draft.before)]
+    .toSorted(([one], [other]) => compareTexts(one, other))
+    .map(([name, stored]) => {
+      const isRevealed = draft.revealed.includes(name)
+      return { name, stored, isRevealed, isMasked: !isRevealed, isRemoved: false }
+    })
+  const values = { ...form.values, ...Object.fromEntries(variables.map(row => [fieldOfRow(row), row.stored])) }
+  return listVariableChanges(draft).reduce(changeVariable, { ...form, variables, values })
+}
+
+/** Replaces the row of that name, or adds it. */
+export function withRow(form: EditForm, row: VariableRow, value = valueOfRow(form, row)): EditForm {
+  const index = form.variables.findIndex(({ name }) => name === row.name)
+  const variables = index < 0 ? [...form.variables, row] : form.variables.with(index, row)
+  return { ...form, variables, values: { ...form.values, [fieldOfRow(row)]: value } }
+}
+
+export function changeVariable(form: EditForm, [name, value]: VariableChange): EditForm {
+  const row = form.variables.find(one => one.name === name) ?? { ...NEW_ROW, name }
+  return value === null
+    ? withRow(form, { ...row, isRemoved: true })
+    : withRow(form, { ...row, isRemoved: false, isMasked: looksLikePassword(name, value) }, value)
+}
+
+const NEW_ROW = { stored: null, isRevealed: false, isMasked: false, isRemoved: false }
+
+/** Moves the variables from the entry field into their rows, and ends a search. */
+export function commitEntry(form: EditForm): EditForm | FormError {
+  const reject = (text: string): FormError => ({ error: `${ENTRY_FIELD} ${text}`, field: ENTRY_FIELD })
+  const typed = parseTypedVariables(listFoundRows(form).length > 0 ? '' : (form.values[ENTRY_FIELD] ?? ''))
+  if (!typed.ok) return reject(typed.error)
+  for (const [name, value] of typed.value) {
+    if (value === null && !form.variables.some(row => row.name === name))
+      return reject(`can't remove "${name}": the service doesn't have it`)
+    if (hasPartOfMask(value ?? '')) return reject('needs NAME=VALUE with the whole value')
+  }
+  return typed.value.reduce(changeVariable, clearEntry(form))
+}
+
+export const clearEntry = (form: EditForm): EditForm => ({ ...form, values: { ...form.values, [ENTRY_FIELD]: '' } })
+
+/** Whether the user is at the variables, or has typed a value for one. */
+export const isEditingVariables = (form: EditForm): boolean =>
+  form.values[ENTRY_FIELD] !== '' ||
+  findFocusedRow(form) !== undefined ||
+  form.variables.some(row => !row.isMasked && !row.isRevealed)
+
+/** The rows whose names contain the text of the entry field. Names that begin with it are first. */
+export function listFoundRows({ variables, values }: EditForm): readonly VariableRow[] {
+  const text = (values[ENTRY_FIELD] ?? '').trim()
+  if (text === '' || variables.some(({ name }) => text === `${name}-`)) return []
+  const found = variables.filter(({ name }) => name.toLowerCase().includes(text.toLowerCase()))
+  return moveToFront(found, ({ name }) => name.toLowerCase().startsWith(text.toLowerCase()))
+}
+
+export const listRowChanges = (form: EditForm): readonly VariableChange[] =>
+  form.variables
+    .filter(row => (row.isRemoved ? row.stored !== null : isRowChanged(form, row)))
+    .map(row => [row.name, row.isRemoved ? null : valueOfRow(form, row)])
+
+/** New variables are first, next to the field in which they were typed. */
+export function listRowFields(form: EditForm): readonly FormField[] {
+  const found = listFoundRows(form)
+  return (found.length > 0 ? found : moveToFront(form.variables, ({ stored }) => stored === null)).map(row => ({
+    name: fieldOfRow(row),
+    label: row.name,
+    isItem: true,
+    isChanged: isRowChanged(form, row),
+    ...(row.isMasked && { cover: MASK, hint: 'type to replace it' }),
+    ...(row.isRemoved && { cover: '(removed)', hint: '' }),
+  }))
+}
+
+const moveToFront = (rows: readonly VariableRow[], isFirst: (row: VariableRow) => boolean): readonly VariableRow[] =>
+  rows.toSorted((one, other) => Number(isFirst(other)) - Number(isFirst(one)))

@@ -1,0 +1,60 @@
+import { countMaskedValues, findInspectedDocument, isRevealed } from '../../screens/inspect/inspected-document.ts'
+import { selectedId } from '../../screens/registry.ts'
+import { hasSecretChanges } from '../../screens/service/last-change.ts'
+import { listVariableFactIds } from '../../screens/service/service-facts.ts'
+import type { Action } from '../../state/action.ts'
+import { notify, withNavigation, withView } from '../../state/change-state.ts'
+import { stay } from '../../state/effect.ts'
+import { NO_FILTER } from '../../state/filter.ts'
+import { keyHint } from '../../state/key-hints.ts'
+import { currentView, screenKey } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+
+export const REVEAL: Action = {
+  name: 'reveal',
+  keys: ['v'],
+  group: 'inspect',
+  alsoIn: 'service',
+  description: 'show masked values, also on the page of a service',
+  barLabel: 'reveal',
+  formatBarLabel: state => (isRevealed(state) ? 'mask' : 'reveal'),
+  run: state => stay(findInspectedDocument(state) === null ? toggleVariables(state) : toggleMasks(state)),
+  isUseful: state => isRevealed(state) || countMaskedValues(state) > 0 || hasMaskedFacts(state),
+}
+
+/** Shows masked values, or masks them again. They are also masked when the user leaves the screen. */
+export function toggleMasks(state: State): State {
+  if (isRevealed(state)) return withNavigation(state, { revealedScreen: null })
+  const { screen } = currentView(state)
+  if (screen.kind === 'inspect' && countMaskedValues(state) === 0)
+    return notify(state, 'info', 'Nothing is masked here')
+  return withNavigation(state, { revealedScreen: screenKey(screen) })
+}
+
+/** Whether the panel in focus is one of a service that masks values. */
+function hasMaskedFacts(state: State): boolean {
+  const { focus } = currentView(state)
+  return focus === 'spec-diff'
+    ? hasSecretChanges(state)
+    : focus === 'service-facts' && listVariableFactIds(state).length > 0
+}
+
+/** Toggles the masks on the page of a service. Goes to its variables, unless the user is looking at masked values. */
+function toggleVariables(state: State): State {
+  const { screen, focus, selection } = currentView(state)
+  if (state.past !== null) return notify(state, 'info', 'The values of variables are not recorded')
+  if (screen.kind !== 'service')
+    return notify(
+      state,
+      'info',
+      `Open the service to see its variables${keyHint(state, 'open', key => `: press ${key}`)}`,
+    )
+  if (isRevealed(state) || (focus === 'spec-diff' && hasSecretChanges(state))) return toggleMasks(state)
+  const ids = listVariableFactIds(state)
+  const [first] = ids
+  if (first === undefined) return notify(state, 'info', 'This service has no variables')
+  if (focus === 'service-facts' && ids.includes(selectedId(state, focus) ?? '')) return toggleMasks(state)
+  return toggleMasks(
+    withView(state, { focus: 'service-facts', filter: NO_FILTER, selection: { ...selection, 'service-facts': first } }),
+  )
+}
