@@ -3,6 +3,7 @@ import type { CommandPlan, PlannedField, PlannedKind } from '../../../source/ope
 import { listChangedFields } from '../../../source/planning/commands/compare-objects.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
+import { toEffectiveSpec } from '../../../source/swarm/rules/effective-spec.ts'
 import { isSameSpec } from '../../../source/swarm/rules/same-spec.ts'
 import { onSockets, swarmtop } from '../../helpers/built-program.ts'
 import { waitFor } from '../../helpers/process/wait-for.ts'
@@ -121,7 +122,9 @@ function listRealChanges(before: Swarm, after: Swarm): readonly string[] {
       const [from, to] = [old.get(key), now.get(key)]
       if (to === undefined) return formatChange(key, 'removed', [])
       if (isSameSpec(from, to)) return []
-      return formatChange(key, from === undefined ? 'created' : 'changed', listChangedFields(from, to))
+      if (from === undefined) return formatChange(key, 'created', listChangedFields(from, to))
+      const [older, newer] = key.startsWith('service ') ? [from, to].map(toEffectiveSpec) : [from, to]
+      return formatChange(key, 'changed', listChangedFields(older, newer))
     })
     .toSorted()
 }
