@@ -1,6 +1,7 @@
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
 import { findOpenQuote, findTypedWords, splitQuotedWords } from '../../basics/typed-words.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import { splitVariable } from '../../swarm/masking/mask-variables.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
@@ -13,7 +14,7 @@ import { nameOfVariable, type SpecEdit, writePath } from './merge-specs.ts'
 import { completeReferences } from './references.ts'
 import type { AppliedFlags, EditableSetting, Flag, FlagError } from './setting.ts'
 import { findSettingOfFlag, formatPortFlag, IMAGE_PATH, listSettingsOf, VARIABLES } from './settings.ts'
-import { listVariableChanges, splitAssignment, toVariableFlag, type VariableChange } from './variables.ts'
+import { listVariableChanges, toVariableFlag, type VariableChange } from './variables.ts'
 
 /** `image`: `''` if it stays. `cliArgument`: the first one that only the docker CLI or a shell can read. */
 export type UpdateArguments = {
@@ -146,7 +147,7 @@ export function formatUpdateCommand(update: UpdateCommand, service: string, spec
     .join(' && ')
 
   function toShellWords([name, value]: Flag): readonly ShellWord[] {
-    const isMasked = name === '--env-add' && !update.showsValue(...splitAssignment(value))
+    const isMasked = name === '--env-add' && !update.showsValue(...splitVariable(value))
     return [name, isMasked ? { maskedAfter: `${nameOfVariable(value)}=` } : value]
   }
 }

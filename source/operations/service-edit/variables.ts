@@ -1,5 +1,6 @@
 import { QUOTED_PART, splitQuotedWords } from '../../basics/typed-words.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import { splitVariable } from '../../swarm/masking/mask-variables.ts'
 import { asTexts } from '../../swarm/snapshot/read-field.ts'
 import { acceptValue, type Parsed, rejectValue } from '../values/typed-value.ts'
 import { nameOfVariable, type SpecEdit } from './merge-specs.ts'
@@ -10,12 +11,7 @@ export type VariableChange = readonly [name: string, value: string | null]
 
 /** The values by their names. The last value of a name counts, as in a container. */
 export const readVariables = (spec: ApiServiceSpec): ReadonlyMap<string, string> =>
-  new Map(asTexts(spec.TaskTemplate?.ContainerSpec?.Env).map(splitAssignment))
-
-export function splitAssignment(variable: string): readonly [name: string, value: string] {
-  const name = nameOfVariable(variable)
-  return [name, variable.slice(name.length + 1)]
-}
+  new Map(asTexts(spec.TaskTemplate?.ContainerSpec?.Env).map(splitVariable))
 
 export function listVariableChanges({ before, after }: SpecEdit): readonly VariableChange[] {
   const [old, edited] = [readVariables(before), readVariables(after)]
@@ -63,7 +59,7 @@ export function parseTypedVariables(text: string): Parsed<readonly VariableChang
   if (words.slice(1).some(word => USUAL_ASSIGNMENT.test(word)) || /^[^=]+=['"]/.test(text))
     return rejectValue('needs NAME=VALUE in each word here: put quotes around a whole value with spaces')
   return /^\s*[^\s=]+\s*=/.test(text)
-    ? acceptValue([splitAssignment(text.trim())])
+    ? acceptValue([splitVariable(text.trim())])
     : rejectValue('needs NAME=VALUE, or a part of a name to find')
 }
 
@@ -74,7 +70,7 @@ export const USUAL_ASSIGNMENT = /^(?:export )?[A-Z][A-Z\d_]*=[^=\s]/m
 const VARIABLE_WORD = new RegExp(String.raw`((?:[^\s='"]+=)?(?=\$?['"])(?:${QUOTED_PART.source}|\S)+)|\S+`, 'gs')
 
 function parseWord(word: string): VariableChange | null {
-  if (/^[^=]+=/.test(word)) return splitAssignment(word)
+  if (/^[^=]+=/.test(word)) return splitVariable(word)
   return /^[^=]+-$/.test(word) ? [word.slice(0, -1), null] : null
 }
 

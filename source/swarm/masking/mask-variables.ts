@@ -20,10 +20,10 @@ export const NO_KNOWN_VALUES: KnownValues = { variables: [], secrets: [] }
  */
 export function createValueMasker({ variables, secrets, names }: KnownValues): (text: string) => string {
   const pairs = [...new Set(variables)].map(splitVariable)
-  const valuesByName = Map.groupBy(pairs, ({ name }) => name)
+  const valuesByName = Map.groupBy(pairs, ([name]) => name)
   const bareValues = longestFirst([
     ...secrets.flatMap(secret => secret.split('\n').flatMap(line => spell(line.trim()))),
-    ...pairs.flatMap(({ name, value }) =>
+    ...pairs.flatMap(([name, value]) =>
       value.length >= LONG_VALUE || name === '' || (isSecretName(name) && !SWITCH_VALUE.test(value))
         ? spell(value)
         : [],
@@ -45,7 +45,7 @@ export function createValueMasker({ variables, secrets, names }: KnownValues): (
       const known = valuesByName.get(name)
       if (index < (ranges.at(-1)?.end ?? 0) || (known === undefined && !LOOKS_LIKE_VARIABLE.test(name))) continue
       const start = index + whole.length
-      const value = longestFirst((known ?? []).flatMap(({ value }) => spell(value))).find(one =>
+      const value = longestFirst((known ?? []).flatMap(([, value]) => spell(value))).find(one =>
         text.startsWith(one, start),
       )
       ANY_VALUE.lastIndex = start
@@ -94,9 +94,9 @@ const ASSIGNMENT = /(?<![\w.-])([\w.-]+)=(?!=)/g
 const LOOKS_LIKE_VARIABLE = /^[A-Z_][A-Z\d_]*$/
 const ANY_VALUE = /'[^'\n]*'|"[^"\n]+"|[^\s"']*/y
 
-function splitVariable(variable: string): { readonly name: string; readonly value: string } {
+export function splitVariable(variable: string): readonly [name: string, value: string] {
   const [name = ''] = variable.split('=', 1)
-  return { name, value: variable.slice(name.length + 1) }
+  return [name, variable.slice(name.length + 1)]
 }
 
 /** `docker service inspect` prints a value as JSON, in which Go escapes the characters of HTML. */

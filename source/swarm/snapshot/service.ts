@@ -26,7 +26,7 @@ export type Service = {
   readonly update: ServiceUpdateStatus | null
   /** True if the service has a previous spec. `update` can still be null: a change without an update resets it. */
   readonly hasPreviousSpec: boolean
-  /** The unchanged specs, for comparison. They contain environment variables, so show them only through `diffSpecs`. */
+  /** The unchanged specs, for comparison. They contain environment variables, whose values must be masked. */
   readonly specs: { readonly present: unknown; readonly previous: unknown }
   readonly template: TaskTemplate
   /** The counter that `docker service update --force` increases. Each task has the value at its creation. */
