@@ -74,7 +74,8 @@ export default defineConfig([
   {
     input: { 'plan-worker': 'source/planning/worker.ts' },
     platform: 'node',
-    output: OUTPUT,
+    // Its errors are reported without a stack, so its functions need no names.
+    output: { ...OUTPUT, minify: true },
     plugins: [rewriteChunks, notices],
   },
 ])
