@@ -3,7 +3,7 @@
  * for charts. Each is a grapheme of its own and one cell wide. For a character class of a regular expression.
  */
 export const NARROW =
-  '\\u00a0-\\u00ac\\u00ae-\\u024f\\u2010-\\u2027\\u203a\\u2190-\\u2193\\u221a\\u2260-\\u2265\\u2500-\\u259f\\u25a0\\u25b2\\u25c6\\u25cb\\u25cf\\u25d0\\u2605\\u2717\\u2800-\\u28ff'
+  '\\u00a0-\\u00ac\\u00ae-\\u024f\\u2010-\\u2027\\u203a\\u2190-\\u2193\\u221a\\u2260-\\u2265\\u2500-\\u259f\\u25a0\\u25b2\\u25b8\\u25be\\u25c6\\u25cb\\u25cf\\u25d0\\u2605\\u2717\\u2800-\\u28ff'
 
 /** Includes escape sequences. A control character is never part of a longer grapheme, except in CR LF. */
 const ONLY_NARROW = new RegExp(`^[\\n\\u001b\\u0020-\\u007e${NARROW}]*$`)

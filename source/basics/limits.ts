@@ -36,7 +36,7 @@ export const LIMITS = {
     fetch: 25 * SECOND_MS,
     /** An update makes up to three short calls. Without a leader, each can take those 20 s. */
     operation: 45 * SECOND_MS,
-    /** Also waits for a manager to leave the raft, or for networks that are still in use. */
+    /** Also waits for a manager to leave the raft, for networks that are still in use, or for all services of a stack. */
     removal: 90 * SECOND_MS,
     /** An engine that leaves first stops its tasks. */
     membership: 2 * MINUTE_MS,
@@ -62,7 +62,8 @@ export const LIMITS = {
     sharedNodeRead: 5 * MINUTE_MS,
     /** For all images of a prune together. After this time the question calls the remaining ones local. */
     imageOrigins: 10 * SECOND_MS,
-    prune: 10 * MINUTE_MS,
+    /** Deleting images, or stopping a container after its grace period. */
+    nodeOperation: 10 * MINUTE_MS,
     /** A connection to a published port. TCP sends its first packet again after 1 s. */
     port: 3 * SECOND_MS,
     shellStart: 30 * SECOND_MS,

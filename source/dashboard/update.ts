@@ -28,6 +28,7 @@ import { onCopied } from './features/navigation/copy.ts'
 import { onNetworkCheckEvent } from './features/network/run-network-check.ts'
 import { onImagesListed } from './features/nodes/prune-command.ts'
 import { onNodeAnswered, readAfterPrune } from './features/nodes/read-nodes.ts'
+import { onTaskReached } from './features/nodes/restart-command.ts'
 import { onShellEnded } from './features/nodes/shell.ts'
 import { onImageChecked } from './features/nodes/update-inventory.ts'
 import { followInventory, onPlanFailed, onPlanReceived } from './features/operations/ask-question.ts'
@@ -168,6 +169,8 @@ function dispatch(state: State, event: AppEvent): Step {
       )
     case 'image-checked':
       return followInventory(shareInventoryWithWhatIf(onImageChecked(state, event)), state)
+    case 'task-reached':
+      return onTaskReached(state, event.requestId, event.result)
     case 'images-listed':
       return onImagesListed(state, event.requestId, event.result)
     case 'leave-route-found':

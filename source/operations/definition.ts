@@ -43,8 +43,8 @@ export type OperationDefinition<Operation, Subject = SubjectOf<Operation>> = {
    * not change when the plan arrives.
    */
   readonly mayStopTasks: (operation: Operation, subject: Subject, cluster: Cluster) => boolean
-  /** The docker command that does the same. */
-  readonly command: (operation: Operation, cluster: Cluster) => string
+  /** The docker command that does the same, or one for each service. */
+  readonly command: (operation: Operation, cluster: Cluster) => string | readonly string[]
   /** Left out if a docker CLI makes the change. */
   readonly calls?: (operation: Operation) => Calls
   /** The kind of spec that the operation sends back as a whole. Left out if it sends none. */

@@ -4,6 +4,7 @@ import { SECRET_KINDS, type SecretKind } from '../swarm/rules/secret-rules.ts'
 import { type Activate, activate } from './activate.ts'
 import { type ChangeImage, changeImage } from './change-image.ts'
 import type { Calls } from './changes/calls.ts'
+import type { OnService } from './changes/service-operation.ts'
 import { type CreateService, createService } from './create-service.ts'
 import type { OperationDefinition } from './definition.ts'
 import { type Demote, demote } from './demote.ts'
@@ -20,7 +21,7 @@ import { type Promote, promote } from './promote.ts'
 import { type Prune, prune } from './prune.ts'
 import { type RemoveNode, removeNode } from './remove-node.ts'
 import { type RemoveService, removeService } from './remove-service.ts'
-import { type RemoveStack, removeStack } from './remove-stack.ts'
+import { type RestartTask, restartOneTask } from './restart-task.ts'
 import { type ResumeUpdate, resumeUpdate } from './resume-update.ts'
 import { type RollBack, rollBack } from './roll-back.ts'
 import { type RunCommand, runCommand } from './run-command.ts'
@@ -28,6 +29,9 @@ import { type Scale, scale } from './scale.ts'
 import { type CreateSecret, defineSecretCreation } from './secrets/create-secret.ts'
 import { defineSecretRemoval, type RemoveSecret } from './secrets/remove-secret.ts'
 import { type ReplaceVersions, replaceVersions } from './secrets/replace-versions.ts'
+import { type RemoveStack, removeStack } from './stacks/remove-stack.ts'
+import { type StartStack, startStack } from './stacks/start-stack.ts'
+import { type StopStack, stopStack } from './stacks/stop-stack.ts'
 
 /** A change of the swarm that the user can request, as data. The ID decides what is changed; the name is for texts. */
 export type Operation =
@@ -48,6 +52,9 @@ export type Operation =
   | ResumeUpdate
   | RemoveService
   | LabelService
+  | RestartTask
+  | StopStack
+  | StartStack
   | RemoveStack
   | CreateSecret<'secret'>
   | CreateSecret<'config'>
@@ -81,6 +88,9 @@ export const OPERATIONS = {
   'resume-update': resumeUpdate,
   'remove-service': removeService,
   'label-service': labelService,
+  'restart-task': restartOneTask,
+  'stop-stack': stopStack,
+  'start-stack': startStack,
   'remove-stack': removeStack,
   'create-secret': defineSecretCreation('secret'),
   'create-config': defineSecretCreation('config'),
@@ -118,6 +128,7 @@ export const formatOperationKind = (kind: OperationKind): string => kind.replace
 /** Identifies what the operation changes. A new operation replaces an older one with the same target. */
 export function targetKeyOf(operation: Operation): string {
   if (operation.kind === 'prune') return `images ${operation.nodeId}`
+  if (operation.kind === 'restart-task') return `task ${operation.task}`
   if ('nodeId' in operation) return operation.nodeId
   if ('serviceId' in operation) return operation.serviceId
   if (operation.kind === 'create-service') return `new ${operation.name || operation.image}`
@@ -132,11 +143,20 @@ export function targetKeyOf(operation: Operation): string {
  * hostname if that identifies it, otherwise as its ID. Secret values of labels are masked.
  */
 export const formatDockerCommand = (operation: Operation, cluster: Cluster): string =>
-  definitionOf(operation).command(operation, cluster)
+  listDockerCommands(operation, cluster).join(' && ')
+
+export const listDockerCommands = (operation: Operation, cluster: Cluster): readonly string[] =>
+  [definitionOf(operation).command(operation, cluster)].flat()
+
+/** The existing services that a change names. */
+export function listTargetServices(change: Operation | OnService): readonly OnService[] {
+  if ('scaled' in change) return change.scaled
+  return 'serviceId' in change ? [change] : []
+}
 
 /** Whether the operation sends an update of a service. */
 export const updatesService = (operation: Operation): boolean =>
-  'serviceId' in operation && definitionOf(operation).isRemoval !== true
+  listTargetServices(operation).length > 0 && operation.kind !== 'remove-service' && operation.kind !== 'restart-task'
 
 /** Whether the operation changes a setting of the swarm itself. */
 export const updatesSwarm = (operation: Operation): boolean => definitionOf(operation).fields.name === 'swarm'

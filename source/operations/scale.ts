@@ -130,7 +130,9 @@ export function explainDataOfScaled(replicas: number, entry: ClusterService, clu
   if (names.length === 0 || replicas === before) return {}
   if (persistentMounts.length === 0) return replicas < before ? { updatedServices: [data] } : {}
   const isAlone = checkOtherNodes(service, new Set(nodes.map(({ nodeId }) => nodeId)), cluster) === 'none'
-  const isTied = isAlone && nodes.length === 1
+  // A service that stops or starts on all of its possible nodes finds data on each.
+  const usedNodes = replicas === 0 ? present.length : before === 0 ? replicas : 1
+  const isTied = isAlone && nodes.length <= usedNodes
   if (replicas < before) return { updatedServices: [data], otherRisks: isTied ? [] : explainUnusedData(replicas, data) }
   if (before === 0) {
     if (isTied) return {}

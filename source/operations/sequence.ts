@@ -1,4 +1,5 @@
 import { formatList, formatNames } from '../basics/name-lists.ts'
+import { formatCount } from '../basics/text.ts'
 import type { SecretKind } from '../swarm/rules/secret-rules.ts'
 import { formatOperationKind, OPERATIONS, type Operation, type OperationKind, type OperationOf } from './operation.ts'
 import { formatResultDetail, type ResultDetail } from './progress/result-detail.ts'
@@ -44,7 +45,7 @@ export type SequenceTitle = {
   readonly isUndo: boolean
 }
 
-/** `drain w1, w2 and w3`, `undo drain w1 gracefully`. Contains names from the cluster: untrusted text. */
+/** `drain w1, w2 and w3`, `force update 5 services`, `undo drain w1 gracefully`. Contains names from the cluster: untrusted text. */
 export function formatSequence(title: SequenceTitle): string {
   return `${title.isUndo ? 'undo ' : ''}${formatAction(title)}`
 }
@@ -54,7 +55,7 @@ function formatAction({ action, names, isUndo }: SequenceTitle): string {
     case 'drain-gracefully':
       return `drain ${formatList(names)} gracefully`
     case 'rebalance':
-      return `rebalance ${formatNames(names)}`
+      return `rebalance ${areCounted(names) ? formatCount(names.length, 'service') : formatNames(names)}`
     case 'rotate-secret':
     case 'rotate-config': {
       const old = names.filter((_, index) => index % 2 === 0)
@@ -63,12 +64,22 @@ function formatAction({ action, names, isUndo }: SequenceTitle): string {
     case 'text':
       return names.join(', ')
     default: {
+      const noun = OPERATIONS[action].fields.name
       // `remove node` ends with the kind of its objects, `drain` does not.
-      const isPlural = names.length > 1 && action.endsWith(`-${OPERATIONS[action].fields.name}`)
-      return `${formatOperationKind(action)}${isPlural ? 's' : ''} ${formatList(names)}`
+      const kind = formatOperationKind(action)
+      const verb = kind.replace(` ${noun}`, '')
+      if (areCounted(names)) return `${verb} ${formatCount(names.length, noun)}`
+      return `${kind}${names.length > 1 && verb !== kind ? 's' : ''} ${formatList(names)}`
     }
   }
 }
+
+/** Whether a title has the number of these names instead. They would leave no room for the progress or the result. */
+export const areCounted = (names: readonly string[]): boolean =>
+  names.length > MAX_TITLE_NAMES || (names.length > 1 && formatList(names).length > MAX_TITLE_NAMES_LENGTH)
+
+const MAX_TITLE_NAMES = 3
+const MAX_TITLE_NAMES_LENGTH = 24
 
 /** Operations of one kind on several nodes or services, as one sequence. */
 export const createSequence = (operations: readonly [Operation, ...Operation[]]): Sequence => ({

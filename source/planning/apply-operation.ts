@@ -11,7 +11,7 @@ import { hasEndedByItself } from '../swarm/life/outcome.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { addReferencedObjects, addSecretIfMissing } from './copy-resources.ts'
 import { normaliseSpec } from './copy-services.ts'
-import type { SwarmCopy } from './copy-swarm.ts'
+import { type SwarmCopy, wakeTask } from './copy-swarm.ts'
 import { presumeToStart } from './estimate-behaviours.ts'
 
 /**
@@ -39,7 +39,7 @@ export function performOnSimulator(
   }
 
   function call({ method, path, query, body }: OperationCall & { kind: 'call' }): CallReply {
-    const machine = findManager()
+    const machine = operation.kind === 'restart-task' ? wakeTask({ world, swarm }, operation.taskId) : findManager()
     if (machine === null) return failCall()
     const text = new URLSearchParams(
       Object.entries(query).map(([name, value]): [string, string] => [name, String(value)]),

@@ -166,6 +166,17 @@ export function resumeAgents(world: World, swarm: Swarm, { keepIdle }: { readonl
   }
 }
 
+/** Gives an idle task its container. Returns the name of its machine; `null` if it has none. */
+export function wakeTask({ world, swarm }: Pick<SwarmCopy, 'world' | 'swarm'>, taskId: string): string | null {
+  const task = swarm.tasks[taskId]
+  const machine = task && machineOfNode(world, swarm, task.nodeId)
+  if (task !== undefined && machine?.idleTasks?.[taskId]) {
+    delete machine.idleTasks[taskId]
+    restoreAgentTask(world, machine, task)
+  }
+  return machine?.name ?? null
+}
+
 const isAssigned = ({ status }: StoredTask): boolean => status.state !== 'new' && status.state !== 'pending'
 
 /** Returns a check for running tasks: does the task stay as it is until its desired state changes? */

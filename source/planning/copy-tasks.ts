@@ -16,7 +16,7 @@ import { buildCluster } from '../swarm/cluster/build-cluster.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { isTerminal, stateRank, TASK_STATES, type TaskState } from '../swarm/rules/task-states.ts'
 import { asCount, asList, asNumber, asObject, asText } from '../swarm/snapshot/read-field.ts'
-import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
+import { markRequestedStop, readSnapshot } from '../swarm/snapshot/snapshot.ts'
 import { normaliseSpec, SPEC_VERSION } from './copy-services.ts'
 import type { ReadingClock } from './initial-swarm.ts'
 
@@ -33,7 +33,7 @@ export function copyTasks(
     const service = isId(ServiceID) ? services[ServiceID] : undefined
     if (service === undefined || !isId(ID) || tasks[ID] !== undefined) continue
     const stateAt = findCorrectedTimes(reading).get(ID)
-    tasks[ID] = readTask(entry, service, originFinderOf(service)(entry), clock, stateAt)
+    tasks[ID] = readTask(markRequestedStop(entry, reading), service, originFinderOf(service)(entry), clock, stateAt)
   }
   return tasks
 }

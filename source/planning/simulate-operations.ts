@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '../basics/time-units.ts'
 import { type Tolerance, toleranceOf } from '../operations/consequences/tolerance.ts'
-import { type Operation, secretKindOf } from '../operations/operation.ts'
+import { listTargetServices, type Operation, secretKindOf } from '../operations/operation.ts'
 import type { PlannedBlock } from '../operations/plan/plan.ts'
 import type { ResultDetail } from '../operations/progress/result-detail.ts'
 import type { InjectedFault } from '../simulator/machines.ts'
@@ -75,9 +75,7 @@ export function simulateOperations(
     refused,
     blocked,
     isAnswered,
-    changedServiceIds: new Set(
-      operations.flatMap(operation => ('serviceId' in operation ? [operation.serviceId] : [])),
-    ),
+    changedServiceIds: new Set(operations.flatMap(listTargetServices).map(({ serviceId }) => serviceId)),
   }
 }
 
@@ -102,7 +100,8 @@ const FAULT_DETECTION_MS = MINUTE_MS
 
 /** The simulation waits for a service that was already changing only if an operation affects it. */
 function isAffected({ swarm }: SwarmCopy, operation: Operation, serviceId: string): boolean {
-  if ('serviceId' in operation) return operation.serviceId === serviceId
+  const targets = listTargetServices(operation)
+  if (targets.length > 0) return targets.some(target => target.serviceId === serviceId)
   if (!('nodeId' in operation)) return secretKindOf(operation) === undefined
   return tasksOfNode(swarm, operation.nodeId).some(task => task.serviceId === serviceId && isLiveTask(task))
 }

@@ -218,10 +218,14 @@ const slotState: z.ZodType<SlotState> = z.object({
 
 const callRefusal = unionOf<CallRefusal>({ refused: { text }, forbidden: { problem } })
 
+const labelChange = z.object({ set: z.custom<LabelChange['set']>(isTexts, 'should be texts by name'), unset: texts })
+
 /** The schema of each type that a field of an operation or of a result can have. */
 const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[Word]> } = {
   'node-id': text,
   'service-id': text,
+  'task-id': text,
+  'container-id': text,
   'secret-id': text,
   'config-id': text,
   secret: text,
@@ -229,6 +233,7 @@ const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[
   node: text,
   nodes: texts,
   service: text,
+  task: text,
   stack: text,
   name: text,
   swarm: text,
@@ -261,10 +266,8 @@ const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[
   role,
   labels: z.custom<RecordedTypes['labels']>(isTexts, 'should be texts by name'),
   'label-names': texts,
-  'label-change': z.object({
-    set: z.custom<LabelChange['set']>(isTexts, 'should be texts by name'),
-    unset: texts,
-  }),
+  'label-change': labelChange,
+  'scaled-services': z.array(z.object({ serviceId: text, name: text, replicas: count, labels: labelChange })),
   'version-changes': z.array(z.object({ kind: z.enum(SECRET_KINDS), from: text, to: text })),
   places: z.array(z.object({ name: text, count })),
   'engine-text': text,

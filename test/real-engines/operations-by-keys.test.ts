@@ -37,6 +37,32 @@ test('d and a: a node comes back empty, and B says what to renew until all carry
   assert.deepEqual(await placesOf('web'), ['node1', 'node2', 'node3', 'node4', 'node5'])
 })
 
+test('a task restarts without a problem, and another dashboard starts a stopped stack', async t => {
+  const create = ['service', 'create', '--no-resolve-image', '--detach', '--name', 'shop_api', '--replicas', '2']
+  const place = ['--constraint', 'node.hostname==node1', '--label', 'com.docker.stack.namespace=shop']
+  await lab.docker('node1', ...create, ...place, 'swarmtop-lab:1')
+  const format = '{{.Spec.Mode.Replicated.Replicas}}/{{index .Spec.Labels "swarmtop.replicas"}}'
+  const inspect = () => lab.docker('node1', 'service', 'inspect', '--format', format, 'shop_api')
+  const run = async ({ terminal, shows, agree }: Dashboard, line: string, asked: string, result: string) => {
+    terminal.press(':')
+    await shows('Enter run')
+    terminal.type(line)
+    terminal.press('enter')
+    await agree(asked)
+    return shows(result)
+  }
+  const [first, second] = [open(t), open(t, 'node2')]
+  await first.shows('● live', row('shop_api', '2/2'))
+  const screen = await run(first, 'restart-task shop_api.2', 'stop -t 10', 'restart shop_api.2: runs on node1')
+  assert.match(screen, /Problems 0/)
+  await run(first, 'stop shop', 'Overwrites the rollback', '1 service stopped')
+  assert.equal(await inspect(), '0/2')
+  await second.shows(row('shop_api', '0/0'))
+  await run(second, 'start shop', 'Replicas: api 2', '1 service runs as planned')
+  assert.equal(await inspect(), '2/')
+  await lab.docker('node1', 'service', 'rm', 'shop_api')
+})
+
 test('what the recovery card prints works when it is pasted, and what remains ticks itself', async t => {
   const leader = await leaderOf(lab, 'node1')
   const [survivor = '', other = ''] = MANAGERS.filter(name => name !== leader)

@@ -7,8 +7,10 @@ import { MAINTENANCE_COMMAND } from '../features/maintenance/open-maintenance.ts
 import { SORT_COMMAND } from '../features/navigation/sorting.ts'
 import { goTo, goToListedObject } from '../features/navigation/views.ts'
 import { PRUNE_COMMAND } from '../features/nodes/prune-command.ts'
+import { RESTART_TASK_COMMAND } from '../features/nodes/restart-command.ts'
 import { CHECK_NETWORK_COMMAND } from '../features/operations/network-command.ts'
 import { OPERATION_COMMANDS } from '../features/operations/operation-keys.ts'
+import { STACK_COMMANDS } from '../features/operations/stack-commands.ts'
 import { RECOVERY_COMMAND } from '../features/recovery/recovery.ts'
 import { WHAT_IF_COMMAND } from '../features/what-if/what-if-command.ts'
 import { SCREENS } from '../screens/registry.ts'
@@ -26,6 +28,7 @@ const SPECIAL_SCREENS: Readonly<Record<string, Partial<PromptCommand>>> = {
     runOn: (state, { name }) => changeContext(state, name),
     runOnUnknown: changeContext,
   },
+  stacks: { unlistedNames: ['sta'] },
   trends: { unlistedNames: ['ch'] },
   maintenance: MAINTENANCE_COMMAND,
   secrets: {
@@ -57,6 +60,8 @@ const ACTION_COMMANDS: readonly PromptCommand[] = [
     command === undefined ? [] : { run, ...(whyNot !== undefined && { whyNot }), ...command },
   ),
   ...OPERATION_COMMANDS,
+  ...STACK_COMMANDS,
+  RESTART_TASK_COMMAND,
   ...EDIT_COMMANDS,
   ...PLAN_COMMANDS,
   PRUNE_COMMAND,

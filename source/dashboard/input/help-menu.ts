@@ -4,12 +4,13 @@ import type { Area } from '../components/area.ts'
 import { activeKeyGroups } from '../features/navigation/active-keys.ts'
 import { formatRef } from '../features/navigation/crumbs.ts'
 import { CHECK_NETWORK_COMMAND } from '../features/operations/network-command.ts'
+import { listShownStacks } from '../features/operations/stack-commands.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../features/operations/targets.ts'
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { WHAT_IF_COMMAND } from '../features/what-if/what-if-command.ts'
 import { focusedPanel, selectedId } from '../screens/registry.ts'
 import { listSecretActions } from '../screens/secrets/secret-actions.ts'
-import { findInspectedObject } from '../screens/selection.ts'
+import { findInspectedObject, findSelectedTask } from '../screens/selection.ts'
 import { findShownNodeId } from '../screens/shown-service.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
 import { formatKey, KEY_GROUP_TITLES } from '../state/key-groups.ts'
@@ -59,12 +60,12 @@ function trimSections(sections: readonly Section[], count: number, height: numbe
 
 const MIN_COLUMN_WIDTH = 25
 
-/** The cells are read from top to bottom. The keys of a column are equally wide. */
+/** The cells are read from top to bottom. The keys of a column are equally wide, apart from a command without a label. */
 function arrangeInColumns(cells: readonly HelpCell[], count: number): readonly HelpLine[] {
   const height = Math.ceil(cells.length / count)
   const columns = Array.from({ length: count }, (_, index) => {
     const column = cells.slice(index * height, (index + 1) * height)
-    const keysWidth = Math.max(0, ...column.map(({ keys }) => keys.length))
+    const keysWidth = Math.max(0, ...column.map(({ keys, label }) => (label === '' ? 0 : keys.length)))
     return column.map(cell => ({ ...cell, keys: cell.keys.padEnd(keysWidth + 1) }))
   })
   return Array.from({ length: height }, (_, line) => ({ cells: columns.flatMap(column => column[line] ?? []) }))
@@ -144,6 +145,11 @@ function listOwnSections(state: State): readonly Section[] {
       title: formatServices(state) ?? selected,
       cell,
     })),
+    ...(findSelectedTask(state)?.state === 'running' ? listCommandCells(state, 'task') : []).map(cell => ({
+      title: selected,
+      cell,
+    })),
+    ...listCommandCells(state, 'stack').map(cell => ({ title: formatStacks(state), cell })),
     ...listNetworkCells(state).map(cell => ({
       title: targetServices(state).length === 1 ? formatServices(state) : selected,
       cell,
@@ -179,6 +185,7 @@ function findSectionTitle(state: State, binding: KeyBinding, selected: string): 
     case 'machine':
       return formatNodes(state)
     case 'service':
+      if (currentView(state).focus === 'stacks') return formatStacks(state)
       return marked !== null && ['services', 'matrix'].includes(currentView(state).focus)
         ? marked
         : formatServices(state)
@@ -247,6 +254,9 @@ const formatServices = (state: State): string =>
     targetServices(state).map(id => serviceTarget(state, id).name),
   )
 
+const formatStacks = (state: State): string =>
+  (currentView(state).focus === 'stacks' && formatMarks(state)) || formatObjects('stack', listShownStacks(state))
+
 const formatObjects = (noun: string, names: readonly string[]): string =>
   names.length > 1 ? formatCount(names.length, noun) : `${capitalise(noun)} ${names[0] ?? ''}`.trim()
 
@@ -256,9 +266,10 @@ function keyCell(state: State, binding: KeyBinding, key: string): HelpCell {
   return { entry: keyEntry(state, binding), keys: formatKey(key), ...markImpossible(label, isUseful(state, binding)) }
 }
 
-/** The actions for a node or a service that have no key. They act on the selected one. */
+/** The actions for an object that have no key. They act on the selected one. */
 function listCommandCells(state: State, group: keyof typeof OBJECT_COMMANDS): readonly HelpCell[] {
-  if (!canChangeSwarm(state) || !activeKeyGroups(state).includes(group)) return []
+  const isShown = group === 'stack' ? listShownStacks(state).length > 0 : activeKeyGroups(state).includes(group)
+  if (!canChangeSwarm(state) || !isShown) return []
   return OBJECT_COMMANDS[group].flatMap(([name, label]) => {
     const [command] = findCommands(name)
     if (command === undefined || command.whyNot?.(state, '') != null) return []
@@ -296,4 +307,9 @@ const OBJECT_COMMANDS = {
     ['prune', 'unused images'],
   ],
   service: [['edit', 'edit as YAML']],
+  task: [['restart-task', '']],
+  stack: [
+    ['stop', 'scale all to 0'],
+    ['start', 'scale up again'],
+  ],
 } as const

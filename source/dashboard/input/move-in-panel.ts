@@ -6,10 +6,11 @@ import { changeWorkSession } from '../features/maintenance/maintenance-run.ts'
 import { moveInLane } from '../features/navigation/open-history.ts'
 import { openSelected } from '../features/navigation/open-item.ts'
 import { scrollFocusedDetail } from '../features/navigation/scroll-details.ts'
-import { moveFocus, moveSelection } from '../features/navigation/views.ts'
+import { moveFocus, moveSelection, selectRow } from '../features/navigation/views.ts'
 import { measureWork } from '../screens/maintenance/maintenance.tsx'
 import { chooseWorkContent, layOutWork } from '../screens/maintenance/work-panel.tsx'
 import { matrixColumns } from '../screens/matrix/matrix.ts'
+import { findNextStack } from '../screens/overview/service-lines.ts'
 import { measureBody } from '../screens/place-panels.ts'
 import { notify, withView } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
@@ -21,8 +22,13 @@ import { isEventSearch } from './search.ts'
 /** Moves the selection of the panel in focus. Logs and details have no selection, so they scroll. */
 export function move(state: State, by: 'row' | 'page' | 'end', direction: 1 | -1): Step {
   if (currentView(state).focus === 'logs') return stay(scrollLog(state, by, direction))
-  const paged = by === 'page' ? scrollWorkPanel(state, direction) : null
+  const paged = by === 'page' ? (scrollWorkPanel(state, direction) ?? selectNextStack(state, direction)) : null
   return stay(paged ?? scrollFocusedDetail(state, by, direction) ?? moveSelection(state, by, direction))
+}
+
+function selectNextStack(state: State, direction: 1 | -1): State | null {
+  const id = currentView(state).focus === 'services' ? findNextStack(state, direction) : null
+  return id === null ? null : selectRow(state, 'services', id)
 }
 
 /** Moves between the parts of a row, or to the next panel if rows have no parts. */

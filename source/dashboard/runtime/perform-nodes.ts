@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { requestLeave } from '../../engine/change-membership.ts'
 import { okResult } from '../../engine/engine.ts'
 import { listUnusedImages, markPulledImages, readHealth } from '../../engine/nodes/read-health.ts'
@@ -95,9 +96,17 @@ export function createNodePerformer(
       return okResult({ images, docker: listDockerWords(commandLine) })
     })
 
-  async function deleteImages({ requestId, target, operation }: EffectOf<'delete-images'>): Promise<Event> {
+  const reachTask = ({ target, operation }: EffectOf<'reach-task'>) =>
+    links.use(target, async (_, { commandLine }) => okResult({ ...operation, docker: listDockerWords(commandLine) }))
+
+  async function operateOnNode({ requestId, target, operation }: EffectOf<'operate-on-node'>): Promise<Event> {
+    const graceMs = operation.kind === 'restart-task' ? operation.graceSeconds * SECOND_MS : 0
     const used = await links.use(target, async ({ client }) =>
-      okResult(await within(LIMITS.callsMs.prune, signal => performOperation(client, operation, signal, clock))),
+      okResult(
+        await within(LIMITS.callsMs.nodeOperation + graceMs, signal =>
+          performOperation(client, operation, signal, clock),
+        ),
+      ),
     )
     if (!used.ok) {
       const { text } = explainNodeProblem(target.node.name, used.problem)
@@ -144,10 +153,12 @@ export function createNodePerformer(
           const result = await readNodeInventory(effect)
           return dispatch({ kind: 'node-answered', requestId: effect.requestId, nodeId: effect.target.node.id, result })
         }
+        case 'reach-task':
+          return dispatch({ kind: 'task-reached', requestId: effect.requestId, result: await reachTask(effect) })
         case 'list-images':
           return dispatch({ kind: 'images-listed', requestId: effect.requestId, result: await listImages(effect) })
-        case 'delete-images':
-          return dispatch(await deleteImages(effect))
+        case 'operate-on-node':
+          return dispatch(await operateOnNode(effect))
         case 'find-leave-route':
           return dispatch(await findLeaveRoute(effect))
         case 'leave-swarm':

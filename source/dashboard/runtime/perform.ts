@@ -161,7 +161,8 @@ export function createPerform(
       case 'read-health':
       case 'read-inventory':
       case 'list-images':
-      case 'delete-images':
+      case 'reach-task':
+      case 'operate-on-node':
       case 'find-leave-route':
       case 'leave-swarm':
       case 'open-shell':
@@ -327,7 +328,15 @@ export function createPerform(
 
   async function read(
     engine: Engine,
-    { requestId, host, scope, clusterOptions, sharedPaths, wantsEarlyReading }: Effect & { kind: 'read' },
+    {
+      requestId,
+      host,
+      scope,
+      clusterOptions,
+      sharedPaths,
+      restartedTaskIds,
+      wantsEarlyReading,
+    }: Effect & { kind: 'read' },
     signal: AbortSignal,
     dispatch: Dispatch,
   ): Promise<void> {
@@ -353,7 +362,7 @@ export function createPerform(
       return dispatch({ kind: 'reading-failed', requestId, host, problem, ...(waitedMs !== undefined && { waitedMs }) })
     }
     const { value, tasksAgeMs = 0 } = answer
-    const reading = sharedPaths === undefined ? value : { ...value, sharedPaths }
+    const reading = { ...value, ...(sharedPaths && { sharedPaths }), ...(restartedTaskIds && { restartedTaskIds }) }
     const processed = await runInSteps(processReading(reading, clusterOptions), clock)
     if (signal.aborted) return
     abandon(requestId)
@@ -390,8 +399,8 @@ async function operate(
   else dispatch({ kind: 'operation-failed', requestId, operation, problem: answer.problem })
 }
 
-const maxDurationOf = ({ kind }: Operation): number =>
-  kind === 'remove-node' || kind === 'remove-stack' ? LIMITS.callsMs.removal : LIMITS.callsMs.operation
+const maxDurationOf = (operation: Operation): number =>
+  operation.kind === 'remove-node' || 'stack' in operation ? LIMITS.callsMs.removal : LIMITS.callsMs.operation
 
 async function fetchResource(
   engine: Engine,

@@ -4,6 +4,7 @@ import { LIMITS } from '../../basics/limits.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { MaintenancePlan, MaintenancePlanRequest } from '../../operations/maintenance/maintenance-plan.ts'
+import { updatesService } from '../../operations/operation.ts'
 import type { WhatIfPart, WhatIfRequest } from '../../operations/what-if/what-if-case.ts'
 import type { ExistingIds } from '../../planning/initial-swarm.ts'
 import type { PlanWorkerAnswer, PlanWorkerMessage, ReadingList } from '../../planning/worker-messages.ts'
@@ -251,8 +252,15 @@ export async function sendReading(worker: PlanWorker, reading: ApiReading): Prom
 }
 
 function* splitReading(reading: ApiReading): Generator<PlanWorkerMessage> {
-  const { info, version, clusterVolumes, sharedPaths } = reading
-  yield { kind: 'begin', info, version, ...(clusterVolumes && { clusterVolumes }), ...(sharedPaths && { sharedPaths }) }
+  const { info, version, clusterVolumes, sharedPaths, restartedTaskIds } = reading
+  yield {
+    kind: 'begin',
+    info,
+    version,
+    ...(clusterVolumes && { clusterVolumes }),
+    ...(sharedPaths && { sharedPaths }),
+    ...(restartedTaskIds && { restartedTaskIds }),
+  }
   for (const list of LISTS) {
     for (let from = 0; from < reading[list].length; from += SLICE_SIZE) {
       yield { kind: 'add', list, items: reading[list].slice(from, from + SLICE_SIZE) }
@@ -282,7 +290,7 @@ export async function readExistingIds(
   signal: AbortSignal,
   clock: Clock,
 ): Promise<ExistingIds | null> {
-  if (!operations.some(operation => 'serviceId' in operation && operation.kind !== 'remove-service')) return null
+  if (!operations.some(updatesService)) return null
   const readIds = async (kind: keyof ExistingIds): Promise<readonly string[] | null> => {
     const answer = await withTimeout(clock, LIMITS.callsMs.planIds, limit =>
       engine.listIds(kind, AbortSignal.any([signal, limit])),

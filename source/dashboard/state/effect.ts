@@ -5,6 +5,7 @@ import type { LeaveSwarm, MembershipChange } from '../../operations/membership/m
 import type { Operation } from '../../operations/operation.ts'
 import type { Prune } from '../../operations/prune.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
+import type { RestartTask } from '../../operations/restart-task.ts'
 import type { EditProblem } from '../../operations/service-edit/check-edit.ts'
 import type { SpecEdit } from '../../operations/service-edit/merge-specs.ts'
 import type { LogSource, ResourceRef } from '../../swarm/api/references.ts'
@@ -35,6 +36,7 @@ export type Effect =
       readonly scope: ReadingScope
       readonly clusterOptions: ClusterOptions
       readonly sharedPaths?: readonly string[]
+      readonly restartedTaskIds?: readonly string[]
       /** Asks for `early-reading-received` before the answer if the swarm is large. */
       readonly wantsEarlyReading?: true
     }
@@ -194,7 +196,9 @@ export type NodeEffect =
   | (NodeRequest & { readonly kind: 'read-inventory'; readonly containers: readonly ServiceContainer[] })
   | (NodeRequest & { readonly kind: 'list-images'; readonly neededImages: readonly string[] })
   /** Answered like `operate`. */
-  | (NodeRequest & { readonly kind: 'delete-images'; readonly operation: Prune })
+  | (NodeRequest & { readonly kind: 'operate-on-node'; readonly operation: Prune | RestartTask })
+  /** Connects to the node of the task. Answered with `task-reached`. */
+  | (NodeRequest & { readonly kind: 'reach-task'; readonly operation: RestartTask })
   /** Connects to nothing. Answered with `leave-route-found`. */
   | (NodeRequest & { readonly kind: 'find-leave-route'; readonly change: LeaveSwarm })
   /** Answered like `change-membership`. */

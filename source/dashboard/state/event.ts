@@ -5,6 +5,7 @@ import type { Operation } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Prune } from '../../operations/prune.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
+import type { RestartTask } from '../../operations/restart-task.ts'
 import type { EditProblem } from '../../operations/service-edit/check-edit.ts'
 import type { SpecEdit } from '../../operations/service-edit/merge-specs.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
@@ -125,6 +126,7 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'shell-opened'; readonly task: string; readonly node: string; readonly isCommand: boolean }
   | { readonly kind: 'shell-ended'; readonly requestId: number; readonly end: ShellEnd }
   | { readonly kind: 'leave-route-found'; readonly requestId: number; readonly change: LeaveSwarm }
+  | { readonly kind: 'task-reached'; readonly requestId: number; readonly result: NodeResult<RestartTask> }
   /** `runsOn`: the node on which the user has to run the command; `''` for this machine. */
   | { readonly kind: 'login-ended' }
   /** `notice`: its text continues the word "Copied"; `null` for a form. `isConfirmed`: a clipboard program has the text. */

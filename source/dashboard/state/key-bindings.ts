@@ -8,8 +8,8 @@ export type KeyBinding = {
   /** As in `key-pressed` events: `d`, `ctrl+d`, `enter`, `pageup`. */
   readonly keys: readonly string[]
   readonly group: KeyGroup
-  /** A second group in which the keys work. */
-  readonly alsoIn?: KeyGroup
+  /** Other groups in which the keys work. */
+  readonly alsoIn?: readonly KeyGroup[]
   /** For the help: `drain: move its tasks to other nodes`. */
   readonly description: string
   /** One word for the key bar. Omitted if the key is not shown there. */
@@ -33,7 +33,9 @@ export function findKeyBinding(
   const candidates = bindingsByKey(bindings).get(key) ?? []
   for (const field of ['group', 'alsoIn'] as const) {
     for (const group of groups) {
-      const found = candidates.find(binding => binding[field] === group)
+      const found = candidates.find(binding =>
+        field === 'group' ? binding.group === group : binding.alsoIn?.includes(group),
+      )
       if (found !== undefined) return found
     }
   }

@@ -36,6 +36,8 @@ export type OperationsState = {
   readonly editLookup: (EditProposal & { readonly requestId: number }) | null
   /** The request for secrets or configs that waits for its file or its lookup. */
   readonly secretRequestId: number | null
+  /** The last tasks whose containers the user has stopped. Left out before the first one. */
+  readonly restartedTaskIds?: readonly string[]
   /** The rotations that can be undone, oldest first. */
   readonly rotations: readonly EndedRotation[]
   /** The last deploy or command that failed, while it has services to roll back. */
@@ -151,6 +153,8 @@ export type ChangeRequest =
   | { readonly kind: 'sequence'; readonly sequence: Sequence; readonly extraConsequences: readonly Consequence[] }
   /** Its operations depend on the tasks of the node, so they are computed again each time. */
   | { readonly kind: 'graceful-drain'; readonly nodeId: string; readonly name: string }
+  /** Likewise for the services of the stacks. */
+  | { readonly kind: 'stacks'; readonly action: 'stop' | 'start'; readonly stacks: readonly string[] }
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'new-cluster'; readonly newCluster: NewCluster }
   | { readonly kind: 'membership'; readonly change: InitSwarm | LeaveSwarm }

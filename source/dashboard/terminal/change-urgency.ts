@@ -67,6 +67,7 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'config-edited',
   'folder-listed',
   'images-listed',
+  'task-reached',
   'network-checked',
   'copy-ended',
   'leave-route-found',

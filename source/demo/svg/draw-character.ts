@@ -43,6 +43,8 @@ const OUTLINES: Readonly<Record<string, (left: number) => string>> = {
     `M${formatPoint(left + MIDDLE_X, MIDDLE_Y - 4.4)}l1.1 3h3.1l-2.4 2 .9 3.1-2.7-1.8-2.7 1.8 .9-3.1-2.4-2h3.1z`,
   '✗': left =>
     `M${formatPoint(left + MIDDLE_X, MIDDLE_Y - 1.2)}l2.4-2.4 1.2 1.2-2.4 2.4 2.4 2.4-1.2 1.2-2.4-2.4-2.4 2.4-1.2-1.2 2.4-2.4-2.4-2.4 1.2-1.2z`,
+  '▸': left => `M${formatPoint(left + MIDDLE_X - 2, MIDDLE_Y - 2.5)}l4.5 2.5-4.5 2.5z`,
+  '▾': left => `M${formatPoint(left + MIDDLE_X - 2.5, MIDDLE_Y - 2)}h5l-2.5 4.5z`,
   '▲': left => `M${formatPoint(left + MIDDLE_X, MIDDLE_Y - 3.5)}l3.7 6.5h-7.4z`,
 }
 

@@ -14,9 +14,9 @@ import {
 import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { explainGracefulSequence } from '../questions/graceful-drain.ts'
 import { danger, isRisk, listSubjects, type Risk } from '../risks/risk.ts'
-import type { Sequence } from '../sequence.ts'
+import { areCounted, type Sequence } from '../sequence.ts'
 import { explainJobRestart, explainLostRollback } from './any-update.ts'
-import { type Consequence, describe, remark } from './consequence.ts'
+import { type Consequence, describe, remark, toStepLine } from './consequence.ts'
 import { type EngineRestart, explainEngineRestart } from './engine-restart.ts'
 import { explainServiceUpdate, type ServiceUpdate } from './service-update.ts'
 
@@ -69,13 +69,30 @@ function consequencesOfSequence({ operations, title }: Sequence, cluster: Cluste
   }))
   const single = new Set(groups.flatMap(({ alike, together }) => (together === null ? alike : [])))
   const names = operations.map(({ name }) => name)
+  const isTitleCounted = title.action === first.kind || title.action === 'rebalance'
   return [
     ...groups.flatMap(({ together }) => together ?? []),
     ...nameSubjects(operations.filter(operation => single.has(operation)).flatMap(one => listRisksOf(one, cluster))),
+    ...listStackLines(operations, cluster),
     remark("One after another. If one fails, the rest don't start; finished ones stay."),
-    // The title and the commands name only the first ones.
-    ...(names.length > MAX_SHOWN_NAMES ? [remark(max => `In this order: ${formatList(names, max)}`)] : []),
+    ...(areCounted(names)
+      ? [(isTitleCounted ? toStepLine : remark)(max => `In this order: ${formatList(names, max)}`)]
+      : []),
   ]
+}
+
+/** A stack stands for several services, so its lines of the short question stay. Equal ones come first, and only once. */
+function listStackLines(operations: readonly Operation[], cluster: Cluster): readonly Consequence[] {
+  const lines = operations.flatMap(operation =>
+    ('scaled' in operation ? consequencesOf(operation, cluster) : []).flatMap(({ isSetting, text, fullText = text }) =>
+      isSetting ? { name: operation.name, fullText } : [],
+    ),
+  )
+  return [...Map.groupBy(lines, ({ fullText }) => fullText)]
+    .toSorted(([, one], [, other]) => other.length - one.length)
+    .map(([text, alike]) =>
+      toStepLine(alike.length === operations.length ? text : `${formatNames(alike.map(({ name }) => name))}: ${text}`),
+    )
 }
 
 /** `null` if each operation has its own consequences. */

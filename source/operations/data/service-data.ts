@@ -1,6 +1,7 @@
 import { memoize, memoizePair } from '../../basics/memoize.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findMissingData, findNodeLocalMounts, hasRun } from '../../swarm/cluster/local-data.ts'
+import { listKeptDataNodes } from '../../swarm/cluster/stacks.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
@@ -21,7 +22,7 @@ export type ServiceData = {
   readonly isReplicated: boolean
   /** The desired number of tasks. */
   readonly desiredTasks: number
-  /** The nodes with tasks of the service, then those with earlier tasks that Swarm still lists. */
+  /** The nodes with tasks of the service, then those with earlier tasks that Swarm still lists or that a stop has stored. */
   readonly nodes: readonly DataNode[]
   /** The name of the node with its data, if its only task runs elsewhere. */
   readonly home: string | null
@@ -49,7 +50,8 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
   if (mounts.length + readOnlyPaths.length === 0) return null
   const tasks = slots.flatMap(slot => slot.tasks)
   const present = Map.groupBy(tasks.filter(isPresent), ({ nodeId }) => nodeId)
-  const past = new Set(tasks.filter(hasRun).map(({ nodeId }) => nodeId))
+  const kept = listKeptDataNodes(service, cluster)
+  const past = new Set(kept.length > 0 ? kept : tasks.filter(hasRun).map(({ nodeId }) => nodeId))
   const ids = [...present.keys(), ...[...past].filter(id => !present.has(id) && cluster.nodeById.has(id))]
   const isReplicated = service.mode.kind === 'replicated'
   const [slot, ...otherSlots] = slots

@@ -14,6 +14,8 @@ import type { ImageResolution } from '../changes/image-resolution.ts'
 export type RecordedTypes = {
   'node-id': string
   'service-id': string
+  'task-id': string
+  'container-id': string
   'secret-id': string
   'config-id': string
   /** The names on the screen. */
@@ -21,6 +23,7 @@ export type RecordedTypes = {
   nodes: readonly string[]
   service: string
   services: readonly string[]
+  task: string
   stack: string
   secret: string
   config: string
@@ -47,6 +50,7 @@ export type RecordedTypes = {
   'label-names': readonly string[]
   /** May be left out. */
   'label-change': LabelChange
+  'scaled-services': readonly ScaledService[]
   'version-changes': readonly VersionChange[]
   /** The number of tasks on each node. */
   places: readonly NameCount[]
@@ -72,6 +76,14 @@ type WordFor<Value> = {
 
 /** Versions of a secret or config. They are names, because a new version has no ID while the question is open. */
 export type VersionChange = { readonly kind: SecretKind; readonly from: string; readonly to: string }
+
+/** A service of a stack, with the replicas and labels that it gets. */
+export type ScaledService = {
+  readonly serviceId: string
+  readonly name: string
+  readonly replicas: number
+  readonly labels: LabelChange
+}
 
 export type LabelChange = {
   readonly set: Readonly<Record<string, string>>

@@ -32,6 +32,8 @@ export const RESULT_DETAILS = {
     running === 0 ? 'no tasks left' : `${running} of ${running} running`,
   ),
   'tasks-replaced': detail({ tasks: 'count' }, ({ tasks }) => `${formatCount(tasks, 'task')} replaced`),
+  'task-restarted': detail({ node: 'node' }, ({ node }) => `runs on ${node}`),
+  'services-stopped': detail({ services: 'count' }, ({ services }) => `${formatCount(services, 'service')} stopped`),
   'tasks-completed': detail({ tasks: 'count' }, ({ tasks }) => `${formatCount(tasks, 'task')} completed`),
   'job-completed': detail(
     { done: 'count', desired: 'count' },
@@ -121,6 +123,11 @@ export const RESULT_DETAILS = {
     explainRefusal(
       `${removed} of ${total} removed; ${refusals.map(({ kind, name, reason }) => `${kind} ${name}: ${formatCallRefusal(reason)}`).join('; ')}`,
     ),
+  ),
+  'partly-scaled': detail(
+    { done: 'count', total: 'count', service: 'service', reason: 'call-refusal' },
+    ({ done, total, service, reason }) =>
+      `${done} of ${total} services scaled; ${service}: ${formatCallRefusal(reason)}; the same command continues`,
   ),
   'images-kept': detail(
     { deleted: 'count', total: 'count', reason: 'call-refusal' },

@@ -7,7 +7,7 @@ import { asObject } from '../../swarm/snapshot/read-field.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { findCommandServices, MONITOR_MS } from '../commands/follow-services.ts'
 import { findCreatedService } from '../create-service.ts'
-import { followOperation, isCommandOperation, type Operation } from '../operation.ts'
+import { followOperation, isCommandOperation, listTargetServices, type Operation } from '../operation.ts'
 import type { WatchedOperation } from './progress.ts'
 import type { ResultDetail } from './result-detail.ts'
 
@@ -84,7 +84,7 @@ function isChangedAgain({ specs, failedAt }: FailureReview, { before, after }: W
 function findServices(operation: Operation, watch: WatchedOperation): readonly ClusterService[] {
   if (isCommandOperation(operation)) return findCommandServices(operation, watch.before, watch.after)
   if (operation.kind === 'create-service') return [findCreatedService(operation, watch) ?? []].flat()
-  return 'serviceId' in operation ? [watch.after.serviceById.get(operation.serviceId) ?? []].flat() : []
+  return listTargetServices(operation).flatMap(({ serviceId }) => watch.after.serviceById.get(serviceId) ?? [])
 }
 
 const mapSpecs = (entries: readonly ClusterService[]): FailureReview['specs'] =>

@@ -3,7 +3,7 @@ import { compareNaturally } from '../../basics/text.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { findNewerManager } from '../../swarm/cluster/engine-versions.ts'
 import type { ServiceUpdate } from '../consequences/service-update.ts'
-import { definitionOf, type Operation, updatesService } from '../operation.ts'
+import { definitionOf, listTargetServices, type Operation, updatesService } from '../operation.ts'
 import { danger, type Risk, SWARM, warning } from '../risks/risk.ts'
 
 /**
@@ -47,7 +47,7 @@ function warnOfLostSettings(
   updates: readonly (Operation | ServiceUpdate)[],
   advice: string,
 ): Risk {
-  const services = updates.flatMap(update => ('serviceId' in update ? { id: update.serviceId, name: update.name } : []))
+  const services = updates.flatMap(listTargetServices).map(({ serviceId, name }) => ({ id: serviceId, name }))
   const names = services.map(({ name }) => name)
   const explain = (max: number): string =>
     `${advice}, or ${formatNames(names, max)} may lose newer settings and restart without them`

@@ -2,7 +2,7 @@ import { capitaliseFirstLetter } from '../../basics/text.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { type Consequence, compareBySeverity, guess } from '../consequences/consequence.ts'
 import { explainChange } from '../consequences/explain-change.ts'
-import { definitionOf, formatDockerCommand, type Operation } from '../operation.ts'
+import { definitionOf, listDockerCommands, type Operation } from '../operation.ts'
 import { findRisks } from '../risks/find-risks.ts'
 import { isRisk } from '../risks/risk.ts'
 import { countWorstRisks } from '../risks/summarise-risks.ts'
@@ -33,7 +33,7 @@ export function askQuestion(
     risks,
     consequences: consequences.toSorted(compareBySeverity),
     extraConsequences,
-    commands: operations.map(operation => formatDockerCommand(operation, cluster)),
+    commands: operations.flatMap(operation => listDockerCommands(operation, cluster)),
     confirmation: decideConfirmation(operations, risks, cluster),
     ...switches,
   }

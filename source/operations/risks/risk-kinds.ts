@@ -60,6 +60,8 @@ type TaskRisk =
   | 'runs-again'
   | 'stops-run'
   | 'misses-run'
+  | 'uses-attempt'
+  | 'earlier-stop'
 
 type UpdateRisk =
   | 'cancels-update'

@@ -6,6 +6,7 @@ import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import type { Operation } from '../operation.ts'
+import { listTargetServices } from '../operation.ts'
 import type { Plan } from '../plan/plan.ts'
 import { groupByService } from '../plan/planned-service.ts'
 import { mayStopTasks } from '../questions/confirmation.ts'
@@ -61,13 +62,15 @@ function changesImage(operation: Operation, service: Service): boolean {
 /** The moves that the last reading suggests, for a question without a plan. */
 export function listExpectedMoves(operations: readonly Operation[], cluster: Cluster): readonly ServiceMove[] {
   const evictions = listEvictionMoves(listDrainedIds(operations), cluster)
-  const updates = operations.flatMap(operation => {
-    const entry = 'serviceId' in operation ? cluster.serviceById.get(operation.serviceId) : undefined
-    const isListed = evictions.some(({ serviceId }) => serviceId === entry?.service.id)
-    if (entry === undefined || isListed || !mayStopTasks(operation, cluster)) return []
-    const move = predictRenewal(entry, cluster)
-    return operation.kind === 'force-update' ? move : { ...move, to: [] }
-  })
+  const updates = operations.flatMap(operation =>
+    listTargetServices(operation).flatMap(target => {
+      const entry = cluster.serviceById.get(target.serviceId)
+      const isListed = evictions.some(({ serviceId }) => serviceId === entry?.service.id)
+      if (entry === undefined || isListed || !mayStopTasks(operation, cluster)) return []
+      const move = predictRenewal(entry, cluster)
+      return operation.kind === 'force-update' || operation.kind === 'restart-task' ? move : { ...move, to: [] }
+    }),
+  )
   return [...evictions, ...updates]
 }
 

@@ -4,6 +4,7 @@ import { ACCEPT_RISK_LABEL } from '../../operations/what-if/what-if-case.ts'
 import { COPY_LABEL } from '../../swarm/api/simulation.ts'
 import { ZONE_LABELS } from '../../swarm/cluster/quorum.ts'
 import { CRON_LABEL, KEEPS_RUNNING_LABEL, PROXY_LABEL } from '../../swarm/cluster/service-kind.ts'
+import { REPLICAS_LABEL, readKeptReplicas } from '../../swarm/cluster/stacks.ts'
 import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
 import type { NameReplacer } from './names.ts'
 import { type Rule, replaceEntries, replaceText } from './rules.ts'
@@ -21,6 +22,7 @@ const KNOWN_LABELS: ReadonlySet<string> = new Set([
   LOCK_LABEL,
   ACCEPT_RISK_LABEL,
   KEEPS_RUNNING_LABEL,
+  REPLICAS_LABEL,
   CRON_LABEL,
   PROXY_LABEL,
   'com.docker.stack.image',
@@ -41,6 +43,8 @@ export function replaceLabelValue(names: NameReplacer, key: string, value: strin
       return names.replaceStack(value)
     case 'com.docker.stack.image':
       return names.replaceImage(value)
+    case REPLICAS_LABEL:
+      return String(readKeptReplicas({ [key]: value }) ?? '')
     case LOCK_LABEL:
       return replaceLock(names, value)
     case 'swarmtop.simulation':

@@ -29,6 +29,8 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
   const replaceByType: ReplaceByType = {
     'node-id': id => names.ids.replace('node', id),
     'service-id': id => names.ids.replace('serv', id),
+    'task-id': id => names.ids.replace('task', id),
+    'container-id': names.replaceContainerId,
     'secret-id': id => names.ids.replace('secr', id),
     'config-id': id => names.ids.replace('conf', id),
     secret: name => name && names.replaceName('secret', name),
@@ -36,6 +38,7 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
     node: replaceNode,
     nodes: all => all.map(replaceNode),
     service: replaceService,
+    task: replaceTask,
     stack: names.replaceStack,
     name: replaceName,
     swarm: () => 'the swarm',
@@ -61,6 +64,13 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
     'label-names': unset => replaceLabels({ set: {}, unset }).unset,
     'image-resolution': resolution => ({ ...resolution, image: names.replaceImage(resolution.image), platforms: [] }),
     'label-change': replaceLabels,
+    'scaled-services': all =>
+      all.map(({ serviceId, name, replicas, labels }) => ({
+        serviceId: replaceByType['service-id'](serviceId),
+        name: replaceService(name),
+        replicas,
+        labels: replaceLabels(labels),
+      })),
     'version-changes': changes =>
       changes.map(({ kind, from, to }) => ({ kind, from: replaceByType[kind](from), to: replaceByType[kind](to) })),
     places: places => places.map(({ name, count }) => ({ name: replaceNode(name), count })),

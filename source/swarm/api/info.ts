@@ -65,6 +65,8 @@ export type ApiReading = {
   readonly clusterVolumes?: readonly ApiVolume[]
   /** The user's `shared-paths`. They are no answer of the manager, but every copy of the swarm needs them. */
   readonly sharedPaths?: readonly string[]
+  /** The tasks whose containers the user has stopped in this dashboard. Swarm reports their ends like crashes. */
+  readonly restartedTaskIds?: readonly string[]
 }
 
 const externalCa = struct('swarm.ExternalCA', {

@@ -15,10 +15,11 @@ import { isUpdateRunning } from './update-progress.ts'
 export const findBrokenSlots = (entry: ClusterService, now: number): readonly Slot[] =>
   entry.isBelowTarget ? entry.slots.filter(slot => isBroken(slot, entry, now)) : []
 
-function isBroken({ downReason }: Slot, { service, running }: ClusterService, now: number): boolean {
+function isBroken({ downReason, tasks }: Slot, { service, running }: ClusterService, now: number): boolean {
   if (downReason === null) return false
   const downMs = now - (downReason.kind === 'no-task' ? service.updatedAt : downReason.since)
-  const isSlow = downMs >= SLOW_STARTUP_MS
+  const isRequested = downReason.kind === 'waiting-to-start' && tasks[1]?.isRestarted === true
+  const isSlow = downMs >= SLOW_STARTUP_MS + (isRequested ? service.settings.restart.delayMs : 0)
   switch (downReason.kind) {
     case 'under-way':
       // A pull or a health check can take minutes. `findStuckSlots` finds a task that is stuck in one of them.

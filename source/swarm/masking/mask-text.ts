@@ -86,6 +86,8 @@ const JOURNAL_OPTIONS: ReadonlyMap<string, 'value' | 'flag'> = new Map([
   ['--constraint-add', 'value'],
   ['--task-history-limit', 'value'],
   ['--token', 'value'],
+  ['--replicas', 'value'],
+  ['--detach', 'flag'],
   ['--force', 'flag'],
   ['--no-resolve-image', 'flag'],
   ['--', 'flag'],

@@ -76,7 +76,8 @@ export function* readSnapshotInSteps(
   const swarm = asObject(info.Swarm)
   const cluster = asObject(swarm.Cluster)
   const tasks = yield* readTasks(asList(reading.tasks), previous?.reportedTasks, (raw, last) => {
-    const task = readTask(raw)
+    const shown = markRequestedStop(raw, reading)
+    const task: Task = shown === raw ? readTask(raw) : { ...readTask(shown), isRestarted: true }
     if (recall !== undefined) return recall(task)
     return last === undefined ? task : followTask(last, task, previous?.takenAt ?? 0)
   })
@@ -115,6 +116,14 @@ export function* readSnapshotInSteps(
     reportedTasks: tasks,
     clusterVolumes: readClusterVolumes(reading.clusterVolumes, tasks),
   }
+}
+
+/** Turns the end of a task that the user has restarted into a shutdown, so that it counts as a failure nowhere. */
+export function markRequestedStop(task: ApiTask, { restartedTaskIds }: ApiReading): ApiTask {
+  if (restartedTaskIds?.includes(task.ID) !== true) return task
+  const status = asObject(task.Status)
+  const hasEnded = status.State === 'complete' || status.State === 'failed'
+  return hasEnded ? { ...task, Status: { ...status, State: 'shutdown', Message: 'shutdown', Err: '' } } : task
 }
 
 /** A list without the volume of a task is outdated, or from an API version that has no cluster volumes. */

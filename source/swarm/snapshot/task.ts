@@ -4,7 +4,7 @@ import type { ApiTask } from '../api/task.ts'
 import type { GenericResource } from '../rules/generic-resources.ts'
 import { isTerminal, TASK_STATES, type TaskState } from '../rules/task-states.ts'
 import { type Resources, readGenericResources, readResources } from './node.ts'
-import { asCount, asList, asMessage, asObject, asOneOf, asText, asUint64 } from './read-field.ts'
+import { asCount, asList, asMessage, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
 import { type Port, readPorts, type ServiceMode } from './service.ts'
 import { readLogDriver, type ServiceSettings } from './service-settings.ts'
 import { addSighting, readSighting, type Sighting } from './sighting.ts'
@@ -27,6 +27,8 @@ export type Task = {
   readonly stateAt: number
   /** `null` unless the task ended because it was lost. Like `stateAt`, it is decided by `life/`. */
   readonly lostWith: Loss | null
+  /** The user has stopped its container. `state` is `shutdown`, although Swarm reports `complete` or `failed`. */
+  readonly isRestarted?: true
   readonly sighting: Sighting
   readonly template: TaskTemplate
   readonly message: string
@@ -48,6 +50,8 @@ export type Task = {
   readonly ports: readonly Port[]
   /** The networks in which the task has an address. */
   readonly networkIds: readonly string[]
+  /** With the lengths of their prefixes: `10.0.1.5/24`. Swarm reuses those of an ended task. */
+  readonly addresses: readonly string[]
   /** The drivers of its networks, without `overlay`, which every engine has. */
   readonly networkDrivers: readonly string[]
   /** The cluster volumes that the scheduler chose for the task. */
@@ -93,6 +97,7 @@ export function readTask(raw: ApiTask): Task {
     containerId: asText(container.ContainerID),
     ports: readPorts(asObject(status.PortStatus).Ports),
     networkIds: readNetworkIds(task.NetworksAttachments),
+    addresses: task.NetworksAttachments ? readAddresses(task.NetworksAttachments) : NONE,
     networkDrivers: readNetworkDrivers(task.NetworksAttachments),
     volumes: task.Volumes ? readTaskVolumes(task) : NONE,
     createdAt: parseTime(asText(task.CreatedAt)),
@@ -120,6 +125,13 @@ function readNetworkIds(raw: ApiTask['NetworksAttachments']): readonly string[] 
     return asList(Addresses).length === 0 ? [] : [asText(asObject(Network).ID)]
   })
 }
+
+const readAddresses = (raw: ApiTask['NetworksAttachments']): readonly string[] =>
+  asList(raw).flatMap(element => asTexts(asObject(element).Addresses))
+
+/** `10.0.1.5, 10.0.2.9`. */
+export const formatTaskAddresses = ({ addresses }: Task): string =>
+  addresses.map(address => address.replace(/\/\d+$/, '')).join(', ')
 
 function readNetworkDrivers(raw: ApiTask['NetworksAttachments']): readonly string[] {
   let drivers: readonly string[] = NONE

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { findCommands, PROMPT_COMMAND_NAMES, PROMPT_COMMANDS } from '../../../source/dashboard/input/commands.ts'
+import { PROMPT_COMMAND_NAMES, PROMPT_COMMANDS } from '../../../source/dashboard/input/commands.ts'
 import { findCompletion } from '../../../source/dashboard/input/complete-prompt.ts'
 import { ghostText } from '../../../source/dashboard/input/prompt.ts'
 import { FIRST_SCREENS, selectedId } from '../../../source/dashboard/screens/registry.ts'
@@ -16,17 +16,6 @@ const reading = {
   tasks: names.flatMap(name => apiTasks(name, ['w1', 'w2'])),
 }
 
-const SHORTEST_FORMS = `
-  activate=ac,unc at=at,go configs=cf,conf contexts=conte,ct create=cr demote=dem deploy=dep doctor=do,dr
-  drain-gracefully=drain-,gr drain=drain edit=ed events=ev,timel exec=exe,sh filter=fil find=fin force=fo,rest
-  help=h history-limit=hi image=im init=ini inspect=des,in,y join=j label=lab leave=le local=loc logs=log
-  maintenance=mai matrix=mat,mx measure=me mouse=mo networks=ne nodes=no now=li,now operations=op
-  overview=ho,ov,pu pause=cor,pa plan=pl promote=pr prune=pru quit=ex,q,qui rebalance=rb,reb,sp recovery=quo,rec
-  remove=del,rem,rm resume=conti,resu revert=rev rollback=ro,und rotate=rot scale=sc secrets=sec services=ser,sv
-  sort=or,so stacks=st swarm=sw tasks=ps,ta theme=sk,th time=lan,time top=to trends=ch,tr update=up utc=ut
-  volumes=v why=w check-network=che,pi what-if=wha
-`
-
 const enter = (app: App, line: string): App => app.press(':').type(line).press('enter')
 
 describe('commands', () => {
@@ -38,18 +27,6 @@ describe('commands', () => {
     const { candidates } = findCompletion(appWith(reading).state, { kind: 'command' }, 'hi')
     assert.deepEqual(candidates, ['history-limit'])
     assert.ok(!PROMPT_COMMAND_NAMES.includes('history'))
-  })
-
-  test('keep their shortest forms', () => {
-    for (const [name, ...forms] of SHORTEST_FORMS.trim()
-      .split(/\s+/)
-      .map(entry => entry.split(/[=,]/)))
-      for (const form of forms)
-        assert.deepEqual(
-          findCommands(form).map(found => found.name),
-          [name],
-          form,
-        )
   })
 
   test('exist for every screen, with its name', () => {

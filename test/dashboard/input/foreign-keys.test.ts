@@ -47,7 +47,7 @@ describe('a key of k9s, lazygit or htop', () => {
       ['2', '0', '0 only works in logs. Here, 3 lists all services.'],
       ['2', 'x', 'x does nothing here. Ctrl+D removes the node.'],
       ['2', 'f9', `${formatKey('f9')} does nothing here. d drains the node.`],
-      ['4', 'delete', "Swarm can't remove one task. f force-updates its service. J goes to it."],
+      ['4', 'delete', "Swarm can't remove one task. :restart-task replaces it, f all of its service."],
       ['3 l', '1', 'Log: from the beginning. For other screens, leave the log with Esc.'],
     ] as const) {
       await program.press(place)

@@ -34,37 +34,28 @@ function splitStack(name: string): StackParts | null {
   return end <= 0 ? null : { stack: name.slice(0, end), rest: name.slice(end) }
 }
 
-type Stacks = { readonly names: readonly string[]; readonly byRest: ReadonlyMap<string, readonly StackParts[]> }
+const listStacks = memoize((names: readonly string[]): readonly string[] => [
+  ...new Set(names.flatMap(name => splitStack(name)?.stack ?? [])),
+])
 
-const listStacks = memoize((names: readonly string[]): Stacks => {
-  const parts = [...new Set(names)].flatMap(name => splitStack(name) ?? [])
-  return { names: [...new Set(parts.map(({ stack }) => stack))], byRest: Map.groupBy(parts, ({ rest }) => rest) }
-})
-
-/** Cuts the stack if the remainder identifies the service. Otherwise a short stack stays, and the service is cut. */
-function cutInStack({ stack, rest }: StackParts, stacks: Stacks, width: number, cutSign: string): string {
-  const room = width - textWidth(rest)
-  const start = takeCells(stack, Math.max(0, room - 1))
-  const looksAlike = (other: string) => other !== stack && `${other}-`.startsWith(start)
-  // `…staging` for `billing-staging`, because `billing…` would look like the stack `billing`.
-  if (room >= MIN_PART_WIDTH && stack.includes('-') && stacks.names.some(looksAlike))
-    return keepLastWords(stack, room, cutSign) + rest
-  const isAmbiguous = stacks.byRest.get(rest)?.some(other => looksAlike(other.stack)) ?? false
-  if (!isAmbiguous && room >= 0) return start + cutSign + (start === '' ? rest.slice(1) : rest)
-  const restRoom = width - textWidth(stack)
-  const cutRest = NUMBER_OR_NODE.test(rest) ? cutMiddle : cutEnd
-  if (restRoom >= (isAmbiguous ? MIN_PART_WIDTH : width / 2)) return stack + cutRest(rest, restRoom, cutSign)
-  return (isAmbiguous ? cutMiddle : cutStart)(stack + rest, width, cutSign)
+/**
+ * Keeps the start of the stack and the end of the service: `inv…_mariadb`, `shop…ation-mailer`. The service stays whole
+ * if the rest of the width tells the stacks apart.
+ */
+function cutInStack({ stack, rest }: StackParts, stacks: readonly string[], width: number, cutSign: string): string {
+  const name = stack + rest
+  const isShared = (start: string): boolean => stacks.some(other => other !== stack && `${other}_`.startsWith(start))
+  const half = Math.floor((width - 1) / 2)
+  const room = width - 1 - textWidth(rest)
+  let least = Math.min(room >= MIN_STACK_WIDTH ? MIN_STACK_WIDTH : STACK_WIDTH, half)
+  while (least < half && isShared(takeCells(name, least))) least += 1
+  const start = takeCells(name, Math.max(least, room))
+  return start + cutStart(name.slice(start.length), width - textWidth(start), cutSign)
 }
 
-const MIN_PART_WIDTH = 5
-const NUMBER_OR_NODE = /[\d.]/
-
-function keepLastWords(name: string, width: number, cutSign: string): string {
-  const words = name.split('-')
-  const end = words.map((_, index) => words.slice(index).join('-')).find(end => textWidth(end) < width)
-  return end === undefined ? cutStart(name, width, cutSign) : cutSign + end
-}
+/** Before a whole service, and before a cut one. */
+const MIN_STACK_WIDTH = 2
+const STACK_WIDTH = 4
 
 /** The words with which all names begin: `prod-`, `prod-app-`. A part of a number would be another number. */
 export const listSharedStarts = memoize((names: readonly string[]): readonly string[] => {

@@ -18,6 +18,9 @@ export type Glyphs = {
   readonly cross: string
   /** Marks the selected row. */
   readonly pointer: string
+  /** Stand before the name of a stack. */
+  readonly folded: string
+  readonly unfolded: string
   /** Separates the steps of the path in the current tab. */
   readonly step: string
   readonly cut: string
@@ -68,6 +71,8 @@ const UNICODE_GLYPHS: Glyphs = {
   halfDot: '◐',
   cross: '✗',
   pointer: '›',
+  folded: '▸',
+  unfolded: '▾',
   step: '›',
   cut: '…',
   back: '←',
@@ -133,6 +138,8 @@ const CONSOLE_GLYPHS: Glyphs = {
   halfDot: '+',
   cross: 'x',
   pointer: '>',
+  folded: '+',
+  unfolded: '-',
   cut: '~',
   barStart: '│',
   barEnd: '│',
@@ -154,6 +161,8 @@ const ASCII_GLYPHS: Glyphs = {
   halfDot: '+',
   cross: 'x',
   pointer: '>',
+  folded: '+',
+  unfolded: '-',
   step: '>',
   cut: '~',
   back: '<',

@@ -267,6 +267,7 @@ function startReading(state: State, { followsPing = false, earlierSilenceMs = 0 
   })
   const clusterOptions = clusterOptionsOf(withoutEarlyReading(state))
   const { sharedPaths } = state.ui.preferences
+  const { restartedTaskIds } = state.swarm.operations
   return {
     state: started,
     effects: [
@@ -277,6 +278,7 @@ function startReading(state: State, { followsPing = false, earlierSilenceMs = 0 
         scope,
         clusterOptions,
         ...(sharedPaths && { sharedPaths }),
+        ...(restartedTaskIds && { restartedTaskIds }),
         ...(wantsEarlyReading(state) && { wantsEarlyReading: true }),
       },
     ],

@@ -21,7 +21,7 @@ export const JOIN_SWARM: Action = {
   keys: ['+'],
   yieldsKeys: true,
   group: 'node',
-  alsoIn: 'overview',
+  alsoIn: ['overview'],
   description: 'add a node: copy the join command; in a simulation, join a machine',
   barLabel: 'add node',
   run: state => openJoinForm(state, 'worker'),

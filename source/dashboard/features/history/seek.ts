@@ -260,9 +260,10 @@ function restoreReading(state: State, { reading, taskHistory }: PastMoment): Rea
 function buildMomentCluster(api: ApiReading, history: TaskHistory, state: State): Cluster {
   const { zoneLabel, sharedPaths = [] } = state.ui.preferences
   const previous = state.swarm.reading?.cluster ?? null
+  const { restartedTaskIds = [] } = (state.past?.live ?? state.swarm).operations
   const cache = clusterCacheOf(api, zoneLabel)
   cache.cluster ??= buildCluster(
-    readSnapshot({ ...api, sharedPaths }, previous?.snapshot, task => recallTask(history, task)),
+    readSnapshot({ ...api, sharedPaths, restartedTaskIds }, previous?.snapshot, task => recallTask(history, task)),
     { zoneLabel, previous, lastNodeNames: history.nodeNames },
   )
   return cache.cluster

@@ -14,7 +14,7 @@ export const REVEAL: Action = {
   name: 'reveal',
   keys: ['v'],
   group: 'inspect',
-  alsoIn: 'service',
+  alsoIn: ['service'],
   description: 'show masked values, also on the page of a service',
   barLabel: 'reveal',
   formatBarLabel: state => (isRevealed(state) ? 'mask' : 'reveal'),

@@ -169,7 +169,13 @@ function waitForSwarmUntil({ swarm: { polling }, now }: State, { request }: Open
   return now < until ? until : null
 }
 
-const WAITING_REQUESTS: readonly ChangeRequest['kind'][] = ['operations', 'sequence', 'graceful-drain', 'image']
+const WAITING_REQUESTS: readonly ChangeRequest['kind'][] = [
+  'operations',
+  'sequence',
+  'graceful-drain',
+  'stacks',
+  'image',
+]
 const MAX_GAP_MS = 10_000
 
 /**
@@ -197,7 +203,11 @@ export function refreshQuestion(state: State, running: OperationsState['running'
   const planRequest = isSameAction && changedNames === '' ? openQuestion.planRequest : null
   const updated = { ...openQuestion, baseQuestion, planRequest, specFingerprints }
   const known = listOperations(openQuestion.baseQuestion.action)
-  const added = isSameAction ? [] : operations.filter(operation => !known.some(old => isSameSpec(old, operation)))
+  // The operation on a stack follows the specs of its services, which `changedNames` covers.
+  const added =
+    isSameAction || openQuestion.request.kind === 'stacks'
+      ? []
+      : operations.filter(operation => !known.some(old => isSameSpec(old, operation)))
   const changes = [
     ...(changedNames === '' ? [] : [`someone else changed ${changedNames}`]),
     ...added.map(operation => `Also does this: ${formatOperation(operation)}`),

@@ -19,6 +19,7 @@ import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { askForGracefulDrain, askForOperations, preselectNo } from './ask-question.ts'
 import { askForValueOfTargets } from './ask-value.ts'
 import { findObstacle } from './send-operation.ts'
+import { extendToStacks } from './stack-commands.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices, targetStacks } from './targets.ts'
 import { type CommandTexts, HISTORY_LIMIT_COMMAND, namedValueCommand, valueCommand } from './value-commands.ts'
 
@@ -100,26 +101,32 @@ export const NODE_EDIT_KEYS: readonly Action[] = [
   }),
 ]
 
-export const SERVICE_TASK_KEYS: readonly Action[] = [
-  serviceKey(target => ({ kind: 'force-update', ...target }), {
-    name: 'force-update',
-    keys: ['f', 'r'],
-    overviewKeys: ['f', 'r'],
-    isPinned: () => true,
-    description: 'force update: replace all tasks',
-    barLabel: 'force update',
-    effect: 'force-updates a service',
-    command: { name: 'force', aliases: ['force-update', 'restart'], description: 'force update a service' },
-  }),
-  valueKey('scale', {
-    name: 'scale',
-    keys: ['s'],
-    description: 'scale: set the number of replicas',
-    barLabel: 'scale',
-    effect: 'scales a service',
-    command: { name: 'scale', description: 'scale a service: scale api 5' },
-  }),
-].map(extendToTasks)
+const FORCE_UPDATE: Action = serviceKey(target => ({ kind: 'force-update', ...target }), {
+  name: 'force-update',
+  keys: ['f', 'r'],
+  overviewKeys: ['f', 'r'],
+  isPinned: () => true,
+  description: 'force update: replace all tasks',
+  barLabel: 'force update',
+  effect: 'force-updates a service',
+  command: {
+    name: 'force',
+    aliases: ['force-update', 'restart'],
+    unlistedNames: ['rest', 'resta', 'restar'],
+    description: 'force update a service or a stack',
+  },
+})
+
+const SCALE: Action = valueKey('scale', {
+  name: 'scale',
+  keys: ['s'],
+  description: 'scale: set the number of replicas',
+  barLabel: 'scale',
+  effect: 'scales a service',
+  command: { name: 'scale', description: 'scale a service: scale api 5' },
+})
+
+export const SERVICE_TASK_KEYS: readonly Action[] = [extendToStacks(extendToTasks(FORCE_UPDATE)), extendToTasks(SCALE)]
 
 const SERVICE_CHANGE_KEYS: readonly Action[] = [
   serviceKey(target => ({ kind: 'roll-back', ...target }), {
@@ -236,7 +243,7 @@ export function extendToTasks(action: Action): Action {
     const reason = task === null ? null : explainNoService(state, task)
     return reason === null ? action.run(state) : stay(notify(state, 'warning', reason))
   }
-  return { ...action, alsoIn: 'task', run }
+  return { ...action, alsoIn: ['task'], run }
 }
 
 /** In k9s, the same key deletes one pod, which is then replaced. Its users must not be asked to remove a service. */
@@ -246,9 +253,8 @@ function explainTaskRemoval(state: State): string | null {
   const task = findSelectedTask(state)
   if (task === null) return 'Nothing is selected here'
   if (explainNoService(state, task) !== null) return "Swarm can't remove one task."
-  const force = keyHint(state, 'force-update', key => ` ${key} force-updates its service.`)
-  const goTo = keyHint(state, 'to-service', key => ` ${key} goes to ${force === '' ? 'its service' : 'it'}.`)
-  return `Swarm can't remove one task.${force}${goTo}`
+  const force = keyHint(state, 'force-update', key => `, ${key} all of its service`)
+  return `Swarm can't remove one task. :restart-task replaces it${force}.`
 }
 
 function hasStoppedUpdate(state: State): boolean {

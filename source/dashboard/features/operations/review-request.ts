@@ -5,7 +5,13 @@ import { addInventoryProblems } from '../../../operations/commands/inventory-pro
 import { toOperation } from '../../../operations/commands/user-command.ts'
 import { type Consequence, compareBySeverity } from '../../../operations/consequences/consequence.ts'
 import { READ_ONLY } from '../../../operations/guard-operation.ts'
-import { isAlreadyDone, type Operation, type OperationOf, targetKeyOf } from '../../../operations/operation.ts'
+import {
+  isAlreadyDone,
+  listTargetServices,
+  type Operation,
+  type OperationOf,
+  targetKeyOf,
+} from '../../../operations/operation.ts'
 import { listOperations } from '../../../operations/plan/explain-plan.ts'
 import { explainOldApiVersion } from '../../../operations/questions/api-version-consequences.ts'
 import { askQuestion } from '../../../operations/questions/ask-question.ts'
@@ -17,6 +23,8 @@ import type { Fault, NewCluster, Question, RequestedAction } from '../../../oper
 import { askBeforeFault, askBeforeNewCluster } from '../../../operations/questions/quorum-questions.ts'
 import { type Risk, warning } from '../../../operations/risks/risk.ts'
 import { createSequence, type Sequence } from '../../../operations/sequence.ts'
+import { createStackStart } from '../../../operations/stacks/start-stack.ts'
+import { createStackStop } from '../../../operations/stacks/stop-stack.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findLostAddress, isPromotion } from '../../state/lost-address.ts'
 import { findManagerMachines, isQuorumLost } from '../../state/lost-quorum.ts'
@@ -27,7 +35,7 @@ import { SIMULATION_NOT_RESPONDING, socketFolderOf } from '../connection/simulat
 import { findEditRisks } from './review-edit.ts'
 import { reviewMaintenance } from './review-maintenance.ts'
 import { reviewMembership } from './review-membership.ts'
-import { findObstacle } from './send-operation.ts'
+import { findObstacle, NO_DATA_YET } from './send-operation.ts'
 
 /**
  * The question about a request in the present swarm, or why the request is impossible. `no-question`: it runs without
@@ -81,6 +89,8 @@ function reviewByKind(state: State, request: ChangeRequest): Review {
       return reviewSequence(state, request.sequence, request.extraConsequences)
     case 'graceful-drain':
       return reviewGracefulDrain(state, { kind: 'drain', nodeId: request.nodeId, name: request.name })
+    case 'stacks':
+      return reviewStacks(state, request)
     case 'fault':
       return reviewFault(state, request.fault)
     case 'new-cluster':
@@ -123,6 +133,16 @@ function reviewOperations(state: State, operations: readonly Operation[]): Revie
   const extraConsequences =
     skipped.length === 0 ? [] : [warning('skipped', skipped, max => `skipped: ${listReasons(reasons, max)}`)]
   return { kind: 'question', question: askQuestion(action, reading.cluster, extraConsequences) }
+}
+
+function reviewStacks(state: State, { action, stacks }: ChangeRequest & { readonly kind: 'stacks' }): Review {
+  const cluster = state.swarm.reading?.cluster
+  if (cluster === undefined) return refused(NO_DATA_YET)
+  const create = action === 'stop' ? createStackStop : createStackStart
+  return reviewOperations(
+    state,
+    stacks.map(stack => create(stack, cluster)),
+  )
 }
 
 function reviewImage(state: State, change: ImageChange): Review {
@@ -229,7 +249,9 @@ function fingerprintSpec(operation: Operation, { nodeById, serviceById }: Cluste
     const node = nodeById.get(operation.nodeId)?.node
     return JSON.stringify([node?.availability, node?.role, node?.labels])
   }
-  return 'serviceId' in operation ? JSON.stringify(serviceById.get(operation.serviceId)?.service.specs.present) : ''
+  return JSON.stringify(
+    listTargetServices(operation).map(({ serviceId }) => serviceById.get(serviceId)?.service.specs.present),
+  )
 }
 
 /**

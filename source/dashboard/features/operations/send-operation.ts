@@ -12,7 +12,9 @@ import {
   withoutSecrets,
 } from '../../../operations/operation.ts'
 import type { WatchedOperation } from '../../../operations/progress/progress.ts'
+import type { ResultDetail } from '../../../operations/progress/result-detail.ts'
 import { startReview } from '../../../operations/progress/review-failure.ts'
+import { findRunningTask } from '../../../operations/restart-task.ts'
 import type { OperationResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
@@ -31,18 +33,31 @@ import { readNow } from '../connection/polling.ts'
  * The sequence receives the result.
  */
 export function sendOperation(state: State, operation: Operation, sequenceId: number | null = null): Step {
-  if (operation.kind !== 'prune')
+  if (operation.kind !== 'prune' && operation.kind !== 'restart-task')
     return startTracking(state, operation, sequenceId, sent => ({ kind: 'operate', ...sent }))
-  const entry = state.swarm.reading?.cluster.nodeById.get(operation.nodeId)
+  const cluster = state.swarm.reading?.cluster
+  const place =
+    operation.kind === 'prune' ? operation : findRunningTask(operation, cluster?.serviceById.get(operation.serviceId))
+  const entry = cluster?.nodeById.get(place?.nodeId ?? '')
   if (entry === undefined) return stay(state)
   const target = createNodeTarget(state, entry)
-  return startTracking(state, operation, sequenceId, ({ requestId }) => ({
-    kind: 'delete-images',
+  return startTracking(expectTaskEnd(state, operation, true), operation, sequenceId, ({ requestId }) => ({
+    kind: 'operate-on-node',
     requestId,
     target,
     operation,
   }))
 }
+
+/** A reading may show the end of a restarted task before its node answers. After a failed call, a later end is a failure again. */
+function expectTaskEnd(state: State, operation: Operation, isExpected: boolean): State {
+  if (operation.kind !== 'restart-task') return state
+  const others = state.swarm.operations.restartedTaskIds?.filter(id => id !== operation.taskId) ?? []
+  const ids = isExpected ? [...others, operation.taskId] : others
+  return withOperations(state, { restartedTaskIds: ids.slice(-MAX_RESTARTED_TASKS) })
+}
+
+const MAX_RESTARTED_TASKS = 200
 
 /** Runs a planned command on the real swarm, and tracks the operation that stands for it. */
 export function sendCommand(state: State, { command, result }: CommandRequest): Step {
@@ -79,7 +94,12 @@ function startTracking(
     phase: 'sent',
     version: 0,
     forceUpdate: null,
-    progress: { kind: 'running', text: 'sent', done: 0, total: 0 },
+    progress: {
+      kind: 'running',
+      text: operation.kind === 'restart-task' ? 'stopping its container' : 'sent',
+      done: 0,
+      total: 0,
+    },
     sequenceId,
   }
   const superseded = state.swarm.operations.running.filter(other => isSameTarget(other.operation, operation))
@@ -100,7 +120,7 @@ function startTracking(
 export function onOperationAnswered(state: State, requestId: number, outcome: Outcome): Step {
   const running = state.swarm.operations.running.find(candidate => candidate.id === requestId)
   if (running === undefined) return stay(state)
-  if (outcome.kind === 'refused') return stay(finish(state, running, { kind: 'failed', detail: outcome.detail }))
+  if (outcome.kind === 'refused') return stay(failCall(state, running, outcome.detail))
   const watched: RunningOperation = {
     ...running,
     phase: 'watched',
@@ -114,8 +134,11 @@ export function onOperationAnswered(state: State, requestId: number, outcome: Ou
 export function onOperationFailed(state: State, requestId: number, problem: EngineProblem): Step {
   const running = state.swarm.operations.running.find(candidate => candidate.id === requestId)
   if (running === undefined) return stay(state)
-  return readNow(finish(state, running, { kind: 'failed', detail: { kind: 'no-answer', problem } }))
+  return readNow(failCall(state, running, { kind: 'no-answer', problem }))
 }
+
+const failCall = (state: State, running: RunningOperation, detail: ResultDetail): State =>
+  finish(expectTaskEnd(state, running.operation, false), running, { kind: 'failed', detail })
 
 /** Stops tracking an accepted operation, which continues in the swarm. */
 export function stopTrackingOperation(state: State, requestId: number): State {

@@ -74,11 +74,14 @@ function extendHistory({ swarm }: State, { cluster, roundTripMs }: Reading): Tas
   return updateTaskHistory(history, previous, cluster)
 }
 
-/** `processed` is outdated if another reading arrived in the meantime. The cluster is then built again. */
+/** `processed` is outdated if another reading arrived or a task was restarted in the meantime. The cluster is then built again. */
 function clusterFrom({ reading, processed }: ReceivedReading, state: State): Cluster {
   const options = clusterOptionsOf(state)
-  const isCurrent = processed !== undefined && processed.previous === options.previous
-  return (isCurrent ? processed : runToEnd(processReading(reading, options))).cluster
+  const { restartedTaskIds } = state.swarm.operations
+  const isCurrent =
+    processed !== undefined && processed.previous === options.previous && reading.restartedTaskIds === restartedTaskIds
+  if (isCurrent) return processed.cluster
+  return runToEnd(processReading({ ...reading, ...(restartedTaskIds && { restartedTaskIds }) }, options)).cluster
 }
 
 function addChangesToJournal(state: State, next: Reading, events: readonly SwarmEvent[]): State {

@@ -1,11 +1,11 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { LogSource } from '../../../swarm/api/references.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
 import type { LogSubject } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { servicesByStack } from '../services/services.tsx'
 
 /** Each source needs a connection. Over ssh, that is one process here and two on the host. */
 const MAX_SOURCES = 20

@@ -1,5 +1,5 @@
 import { memoize } from '../../../basics/memoize.ts'
-import { formatOperation } from '../../../operations/operation.ts'
+import { definitionOf, formatOperation, type Operation } from '../../../operations/operation.ts'
 import { formatProgress } from '../../../operations/progress/progress.ts'
 import { formatSequence } from '../../../operations/sequence.ts'
 import type { OperationsState, RunningOperation, RunningSequence } from '../../state/operations.ts'
@@ -48,6 +48,12 @@ export function formatTrackedProgress({ running, sequence }: TrackedOperation): 
   const step =
     running === null
       ? (sequence.waitReason ?? 'sending the next step')
-      : `${formatOperation(running.operation)}: ${progress}`
+      : `${formatStep(running.operation, sequence)}: ${progress}`
   return sequence.phase === 'stopping' ? `stopping after this: ${step}` : step
 }
+
+/** Does not repeat the verb of the title. */
+const formatStep = (operation: Operation, { sequence: { title } }: RunningSequence): string =>
+  title.action === operation.kind && definitionOf(operation).format === undefined
+    ? operation.name
+    : formatOperation(operation)

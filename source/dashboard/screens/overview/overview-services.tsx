@@ -6,6 +6,7 @@ import {
   formatRatio,
   formatShortImage,
 } from '../../../swarm/cluster/docker-format.ts'
+import { isStoppedWithStack } from '../../../swarm/cluster/stacks.ts'
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
@@ -37,9 +38,11 @@ import {
 } from '../services/services.tsx'
 import {
   findServiceWindow,
+  listLineServices,
   listServiceLines,
   listWholeNames,
   measureLabels,
+  noteHiddenTrouble,
   type ServiceLine,
   toLineColumn,
 } from './service-lines.ts'
@@ -69,9 +72,8 @@ function OverviewServices(pane: PaneProps): ReactNode {
   const typesetter = typesetterOf(state)
   const isConfigured = state.ui.preferences.columns.services !== undefined
   const height = pane.height - BORDER_ROWS - 1
-  const lines = listServiceLines(state, Math.max(pane.width - BESIDE_NAME, READABLE_NAME_WIDTH), height)
-  const nameWidth = measureLabels(lines, typesetter)
-  const own = isConfigured ? SERVICES : { ...SERVICES, columns: chooseColumns(state, pane.width, nameWidth) }
+  const lines = listServiceLines(state, height)
+  const own = isConfigured ? SERVICES : { ...SERVICES, columns: chooseColumns(state, pane.width, lines) }
   const selectedId = findSelectedId(state, SERVICES)
   const selected = Math.max(
     0,
@@ -91,12 +93,17 @@ function OverviewServices(pane: PaneProps): ReactNode {
       ({ column: { name } }) => name === 'image' || name === 'update',
     )
   const position = formatServicePosition(lines, window)
+  const trouble = noteHiddenTrouble(state, lines, window, listWidth(pane))
+  const marks = pane.isFocused ? (currentView(state).marks.services ?? []) : []
+  const isMarked = (line: ServiceLine) => listLineServices(line).some(({ service }) => marks.includes(service.id))
   return (
     <Panel
       {...pane}
       note={position === '' || pane.width >= MIN_WIDTH_WITH_BOTH_NOTES ? noteTasks(state) : ''}
       position={position}
-      caption={hasChanges ? [] : noteChange(state, listRows(state, SERVICES), listWidth(pane))}
+      caption={
+        hasChanges || trouble.length > 0 ? trouble : noteChange(state, listRows(state, SERVICES), listWidth(pane))
+      }
     >
       <Table
         columns={columns}
@@ -104,7 +111,7 @@ function OverviewServices(pane: PaneProps): ReactNode {
         idOf={idOfLine}
         window={window}
         selectedId={selectedId}
-        marks={pane.isFocused ? (currentView(state).marks.services ?? []) : []}
+        marks={lines.slice(window.first, window.end).filter(isMarked).map(idOfLine)}
         isFocused={pane.isFocused}
         emptyText={emptyText(state, SERVICES)}
       />
@@ -112,11 +119,12 @@ function OverviewServices(pane: PaneProps): ReactNode {
   )
 }
 
-const idOfLine = ({ entry }: ServiceLine): string => entry?.service.id ?? ''
+/** A folded stack has the ID of its first service. */
+const idOfLine = (line: ServiceLine): string => listLineServices(line)[0]?.service.id ?? ''
 
-/** The headings of stacks do not count. */
+/** Counts services, also those of folded stacks. */
 function formatServicePosition(lines: readonly ServiceLine[], { first, end }: Window): string {
-  const countBefore = (index: number) => lines.slice(0, index).filter(({ entry }) => entry !== null).length
+  const countBefore = (index: number) => lines.slice(0, index).flatMap(listLineServices).length
   return formatPosition({ first: countBefore(first), end: countBefore(end) }, countBefore(lines.length))
 }
 
@@ -144,13 +152,17 @@ function noteTasks(state: State): Row {
 }
 
 /** A column for updates would push the others aside when one begins. So a narrow table has them in place of the image. */
-function chooseColumns(state: State, width: number, nameWidth: number): readonly Column<ClusterService>[] {
+function chooseColumns(state: State, width: number, lines: readonly ServiceLine[]): readonly Column<ClusterService>[] {
+  const nameWidth = measureLabels(lines, typesetterOf(state))
   const spare = Math.max(0, width - BESIDE_NAME - Math.min(MAX_NAME_WIDTH, nameWidth))
   const mostTasks = countMostTasks(SERVICES.rows(state))
   const changeWidth = `updating ${mostTasks}/${mostTasks}`.length
   const signsRoom = MIN_SIGNS + (spare >= changeWidth + COLUMN_GAP ? spare - changeWidth - COLUMN_GAP : spare)
   const allSigns = Math.max(MIN_SIGNS, mostTasks)
-  const signsWidth = allSigns <= Math.min(signsRoom, MAX_SIGNS) ? allSigns : Math.min(signsRoom, COUNTED_SIGNS_WIDTH)
+  const taskSignsWidth =
+    allSigns <= Math.min(signsRoom, MAX_SIGNS) ? allSigns : Math.min(signsRoom, COUNTED_SIGNS_WIDTH)
+  const stacks = measureStackColumns(lines, width, nameWidth)
+  const signsWidth = stacks?.signs ?? taskSignsWidth
   const sorted = currentView(state).sorts.services?.column ?? ''
   const ofList = (...names: readonly string[]) => (SERVICES.columns ?? []).filter(({ name }) => names.includes(name))
   const tasks: readonly Column<ClusterService>[] = [
@@ -158,7 +170,7 @@ function chooseColumns(state: State, width: number, nameWidth: number): readonly
     { name: 'signs', rank: 2, fixedWidth: signsWidth, cell: entry => drawServiceSigns(state, entry, signsWidth) },
   ]
   const changes: readonly Column<ClusterService>[] =
-    spare - signsWidth >= MIN_SPARE_FOR_CHANGES
+    stacks === null && spare - signsWidth >= MIN_SPARE_FOR_CHANGES
       ? [
           ...ofList('image'),
           {
@@ -174,7 +186,7 @@ function chooseColumns(state: State, width: number, nameWidth: number): readonly
   return [
     ...ofList('name').map(column => ({
       ...column,
-      minWidth: Math.min(MAX_NAME_WIDTH, width - BESIDE_NAME + MIN_SIGNS),
+      minWidth: stacks?.name ?? Math.min(MAX_NAME_WIDTH, width - BESIDE_NAME + MIN_SIGNS),
     })),
     ...(sorted === 'mode' ? ofList(sorted) : []),
     ...tasks,
@@ -183,12 +195,26 @@ function chooseColumns(state: State, width: number, nameWidth: number): readonly
   ]
 }
 
+/** Long names are cut for the signs of the largest stack, but not for its state. `null` without stacks. */
+function measureStackColumns(
+  lines: readonly ServiceLine[],
+  width: number,
+  nameWidth: number,
+): Readonly<Record<'name' | 'signs', number>> | null {
+  const largest = lines.reduce((most, { group }) => Math.max(most, group?.services.length ?? 0), 0)
+  if (largest === 0) return null
+  const room = listWidth({ width }) - STACK_RATIO_WIDTH - 2 * COLUMN_GAP
+  const name = Math.min(nameWidth, MIN_NAME_WIDTH, room + COLUMN_GAP)
+  const least = Math.max(MIN_SIGNS, Math.min(largest > MAX_SIGNS ? COUNTED_SIGNS_WIDTH : largest, room - name))
+  return { name, signs: Math.max(least, Math.min(least + ' 1 problem'.length, room - nameWidth)) }
+}
+
+const STACK_RATIO_WIDTH = '▲ 10/10'.length
+const MIN_NAME_WIDTH = 18
 const MIN_SIGNS = 7
 const MAX_SIGNS = 30
 /** Fits `1x 2+ 97*`. */
 const COUNTED_SIGNS_WIDTH = 10
-/** Names up to this width are not worth a heading for their stack. */
-const READABLE_NAME_WIDTH = 20
 const MIN_SPARE_FOR_CHANGES = 32
 
 function drawRatio(entry: ClusterService, { state }: CellContext): Span {
@@ -211,6 +237,7 @@ function drawChange(entry: ClusterService, context: CellContext): Span {
   if (update.text !== '') return update
   const changing = formatChangingTasks(entry, context.state)
   if (changing !== '') return span(changing, WARNING)
+  if (isStoppedWithStack(entry.service)) return span('stopped', QUIET)
   if (!isJob(entry.service)) return span('')
   return span(isJobDone(entry) ? 'job done' : `job, ${entry.running} running`, QUIET)
 }
@@ -223,6 +250,9 @@ function drawChangeOrMode(entry: ClusterService, context: CellContext): Span {
 function drawChangeOrImage(entry: ClusterService, context: CellContext): Span {
   const change = drawChange(entry, context)
   const isDone =
-    entry.service.update?.state === 'completed' && change.look === QUIET && findServiceIdleReason(entry) === null
+    !isStoppedWithStack(entry.service) &&
+    entry.service.update?.state === 'completed' &&
+    change.look === QUIET &&
+    findServiceIdleReason(entry) === null
   return change.text === '' || isDone ? span(formatShortImage(entry.service.image)) : change
 }

@@ -5,8 +5,9 @@ import type { State } from '../../state/state.ts'
 import { EVENTS, measureEventsWidth } from '../events/events.tsx'
 import { NODES } from '../nodes/nodes.tsx'
 import { placeAlone, shareWidth } from '../panels/layout.ts'
-import type { Band, PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
+import type { Band, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { SERVICES } from '../services/services.tsx'
+import { measureOverviewBands, TABLE_ROWS } from '../services/stack-groups.ts'
 import { countSlots } from '../slots/share-rows.ts'
 import { countRemovedSlots } from '../slots/slot-order.ts'
 import { SLOTS } from '../slots/slots-panel.tsx'
@@ -34,8 +35,7 @@ export const OVERVIEW_SCREEN = {
 
 /** The sizes depend on the terminal and on the size of the swarm. Only problems that do not fit take rows from the slots. */
 function layoutOverview(state: State, { width, height }: Area): ScreenLayout {
-  const minHealthHeight = height < MIN_ROWS_FOR_TWO_PROBLEMS ? 3 : height < MIN_ROWS_FOR_THREE_PROBLEMS ? 4 : 5
-  const listsHeight = measureListsHeight(state, height - minHealthHeight)
+  const { problems: minHealthHeight, lists: listsHeight } = measureOverviewBands(state, height)
   const hasQuorum = width >= MIN_COLUMNS_FOR_QUORUM && minHealthHeight >= MIN_QUORUM_HEIGHT
   const quorumWidth = hasQuorum ? measureQuorumWidth(state, Math.floor(width * 0.45)) : 0
   const maxHealthHeight = Math.min(Math.floor(height * 0.3), height - listsHeight - MIN_BAND_HEIGHT)
@@ -54,9 +54,6 @@ function layoutOverview(state: State, { width, height }: Area): ScreenLayout {
   }
 }
 
-const MIN_ROWS_FOR_TWO_PROBLEMS = 18
-const MIN_ROWS_FOR_THREE_PROBLEMS = 40
-
 /** Without a panel of its own, the quorum is in the border of the problems. */
 function placeHealth({ width, height }: Area, quorumWidth: number): Band {
   if (quorumWidth === 0) return [placeAlone(PROBLEMS, { width, height })]
@@ -68,17 +65,6 @@ function placeHealth({ width, height }: Area, quorumWidth: number): Band {
 
 const MIN_COLUMNS_FOR_QUORUM = 110
 const MIN_QUORUM_HEIGHT = BORDER_ROWS + 2
-
-/** The slots keep more than half of the rows, unless the lists would then have fewer than six. */
-function measureListsHeight(state: State, room: number): number {
-  const least = Math.min(TABLE_ROWS + 6, Math.max(TABLE_ROWS + 2, room - 8))
-  const heightOf = (panel: PanelDefinition, share: number) =>
-    Math.min(TABLE_ROWS + Math.max(1, panel.rows(state).length), Math.max(least, Math.floor(room * share)))
-  return Math.max(heightOf(NODES, 0.35), heightOf(SERVICES, 0.45))
-}
-
-/** The border and the heading. */
-const TABLE_ROWS = BORDER_ROWS + 1
 
 /** Each list gets the width for its names and its main columns. If that is too much, long names are shortened. */
 function measureNodesWidth(state: State, width: number): number {

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
-import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   findServiceIdleReason,
@@ -15,6 +14,7 @@ import {
   formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
 import { endsByItself } from '../../../swarm/cluster/service-kind.ts'
+import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
@@ -37,6 +37,7 @@ import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
 import { MAX_FIXED_ROWS, problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
 import { drawServiceSigns } from './service-signs.ts'
+import { isGroupedByStack, listGroupedServices, listStackGroups } from './stack-groups.ts'
 
 /** The services as `docker service ls` lists them. On the screen of a stack, only those of the stack. */
 export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
@@ -191,6 +192,7 @@ function listServices(state: State): readonly ClusterService[] {
   const { screen } = currentView(state)
   if (screen.ref?.kind === 'stack') return servicesByStack(cluster).get(screen.ref.id) ?? NONE
   const { services } = cluster
+  if (isGroupedByStack(state)) return listGroupedServices(listStackGroups(services, problemsOf(state)))
   return isOverview(state) && services.length > MAX_FIXED_ROWS
     ? putProblemsFirst(services, idOfService, state)
     : services
@@ -206,12 +208,6 @@ export function idOfService({ service }: ClusterService): string {
 }
 
 const NONE: readonly ClusterService[] = []
-
-/** `''` holds the services that are in no stack. */
-export const servicesByStack = memoizeUntilChanged(
-  (cluster): ReadonlyMap<string, readonly ClusterService[]> =>
-    Map.groupBy(cluster.services, ({ service }) => stackOf(service)),
-)
 
 function isOwnScreen(state: State): boolean {
   return currentView(state).screen.kind === 'services'

@@ -3,11 +3,14 @@ import { memoize } from '../../../basics/memoize.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
+import { listStackServices } from '../../../swarm/cluster/stacks.ts'
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
 import { problemsOf, putProblemsFirst } from '../problems/problems.ts'
 import { idOfService } from '../services/services.tsx'
+import { isGroupedByStack } from '../services/stack-groups.ts'
 import { findLastChange, findSlotChange, findSpanStart, listShownSlots, NEWS_MS } from './slot-order.ts'
 import { type ShownSlot, showSlot } from './slot-picture.ts'
 
@@ -23,10 +26,12 @@ export function shareRows(state: State, selected: ClusterService, room: number, 
   const services = state.swarm.reading?.cluster.services ?? []
   const areAllShown = countSlots(services) <= room
   const ordered = areAllShown ? services : putProblemsFirst(sortByLastChange(services), idOfService, state)
-  const others = ordered
-    .filter(entry => entry !== selected && (areAllShown || !hasEndedLongAgo(state, entry)))
-    .slice(0, areAllShown ? undefined : room)
-  const all = [selected, ...others].map(entry => createClaim(state, entry))
+  const others = ordered.filter(entry => entry !== selected && (areAllShown || !hasEndedLongAgo(state, entry)))
+  const first = others.slice(0, areAllShown ? undefined : room).map(entry => createClaim(state, entry))
+  const all = [
+    createClaim(state, selected),
+    ...(isGroupedByStack(state) ? keepToStack(state, selected, first, room) : first),
+  ]
   const own = all.slice(0, 1)
   const urgent = all.filter(({ isUrgent }) => isUrgent)
   const shares = new Map(all.map(({ entry }) => [entry, 0]))
@@ -48,6 +53,16 @@ export function shareRows(state: State, selected: ClusterService, room: number, 
   grant(all, ({ present }) => present)
   grant(all, ({ whole }) => whole)
   return shares
+}
+
+/** Keeps the services with trouble or changes, and adds the rest of the selected stack instead of unrelated ones. */
+function keepToStack(state: State, selected: ClusterService, claims: readonly Claim[], room: number): readonly Claim[] {
+  const news = claims.filter(({ entry, isUrgent, changed }) => isUrgent || (changed > 0 && entry.kind !== 'job'))
+  const listed = new Set([selected, ...news.map(({ entry }) => entry)])
+  const cluster = state.swarm.reading?.cluster
+  const stack = cluster === undefined ? [] : listStackServices(stackOf(selected.service), cluster)
+  const rest = stack.filter(entry => !listed.has(entry) && !hasEndedLongAgo(state, entry)).slice(0, room)
+  return [...news, ...rest.map(entry => createClaim(state, entry))]
 }
 
 /**

@@ -13,6 +13,7 @@ import { axisRow } from '../../components/slots/time-axis.ts'
 import { drawTimeLine, hasOnlyStarted, listChangeTimes } from '../../components/slots/time-line.ts'
 import { type Changes, createScale, followChanges, type TimeScale } from '../../components/slots/time-scale.ts'
 import { listWidth, MARKER_COLUMNS } from '../../components/table/list-size.ts'
+import { listSharedStarts } from '../../components/text/cut-name.ts'
 import { type Row, span } from '../../components/text/row.ts'
 import { measureNodeNames, nodeNames } from '../../components/text/short-names.ts'
 import { type Typesetter, typesetterOf } from '../../components/text/typesetter.ts'
@@ -23,6 +24,7 @@ import { swarmNow } from '../../state/clock.ts'
 import { findObservedTasks, findSlotLives, observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { formatHoursOrMinutes, formatTimeWindow } from '../../state/time-window.ts'
+import { isGroupedByStack } from '../services/stack-groups.ts'
 import { slotStatusRow } from './slot-status.ts'
 import { type Versions, versionsOf } from './versions.ts'
 
@@ -71,7 +73,8 @@ export function arrangePicture(
     ),
   }
   const labels = [...byService].map(([{ service }, shown]) => service.name + formatLeftOut(shown))
-  const labelRoom = placeSlotColumns({ ...others, service: 0 }, width).bar - MIN_BAR_CELLS
+  const maxLabelWidth = isGroupedByStack(state) ? Math.max(STACK_LABEL_WIDTH, Math.floor(width / 5)) : width
+  const labelRoom = Math.min(maxLabelWidth, placeSlotColumns({ ...others, service: 0 }, width).bar - MIN_BAR_CELLS)
   const service = byService.size < 2 ? 0 : widest([PARTIAL_NOTE, ...labels], Math.max(MIN_NAME_WIDTH, labelRoom))
   const columns = placeSlotColumns({ ...others, service }, width)
   return { columns, scale: chooseScale(state, byService, columns.bar) }
@@ -94,6 +97,8 @@ function formatFolded({ foldedCount, service }: ShownSlot): string {
 const MIN_BAR_CELLS = 22
 /** Stands below the name of a service that is shown in part. */
 const PARTIAL_NOTE = '6 of 100'
+/** Fits most names with the prefix of their stack. */
+const STACK_LABEL_WIDTH = 24
 const MIN_NAME_WIDTH = 12
 /** Fits `Running 119 min`. */
 const MIN_STATUS_WIDTH = 15
@@ -193,7 +198,13 @@ const createBarNames = memoizeLast(
     lastNames: ReadonlyMap<string, string>,
     nodeWidth: number,
   ): BarNames => {
-    const shortNode = shorten(nodeNames({ nodes }), nodeWidth)
+    const all = nodeNames({ nodes })
+    const cutNode = shorten(all, nodeWidth)
+    // The start that all nodes share goes without a cut sign, so that this sign has one meaning in the panel.
+    const shortNode = (name: string): string => {
+      const rest = cutNode(name).slice(1)
+      return listSharedStarts(all).some(start => name === start + rest) ? rest : cutNode(name)
+    }
     return {
       versionOf,
       versionName: shorten(names, MAX_VERSION_WIDTH),

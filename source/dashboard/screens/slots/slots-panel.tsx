@@ -3,7 +3,9 @@ import { memoize } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentTask, findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
+import { isStoppedWithStack } from '../../../swarm/cluster/stacks.ts'
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
@@ -237,6 +239,7 @@ function findSlotToWatch(state: State, slots: readonly Slot[], room: number): st
 function explainNoSlots(state: State): string {
   const entry = findShownService(state)
   if (entry === null) return 'No service selected'
+  if (isStoppedWithStack(entry.service)) return `Stopped until :start ${stackOf(entry.service)}`
   const problem = formatProblem(state, entry.service.id)
   return problem === '' ? 'No tasks yet' : `No tasks: ${problem}`
 }

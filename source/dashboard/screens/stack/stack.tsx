@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
+import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import type { Area } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -16,7 +17,8 @@ import { NETWORKS } from '../networks/networks.tsx'
 import { layoutTwo } from '../panels/layout.ts'
 import type { ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { Summary } from '../panels/panes.tsx'
-import { SERVICES, servicesByStack } from '../services/services.tsx'
+import { SERVICES } from '../services/services.tsx'
+import { formatStopped } from '../services/stack-health.ts'
 import { findStack, type StackRow } from '../stacks/stacks.tsx'
 import { selectedTaskDetails } from '../tasks/task-details.ts'
 import { TASKS } from '../tasks/tasks.tsx'
@@ -68,7 +70,7 @@ function countsRow({ services, running, desired, tasks, ended, networks }: Stack
 }
 
 /** The services below their target, then the running updates. */
-function problemRow({ belowTarget, unfinishedUpdates }: StackRow, cluster: Cluster): Row {
+function problemRow({ services, belowTarget, unfinishedUpdates }: StackRow, cluster: Cluster): Row {
   const parts: readonly Row[] = [
     ...belowTarget.map(
       (entry): Row => [
@@ -83,6 +85,9 @@ function problemRow({ belowTarget, unfinishedUpdates }: StackRow, cluster: Clust
         : [[span(`${name} `, PLAIN), span(described.text, updateLook(update.state, described.problem))]]
     }),
   ]
+  const stopped = formatStopped(services)
+  if (parts.length === 0 && stopped !== '')
+    return [span(stopped, STRONG), span('  :start restores the replicas', QUIET)]
   return parts.length === 0
     ? [span('nothing below target', GOOD)]
     : [...(belowTarget.length > 0 ? [span('below target: ', QUIET)] : []), ...joinRows(parts)]

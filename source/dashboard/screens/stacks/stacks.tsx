@@ -3,6 +3,7 @@ import { sum } from '../../../basics/amounts.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { compareNaturally } from '../../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { dropStackName, servicesByStack } from '../../../swarm/cluster/stacks.ts'
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import { decideActivity } from '../../../swarm/rules/task-activity.ts'
@@ -21,7 +22,7 @@ import type { State } from '../../state/state.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
-import { servicesByStack } from '../services/services.tsx'
+import { formatStopped } from '../services/stack-health.ts'
 
 /** The services with the same stack label. Swarm itself has no stacks. */
 export type StackRow = {
@@ -192,12 +193,9 @@ const formatShortage = ({ service, running, desired }: ClusterService, stack: st
 const formatUpdate = (entry: ClusterService, stack: string, cluster: Cluster | undefined): string =>
   `${dropStackName(entry.service.name, stack)} ${(cluster && describeUpdate(entry, cluster)?.text) ?? ''}`
 
-/** Drops the name of the stack, with which the names of all its services begin. */
-const dropStackName = (name: string, stack: string): string =>
-  stack !== '' && name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name
-
-function drawRunning({ running, desired, belowTarget }: StackRow): Span {
+function drawRunning({ services, running, desired, belowTarget }: StackRow): Span {
   const text = `${running}/${desired}`
-  if (belowTarget.length === 0) return span(text, GOOD)
+  const stopped = formatStopped(services)
+  if (belowTarget.length === 0) return stopped === '' ? span(text, GOOD) : span(`${stopped}  ${text}`, QUIET)
   return span(`▲ ${text}`, running === 0 ? DANGER : WARNING)
 }

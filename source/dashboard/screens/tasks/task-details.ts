@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
+import { formatNodeName, formatTaskAddresses, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Fact, fact, imageFact } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { QUIET } from '../../components/theme/theme.ts'
@@ -28,6 +28,7 @@ function taskFacts(task: Task, cluster: Cluster, timeZone: Preferences['timeZone
   return [
     imageFact(task.image),
     fact('node', orNone(task.nodeId && formatNodeName(task.nodeId, cluster))),
+    ...(task.addresses.length === 0 ? [] : [fact('IP', span(formatTaskAddresses(task)))]),
     fact('created', span(`${formatDate(task.createdAt, timeZone)} ${formatClockTime(task.createdAt, timeZone)}`)),
     fact('ID', span(task.id)),
     fact('container', orNone(task.containerId.slice(0, SHORT_ID_LENGTH))),

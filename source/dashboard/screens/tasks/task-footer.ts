@@ -66,6 +66,13 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
   const cluster = state.swarm.reading?.cluster
   const service = cluster?.serviceById.get(task.serviceId)
   if (cluster === undefined) return []
+  if (task.isRestarted)
+    return [
+      {
+        text: `${name}: you restarted it. Docker lists it as ${task.exitCode === 0 ? 'Complete' : 'Failed'}`,
+        look: PLAIN,
+      },
+    ]
   const key = createFailureKey(task)
   const group =
     service && hasFailedOrWasLost(task)

@@ -6,13 +6,13 @@ import type { Cluster, ClusterNode, ClusterService, JoinedParts } from '../../..
 import { formatTaskPorts } from '../../../swarm/cluster/docker-format.ts'
 import { hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
 import { findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
+import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
 import { findOldestRecentFailure, findTroubledServices, findTroubledSlots } from '../../../swarm/cluster/troubled.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
-import { formatNodeName, formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
+import { formatNodeName, formatTaskAddresses, formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { servicesByStack } from '../services/services.tsx'
 
 /** A task as `docker service ps` lists it. `isHistory`: a newer task of the slot is above it. */
 export type TaskRow = {
@@ -36,6 +36,7 @@ export function taskFields(cluster: Cluster, task: Task, name: string) {
     slot: String(task.slot),
     error: task.error,
     port: formatTaskPorts(task),
+    ip: formatTaskAddresses(task),
   }
 }
 

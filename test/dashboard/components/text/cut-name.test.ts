@@ -6,19 +6,19 @@ const { shorten } = createTypesetter('unicode')
 
 for (const [rule, names, width, expected] of [
   ['the prefix of the stack goes first', ['invoiceninja_mariadb.1'], 14, ['inv…_mariadb.1']],
-  ['the service outlasts its prefix', ['invoiceninja_mariadb.1'], 10, ['…mariadb.1']],
+  ['a long service keeps its end', ['shop_order-confirmation-mailer'], 12, ['shop…-mailer']],
   ['the number of the slot stays', ['a-long-name.7', 'a-long-name.1234'], 9, ['a-…e.7', 'a-…e.1234']],
   [
     'a prefix does not look like another stack',
     ['billing_db', 'billing-staging_cache'],
-    14,
-    ['billing_db', '…staging_cache'],
+    17,
+    ['billing_db', 'billing-st…_cache'],
   ],
   [
     'a service of two stacks keeps both',
     ['blog_invoice-worker', 'shop_invoice-worker'],
     12,
-    ['blog_invoic…', 'shop_invoic…'],
+    ['blog…-worker', 'shop…-worker'],
   ],
   [
     'the start of all names goes by words',
@@ -31,8 +31,8 @@ for (const [rule, names, width, expected] of [
   [
     'a cut prefix fits only one stack',
     ['billing_postgres', 'billing-staging_postgres', 'shop_postgres'],
-    15,
-    ['billing_postgr…', '…aging_postgres', 'shop_postgres'],
+    17,
+    ['billing_postgres', 'billing-…postgres', 'shop_postgres'],
   ],
 ] as const) {
   test(`${rule}: ${expected.join(' ')}`, () => assert.deepEqual(names.map(shorten(names, width)), expected))

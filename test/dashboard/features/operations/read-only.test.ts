@@ -11,7 +11,7 @@ import { EVERY_KEY, everyPlace, openScreenAt } from '../../../helpers/dashboard/
 /** The effects that change a swarm, a simulation, or a saved maintenance. */
 const CHANGES: ReadonlySet<Effect['kind']> = new Set([
   'operate',
-  'delete-images',
+  'operate-on-node',
   'open-shell',
   'strike',
   'change-clock',

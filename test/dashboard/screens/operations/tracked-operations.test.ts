@@ -48,7 +48,7 @@ describe('tracked operations', () => {
     app.answer({ ...wellReading, nodes })
     const [tracked] = trackedOperations(app.state)
     assert.ok(tracked)
-    assert.match(formatTrackedProgress(tracked), /^pause w2: sent/)
+    assert.match(formatTrackedProgress(tracked), /^w2: sent/)
   })
 
   test('stay when another screen is opened', () => {
@@ -61,10 +61,7 @@ describe('Esc on the overview', () => {
   test('stops a sequence after the current step, and says what is cancelled', () => {
     const app = pauseTwoNodes().press('esc', 'esc')
     assert.match(app.notice, /^Stopping after pause w1: 1 more cancelled, finished steps stay$/)
-    assert.match(
-      formatTrackedProgress(trackedOperations(app.state)[0] ?? assert.fail()),
-      /^stopping after this: pause w1/,
-    )
+    assert.match(formatTrackedProgress(trackedOperations(app.state)[0] ?? assert.fail()), /^stopping after this: w1/)
   })
 
   test('stops tracking the previous operation when pressed again', () => {

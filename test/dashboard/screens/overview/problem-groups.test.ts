@@ -33,10 +33,8 @@ test('after a drain, one look tells what is down, why, and which key undoes it',
   assert.equal(readPanel(program.screen(), 'Problems').caption, 'press a to activate prod-db-fsn1-01')
 
   assert.equal(readPanel(drawLarge(), 'Services').place, place)
-  assert.deepEqual(readRows(drawLarge(), 'Services').slice(1), [
-    ...DATABASES.map(name => `${name} ▲ 0/1 ·`),
-    '› adminer 1/1 ●',
-  ])
+  assert.equal(readRows(drawLarge(), 'Services').join().match(/✗/g).length, DATABASES.length)
+  assert.equal(readRows(drawLarge(), 'Slots').filter(row => row.includes('Pending')).length, DATABASES.length)
 
   await program.press('a')
   await program.press('y')

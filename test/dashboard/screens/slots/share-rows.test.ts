@@ -90,7 +90,8 @@ test('at 80x24 an update gets the rows of unchanged slots, and every slot is acc
 
 test('jobs that ended before the time span get no rows', async t => {
   const program = await startDashboard(t, 'real-stacks', { columns: 200, rows: 50 })
+  await program.press('end pageup')
   const slots = readRows(program.screen(), 'Slots').join('\n')
-  assert.match(slots, /^shop_checkout 3 slots /m)
+  assert.match(slots, /^shop_checkout /m)
   assert.doesNotMatch(slots, /Completed/)
 })

@@ -1,9 +1,10 @@
-import { formatNames } from '../basics/name-lists.ts'
-import { formatShellCommand } from '../basics/shell-command.ts'
-import { compareTexts, formatCount } from '../basics/text.ts'
-import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { asObject, asText } from '../swarm/snapshot/read-field.ts'
-import { STACK_LABEL, stackOf } from '../swarm/snapshot/service.ts'
+import { formatNames } from '../../basics/name-lists.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import { compareTexts, formatCount } from '../../basics/text.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { listStackServices } from '../../swarm/cluster/stacks.ts'
+import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
+import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
 import {
   acceptedOutcome,
   type CallReply,
@@ -12,15 +13,15 @@ import {
   readRefusal,
   refusedBy,
   refusedOutcome,
-} from './changes/calls.ts'
-import { type Consequence, info } from './consequences/consequence.ts'
-import { explainDataOfRemovedService } from './data/data-effect.ts'
-import { findDataOfService } from './data/service-data.ts'
-import type { OperationDefinition } from './definition.ts'
-import { type Progress, running, type WatchedOperation } from './progress/progress.ts'
-import type { RemovalRefusal } from './progress/recorded-fields.ts'
-import { explainRemovedTasks, followRemovedTasks } from './remove-service.ts'
-import { danger } from './risks/risk.ts'
+} from '../changes/calls.ts'
+import { type Consequence, info } from '../consequences/consequence.ts'
+import { explainDataOfRemovedService } from '../data/data-effect.ts'
+import { findDataOfService } from '../data/service-data.ts'
+import type { OperationDefinition } from '../definition.ts'
+import { type Progress, running, type WatchedOperation } from '../progress/progress.ts'
+import type { RemovalRefusal } from '../progress/recorded-fields.ts'
+import { explainRemovedTasks, followRemovedTasks } from '../remove-service.ts'
+import { danger } from '../risks/risk.ts'
 
 /** Removes all services, secrets, configs and networks with the label of the stack. */
 export type RemoveStack = { readonly kind: 'remove-stack'; readonly stack: string; readonly name: string }
@@ -29,10 +30,10 @@ export const removeStack: OperationDefinition<RemoveStack> = {
   fields: { stack: 'stack', name: 'stack' },
   title: ({ name }) => `Remove the stack ${name}?`,
   guard: ({ stack, name }, _, cluster) =>
-    servicesOf(stack, cluster).length > 0 ? null : `The stack ${name} no longer has any services`,
+    listStackServices(stack, cluster).length > 0 ? null : `The stack ${name} no longer has any services`,
   consequences: (operation, _, cluster) => explainRemoval(operation, cluster),
   data: ({ stack }, _, { cluster }) => ({
-    otherRisks: servicesOf(stack, cluster).flatMap(entry =>
+    otherRisks: listStackServices(stack, cluster).flatMap(entry =>
       explainDataOfRemovedService(findDataOfService(entry, cluster)),
     ),
   }),
@@ -43,12 +44,9 @@ export const removeStack: OperationDefinition<RemoveStack> = {
   isRemoval: true,
 }
 
-const servicesOf = (stack: string, { services }: Cluster): readonly ClusterService[] =>
-  services.filter(({ service }) => stackOf(service) === stack)
-
 /** The engine keeps objects that other services use. The result lists them. */
 function explainRemoval({ stack, name }: RemoveStack, cluster: Cluster): readonly Consequence[] {
-  const services = servicesOf(stack, cluster)
+  const services = listStackServices(stack, cluster)
   return [
     danger(
       'removal',
@@ -70,7 +68,7 @@ function explainRemoval({ stack, name }: RemoveStack, cluster: Cluster): readonl
 
 /** Readings do not include secrets, configs and networks. */
 function followRemoval({ stack, name }: RemoveStack, watch: WatchedOperation): Progress {
-  const wanted = servicesOf(stack, watch.before).map(({ service }) => service.id)
+  const wanted = listStackServices(stack, watch.before).map(({ service }) => service.id)
   const left = wanted.filter(id => watch.after.serviceById.has(id))
   if (left.length === 0) return followRemovedTasks(new Set(wanted), name, watch)
   const done = wanted.length - left.length
