@@ -74,7 +74,7 @@ export default defineConfig([
   {
     input: { 'plan-worker': 'source/planning/worker.ts' },
     platform: 'node',
-    // Its errors are reported without a stack, so its functions need no names.
+    // The names of its functions would add 120 kB, and the dashboard shows only the messages of its errors.
     output: { ...OUTPUT, minify: true },
     plugins: [rewriteChunks, notices],
   },

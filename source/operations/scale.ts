@@ -158,8 +158,9 @@ function explainUnusedData(replicas: number, data: ServiceData): readonly Risk[]
       : [guess(danger('data-unused', data, `The data of stopped replicas stays on their nodes (${places})`))]
   }
   const names = present.map(node => node.name)
+  const older = data.home === null ? '' : `. Its older data is on ${data.home}`
   const text = (max: number): string =>
-    `The data of ${name} stays on ${formatList(names, max)} (${places}): scaled up again, ${name} may start elsewhere without it`
+    `The data of ${name} stays on ${formatList(names, max)} (${places}): scaled up again, ${name} may start elsewhere without it${older}`
   return [{ ...danger('data-unused', data, text), ...startWithDataRemedy(data) }]
 }
 

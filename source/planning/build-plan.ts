@@ -6,6 +6,7 @@ import { isLiveTask, isTaskBefore, type StoredTask, slotKey, type UpdateStatus }
 import { tasksOfService } from '../simulator/state/store.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
+import { readKeptReplicas } from '../swarm/cluster/stacks.ts'
 import { createNodeNames, readNode } from '../swarm/snapshot/node.ts'
 import { listVoterIds } from './copied-quorum.ts'
 import { findMoves, type NodeNames, type SimulationRuns, toPlannedNode } from './find-moves.ts'
@@ -83,6 +84,9 @@ function findUntriedImages(
     const image = imageOf(service?.spec.TaskTemplate)
     const tasksWithImage = tasksByImage.get(image) ?? []
     if (service === undefined || tasksWithImage.some(({ serviceId }) => serviceId === id)) return []
+    // A stop has deleted the tasks that used the image.
+    const before = services[id]?.spec
+    if (readKeptReplicas(before?.Labels ?? {}) !== null && imageOf(before?.TaskTemplate) === image) return []
     const failingServiceIds = new Set(
       tasksWithImage.filter(task => isCrashLooping(failuresBefore, task)).map(({ serviceId }) => serviceId),
     )

@@ -1,4 +1,4 @@
-import { formatAlternatives, formatNameCounts } from '../../basics/name-lists.ts'
+import { formatAlternatives, formatList, formatNameCounts } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { formatPinnedImage } from '../../swarm/cluster/docker-format.ts'
 import { formatUpdateStop } from '../../swarm/cluster/update-progress.ts'
@@ -99,6 +99,10 @@ export const RESULT_DETAILS = {
   'update-stopped': detail(
     { service: 'service', stop: 'update-stop' },
     ({ service, stop }) => `Swarm stopped the update of ${service}: ${formatUpdateStop(stop)}`,
+  ),
+  'started-without-data': detail(
+    { service: 'service', node: 'node', dataNodes: 'nodes' },
+    ({ service, node, dataNodes }) => `${service} starts on ${node}, but its data is on ${formatList(dataNodes)}`,
   ),
   'tasks-lost': detail(
     { node: 'node', slot: 'slot-state' },

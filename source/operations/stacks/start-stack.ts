@@ -6,15 +6,17 @@ import {
   DATA_NODES_LABEL,
   dropStackName,
   isScaledToZero,
+  listKeptDataNodes,
   listStackServices,
   REPLICAS_LABEL,
   readKeptReplicas,
 } from '../../swarm/cluster/stacks.ts'
+import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import type { SpecChange } from '../changes/calls.ts'
 import { RUNS_COMMAND } from '../commands/follow-services.ts'
 import { type Consequence, info, remark, toStepLine } from '../consequences/consequence.ts'
 import type { OperationDefinition } from '../definition.ts'
-import type { Progress, WatchedOperation } from '../progress/progress.ts'
+import { failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
 import type { ScaledService } from '../progress/recorded-fields.ts'
 import {
   explainLeftAlone,
@@ -80,7 +82,23 @@ function findReasonToLeave(entry: ClusterService): string {
 }
 
 function followStart(operation: StartStack, watch: WatchedOperation): Progress {
-  const unscaled = listScaledEntries(operation, watch.after).filter(({ service }) => isScaledToZero(service))
+  const entries = listScaledEntries(operation, watch.after)
+  const unscaled = entries.filter(({ service }) => isScaledToZero(service))
+  const [withoutData] = entries.flatMap(entry => findStartWithoutData(entry, watch) ?? [])
   const services = operation.scaled.map(({ name }) => name)
-  return followUnscaled(unscaled, watch) ?? RUNS_COMMAND.follow({ services }, watch)
+  return followUnscaled(unscaled, watch) ?? withoutData ?? RUNS_COMMAND.follow({ services }, watch)
+}
+
+/** The result is the last record of the nodes with the volumes, because the start removes their label. */
+function findStartWithoutData(
+  { service, slots }: ClusterService,
+  { before, after }: WatchedOperation,
+): Progress | null {
+  const stopped = before.serviceById.get(service.id)?.service
+  const hasVolume = service.mounts.some(({ dataAfterMove }) => dataAfterMove === 'volume')
+  const kept = stopped === undefined || !hasVolume ? [] : listKeptDataNodes(stopped, before)
+  const other = slots.map(({ liveTask }) => liveTask?.nodeId ?? '').find(id => id !== '' && !kept.includes(id))
+  if (kept.length === 0 || other === undefined) return null
+  const dataNodes = kept.map(id => formatNodeName(id, before))
+  return failed({ kind: 'started-without-data', service: service.name, node: formatNodeName(other, after), dataNodes })
 }

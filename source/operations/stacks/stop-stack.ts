@@ -9,8 +9,9 @@ import {
   REPLICAS_LABEL,
   readKeptReplicas,
 } from '../../swarm/cluster/stacks.ts'
+import { hasUnfinishedUpdate } from '../../swarm/cluster/update-progress.ts'
 import type { SpecChange } from '../changes/calls.ts'
-import { explainAnyUpdate } from '../consequences/any-update.ts'
+import { explainLostRollback } from '../consequences/any-update.ts'
 import { type Consequence, info, toStepLine } from '../consequences/consequence.ts'
 import { findDataOfService } from '../data/service-data.ts'
 import type { OperationDefinition } from '../definition.ts'
@@ -66,9 +67,11 @@ const keepReplicas = (replicas: number, labels: Labels): Labels => ({
   [REPLICAS_LABEL]: String(readKeptReplicas(labels) ?? replicas),
 })
 
+/** A service that has recently left its data keeps that node, not the present one. */
 function keepDataNodes(entry: ClusterService, cluster: Cluster): Labels {
-  const { persistentMounts = [], nodes = [] } = findDataOfService(entry, cluster) ?? {}
-  const used = nodes.some(({ tasks }) => tasks > 0) ? nodes.filter(({ tasks }) => tasks > 0) : nodes
+  const { persistentMounts = [], nodes = [], home = null } = findDataOfService(entry, cluster) ?? {}
+  const present = nodes.filter(({ name, tasks }) => (home === null ? tasks > 0 : name === home))
+  const used = present.length > 0 ? present : nodes
   const hostnames = used.flatMap(({ nodeId }) => cluster.nodeById.get(nodeId)?.node.hostname ?? [])
   return persistentMounts.length > 0 && hostnames.length > 0 ? { [DATA_NODES_LABEL]: hostnames.toSorted().join() } : {}
 }
@@ -92,19 +95,34 @@ function explainStop(operation: StopStack, cluster: Cluster): readonly Consequen
   const services = `${formatCount(entries.length, 'service')} ${entries.length === 1 ? 'is' : 'are'}`
   return [
     danger('stops-tasks', entries, `${services} down until :start ${operation.name}`),
-    ...entries.flatMap(entry => [...explainAnyUpdate(entry, cluster), ...explainEarlierStop(entry)]),
+    ...entries.flatMap(entry => [
+      ...explainUnfinishedUpdate(entry),
+      ...explainLostRollback(entry, cluster),
+      ...explainEarlierStop(entry),
+    ]),
     ...explainLeftAlone(operation, cluster, findReasonToLeave),
     toStepLine('Overwrites the rollback: no service can return to an older version'),
     info('Keeps the replicas in labels'),
   ]
 }
 
+const explainUnfinishedUpdate = (entry: ClusterService): readonly Risk[] =>
+  hasUnfinishedUpdate(entry.service)
+    ? [
+        warning(
+          'resumes-update',
+          entry,
+          `${entry.service.name} has an unfinished update: all its tasks will start with that version`,
+        ),
+      ]
+    : []
+
 function explainEarlierStop(entry: ClusterService): readonly Risk[] {
   const { name, labels } = entry.service
   const kept = readKeptReplicas(labels) ?? entry.desired
   if (kept === entry.desired) return []
-  const text = `${name} will start with ${formatCount(kept, 'replica')}, not ${entry.desired}: it keeps the label ${REPLICAS_LABEL} of an earlier stop`
-  return [warning('earlier-stop', entry, text)]
+  const text = `${name} will start with ${formatCount(kept, 'replica')}, not ${entry.desired}, as an earlier stop has stored. To change that first: :label ${name} ${REPLICAS_LABEL}-`
+  return [danger('earlier-stop', entry, text)]
 }
 
 function followStop(operation: StopStack, watch: WatchedOperation): Progress {

@@ -16,6 +16,7 @@ import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { toggleMasks } from '../inspect/reveal-values.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
+import { listNamed } from '../navigation/find-by-name.ts'
 import { askForGracefulDrain, askForOperations, preselectNo } from './ask-question.ts'
 import { askForValueOfTargets } from './ask-value.ts'
 import { findObstacle } from './send-operation.ts'
@@ -114,6 +115,9 @@ const FORCE_UPDATE: Action = serviceKey(target => ({ kind: 'force-update', ...ta
     aliases: ['force-update', 'restart'],
     unlistedNames: ['rest', 'resta', 'restar'],
     description: 'force update a service or a stack',
+    whyNot: (state, name) =>
+      explainNoChangeNow(state) ??
+      (listNamed(state, 'task').some(task => task.name === name) ? `For one task, use :restart-task ${name}` : null),
   },
 })
 

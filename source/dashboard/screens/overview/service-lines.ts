@@ -46,7 +46,10 @@ function findGroups(state: State): readonly StackGroup[] | null {
   return listStackGroups(services, problemsOf(state))
 }
 
-/** The ID of the first service of the next or the previous stack. `null` if there is none, or if the list has no stacks. */
+/**
+ * The ID of the first service of the next or the previous stack. `null` if there is none, or if more than a page of single
+ * services comes first.
+ */
 export function findNextStack(state: State, direction: 1 | -1): string | null {
   const [groups, selected] = [findGroups(state), findSelectedRow(state, SERVICES)]
   if (groups === null || selected === null) return null
@@ -54,7 +57,9 @@ export function findNextStack(state: State, direction: 1 | -1): string | null {
   const index = lines.findIndex(({ entry }) => entry === selected)
   const isFirst = ({ group }: ServiceLine, at: number): boolean =>
     lines[at - 1]?.entry === null && group !== lines[index]?.group && Math.sign(at - index) === direction
-  return (direction > 0 ? lines.find(isFirst) : lines.findLast(isFirst))?.entry?.service.id ?? null
+  const target = direction > 0 ? lines.findIndex(isFirst) : lines.findLastIndex(isFirst)
+  const skipped = lines.slice(Math.min(index, target), Math.max(index, target)).filter(({ group }) => group === null)
+  return skipped.length > state.ui.size.rows / 2 ? null : (lines[target]?.entry?.service.id ?? null)
 }
 
 const toWholeName = (entry: ClusterService): ServiceLine => ({ entry, group: null, label: entry.service.name })

@@ -20,12 +20,14 @@ export function findTroubleLook(state: State, services: Services): Look | null {
   return looks.includes(DANGER) ? DANGER : (looks[0] ?? null)
 }
 
-/** `▲ 6/7`: the running and desired tasks of a stack. */
+/** `▲ 6/7`: the running and desired tasks of a stack, or `stopped`. */
 export function drawStackRatio(state: State, services: Services): Span {
   const { running, desired } = summarizeServices(services)
   const trouble = findTroubleLook(state, services)
   if (trouble !== null) return span(`▲ ${running}/${desired}`, trouble)
-  return span(`${running}/${desired}`, desired === 0 ? QUIET : running < desired ? PLAIN : GOOD)
+  const stopped = formatStopped(services)
+  if (stopped === STOPPED) return span(stopped, QUIET)
+  return span(`${running}/${desired}`, desired === 0 || stopped !== '' ? QUIET : running < desired ? PLAIN : GOOD)
 }
 
 /** `●●●✗●● 1 down`: a sign for each service, and the state if it fits. Too many signs are counted, the worst first. */
@@ -34,8 +36,7 @@ export function drawStackSigns(state: State, services: Services, width: number):
   const signs = services.map(entry => drawSign(state, entry))
   const row = signs.length <= width ? signs : countAlike(signs, width)
   const note = drawStackState(state, services)
-  if (textOfRow([...row, note]).length < width) return [...row, span(' '), note]
-  return note.text === STOPPED ? [note] : row
+  return note.text !== STOPPED && textOfRow([...row, note]).length < width ? [...row, span(' '), note] : row
 }
 
 function drawSign(state: State, entry: ClusterService): Span {

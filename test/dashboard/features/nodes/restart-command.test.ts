@@ -58,8 +58,10 @@ test('the question warns if the new task may start without its data', async t =>
   assert.match(program.screen(), /▲ api may start empty on/)
 })
 
-test('the menu of a task has the command', async t => {
+test('the menu of a task, and :restart with a task, name the command', async t => {
   const program = await start(t, {})
+  await program.enter(':restart api.1')
+  assert.match(program.screen(), /use :restart-task api.1/)
   await program.press('4 ?')
   assert.match(program.screen(), /:restart-task/)
 })

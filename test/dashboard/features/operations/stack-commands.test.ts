@@ -26,16 +26,30 @@ test('a stop and a start have a plan and a result, and both name the node with t
   assert.match(program.screen(), /home .* stopped/)
   await program.enter(':start')
   assert.match(program.screen(), new RegExp(`starts empty on .* the data of \\S*db is on ${node}`))
-  await program.press('esc')
-  await program.enter(`:activate ${node}`)
-  await confirm(program)
-  await program.enter(':start home')
   assert.match(program.screen(), /recipes may (not|fail to) start/)
   await confirm(program)
-  await program.pass(60_000)
-  assert.match(program.screen(), /home +6 +9\/9/)
   await program.enter(':operations')
-  assert.match(program.screen(), /start stack home +done/)
+  assert.match(program.screen(), new RegExp(`db starts on \\S+, but its data is on ${node}`))
+})
+
+test('a stop stores the node that a database has just left', async t => {
+  const program = await startDashboard(t, 'home-lab')
+  for (const line of [':drain mini1', ':stop home']) {
+    await program.enter(line)
+    assert.match(program.screen(), /mini1/)
+    await confirm(program)
+  }
+  await program.enter(':start home')
+  assert.match(program.screen(), /the data of db is on mini1/)
+  assert.doesNotMatch(JSON.stringify(program.state().swarm.operations.question.question), /has used it yet/)
+})
+
+test('a narrow overview says that a stack is stopped, although its global services run', async t => {
+  const program = await startDashboard(t, 'real-stacks', { columns: 80, rows: 24 })
+  await program.enter(':stop traefik')
+  await confirm(program)
+  await program.press('end')
+  assert.match(program.screen(), /traefik +stopped/)
 })
 
 test('a service that uses all of its possible nodes gets no warning about its data', async t => {

@@ -3,6 +3,8 @@ import { test } from 'node:test'
 import { pressKey } from '../../../../source/dashboard/input/key-press.ts'
 import { rowIds, selectedRow } from '../../../../source/dashboard/screens/registry.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
+import { apiService } from '../../../helpers/builders/api.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
 import { clickTargetsOf } from '../../../helpers/rendering/click-targets.tsx'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
@@ -141,4 +143,13 @@ test('the slots have the selected service, then changes, then the rest of its st
     readRows(program.screen(), 'Slots').flatMap(row => /^[a-z]\S+/.exec(row) ?? []),
     ['authentik_redis', 'shop…confirmation-mailer', 'authentik_postgresql', 'authentik_server', 'authentik_worker'],
   )
+})
+
+test('PgDn pages through many services without a stack, and a large stack has counts', () => {
+  const create = (prefix, labels) =>
+    Array.from({ length: 40 }, (_, index) => apiService({ name: prefix + index, replicas: 0, labels }))
+  const services = [...create('single', {}), ...create('zoo_', { 'com.docker.stack.namespace': 'zoo' })]
+  const app = appWith({ services, tasks: [] }).press('pagedown')
+  assert.match(selectedRow(app.state, 'services').service.name, /^single1\d/)
+  assert.match(frameOf(app.press('pagedown', 'pagedown').state), /▾ zoo +0\/0 +40■/)
 })
