@@ -1,19 +1,11 @@
 import { execFileSync, spawn } from 'node:child_process'
-import {
-  accessSync,
-  constants,
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { accessSync, constants, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { tmpdir, userInfo } from 'node:os'
+import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { atEnd } from '../process/at-end.ts'
+import { temporaryFolder } from '../process/temporary-folder.ts'
 import { waitFor } from '../process/wait-for.ts'
 
 type SshServer = {
@@ -65,9 +57,8 @@ function canRun(path: string): boolean {
  * `settings`: lines at the start of the server's configuration.
  */
 export async function startSshServer(test: TestContext, settings: readonly string[] = []): Promise<SshServer> {
-  const directory = mkdtempSync(join(tmpdir(), 'ssh-server-'))
+  const directory = temporaryFolder(test)
   const within = (name: string) => join(directory, name)
-  atEnd(test, () => rmSync(directory, { recursive: true }))
   for (const key of ['host', 'client']) {
     execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', within(key)])
   }
