@@ -1,5 +1,5 @@
 import { newRecord } from '../basics/objects.ts'
-import { restoreAgentTask } from '../simulator/agent/agent.ts'
+import { activateIdleTask, restoreAgentTask } from '../simulator/agent/agent.ts'
 import { initialiseControllers, initialiseRoles, updateLeadership } from '../simulator/leadership.ts'
 import { applyBehaviourLabels } from '../simulator/state/behaviour-fields.ts'
 import {
@@ -170,10 +170,7 @@ export function resumeAgents(world: World, swarm: Swarm, { keepIdle }: { readonl
 export function wakeTask({ world, swarm }: Pick<SwarmCopy, 'world' | 'swarm'>, taskId: string): string | null {
   const task = swarm.tasks[taskId]
   const machine = task && machineOfNode(world, swarm, task.nodeId)
-  if (task !== undefined && machine?.idleTasks?.[taskId]) {
-    delete machine.idleTasks[taskId]
-    restoreAgentTask(world, machine, task)
-  }
+  if (machine !== undefined) activateIdleTask(world, machine, taskId, null)
   return machine?.name ?? null
 }
 

@@ -172,7 +172,7 @@ export function applyNodeAttachments(world: World, swarm: Swarm, changes: readon
 }
 
 /** An idle task becomes active when its desired state changes. Until then it is running. */
-function activateIdleTask(
+export function activateIdleTask(
   world: World,
   machine: Machine,
   taskId: string,
