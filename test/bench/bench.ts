@@ -4,6 +4,7 @@ import { benchDashboard } from './bench-dashboard.ts'
 import { benchDay } from './bench-day.ts'
 import { benchFaults } from './bench-faults.ts'
 import { benchLogs } from './bench-logs.ts'
+import { benchLongWatch } from './bench-long-watch.ts'
 import { benchNodes } from './bench-nodes.ts'
 import { benchOthers } from './bench-others.ts'
 import { benchPlan } from './bench-plan.ts'
@@ -43,6 +44,7 @@ const WHEN_NAMED: Readonly<Record<string, Bench>> = {
   ssh: benchSsh,
   faults: benchFaults,
   others: benchOthers,
+  'long-watch': benchLongWatch,
   day: benchDay,
 }
 

@@ -18,10 +18,17 @@ export async function startSimulation(
   settingsOf: SettingsOf = () => ({}),
   zoneCount = 0,
 ): Promise<Simulation> {
-  const folder = mkdtempSync(join(tmpdir(), 'swarmtop-bench-'))
+  const folder = createFolder()
   const file = join(folder, 'bench.yaml')
   writeFileSync(file, scenarioOf(world, timeline, settingsOf, zoneCount))
-  const child = spawn(process.execPath, ['dist/cli.js', 'simulate', file, '--listen', join(folder, 'sockets')], {
+  return startScenario(file, 'm1', folder)
+}
+
+const createFolder = (): string => mkdtempSync(join(tmpdir(), 'swarmtop-bench-'))
+
+/** `scenario`: a name or a file. The folder is deleted at the end. */
+export async function startScenario(scenario: string, manager: string, folder = createFolder()): Promise<Simulation> {
+  const child = spawn(process.execPath, ['dist/cli.js', 'simulate', scenario, '--listen', join(folder, 'sockets')], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   await isReady(child)
@@ -29,7 +36,7 @@ export async function startSimulation(
     child.kill('SIGKILL')
     rmSync(folder, { recursive: true, force: true })
   }
-  return { socket: join(folder, 'sockets', 'm1.sock'), pid: child.pid ?? 0, end }
+  return { socket: join(folder, 'sockets', `${manager}.sock`), pid: child.pid ?? 0, end }
 }
 
 async function isReady({ stdout }: ChildProcess): Promise<void> {

@@ -29,7 +29,7 @@ export const SHOWS_SERVICES = /svc0*1\b/
 export const SHOWS_ALL = /● live[\s\S]*svc0*1\b/
 
 export function startDashboard(
-  { socket }: Watched,
+  { socket }: Pick<Watched, 'socket'>,
   { program = 'dist/cli.js', options = [], flags = [], env = {} }: Start = {},
 ): Terminal {
   const command = [process.execPath, ...options, program, '--host', `unix://${socket}`, ...flags]
