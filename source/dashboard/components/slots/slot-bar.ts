@@ -33,7 +33,7 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, node
     const { look } = signs[from] ?? span('')
     const version = names.versionOf(life.task)
     // Unknown time, and the failures of a start-first update, interrupt the line of a task.
-    const isStart = kind === 'running' && !started.has(life) && from > 0 && cells[from]?.hasEarlierRun !== true
+    const isStart = kind === 'running' && !started.has(life) && from > 0 && cells[from]?.hidesStart !== true
     if (kind === 'running') started.add(life)
     if (isStart) signs[from] = span(hasMoved(life) ? glyphs.slot.moved : glyphs.slot.start, look)
     if (kind === 'waiting' && hasRunningPhase(life)) continue

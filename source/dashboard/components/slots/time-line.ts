@@ -1,4 +1,6 @@
+import { sum } from '../../../basics/amounts.ts'
 import { memoize } from '../../../basics/memoize.ts'
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { countsAsFailure, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { SLACK_MS } from '../../../swarm/life/node-times.ts'
 import type { TaskLife, TaskPhase } from '../../../swarm/life/task-life.ts'
@@ -10,12 +12,13 @@ import { scaleStart, type TimeScale } from './time-scale.ts'
  */
 export type TimeLineMoment = 'nothing' | TaskPhase['doing'] | 'failed' | 'done' | 'stopped'
 
-/** `life`: the task in this cell. `failures`: the number of tasks that failed in it. `hasEarlierRun`: the task ran before the first cell. */
+/** `life`: the task in this cell. `failures`: the number of tasks that failed in it. */
 export type TimeLineCell = {
   readonly moment: TimeLineMoment
   readonly life: TaskLife | null
   readonly failures: number
-  readonly hasEarlierRun?: boolean
+  /** The task ran before the first cell, or so briefly that a symbol for its start would leave no line. */
+  readonly hidesStart?: boolean
 }
 
 /** The activity of a slot in each cell, oldest first. `all`: the lives of its tasks, oldest first. */
@@ -25,10 +28,13 @@ export function drawTimeLine(all: readonly TaskLife[], scale: TimeScale, kind: S
   // Tasks are read after the swarm's clock, so later times count as the last cell.
   const cellAt = (at: number) => Math.min(scale.cells - 1, Math.floor((at - start) / scale.cellMs))
   const cells: TimeLineCell[] = Array<TimeLineCell>(scale.cells).fill(EMPTY)
+  const isCoarse = scale.cellMs > MINUTE_MS
   const lives = all.filter(({ endsAt, task }) => endsAt > start && task.createdAt < end)
   for (const life of lives) {
+    const startedAt = life.start?.latest ?? start
+    const hidesStart = startedAt < start || (isCoarse && life.endsAt - startedAt < 2 * scale.cellMs)
     for (const { doing, from, to } of life.phases.filter(phase => phase.from < end)) {
-      const cell = { moment: doing, life, failures: 0, hasEarlierRun: (life.start?.latest ?? start) < start }
+      const cell = { moment: doing, life, failures: 0, hidesStart }
       // A phase that ends at the edge of a cell is not part of the next cell.
       const last = cellAt(to - 1)
       for (let index = Math.max(0, cellAt(from)); index <= last; index++) {
@@ -46,7 +52,8 @@ export function drawTimeLine(all: readonly TaskLife[], scale: TimeScale, kind: S
     const moment = findEndMoment(life, kind)
     if (moment !== null && life.endsAt < end) mark(cellAt(life.endsAt), moment, life)
   }
-  for (const { life, doing, from } of findWaits(lives)) {
+  const waits = findWaits(lives)
+  for (const { life, doing, from } of isCoarse ? selectLongWaits(waits, scale) : waits) {
     const index = cellAt(from) + Number(cells[cellAt(from)]?.moment === 'failed')
     // The last cell keeps the present state.
     if (cells[index]?.moment === 'running' && index < scale.cells - 1) mark(index, doing, life)
@@ -68,9 +75,9 @@ function findEndMoment(life: TaskLife, kind: ServiceKind): TimeLineMoment | null
   return task.state === 'complete' ? 'done' : isLast ? 'stopped' : null
 }
 
-type Wait = Pick<TaskPhase, 'doing' | 'from'> & { readonly life: TaskLife }
+type Wait = TaskPhase & { readonly life: TaskLife }
 
-/** The times in which no task can have run, between two that did. Each gets a cell, however short it is. */
+/** The times in which no task can have run, between two that did. */
 function findWaits(lives: readonly TaskLife[]): readonly Wait[] {
   const waits: Wait[] = []
   let stoppedAt: number | null = null
@@ -81,8 +88,8 @@ function findWaits(lives: readonly TaskLife[]): readonly Wait[] {
     const from = stoppedAt ?? start.earliest
     if (start.earliest - from > MIN_WAIT_MS) {
       const hasWaited = phases.some(({ doing, to }) => doing === 'waiting' && to - from > MIN_WAIT_MS)
-      waits.push({ life, doing: hasWaited ? 'waiting' : 'starting', from })
-    } else if (stop !== undefined && start.earliest - stop.from > SLACK_MS) waits.push(stop)
+      waits.push({ life, doing: hasWaited ? 'waiting' : 'starting', from, to: start.earliest })
+    } else if (stop !== undefined && start.earliest - stop.from > SLACK_MS) waits.push({ ...stop, to: start.earliest })
     const stopping = phases.find(({ doing }) => doing === 'stopping')
     stop = stopping && { ...stopping, life }
     stoppedAt = Math.max(stoppedAt ?? 0, lostAt ?? endsAt)
@@ -92,6 +99,17 @@ function findWaits(lives: readonly TaskLife[]): readonly Wait[] {
 
 /** The clocks of two nodes can differ by this much. */
 const MIN_WAIT_MS = 250
+
+/**
+ * The waits that get a cell of more than a minute: those of a minute, and those that take a tenth of their cell together.
+ * Otherwise a slot with frequent updates would never seem to run.
+ */
+function selectLongWaits(waits: readonly Wait[], { cellMs }: TimeScale): readonly Wait[] {
+  const measure = ({ from, to }: Wait): number => to - from
+  return [...Map.groupBy(waits, ({ from }) => Math.floor(from / cellMs)).values()].flatMap(inCell =>
+    sum(inCell.map(measure)) >= cellMs / 10 ? inCell : inCell.filter(wait => measure(wait) >= MINUTE_MS),
+  )
+}
 
 /** The times at which the time line of a slot changes. */
 export const listChangeTimes = memoize((lives: readonly TaskLife[]): readonly number[] =>

@@ -23,6 +23,7 @@ type Options = {
   readonly node?: string
   readonly nodeName?: (id: string) => string
   readonly isAscii?: boolean
+  readonly cellMs?: number
 }
 
 /** Draws 30 cells of a minute each. The last one has just begun. */
@@ -32,7 +33,7 @@ function draw(tasks: readonly ApiTask[], options: Options = {}) {
   const observed = livesOf(tasks, { services })
   const { versionOf } = versionsOf(serviceNamed(clusterOf({ services }), 'api').service, new Map([['1', observed]]))
   const names = { versionOf, versionName: (name: string) => name, nodeName }
-  const cells = drawTimeLine(observed, createScale(30, NOW, 30 * MINUTE_MS), 'job')
+  const cells = drawTimeLine(observed, createScale(30, NOW, 30 * (options.cellMs ?? MINUTE_MS)), 'job')
   const glyphs = options.isAscii ? GLYPHS.ascii : GLYPHS.unicode
   const row = slotBarRow(cells, names, nodeIdOf(node), glyphs)
   const captions = (selectedId: string | null) => textOfRow(taskCaptionsRow(cells, names, selectedId, glyphs)).trimEnd()
@@ -207,4 +208,19 @@ test('a bar has its full width and shows recent failures, whatever its tasks are
     }),
     seeded(),
   )
+})
+
+test('on a span of a day, a slot with an update every half hour has a line, and keeps its failure', () => {
+  const tasks = Array.from({ length: 20 }, (_, index) => {
+    const stateAgoMs = (3.1 + index / 2) * HOUR_MS
+    const state = index === 10 ? 'failed' : 'shutdown'
+    return task(`t${index}`, {
+      state,
+      stateAgoMs,
+      image: `api:0.${20 - index}`,
+      createdAgoMs: stateAgoMs + 30 * MINUTE_MS - 3 * SECOND_MS,
+    })
+  })
+  const { bar } = draw([...tasks, task('new', { createdAgoMs: 3.1 * HOUR_MS })], { cellMs: HOUR_MS })
+  assert.match(bar, /✗────●━━━━$/)
 })

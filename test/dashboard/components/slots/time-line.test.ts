@@ -115,3 +115,22 @@ test('a scale in the past leaves out what happened after it', () => {
   const scale = { ...createScale(5, NOW - 10 * MINUTE_MS, 5 * MINUTE_MS), isPast: true } as const
   assert.equal(drawMoments(lives, 'server', scale), '#####')
 })
+
+test('on a span of a day, waits get a cell if one takes a minute, or if all take a tenth of the cell', () => {
+  const drawWaits = (count: number, waitMs: number) => {
+    const endedAgo = (index: number) => 3 * HOUR_MS - (index + 1) * 2 * MINUTE_MS
+    const tasks = Array.from({ length: count + 1 }, (_, index) =>
+      task({
+        id: `t${index}`,
+        node: 'w1',
+        createdAgoMs: index === 0 ? 30 * HOUR_MS : endedAgo(index - 1) - waitMs,
+        ...(index < count && { state: 'shutdown', stateAgoMs: endedAgo(index) }),
+      }),
+    )
+    return drawMoments(livesOf(tasks), 'server', createScale(24, NOW, 24 * HOUR_MS)).slice(-6)
+  }
+  assert.equal(drawWaits(1, MINUTE_MS - 1), '######')
+  assert.equal(drawWaits(1, MINUTE_MS), '##+###')
+  assert.equal(drawWaits(11, 30 * SECOND_MS), '######')
+  assert.equal(drawWaits(12, 30 * SECOND_MS), '##+###')
+})
