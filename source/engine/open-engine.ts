@@ -26,7 +26,12 @@ export type EngineOptions = LoginOptions & {
 }
 
 /** `client`: for the calls in `nodes/`, which share the connections of readings. */
-export type OpenEngine = Engine & { readonly client: EngineClient; readonly logins: SharedLogin }
+export type OpenEngine = Engine & {
+  readonly client: EngineClient
+  readonly logins: SharedLogin
+  /** Frees the memory of the last reading. The next one reads everything. */
+  readonly dropReading: () => void
+}
 
 /**
  * Creates the client of an engine. The first call connects. Connections stay open between calls until `close`.
@@ -69,10 +74,21 @@ export function openEngine(
     return negotiation.addVersionTo(createEngineClient(endpoint, agent))
   }
   const events = new EventInbox()
+  let readSwarm: Engine['readSwarm'] | null = null
   return {
     name: endpoint.name,
     timeouts: isSsh ? SSH_TIMEOUTS : TIMEOUTS,
-    readSwarm: createSwarmReader(callClient, clock, { isOneByOne: maxSockets === 1, events, sideClient: eventClient }),
+    readSwarm: (...request) => {
+      readSwarm ??= createSwarmReader(callClient, clock, {
+        isOneByOne: maxSockets === 1,
+        events,
+        sideClient: eventClient,
+      })
+      return readSwarm(...request)
+    },
+    dropReading: () => {
+      readSwarm = null
+    },
     ping: signal => ping(pingClient, signal, clock),
     watchEvents: (signal, onEvent, onEnd) => void watchEvents(eventClient, events, signal, onEvent, onEnd),
     performOperation: (operation, signal, credentials) =>

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { CopyOnWrite } from '../basics/copy-on-write.ts'
+import { LimitedMap } from '../basics/limited-map.ts'
 import { isJsonObject } from '../basics/objects.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
@@ -27,6 +28,9 @@ type TemplateCache = {
   readonly keyByJson: Map<string, string>
   readonly byVersion: Map<string, TaskTemplate>
 }
+
+/** For each service. The history of a slot has at most as many tasks. */
+const MAX_VERSIONS = 1_000
 
 export const identifyTemplate = ({ version, placement }: TaskTemplate): string => version + placement
 
@@ -118,7 +122,11 @@ export class TemplateRecorder {
     this.#touchedServiceIds.add(serviceId)
     const known = this.#caches.get(serviceId)
     if (known !== undefined) return known
-    const cache = { numbers: new LeftOutNumbers(), keyByJson: new Map(), byVersion: new Map() }
+    const cache: TemplateCache = {
+      numbers: new LeftOutNumbers(),
+      keyByJson: new Map(),
+      byVersion: new LimitedMap(MAX_VERSIONS),
+    }
     this.#caches = this.#copies.mutableMap(this.#caches).set(serviceId, cache)
     return cache
   }
@@ -155,10 +163,10 @@ class LeftOutNumbers {
   }
 
   #numberOf(path: string, part: unknown): number {
-    const numbers = this.#numbers.get(path) ?? new Map<string, number>()
+    const numbers = this.#numbers.get(path) ?? new LimitedMap<string, number>(MAX_VERSIONS)
     const json = JSON.stringify(part) ?? ''
     const hash = createHash('sha256').update(json).digest('base64')
-    const number = numbers.get(hash) ?? numbers.size + 1
+    const number = numbers.get(hash) ?? Math.max(0, ...numbers.values()) + 1
     this.#numbers.set(path, numbers.set(hash, number))
     return number
   }

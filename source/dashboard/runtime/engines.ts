@@ -51,9 +51,10 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
   let endpoints = source.endpoints
   let engines = endpoints.map((endpoint, host) => openEngine(endpoint, withVersion(), source.logins?.[host]))
   let usableHosts = [...endpoints.keys()]
-  const addEndpoint = (endpoint: Endpoint): number => {
+  const addEndpoint = (endpoint: Endpoint): number | [] => {
     const known = endpoints.findIndex(other => isSameEndpoint(other, endpoint))
     if (known >= 0) return known
+    if (endpoints.length >= source.endpoints.length + MAX_FOUND_HOSTS) return []
     endpoints = [...endpoints, endpoint]
     engines = [...engines, open(endpoint)]
     return endpoints.length - 1
@@ -98,11 +99,13 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
       if (knownEndpoint === undefined) return
       const found = managers
         .flatMap(manager => deriveManagerEndpoint(knownEndpoint, manager, isSimulated) ?? [])
-        .map(addEndpoint)
+        .flatMap(addEndpoint)
       const named = [...source.endpoints.keys()]
       // The named hosts of a simulation are all its machines, but only current managers are useful.
       const usable = isSimulated ? named.filter(number => found.includes(number)) : named
       if (usable.length + found.length > 0) usableHosts = [...new Set([...usable, ...found])]
+      for (const [other, engine] of engines.entries())
+        if (other !== host && !usableHosts.includes(other)) engine.dropReading()
     },
     listContexts: async () => {
       const { listContexts } = await import('../../engine/list-contexts.ts')
@@ -122,6 +125,9 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     close,
   }
 }
+
+/** Hosts keep their numbers, so former managers count too. */
+const MAX_FOUND_HOSTS = 1_000
 
 function pickHost<T>(list: readonly T[], host: number): T {
   const item = list[host]

@@ -1,6 +1,7 @@
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { Clock } from '../../basics/clock.ts'
+import { LimitedMap } from '../../basics/limited-map.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 import type { Engine, LogStart } from '../../engine/engine.ts'
@@ -48,6 +49,7 @@ export function createLogFollower(clock: Clock): LogFollower {
 type OpenStream = {
   status: FollowedLogStream
   abort: AbortController
+  readonly deduplicator: LogDeduplicator
   failures: number
   retry: { readonly cancel: () => void } | null
 }
@@ -58,9 +60,10 @@ class LogSubscription {
   readonly #clock: Clock
   readonly #dispatch: Dispatch
   readonly #streams = new Map<string, OpenStream>()
-  readonly #deduplicators = new Map<string, LogDeduplicator>()
+  /** Of the sources that are not followed at present. They may return. */
+  readonly #idleDeduplicators = new LimitedMap<string, LogDeduplicator>(MAX_IDLE_SOURCES)
   readonly #merger = new LogMerger()
-  #origins = new Set<string>()
+  readonly #origins = new LimitedMap<string, true>(MAX_ORIGINS)
   #engine: Engine | null = null
   #timer: { readonly cancel: () => void } | null = null
   #lastDispatchAt = Number.NEGATIVE_INFINITY
@@ -82,6 +85,7 @@ class LogSubscription {
       if (!wanted.has(key)) {
         this.#close(stream)
         this.#streams.delete(key)
+        this.#idleDeduplicators.set(key, stream.deduplicator)
       } else if (isNewEngine || (reopensEnded && hasEnded)) {
         this.#close(stream)
         this.#open(key, stream.status.source)
@@ -102,10 +106,10 @@ class LogSubscription {
     if (engine === null) return
     const abort = new AbortController()
     const status: FollowedLogStream = { source, state: 'opening', problem: null, missingLogs: '' }
-    const stream: OpenStream = { status, abort, failures, retry: null }
+    const deduplicator =
+      this.#streams.get(key)?.deduplicator ?? this.#idleDeduplicators.get(key) ?? new LogDeduplicator()
+    const stream: OpenStream = { status, abort, deduplicator, failures, retry: null }
     this.#streams.set(key, stream)
-    const deduplicator = this.#deduplicators.get(key) ?? new LogDeduplicator()
-    this.#deduplicators.set(key, deduplicator)
     deduplicator.expectRepeats()
     engine.followLogs(source, this.#startAfter(deduplicator), abort.signal, {
       onOpen: () => this.#change(stream, { state: 'open', problem: null }),
@@ -187,13 +191,14 @@ class LogSubscription {
     for (const { origin } of lines) {
       const key = logOriginKey(origin)
       if (this.#origins.has(key)) continue
-      this.#origins.add(key)
+      this.#origins.set(key, true)
       newOrigins.push(origin)
     }
-    if (this.#origins.size > MAX_ORIGINS) this.#origins = new Set([...this.#origins].slice(-MAX_ORIGINS))
     return newOrigins
   }
 }
+
+const MAX_IDLE_SOURCES = 50
 
 const keyOf = (source: LogSource): string => `${source.kind} ${source.id}`
 

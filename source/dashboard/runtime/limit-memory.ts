@@ -7,8 +7,10 @@ const FIRST_CHECK_MS = 2_000
 const CHECK_EVERY_MS = 20_000
 /** The heap for a swarm of a thousand tasks. Collecting it takes 10 ms. Ten times that would delay the screen. */
 const SMALL_BYTES = 40 * 2 ** 20
+/** A small swarm with a full history. */
+const AGED_BYTES = 100 * 2 ** 20
 /** By default, V8 lets the heap grow to several times the memory in use. A low value delays keys in large swarms. */
-const HEAP_GROWING_PERCENT = { small: 25, large: 100 } as const
+const HEAP_GROWING_PERCENT = { small: 25, aged: 10, large: 100 } as const
 
 /**
  * Keeps the process small. The program runs for days and makes little garbage per second, and V8 would keep far more
@@ -22,20 +24,29 @@ export function watchMemory(onShort?: () => void): () => void {
   limitHeapGrowth()
   optimizeOnlyHotCode()
   const hasBecomeShort = createShortageDetector()
+  let heap: HeapSize = 'large'
   let timer = setTimeout(check, FIRST_CHECK_MS, true)
   function check(isFirst: boolean): void {
     timer = setTimeout(check, CHECK_EVERY_MS, false)
     const { used_heap_size: used, heap_size_limit: limit } = v8.getHeapStatistics()
-    const isSmall = used <= SMALL_BYTES
-    limitHeapGrowth(isSmall ? 'small' : 'large')
-    const isDue = (isFirst && isSmall) || used >= shortageThreshold(limit)
+    heap = rateHeap(used, heap)
+    limitHeapGrowth(heap)
+    const isDue = (isFirst && heap === 'small') || used >= shortageThreshold(limit)
     if (hasBecomeShort(isDue ? measureHeapUse() : used, limit)) onShort?.()
   }
   return () => clearTimeout(timer)
 }
 
+type HeapSize = keyof typeof HEAP_GROWING_PERCENT
+
+/** A heap that began small has grown by its history, and makes as little garbage as before. */
+export function rateHeap(usedBytes: number, before: HeapSize): HeapSize {
+  if (usedBytes <= SMALL_BYTES) return 'small'
+  return before !== 'large' && usedBytes <= AGED_BYTES ? 'aged' : 'large'
+}
+
 /** The objects of a frame or a reading are garbage by the next one, but V8 would let them fill a hundred megabytes. */
-export function limitHeapGrowth(heap: keyof typeof HEAP_GROWING_PERCENT = 'large'): void {
+export function limitHeapGrowth(heap: HeapSize = 'large'): void {
   v8.setFlagsFromString('--semi-space-growth-factor=1')
   v8.setFlagsFromString(`--heap-growing-percent=${HEAP_GROWING_PERCENT[heap]}`)
 }

@@ -1,5 +1,6 @@
 import type { Worker } from 'node:worker_threads'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { LimitedMap } from '../../basics/limited-map.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Engine } from '../../engine/engine.ts'
@@ -71,8 +72,11 @@ type PendingPlan = {
   readonly settled: AbortSignal
 }
 
+/** A request can be for the host before a failover. */
+const MAX_HOSTS = 7
+
 export function createPlanner(clock: Clock = SYSTEM_CLOCK, startPlanWorker: StartPlanWorker = startWorker): Planner {
-  const readings = new Map<number, ApiReading>()
+  const readings = new LimitedMap<number, ApiReading>(MAX_HOSTS)
   let worker: PlanWorker | null = null
   /** The reading that the worker has or is receiving. */
   let sentReading: ApiReading | null = null

@@ -60,12 +60,17 @@ export function mergeUsage(one: UsageSample | undefined, other: UsageSample | un
 }
 
 function mergeTables(one: UsageTable, other: UsageTable): UsageTable {
-  const ids = isSameList(one.ids, other.ids) ? one.ids : [...new Set([...one.ids, ...other.ids])]
+  const ids = isSameList(one.ids, other.ids)
+    ? one.ids
+    : [...new Set([...other.ids, ...one.ids])].slice(0, other.ids.length + MAX_FORMER_IDS)
   return createTable(ids, (id, name) => {
     const known = [one, other].flatMap(table => readUsed(table, id, name) ?? [])
     return known.length === 0 ? null : Math.max(...known)
   })
 }
+
+/** Of the nodes or services that only the older table has. */
+const MAX_FORMER_IDS = 1_000
 
 function sumByService(
   reports: readonly { readonly nodeId: string; readonly value: NodeUsage }[],

@@ -1,3 +1,4 @@
+import { LimitedMap } from '../../basics/limited-map.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { isSameList } from '../../basics/objects.ts'
 import type { ClusterService, JoinedParts } from '../cluster/cluster.ts'
@@ -76,7 +77,7 @@ const nameRunningNodes = (service: ClusterService, { nodeById }: JoinedParts): s
 function createNodeCounter(cluster: JoinedParts): (service: Service) => number {
   const entries = cluster.nodes.filter(({ node }) => canTakeTasks(node))
   const openNodes = entries.map(({ node }) => node)
-  if (!isSameList(cache.openNodes, openNodes)) cache = { openNodes, counts: new Map() }
+  if (!isSameList(cache.openNodes, openNodes)) cache = { openNodes, counts: new LimitedMap(MAX_CACHED) }
   const { counts } = cache
   // A node whose state is unknown after an election counts, too.
   const view = { ...viewNodes(cluster), stateOf: () => 'ready' as const }
@@ -89,17 +90,16 @@ function createNodeCounter(cluster: JoinedParts): (service: Service) => number {
     if (cached !== undefined) return cached
     const { findObstacle } = preparePipeline(keepFixedNeeds(needs), view)
     const count = entries.filter(entry => findObstacle(entry) === null).length
-    if (counts.size >= MAX_CACHED) counts.clear()
     counts.set(key, count)
     return count
   }
 }
 
+const MAX_CACHED = 2_000
 let cache: { readonly openNodes: readonly Node[]; readonly counts: Map<string, number> } = {
   openNodes: [],
-  counts: new Map(),
+  counts: new LimitedMap(MAX_CACHED),
 }
-const MAX_CACHED = 2_000
 
 export const REDUNDANCY_EXPLANATIONS = {
   'no-spare-node': ({ because, subjects }) => {

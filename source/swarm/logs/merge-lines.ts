@@ -1,3 +1,4 @@
+import { LimitedMap } from '../../basics/limited-map.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { LogLine } from './line.ts'
@@ -97,7 +98,7 @@ const sortByTime = (held: readonly HeldLine[]): HeldLine[] =>
  * its time was seen before. If not, the node's clock was set back and the line is new.
  */
 export class LogDeduplicator {
-  readonly #seen = new Map<string, SeenLines>()
+  readonly #seen = new LimitedMap<string, SeenLines>(MAX_STREAMS)
 
   /** Returns true for a repeated line. Stores the time of a new line. */
   isRepeat({ time, isError, origin }: LogLine): boolean {
@@ -105,7 +106,6 @@ export class LogDeduplicator {
     const key = `${origin.taskId}${isError ? '!' : '|'}`
     const seen = this.#seen.get(key)
     if (seen === undefined) {
-      if (this.#seen.size >= MAX_STREAMS) this.#removeOldestStream()
       this.#seen.set(key, { lastTime: time, countAtLastTime: 1, times: new Set([time]), expectedRepeats: null })
       return false
     }
@@ -127,13 +127,6 @@ export class LogDeduplicator {
     if (newest === undefined) return null
     const earliest = new Date(Date.parse(newest) - MAX_LAG_MS).toISOString()
     return lastTimes.find(lastTime => lastTime >= earliest) ?? newest
-  }
-
-  #removeOldestStream(): void {
-    for (const key of this.#seen.keys()) {
-      this.#seen.delete(key)
-      return
-    }
   }
 }
 

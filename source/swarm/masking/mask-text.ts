@@ -1,3 +1,4 @@
+import { LimitedMap } from '../../basics/limited-map.ts'
 import { MASKED_VALUE, quoteForShell } from '../../basics/shell-command.ts'
 import { findTypedWords } from '../../basics/typed-words.ts'
 import { findCommandProgram, removeCommandArguments } from './mask-commands.ts'
@@ -19,7 +20,7 @@ export type TextMasker = (text: string) => string
 
 /** The masker skips harmless texts and caches its results: thousands of tasks can report the same message. */
 export function createTextMasker(maskRound: TextMasker): TextMasker {
-  const maskedByText = new Map<string, string>()
+  const maskedByText = new LimitedMap<string, string>(2000)
   return text => {
     if (ID_OR_TIME.test(text) || !POSSIBLE_SECRET.test(text)) return text
     const known = maskedByText.get(text)
@@ -28,13 +29,11 @@ export function createTextMasker(maskRound: TextMasker): TextMasker {
     // A mask can make the text next to it match another pattern. Repeat until masking the result again changes nothing.
     for (let round = 1; result !== before && round < MAX_ROUNDS; round += 1)
       [before, result] = [result, maskRound(result)]
-    if (maskedByText.size >= MAX_CACHED_TEXTS) maskedByText.clear()
     maskedByText.set(text, result)
     return result
   }
 }
 
-const MAX_CACHED_TEXTS = 2000
 const MAX_ROUNDS = 6
 
 /** Masks the value of a label or an option. */

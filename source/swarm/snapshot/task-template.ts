@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto'
+import { LimitedMap } from '../../basics/limited-map.ts'
 import { isJsonObject } from '../../basics/objects.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
@@ -29,7 +30,6 @@ export function readTaskTemplate(raw: ApiTaskSpec | undefined): TaskTemplate {
   if (json === null) return createTemplate(spec)
   const known = TEMPLATES.get(json)
   if (known !== undefined) return known
-  if (TEMPLATES.size >= MAX_TEMPLATES) TEMPLATES.clear()
   const template = createTemplate(spec)
   TEMPLATES.set(json, template)
   return template
@@ -45,8 +45,7 @@ function toJson(spec: ApiTaskSpec): string | null {
 }
 
 /** By the JSON of the spec. */
-const TEMPLATES = new Map<string, TaskTemplate>()
-const MAX_TEMPLATES = 5_000
+const TEMPLATES = new LimitedMap<string, TaskTemplate>(5_000)
 
 function createTemplate(spec: ApiTaskSpec): TaskTemplate {
   // Only the template of a service names its runtime.

@@ -163,9 +163,13 @@ function expireNodeRequests(state: State, nodeIds: readonly string[]): State {
   }, state)
 }
 
+/** A new node drops the ended requests of removed ones. */
 function withRequests(state: State, nodeId: string, requests: RequestsToNode): State {
-  const { nodeRequests } = state.swarm
-  return withSwarm(state, {
-    nodeRequests: { ...nodeRequests, byNode: new Map(nodeRequests.byNode).set(nodeId, requests) },
-  })
+  const { nodeRequests, reading } = state.swarm
+  const { byNode } = nodeRequests
+  const kept =
+    reading === null || byNode.has(nodeId)
+      ? byNode
+      : [...byNode].filter(([id, { pending }]) => pending !== null || reading.cluster.nodeById.has(id))
+  return withSwarm(state, { nodeRequests: { ...nodeRequests, byNode: new Map(kept).set(nodeId, requests) } })
 }

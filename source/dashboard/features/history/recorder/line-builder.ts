@@ -83,6 +83,7 @@ export function createLineBuilder(options: {
     if (entries.length > 0) lines.push({ kind: 'told', at, entries })
     if (link !== null) lines.push({ kind: 'link', at, ...link })
     if (header === null) heldLines.push(...lines.splice(0))
+    limitBacklog(heldLines)
     return { lines, makeOpening: fromReading?.makeOpening ?? null, isOpening: fromReading?.isOpening ?? false }
   }
 
@@ -111,6 +112,7 @@ export function createLineBuilder(options: {
     add: observation => {
       if (observation.reading !== null) dropOldestReading(waiting)
       waiting.push(observation)
+      limitBacklog(waiting)
       processing ??= processWaiting()
     },
     templates: () => state.templates,
@@ -141,3 +143,10 @@ function dropOldestReading(waiting: StepObservation[]): void {
 }
 
 const MAX_WAITING_READINGS = 3
+
+/** Keeps the start and the end of a list that grows while the disk hangs, or while no engine has ever answered. */
+export function limitBacklog(backlog: unknown[]): void {
+  if (backlog.length > MAX_BACKLOG) backlog.splice(MAX_BACKLOG / 2, backlog.length - MAX_BACKLOG)
+}
+
+const MAX_BACKLOG = 10_000

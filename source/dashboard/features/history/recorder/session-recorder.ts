@@ -1,5 +1,5 @@
-import { memoize } from '../../../../basics/memoize.ts'
-import { identifyTemplate, type Templates } from '../../../../recording/record-templates.ts'
+import { LimitedMap } from '../../../../basics/limited-map.ts'
+import { identifyTemplate, NO_TEMPLATES, type Templates } from '../../../../recording/record-templates.ts'
 import type { Task } from '../../../../swarm/snapshot/task.ts'
 import type { TaskTemplate } from '../../../../swarm/snapshot/task-template.ts'
 import type { AppEvent } from '../../../state/event.ts'
@@ -7,7 +7,7 @@ import type { State } from '../../../state/state.ts'
 import { createDeletedTaskMapper } from '../../../state/task-history.ts'
 import { type DerivedState, initialDerivedState } from '../replay/replay-state.ts'
 import { createTimeline, type Timeline, type TimelineLimits } from '../replay/timeline.ts'
-import { createLineBuilder, type LineBuilder } from './line-builder.ts'
+import { createLineBuilder, type LineBuilder, limitBacklog } from './line-builder.ts'
 import { observeStep } from './observe-step.ts'
 
 /** Records the live dashboard in memory, so that the user can look back without a recording. */
@@ -25,17 +25,21 @@ export function createSessionRecorder(limits: TimelineLimits): SessionRecorder {
   let derived = initialDerivedState(0)
   let hasFailed = false
   /** By service ID. The recorder drops those of a removed service, whose past stays visible. */
-  const templates = new Map<string, ReadonlyMap<string, TaskTemplate>>()
-  const keepTemplates = memoize((caches: Templates['caches']) => {
-    for (const [id, { byVersion }] of caches) templates.set(id, byVersion)
-  })
+  const removedTemplates = new LimitedMap<string, ReadonlyMap<string, TaskTemplate>>(MAX_REMOVED_SERVICES)
+  let caches = NO_TEMPLATES.caches
+  const keepTemplates = (next: Templates['caches']): void => {
+    if (next === caches) return
+    for (const [id, { byVersion }] of caches) if (!next.has(id)) removedTemplates.set(id, byVersion)
+    caches = next
+  }
   // The version of a real spec depends on its secrets, so it differs from that of the recorded spec.
   const withRecordedTemplate = (task: Task): Task => {
-    const template = templates.get(task.serviceId)?.get(identifyTemplate(task.template)) ?? task.template
+    const templates = caches.get(task.serviceId)?.byVersion ?? removedTemplates.get(task.serviceId)
+    const template = templates?.get(identifyTemplate(task.template)) ?? task.template
     return identifyTemplate(template) === identifyTemplate(task.template) ? task : { ...task, template }
   }
   const asRecorded = createDeletedTaskMapper(withRecordedTemplate)
-  const timeline = createTimeline({ limits, derivedState: () => derived, asRecorded })
+  const timeline = createTimeline({ limits, derivedState: () => withoutCaches(derived), asRecorded })
   const lineBuilder: LineBuilder = createLineBuilder({
     tool: '',
     onLines: ({ lines }) => {
@@ -66,12 +70,22 @@ export function createSessionRecorder(limits: TimelineLimits): SessionRecorder {
       const observation = observeStep(event, before, after)
       if (observation !== null) {
         waiting.push({ at: observation.at, derived: derivedStateOf(before) })
+        limitBacklog(waiting)
         lineBuilder.add(observation)
       } else if (waiting.length === 0) timeline.extendTo(event.now)
     },
     whenDone: lineBuilder.whenDone,
   }
 }
+
+const MAX_REMOVED_SERVICES = 1_000
+
+/** Screens cache results by these lists. A checkpoint with the same lists would keep those results for hours. */
+const withoutCaches = (derived: DerivedState): DerivedState => ({
+  ...derived,
+  journal: [...derived.journal],
+  trends: [...derived.trends],
+})
 
 const derivedStateOf = ({
   swarm: { statusTimes, journal, taskHistory, trends, nodeReports, polling },

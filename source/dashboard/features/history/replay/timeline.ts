@@ -141,7 +141,7 @@ class StoredTimeline implements Timeline {
   /** Lines with the same time always stay in the same checkpoint. */
   #checkpointFor(at: number, before: ReplayState): Checkpoint {
     const current = this.#checkpoints.at(-1)
-    if (current !== undefined && (!current.isFull || at === this.#endAt)) return current
+    if (current !== undefined && (!current.isFull || at === before.monotonicAt)) return current
     current?.close()
     const checkpoint = new Checkpoint(before.copy(this.#options.derivedState?.()), at, this.#options.checkpointLines)
     this.#checkpoints.push(checkpoint)
