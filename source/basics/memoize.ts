@@ -37,6 +37,9 @@ export function memoizeText<V>(compute: (text: string) => V): (text: string) => 
 
 const MAX_TEXTS = 500
 
+/** Returns an earlier copy of a frequent text, so that a store of thousands keeps it in memory once. */
+export const shareText = memoizeText(text => text)
+
 /**
  * Caches the last result for each object, and returns it while all other arguments are the same. The other arguments
  * are held weakly: the object may live much longer than they do.

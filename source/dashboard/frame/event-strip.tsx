@@ -97,8 +97,10 @@ function findNewResult({ swarm: { journal, operations }, past, ui: { navigation 
   )
   const isStep = (entry: JournalEntry): boolean =>
     entry.kind === 'operation' && entry.result.kind === 'converged' && steps.includes(targetKeyOf(entry.operation))
-  return journal.findLast(entry => entry.number > navigation.lastSeenEntry && isResult(entry) && !isStep(entry)) ?? null
+  return listResults(journal).findLast(entry => entry.number > navigation.lastSeenEntry && !isStep(entry)) ?? null
 }
+
+const listResults = memoize((journal: readonly JournalEntry[]) => journal.filter(isResult))
 
 const isResult = (entry: JournalEntry): boolean =>
   (entry.kind === 'operation' || entry.kind === 'sequence') && !UNFINISHED.has(entry.result.kind)

@@ -1,7 +1,8 @@
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
+import { isSameList } from '../../basics/objects.ts'
 import type { Groups } from '../../basics/sorted-lists.ts'
 import type { ClusterService } from '../../swarm/cluster/cluster.ts'
-import { dateSlot } from '../../swarm/life/date-tasks.ts'
+import { dateDeletedTasks } from '../../swarm/life/date-tasks.ts'
 import { findLives, type ObservedTask, type Period, type TaskLife } from '../../swarm/life/task-life.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -10,58 +11,78 @@ import { absentSince, type NodeAbsences } from './node-absences.ts'
 import type { State } from './state.ts'
 import { type TaskHistory, withObservedHistory } from './task-history.ts'
 
-/** All observed tasks of a slot, deleted ones included: the live task first, then the newest first. `slot`: `Slot.key`. */
-export function findObservedTasks(state: State, service: ClusterService, slot: string): readonly ObservedTask[] {
-  return observedTasksBySlot(state.swarm.taskHistory)(service).get(slot) ?? NONE
+/** The observed tasks of a slot, deleted ones included: the live task first, then the newest first. */
+type SlotTasks = readonly ObservedTask[]
+
+/** `slot`: `Slot.key`. */
+export function findObservedTasks(state: State, service: ClusterService, slot: string): SlotTasks {
+  return observedTasksBySlot(state.swarm.taskHistory, service).get(slot) ?? NONE
 }
 
-const NONE: readonly ObservedTask[] = []
+const NONE: SlotTasks = []
 
-/** By `Slot.key`, including slots that the service no longer has. */
-export const observedTasksBySlot = memoize((history: TaskHistory) =>
-  memoize(({ service, slots }: ClusterService): ReadonlyMap<string, readonly ObservedTask[]> => {
-    const deleted = history.services.get(service.id)?.slots ?? new Map<string, readonly ObservedTask[]>()
-    const bySlot = new Map<string, readonly ObservedTask[]>()
-    for (const { key, tasks } of slots) {
-      const listed = tasks.map(task => withObservedHistory(history, task))
-      bySlot.set(key, mergeTasks(listed, deleted.get(key) ?? NONE, service))
+/**
+ * By `Slot.key`, including slots that the service no longer has. The result is not cached by the history, because the
+ * past keeps old histories, and would keep their results too.
+ */
+export const observedTasksBySlot = (history: TaskHistory, entry: ClusterService): ReadonlyMap<string, SlotTasks> =>
+  observeSlots(entry, history.services.get(entry.service.id)?.slots ?? NO_SLOTS, history.nodeAbsences)
+
+const NO_SLOTS: ReadonlyMap<string, SlotTasks> = new Map()
+
+/** An unchanged slot keeps its merged list, so that one failing slot does not outdate the long histories of the others. */
+const observeSlots = memoizeLast(
+  ({ service, slots }: ClusterService, deletedBySlot: ReadonlyMap<string, SlotTasks>, nodeAbsences: NodeAbsences) => {
+    const observe = (task: Task) => withObservedHistory({ nodeAbsences }, task)
+    const bySlot = new Map<string, SlotTasks>(slots.map(({ key, tasks }) => [key, tasks.map(observe)]))
+    const merges = new Map<string, Merge>()
+    for (const [key, deleted] of deletedBySlot) {
+      const listed = bySlot.get(key) ?? NONE
+      const last = LAST_MERGES.get(service)?.get(key)
+      const isUnchanged = last?.deleted === deleted && isSameList(last.listed, listed, isSameObservation)
+      const merge = isUnchanged ? last : { listed, deleted, merged: mergeTasks(listed, deleted, service) }
+      merges.set(key, merge)
+      bySlot.set(key, merge.merged)
     }
-    for (const [key, tasks] of deleted) if (!bySlot.has(key)) bySlot.set(key, mergeTasks([], tasks, service))
+    LAST_MERGES.set(service, merges)
     return bySlot
-  }),
+  },
 )
 
+type Merge = Readonly<Record<'listed' | 'deleted' | 'merged', SlotTasks>>
+
+const LAST_MERGES = new WeakMap<Service, ReadonlyMap<string, Merge>>()
+
+const isSameObservation = (one: ObservedTask, other: ObservedTask): boolean =>
+  one.task === other.task && one.nodeLostAt === other.nodeLostAt
+
 /** The first task that Swarm lists stays first, because it is the current task of the slot. */
-function mergeTasks(
-  listed: readonly ObservedTask[],
-  deleted: readonly ObservedTask[],
-  service: Service,
-): readonly ObservedTask[] {
-  if (deleted.length === 0) return listed
-  const tasks = [...deleted, ...listed].map(({ task }) => task)
-  const dated = dateSlot(tasks, { service, tasksOfService: NO_TASKS, tasksByNode: NO_GROUPS })
-  const withDate = (observed: ObservedTask, index: number) =>
-    dated[index] === observed.task ? observed : { ...observed, task: dated[index] as Task }
-  const [live, ...others] = listed
-  const past = [...others, ...deleted.map(withDate)]
-  past.sort((a, b) => b.task.createdAt - a.task.createdAt)
+function mergeTasks(listed: SlotTasks, deleted: SlotTasks, service: Service): SlotTasks {
+  const [live] = listed
+  const oldestFirst = [...deleted, ...listed].sort((one, other) => one.task.createdAt - other.task.createdAt)
+  const dated = dateDeletedTasks(oldestFirst, { service, tasksOfService: NO_TASKS, tasksByNode: NO_GROUPS })
+  const past = dated.filter(observed => observed !== live).reverse()
   return live === undefined ? past : [live, ...past]
 }
 
 const NO_TASKS: readonly Task[] = []
 const NO_GROUPS: Groups<Task> = new Map()
 
-/** The lives of the observed tasks of a slot, oldest first. The time since the last reading is unknown if it is stale. */
+/**
+ * The lives of the observed tasks of a slot, oldest first. The time since the last reading is unknown if it is stale.
+ * `since`: the result may lack tasks that were deleted before this time.
+ */
 export function findSlotLives(
   state: State,
   { service }: ClusterService,
-  tasks: readonly ObservedTask[],
+  tasks: SlotTasks,
+  since: number,
 ): readonly TaskLife[] {
   const { reading, taskHistory } = state.swarm
   const { tasksByNode = NO_GROUPS, tasksByService = NO_GROUPS } = reading?.cluster ?? {}
   const staleSince = isStale(state) ? findKnownUntil(state) : null
   return findLivesOnce(
-    tasks,
+    dropOldTasks(tasks, since),
     service,
     tasksByNode,
     tasksByService,
@@ -70,6 +91,33 @@ export function findSlotLives(
     staleSince,
   )
 }
+
+/** The life of one of the tasks of a slot. */
+export function findTaskLife(
+  state: State,
+  service: ClusterService,
+  tasks: SlotTasks,
+  { task, removedAt }: ObservedTask,
+): TaskLife | undefined {
+  const lives = findSlotLives(state, service, tasks, removedAt ?? Number.POSITIVE_INFINITY)
+  return lives.find(life => life.task.id === task.id)
+}
+
+/** Drops half of the list at a time, so that similar times get the same list and share its cached results. */
+function dropOldTasks(tasks: SlotTasks, since: number): SlotTasks {
+  if (tasks.length < MIN_HALVED_TASKS) return tasks
+  const { newer, completeAfter } = halveTasks(tasks)
+  return since > completeAfter ? dropOldTasks(newer, since) : tasks
+}
+
+const MIN_HALVED_TASKS = 12
+
+/** The newer half has one task more, because the life of a task depends on the one before. */
+const halveTasks = memoize((tasks: SlotTasks) => {
+  const half = Math.floor(tasks.length / 2)
+  const removalTimes = tasks.slice(half).map(({ removedAt }) => removedAt ?? Number.POSITIVE_INFINITY)
+  return { newer: tasks.slice(0, half + 1), completeAfter: removalTimes.reduce((one, other) => Math.max(one, other)) }
+})
 
 const findLivesOnce = memoizeLast(
   (

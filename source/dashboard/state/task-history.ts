@@ -1,6 +1,7 @@
 import { sum } from '../../basics/amounts.ts'
 import { CopyOnWrite } from '../../basics/copy-on-write.ts'
-import { memoize, memoizeLast } from '../../basics/memoize.ts'
+import { memoize, memoizeLast, shareText } from '../../basics/memoize.ts'
+import { isSameData } from '../../basics/objects.ts'
 import { diffLists, type ItemChange } from '../../basics/sorted-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
@@ -246,7 +247,7 @@ export const recallTask = ({ sightings }: TaskHistory, task: Task): Task =>
   withSighting(task, sightings.get(task.serviceId)?.get(task.id) ?? task.sighting)
 
 /** Adds the observed history to a task that Swarm still lists. */
-export const withObservedHistory = ({ nodeAbsences }: TaskHistory, task: Task): ObservedTask => ({
+export const withObservedHistory = ({ nodeAbsences }: Pick<TaskHistory, 'nodeAbsences'>, task: Task): ObservedTask => ({
   task,
   removedAt: null,
   nodeLostAt: nodeLostAt(nodeAbsences, task),
@@ -267,12 +268,33 @@ function addDeletedTasks(
   let { taskCount } = known
   for (const [key, inSlot] of Map.groupBy(added, ({ task }) => slotKeyOf(task, services))) {
     const before = slots.get(key) ?? []
-    const after = [...before, ...inSlot].slice(-maxTasks)
+    const after = [...before, ...inSlot.map(observed => shareValues(observed, before.at(-1)))].slice(-maxTasks)
     slots.set(key, after)
     taskCount += after.length - before.length
   }
   const newestCreatedAt = added.reduce((newest, { task }) => Math.max(newest, task.createdAt), known.newestCreatedAt)
   return { ...known, slots, taskCount, newestCreatedAt }
+}
+
+/** Makes a deleted task use the equal values of the one before it. Own copies would double its memory. */
+function shareValues({ task, removedAt, nodeLostAt }: ObservedTask, before: ObservedTask | undefined): ObservedTask {
+  const share = <Name extends keyof Task>(name: Name): Task[Name] =>
+    before !== undefined && isSameData(task[name], before.task[name]) ? before.task[name] : task[name]
+  const shared: Task = {
+    ...task,
+    serviceId: share('serviceId'),
+    nodeId: shareText(task.nodeId),
+    image: shareText(task.image),
+    error: share('error'),
+    reservation: share('reservation'),
+    limit: share('limit'),
+    logDriver: share('logDriver'),
+    ports: share('ports'),
+    networkIds: share('networkIds'),
+    // A copy has no spare capacity.
+    addresses: task.addresses.slice(),
+  }
+  return { task: shared, removedAt, nodeLostAt }
 }
 
 /**
@@ -350,9 +372,10 @@ function enforceLimits(history: TaskHistory, limits: TaskHistoryLimits): TaskHis
   return { ...history, services, taskCount: countAllTasks(services) }
 }
 
-/** Returns a function that changes each deleted task of a history. It reuses its results for unchanged slots. */
+/** Returns a function that changes each deleted task of a history. It reuses its results for unchanged tasks. */
 export function createDeletedTaskMapper(change: (task: Task) => Task): (history: TaskHistory) => TaskHistory {
-  const mapSlot = memoize((tasks: readonly ObservedTask[]) => tasks.map(one => ({ ...one, task: change(one.task) })))
+  const mapTask = memoize((one: ObservedTask) => ({ ...one, task: change(one.task) }))
+  const mapSlot = memoize((tasks: readonly ObservedTask[]) => tasks.map(mapTask))
   const mapService = memoize((known: ServiceHistory) => ({
     ...known,
     slots: new Map(Array.from(known.slots, ([key, tasks]) => [key, mapSlot(tasks)])),

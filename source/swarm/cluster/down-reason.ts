@@ -98,20 +98,8 @@ export function findReplacementBlocker({
   return isBlocked ? { kind: 'pending', error: liveTask.error, nodeId: liveTask.nodeId, since: liveTask.stateAt } : null
 }
 
-/**
- * Returns `slot.downReason`, with all failures in `tasks` counted. `tasks` includes the observed tasks that Swarm has
- * already deleted, newest first.
- */
-export function findDownReasonFromHistory(
-  { downReason }: Pick<Slot, 'downReason'>,
-  tasks: readonly Task[],
-  owner: SlotOwner,
-): DownReason | null {
-  return downReason?.kind === 'failing' ? (findFailingReason(tasks, owner) ?? downReason) : downReason
-}
-
 /** A slot is failing if its live task, or the one before it, has crashed. `tasks`: the live task first. */
-function findFailingReason(tasks: readonly Task[], owner: SlotOwner): DownReason | null {
+export function findFailingReason(tasks: readonly Task[], owner: SlotOwner): DownReason | null {
   const series = findFailureSeries(tasks, owner)
   const [latest] = series
   if (latest === undefined || tasks.indexOf(latest) > 1) return null

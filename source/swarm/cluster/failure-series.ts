@@ -1,4 +1,4 @@
-import { memoize } from '../../basics/memoize.ts'
+import { memoize, memoizeText, shareText } from '../../basics/memoize.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { mayHaveEndedWithEngine } from '../life/outcome.ts'
 import { isTerminal, type TaskState } from '../rules/task-states.ts'
@@ -16,6 +16,8 @@ export type FailureFacts = {
   readonly error: string
   readonly exitCode: number | null
   readonly lostWith: Loss | null
+  /** The result of `identifyCause`, for facts that are grouped many times. */
+  readonly cause?: string
 }
 
 /** An episode ends with a long break. */
@@ -35,15 +37,15 @@ export function groupByCause<Item>(
   span: CauseSpan = 'episode',
 ): readonly CauseGroup<Item>[] {
   const groups: [Item, ...Item[]][] = []
-  const open = new Map<string, { readonly group: Item[]; readonly oldestAt: number }>()
+  const open = new Map<string, { readonly group: Item[]; oldestAt: number }>()
   const newestFirst = items.map(item => ({ item, failure: describe(item) })).sort((a, b) => b.failure.at - a.failure.at)
   for (const { item, failure } of newestFirst) {
-    const key = identifyCause(failure)
+    const key = failure.cause ?? identifyCause(failure)
     const known = open.get(key)
     const maxBreakMs = failure.lostWith === null ? MAX_SERIES_BREAK_MS : MAX_LOSS_SPREAD_MS
     if (known !== undefined && (span === 'whole history' || known.oldestAt - failure.at < maxBreakMs)) {
       known.group.push(item)
-      open.set(key, { group: known.group, oldestAt: failure.at })
+      known.oldestAt = failure.at
     } else {
       const group: [Item] = [item]
       groups.push(group)
@@ -66,7 +68,8 @@ export const identifyCause = ({ service, node, state, error, exitCode, lostWith 
 export const toFailureFacts = memoize((task: Task): FailureFacts => {
   const { stateAt, serviceId, nodeId, state, error, exitCode } = task
   const lostWith = state === 'orphaned' || mayHaveEndedWithEngine(task) ? task.lostWith : null
-  return { at: stateAt, service: serviceId, node: nodeId, state, error, exitCode, lostWith }
+  const facts = { at: stateAt, service: serviceId, node: nodeId, state, error, exitCode, lostWith }
+  return { cause: shareText(identifyCause(facts)), ...facts }
 })
 
 /**
@@ -94,18 +97,7 @@ export const selectLatestCause = (series: readonly Task[], span: CauseSpan): rea
  * Replaces the parts of an error that differ between tasks although the cause is the same: names of tasks, IDs,
  * digests, addresses, times and long numbers. Short numbers stay, because they are part of tags and exit codes.
  */
-export function normaliseError(error: string): string {
-  const known = NORMALISED_ERRORS.get(error)
-  if (known !== undefined) return known
-  if (NORMALISED_ERRORS.size >= MAX_NORMALISED_ERRORS) NORMALISED_ERRORS.clear()
-  const normalised = replaceVariableParts(error)
-  NORMALISED_ERRORS.set(error, normalised)
-  return normalised
-}
-
-/** Caches the results, because a crash loop repeats few errors thousands of times. */
-const NORMALISED_ERRORS = new Map<string, string>()
-const MAX_NORMALISED_ERRORS = 500
+export const normaliseError = memoizeText(replaceVariableParts)
 
 function replaceVariableParts(error: string): string {
   return VARIABLE_PARTS.reduce(

@@ -3,6 +3,7 @@ import { compareTexts } from '../../basics/text.ts'
 import { readService, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { findDatedTogetherInService, findDatedTogetherOnNode, findEndedTogether, findNodeClock } from './node-times.ts'
+import type { ObservedTask } from './task-life.ts'
 import {
   dateState,
   findEnding,
@@ -18,10 +19,35 @@ export function dateSlot(tasks: readonly Task[], surroundings: Surroundings): re
   const slot = tasks.length === 1 ? tasks : tasks.toSorted((one, other) => one.createdAt - other.createdAt)
   const dated = new Map<Task, Task>()
   for (const [index, task] of slot.entries()) {
-    const { stateAt, lostWith } = dateTask(placeTask(surroundings, slot, index))
-    if (stateAt !== task.stateAt || lostWith !== task.lostWith) dated.set(task, { ...task, stateAt, lostWith })
+    const changed = withDate(placeTask(surroundings, slot, index))
+    if (changed !== task) dated.set(task, changed)
   }
   return dated.size === 0 ? tasks : tasks.map(task => dated.get(task) ?? task)
+}
+
+/** Like `dateSlot`, for the deleted ones among the tasks of a slot. Their times are final once their neighbours have ended. */
+export function dateDeletedTasks(
+  oldestFirst: readonly ObservedTask[],
+  surroundings: Surroundings,
+): readonly ObservedTask[] {
+  const slot = oldestFirst.map(({ task }) => task)
+  return oldestFirst.map((observed, index) => {
+    const known = observed.removedAt === null ? observed : FINAL_DATES.get(observed)
+    if (known !== undefined) return known
+    const task = withDate(placeTask(surroundings, slot, index))
+    const dated = task === observed.task ? observed : { ...observed, task }
+    if (index < slot.length - MIN_LATER_TASKS) FINAL_DATES.set(observed, dated)
+    return dated
+  })
+}
+
+const FINAL_DATES = new WeakMap<ObservedTask, ObservedTask>()
+const MIN_LATER_TASKS = 10
+
+function withDate(placed: PlacedTask): Task {
+  const { task } = placed
+  const { stateAt, lostWith } = dateTask(placed)
+  return stateAt === task.stateAt && lostWith === task.lostWith ? task : { ...task, stateAt, lostWith }
 }
 
 function dateTask(placed: PlacedTask): Pick<Task, 'stateAt' | 'lostWith'> {

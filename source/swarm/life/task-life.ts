@@ -97,17 +97,20 @@ export function findLives(
 
 type OwnLife = Omit<TaskLife, keyof ObservedTask | 'before' | 'isLast'>
 
-/** A slot that fails all night has a thousand deleted tasks. Their lives are settled once their neighbours have ended. */
+/**
+ * Caches the lives of old tasks, because a long time span can have a thousand. A life takes as much memory as its task,
+ * so a short span stores none. The first life is not final, because the list may lack the task before it.
+ */
 function findLifeOnce(observed: ObservedTask, placed: PlacedTask): OwnLife {
   const { task, slot, index } = placed
-  const isSettled = observed.removedAt !== null && index < slot.length - MIN_LATER_TASKS
+  const isSettled = observed.removedAt !== null && index > 0 && index < slot.length - MIN_LATER_TASKS
   const life = (isSettled ? SETTLED_LIVES.get(task.sighting) : undefined) ?? findLife(observed, placed)
   if (isSettled) SETTLED_LIVES.set(task.sighting, life)
   return life
 }
 
 const SETTLED_LIVES = new WeakMap<Sighting, OwnLife>()
-const MIN_LATER_TASKS = 10
+const MIN_LATER_TASKS = 70
 
 function findLife(observed: ObservedTask, placed: PlacedTask): OwnLife {
   const { task, removedAt } = observed

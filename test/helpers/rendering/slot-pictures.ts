@@ -24,7 +24,7 @@ export function livesOf(tasks: readonly ApiTask[], more: Partial<ApiReading> = {
 export function findApiLives(state: State, slot = '1'): readonly TaskLife[] {
   assert.ok(state.swarm.reading)
   const service = serviceNamed(state.swarm.reading.cluster, 'api')
-  return findSlotLives(state, service, findObservedTasks(state, service, slot))
+  return findSlotLives(state, service, findObservedTasks(state, service, slot), 0)
 }
 
 /** By default draws 15 cells of one minute each. The last one has just begun. */

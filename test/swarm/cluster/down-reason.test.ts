@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { DownReason } from '../../../source/swarm/cluster/cluster.ts'
-import { explainDownReason, findDownReasonFromHistory } from '../../../source/swarm/cluster/down-reason.ts'
+import { explainDownReason, findFailingReason } from '../../../source/swarm/cluster/down-reason.ts'
 import { explainExitCode } from '../../../source/swarm/cluster/task-end.ts'
 import { readTask } from '../../../source/swarm/snapshot/task.ts'
 import { apiManager, apiNode, apiService, apiTask, NOW, nodeIdOf } from '../../helpers/builders/api.ts'
@@ -153,7 +153,5 @@ test('failures that Swarm has already deleted are counted too', () => {
   const remembered = [...slot.tasks, ...deleted.map(readTask)]
   const owner = serviceNamed(clusterOf({ services: [apiService({ name: 'api' })] }), 'api')
   const timesIn = (found: DownReason | null) => (found?.kind === 'failing' ? found.times : found)
-  assert.deepEqual([timesIn(slot.downReason), timesIn(findDownReasonFromHistory(slot, remembered, owner))], [1, 3])
-  const running = slotWith(task('running'))
-  assert.equal(findDownReasonFromHistory(running, remembered, owner), null)
+  assert.deepEqual([timesIn(slot.downReason), timesIn(findFailingReason(remembered, owner))], [1, 3])
 })

@@ -134,9 +134,13 @@ function compare(played: Played, who: 'watcher' | 'latecomer', counts: Record<st
   const isWrong = createJudge(played, cluster.snapshot.tasks, who === 'watcher')
   const scale = { cells: now, cellMs: 1000, endsAt: EPOCH_MS + now * 1000 }
   return cluster.services.flatMap(entry =>
-    [...observedTasksBySlot(state.swarm.taskHistory)(entry)].flatMap(([key, observed]) => {
+    [...observedTasksBySlot(state.swarm.taskHistory, entry)].flatMap(([key, observed]) => {
       const [slot, tasks] = [`${entry.service.name} ${key}`, observed.map(({ task }) => task)]
-      const cells = drawTimeLine(findSlotLives(state, entry, observed), scale, entry.kind)
+      const cells = drawTimeLine(
+        findSlotLives(state, entry, observed, scale.endsAt - scale.cells * scale.cellMs),
+        scale,
+        entry.kind,
+      )
       for (const { moment } of cells) counts[moment] = (counts[moment] ?? 0) + 1
       const wrong = cells.findIndex(
         ({ moment, life }, at) => life !== null && at >= TOLERANCE_S && isWrong({ at, moment, life, slot, tasks }),
@@ -257,7 +261,7 @@ test('the slots and the summaries show what really ran, for a dashboard that wat
 function findMissedTasks({ seconds, watcher }: Played): readonly string[] {
   const { reading, taskHistory } = watcher.app.state.swarm
   const slots = (reading?.cluster.services ?? []).flatMap(entry => [
-    ...observedTasksBySlot(taskHistory)(entry).values(),
+    ...observedTasksBySlot(taskHistory, entry).values(),
   ])
   const seen = new Set(slots.flat().map(({ task }) => task.id))
   const isListed = (id: string, at: number) => seconds.get(at)?.isAnswered && seconds.get(at)?.listedTasks.has(id)

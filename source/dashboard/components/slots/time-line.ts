@@ -1,5 +1,5 @@
 import { sum } from '../../../basics/amounts.ts'
-import { memoize } from '../../../basics/memoize.ts'
+import { memoizeLast } from '../../../basics/memoize.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { countsAsFailure, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { SLACK_MS } from '../../../swarm/life/node-times.ts'
@@ -111,9 +111,10 @@ function selectLongWaits(waits: readonly Wait[], { cellMs }: TimeScale): readonl
   )
 }
 
-/** The times at which the time line of a slot changes. */
-export const listChangeTimes = memoize((lives: readonly TaskLife[]): readonly number[] =>
+/** The times at which the time line of a slot changes, without those of tasks that ended before `since`. */
+export const listChangeTimes = memoizeLast((lives: readonly TaskLife[], since: number): readonly number[] =>
   lives
+    .filter(({ endsAt }) => endsAt >= since)
     .flatMap(({ task, phases }) => [task.createdAt, ...phases.flatMap(({ from, to }) => [from, to])])
     .filter(at => at > 0 && Number.isFinite(at)),
 )

@@ -51,6 +51,16 @@ export function followChanges(services: readonly Changes[], cells: number, now: 
   return moveInSteps(cells, now, findSpanSince(Math.min(now, ...starts), now))
 }
 
+/** `followChanges` ignores the changes of a service before this time. `changedAt`: the time of any of its changes. */
+export const findBurstLimit = (update: UpdatePeriod, changedAt: number, cells: number): number =>
+  Math.min(findUpdateStart(update, changedAt), changedAt - roundSpan(cells * MAX_CELL_MS))
+
+type UpdatePeriod = Pick<Changes, 'updateStartedAt' | 'updateEndedAt'>
+
+/** The start of the update to which a change belongs, or else the time of the change. */
+const findUpdateStart = ({ updateStartedAt, updateEndedAt }: UpdatePeriod, at: number): number =>
+  updateStartedAt > 0 && at <= updateEndedAt + MAX_PAUSE_MS ? updateStartedAt : at
+
 /** The first start of a service is news for this long. Then its lines are whole, and reach back as far as they can. */
 const CALM_MS = 5 * MINUTE_MS
 
@@ -105,11 +115,11 @@ const MARGIN_SHARE = 1 / 6
 type Burst = { readonly from: number; readonly to: number }
 
 /** A whole update is one burst, however long it takes. Other bursts are cut to `limitMs`. */
-function findLastBurst({ times, updateStartedAt, updateEndedAt }: Changes, limitMs: number, now: number): Burst | null {
-  const latestFirst = new Float64Array(times.map(at => Math.min(at, now))).sort().reverse()
+function findLastBurst(changes: Changes, limitMs: number, now: number): Burst | null {
+  const latestFirst = new Float64Array(changes.times.map(at => Math.min(at, now))).sort().reverse()
   const [to] = latestFirst
   if (to === undefined) return null
-  const updateFrom = updateStartedAt > 0 && to <= updateEndedAt + MAX_PAUSE_MS ? updateStartedAt : to
+  const updateFrom = findUpdateStart(changes, to)
   let from = to
   for (const at of latestFirst) {
     if (at < updateFrom && (from - at > MAX_PAUSE_MS || to - at > limitMs)) break

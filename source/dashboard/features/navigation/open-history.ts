@@ -68,7 +68,7 @@ function tasksInWindow(state: State, { tasks }: Lane): readonly ObservedTask[] {
   if (typeof windowMs !== 'number') return tasks
   const start = swarmNow(state) - windowMs
   const service = findShownService(state)
-  const lives = service === null ? [] : findSlotLives(state, service, tasks)
+  const lives = service === null ? [] : findSlotLives(state, service, tasks, start)
   const visible = new Set(lives.flatMap(({ task, endsAt }) => (endsAt >= start ? task : [])))
   return tasks.filter(({ task }) => visible.has(task))
 }

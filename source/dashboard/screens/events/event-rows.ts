@@ -79,8 +79,8 @@ const appendEvents = memoizeLast(
 
 const listEarlierEvents = memoizeLast((services: readonly ClusterService[], history: TaskHistory) => {
   const events = services
-    .flatMap(entry => listTaskEvents(observedTasksBySlot(history)(entry)))
-    .filter(({ at }) => at < history.firstReadAt)
+    .flatMap(entry => [...observedTasksBySlot(history, entry).values()])
+    .flatMap(tasks => listTaskEvents(tasks, history.firstReadAt))
   const isLoss = ({ task, isFailure }: EarlierEvent) => isFailure && toFailureFacts(task).lostWith !== null
   const losses = groupByCause(events.filter(isLoss), ({ task }) => toFailureFacts(task)).map(group => ({
     ...group[0],
@@ -90,10 +90,12 @@ const listEarlierEvents = memoizeLast((services: readonly ClusterService[], hist
 })
 
 /** The journal has the failure of each task that was seen before its end, however old the failure is. */
-const listTaskEvents = memoize((bySlot: ReadonlyMap<string, readonly ObservedTask[]>): readonly EarlierEvent[] =>
-  [...bySlot.values()].flat().flatMap(({ task }) => {
-    const created: EarlierEvent = { kind: 'earlier', at: task.createdAt, task, isFailure: false }
-    const isUnseenFailure = hasFailed(task) && task.sighting.earlier === null
-    return isUnseenFailure ? [{ ...created, at: task.stateAt, isFailure: true }, created] : [created]
-  }),
+const listTaskEvents = memoizeLast((tasks: readonly ObservedTask[], before: number): readonly EarlierEvent[] =>
+  tasks
+    .filter(({ task }) => task.createdAt < before)
+    .flatMap(({ task }) => {
+      const created: EarlierEvent = { kind: 'earlier', at: task.createdAt, task, isFailure: false }
+      const isUnseenFailure = hasFailed(task) && task.sighting.earlier === null && task.stateAt < before
+      return isUnseenFailure ? [{ ...created, at: task.stateAt, isFailure: true }, created] : [created]
+    }),
 )

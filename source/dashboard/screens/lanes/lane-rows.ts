@@ -21,7 +21,7 @@ export type Lane = {
 /** A lane for each of the service's slots, then for slots that it had before. */
 export const listLanes = memoizeLast(
   (service: ClusterService, slots: readonly Slot[], history: TaskHistory): readonly Lane[] => {
-    const bySlot = observedTasksBySlot(history)(service)
+    const bySlot = observedTasksBySlot(history, service)
     const present = slots.map(slot => laneOf(slot.key, slot, bySlot.get(slot.key) ?? [], service))
     const known = new Set(present.map(({ key }) => key))
     const former = [...bySlot]

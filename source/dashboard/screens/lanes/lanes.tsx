@@ -10,7 +10,6 @@ import { Line } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
 import { taskCaptionsRow } from '../../components/slots/slot-bar.ts'
 import { measureBeforeBar, SlotRow, slotLegend } from '../../components/slots/slots.tsx'
-import { drawTimeLine } from '../../components/slots/time-line.ts'
 import { extendScale, focusOnChanges, scaleStart, type TimeScale } from '../../components/slots/time-scale.ts'
 import { List, ListRow } from '../../components/table/list.tsx'
 import { listWidth, MARKER_COLUMNS, visibleWindow } from '../../components/table/list-size.ts'
@@ -18,7 +17,6 @@ import { span } from '../../components/text/row.ts'
 import { QUIET } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
-import { findSlotLives } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { factsDetail } from '../details/details.tsx'
 import {
@@ -38,6 +36,7 @@ import {
   drawAxisCaption,
   drawSlot,
   findBarNames,
+  findCells,
   formatScale,
   listChanges,
   type ShownSlot,
@@ -114,7 +113,7 @@ function Lanes(pane: PaneProps): ReactNode {
   const indent = span(' '.repeat(MARKER_COLUMNS + measureBeforeBar(picture.columns)))
   const names = findBarNames(state, service, picture.columns)
   const drawLane = (lane: Lane) => {
-    const cells = drawTimeLine(findSlotLives(state, service, lane.tasks), picture.scale, service.kind)
+    const cells = findCells(state, { ...lane, service }, picture.scale)
     const captions = taskCaptionsRow(cells, names, lane === selected ? (task?.task.id ?? null) : null, glyphs)
     return (
       <Box flexDirection="column" height={rowHeight}>
@@ -185,7 +184,12 @@ function includeTask(state: State, scale: TimeScale, task: Task, slots: readonly
   if (state.ui.preferences.windowMs !== 'latest' || !isTerminal(task.state) || service === undefined) return scale
   const moved =
     currentView(state).selectedParts.lanes === task.id
-      ? focusOnChanges(listChanges(state, service, slots), task.stateAt, scale.cells, swarmNow(state))
+      ? focusOnChanges(
+          listChanges(state, service, slots, scale.cells, task.stateAt),
+          task.stateAt,
+          scale.cells,
+          swarmNow(state),
+        )
       : null
   return moved ?? (task.stateAt < scaleStart(scale) ? extendScale(scale, task.stateAt) : scale)
 }

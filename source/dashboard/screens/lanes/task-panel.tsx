@@ -26,7 +26,7 @@ import { DANGER, KEY, PLAIN, QUIET, STRONG, taskLook, WARNING } from '../../comp
 import { formatClockTime, formatDate, formatDateTime } from '../../state/calendar.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { findShownActivity, formatLastKnownState } from '../../state/last-known.ts'
-import { findSlotLives } from '../../state/slot-tasks.ts'
+import { findTaskLife } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
 import { groupRecentFailures } from '../tasks/failure-groups.ts'
@@ -47,7 +47,7 @@ export function TaskPanel({ height, lane, observed }: TaskPanelProps): ReactNode
   const { fitDomain } = useTypesetter()
   const width = useWidth()
   const service = findShownService(state)
-  const life = service && findSlotLives(state, service, lane.tasks).find(({ task }) => task.id === observed?.task.id)
+  const life = service && observed && findTaskLife(state, service, lane.tasks, observed)
   if (service === null || observed === null || !life) {
     return (
       <Panel width={width} height={height} title="Task">

@@ -2,7 +2,7 @@ import { memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
 import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from '../../../swarm/cluster/failure-series.ts'
-import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
+import { hasEndedUnexpectedly, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
 import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
@@ -99,28 +99,33 @@ export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, c
 type Trouble = { readonly failures: number; readonly since: number; readonly isMinimum: boolean }
 
 const summarizeSlots = memoizeLast((problem: BrokenObject, entry: ClusterService, history: TaskHistory): Trouble => {
-  const tasksBySlot = observedTasksBySlot(history)(entry)
+  const tasksBySlot = observedTasksBySlot(history, entry)
   return problem.slots
     .map(slot => measureTrouble(slot, tasksBySlot.get(slot.key) ?? [], entry))
     .reduce((all, one) => ({ ...(one.since < all.since ? one : all), failures: all.failures + one.failures }))
 })
 
 function measureTrouble(slot: Slot, observed: readonly ObservedTask[], { service, kind }: ClusterService): Trouble {
-  const tasks = observed.map(({ task }) => task)
   const reason = slot.downReason ?? findReplacementBlocker(slot)
-  const series =
-    reason === null || reason.kind === 'failing' || reason.kind === 'ended'
-      ? selectLatestCause(findFailureSeries(tasks, { service, kind }), 'episode')
-      : []
-  const first = series.at(-1)
-  if (first !== undefined) {
-    return { failures: series.length, since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
-  }
+  const mayBeFailing = reason === null || reason.kind === 'failing' || reason.kind === 'ended'
+  const episode = mayBeFailing ? measureEpisode(observed, service, kind) : null
+  if (episode !== null) return episode
   // The scheduler dates a pending task again whenever its reason changes.
   const since =
     reason?.kind === 'pending' ? slot.liveTask?.createdAt : reason !== null && 'since' in reason ? reason.since : null
   return { failures: 0, since: since ?? service.updatedAt, isMinimum: false }
 }
+
+/** The latest series of failures; `null` if there is none. */
+const measureEpisode = memoizeLast(
+  (observed: readonly ObservedTask[], service: Service, kind: ServiceKind): Trouble | null => {
+    const tasks = observed.map(({ task }) => task)
+    const series = selectLatestCause(findFailureSeries(tasks, { service, kind }), 'episode')
+    const first = series.at(-1)
+    if (first === undefined) return null
+    return { failures: series.length, since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
+  },
+)
 
 /** Swarm keeps only the last tasks of a slot, so earlier failures may be missing. */
 function isFirstFailure(task: Task, tasks: readonly Task[], service: Service): boolean {

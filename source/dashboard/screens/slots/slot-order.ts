@@ -20,7 +20,7 @@ import type { State } from '../../state/state.ts'
 export function orderSlots(state: State, entry: ClusterService): readonly Slot[] {
   const { service, slots } = entry
   if (isJob(service)) return slots
-  const { sorted, lastTurn } = sortByUpdate(entry, observedTasksBySlot(state.swarm.taskHistory)(entry))
+  const { sorted, lastTurn } = sortByUpdate(entry, observedTasksBySlot(state.swarm.taskHistory, entry))
   return hasUnfinishedUpdate(service) ||
     lastTurn > Math.max(findNewsStart(state, entry), swarmNow(state) - STAIRCASE_MS)
     ? sorted

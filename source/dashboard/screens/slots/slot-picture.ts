@@ -10,14 +10,20 @@ import type { Area } from '../../components/area.ts'
 import { type BarNames, slotBarRow } from '../../components/slots/slot-bar.ts'
 import { measureBeforeBar, placeSlotColumns, type SlotColumns, type SlotParts } from '../../components/slots/slots.tsx'
 import { axisRow } from '../../components/slots/time-axis.ts'
-import { drawTimeLine, hasOnlyStarted, listChangeTimes } from '../../components/slots/time-line.ts'
-import { type Changes, createScale, followChanges, type TimeScale } from '../../components/slots/time-scale.ts'
+import { drawTimeLine, hasOnlyStarted, listChangeTimes, type TimeLineCell } from '../../components/slots/time-line.ts'
+import {
+  type Changes,
+  createScale,
+  findBurstLimit,
+  followChanges,
+  scaleStart,
+  type TimeScale,
+} from '../../components/slots/time-scale.ts'
 import { listWidth, MARKER_COLUMNS } from '../../components/table/list-size.ts'
 import { listSharedStarts } from '../../components/text/cut-name.ts'
 import { type Row, span } from '../../components/text/row.ts'
 import { measureNodeNames, nodeNames } from '../../components/text/short-names.ts'
 import { type Typesetter, typesetterOf } from '../../components/text/typesetter.ts'
-import type { Glyphs } from '../../components/theme/glyphs.ts'
 import { borderLook, QUIET } from '../../components/theme/theme.ts'
 import { formatClockTime, formatDate } from '../../state/calendar.ts'
 import { swarmNow } from '../../state/clock.ts'
@@ -114,20 +120,38 @@ function chooseScale(
   const now = swarmNow(state)
   const { windowMs } = state.ui.preferences
   if (typeof windowMs === 'number') return createScale(cells, now, windowMs)
-  const changes = [...byService].map(([service, slots]) => listChanges(state, service, slots))
-  if (windowMs === 'latest') return followChanges(changes, cells, now)
-  const earliest = changes.flatMap(({ times }) => times).reduce((one, other) => Math.min(one, other), now - MINUTE_MS)
+  if (windowMs === 'latest') {
+    const changes = [...byService].map(([service, slots]) => listChanges(state, service, slots, cells))
+    return followChanges(changes, cells, now)
+  }
+  const earliest = Math.min(now - MINUTE_MS, ...[...byService.values()].flat().map(({ tasks }) => findStart(tasks)))
   // The scale ends up to a cell after the present.
   return createScale(cells, now, ((now - earliest) * cells) / Math.max(1, cells - 2))
 }
 
-export function listChanges(state: State, entry: ClusterService, slots: readonly ShownSlot[]): Changes {
+/** When the oldest task was created. */
+const findStart = memoize((tasks: readonly ObservedTask[]): number =>
+  tasks.reduce((first, { task }) => Math.min(first, task.createdAt || first), Number.POSITIVE_INFINITY),
+)
+
+/** The changes that a scale of `cells` needs for the last burst, or for the burst of the change at `changedAt`. */
+export function listChanges(
+  state: State,
+  entry: ClusterService,
+  slots: readonly ShownSlot[],
+  cells: number,
+  changedAt: number = Math.max(...slots.map(({ tasks }) => tasks[0]?.task.createdAt ?? 0)),
+): Changes {
   const { service } = entry
-  const lives = slots.map(({ tasks }) => findSlotLives(state, entry, tasks))
-  return {
-    times: lives.flatMap(listChangeTimes),
+  const update = {
     updateStartedAt: service.update?.startedAt ?? 0,
     updateEndedAt: isUpdateRunning(service) ? Number.POSITIVE_INFINITY : (service.update?.completedAt ?? 0),
+  }
+  const since = findBurstLimit(update, Math.min(changedAt, swarmNow(state)), cells)
+  const lives = slots.map(({ tasks }) => findSlotLives(state, entry, tasks, since))
+  return {
+    ...update,
+    times: lives.flatMap(ofSlot => listChangeTimes(ofSlot, since)),
     isUneventful: lives.every(hasOnlyStarted),
   }
 }
@@ -139,25 +163,14 @@ export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: S
   const names = findBarNames(state, shown.service, columns)
   const current = slot === null ? null : findActiveTask(slot)
   // After a scale-down, Swarm deletes the last task of a slot and may keep older ones.
-  const last =
-    current === null ? tasks.toSorted((one, other) => other.task.createdAt - one.task.createdAt)[0] : undefined
+  const last = current === null ? findNewest(tasks) : undefined
   const isRemoved = slot === null || (slot.downReason === null && last?.removedAt != null)
   const nodeId = (current ?? last?.task)?.nodeId ?? ''
   return {
     number: formatNumber(shown),
     ...(shown.foldedCount !== undefined && { folded: formatFolded(shown) }),
     node: nodeId === '' ? '-' : names.nodeName(nodeId),
-    bar: drawBar(
-      findSlotLives(state, shown.service, tasks),
-      shown.service.kind,
-      names,
-      nodeId,
-      typesetterOf(state).glyphs,
-      scale.cells,
-      scale.cellMs,
-      scale.endsAt,
-      scale.isPast === true,
-    ),
+    bar: drawBar(findCells(state, shown, scale), names, nodeId, typesetterOf(state).glyphs),
     status:
       isRemoved || cluster === undefined
         ? [span('Removed', QUIET)]
@@ -165,24 +178,26 @@ export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: S
   }
 }
 
+/** Only the first task can be out of order. */
+const findNewest = (tasks: readonly ObservedTask[]): ObservedTask | undefined =>
+  tasks.slice(0, 2).sort((one, other) => other.task.createdAt - one.task.createdAt)[0]
+
 /** Most keys move the bars, but change none. */
-const drawBar = memoizeLast(
-  (
-    lives: readonly TaskLife[],
-    kind: ServiceKind,
-    names: BarNames,
-    nodeId: string,
-    glyphs: Glyphs,
-    cells: number,
-    cellMs: number,
-    endsAt: number,
-    isPast: boolean,
-  ): Row =>
-    slotBarRow(drawTimeLine(lives, { cells, cellMs, endsAt, ...(isPast && { isPast }) }, kind), names, nodeId, glyphs),
+const drawBar = memoizeLast(slotBarRow)
+
+/** The time line of a slot. It stays the same object until the slot or the scale changes. */
+export function findCells(state: State, { service, tasks }: ShownSlot, scale: TimeScale): readonly TimeLineCell[] {
+  const lives = findSlotLives(state, service, tasks, scaleStart(scale))
+  return drawTimeLineOnce(lives, service.kind, scale.cells, scale.cellMs, scale.endsAt, scale.isPast === true)
+}
+
+const drawTimeLineOnce = memoizeLast(
+  (lives: readonly TaskLife[], kind: ServiceKind, cells: number, cellMs: number, endsAt: number, isPast: boolean) =>
+    drawTimeLine(lives, { cells, cellMs, endsAt, ...(isPast && { isPast }) }, kind),
 )
 
 export function findBarNames(state: State, service: ClusterService, columns: SlotColumns): BarNames {
-  const versions = versionsOf(service.service, observedTasksBySlot(state.swarm.taskHistory)(service))
+  const versions = versionsOf(service.service, observedTasksBySlot(state.swarm.taskHistory, service))
   const { reading, taskHistory } = state.swarm
   const nodes = reading?.cluster.nodes ?? NO_NODES
   return createBarNames(versions, typesetterOf(state), nodes, taskHistory.nodeNames, columns.node)

@@ -1,5 +1,6 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, capitaliseFirstLetter } from '../../../basics/text.ts'
 import { HOUR_MS, MINUTE_MS } from '../../../basics/time-units.ts'
 import { explainAbsence, findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
@@ -8,22 +9,24 @@ import { formatAge, formatIdleReason, formatTaskState } from '../../../swarm/clu
 import {
   explainDownReason,
   findCurrentDownReason,
-  findDownReasonFromHistory,
+  findFailingReason,
   findReplacementBlocker,
 } from '../../../swarm/cluster/down-reason.ts'
 import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { withPendingCause } from '../../../swarm/cluster/pending-tasks.ts'
+import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
 import { formatNodesOf, formatRunCount } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
+import type { Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Row, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { downReasonLook, PLAIN, QUIET, taskStateLook, WARNING } from '../../components/theme/theme.ts'
 import { findKnownUntil, findStoppedNodes, formatLastKnownState } from '../../state/last-known.ts'
-import { findSlotLives } from '../../state/slot-tasks.ts'
+import { findTaskLife } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 
 type ObservedSlot = { readonly service: ClusterService; readonly slot: Slot; readonly tasks: readonly ObservedTask[] }
@@ -40,11 +43,9 @@ export function slotStatusRow(
   const isNarrow = width < MIN_WIDTH_WITH_REASON
   const explain = (reason: DownReason): string =>
     explainDownReason(withPendingCause(reason, slot.liveTask, cluster), id => formatNodeName(id, cluster), now)
-  const downReason = findDownReasonFromHistory(
-    { ...slot, downReason: findCurrentDownReason(slot, now) },
-    tasks.map(observed => observed.task),
-    service,
-  )
+  const current = findCurrentDownReason(slot, now)
+  const downReason =
+    current?.kind === 'failing' ? (countFailures(tasks, service.service, service.kind) ?? current) : current
   const task = findActiveTask(slot) ?? slot.tasks[0]
   const present = tasks.find(observed => observed.task === task)
   const absence = present === undefined ? null : explainAbsence(present, cluster, now)
@@ -96,15 +97,10 @@ export function slotStatusRow(
       blocker === null ? formatTaskState(liveTask, findActivity(liveTask, cluster), now) : explain(blocker)
     return [span(paddedState), span(` ${back} new ${which}: ${newTask}`, WARNING)]
   }
-  const failure = tasks.find(
-    observed =>
-      observed.task !== task &&
-      observed.removedAt === null &&
-      hasFailedOrWasLost(observed.task) &&
-      now - observed.task.stateAt < RECENT_MS,
-  )
-  const formatEarlier = ({ task: failed }: ObservedTask) => {
-    const isLost = findSlotLives(state, service, tasks).some(life => life.task === failed && life.lostAt !== null)
+  const failure = listFailures(tasks).find(({ task: failed }) => failed !== task && now - failed.stateAt < RECENT_MS)
+  const formatEarlier = (observed: ObservedTask) => {
+    const { task: failed } = observed
+    const isLost = findTaskLife(state, service, tasks, observed)?.lostAt != null
     if (isNarrow) return ` ${isLost ? signs.lost : cross} ${formatAge(failed.stateAt, now)}`
     return ` ${back} ${isLost ? `Node ${formatNodeName(failed.nodeId, cluster)} was down` : formatFailure(failed, cluster)}`
   }
@@ -117,6 +113,19 @@ export function slotStatusRow(
     ...(failure === undefined || width < MIN_WIDTH_WITH_FAILURE ? [] : [span(formatEarlier(failure), failureLook)]),
   ]
 }
+
+/** Includes the failures that Swarm has deleted. */
+const countFailures = memoizeLast((tasks: readonly ObservedTask[], service: Service, kind: ServiceKind) =>
+  findFailingReason(
+    tasks.map(({ task }) => task),
+    { service, kind },
+  ),
+)
+
+/** The failures that Swarm still lists. */
+const listFailures = memoize((tasks: readonly ObservedTask[]) =>
+  tasks.filter(({ task, removedAt }) => removedAt === null && hasFailedOrWasLost(task)),
+)
 
 function formatShortReason(reason: DownReason, now: number, width: number): string {
   switch (reason.kind) {

@@ -1,4 +1,4 @@
-import { memoizePair } from '../../../basics/memoize.ts'
+import { memoizeLast, memoizePair } from '../../../basics/memoize.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import { findVersion, findWantedVersion } from '../../../swarm/cluster/task-version.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
@@ -12,7 +12,7 @@ export type Versions = { readonly names: readonly string[]; readonly versionOf: 
 /** The version in the spec of the service comes first, then the others by their newest tasks. */
 export const versionsOf = memoizePair(
   (service: Service, bySlot: ReadonlyMap<string, readonly ObservedTask[]>): Versions => {
-    const tasks = [...bySlot.values()].flatMap(observed => observed.map(({ task }) => task))
+    const tasks = [...bySlot.values()].flatMap(observed => listNewestOfVersions(observed, service))
     const latestFirst = tasks.toSorted((one, other) => other.createdAt - one.createdAt)
     const images = new Map([
       [findWantedVersion(service, tasks), service.image],
@@ -26,6 +26,16 @@ export const versionsOf = memoizePair(
     }
   },
 )
+
+/** The newest task of each version in a slot. */
+const listNewestOfVersions = memoizeLast((tasks: readonly ObservedTask[], service: Service): readonly Task[] => {
+  const newest = new Map<string, Task>()
+  for (const { task } of tasks) {
+    const version = findVersion(task, service)
+    if (task.createdAt > (newest.get(version)?.createdAt ?? -1)) newest.set(version, task)
+  }
+  return [...newest.values()]
+})
 
 /** The tag, with the name of the repository or the start of the digest if the tag alone is ambiguous. */
 function nameImages(images: readonly string[]): (image: string) => string {

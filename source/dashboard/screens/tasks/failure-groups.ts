@@ -20,7 +20,7 @@ export function groupRecentFailures(state: State, service: ClusterService): read
   const found = cached.get(key)
   if (found !== undefined) return found
   const since = windowMs === null ? 0 : cluster.snapshot.takenAt - windowMs
-  const failures = [...observedTasksBySlot(state.swarm.taskHistory)(service).values()].flatMap(tasks =>
+  const failures = [...observedTasksBySlot(state.swarm.taskHistory, service).values()].flatMap(tasks =>
     tasks.map(({ task }) => task).filter(task => hasFailedOrWasLost(task) && task.stateAt >= since),
   )
   const groups = groupFailures(failures, cluster)

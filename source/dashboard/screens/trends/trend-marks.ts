@@ -1,6 +1,7 @@
-import { memoize, memoizePair } from '../../../basics/memoize.ts'
+import { memoize } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { countsAsFailure } from '../../../swarm/cluster/service-kind.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
 import type { Mark } from '../../components/chart/marks.ts'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
@@ -10,7 +11,6 @@ import { displayNow, swarmNow } from '../../state/clock.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
-import type { TaskHistory } from '../../state/task-history.ts'
 import { findPointIndex, type TimeRange } from './trend-points.ts'
 
 /** An event that charts mark. `name`: of the service, the task or the node. `at`: by the clock of the trends. */
@@ -41,7 +41,7 @@ export function listNodeIncidents(state: State, nodeId: string): readonly Incide
   const ids = new Set([...node.tasks.map(({ serviceId }) => serviceId), ...taskHistory.services.keys()])
   const services = reading.cluster.services
     .filter(({ service }) => ids.has(service.id))
-    .map(entry => ({ entry, tasks: groupByNode(taskHistory, entry).get(nodeId) ?? [] }))
+    .map(entry => ({ entry, tasks: groupByNode(observedTasksBySlot(taskHistory, entry)).get(nodeId) ?? [] }))
     .filter(({ tasks }) => tasks.length > 0)
   const names = new Set(services.map(({ entry }) => entry.service.name))
   const isRelated = (change: Incident) =>
@@ -57,7 +57,7 @@ export function listServiceIncidents(state: State, serviceId: string): readonly 
   const { journal, reading, taskHistory } = state.swarm
   const entry = reading?.cluster.serviceById.get(serviceId)
   if (reading === null || entry === undefined) return []
-  const byNode = groupByNode(taskHistory, entry)
+  const byNode = groupByNode(observedTasksBySlot(taskHistory, entry))
   const nodeNames = new Set(Array.from(byNode.keys(), id => reading.cluster.nodeById.get(id)?.name))
   const isRelated = (change: Incident) =>
     change.kind === 'node down' ? nodeNames.has(change.name) : isOfLeader(change) || change.name === entry.service.name
@@ -72,11 +72,12 @@ export function listServiceIncidents(state: State, serviceId: string): readonly 
 const isUpdate = ({ kind }: Incident): boolean => kind === 'update' || kind === 'rollback'
 const isOfLeader = ({ kind }: Incident): boolean => kind === 'leader' || kind === 'no leader'
 
-/** Includes the tasks that Swarm has deleted. */
-const groupByNode = memoizePair((history: TaskHistory, entry: ClusterService): ReadonlyMap<string, readonly Task[]> => {
-  const tasks = [...observedTasksBySlot(history)(entry).values()].flat().map(({ task }) => task)
-  return Map.groupBy(tasks, ({ nodeId }) => nodeId)
-})
+const groupByNode = memoize(
+  (bySlot: ReadonlyMap<string, readonly ObservedTask[]>): ReadonlyMap<string, readonly Task[]> => {
+    const tasks = [...bySlot.values()].flat().map(({ task }) => task)
+    return Map.groupBy(tasks, ({ nodeId }) => nodeId)
+  },
+)
 
 /** From the tasks, because the journal has only the last time of a repeated failure. */
 function listFailures(

@@ -18,15 +18,20 @@ export function trendRange(
 ): TimeRange | null {
   const now = samples.at(-1)?.at ?? 0
   const earliest = now - (windowMs ?? Number.POSITIVE_INFINITY)
-  const first = samples.find(sample => sample.at > earliest && hasNumbers(sample))
+  const earlierCount = countSamplesUntil(samples, earliest)
+  const first = samples.slice(earlierCount).find(hasNumbers)
   if (first === undefined) return null
   const start = first.at - MIN_SPAN_MS
   const stepMs =
     STEP_MS * 2 ** Math.max(0, Math.floor(Math.log2(Math.min(now - start, now - earliest) / MIN_STEPS / STEP_MS)))
   const to = now - first.at < STEP_MS ? now : Math.max(first.at, now - (now % stepMs))
-  const isFull = samples.some(sample => sample.at <= earliest && hasNumbers(sample))
+  const isFull = samples.slice(0, earlierCount).some(hasNumbers)
   return { from: isFull ? to - (now - earliest) : Math.max(Math.min(first.from, first.at - 1), start), to }
 }
+
+/** Searches from the end, because most samples of a long watch are older than the window. */
+const countSamplesUntil = (samples: readonly TrendSample[], until: number): number =>
+  samples.findLastIndex(({ at }) => at <= until) + 1
 
 /** The nodes are measured this often. */
 const STEP_MS = 10_000
@@ -52,7 +57,7 @@ export function trendPoints(
   end = range.to,
 ): readonly TrendPoint[] {
   const partMs = (range.to - range.from) / count
-  let next = 0
+  let next = countSamplesUntil(samples, range.from)
   return Array.from({ length: count }, (_, index) => {
     const from = range.from + index * partMs
     const to = index === count - 1 ? end : from + partMs

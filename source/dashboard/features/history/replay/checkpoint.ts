@@ -1,4 +1,5 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
+import { shareText } from '../../../../basics/memoize.ts'
 import type { RecordedEntry, RecordedLine } from '../../../../recording/line.ts'
 import { isRoutine } from '../../../state/journal.ts'
 import { describeEntry } from '../../../state/journal-text.ts'
@@ -120,7 +121,7 @@ function indexEntry(entry: RecordedEntry, at: number): IndexedEntry {
   const { text, weight } = describeEntry(entry)
   return {
     at,
-    text: [text, ...namesIn(entry)].join('\n').toLowerCase(),
+    text: shareText([text, ...namesIn(entry)].join('\n').toLowerCase()),
     weight: isRoutine(entry) ? null : weight === 'good' ? 'info' : weight,
   }
 }
