@@ -18,14 +18,15 @@ export type IndexedEntry = {
 
 /**
  * The replay state at one time, and the recorded lines from there to the next checkpoint. Every moment in between can
- * be rebuilt from it without earlier lines. All times are monotonic.
+ * be rebuilt from them. All times are monotonic.
  */
 export class Checkpoint {
   readonly from: number
   /** The times of readings and of changes of the connection: the steps for moving through the recording. */
   readonly stepTimes: number[] = []
   readonly entries: IndexedEntry[] = []
-  readonly #start: ReplayState
+  #start: ReplayState | null
+  readonly #objectCount: number
   #lines: StoredLine[] | null = []
   #compressed: CompressedLines | null = null
   readonly #maxLines: number
@@ -34,6 +35,7 @@ export class Checkpoint {
 
   constructor(start: ReplayState, from: number, maxLines = MAX_LINES) {
     this.#start = start
+    this.#objectCount = start.size
     this.from = from
     this.#maxLines = maxLines
   }
@@ -43,14 +45,14 @@ export class Checkpoint {
    * but few enough to be applied quickly.
    */
   get isFull(): boolean {
-    const minCharacters = MIN_CHARACTERS + MIN_CHARACTERS_PER_OBJECT * this.#start.size
+    const minCharacters = MIN_CHARACTERS + MIN_CHARACTERS_PER_OBJECT * this.#objectCount
     return this.#characters >= minCharacters || (this.#lines?.length ?? 0) >= this.#maxLines
   }
 
   /** The approximate memory use. */
   get bytes(): number {
     const lines = this.#compressed?.bytes.length ?? this.#characters
-    return lines + this.#entryBytes + this.stepTimes.length * 8 + this.#start.size * BYTES_PER_OBJECT
+    return lines + this.#entryBytes + this.stepTimes.length * 8 + this.#objectCount * BYTES_PER_OBJECT
   }
 
   /** `text`: the line as JSON, if the caller has it already. */
@@ -74,12 +76,19 @@ export class Checkpoint {
     this.#lines = null
   }
 
-  /** Returns the start state and the lines. Before `close`, lines that are added later appear in the same array. */
-  open(): OpenCheckpoint {
-    return {
-      start: this.#start,
-      lines: this.#lines ?? (this.#compressed === null ? [] : decompressLines(this.#compressed)),
-    }
+  /** `null`: the state has to be rebuilt from the checkpoint before. */
+  get start(): ReplayState | null {
+    return this.#start
+  }
+
+  /** Frees the start state, unless the swarm is too large to rebuild it quickly. */
+  dropStart(): void {
+    if (this.#objectCount <= MAX_REBUILT_OBJECTS) this.#start = null
+  }
+
+  /** Before `close`, lines that are added later appear in the same array. */
+  readLines(): readonly StoredLine[] {
+    return this.#lines ?? (this.#compressed === null ? [] : decompressLines(this.#compressed))
   }
 }
 
@@ -87,14 +96,13 @@ export class Checkpoint {
 const isStep = (line: RecordedLine): boolean =>
   line.kind === 'full' || line.kind === 'link' || (line.kind === 'difference' && line.reading !== null)
 
-type OpenCheckpoint = { readonly start: ReplayState; readonly lines: readonly StoredLine[] }
-
 /** JSON, except for a full state: that is kept as an object, because it shares its parts with the replay state. */
 export type StoredLine = string | RecordedLine
 
 const MIN_CHARACTERS = 256 * 1024
 const MIN_CHARACTERS_PER_OBJECT = 200
 const MAX_LINES = 512
+const MAX_REBUILT_OBJECTS = 1_000
 /** An estimate for one object of the start state. It is too high for objects that checkpoints share. */
 const BYTES_PER_OBJECT = 400
 /** For a journal entry, and for the use of a task, which the start state of a later checkpoint keeps. */

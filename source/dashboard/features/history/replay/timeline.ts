@@ -1,5 +1,6 @@
 import { assertNever } from '../../../../basics/assert-never.ts'
 import { parseExactJson } from '../../../../basics/exact-json.ts'
+import { LimitedMap } from '../../../../basics/limited-map.ts'
 import type { RecordedLine } from '../../../../recording/line.ts'
 import { moveLinkBack } from '../../../state/clock.ts'
 import type { PastEvent, PastMoment, PastOutline, PastReading, SeekTarget } from '../../../state/observations.ts'
@@ -59,6 +60,7 @@ class StoredTimeline implements Timeline {
   readonly #visibility = createVisibilityTracker()
   readonly #clockHistory = new ClockHistory()
   #checkpoints: Checkpoint[] = []
+  readonly #rebuiltStarts = new LimitedMap<Checkpoint, ReplayState>(CHECKPOINTS_PER_START)
   /** The state after the last line. */
   #state: ReplayState | null = null
   #endAt = 0
@@ -143,6 +145,8 @@ class StoredTimeline implements Timeline {
     const current = this.#checkpoints.at(-1)
     if (current !== undefined && (!current.isFull || at === before.monotonicAt)) return current
     current?.close()
+    const hasRecentStart = this.#checkpoints.slice(-CHECKPOINTS_PER_START, -1).some(({ start }) => start !== null)
+    if (this.#options.limits !== undefined && hasRecentStart) current?.dropStart()
     const checkpoint = new Checkpoint(before.copy(this.#options.derivedState?.()), at, this.#options.checkpointLines)
     this.#checkpoints.push(checkpoint)
     this.#applyLimits(at)
@@ -163,8 +167,12 @@ class StoredTimeline implements Timeline {
     if (count > 0) this.#dropCheckpoints(count)
   }
 
+  /** Keeps those from which the start of the next one is rebuilt, but makes them unavailable. */
   #dropCheckpoints(count: number): void {
-    this.#checkpoints = this.#checkpoints.slice(count)
+    this.#availableFrom = Math.max(this.#availableFrom, this.#checkpoints[count]?.from ?? 0)
+    const first = this.#checkpoints.findLastIndex(({ start }, index) => index <= count && start !== null)
+    this.#checkpoints = this.#checkpoints.slice(first)
+    this.#rebuiltStarts.clear()
     this.#visibility.dropBefore(this.#startAt)
     this.#clockHistory.dropBefore(this.#startAt)
     this.#events = null
@@ -220,7 +228,9 @@ class StoredTimeline implements Timeline {
     for (const checkpoint of checkpoints) {
       const times = timesIn(checkpoint)
       const found =
-        direction === 1 ? times.find(at => at > from) : times.findLast(at => at < from && at >= this.#startAt)
+        direction === 1
+          ? times.find(at => at > from && at >= this.#startAt)
+          : times.findLast(at => at < from && at >= this.#startAt)
       if (found !== undefined) return found
     }
     return null
@@ -242,17 +252,30 @@ class StoredTimeline implements Timeline {
   /** Continues from the last position if that is in the same checkpoint and not later than `at`. */
   #advanceTo(checkpoint: Checkpoint, at: number): ReplayState {
     const canContinue = this.#position?.checkpoint === checkpoint && this.#position.state.monotonicAt <= at
-    const position = canContinue && this.#position !== null ? this.#position : openPosition(checkpoint)
+    const position = canContinue && this.#position !== null ? this.#position : this.#open(checkpoint)
     this.#position = position
     for (;;) {
       const stored = position.lines[position.next]
       if (stored === undefined) break
-      const line = typeof stored === 'string' ? (parseExactJson(stored) as RecordedLine) : stored
+      const line = parseLine(stored)
       if (position.state.monotonicTimeOf(line) > at) break
       position.state.apply(line)
       position.next += 1
     }
     return position.state
+  }
+
+  #open(checkpoint: Checkpoint): Position {
+    const start = checkpoint.start ?? this.#rebuiltStarts.get(checkpoint) ?? this.#rebuildStart(checkpoint)
+    return { checkpoint, state: start.copy(), lines: checkpoint.readLines(), next: 0 }
+  }
+
+  /** The first checkpoint always has its start. */
+  #rebuildStart(checkpoint: Checkpoint): ReplayState {
+    const { state, lines } = this.#open(this.#checkpoints[this.#checkpoints.indexOf(checkpoint) - 1] as Checkpoint)
+    for (const stored of lines) state.apply(parseLine(stored))
+    this.#rebuiltStarts.set(checkpoint, state)
+    return state
   }
 
   /** Returns the same object as before if the reading is the same. Caches depend on it. */
@@ -265,6 +288,12 @@ class StoredTimeline implements Timeline {
   }
 }
 
+/**
+ * A timeline with limits keeps the start state of one checkpoint in so many. In a small swarm, a state with its trends
+ * takes several times the memory of the compressed lines.
+ */
+const CHECKPOINTS_PER_START = 8
+
 /** The position that was reached by applying the lines of a checkpoint. */
 type Position = {
   readonly checkpoint: Checkpoint
@@ -275,10 +304,8 @@ type Position = {
 
 type ReturnedReading = { readonly number: number; readonly reading: PastReading }
 
-function openPosition(checkpoint: Checkpoint): Position {
-  const { start, lines } = checkpoint.open()
-  return { checkpoint, state: start.copy(), lines, next: 0 }
-}
+const parseLine = (stored: StoredLine): RecordedLine =>
+  typeof stored === 'string' ? (parseExactJson(stored) as RecordedLine) : stored
 
 const timesOf = (entries: readonly IndexedEntry[], isMatch: (entry: IndexedEntry) => boolean): readonly number[] =>
   entries.filter(isMatch).map(({ at }) => at)

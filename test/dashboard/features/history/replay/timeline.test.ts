@@ -484,6 +484,20 @@ describe('a timeline with limits', () => {
     assert.ok(small.to - small.from < 20 * MINUTE_MS)
   })
 
+  test('has the same moments as without limits, although it keeps few start states', () => {
+    const recording = new RecordingLines().begin()
+    for (let second = 0; second < 100; second += 1) {
+      recording.read(withTask({ id: `t${second}` })).tell(failed(recording.now))
+      recording.pass(SECOND_MS)
+    }
+    const limits = { bytes: 1e9, ms: MINUTE_MS }
+    const [limited, whole] = [{ limits }, {}].map(options => createTimeline({ ...options, checkpointLines: 4 }))
+    for (const line of recording.lines) for (const timeline of [limited, whole]) timeline.append(line)
+    const { from, to } = limited.outline()
+    assert.equal(to - from, 63 * SECOND_MS)
+    for (let at = to; at >= from; at -= SECOND_MS) assert.deepEqual(limited.momentAt(at), whole.momentAt(at))
+  })
+
   test('drops everything before a time, even in the middle of a checkpoint', () => {
     const lines = new RecordingLines().begin()
     for (let minute = 0; minute < 10; minute += 1) {
