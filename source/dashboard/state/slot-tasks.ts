@@ -4,6 +4,7 @@ import type { Groups } from '../../basics/sorted-lists.ts'
 import type { ClusterService } from '../../swarm/cluster/cluster.ts'
 import { dateDeletedTasks } from '../../swarm/life/date-tasks.ts'
 import { findLives, type ObservedTask, type Period, type TaskLife } from '../../swarm/life/task-life.ts'
+import { mayHaveRun } from '../../swarm/life/task-times.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { findKnownUntil, isStale } from './last-known.ts'
@@ -59,9 +60,11 @@ const isSameObservation = (one: ObservedTask, other: ObservedTask): boolean =>
 /** The first task that Swarm lists stays first, because it is the current task of the slot. */
 function mergeTasks(listed: SlotTasks, deleted: SlotTasks, service: Service): SlotTasks {
   const [live] = listed
-  const oldestFirst = [...deleted, ...listed].sort((one, other) => one.task.createdAt - other.task.createdAt)
+  const oldestFirst = [...listed, ...deleted].sort((one, other) => one.task.createdAt - other.task.createdAt)
   const dated = dateDeletedTasks(oldestFirst, { service, tasksOfService: NO_TASKS, tasksByNode: NO_GROUPS })
-  const past = dated.filter(observed => observed !== live).reverse()
+  const past = dated
+    .filter(observed => observed !== live)
+    .sort((one, other) => other.task.createdAt - one.task.createdAt)
   return live === undefined ? past : [live, ...past]
 }
 
@@ -112,11 +115,15 @@ function dropOldTasks(tasks: SlotTasks, since: number): SlotTasks {
 
 const MIN_HALVED_TASKS = 12
 
-/** The newer half has one task more, because the life of a task depends on the one before. */
+/** The newer half also gets the task before it, and the last one that ran, because its lives depend on them. */
 const halveTasks = memoize((tasks: SlotTasks) => {
   const half = Math.floor(tasks.length / 2)
-  const removalTimes = tasks.slice(half).map(({ removedAt }) => removedAt ?? Number.POSITIVE_INFINITY)
-  return { newer: tasks.slice(0, half + 1), completeAfter: removalTimes.reduce((one, other) => Math.max(one, other)) }
+  const older = tasks.slice(half)
+  const lastRun = older.slice(1).find(({ task }) => mayHaveRun(task))
+  return {
+    newer: tasks.slice(0, half + 1).concat(lastRun ?? []),
+    completeAfter: older.reduce((last, { removedAt }) => Math.max(last, removedAt ?? Number.POSITIVE_INFINITY), 0),
+  }
 })
 
 const findLivesOnce = memoizeLast(

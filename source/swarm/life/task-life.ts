@@ -98,19 +98,22 @@ export function findLives(
 type OwnLife = Omit<TaskLife, keyof ObservedTask | 'before' | 'isLast'>
 
 /**
- * Caches the lives of old tasks, because a long time span can have a thousand. A life takes as much memory as its task,
- * so a short span stores none. The first life is not final, because the list may lack the task before it.
+ * Caches the lives of deleted tasks in a long list. A short list stores none, because a life takes as much memory as its
+ * task. The lives near its ends are not final: newer tasks may still change, and older ones may be missing.
  */
 function findLifeOnce(observed: ObservedTask, placed: PlacedTask): OwnLife {
   const { task, slot, index } = placed
-  const isSettled = observed.removedAt !== null && index > 0 && index < slot.length - MIN_LATER_TASKS
+  const isInner = index >= MIN_EARLIER_TASKS && index < slot.length - MIN_LATER_TASKS
+  const isSettled = observed.removedAt !== null && slot.length >= MIN_CACHED_LIST && isInner
   const life = (isSettled ? SETTLED_LIVES.get(task.sighting) : undefined) ?? findLife(observed, placed)
   if (isSettled) SETTLED_LIVES.set(task.sighting, life)
   return life
 }
 
 const SETTLED_LIVES = new WeakMap<Sighting, OwnLife>()
-const MIN_LATER_TASKS = 70
+const MIN_CACHED_LIST = 40
+const MIN_EARLIER_TASKS = 3
+const MIN_LATER_TASKS = 10
 
 function findLife(observed: ObservedTask, placed: PlacedTask): OwnLife {
   const { task, removedAt } = observed

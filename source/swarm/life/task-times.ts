@@ -303,7 +303,7 @@ const findRunning = ({ sighting }: Task): Sighting | null =>
   sighting.state === 'running' ? sighting : (listSightings(sighting).find(({ state }) => state === 'running') ?? null)
 
 /** A failed task keeps the message of its last state. */
-const mayHaveRun = (task: Task): boolean =>
+export const mayHaveRun = (task: Task): boolean =>
   task.containerId !== '' && !hasFailedToStart(task) && task.message !== 'starting'
 
 function hasCertainlyRun(task: Task): boolean {

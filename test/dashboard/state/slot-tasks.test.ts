@@ -40,7 +40,7 @@ test('a time span needs only its own tasks, and has the same line as with all', 
   for (let seconds = 60; seconds < 3000; seconds += 10) {
     const scale = createScale(60, NOW, seconds * SECOND_MS)
     const lives = livesSince(scaleStart(scale))
-    assert.ok(lives.length <= seconds / 5 + 4, `${lives.length} lives for ${seconds} s`)
+    assert.ok(lives.length <= seconds / 5 + 6, `${lives.length} lives for ${seconds} s`)
     assert.deepEqual(drawTimeLine(lives, scale, 'server'), drawTimeLine(livesSince(0), scale, 'server'))
   }
 })
@@ -51,6 +51,19 @@ test('the span that follows the changes needs only the latest ones', () => {
   const [latest, all] = [undefined, 0].map(at => listChanges(app.state, apiOf(app), slots, 80, at))
   assert.ok(latest.times.length < all.times.length / 10)
   assert.deepEqual(followChanges([latest], 80, NOW + MINUTE_MS), followChanges([all], 80, NOW + MINUTE_MS))
+})
+
+test('a short span still knows the last task that ran, after many that did not', () => {
+  const app = appWith({ ...wellReading, services, tasks: [] })
+  for (let left = 50; left >= 0; left--) {
+    const state = { 0: 'running', 50: 'failed' }[left] ?? 'rejected'
+    const times = { createdAgoMs: (left + 0.9) * MINUTE_MS, stateAgoMs: left * MINUTE_MS }
+    const tasks = [apiTask({ service: 'api', slot: 1, node: 'w1', id: `t${left}`, state, ...times })]
+    app.readNext({ ...wellReading, info: apiInfo({ SystemTime: timeAgo(times.stateAgoMs) }), services, tasks })
+  }
+  const lives = findSlotLives(app.state, apiOf(app), tasksOf(app), NOW - MINUTE_MS)
+  assert.ok(lives.length < 12)
+  assert.equal(lives.at(-1)?.before?.id, 't50')
 })
 
 test('a slot keeps its list while another one fails', () => {

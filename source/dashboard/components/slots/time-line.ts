@@ -75,21 +75,23 @@ function findEndMoment(life: TaskLife, kind: ServiceKind): TimeLineMoment | null
   return task.state === 'complete' ? 'done' : isLast ? 'stopped' : null
 }
 
-type Wait = TaskPhase & { readonly life: TaskLife }
+/** `ms`: the whole time without a running task, including the stop of the old one. */
+type Wait = Pick<TaskPhase, 'doing' | 'from'> & { readonly life: TaskLife; readonly ms: number }
 
 /** The times in which no task can have run, between two that did. */
 function findWaits(lives: readonly TaskLife[]): readonly Wait[] {
   const waits: Wait[] = []
   let stoppedAt: number | null = null
-  let stop: Wait | undefined
+  let stop: Omit<Wait, 'ms'> | undefined
   for (const life of lives) {
     const { start, phases, lostAt, endsAt } = life
     if (start === null) continue
     const from = stoppedAt ?? start.earliest
+    const ms = start.earliest - Math.min(from, stop?.from ?? from)
     if (start.earliest - from > MIN_WAIT_MS) {
       const hasWaited = phases.some(({ doing, to }) => doing === 'waiting' && to - from > MIN_WAIT_MS)
-      waits.push({ life, doing: hasWaited ? 'waiting' : 'starting', from, to: start.earliest })
-    } else if (stop !== undefined && start.earliest - stop.from > SLACK_MS) waits.push({ ...stop, to: start.earliest })
+      waits.push({ life, doing: hasWaited ? 'waiting' : 'starting', from, ms })
+    } else if (stop !== undefined && start.earliest - stop.from > SLACK_MS) waits.push({ ...stop, ms })
     const stopping = phases.find(({ doing }) => doing === 'stopping')
     stop = stopping && { ...stopping, life }
     stoppedAt = Math.max(stoppedAt ?? 0, lostAt ?? endsAt)
@@ -105,9 +107,8 @@ const MIN_WAIT_MS = 250
  * Otherwise a slot with frequent updates would never seem to run.
  */
 function selectLongWaits(waits: readonly Wait[], { cellMs }: TimeScale): readonly Wait[] {
-  const measure = ({ from, to }: Wait): number => to - from
   return [...Map.groupBy(waits, ({ from }) => Math.floor(from / cellMs)).values()].flatMap(inCell =>
-    sum(inCell.map(measure)) >= cellMs / 10 ? inCell : inCell.filter(wait => measure(wait) >= MINUTE_MS),
+    sum(inCell.map(({ ms }) => ms)) >= cellMs / 10 ? inCell : inCell.filter(({ ms }) => ms >= MINUTE_MS),
   )
 }
 

@@ -134,3 +134,10 @@ test('on a span of a day, waits get a cell if one takes a minute, or if all take
   assert.equal(drawWaits(11, 30 * SECOND_MS), '######')
   assert.equal(drawWaits(12, 30 * SECOND_MS), '##+###')
 })
+
+test('on a span of a day, a stop and the start after it are one wait', () => {
+  const agoMs = 2.5 * HOUR_MS
+  const old = task({ node: 'w1', state: 'shutdown', createdAgoMs: 30 * HOUR_MS, stateAgoMs: agoMs })
+  const next = task({ node: 'w1', createdAgoMs: agoMs + 10 * SECOND_MS, stateAgoMs: agoMs - 55 * SECOND_MS })
+  assert.equal(drawMoments(livesOf([old, next]), 'server', createScale(24, NOW, 24 * HOUR_MS)).slice(-6), '##+###')
+})
