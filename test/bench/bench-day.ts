@@ -18,7 +18,7 @@ const USUAL = { columns: 120, rows: 36 }
 
 /**
  * A simulated day in an hour, with a monkey at the keys: its screen must not break, nor what the program holds grow beyond
- * what it remembers on purpose: 8 MiB to look back at, and 20,000 tasks that Swarm has forgotten, which takes some 27 MB.
+ * what it remembers on purpose: 8 MiB to look back at, and 20,000 tasks that Swarm has forgotten.
  */
 export async function benchDay(report: Report): Promise<void> {
   const home = mkdtempSync(join(tmpdir(), 'swarmtop-bench-'))

@@ -87,8 +87,8 @@ async function measure(terminal: Terminal, service: string) {
   }
   const spendPercent = async (ms: number) => (100 * (await spendMs(() => pause(ms)))) / ms
   await pressKeys(terminal)
-  await pause(45_000)
-  const rest = await spendPercent(60_000)
+  await pause(20_000)
+  const rest = await spendPercent(120_000)
   const memory = memoryMb(terminal.pid, 'VmRSS')
   const key = (await spendMs(() => pressKeys(terminal))) / KEY_COUNT
   terminal.press(['3', '/', ...service, 'enter', 't', ...'>'.repeat(10)].join(' '))
@@ -96,7 +96,7 @@ async function measure(terminal: Terminal, service: string) {
   return { memory, rest, key, history: await spendPercent(30_000) }
 }
 
-const KEY_COUNT = 100
+const KEY_COUNT = 200
 
 /** Moves through the first services of the overview. */
 async function pressKeys(terminal: Terminal): Promise<void> {

@@ -12,7 +12,7 @@ export const MINUTES = Number(process.env.BENCH_MINUTES ?? 60)
 export const SEED = Number(process.env.BENCH_SEED ?? 1)
 
 /** The real time in which a dashboard sees a day or a night. */
-export const AGEING_MINUTES = Number(process.env.BENCH_AGEING_MINUTES ?? 10)
+export const AGEING_MINUTES = Number(process.env.BENCH_AGEING_MINUTES ?? 9)
 
 /** The size of the terminal. The limits are for the default. */
 const [columns = 120, rows = 36] = process.env.BENCH_SIZE?.split('x').map(Number) ?? []

@@ -6,7 +6,7 @@ import type { Task } from '../../../swarm/snapshot/task.ts'
 import { mergeSpans, type Row, type Span, span } from '../text/row.ts'
 import type { Glyphs } from '../theme/glyphs.ts'
 import { DANGER, GOOD, KEY, type Look, OLD_VERSIONS, QUIET, WARNING } from '../theme/theme.ts'
-import type { TimeLineCell } from './time-line.ts'
+import type { TimeLineCell, TimeLineMoment } from './time-line.ts'
 
 /** A version of a service. `name`: its tag. `age`: 0 for the version in the spec, 1 for the one before. */
 export type Version = { readonly name: string; readonly age: number }
@@ -53,9 +53,17 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, node
     const label = ` ${names.versionName(version.name)}: `
     const from = Math.max(0, first - label.length)
     const isFree = signs.slice(from, from + label.length).every((sign, index) => sign === plain[from + index])
-    if (isFree && isNarrowText(label) && label.length < cells.length / 2) write(signs, from, label, DANGER)
+    const fits = isFree && isNarrowText(label) && label.length < cells.length / 2
+    if (fits && !hidesTrouble(cells.slice(from), label.length)) write(signs, from, label, DANGER)
   }
   return mergeSpans(signs)
+}
+
+/** A label over the first cells may cover failures only if they go on after it, and never a lost node. */
+function hidesTrouble(cells: readonly TimeLineCell[], width: number): boolean {
+  const has = (wanted: TimeLineMoment, from: number, to: number) =>
+    cells.slice(from, to).some(({ moment }) => moment === wanted)
+  return has('lost', 0, width) || (has('failed', 0, width) && !has('failed', width, 3 * width))
 }
 
 /** The versions whose tasks fail too fast for a label, each with its first cell. The name stands before that cell. */

@@ -224,3 +224,7 @@ test('on a span of a day, a slot with an update every half hour has a line, and 
   const { bar } = draw([...tasks, task('new', { createdAgoMs: 3.1 * HOUR_MS })], { cellMs: HOUR_MS })
   assert.match(bar, /✗────●━━━━$/)
 })
+
+test('the name of a version does not cover its only failure', () => {
+  assert.equal(draw([failed('a', 26.5 * MINUTE_MS)]).bar.trim(), '✗')
+})
