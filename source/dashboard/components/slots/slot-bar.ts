@@ -6,7 +6,7 @@ import type { Task } from '../../../swarm/snapshot/task.ts'
 import { mergeSpans, type Row, type Span, span } from '../text/row.ts'
 import type { Glyphs } from '../theme/glyphs.ts'
 import { DANGER, GOOD, KEY, type Look, OLD_VERSIONS, QUIET, WARNING } from '../theme/theme.ts'
-import type { TimeLineCell, TimeLineMoment } from './time-line.ts'
+import type { TimeLineCell } from './time-line.ts'
 
 /** A version of a service. `name`: its tag. `age`: 0 for the version in the spec, 1 for the one before. */
 export type Version = { readonly name: string; readonly age: number }
@@ -59,11 +59,10 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, node
   return mergeSpans(signs)
 }
 
-/** A label over the first cells may cover failures only if they go on after it, and never a lost node. */
+/** A label over the first cells may cover the failures of a crash loop, but no other failure and no lost node. */
 function hidesTrouble(cells: readonly TimeLineCell[], width: number): boolean {
-  const has = (wanted: TimeLineMoment, from: number, to: number) =>
-    cells.slice(from, to).some(({ moment }) => moment === wanted)
-  return has('lost', 0, width) || (has('failed', 0, width) && !has('failed', width, 3 * width))
+  const isLoop = cells.slice(width).filter(({ moment }) => moment === 'failed').length >= 2
+  return cells.slice(0, width).some(({ moment }) => moment === 'lost' || (moment === 'failed' && !isLoop))
 }
 
 /** The versions whose tasks fail too fast for a label, each with its first cell. The name stands before that cell. */
