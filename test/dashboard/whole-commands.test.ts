@@ -35,7 +35,7 @@ function listCommands(frame: string): readonly string[] {
 }
 
 test('the doctor shows a command in full or not at all, however small the terminal is', () => {
-  const view: Partial<View> = { screen: { kind: 'doctor' }, focus: 'doctor' }
+  const view: Partial<View> = { screen: { kind: 'checks' }, focus: 'doctor' }
   const frames = [60, 90].flatMap(columns =>
     [16, 20, 23, 24, 25, 26, 27, 28, 30, 36].flatMap(rows => {
       const stateWith = (selection: View['selection']): State =>

@@ -4,6 +4,7 @@ import { checkImagesIfDue, dropOldInventories } from '../features/nodes/update-i
 import { listQuestionNeeds } from '../features/operations/question-inventory.ts'
 import { listNodesOfEdit } from '../features/operations/review-edit.ts'
 import { listWhatIfNeeds } from '../features/what-if/what-if-command.ts'
+import { findChecksTab, WHAT_IF_TAB } from '../screens/checks/checks.ts'
 import { listMaintenanceNeeds, listNodesToCheck } from '../screens/maintenance/maintenance-inputs.ts'
 import { placePanels } from '../screens/place-panels.ts'
 import { findScreen } from '../screens/registry.ts'
@@ -27,6 +28,7 @@ export function readNeededNodes(state: State, before: State, event: AppEvent): S
   const hasChanged =
     view.screen !== earlier.screen ||
     view.focus !== earlier.focus ||
+    view.mayLogIn !== earlier.mayLogIn ||
     view.sorts !== earlier.sorts ||
     state.swarm.operations.question !== before.swarm.operations.question ||
     state.swarm.whatIf?.requestId !== before.swarm.whatIf?.requestId ||
@@ -43,7 +45,7 @@ function findInventoryNeeds(state: State): InventoryNeeds {
   const { kind } = currentView(state).screen
   const all = [
     listQuestionNeeds(state),
-    ...(kind === 'what-if' ? [listWhatIfNeeds(state)] : []),
+    ...(findChecksTab(state) === WHAT_IF_TAB ? [listWhatIfNeeds(state)] : []),
     ...(kind === 'maintenance' || isChecking(state) ? [listMaintenanceNeeds(state)] : []),
   ]
   return { images: [...new Set(all.flatMap(({ images }) => images))], nodeIds: all.flatMap(({ nodeIds }) => nodeIds) }

@@ -45,14 +45,26 @@ const formatTab = ({ key, title }: Tab, isNamed: boolean): string => (isNamed ? 
 /** The path is more important than the keys of other screens. */
 const MIN_PATH_WIDTH = 28
 
-const TAB_SCREENS = ['overview', 'nodes', 'services', 'tasks', 'stacks', 'swarm', 'events', 'matrix', 'trends']
+const TAB_SCREENS = [
+  'overview',
+  'nodes',
+  'services',
+  'tasks',
+  'stacks',
+  'swarm',
+  'events',
+  'matrix',
+  'trends',
+  'checks',
+]
 
 /** `key`: `''` if the user has removed it. */
 type Tab = { readonly name: string; readonly key: string; readonly title: string; readonly isCurrent: boolean }
 
 function listTabs(state: State): readonly Tab[] {
   const current = state.ui.navigation.stack[findTabDepth(state)]?.screen.kind
-  return TAB_SCREENS.map(name => ({
+  // The header has no room for a tenth name, so Problems has the key of the checks.
+  return TAB_SCREENS.filter(name => name !== 'checks' || name === current).map(name => ({
     name,
     key: findKeyName(state.settings.bindings, name),
     title: capitalise(name),

@@ -4,6 +4,7 @@ import { EDIT_COMMANDS } from '../features/forms/edit-commands.ts'
 import { ROTATE_COMMAND, SECRET_COMMANDS } from '../features/forms/secret-commands.ts'
 import { TIME_COMMANDS } from '../features/history/go-to-time.ts'
 import { MAINTENANCE_COMMAND } from '../features/maintenance/open-maintenance.ts'
+import { DOCTOR_COMMAND } from '../features/navigation/open-checks.ts'
 import { SORT_COMMAND } from '../features/navigation/sorting.ts'
 import { goTo, goToListedObject } from '../features/navigation/views.ts'
 import { PRUNE_COMMAND } from '../features/nodes/prune-command.ts'
@@ -81,6 +82,7 @@ const FREQUENT_COMMANDS = ['logs', 'inspect', 'why']
 /** All commands, in the order in which the prompt offers them. */
 export const PROMPT_COMMANDS: readonly PromptCommand[] = [
   ...SCREEN_COMMANDS,
+  DOCTOR_COMMAND,
   ...FREQUENT_COMMANDS.flatMap(name => ACTION_COMMANDS.filter(command => command.name === name)),
   ...ACTION_COMMANDS.filter(({ name }) => !FREQUENT_COMMANDS.includes(name)),
 ]

@@ -1,5 +1,4 @@
 import { hasFailedOrWasLost } from '../../swarm/life/outcome.ts'
-import { openSelectedContext } from '../features/connection/contexts.ts'
 import { isLoginAwaited, readNow } from '../features/connection/polling.ts'
 import { fetchNow } from '../features/connection/screen-resources.ts'
 import { goToNow } from '../features/history/past-keys.ts'
@@ -7,8 +6,8 @@ import { openInspect } from '../features/inspect/inspect-keys.ts'
 import { openLogs } from '../features/logs/log-keys.ts'
 import { activeKeyGroups } from '../features/navigation/active-keys.ts'
 import { copySelected } from '../features/navigation/copy.ts'
+import { allowDoctorLogins, OPEN_CHECKS } from '../features/navigation/open-checks.ts'
 import { openLanes } from '../features/navigation/open-history.ts'
-import { findTarget } from '../features/navigation/open-item.ts'
 import { isHealthyTaskSelected, openWhy, openWhyOf, openWhyOrWorst } from '../features/navigation/open-why.ts'
 import { leaveDetail, listScrollableDetails } from '../features/navigation/scroll-details.ts'
 import { flipSort, markSelected, sortByNext } from '../features/navigation/sorting.ts'
@@ -23,13 +22,12 @@ import {
   push,
 } from '../features/navigation/views.ts'
 import { readNodesNow } from '../features/nodes/read-nodes.ts'
-import { toggleSelectedPart } from '../features/operations/network-command.ts'
 import { stopTrackingLast } from '../features/operations/stop-tracking.ts'
 import { targetServices } from '../features/operations/targets.ts'
 import { openRebalance } from '../features/rebalance/rebalance-keys.ts'
-import { leaveCopy, playSelectedOutage, repeatShownWhatIf } from '../features/what-if/what-if-command.ts'
+import { leaveCopy, repeatShownWhatIf } from '../features/what-if/what-if-command.ts'
+import { findChecksTab } from '../screens/checks/checks.ts'
 import { findLogSubject } from '../screens/logs/find-log-subject.ts'
-import { findSelectedPart } from '../screens/network-check/check-results.ts'
 import { focusedPanel, panelNames, rowIds, sortableColumns } from '../screens/registry.ts'
 import { findInspectedObject, findSelectedTask } from '../screens/selection.ts'
 import type { Action, CommandObjectKind } from '../state/action.ts'
@@ -39,8 +37,9 @@ import { keyHint } from '../state/key-hints.ts'
 import { explainMissingTasks, explainReadOnlyPast } from '../state/read-only-reason.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import { goToHit, move, moveSideways, openOrFold } from './move-in-panel.ts'
+import { goToHit, move, moveSideways } from './move-in-panel.ts'
 import { changeWindow, switchMeasuring } from './preferences.ts'
+import { findEnterMeaning } from './press-enter.ts'
 import { quit } from './quit.ts'
 import { openSearchOrFilter, searchHelp } from './search.ts'
 
@@ -70,6 +69,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   screenKey('events', '7', 'events'),
   screenKey('matrix', '8', 'matrix of services and nodes'),
   screenKey('trends', '9', 'trends'),
+  OPEN_CHECKS,
   key('logs', ['l'], 'logs of a service, task, stack or node, or of marked rows', {
     barLabel: 'logs',
     run: openLogs,
@@ -140,10 +140,10 @@ export const GENERAL_KEYS: readonly Action[] = [
   }),
   key('open', ['enter'], 'open the selected item', {
     barLabel: 'open',
-    run: pressEnter,
-    isUseful: state => findSelectedPart(state) !== null || canOpen(state),
-    formatBarLabel: formatEnterLabel,
-    isUrgent: state => currentView(state).focus === 'problems',
+    run: state => findEnterMeaning(state).run(state),
+    isUseful: state => findEnterMeaning(state).isUseful,
+    formatBarLabel: state => findEnterMeaning(state).label,
+    isUrgent: state => findEnterMeaning(state).isUrgent === true,
   }),
   key('back', ['esc'], 'clear marks or filter, then go back', {
     barLabel: 'back',
@@ -179,7 +179,9 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('down', ['down', 'j'], 'down', { run: state => move(state, 'row', 1) }),
   key('up', ['up', 'k'], 'up', { run: state => move(state, 'row', -1) }),
   key('right', ['right', 'shift+right'], 'right, or to the panel on the right', {
+    barLabel: 'next tab',
     run: state => moveSideways(state, 1),
+    isUseful: state => findChecksTab(state) !== null,
   }),
   key('left', ['left', 'h', 'shift+left'], 'left, or to the panel on the left', {
     run: state => moveSideways(state, -1),
@@ -217,21 +219,8 @@ export const GENERAL_KEYS: readonly Action[] = [
 function refresh(state: State): Step {
   const logIn = isLoginAwaited(state) ? [{ kind: 'log-in' } as const] : []
   if (logIn.length > 0 && state.swarm.polling.link.kind === 'failed') return { state, effects: logIn }
-  const allowed: Step = { state, effects: [...logIn, { kind: 'allow-logins' }] }
+  const allowed: Step = { state: allowDoctorLogins(state), effects: [...logIn, { kind: 'allow-logins' }] }
   return [readNow, fetchNow, readNodesNow, repeatShownWhatIf].reduce(andThen, allowed)
-}
-
-function pressEnter(state: State): Step {
-  if (findSelectedPart(state) !== null) return toggleSelectedPart(state)
-  if (currentView(state).focus === 'what-if') return playSelectedOutage(state)
-  return currentView(state).focus === 'contexts' ? openSelectedContext(state) : openOrFold(state)
-}
-
-function formatEnterLabel(state: State): string {
-  const part = findSelectedPart(state)
-  if (part !== null) return state.swarm.networkCheck?.runs[part]?.phase === 'running' ? 'stop' : `check ${part}`
-  if (currentView(state).focus === 'what-if') return 'play on a copy'
-  return currentView(state).focus === 'problems' ? 'explain' : 'open'
 }
 
 function key(
@@ -250,15 +239,6 @@ function screenKey(screen: string, digit: string, description: string): Action {
 const hasData = (state: State): boolean => state.swarm.reading !== null
 
 const countRows = (state: State): number => rowIds(state, currentView(state).focus).length
-
-/** Enter on an event of the overview opens the events, which the key bar does not show. */
-function canOpen(state: State): boolean {
-  const { focus, screen } = currentView(state)
-  if (PANELS_WITH_OWN_ENTER.has(focus)) return countRows(state) > 0
-  return (focus !== 'events' || screen.kind === 'events') && findTarget(state, focus) !== null
-}
-
-const PANELS_WITH_OWN_ENTER: ReadonlySet<string> = new Set(['contexts', 'doctor', 'problems', 'what-if'])
 
 function hasSomethingToClear(state: State): boolean {
   const { focus, filter, marks, logOptions } = currentView(state)

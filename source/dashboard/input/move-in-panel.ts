@@ -3,10 +3,12 @@ import { findAgain } from '../features/history/past-keys.ts'
 import { foldSelected, goToInspectHit, shiftInspect } from '../features/inspect/inspect-keys.ts'
 import { goToLogHit, scrollLog } from '../features/logs/log-keys.ts'
 import { changeWorkSession } from '../features/maintenance/maintenance-run.ts'
+import { openChecks } from '../features/navigation/open-checks.ts'
 import { moveInLane } from '../features/navigation/open-history.ts'
 import { openSelected } from '../features/navigation/open-item.ts'
 import { scrollFocusedDetail } from '../features/navigation/scroll-details.ts'
 import { moveFocus, moveSelection, selectRow } from '../features/navigation/views.ts'
+import { findChecksTab } from '../screens/checks/checks.ts'
 import { measureWork } from '../screens/maintenance/maintenance.tsx'
 import { chooseWorkContent, layOutWork } from '../screens/maintenance/work-panel.tsx'
 import { matrixColumns } from '../screens/matrix/matrix.ts'
@@ -31,9 +33,11 @@ function selectNextStack(state: State, direction: 1 | -1): State | null {
   return id === null ? null : selectRow(state, 'services', id)
 }
 
-/** Moves between the parts of a row, or to the next panel if rows have no parts. */
+/** Moves between the parts of a row, or to the next tab or panel if rows have no parts. */
 export function moveSideways(state: State, direction: 1 | -1): Step {
   const { focus } = currentView(state)
+  const tab = findChecksTab(state, direction)
+  if (tab !== null) return stay(openChecks(state, tab))
   if (focus === 'inspect') return stay(shiftInspect(state, direction))
   if (focus === 'lanes') return stay(moveInLane(state, direction))
   return stay(focus === 'matrix' ? moveInMatrix(state, direction) : moveFocus(state, direction))

@@ -8,8 +8,8 @@ import { createMemorySockets, type MemorySockets } from '../../simulator/server/
 import { serveWorld } from '../../simulator/server/serve.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { NO_CONTEXT_IN_COPY } from '../features/connection/contexts.ts'
+import { findChecksTab, WHAT_IF_TAB } from '../screens/checks/checks.ts'
 import { createInitialState } from '../state/initial-state.ts'
-import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { DASHBOARD_LOGIC } from '../update.ts'
 import { type Engines, openEngines } from './engines.ts'
@@ -79,7 +79,7 @@ export async function playOutage(outage: Outage, reading: ApiReading, context: P
 function isWaitingForCopy(state: State): boolean {
   const { isQuitting, navigation } = state.ui
   const isBusy = isQuitting || navigation.prompt !== null || state.swarm.operations.question !== null
-  return currentView(state).focus === 'what-if' && state.past === null && !isBusy
+  return findChecksTab(state) === WHAT_IF_TAB && state.past === null && !isBusy
 }
 
 type ServedCopy = { readonly engines: Engines; readonly controlSocket: string; readonly faults: readonly Fault[] }

@@ -1,10 +1,10 @@
 import { memoize } from '../../basics/memoize.ts'
 import { createView, currentView, type ScreenRef, type View } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
+import { CHECKS_SCREEN } from './checks/checks.ts'
 import {
   CONFIGS_SCREEN,
   CONTEXTS_SCREEN,
-  DOCTOR_SCREEN,
   MAINTENANCE_SCREEN,
   MATRIX_SCREEN,
   NETWORKS_SCREEN,
@@ -20,7 +20,6 @@ import { EVENTS } from './events/events.tsx'
 import { INSPECT_SCREEN } from './inspect/inspect.tsx'
 import { LANES_SCREEN } from './lanes/lanes.tsx'
 import { LOGS } from './logs/logs.tsx'
-import { NETWORK_CHECK_SCREEN } from './network-check/network-check.tsx'
 import { NODE_SCREEN } from './node/node.tsx'
 import { OVERVIEW_SCREEN } from './overview/overview.tsx'
 import { type PanelDefinition, type ScreenDefinition, screenWith } from './panels/panel.ts'
@@ -32,7 +31,6 @@ import { STACK_SCREEN } from './stack/stack.tsx'
 import { SWARM_FACTS } from './swarm/swarm.tsx'
 import { TOP_SCREEN } from './top/top.tsx'
 import { TRENDS_SCREEN } from './trends/trends.tsx'
-import { WHAT_IF_SCREEN } from './what-if/what-if.tsx'
 
 /** All screens. The commands to open them are offered in this order. */
 const REGISTERED = [
@@ -51,9 +49,7 @@ const REGISTERED = [
   MATRIX_SCREEN,
   TRENDS_SCREEN,
   TOP_SCREEN,
-  DOCTOR_SCREEN,
-  NETWORK_CHECK_SCREEN,
-  WHAT_IF_SCREEN,
+  CHECKS_SCREEN,
   REBALANCE_SCREEN,
   MAINTENANCE_SCREEN,
   OPERATIONS_SCREEN,
@@ -69,9 +65,10 @@ const REGISTERED = [
 export const SCREENS: readonly ScreenDefinition[] = REGISTERED
 
 /** The screens that a command opens. The dashboard can start with any of them. */
-export const FIRST_SCREENS: readonly string[] = SCREENS.filter(({ command }) => command !== undefined).map(
-  ({ name }) => name,
-)
+export const FIRST_SCREENS: readonly string[] = [
+  ...SCREENS.flatMap(({ name, command }) => (command === undefined ? [] : name)),
+  'doctor',
+]
 
 type AnyPanel = (typeof REGISTERED)[number]['panels'][number]
 export type PanelName = AnyPanel['name']
@@ -106,7 +103,10 @@ export function openView(screen: ScreenRef): View {
 }
 
 /** The view that the dashboard starts with. `null` for the overview, which is always there. */
-export const firstView = (screen: string): View | null => (screen === 'overview' ? null : openView({ kind: screen }))
+export function firstView(screen: string): View | null {
+  if (screen === 'doctor') return { ...openView({ kind: 'checks' }), mayLogIn: true }
+  return screen === 'overview' ? null : openView({ kind: screen })
+}
 
 /** The panel that has the focus. */
 export const focusedPanel = (state: State): PanelDefinition => findPanel(currentView(state).focus)

@@ -2,6 +2,7 @@ import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import { currentView, type ScreenRef, serviceIdOfScreen } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
+import { DOCTOR_TAB, findChecksTab } from './checks/checks.ts'
 import { DOCTOR } from './doctor/doctor.tsx'
 import { MAINTENANCE } from './maintenance/maintenance.tsx'
 import { MATRIX } from './matrix/matrix-panel.tsx'
@@ -12,7 +13,7 @@ import { SERVICES } from './services/services.tsx'
 /** The service of the screen, or the selected one. */
 export function findShownService(state: State): ClusterService | null {
   const { screen } = currentView(state)
-  if (screen.kind === 'doctor') return findServiceOfSubject(state)
+  if (screen.kind === 'checks') return findServiceOfSubject(state)
   const id = serviceIdOfScreen(screen) ?? findSelectedServiceId(state, screen)
   return id === null ? null : (state.swarm.reading?.cluster.serviceById.get(id) ?? null)
 }
@@ -26,7 +27,7 @@ function findSelectedServiceId(state: State, { kind }: ScreenRef): string | null
 /** The node of the screen, or the selected one. */
 export function findShownNodeId(state: State): string | null {
   const { screen } = currentView(state)
-  if (screen.kind === 'doctor') {
+  if (screen.kind === 'checks') {
     const subject = findShownSubject(state)
     return subject?.kind === 'node' ? subject.id : null
   }
@@ -37,14 +38,13 @@ export function findShownNodeId(state: State): string | null {
 
 /** The subject of the selected finding. `null` if there are several, and on all other screens. */
 export function findShownSubject(state: State): Subject | null {
-  if (currentView(state).screen.kind !== 'doctor') return null
+  if (findChecksTab(state) !== DOCTOR_TAB) return null
   return findSelectedRow(state, DOCTOR)?.subject ?? null
 }
 
 /** The subjects of the marked findings. Empty on all other screens. */
 export function listMarkedSubjects(state: State): readonly Subject[] {
-  const { screen, marks } = currentView(state)
-  const marked = screen.kind === 'doctor' ? (marks.doctor ?? []) : []
+  const marked = findChecksTab(state) === DOCTOR_TAB ? (currentView(state).marks.doctor ?? []) : []
   if (marked.length === 0) return []
   return DOCTOR.rows(state).flatMap(({ id, subject, finding }) =>
     marked.includes(id) ? (subject === null ? finding.subjects : [subject]) : [],

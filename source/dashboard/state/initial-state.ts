@@ -94,6 +94,7 @@ export function createInitialState(options: {
       inventory: NO_INVENTORY,
       nodeRequests: NO_NODE_REQUESTS,
       networkCheck: null,
+      networkFaults: [],
       whatIf: null,
       log: null,
       inspectBaseline: null,

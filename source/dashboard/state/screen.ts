@@ -45,6 +45,8 @@ export type View = {
   readonly marks: Readonly<Partial<Record<string, readonly string[]>>>
   /** The user's changes to the suggested rebalance. Omitted if there are none. */
   readonly rebalanceChoice?: RebalanceChoice
+  /** The user has asked the doctor to read the nodes. */
+  readonly mayLogIn?: boolean
   /** For inspected objects. Omitted until the user changes an option. */
   readonly documentOptions?: DocumentOptions
 }

@@ -6,6 +6,7 @@ import type { ResourceRef } from '../../swarm/api/references.ts'
 import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import type { ForcedCluster } from '../../swarm/cluster/recovery.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
+import type { KnownFault } from '../../swarm/network/known-faults.ts'
 import type { EditDraft, FormValues, OpenForm } from './form.ts'
 import type { DatedInventory } from './inventory.ts'
 import type { KeyBinding } from './key-bindings.ts'
@@ -67,6 +68,8 @@ export type SwarmState = {
   readonly nodeRequests: NodeRequests
   readonly inventory: DatedInventory
   readonly networkCheck: NetworkCheck | null
+  /** Outlast the check that has found them. They are never recorded. */
+  readonly networkFaults: readonly KnownFault[]
   readonly whatIf: WhatIf | null
   /** The log on the screen; `null` on all other screens. */
   readonly log: OpenLog | null

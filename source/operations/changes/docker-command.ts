@@ -26,18 +26,26 @@ function nodeWord(nodeId: string, cluster: Cluster): string {
   return nameOrId(isAmbiguous || hostname === 'self' ? '' : hostname, nodeId)
 }
 
-/** Limits a service to a node. Swarm ignores upper and lower case in host names. */
+/** Limits a service to a node. */
 export function formatKeepOnNodeCommand(
   serviceId: string,
   nodeId: string,
   cluster: Cluster,
   flags: readonly string[] = [],
 ): string {
+  return formatServiceCommand(
+    ['update', ...flags, '--constraint-add', formatNodeConstraint(nodeId, cluster)],
+    serviceId,
+    cluster,
+  )
+}
+
+/** Swarm ignores upper and lower case in host names. */
+export function formatNodeConstraint(nodeId: string, cluster: Cluster): string {
   const hostname = cluster.nodeById.get(nodeId)?.node.hostname ?? ''
   const byName = `node.hostname==${hostname}`
   const isUnique = nodesByHostname(cluster.nodes).get(hostname.toLowerCase())?.length === 1
-  const constraint = isUnique && parseConstraints([byName]).ok ? byName : `node.id==${nodeId}`
-  return formatServiceCommand(['update', ...flags, '--constraint-add', constraint], serviceId, cluster)
+  return isUnique && parseConstraints([byName]).ok ? byName : `node.id==${nodeId}`
 }
 
 const nodesByHostname = memoize((nodes: Cluster['nodes']) =>

@@ -32,7 +32,15 @@ import {
 } from './remedies-for-nodes.ts'
 import { remediesForPendingSlot } from './remedies-for-pending.ts'
 import { listDataRecoverySteps, remediesForService } from './remedies-for-service.ts'
-import { manualRemedy, operationRemedy, type Proposal, type Remedy, restartRemedy, viewRemedy } from './remedy.ts'
+import {
+  manualRemedy,
+  operationRemedy,
+  type Proposal,
+  pruneRemedy,
+  type Remedy,
+  restartRemedy,
+  viewRemedy,
+} from './remedy.ts'
 
 /** Returns the remedies for one subject of a finding, the most likely ones first. Names in commands are quoted. */
 export function findRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
@@ -46,8 +54,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
   const { it, its } = finding.subjects.length > 1 ? { it: 'it', its: 'its' } : { it: name, its: `${name}'s` }
   const nodeId = subject.kind === 'node' ? subject.id : ''
   const serviceId = serviceIdOf(subject)
-  const restart = (words: string): Proposal =>
-    restartRemedy(words, { nodeId, name }, cluster, finding.subjects.length > 1 ? 'NODE' : name)
+  const nodeWord = finding.subjects.length > 1 ? 'NODE' : name
+  const restart = (words: string): Proposal => restartRemedy(words, { nodeId, name }, cluster, nodeWord)
   const showTasks = (words: string): Proposal =>
     viewRemedy('why', words, formatServiceCommand(['ps', '--no-trunc'], serviceId, cluster))
   switch (finding.kind) {
@@ -57,11 +65,11 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       ]
     case 'low-disk':
       return [
-        manualRemedy(`Delete ${its} unused images with :prune ${finding.subjects.length > 1 ? 'NODE' : name}`),
+        pruneRemedy(`Delete ${its} unused images with :prune ${nodeWord}`, nodeId),
         manualRemedy(`On ${it}, see what else takes the space`, 'docker system df --verbose'),
       ]
     case 'unused-images':
-      return [manualRemedy(`Delete them with :prune ${finding.subjects.length > 1 ? 'NODE' : name}`)]
+      return [pruneRemedy(`Delete them with :prune ${nodeWord}`, nodeId)]
     case 'clock-off':
       return [manualRemedy(`On ${it}, turn on time synchronisation`, 'sudo timedatectl set-ntp true')]
     case 'root-ends':
@@ -105,6 +113,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       const remedies = entry === undefined || slot === undefined ? [] : remediesForPendingSlot(slot, entry, cluster)
       return [showTasks('Check what is blocking it'), ...remedies]
     }
+    case 'network-fault':
     case 'recovered':
     case 'agent-was-stuck':
       return []
@@ -232,7 +241,12 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'node-paused':
       return [operationRemedy(`Activate ${it}`, { kind: 'activate', nodeId, name }, cluster)]
     case 'idle-node':
-      return [viewRemedy('rebalance', 'See which services would move, and move them, with :rebalance')]
+      return [
+        {
+          ...viewRemedy('rebalance', 'See which services would move, and move them, with :rebalance'),
+          action: { kind: 'rebalance' },
+        },
+      ]
     case 'drained-with-tasks':
       return [viewRemedy('open', 'Check which tasks', formatNodeCommand(['ps'], [nodeId], cluster))]
     case 'mixed-engines':

@@ -13,7 +13,14 @@ import { findInventoryRisks } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import { listExpectedMoves } from '../risks/service-moves.ts'
-import { listWarnings, manualRemedy, operationRemedy, type Proposal, type Remedy } from './remedy.ts'
+import {
+  listChangeOperations,
+  listWarnings,
+  manualRemedy,
+  operationRemedy,
+  type Proposal,
+  type Remedy,
+} from './remedy.ts'
 
 /**
  * Every remedy passes here before it is shown, and gets the risks that the question of its change would have without a
@@ -66,7 +73,7 @@ function guardRemedy(proposal: Proposal, cluster: Cluster): Remedy | string {
   const harms = isOptional ? risks.filter(outweighsImprovement) : []
   return harms.length === 0
     ? { ...proposal, risks }
-    : `The usual remedy is not safe now. ${listWarnings({ risks: harms })[0]}`
+    : `The usual fix is not safe now. ${listWarnings({ risks: harms })[0]}`
 }
 
 const outweighsImprovement = ({ kind, weight }: Risk): boolean =>
@@ -109,10 +116,7 @@ const warningsIn = memoize((_: Cluster) => new Map<string, readonly Risk[]>())
 const EVIDENT_KINDS: readonly RiskKind[] = ['below-target', 'removal', 'still-no-spare-manager', 'manager-count']
 
 function findRefusal({ changes, replacesReference }: Proposal, cluster: Cluster): string | null {
-  const operations = changes.flatMap(change => {
-    if (change.kind === 'sequence') return change.operations
-    return change.kind === 'update-service' || change.kind === 'restart-engine' ? [] : change
-  })
+  const operations = listChangeOperations(changes)
   const needsQuorum = changes.some(({ kind }) => kind === 'update-service')
   return (
     findMaintenanceObstacle(operations, cluster) ??

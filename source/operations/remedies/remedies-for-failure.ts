@@ -13,7 +13,15 @@ import { isJob, type Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatServiceCommand } from '../changes/docker-command.ts'
 import { replaceReferenceRemedy } from './remedies-for-service.ts'
-import { manualRemedy, operationRemedy, type Proposal, restartRemedy, updateRemedy, viewRemedy } from './remedy.ts'
+import {
+  manualRemedy,
+  operationRemedy,
+  type Proposal,
+  pruneRemedy,
+  restartRemedy,
+  updateRemedy,
+  viewRemedy,
+} from './remedy.ts'
 
 /** For a task that has ended, and that Swarm replaces. */
 export const remediesForFailure = (task: Task, service: Service, cluster: Cluster): readonly Proposal[] => [
@@ -114,6 +122,7 @@ function toProposal(fix: Fix, { nodeId }: Task, service: Service, cluster: Clust
   const { instruction, command, flags, effect } = fix
   if (effect === 'restarts-engine')
     return restartRemedy(instruction, { nodeId, name: formatNodeName(nodeId, cluster) }, cluster)
+  if (effect === 'prunes-images') return pruneRemedy(instruction, nodeId)
   if (effect === 'replaces-reference') return replaceReferenceRemedy(instruction, command ?? '', service)
   if (flags === undefined) return manualRemedy(instruction, command)
   return effect === 'keeps-tasks'

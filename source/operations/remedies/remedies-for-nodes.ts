@@ -215,7 +215,13 @@ export function remediesForEngineVersion(node: NodeIdentity, version: string, us
   if (compareNaturally(version, usual) >= 0)
     return [manualRemedy(`Upgrade the other nodes to ${version}, one after another (use :maintenance)`)]
   const upgrade = listingRemedy([node.name], names => viewRemedy('maintenance', `Upgrade ${names} to ${usual}`))
-  return [{ ...upgrade, changes: [{ kind: 'restart-engine', ...node }] }]
+  return [
+    {
+      ...upgrade,
+      changes: [{ kind: 'restart-engine', ...node }],
+      action: { kind: 'maintenance', nodeId: node.nodeId },
+    },
+  ]
 }
 
 /** The steps for a node without memory cgroups, with their warnings. Untrusted text. */

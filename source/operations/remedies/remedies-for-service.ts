@@ -16,7 +16,7 @@ import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
-import { formatKeepOnNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
+import { formatNodeConstraint, formatServiceCommand } from '../changes/docker-command.ts'
 import { formatDockerCommand } from '../operation.ts'
 import {
   describeUpdateOf,
@@ -128,6 +128,7 @@ export function remediesForService(
               instruction: 'Use a fixed version instead of this tag, or update the tasks that are behind',
               command: formatServiceCommand(['update', '--image', finding.image], service.id, cluster),
               changes: [{ kind: 'change-image', ...target, image: finding.image }],
+              action: { kind: 'update', serviceId: service.id, flags: ['--image', finding.image] },
               isOptional: true,
             },
       ]
@@ -174,8 +175,11 @@ function stopFirstRemedy({ service, desired }: ClusterService, cluster: Cluster)
       ...service,
       settings: { ...settings, updateConfig: { ...settings.updateConfig, order: 'stop-first' as const, parallelism } },
     }
-    const command = formatServiceCommand(['update', '--update-order', 'stop-first', ...flags], serviceId, cluster)
-    return manualRemedy(words, command, { ...describeUpdateOf(service, 'replaced'), next })
+    const update = { flags: ['--update-order', 'stop-first', ...flags], tasks: 'replaced' } as const
+    return {
+      ...updateRemedy(words, service, update, cluster),
+      changes: [{ ...describeUpdateOf(service, 'replaced'), next }],
+    }
   }
   if (desired === 1) return reorder('Stop the old task first', 1)
   if (!hasVersionToReturnTo(service)) return reorder('Stop all old tasks first', 0, '--update-parallelism', '0')
@@ -287,12 +291,12 @@ export function listDataRecoverySteps(
       ? []
       : [manualRemedy(`Activate ${dataNodeName}`, formatDockerCommand(activate, cluster), activate)]),
   ]
-  return [
-    ...preparation,
-    manualRemedy(
-      `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${dataNodeName}`,
-      formatKeepOnNodeCommand(service.id, node.id, cluster),
-      describeUpdateOf(service, 'moved-to-data'),
-    ),
-  ]
+  const { action, ...limit } = updateRemedy(
+    `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${dataNodeName}`,
+    service,
+    { flags: ['--constraint-add', formatNodeConstraint(node.id, cluster)], tasks: 'moved-to-data' },
+    cluster,
+  )
+  // Before the node is back, the constraint would stop the service.
+  return [...preparation, preparation.length === 0 && action ? { ...limit, action } : limit]
 }

@@ -19,6 +19,8 @@ export type Proposal = {
   readonly command: string
   /** Empty if the remedy neither changes the swarm nor restarts an engine. */
   readonly changes: readonly Change[]
+  /** Omitted if `changes` says it, or if swarmtop can't do it. */
+  readonly action?: RemedyAction
   /** It improves something that works, so it is not worth a danger. */
   readonly isOptional?: true
   /** It replaces a removed secret or config. The swarm refuses every other change of such a service. */
@@ -28,6 +30,28 @@ export type Proposal = {
 }
 
 type ViewAction = 'open' | 'why' | 'logs' | 'maintenance' | 'rebalance'
+
+/** The step that swarmtop takes when the user chooses a remedy. It always asks before a change. */
+export type RemedyAction =
+  | { readonly kind: 'operations'; readonly operations: readonly Operation[] }
+  | { readonly kind: 'update'; readonly serviceId: string; readonly flags: readonly string[] }
+  | { readonly kind: 'prune' | 'maintenance'; readonly nodeId: string }
+  | { readonly kind: 'rebalance' }
+
+export function findRemedyAction({ action, changes }: Remedy): RemedyAction | undefined {
+  const operations = listChangeOperations(changes)
+  return action ?? (operations.length === 0 ? undefined : { kind: 'operations', operations })
+}
+
+export const listChangeOperations = (changes: readonly Change[]): readonly Operation[] =>
+  changes.flatMap(change => {
+    if (change.kind === 'sequence') return change.operations
+    return change.kind === 'update-service' || change.kind === 'restart-engine' ? [] : change
+  })
+
+/** Whether the remedy only shows more about the problem. */
+export const isDiagnostic = ({ keyAction }: Remedy): boolean =>
+  keyAction === 'why' || keyAction === 'logs' || keyAction === 'open'
 
 /** `risks`: shown between the instruction and the command. */
 export type Remedy = Proposal & { readonly risks: readonly Risk[] }
@@ -62,18 +86,25 @@ export const operationRemedy = (instruction: string, operation: Operation, clust
 /** `tasks`: the effect of the flags on the tasks of the service. */
 type UpdateFlags = { readonly flags: readonly ShellWord[]; readonly tasks: ServiceUpdate['tasks'] }
 
-/** A remedy that is a `docker service update`. */
+/** A remedy that is a `docker service update`. The user has to insert a masked value, so it leaves no action. */
 export const updateRemedy = (
   instruction: string,
   service: Service,
   { flags, tasks }: UpdateFlags,
   cluster: Cluster,
-): Proposal =>
-  manualRemedy(
+): Proposal => ({
+  ...manualRemedy(
     instruction,
     formatServiceCommand(['update', ...flags], service.id, cluster),
     describeUpdateOf(service, tasks),
-  )
+  ),
+  ...(flags.every(flag => typeof flag === 'string') && { action: { kind: 'update', serviceId: service.id, flags } }),
+})
+
+export const pruneRemedy = (instruction: string, nodeId: string): Proposal => ({
+  ...manualRemedy(instruction),
+  action: { kind: 'prune', nodeId },
+})
 
 export const describeUpdateOf = ({ id, name }: Service, tasks: ServiceUpdate['tasks']): ServiceUpdate => ({
   kind: 'update-service',
@@ -87,9 +118,14 @@ export const describeUpdateOf = ({ id, name }: Service, tasks: ServiceUpdate['ta
  * `word`: for the node in that command, if several nodes share the instruction.
  */
 export function restartRemedy(instruction: string, node: NodeIdentity, cluster: Cluster, word = node.name): Proposal {
-  const canBeMaintained = cluster.nodeById.get(node.nodeId)?.node.state === 'ready'
-  const pointer = canBeMaintained ? ` (use :maintenance ${word})` : ''
-  return manualRemedy(`${instruction}${pointer}`, '', { kind: 'restart-engine', ...node })
+  const restart = manualRemedy(instruction, '', { kind: 'restart-engine', ...node })
+  const { nodeId } = node
+  if (cluster.nodeById.get(nodeId)?.node.state !== 'ready') return restart
+  return {
+    ...restart,
+    instruction: `${instruction} (use :maintenance ${word})`,
+    action: { kind: 'maintenance', nodeId },
+  }
 }
 
 export const optional = (proposal: Proposal): Proposal => ({ ...proposal, isOptional: true })

@@ -26,6 +26,8 @@ export type CaseLine = CauseAndRemedy & {
   /** `quorum`, a node, or the services with this effect. */
   readonly subjects: readonly string[]
   readonly text: string
+  /** For a table, without the subject: `stays down`. */
+  readonly effect: string
   /** For several services: `3 services stay down`. */
   readonly countedText?: string
   readonly isHarmful: boolean
@@ -57,13 +59,6 @@ export function formatCaseLine({ subjects, text, countedText, cause, isObvious }
     return `${countedText}: ${formatList(subjects.toSorted(compareNaturally), maxNames)}`
   const others = subjects.length < 2 ? '' : `; likewise ${formatList(subjects.slice(1), maxNames)}`
   return `${cause === '' ? text : `${text}: ${cause}`}${others}`
-}
-
-/** The effects in one line. Services with the same kind of effect are counted. */
-export function summariseCase(one: WhatIfCase): string {
-  if (isUneventful(one)) return one.sampledFrom.length > 0 ? 'survives (sampled)' : 'survives'
-  const lines = explainGroups(one, identifyKind)
-  return lines.map(line => line.countedText ?? (lines.length === 1 ? formatCaseLine(line) : line.text)).join('; ')
 }
 
 /** `quorum kept (2 of 3 managers), with a new leader`. */
@@ -113,13 +108,24 @@ function explainGroups(one: WhatIfCase, keyOf: (service: ServiceImpact) => strin
 function explainOnlyNode({ lost, result }: WhatIfCase): CaseLine {
   const isAccepted = result !== 'harmful'
   const text = markAccepted('it is the only node, so all services stay down until it is back', isAccepted)
-  return { subjects: lost, text, cause: '', remedy: '', isHarmful: !isAccepted, isAccepted, isObvious: true }
+  const effect = markAccepted('all services stay down', isAccepted)
+  return { subjects: lost, text, effect, cause: '', remedy: '', isHarmful: !isAccepted, isAccepted, isObvious: true }
 }
 
 function explainLostQuorum(quorum: QuorumImpact): CaseLine {
   const { cause, remedy, isAccepted, members } = quorum
   const text = markAccepted(formatQuorumImpact(quorum), isAccepted)
-  return { subjects: ['quorum'], text, cause, remedy, isHarmful: !isAccepted, isAccepted, isObvious: members === 1 }
+  const effect = markAccepted('is lost', isAccepted)
+  return {
+    subjects: ['quorum'],
+    text,
+    effect,
+    cause,
+    remedy,
+    isHarmful: !isAccepted,
+    isAccepted,
+    isObvious: members === 1,
+  }
 }
 
 /** The service that is down longest stands for its group. */
@@ -131,6 +137,7 @@ function explainServices(group: readonly ServiceImpact[]): readonly CaseLine[] {
   const line = {
     subjects: sorted.map(service => service.name),
     text: markAccepted(`${name} ${formatEffect(first)}`, isAccepted),
+    effect: markAccepted(formatEffect(first), isAccepted),
     cause: first.cause,
     remedy: first.remedy,
     isHarmful: isHarmful(first),
@@ -166,7 +173,7 @@ const formatPluralEffect = ({ effect, downMs }: ServiceImpact): string =>
     interrupted: `are down for up to ${formatDowntime(downMs)}`,
   })[effect]
 
-const formatDowntime = (downMs: number | null): string =>
+export const formatDowntime = (downMs: number | null): string =>
   formatRoundedDuration(Math.ceil((downMs ?? 0) / SECOND_MS) * SECOND_MS)
 
 function formatEffect({ effect, before, after, downMs, isCertain }: ServiceImpact): string {
@@ -190,6 +197,7 @@ function formatEffect({ effect, before, after, downMs, isCertain }: ServiceImpac
 const explainWarning = ({ services, text, remedy }: CaseWarning): CaseLine => ({
   subjects: [formatList(services)],
   text,
+  effect: 'at risk',
   cause: '',
   remedy,
   isHarmful: false,
@@ -199,12 +207,16 @@ const explainWarning = ({ services, text, remedy }: CaseWarning): CaseLine => ({
 
 const explainFullNode = (memory: MemoryImpact): CaseLine => ({
   subjects: [memory.node],
-  text: `${memory.node} ${memory.isCertain ? 'would' : 'may'} use ${formatPercent(measureMemoryShare(memory))} of its memory`,
+  text: `${memory.node} ${formatMemoryEffect(memory)}`,
+  effect: formatMemoryEffect(memory),
   cause: `it receives ${formatMemory(memory.addedBytes)}`,
   remedy: 'Reserve the memory that the services use, or add a node: Swarm counts only reservations',
   isHarmful: false,
   isAccepted: false,
   isObvious: false,
 })
+
+const formatMemoryEffect = (memory: MemoryImpact): string =>
+  `${memory.isCertain ? 'would' : 'may'} use ${formatPercent(measureMemoryShare(memory))} of its memory`
 
 const markAccepted = (text: string, isAccepted: boolean): string => (isAccepted ? `${text} (accepted)` : text)

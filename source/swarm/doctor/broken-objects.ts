@@ -9,7 +9,7 @@ import type { Subject } from './subject.ts'
 /** A service, a node, a network or the swarm itself with everything that is wrong with it. Tips do not count. */
 export type BrokenObject = {
   readonly kind: 'service' | 'node' | 'network' | 'swarm'
-  /** `''` for the swarm. */
+  /** `''` for the swarm. A network fault lies between nodes, so it counts for the swarm, with the ID of its finding. */
   readonly id: string
   /** Untrusted text. */
   readonly name: string
@@ -25,7 +25,11 @@ export type BrokenObject = {
  * include those whose problem has just ended.
  */
 export function findBrokenObjects(cluster: Cluster, findings: readonly Finding[]): ReadonlyMap<string, BrokenObject> {
-  const byOwner = groupByOwner(findings.filter(finding => isLastingProblem(finding) || finding.phase === 'just-ended'))
+  const shown = findings.filter(finding => isLastingProblem(finding) || finding.phase === 'just-ended')
+  const byOwner = groupByOwner(shown.filter(({ kind }) => kind !== 'network-fault'))
+  const faults = shown.flatMap(one =>
+    one.kind === 'network-fault' ? createObject('swarm', one.id, 'network', [one]) : [],
+  )
   const services = findTroubledServices(cluster.services).flatMap(entry => {
     const { id, name } = entry.service
     const own = byOwner.get(id)
@@ -41,7 +45,7 @@ export function findBrokenObjects(cluster: Cluster, findings: readonly Finding[]
       ? [createObject(subject.kind, id, subject.name, own)]
       : []
   })
-  const all = [...services, ...nodes, ...others]
+  const all = [...services, ...nodes, ...faults, ...others]
   const isCritical = ({ severity }: BrokenObject) => Number(severity === 'critical')
   return new Map(all.toSorted((one, other) => isCritical(other) - isCritical(one)).map(object => [object.id, object]))
 }

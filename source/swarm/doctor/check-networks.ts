@@ -1,7 +1,10 @@
+import { formatShortDuration } from '../../basics/durations.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { type AddressUse, isNearlyFull } from '../cluster/address-use.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { explainNetworkFault } from '../network/explain-fault.ts'
+import { identifyFault } from '../network/network-fault.ts'
 import { hasDeviantEncryption, isEncryptionIncompatible } from '../rules/overlay.ts'
 import {
   formatSubnet,
@@ -14,7 +17,7 @@ import {
 import { isSwarmOverlay, type Network } from '../snapshot/network.ts'
 import type { Node } from '../snapshot/node.ts'
 import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFinding } from './finding.ts'
-import type { Subject, Subjects } from './subject.ts'
+import { nodeSubject, type Subject, type Subjects } from './subject.ts'
 
 /** Finds overlay networks with few free addresses or none. */
 export function checkFreeAddresses({ addressUse }: Pick<DiagnosisContext, 'addressUse'>): readonly CheckResult[] {
@@ -112,7 +115,19 @@ function checkEncryption(networks: readonly Network[], nodes: readonly Node[]): 
 
 const toSubject = ({ id, name, isIngress }: Network): Subject => ({ kind: 'network', id, name, isIngress })
 
+/** Two parts of a check can find the same fault. A fault ends when its nodes are removed. */
+export const checkKnownFaults = ({ nodeById }: Cluster, { networkFaults }: DiagnosisContext): readonly CheckResult[] =>
+  [...Map.groupBy(networkFaults, ({ fault }) => identifyFault(fault))].flatMap(([id, [known]]) => {
+    if (known === undefined) return []
+    const subjects = known.fault.nodes.flatMap(node => nodeById.get(node.id) ?? []).map(entry => nodeSubject(entry))
+    return groupIntoFinding(subjects, { ...known, id, kind: 'network-fault', severity: 'critical' })
+  })
+
 export const NETWORK_EXPLANATIONS = {
+  'network-fault': ({ fault, since }, now) => {
+    const { text, cause } = explainNetworkFault(fault)
+    return { text: `${text} (${formatShortDuration(Math.max(0, now - since))} ago)`, why: cause }
+  },
   'few-addresses': ({ isFull, subjects }) => ({
     text: formatFewAddresses(isFull, subjects),
     why: `${isFull ? 'New tasks stay in state New until an address is free' : 'Without a free address, new tasks stay in state New'}. A start-first update needs addresses for old and new tasks at the same time. A network can't be enlarged`,

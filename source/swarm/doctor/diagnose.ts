@@ -6,7 +6,7 @@ import { checkExtraTasks } from './check-extra-tasks.ts'
 import { addLoopCause, checkHistoryLimit } from './check-failures.ts'
 import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa, checkRootRotation } from './check-managers.ts'
-import { checkFreeAddresses, checkOverlays } from './check-networks.ts'
+import { checkFreeAddresses, checkKnownFaults, checkOverlays } from './check-networks.ts'
 import { checkNodeSetup, checkNodes } from './check-nodes.ts'
 import { checkEngineRestarts, checkOutages } from './check-outages.ts'
 import { checkRedundancy } from './check-redundancy.ts'
@@ -33,6 +33,7 @@ export const EMPTY_CONTEXT: DiagnosisContext = {
   addressUse: new Map(),
   networks: [],
   health: new Map(),
+  networkFaults: [],
 }
 
 /**
@@ -53,6 +54,7 @@ export function diagnose(
     ...checkRoles(cluster, context),
     ...checkFreeAddresses(context),
     ...checkOverlays(context.networks, cluster),
+    ...checkKnownFaults(cluster, context),
     ...checkHealth(cluster, context),
     ...others,
   ]
@@ -149,6 +151,7 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'stop-overdue': 8,
   'duplicate-task': 8,
   'node-down': 9,
+  'network-fault': 9,
   'node-flapping': 10,
   'engine-restarted': 10,
   'agent-stuck': 10,

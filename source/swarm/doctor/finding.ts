@@ -5,6 +5,7 @@ import type { ServiceKind } from '../cluster/service-kind.ts'
 import type { TaskEnd } from '../cluster/task-end.ts'
 import type { StalledUpdate } from '../cluster/updates.ts'
 import type { PausedUpdate } from '../cluster/versions.ts'
+import type { KnownFault } from '../network/known-faults.ts'
 import type { NodeHealth } from '../nodes/health.ts'
 import type { Network } from '../snapshot/network.ts'
 import type { Service } from '../snapshot/service.ts'
@@ -202,6 +203,8 @@ type FindingData =
   | { readonly kind: 'subnet-overlap' }
   /** Encrypted networks. `deviant`: the nodes whose engines exchange no encrypted packets with the others. */
   | { readonly kind: 'mixed-encryption'; readonly deviant: readonly string[] }
+  /** A result of the dashboard's network check. The subjects are the nodes to examine. */
+  | ({ readonly kind: 'network-fault' } & KnownFault)
 
 /** A finding as a check returns it. `id` is needed only if a diagnosis can have several findings of this kind. */
 export type CheckResult = FindingData & Pick<Finding, 'severity' | 'subjects' | 'phase'> & { readonly id?: string }
@@ -244,6 +247,7 @@ export type DiagnosisContext = {
   readonly networks: readonly Network[]
   /** By node ID. Only nodes whose own engine was read. */
   readonly health: ReadonlyMap<string, NodeHealth>
+  readonly networkFaults: readonly KnownFault[]
 }
 
 /** A service without a running task is critical, if it is meant to keep running. An unreported task may still run. */

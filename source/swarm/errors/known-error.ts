@@ -51,7 +51,7 @@ export type Fix = {
   readonly command?: string
   /** For a `docker service update`. It replaces the tasks of the service, unless the effect is `keeps-tasks`. */
   readonly flags?: readonly ShellWord[]
-  readonly effect?: 'keeps-tasks' | 'replaces-reference' | 'restarts-engine'
+  readonly effect?: 'keeps-tasks' | 'replaces-reference' | 'restarts-engine' | 'prunes-images'
 }
 
 export const advise = (instruction: string): Fix => ({ instruction })
@@ -84,7 +84,7 @@ export const DISK_FULL: KnownError = {
     /(?<!mount to) \/(?!(?:sys|proc|dev|run|var\/run)\/)(?![^:]*\/(?:mounts|_data)\b)[^:]+: no space left on device/,
   cause: ({ node }) => `A disk of ${node} is full, or has no inodes left`,
   fixes: ({ node }) => [
-    advise(`Delete unused images with :prune ${node}`),
+    { instruction: `Delete unused images with :prune ${node}`, effect: 'prunes-images' },
     runOnNode(node, 'see what else takes the space', 'docker system df'),
   ],
 }

@@ -1,7 +1,14 @@
 import { type Measurement, PACKET_KINDS } from '../rules/network-probe.ts'
 import { countOverheadBytes, isEncryptionIncompatible, readTransport, type Transport } from '../rules/overlay.ts'
 import { findWorstState, PAIR_STATES, type PairState, type PartResult, pairKey } from './network-check.ts'
-import { type FaultDetail, listSortedNames, locateFaults, type NetworkFault, type NodePair } from './network-fault.ts'
+import {
+  type FaultDetail,
+  identifyFault,
+  listSortedNames,
+  locateFaults,
+  type NetworkFault,
+  type NodePair,
+} from './network-fault.ts'
 import { listServicesBetween, type NetworkTopology, type Overlay } from './topology.ts'
 
 /** Networks with the same MTU and encryption share one test. */
@@ -41,7 +48,7 @@ export function judgeTraffic(
 export function mergeFaults(faults: readonly NetworkFault[]): readonly NetworkFault[] {
   const merged = new Map<string, NetworkFault>()
   for (const fault of faults) {
-    const key = [fault.kind, 'port' in fault && fault.port, ...fault.nodes.map(({ id }) => id)].join()
+    const key = identifyFault(fault)
     const first = merged.get(key) ?? fault
     merged.set(key, {
       ...first,

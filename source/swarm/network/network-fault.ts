@@ -26,6 +26,10 @@ export type FaultDetail =
   /** `origin`: the machine that has tried the port. */
   | { readonly kind: 'port'; readonly port: number; readonly origin: string; readonly isRefused: boolean }
 
+/** Equal for the same fault in another network or check. */
+export const identifyFault = (fault: NetworkFault): string =>
+  [fault.kind, 'port' in fault && fault.port, ...fault.nodes.map(({ id }) => id)].join()
+
 export type NodePair = { readonly from: NetworkNode; readonly to: NetworkNode }
 
 export type FaultPlace<Pair> = Pick<NetworkFault, 'nodes' | 'peers'> & { readonly pairs: readonly Pair[] }

@@ -37,7 +37,7 @@ test('a click selects a problem and its node, and a second click explains it', (
   const app = click(open(), /▲ m3/)
   assert.deepEqual([app.view.focus, app.view.screen.kind], ['problems', 'overview'])
   assert.match(frameOf(app.state), /› ▲ m3[\s\S]*› m3 /)
-  assert.equal(click(app, /▲ m3/).view.screen.kind, 'doctor')
+  assert.equal(click(app, /▲ m3/).view.screen.kind, 'checks')
 })
 
 test('a click selects the problem that is drawn above the banner of the connection', () => {

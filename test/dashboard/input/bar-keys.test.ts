@@ -4,11 +4,10 @@ import { readKey } from '../../../source/cli/configuration/read-key.ts'
 import { visibleRecoveryCard } from '../../../source/dashboard/features/recovery/recovery.ts'
 import { listBackKey, listBarKeys } from '../../../source/dashboard/input/bar-keys.ts'
 import { pressKey } from '../../../source/dashboard/input/key-press.ts'
-import { FIRST_SCREENS } from '../../../source/dashboard/screens/registry.ts'
 import { withNavigation } from '../../../source/dashboard/state/change-state.ts'
 import { createView, currentView, OVERVIEW, type ScreenRef } from '../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
+import { everyPlace, LIST_SCREENS } from '../../helpers/dashboard/every-screen.ts'
 import { hasEffect } from '../../helpers/dashboard/key-effect.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { startDashboard } from '../../helpers/start-dashboard.ts'
@@ -19,7 +18,7 @@ const barOf = (state: State): string => frameOf(state).trimEnd().split('\n').at(
 
 /** All lists, and the pages of the first node and the last service. */
 function listScreens({ swarm: { reading } }: State): readonly ScreenRef[] {
-  const lists = FIRST_SCREENS.map(kind => ({ kind }))
+  const lists = LIST_SCREENS
   const nodeId = reading?.cluster.nodes[0]?.node.id
   const id = reading?.cluster.services.at(-1)?.service.id
   if (nodeId === undefined || id === undefined) return lists
@@ -130,7 +129,7 @@ describe('the key bar', () => {
 
   test('keeps its right side beside a short notice', async t => {
     const program = await startDashboard(t, 'quiet-day', SIZE)
-    await program.press('!')
-    assert.match(barOf(program.state()), /^ ! does nothing here.* {2}\/ filter {2}: command {2}\? help$/)
+    await program.press('~')
+    assert.match(barOf(program.state()), /^ ~ does nothing here.* {2}\/ filter {2}: command {2}\? help$/)
   })
 })

@@ -7,6 +7,7 @@ const RELEASED = `
   activate: ac[tivate] unc[ordon]
   at: at go[to]
   check-network: che[ck-network] pi[ng]
+  checks: checks
   configs: conf[igs] cf[g]
   contexts: conte[xts] ct[x]
   create: cr[eate]

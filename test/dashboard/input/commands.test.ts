@@ -32,7 +32,7 @@ describe('commands', () => {
   test('exist for every screen, with its name', () => {
     for (const screen of FIRST_SCREENS) {
       const app = enter(appWith(reading).press('3'), screen)
-      assert.deepEqual(app.view.screen, { kind: screen })
+      assert.deepEqual(app.view.screen, { kind: screen === 'doctor' ? 'checks' : screen })
     }
   })
 

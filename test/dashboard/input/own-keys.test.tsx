@@ -54,7 +54,7 @@ describe('custom keys', () => {
     const withoutKey = CUSTOM_KEYS.bindings.filter(({ description }) => !frame.includes(description))
     assert.deepEqual(
       withoutKey.map(({ name }) => name),
-      ['inspect'],
+      ['checks', 'inspect'],
     )
   })
 })

@@ -35,7 +35,7 @@ function assertProblems(state: State, expected: readonly RegExp[]): void {
   const { heading, caption } = readPanel(frame, 'Problems')
   assert.match(heading, new RegExp(`^Problems ${expected.length} `), frame)
   assert.equal(rows.length, expected.length, frame)
-  assert.equal(caption, '')
+  assert.match(caption, /^$|! checks$/)
   for (const [index, pattern] of expected.entries()) assert.match(rows[index], pattern)
 }
 

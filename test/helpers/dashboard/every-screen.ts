@@ -1,15 +1,18 @@
 import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
-import { FIRST_SCREENS, panelNames } from '../../../source/dashboard/screens/registry.ts'
+import { panelNames, SCREENS } from '../../../source/dashboard/screens/registry.ts'
 import { withUi } from '../../../source/dashboard/state/change-state.ts'
 import type { ScreenRef } from '../../../source/dashboard/state/screen.ts'
 import { nodeIdOf, serviceIdOf } from '../builders/api.ts'
 import type { App } from './app.ts'
 
+/** The screens that a command opens. */
+export const LIST_SCREENS: readonly ScreenRef[] = SCREENS.flatMap(({ name, command }) =>
+  command ? { kind: name } : [],
+)
+
 /** One screen of each kind, about objects that the readings of the tests contain. */
 export const EVERY_SCREEN: readonly ScreenRef[] = [
-  ...FIRST_SCREENS.map(kind => ({ kind })),
-  { kind: 'check-network' },
-  { kind: 'what-if' },
+  ...LIST_SCREENS,
   { kind: 'node', ref: { kind: 'node', id: nodeIdOf('m1') } },
   { kind: 'service', ref: { kind: 'service', id: serviceIdOf('api') } },
   { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } },

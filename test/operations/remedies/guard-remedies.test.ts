@@ -135,7 +135,7 @@ describe('the advice to restart the engine of a manager', () => {
 
   test('names the lost quorum and the data, and points to the maintenance', () => {
     const doctor = frameOf(
-      stateOf({ reading: lastSpare, view: { screen: { kind: 'doctor' }, focus: 'doctor' }, columns: 200, rows: 50 }),
+      stateOf({ reading: lastSpare, view: { screen: { kind: 'checks' }, focus: 'doctor' }, columns: 200, rows: 50 }),
     )
     for (const text of [printStatus(lastSpare), explainSlot(lastSpare, serviceIdOf('api')), doctor])
       assert.match(

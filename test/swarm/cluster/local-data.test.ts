@@ -62,8 +62,8 @@ describe('a service that runs on another node than its data', () => {
     const lines = slotFacts(stateOf({ reading, view })).map(fact => `${fact.label}: ${textOfFact(fact)}`)
     assert.deepEqual(lines.slice(1, 6), [
       'data: db runs on node4, its volume dbdata stayed on node5',
-      'get it back: · Start node5',
-      ': · Then limit db to node5',
+      'fix: Start node5',
+      ': Then limit db to node5',
       ': ▲ db is down for a moment: its only running task stops first',
       `: ${LIMIT_TO_NODE5}`,
     ])

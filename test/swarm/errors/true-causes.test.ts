@@ -141,9 +141,9 @@ test('an update that a failure has paused has the cause, then one list of remedi
   const seen = new Onlookers(context, swarm).pass(10, 10)
   swarm.changeService('api', spec => ({ ...spec, TaskTemplate: { ContainerSpec: { Image: 'redis:9' } } }))
   const why = readWhy(seen.pass(40, 4))
-  assert.equal(why.match(/what to do/g)?.length, 1)
+  assert.equal(why.match(/ fix /g)?.length, 1)
   assert.equal(why.match(/roll back/gi)?.length, 1)
-  assert.match(why, / cause .* what to do .*docker service rollback api.*Correct the tag/)
+  assert.match(why, / cause .* fix .*docker service rollback api.*Correct the tag/)
 })
 
 test('a start-first update that a failure has paused has a cause, although the old task runs', context => {
@@ -151,13 +151,10 @@ test('a start-first update that a failure has paused has a cause, although the o
   swarm.create(serviceSpec('api', { update: { Order: 'start-first' } }))
   const seen = new Onlookers(context, swarm).pass(10, 10)
   swarm.changeService('api', spec => ({ ...spec, TaskTemplate: { ContainerSpec: { Image: 'redis:9' } } }))
-  assert.match(
-    seen.pass(40, 4).screen('w'),
-    /node1 could not pull the image.*what to do .*rollback api.*docker pull redis:9/s,
-  )
+  assert.match(seen.pass(40, 4).screen('w'), /node1 could not pull the image.*fix .*rollback api.*docker pull redis:9/s)
 })
 
 test('a pending task has its remedies on the page that names what the nodes lack', context => {
   const why = readWhy(watch(context, {}, { LogDriver: { Name: 'loki' } }))
-  assert.match(why, /lacks the log plugin loki.* what to do .*--log-driver json-file api/)
+  assert.match(why, /lacks the log plugin loki.* fix .*--log-driver json-file api/)
 })

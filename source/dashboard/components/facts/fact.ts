@@ -1,3 +1,4 @@
+import type { RemedyAction } from '../../../operations/remedies/remedy.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
 import type { ScreenRef } from '../../state/screen.ts'
@@ -22,6 +23,10 @@ export type Fact = {
   readonly maxRows?: number
   /** This line and the following ones may give their rows to the log of a failed task. */
   readonly isSecondary?: true
+  /** On a page that wraps its facts, the line is an item of a list. */
+  readonly hasBullet?: true
+  /** The remedy that Enter starts. */
+  readonly action?: RemedyAction | undefined
   /** The screen that Enter opens. */
   readonly opens?: ScreenRef
   /** What `c` copies, if that is not the text. */

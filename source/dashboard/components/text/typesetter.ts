@@ -64,7 +64,8 @@ const reuseTypesetter = memoizeLast(({ charset }: Terminal, domain: string) => c
 export function createTypesetter(charset: Charset, domain = ''): Typesetter {
   const glyphs = GLYPHS[charset]
   const spelling: Spelling = { isAscii: charset === 'ascii', cutSign: glyphs.cut, domain }
-  const toVisible = (text: string) => visibleText(text, spelling.isAscii)
+  const toVisible = (text: string) =>
+    visibleText(charset === 'console' ? text.replaceAll('✗', glyphs.cross) : text, spelling.isAscii)
   const toPrintable = (command: string) => toPrintableCommand(command, spelling.isAscii)
   const toVisibleRow = (row: Row) => row.map(({ text, look }) => span(toVisible(text), look))
   const truncate = (row: Row, width: number) => takeSpans(row, width).spans

@@ -101,7 +101,7 @@ function maskUpdateArguments(text: string): string {
   return options === undefined ? maskVariableFlags(text) : `${maskVariableFlags(options)} ${name}`
 }
 
-function updateWithOptions(state: State, service: Service, options: string): Step {
+export function updateWithOptions(state: State, service: Service, options: string): Step {
   const parsed = parseUpdateArguments(options)
   if (!parsed.ok) return warn(state, parsed.error)
   const { flags, image: typedImage, asksRegistry, cliArgument } = parsed.value

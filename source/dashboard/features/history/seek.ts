@@ -55,6 +55,7 @@ const NO_ACTIVITY = {
   maintenance: NO_MAINTENANCE,
   nodeRequests: NO_NODE_REQUESTS,
   networkCheck: null,
+  networkFaults: [],
   whatIf: null,
   simulation: null,
   log: null,

@@ -119,7 +119,7 @@ function listNextWords(state: State, words: readonly string[]): readonly string[
  * Proposes a maintenance of these nodes and shows it. It starts only when the user says so. If another one is running,
  * shows that one.
  */
-function openMaintenance(state: State, nodeIds: readonly string[], work: NodeWork | null = null): Step {
+export function openMaintenance(state: State, nodeIds: readonly string[], work: NodeWork | null = null): Step {
   const { run } = state.swarm.maintenance
   if (run !== null && isUnderWay(run))
     return stay(unmaskWork(state, run, nodeIds, work) ?? showOther(state, run, nodeIds, work))

@@ -53,7 +53,7 @@ export function openWhyOrWorst(state: State): State {
 }
 
 export const openInDoctor = (state: State, { findings: [finding] }: BrokenObject): State =>
-  push(state, { kind: 'doctor' }, { selection: { doctor: finding?.id ?? '' }, filter: NO_FILTER })
+  push(state, { kind: 'checks' }, { focus: 'doctor', selection: { doctor: finding?.id ?? '' }, filter: NO_FILTER })
 
 /**
  * Explains why the selected slot is not running, or the worst slot of the selected object. Shows a notice if there is
@@ -104,7 +104,7 @@ export function openWhy(before: State): State {
     focus === 'services' ||
     problemKind === 'service' ||
     focus === 'matrix' ||
-    focus === 'doctor' ||
+    screen.kind === 'checks' ||
     serviceIdOfScreen(screen) !== null
   return service !== null && isOfService
     ? openWorstSlot(state, [service], formatNoProblems(service, cluster))

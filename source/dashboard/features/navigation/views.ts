@@ -1,4 +1,15 @@
-import { findPanel, findScreen, openView, panelNames, rowIds, selectedId, selectedRow } from '../../screens/registry.ts'
+import type { PanelDefinition } from '../../screens/panels/panel.ts'
+import { measureBody, placePanels } from '../../screens/place-panels.ts'
+import {
+  findPanel,
+  findScreen,
+  focusedPanel,
+  openView,
+  panelNames,
+  rowIds,
+  selectedId,
+  selectedRow,
+} from '../../screens/registry.ts'
 import { isSortedByUsage } from '../../screens/usage/usage-table.ts'
 import { withNavigation, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
@@ -46,11 +57,15 @@ export function selectRow(state: State, panel: View['focus'], id: string | null)
  */
 export function moveFocus(state: State, direction: 1 | -1): State {
   const view = currentView(state)
-  const panels = findScreen(view.screen)
-    .panels.filter(
-      ({ name, isSkippedIfEmpty, rows }) => name === view.focus || !isSkippedIfEmpty || rows(state).length > 0,
-    )
-    .map(({ name }) => name)
+  const placed = placePanels(state, measureBody(state)).bands.flat()
+  const isStop = (panel: PanelDefinition): boolean => {
+    const area = placed.find(one => one.panel === panel)?.area
+    if (area === undefined && panel.detailsOf !== undefined) return false
+    return panel.isSkipped?.({ state, area: area ?? measureBody(state) }) !== true
+  }
+  const panels = findScreen(view.screen).panels.flatMap(panel =>
+    panel.name === view.focus || isStop(panel) ? panel.name : [],
+  )
   if (panels.length < 2) return moveDetailFocus(state, direction) ?? state
   const index = panels.indexOf(view.focus)
   const focus = panels[(index + direction + panels.length) % panels.length] ?? view.focus
@@ -59,8 +74,14 @@ export function moveFocus(state: State, direction: 1 | -1): State {
 
 /** A row that was found with the filter stays selected. */
 function changeFocus(state: State, focus: string): State {
-  const kept = currentView(state).filter.text === '' ? state : storeFocusedSelection(state)
-  return withView(storeSelections(kept), { focus, filter: NO_FILTER })
+  const kept = storeSelections(currentView(state).filter.text === '' ? state : storeFocusedSelection(state))
+  const { screen, selection } = currentView(kept)
+  const details = findScreen(screen).panels.find(({ detailsOf }) => detailsOf === focus)
+  return withView(kept, {
+    focus,
+    filter: NO_FILTER,
+    selection: { ...selection, ...(details && { [details.name]: undefined }) },
+  })
 }
 
 /**
@@ -166,10 +187,11 @@ const MAX_SAVED_VIEWS = 100
  * and readings leave the first row of an order by CPU or memory selected.
  */
 export function storeSelections(state: State, before: State = state): State {
-  const { screen, selection } = currentView(state)
+  const { screen, selection, focus } = currentView(state)
   const moved = panelNames(screen).flatMap(panel => {
     const chosen = selection[panel]
-    const isUnsettled = findPanel(panel).isUnsettled?.(state) === true
+    const isUnsettled =
+      findPanel(panel).isUnsettled?.(state) ?? (findPanel(panel).detailsOf !== undefined && panel !== focus)
     const followsTop = before !== state && isSortedByUsage(state, findPanel(panel))
     if (chosen === undefined && (isUnsettled || followsTop)) return []
     const id =
@@ -196,8 +218,8 @@ function findSelectionToStore(
  * already hid do not count.
  */
 export function hasLostSelection(state: State, before: State): boolean {
-  const { focus, selection } = currentView(before)
-  const chosen = selection[focus]
+  const { name, detailsOf: focus = name } = focusedPanel(before)
+  const chosen = currentView(before).selection[focus]
   const isActedOn = focus === 'nodes' || focus === 'services' || focus === 'matrix' || focus === 'doctor'
   if (!isActedOn || chosen === undefined || !rowIds(before, focus).includes(chosen)) return false
   return !rowIds(state, focus).includes(chosen)

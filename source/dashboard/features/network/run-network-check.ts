@@ -1,15 +1,16 @@
 import type { CheckRequest, SendProbes } from '../../../operations/questions/question.ts'
+import { updateKnownFaults } from '../../../swarm/network/known-faults.ts'
 import { CHECK_PARTS, type CheckPart, createCheckScope } from '../../../swarm/network/network-check.ts'
 import { formatNetworkVerdict } from '../../../swarm/network/network-report.ts'
 import { listRemovalCommands } from '../../../swarm/network/probes.ts'
-import { isCheckRunning, reportOfCheck } from '../../screens/network-check/check-results.ts'
-import { notify, notifyNotDone, withSwarm, withView } from '../../state/change-state.ts'
-import { isReadFromSimulation } from '../../state/clock.ts'
+import { findChecksTab, NETWORK_TAB } from '../../screens/checks/checks.ts'
+import { findShownCheck, isCheckRunning, reportOfCheck } from '../../screens/network-check/check-results.ts'
+import { notify, notifyNotDone, withSwarm } from '../../state/change-state.ts'
+import { isReadFromSimulation, swarmNow } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { NetworkCheckEvent, PartChoice, PartRun } from '../../state/network-check.ts'
-import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { goTo } from '../navigation/views.ts'
+import { openChecksAtTop } from '../navigation/open-checks.ts'
 
 /** Replaces the last check, and opens its screen. */
 export function startNetworkCheck(state: State, { network, image, triesPorts }: CheckRequest): Step {
@@ -18,8 +19,7 @@ export function startNetworkCheck(state: State, { network, image, triesPorts }: 
   const networkCheck = { scope: createCheckScope(reading.cluster, network), image, runs: {} }
   return [
     ...CHECK_PARTS.map(part => (next: State) => stopPart(next, part)),
-    (next: State) =>
-      stay(withView(goTo(withSwarm(next, { networkCheck }), { kind: 'check-network' }), { selection: {} })),
+    (next: State) => stay(openChecksAtTop(withSwarm(next, { networkCheck }), NETWORK_TAB)),
     (next: State) => startPart(next, { part: 'tables' }),
     (next: State) => (triesPorts ? startPart(next, { part: 'ports' }) : stay(next)),
   ].reduce(andThen, stay(state))
@@ -34,10 +34,12 @@ export function sendProbes(state: State, action: SendProbes): Step {
 
 /** Runs one part of the present check. The other parts keep their results. */
 export function startPart(state: State, choice: PartChoice): Step {
-  const { networkCheck, reading, operations } = state.swarm
-  if (networkCheck === null || reading === null) return stay(state)
+  const [shown, { reading, operations }] = [findShownCheck(state), state.swarm]
+  if (shown === null || reading === null) return stay(state)
+  // Nodes may have joined or left since the other parts ran.
+  const networkCheck = { ...shown, scope: createCheckScope(reading.cluster, shown.scope.network) }
   const requestId = operations.lastId + 1
-  const numbered = withSwarm(state, { operations: { ...operations, lastId: requestId } })
+  const numbered = withSwarm(state, { networkCheck, operations: { ...operations, lastId: requestId } })
   const request = { ...choice, host: reading.host, isSimulated: isReadFromSimulation(state), scope: networkCheck.scope }
   return {
     state: withPartRun(numbered, choice.part, { phase: 'running', requestId, progress: 'reading the swarm' }),
@@ -60,15 +62,18 @@ export function onNetworkCheckEvent(state: State, event: NetworkCheckEvent): Sta
     )
   const run = state.swarm.networkCheck?.runs[event.part]
   if (run?.phase !== 'running' || run.requestId !== event.requestId) return state
-  if (event.kind === 'network-checked')
-    return announceEnd(withPartRun(state, event.part, { phase: 'done', result: event.result, endedAt: state.now }))
-  return run.progress === event.text ? state : withPartRun(state, event.part, { ...run, progress: event.text })
+  if (event.kind === 'network-check-progressed')
+    return run.progress === event.text ? state : withPartRun(state, event.part, { ...run, progress: event.text })
+  const network = state.swarm.networkCheck?.scope.network ?? null
+  const networkFaults = updateKnownFaults(state.swarm.networkFaults, { ...event, network }, swarmNow(state))
+  const ended = withPartRun(state, event.part, { phase: 'done', result: event.result, endedAt: state.now })
+  return announceEnd(withSwarm(ended, { networkFaults }))
 }
 
 /** A check continues while the user is on another screen. */
 function announceEnd(state: State): State {
   const check = state.swarm.networkCheck
-  if (check === null || isCheckRunning(check) || currentView(state).screen.kind === 'check-network') return state
+  if (check === null || isCheckRunning(check) || findChecksTab(state) === NETWORK_TAB) return state
   const report = reportOfCheck(check)
   const text = `Network check: ${formatNetworkVerdict(report)}. :check-network shows it`
   return notify(state, report.verdict === 'fine' ? 'info' : 'warning', text)

@@ -19,13 +19,14 @@ export const PRUNE_COMMAND: PromptCommand = {
   description: 'list the unused images of a node, and delete them',
   run: state => {
     const nodeId = activeKeyGroups(state).includes('node') ? findShownNodeId(state) : null
-    return nodeId === null ? stay(notify(state, 'warning', 'Name the node: :prune NODE')) : listImages(state, nodeId)
+    return nodeId === null ? stay(notify(state, 'warning', 'Name the node: :prune NODE')) : askToPrune(state, nodeId)
   },
-  runOn: (state, { id }) => listImages(state, id),
+  runOn: (state, { id }) => askToPrune(state, id),
   whyNot: explainNoChangeNow,
 }
 
-function listImages(state: State, nodeId: string): Step {
+/** Reads the images of the node for the question. */
+export function askToPrune(state: State, nodeId: string): Step {
   const obstacle = findObstacle(state, { kind: 'prune', ...nodeTarget(state, nodeId), images: [], docker: [] })
   const cluster = state.swarm.reading?.cluster
   const entry = cluster?.nodeById.get(nodeId)

@@ -6,16 +6,16 @@ import { explainUnknownOverlay } from '../../../swarm/network/network-check.ts'
 import { findExpiredProbes } from '../../../swarm/network/probes.ts'
 import { DEFAULT_PROBE_IMAGE, explainInvalidProbeImage } from '../../../swarm/rules/images.ts'
 import { isSwarmOverlay } from '../../../swarm/snapshot/network.ts'
-import { findSelectedPart } from '../../screens/network-check/check-results.ts'
+import { findChecksTab, NETWORK_TAB } from '../../screens/checks/checks.ts'
+import { findSelectedPart, findShownCheck } from '../../screens/network-check/check-results.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { knownNetworksOf } from '../../state/address-use.ts'
 import { notify } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { explainMissingTasks } from '../../state/read-only-reason.ts'
 import { findResource } from '../../state/resource.ts'
-import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { goTo } from '../navigation/views.ts'
+import { openChecks } from '../navigation/open-checks.ts'
 import { startNetworkCheck, startPart, stopPart } from '../network/run-network-check.ts'
 import { requestChange } from './ask-question.ts'
 import { explainNoReading } from './review-membership.ts'
@@ -26,10 +26,11 @@ const OPTIONS = ['--traffic', '--ports', '--image']
 export const CHECK_NETWORK_COMMAND: PromptCommand = {
   name: 'check-network',
   aliases: ['ping'],
+  unlistedNames: ['che', 'chec', 'check'],
   description: 'can tasks reach each other? [NETWORK] [--traffic] [--ports]',
   argument: 'text',
   needs: [{ kind: 'networks' }],
-  run: state => (hasCheckToShow(state) ? stay(goTo(state, { kind: 'check-network' })) : checkNetwork(state, '')),
+  run: state => (hasCheckToShow(state) ? stay(openChecks(state, NETWORK_TAB)) : checkNetwork(state, '')),
   runWith: checkNetwork,
   listNextWords: (state, words) =>
     words.at(-1) === '--image'
@@ -47,7 +48,7 @@ export const CHECK_NETWORK_COMMAND: PromptCommand = {
 const RECENT_MS = 2 * MINUTE_MS
 
 const hasCheckToShow = (state: State): boolean =>
-  currentView(state).screen.kind !== 'check-network' &&
+  findChecksTab(state) !== NETWORK_TAB &&
   Object.values(state.swarm.networkCheck?.runs ?? {}).some(
     run => run !== undefined && (run.phase === 'running' || state.now - run.endedAt < RECENT_MS),
   )
@@ -59,9 +60,11 @@ function explainNoCheck(state: State): string | null {
 
 /** Handles Enter on the line of a part: starts the part, or stops it. */
 export function toggleSelectedPart(state: State): Step {
-  const [part, check] = [findSelectedPart(state), state.swarm.networkCheck]
+  const [part, check] = [findSelectedPart(state), findShownCheck(state)]
   if (part === null || check === null) return stay(state)
   if (check.runs[part]?.phase === 'running') return stopPart(state, part)
+  const refusal = explainNoCheck(state)
+  if (refusal !== null) return stay(notify(state, 'warning', refusal))
   if (part !== 'traffic')
     return andThen({ state, effects: [{ kind: 'allow-logins' }] }, next => startPart(next, { part }))
   return askForProbes(state, { network: check.scope.network, image: check.image, triesPorts: false }, false)

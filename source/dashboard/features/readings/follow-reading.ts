@@ -1,7 +1,7 @@
 import { findCreatedService } from '../../../operations/create-service.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSelectedRow } from '../../screens/panels/rows.ts'
-import { allIds, focusedPanel } from '../../screens/registry.ts'
+import { allIds, findPanel, focusedPanel } from '../../screens/registry.ts'
 import { notify, withNavigation, withView } from '../../state/change-state.ts'
 import { andThen, type Step } from '../../state/effect.ts'
 import { currentView } from '../../state/screen.ts'
@@ -56,7 +56,7 @@ function selectNewService(state: State, previous: State): State {
 
 /** `. Now selected: web`, or `''` if nothing is left to select. */
 function formatSelected(state: State): string {
-  const panel = focusedPanel(state)
+  const panel = findPanel(focusedPanel(state).detailsOf ?? currentView(state).focus)
   const row = findSelectedRow(state, panel)
   return row === null ? '' : `. Now selected: ${panel.fieldsOf(row, state).name ?? panel.idOf(row)}`
 }

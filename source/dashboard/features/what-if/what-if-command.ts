@@ -10,16 +10,16 @@ import { listMovesOfOutages } from '../../../operations/what-if/add-inventory.ts
 import { listWorkingNodes, type Outage, selectOutages } from '../../../operations/what-if/outage.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { Inventory } from '../../../swarm/cluster/inventory.ts'
+import { findChecksTab, WHAT_IF_TAB } from '../../screens/checks/checks.ts'
 import { selectedRow } from '../../screens/registry.ts'
 import type { PromptCommand } from '../../state/action.ts'
-import { notify, withSwarm, withView } from '../../state/change-state.ts'
+import { notify, withSwarm } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { findMeasuredMemory, mayReadNode } from '../../state/node-reports.ts'
 import { explainMissingTasks } from '../../state/read-only-reason.ts'
-import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { WhatIfEvent } from '../../state/what-if.ts'
-import { goTo } from '../navigation/views.ts'
+import { openChecksAtTop } from '../navigation/open-checks.ts'
 import { explainNoReading } from '../operations/review-membership.ts'
 
 export const WHAT_IF_COMMAND: PromptCommand = {
@@ -61,9 +61,9 @@ export function shareInventoryWithWhatIf(state: State): State {
   return withSwarm(state, { whatIf: { ...whatIf, inventory } })
 }
 
-/** Handles the key that refreshes. */
+/** Handles the key that refreshes, and Enter before the first what-if. */
 export const repeatShownWhatIf = (state: State): Step =>
-  currentView(state).focus === 'what-if' ? startWhatIf(state, state.swarm.whatIf?.words ?? []) : stay(state)
+  findChecksTab(state) === WHAT_IF_TAB ? startWhatIf(state, state.swarm.whatIf?.words ?? []) : stay(state)
 
 /** Handles Enter on a case. */
 export function playSelectedOutage(state: State): Step {
@@ -96,7 +96,7 @@ export function onWhatIfEvent(state: State, event: WhatIfEvent): State {
 }
 
 /** The last reading of a swarm without a leader would still show all managers. */
-function explainNoCopy(state: State): string | null {
+export function explainNoCopy(state: State): string | null {
   if (state.past !== null)
     return 'Only a live swarm can be copied. For a recording, use swarmtop what-if --simulate FILE'
   const isStale = ['no-leader', 'failed'].includes(state.swarm.polling.link.kind)
@@ -130,7 +130,7 @@ function startWhatIf(state: State, words: readonly string[]): Step {
   })
   const request = { outages, memoryByTask: findMeasuredMemory(state) }
   return {
-    state: withView(goTo(started, { kind: 'what-if' }), { selection: {} }),
+    state: openChecksAtTop(started, WHAT_IF_TAB),
     effects: [{ kind: 'what-if', requestId, host: reading.host, request }],
   }
 }

@@ -2,8 +2,6 @@ import type { Fact } from '../../components/facts/fact.ts'
 import { type ScreenRef, serviceIdOfScreen } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { CONTEXTS, describeContext } from '../contexts/contexts.tsx'
-import { DOCTOR } from '../doctor/doctor.tsx'
-import { CHECKED, explainDoctorRow } from '../doctor/explanation.ts'
 import { hasWork, MAINTENANCE } from '../maintenance/maintenance.tsx'
 import { MATRIX } from '../matrix/matrix-panel.tsx'
 import { NETWORKS, networkRowFacts } from '../networks/networks.tsx'
@@ -59,14 +57,6 @@ export const CONFIGS_SCREEN = screenWithDetails(CONFIGS, (state, { secret, usedB
 export const CONTEXTS_SCREEN = screenWithDetails(CONTEXTS, (state, context) => [
   textDetail(state, `Context ${context.name}`, () => describeContext(context)),
 ])
-
-export const DOCTOR_SCREEN = {
-  ...screenWith(DOCTOR),
-  details: (state: State): readonly Detail[] => {
-    const row = findSelectedRow(state, DOCTOR)
-    return [textDetail(state, 'Details', width => (row === null ? CHECKED : explainDoctorRow(state, row, width)))]
-  },
-} as const
 
 export const OPERATIONS_SCREEN = screenWithDetails(OPERATIONS_PANEL, (state, row) => [
   textDetail(state, 'Details', () => describeOperationRow(row)),

@@ -19,6 +19,7 @@ export const diagnosisOf = memoize((state: State): readonly Finding[] => {
     addressUseOf(state),
     knownNetworksOf(state),
     findAllHealth(state),
+    state.swarm.networkFaults,
   )
 })
 
@@ -31,8 +32,9 @@ const diagnoseCached = memoizeLast(
     addressUse: DiagnosisContext['addressUse'],
     networks: DiagnosisContext['networks'],
     health: DiagnosisContext['health'],
+    networkFaults: DiagnosisContext['networkFaults'],
   ) => {
-    const findings = diagnoseWithMaintenance(cluster, { ...observed, addressUse, networks, health })
+    const findings = diagnoseWithMaintenance(cluster, { ...observed, addressUse, networks, health, networkFaults })
     return reuserOf(cluster)(findings.filter(({ phase }) => phase !== 'starting'))
   },
 )

@@ -1,37 +1,50 @@
 import type { ReactNode } from 'react'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
-import type { Slot } from '../../../swarm/cluster/cluster.ts'
+import { findRemedyAction, type Remedy } from '../../../operations/remedies/remedy.ts'
+import type { Cluster, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import { explainFinding, explainSubject } from '../../../swarm/doctor/explain-finding.ts'
-import type { Finding } from '../../../swarm/doctor/finding.ts'
+import { type Finding, SEVERITIES } from '../../../swarm/doctor/finding.ts'
 import type { Subject } from '../../../swarm/doctor/subject.ts'
 import { useDashboardState } from '../../components/contexts.ts'
+import { drawLevel, SEVERITY_LOOKS } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
-import { ListRows } from '../../components/table/list.tsx'
 import { Table } from '../../components/table/table.tsx'
-import { type Span, span } from '../../components/text/row.ts'
-import { DANGER, KEY, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { type Row, type Span, span } from '../../components/text/row.ts'
+import { KEY, QUIET } from '../../components/theme/theme.ts'
 import type { KeyGroup } from '../../state/key-groups.ts'
-import { findAllHealth } from '../../state/node-reports.ts'
+import { keyHint, listChangeBindings } from '../../state/key-hints.ts'
+import { findAllHealth, mayReadNode } from '../../state/node-reports.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
+import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { findSelectedRow, listRows, measureList } from '../panels/rows.ts'
+import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatDownServices } from '../problems/down-services.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
 import { diagnosisOf } from './diagnosis.ts'
-import { type DoctorRow, keyOf, useExplanation } from './explanation.ts'
+
+/** A finding, or one of its subjects. */
+export type DoctorRow = {
+  readonly id: string
+  readonly finding: Finding
+  /** The object that Enter opens and that keys act on. `null` for a finding with several subjects. */
+  readonly subject: Subject | null
+  /** Whether the row is one of several subjects, below their finding. */
+  readonly isPart: boolean
+}
 
 /** The findings, the most severe first. Enter lists the subjects of a finding below it. */
 export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {
   name: 'doctor',
   title: 'Doctor',
   isCounted: true,
-  command: { aliases: ['dr'], argument: null, description: 'problems and tips' },
-  keys: state => KEYS_FOR_SUBJECT[findSelectedRow(state, DOCTOR)?.subject?.kind ?? 'managers'],
+  // Findings that arrive while another tab is open may be worse.
+  isUnsettled: state => !['doctor', 'finding'].includes(currentView(state).focus),
+  keys: listDoctorKeys,
   rows: state => listFindings(diagnosisOf(state), currentView(state).selectedParts.doctor ?? '', takenAt(state)),
   idOf: ({ id }) => id,
   fieldsOf: ({ finding, subject }, state) => {
@@ -53,7 +66,7 @@ export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {
       name: 'severity',
       rank: 0,
       sortBy: ({ finding }) => SEVERITIES.indexOf(finding.severity),
-      cell: ({ finding, isPart }) => (isPart ? span('') : SEVERITY_SIGNS[finding.severity]),
+      cell: ({ finding, isPart }) => (isPart ? span('') : drawLevel(SEVERITY_LOOKS[finding.severity])),
     },
     {
       name: 'finding',
@@ -77,11 +90,25 @@ export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {
     return { kind: subject.kind, id: subject.id }
   },
   taskOf: ({ subject }, state) => (subject?.kind === 'slot' ? findSlotTask(subject, state) : null),
-  nodeNeeds: ({ state }) => ({ health: listAllNodes(state) }),
+  nodeNeeds: ({ state }) => ({
+    health: listAllNodes(state).filter(id => mayReadAllNodes(state) || mayReadNode(state, id)),
+  }),
   measure: ({ state }) => measureList(state, DOCTOR, 3),
   empty: state => formatDownServices(state) ?? 'No problems and no tips',
   Component: Doctor,
 }
+
+export function listDoctorKeys(state: State): readonly KeyGroup[] {
+  return KEYS_FOR_SUBJECT[findSelectedRow(state, DOCTOR)?.subject?.kind ?? 'managers']
+}
+
+/** The row of several slots has the remedies of the first. */
+export function findRowRemedies({ finding, subject, isPart }: DoctorRow, cluster: Cluster): readonly Remedy[] {
+  return subject === null ? [] : findRemedies(finding, isPart ? subject : finding.subjects[0], cluster)
+}
+
+/** Simulated nodes need no login. */
+const mayReadAllNodes = (state: State): boolean => currentView(state).mayLogIn === true || isSimulated(state)
 
 const KEYS_FOR_SUBJECT: Readonly<Record<Subject['kind'], readonly KeyGroup[]>> = {
   node: ['node'],
@@ -116,26 +143,22 @@ function findSubjectScreen(subject: Subject): ScreenRef {
 
 function Doctor(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const below = useExplanation(findSelectedRow(state, DOCTOR), listRows(state, DOCTOR).length, pane)
-  const explanation = pane.hasDetails ? [] : below
-  const table = useTable(DOCTOR, pane, { below: explanation.length })
+  const table = useTable(DOCTOR, pane)
   return (
-    <Panel {...pane} note={noteUnreadNodes(state)} position={table.position}>
+    <Panel {...pane} position={table.position} caption={noteUnreadNodes(state)}>
       <Table {...table} />
-      <ListRows rows={explanation} />
     </Panel>
   )
 }
 
 /** No finding about a disk must not look like a good disk. The page of a node says why it was not read. */
-function noteUnreadNodes(state: State): string {
+function noteUnreadNodes(state: State): Row {
   const [nodeIds, health] = [listAllNodes(state), findAllHealth(state)]
   const readCount = nodeIds.filter(id => health.has(id)).length
   const isComplete = readCount === nodeIds.length || state.past !== null
-  return isComplete ? '' : `disk and clock read on ${readCount} of ${nodeIds.length} nodes`
+  const hint = mayReadAllNodes(state) ? '' : keyHint(state, 'read-now', key => `; ${key} logs in to the others`)
+  return isComplete ? [] : [span(` disk and clock read on ${readCount} of ${nodeIds.length} nodes${hint} `, QUIET)]
 }
-
-const SEVERITIES: readonly Finding['severity'][] = ['critical', 'degraded', 'advice']
 
 const takenAt = ({ swarm: { reading } }: State): number => reading?.cluster.snapshot.takenAt ?? 0
 
@@ -171,15 +194,10 @@ function identityOf(subject: Subject): string {
   return 'id' in subject ? subject.id : subject.kind
 }
 
-const SEVERITY_SIGNS: Readonly<Record<Finding['severity'], Span>> = {
-  critical: span('x', DANGER),
-  degraded: span('▲', WARNING),
-  advice: span('·', QUIET),
-}
-
 function drawFinding({ finding, subject, isPart }: DoctorRow, { state }: CellContext): Span {
   const now = takenAt(state)
   const { text } = explainFinding(finding, now)
+  if (finding.kind === 'network-fault' && !isPart) return span(text)
   if (subject === null) {
     const names = finding.subjects.slice(0, MAX_NAMES).map(({ name }) => name)
     return span(`${text}: ${names.join(', ')}${finding.subjects.length > MAX_NAMES ? ' …' : ''}`)
@@ -191,19 +209,22 @@ function drawFinding({ finding, subject, isPart }: DoctorRow, { state }: CellCon
 const MAX_NAMES = 20
 
 /**
- * The key of the first remedy, or the way to the screen where it works. Empty if the first remedy has no key: a node that is
- * down should be started, not removed.
+ * The key of the first remedy, or the way to choose it. A later remedy is no substitute: a node that is down should be
+ * started, not removed.
  */
-function drawKey({ finding, subject }: DoctorRow, { state }: CellContext): Span {
-  const cluster = state.swarm.reading?.cluster
-  if (cluster === undefined) return span('')
-  const open = keyOf(state, 'open')
-  if (subject === null) return span(open && `${open} list`, QUIET)
-  if (subject.kind === 'managers') return span(open && `${open} nodes`, QUIET)
-  if (subject.kind === 'network') return span(open && `${open} networks`, QUIET)
-  const actions = findRemedies(finding, subject, cluster).map(({ keyAction }) => keyAction)
-  // A later operation is no substitute for a first remedy without a key: it may remove a node.
-  const action = actions[0] ?? (actions.includes('why') ? 'why' : null)
-  const key = action === null ? '' : keyOf(state, action)
-  return span(action === null || key === '' ? '' : `${key} ${action.replaceAll('-', ' ')}`, KEY)
+function drawKey(row: DoctorRow, { state }: CellContext): Span {
+  const draw = (name: string, label: string, look = KEY): Span =>
+    span(
+      keyHint(state, name, key => `${key} ${label}`),
+      look,
+    )
+  const { subject } = row
+  if (subject === null || state.swarm.reading === null) return draw('open', 'list', QUIET)
+  const [first, ...others] = findRowRemedies(row, state.swarm.reading.cluster)
+  if (first?.keyAction && subject.kind !== 'managers')
+    return draw(first.keyAction, first.keyAction.replaceAll('-', ' '))
+  if (first && findRemedyAction(first) && listChangeBindings(state).length > 0) return draw('next-panel', 'choose')
+  if (subject.kind === 'managers' || subject.kind === 'network')
+    return draw('open', findSubjectScreen(subject).kind, QUIET)
+  return others.some(({ keyAction }) => keyAction === 'why') ? draw('why', 'why') : span('')
 }

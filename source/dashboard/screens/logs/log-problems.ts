@@ -12,7 +12,7 @@ import type { Passage } from '../../components/text/passage.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { FollowedLogStream, OpenLog } from '../../state/log.ts'
 import type { State } from '../../state/state.ts'
-import { drawWarnings } from '../problems/remedy-lines.ts'
+import { drawWarnings } from '../problems/advice-facts.ts'
 import { formatLogSource, listLogSources, tasksOfLog } from './log-sources.ts'
 
 /** Why lines are missing, one sentence for each reason, worst first. The rest of the log continues. */

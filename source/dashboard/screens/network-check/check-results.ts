@@ -1,6 +1,13 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { explainNetworkFault, listFaultLines } from '../../../swarm/network/explain-fault.ts'
-import { CHECK_PARTS, type CheckPart, EMPTY_PART, type PortResult } from '../../../swarm/network/network-check.ts'
+import {
+  CHECK_PARTS,
+  type CheckPart,
+  createCheckScope,
+  EMPTY_PART,
+  type PortResult,
+} from '../../../swarm/network/network-check.ts'
 import type { NetworkFault } from '../../../swarm/network/network-fault.ts'
 import {
   createNetworkReport,
@@ -9,21 +16,22 @@ import {
   summarisePart,
 } from '../../../swarm/network/network-report.ts'
 import { formatPortAnswers, ratePort } from '../../../swarm/network/published-ports.ts'
+import { DEFAULT_PROBE_IMAGE } from '../../../swarm/rules/images.ts'
 import { commandLine, type Fact, type FactLine, fact, factList } from '../../components/facts/fact.ts'
 import { VERDICT_LOOKS } from '../../components/pair-picture.ts'
 import { joinRows, type Row, type Span, span } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
-import { DANGER, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { DANGER, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { NetworkCheck, PartRun } from '../../state/network-check.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { Preferences, State } from '../../state/state.ts'
-import { factsPanel } from '../panels/facts-panel.tsx'
+import { advicePanel } from '../panels/advice-panel.tsx'
 import { findSelectedRow } from '../panels/rows.ts'
+import { troubleFacts, troubleHeading } from '../problems/advice-facts.ts'
 
 /** A line for each part of the check, then the faults, then everything that was not tested. */
-export const CHECK_RESULTS = factsPanel({
+export const CHECK_RESULTS = advicePanel({
   name: 'network-results',
   title: 'Result',
   longTitle: ({ swarm: { networkCheck: check } }) =>
@@ -35,14 +43,25 @@ export const CHECK_RESULTS = factsPanel({
   facts: state => {
     const { timeZone } = state.ui.preferences
     const key = keyHint(state, 'open', own => own)
-    const check = state.swarm.networkCheck
-    return check === null ? NO_FACTS : listFacts(check, timeZone, key, typesetterOf(state).glyphs.cross)
+    const check = findShownCheck(state)
+    return check === null ? NO_FACTS : listFacts(check, timeZone, key)
   },
-  hasNodeNames: true,
   empty: 'Network checks are not recorded',
 })
 
 const NO_FACTS: readonly Fact[] = []
+
+/** Before the first check, an empty one offers its parts. `null` in the past. */
+export const findShownCheck = ({ swarm: { networkCheck, reading }, past }: State): NetworkCheck | null =>
+  networkCheck ?? (reading === null || past !== null ? null : createEmptyCheck(reading.cluster))
+
+const createEmptyCheck = memoize(
+  (cluster: Cluster): NetworkCheck => ({
+    scope: createCheckScope(cluster, null),
+    image: DEFAULT_PROBE_IMAGE,
+    runs: {},
+  }),
+)
 
 export const reportOfCheck = memoize(({ scope, runs }: NetworkCheck): NetworkReport => {
   const results = CHECK_PARTS.flatMap(part => (runs[part]?.phase === 'done' ? [[part, runs[part].result]] : []))
@@ -72,32 +91,30 @@ export function drawTriedPorts({ swarm, ui }: State, serviceId: string): Row | n
 const drawPort = (port: PortResult): Span =>
   span(`port ${port.port} ${formatPortAnswers(port)}`, VERDICT_LOOKS[ratePort(port)])
 
-const listFacts = memoizeLast(
-  (check: NetworkCheck, zone: Preferences['timeZone'], key: string, cross: string): readonly Fact[] => {
-    const { faults, parts } = reportOfCheck(check)
-    const gaps = CHECK_PARTS.flatMap(part =>
-      (parts[part] ?? EMPTY_PART).gaps.flatMap(({ text, command }, index): readonly FactLine[] => [
-        { name: `${part} ${index}`, parts: [span(`${part}: `, WARNING), span(text)] },
-        ...(command === '' ? [] : [{ name: `${part} ${index} command`, ...commandLine('', command) }]),
-      ]),
-    )
-    const ports = (parts.ports ?? EMPTY_PART).ports.map(port => ({
-      name: `${port.serviceId} ${port.port}`,
-      parts: [span(`${port.service}: `), drawPort(port)],
-      opens: screenOf({ kind: 'service', id: port.serviceId }),
-    }))
-    return [
-      ...CHECK_PARTS.map(part => fact(part, ...drawRun(part, check.runs[part], zone, key))),
-      ...faults.flatMap(fault => listFaultFacts(fault, cross)),
-      ...factList('untested', gaps),
-      ...factList('tried', ports),
-    ]
-  },
-)
+const listFacts = memoizeLast((check: NetworkCheck, zone: Preferences['timeZone'], key: string): readonly Fact[] => {
+  const { faults, parts } = reportOfCheck(check)
+  const gaps = CHECK_PARTS.flatMap(part =>
+    (parts[part] ?? EMPTY_PART).gaps.flatMap(({ text, command }, index): readonly FactLine[] => [
+      { name: `${part} ${index}`, parts: [span(`${part}: `, WARNING), span(text)] },
+      ...(command === '' ? [] : [{ name: `${part} ${index} command`, ...commandLine('', command) }]),
+    ]),
+  )
+  const ports = (parts.ports ?? EMPTY_PART).ports.map(port => ({
+    name: `${port.serviceId} ${port.port}`,
+    parts: [span(`${port.service}: `), drawPort(port)],
+    opens: screenOf({ kind: 'service', id: port.serviceId }),
+  }))
+  return [
+    ...CHECK_PARTS.map(part => fact(part, ...drawRun(part, check.runs[part], zone, key))),
+    ...faults.flatMap(listFaultFacts),
+    ...factList('untested', gaps),
+    ...factList('tried', ports),
+  ]
+})
 
 const OFFERS: Readonly<Record<CheckPart, string>> = {
   tables: 'reads the tables of the nodes',
-  traffic: 'sends test packets, after a question',
+  traffic: 'sends test packets, after a confirmation',
   ports: 'tries the published TCP ports',
 }
 
@@ -108,16 +125,9 @@ function drawRun(part: CheckPart, run: PartRun | undefined, zone: Preferences['t
   return [span(text, VERDICT_LOOKS[verdict]), span(`  at ${formatClockTime(run.endedAt, zone)}`, QUIET)]
 }
 
-function listFaultFacts(fault: NetworkFault, cross: string): readonly Fact[] {
+function listFaultFacts(fault: NetworkFault): readonly Fact[] {
   const { text: title } = explainNetworkFault(fault)
   const id = `${title} ${fault.nodes.map(node => node.id)}`
   const opens = screenOf({ kind: 'node', id: fault.nodes[0]?.id ?? '' })
-  return [
-    { id, label: '', parts: [span(`${cross} ${title}`, DANGER)], isHeading: true, opens },
-    ...listFaultLines(fault).map(({ label, text, isCommand }) => ({
-      id: `${id} ${label}`,
-      label,
-      ...(isCommand ? commandLine('', text) : { parts: [span(text, label === 'cause' ? STRONG : PLAIN)] }),
-    })),
-  ]
+  return [{ ...troubleHeading(id, DANGER, title), opens }, ...troubleFacts(id, listFaultLines(fault))]
 }

@@ -40,7 +40,7 @@ export const PROBLEMS: PanelDefinition<ListedProblem, 'problems'> = {
   name: 'problems',
   title: 'Problems',
   isCounted: true,
-  isSkippedIfEmpty: true,
+  isSkipped: ({ state }) => listProblems(state).length === 0,
   isUnsettled: state => currentView(state).focus !== 'problems',
   worksWithoutTasks: true,
   rows: listProblems,
@@ -78,15 +78,21 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
   const notes = [drawActivateHint(state), nameHidden(hidden, width)].filter(({ length }) => length > 0)
   const bannerArea = { width: notes.length === 0 ? width : Math.floor(width / 2), height: 1 }
   const captions = banner === null || bannerHeight > 0 ? notes : [...drawBanner(state, banner, bannerArea), ...notes]
-  const caption = truncate(fitDomain(joinRows(captions), width), width)
+  // Without its own panel, the quorum has the upper border.
+  const lower = captions.length > 0 || hasQuorumPanel ? joinRows(captions) : drawChecksHint(state)
+  const caption = truncate(fitDomain(lower, width), width)
   return (
     <Unfaded>
       <Panel
         {...pane}
         title={title}
         isAlarming={!hasQuorumPanel && isQuorumAlarming(state)}
-        note={hasQuorumPanel ? noteTips(state) : drawQuorumNote(state, titleWidth(pane) - measure(title) - NOTE_MARGIN)}
-        caption={captions.length === 0 ? [] : addMargins(caption)}
+        note={
+          hasQuorumPanel
+            ? drawChecksHint(state)
+            : drawQuorumNote(state, titleWidth(pane) - measure(title) - NOTE_MARGIN)
+        }
+        caption={caption.length === 0 ? [] : addMargins(caption)}
       >
         {lines.length > 0 && (
           <List
@@ -210,10 +216,15 @@ function drawActivateHint(state: State): Row {
 const findTips = (state: State): readonly Finding[] =>
   diagnosisOf(state).filter(({ severity, phase }) => severity === 'advice' && phase === undefined)
 
-/** The number of tips, and the command that lists them. */
-function noteTips(state: State): string {
-  const { length } = findTips(state)
-  return length === 0 ? '' : `${formatCount(length, 'tip')} in :doctor`
+/** `4 tips · ! checks` */
+function drawChecksHint(state: State): Row {
+  const tipCount = findTips(state).length
+  const key = keyHint(state, 'checks', own => `${own} `) || ':'
+  return [
+    span(tipCount === 0 ? '' : `${formatCount(tipCount, 'tip')} · `, QUIET),
+    span(key, KEY),
+    span('checks', QUIET),
+  ]
 }
 
 /**

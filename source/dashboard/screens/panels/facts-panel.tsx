@@ -9,13 +9,8 @@ import type { PanelDefinition, PaneProps } from './panel.ts'
 import { findSelectedRow, listRows, measureList } from './rows.ts'
 import { useList } from './use-list.ts'
 
-type PageOptions<Name extends string> = Pick<PanelDefinition<Fact, Name>, 'name' | 'title' | 'empty'> &
-  Partial<
-    Pick<
-      PanelDefinition<Fact, Name>,
-      'longTitle' | 'command' | 'keys' | 'needs' | 'nodeNeeds' | 'inspects' | 'taskOf' | 'measure' | 'Component'
-    >
-  > & {
+export type PageOptions<Name extends string> = Pick<PanelDefinition<Fact, Name>, 'name' | 'title' | 'empty'> &
+  Partial<PanelDefinition<Fact, Name>> & {
     readonly facts: (state: State) => readonly Fact[]
     /** Shortens the names of nodes. Not for settings, where the domain is part of a value. */
     readonly hasNodeNames?: boolean
@@ -29,6 +24,7 @@ export function factsPanel<Name extends string>(options: PageOptions<Name>): Pan
     idOf: ({ id }) => id,
     fieldsOf: fact => ({ name: `${fact.label} ${textOfFact(fact)}` }),
     opens: ({ opens }) => opens ?? null,
+    actionOf: ({ action }) => action,
     copies: fact => fact.copies ?? fact.command ?? textOfFact(fact),
     measure: ({ state }) => measureList(state, panel) + WHOLE_FACT_ROWS,
     Component: pane => <FactsPage panel={panel} pane={pane} hasNodeNames={hasNodeNames} />,

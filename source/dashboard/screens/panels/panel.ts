@@ -1,4 +1,5 @@
 import type { ComponentType, ReactNode } from 'react'
+import type { RemedyAction } from '../../../operations/remedies/remedy.ts'
 import type { ObjectKind, Ref, ResourceRef } from '../../../swarm/api/references.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
@@ -43,8 +44,12 @@ export type PanelDefinition<T = unknown, Name extends string = string> = {
   readonly preselected?: (state: State) => string | null
   /** While this is true, a selection that the user has not made is not stored, so it can still change. */
   readonly isUnsettled?: (state: State) => boolean
-  /** Tab passes over the panel while it has no rows. */
-  readonly isSkippedIfEmpty?: true
+  /** The panel explains the selected row of the list with this name. Its selection ends when that list gets the focus. */
+  readonly detailsOf?: string
+  /** Whether Tab passes over the panel. */
+  readonly isSkipped?: (place: PanelPlace) => boolean
+  /** The remedy that Enter starts. */
+  actionOf?(row: T): RemedyAction | undefined
   /** The screen that Enter opens. */
   opens?(row: T, state: State): ScreenRef | null
   /** The object that `i` shows as YAML. Omitted: the task of the row, or the object of the screen. */

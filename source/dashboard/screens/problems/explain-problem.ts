@@ -3,6 +3,7 @@ import type { Slot } from '../../../swarm/cluster/cluster.ts'
 import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
+import { explainNetworkFault } from '../../../swarm/network/explain-fault.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
@@ -25,10 +26,15 @@ function listCauses(state: State, problem: BrokenObject): readonly Cause[] {
   if (service !== undefined) return listServiceCauses(state, problem, service, cluster)
   const node = cluster.nodeById.get(problem.id)
   if (node !== undefined) return listNodeCauses(state, problem, node, cluster)
-  return problem.findings.map(finding => ({
-    text: explainFinding(finding, swarmNow(state)).text,
-    age: finding.kind === 'root-ends' && finding.remainingMs <= 0 ? measureAge(state, finding.expiresAt) : null,
-  }))
+  return problem.findings.map(finding => {
+    if (finding.kind === 'network-fault')
+      return { text: explainNetworkFault(finding.fault).text, age: measureAge(state, finding.since, true) }
+    const hasExpired = finding.kind === 'root-ends' && finding.remainingMs <= 0
+    return {
+      text: explainFinding(finding, swarmNow(state)).text,
+      age: hasExpired ? measureAge(state, finding.expiresAt) : null,
+    }
+  })
 }
 
 /** The text for filters; `''` if the service or node is not broken. */

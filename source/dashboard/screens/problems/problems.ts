@@ -3,7 +3,8 @@ import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { type BrokenObject, findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
-import { DANGER, type Look, WARNING } from '../../components/theme/theme.ts'
+import { SEVERITY_LOOKS } from '../../components/level.ts'
+import type { Look } from '../../components/theme/theme.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import type { State } from '../../state/state.ts'
 import { diagnosisOf } from '../doctor/diagnosis.ts'
@@ -28,8 +29,7 @@ const findCached = memoizeLast((cluster: Cluster, findings: readonly Finding[]):
 const reuserOf = memoizeUntilChanged(createReuser<readonly BrokenObject[]>)
 const indexById = memoize((problems: readonly BrokenObject[]): Problems => new Map(problems.map(one => [one.id, one])))
 
-export const problemLook = ({ severity }: Pick<BrokenObject, 'severity'>): Look =>
-  severity === 'critical' ? DANGER : WARNING
+export const problemLook = ({ severity }: Pick<BrokenObject, 'severity'>): Look => SEVERITY_LOOKS[severity]
 
 /** The overview shows this many nodes and services without scrolling. They keep their places when a problem begins. */
 export const MAX_FIXED_ROWS = 6

@@ -17,7 +17,7 @@ import { hasVersionToReturnTo, judgePausedUpdate } from '../../../swarm/cluster/
 import { type Fact, factList } from '../../components/facts/fact.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
-import { listRemedyLines } from '../problems/remedy-lines.ts'
+import { listRemedyLines } from '../problems/advice-facts.ts'
 
 /** An operation that finishes an update that Swarm does not finish by itself. */
 export type WayToFinish = 'roll-back' | 'resume-update' | 'force-update'
@@ -59,8 +59,8 @@ export function finishFacts(entry: ClusterService, cluster: Cluster, keys: reado
   const remedies = guardRemedies(listFinishSteps(entry, cluster, keys, fixes), cluster, entry)
   // The service's page does not wrap, so a long instruction would push its command out of sight.
   return factList(
-    'what to do',
-    remedies.flatMap(remedy => listRemedyLines(remedy, { maxInlineLength: MAX_INLINE_LENGTH })),
+    'fix',
+    remedies.flatMap(remedy => listRemedyLines(remedy, MAX_INLINE_LENGTH)),
   )
 }
 

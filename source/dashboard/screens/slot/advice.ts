@@ -12,10 +12,10 @@ import { isInCrashLoop } from '../../../swarm/doctor/check-failures.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
-import { type Fact, fact, factList } from '../../components/facts/fact.ts'
+import { type Fact, fact } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
-import { QUIET, WARNING } from '../../components/theme/theme.ts'
-import { listRemedyLines } from '../problems/remedy-lines.ts'
+import { WARNING } from '../../components/theme/theme.ts'
+import { remedyFacts } from '../problems/advice-facts.ts'
 import { isUpdateStopped, listFinishSteps } from '../service/finish-update.ts'
 import { findHeldUpTask, hasExhaustedNetwork } from './next-steps.ts'
 import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
@@ -27,19 +27,9 @@ export function adviceFacts(context: SlotContext): readonly Fact[] {
   return [
     ...(retriedError === '' ? [] : [fact('error', span(retriedError, WARNING))]),
     ...(cause === '' ? [] : [fact('cause', span(cause))]),
-    ...remedyFacts('what to do', listAdvice(context)),
+    ...remedyFacts(listAdvice(context)),
   ]
 }
-
-/** Each step with its command. A step can take several rows, so several steps have bullets. */
-export const remedyFacts = (label: string, remedies: readonly Remedy[]): readonly Fact[] =>
-  factList(
-    label,
-    remedies.flatMap((remedy, index) => {
-      const lines = listRemedyLines(remedy, { bullet: remedies.length > 1 ? [span('· ', QUIET)] : [] })
-      return index > 0 && remedy.risks.length > 0 ? lines.map(line => ({ ...line, isSecondary: true as const })) : lines
-    }),
-  )
 
 function findCause(context: SlotContext): string {
   const { service, cluster, networks } = context

@@ -20,7 +20,7 @@ import { currentView } from '../../state/screen.ts'
 import { findObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { explainMissingLogs } from '../logs/log-problems.ts'
-import { listRemedyLines } from '../problems/remedy-lines.ts'
+import { remedyFacts } from '../problems/advice-facts.ts'
 import { findShownService } from '../shown-service.ts'
 import { countFreeRows } from './why-size.ts'
 
@@ -81,7 +81,7 @@ function logFacts(state: State, facts: readonly Fact[], failure: Failure, freeRo
   })
   const [answer] = answers
   const unreadable = answer?.task === failure.latest.task ? null : explainUnreadable(failure)
-  if (unreadable !== null) return [noteFact(unreadable), ...remedyFacts(failure)]
+  if (unreadable !== null) return [noteFact(unreadable), ...logDriverFacts(failure)]
   if (answer === undefined) return [noteFact('Reading the last lines…')]
   const tails = answers.map(({ resource }) => measureTail(state, facts, tailOf(resource).lines))
   const height = Math.max(1, Math.min(freeRows, Math.max(...tails.map(({ rows }) => rows))))
@@ -136,11 +136,9 @@ const LABEL = 'log'
 /** Has the ID of the first line, so that the selection stays when lines replace the note. */
 const noteFact = (text: string): Fact => ({ id: `${LABEL} 0`, label: LABEL, parts: [span(text, QUIET)] })
 
-function remedyFacts({ latest, service: { service }, cluster }: Failure): readonly Fact[] {
+function logDriverFacts({ latest, service: { service }, cluster }: Failure): readonly Fact[] {
   if (!discardsLog(latest.task) || !discardsLog(service.settings)) return []
-  return guardRemedies([logDriverRemedy(service, cluster)], cluster)
-    .flatMap(remedy => listRemedyLines(remedy))
-    .map(({ name, ...line }) => ({ id: `${LABEL} ${name}`, label: '', ...line }))
+  return remedyFacts(guardRemedies([logDriverRemedy(service, cluster)], cluster), '')
 }
 
 function explainUnreadable({ latest: { task, removedAt }, cluster }: Failure): string | null {

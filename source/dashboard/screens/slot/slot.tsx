@@ -2,6 +2,7 @@ import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotsDetail } from '../details/details.tsx'
+import { countAdviceRows } from '../panels/advice-panel.tsx'
 import { layoutTwo, lowerBand, MIN_ROWS_FOR_TWO, placeAlone, summaryHeight } from '../panels/layout.ts'
 import type { ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { ServiceSummary } from '../service/service-summary.tsx'
@@ -10,7 +11,7 @@ import { selectedTaskDetails } from '../tasks/task-details.ts'
 import { TASKS } from '../tasks/tasks.tsx'
 import { listNeededLogs } from './last-lines.ts'
 import { slotFacts } from './why.ts'
-import { measureFacts, WHY } from './why-panel.tsx'
+import { WHY } from './why-panel.ts'
 import { MIN_SUMMARY_HEIGHT, MIN_TASKS_HEIGHT } from './why-size.ts'
 
 /** The page of a slot: why it is in its state, and its tasks. */
@@ -32,7 +33,7 @@ export const SLOT_SCREEN = {
 /** The explanation is shown in full if it has the focus. In a small window, the other panels are then as small as possible. */
 function layoutSlot(state: State, body: Area): ScreenLayout {
   const { focus } = currentView(state)
-  const rows = measureFacts(state, body.width)
+  const rows = countAdviceRows(state, WHY, body.width)
   const parts = { upper: WHY, lower: [TASKS], beside: [], shownBeside: null, rows } as const
   if (focus !== 'story' || body.height - summaryHeight(body) < MIN_ROWS_FOR_TWO) return layoutTwo(body, focus, parts)
   const isTight = rows + BORDER_ROWS + MIN_TASKS_HEIGHT > body.height - summaryHeight(body)

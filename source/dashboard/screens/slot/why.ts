@@ -34,8 +34,9 @@ import { findResource } from '../../state/resource.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import { findObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
+import { remedyFacts } from '../problems/advice-facts.ts'
 import { findShownService } from '../shown-service.ts'
-import { adviceFacts, remedyFacts } from './advice.ts'
+import { adviceFacts } from './advice.ts'
 import { completedTaskFacts, failureFacts } from './failures.ts'
 import { networkFacts, nextStepFacts, updateFacts } from './next-steps.ts'
 import { explainObstacle, slotPlacementFacts } from './placement.ts'
@@ -272,7 +273,7 @@ const extraTaskFacts = ({ service, slot, cluster, now }: SlotContext): readonly 
     const { text, why } = explainFinding(finding, now)
     return [
       { id: finding.id, label: 'extra task', parts: [span(text, WARNING), span(`. ${why}`)] },
-      ...remedyFacts('remove it', findRemedies(finding, finding.subjects[0], cluster)),
+      ...remedyFacts(findRemedies(finding, finding.subjects[0], cluster)),
     ]
   })
 
@@ -282,6 +283,6 @@ function missingDataFacts({ slot, cluster }: SlotContext): readonly Fact[] {
   if (missing === null) return []
   return [
     { id: 'data', label: 'data', parts: [span(explainMissingData(missing), WARNING)] },
-    ...remedyFacts('get it back', guardRemedies(listDataRecoverySteps(missing, cluster), cluster)),
+    ...remedyFacts(guardRemedies(listDataRecoverySteps(missing, cluster), cluster)),
   ]
 }

@@ -1,45 +1,44 @@
 import type { ReactNode } from 'react'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { memoize } from '../../../basics/memoize.ts'
-import { ALL_NAMES, formatList } from '../../../basics/name-lists.ts'
-import { capitaliseFirstLetter } from '../../../basics/text.ts'
+import { formatCount } from '../../../basics/text.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { addInventoryToCases } from '../../../operations/what-if/add-inventory.ts'
 import {
-  ACCEPTANCE_HINT,
   compareBySurprise,
   compareCases,
-  explainCaseBriefly,
   formatCaseCounts,
-  formatCaseLine,
-  formatQuorumImpact,
-  summariseCase,
+  formatDowntime,
 } from '../../../operations/what-if/explain-case.ts'
 import type { Outage } from '../../../operations/what-if/outage.ts'
 import {
   CASE_RESULTS,
   identifyOutage,
+  isHarmful,
   isUneventful,
+  listFullNodes,
+  type ServiceImpact,
   type WhatIfCase,
 } from '../../../operations/what-if/what-if-case.ts'
 import { useDashboardState } from '../../components/contexts.ts'
+import { drawLevel } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
-import { BLANK_LINE, type Passage } from '../../components/text/passage.ts'
-import { type Span, span } from '../../components/text/row.ts'
-import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { addMargins, type Row, type Span, span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { DANGER, GOOD, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
 import type { WhatIf } from '../../state/what-if.ts'
-import { textDetail } from '../details/details.tsx'
-import { type Detail, type PanelDefinition, type PaneProps, screenWith } from '../panels/panel.ts'
-import { findSelectedRow, measureList } from '../panels/rows.ts'
+import type { CellContext, Column } from '../panels/column.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { useTable } from '../panels/use-list.ts'
 
 /** `found`: `null` until the outage has been simulated. */
 type CaseRow = { readonly outage: Outage; readonly found: WhatIfCase | null }
 
-const CASES: PanelDefinition<CaseRow, 'what-if'> = {
+/** A row for each outage, with the number of services for each effect. */
+export const CASES: PanelDefinition<CaseRow, 'what-if'> = {
   name: 'what-if',
   title: 'What if',
   rows: ({ swarm: { whatIf } }) => (whatIf === null ? NO_ROWS : listCaseRows(whatIf)),
@@ -62,28 +61,25 @@ const CASES: PanelDefinition<CaseRow, 'what-if'> = {
       name: 'lost',
       title: 'LOST',
       rank: 1,
-      minWidth: 18,
-      hasNodeNames: true,
+      minWidth: 14,
+      nameOf: ({ outage }) => outage.name,
       sortBy: ({ outage }) => outage.name,
       cell: ({ outage }) => span(outage.name, STRONG),
     },
-    {
-      name: 'effect',
-      title: 'EFFECT',
-      rank: 2,
-      minWidth: 12,
-      hasNodeNames: true,
-      cell: ({ found }) => (found === null ? span('…', QUIET) : drawEffect(found)),
-    },
+    { name: 'quorum', title: 'QUORUM', rank: 2, cell: drawQuorum },
+    countColumn('stays-down', 'STAY DOWN', 'DOWN'),
+    countColumn('without-data', 'WITHOUT DATA', 'NO DATA'),
+    countColumn('stays-short', 'FEWER TASKS', 'FEWER'),
+    { name: 'interrupted', title: 'DOWN FOR A TIME', rank: 4, isOptional: true, cell: drawInterrupted },
+    { name: 'note', title: 'NOTE', rank: 5, isOptional: true, cell: drawNote },
   ],
   isUnsettled: ({ swarm: { whatIf } }) => whatIf?.presumptions === null,
-  // The causes and remedies are below the list.
-  measure: ({ state, area }) => Math.min(measureList(state, CASES), Math.ceil(area.height / 2)),
-  empty: ({ past }) => (past === null ? ':what-if simulates the loss of each node and zone' : 'Cases are not recorded'),
+  empty: state =>
+    state.past === null
+      ? `${keyHint(state, 'open', key => key) || ':what-if'} simulates the loss of each node and zone, on a copy`
+      : 'Cases are not recorded',
   Component: Cases,
 }
-
-export const WHAT_IF_SCREEN = { ...screenWith(CASES), details: listCaseDetails } as const
 
 const NO_ROWS: readonly CaseRow[] = []
 
@@ -102,10 +98,12 @@ const listCaseRows = memoize(({ outages, cases, cluster, inventory }: WhatIf): r
 })
 
 function Cases(pane: PaneProps): ReactNode {
-  const note = formatProgress(useDashboardState())
+  const state = useDashboardState()
+  const error = state.swarm.whatIf?.error
+  const caption = error ? addMargins([drawLevel(DANGER, `The simulation failed: ${error}`)]) : drawAge(state)
   const table = useTable(CASES, pane)
   return (
-    <Panel {...pane} note={note} position={table.position}>
+    <Panel {...pane} note={formatProgress(state)} caption={caption} position={table.position}>
       <Table {...table} />
     </Panel>
   )
@@ -114,55 +112,50 @@ function Cases(pane: PaneProps): ReactNode {
 function formatProgress(state: State): string {
   const { whatIf } = state.swarm
   if (whatIf === null) return ''
-  const { cases, outages, presumptions, error, readAt } = whatIf
+  const { cases, outages, presumptions, error } = whatIf
   if (presumptions === null)
     return `${error === null ? 'simulated' : 'failed after'} ${cases.length} of ${outages.length}`
-  const ageMs = state.now - readAt
-  const age = `${formatShortDuration(ageMs - (ageMs % MINUTE_MS))} old${keyHint(state, 'read-now', key => `, ${key} repeats`)}`
-  const counts = formatCaseCounts(listCaseRows(whatIf).flatMap(({ found }) => found ?? []))
-  return ageMs < MINUTE_MS ? counts : `${counts} · ${age}`
+  return formatCaseCounts(listCaseRows(whatIf).flatMap(({ found }) => found ?? []))
 }
 
-function drawSign({ found }: CaseRow): Span {
-  if (found === null || isUneventful(found)) return span(' ')
-  return found.result === 'harmful' ? span('x', DANGER) : span('▲', WARNING)
+function drawAge(state: State): Row {
+  const ageMs = state.now - (state.swarm.whatIf?.readAt ?? state.now)
+  const hint = keyHint(state, 'read-now', key => `, ${key} repeats`)
+  return ageMs < MINUTE_MS ? [] : [span(` ${formatShortDuration(ageMs - (ageMs % MINUTE_MS))} old${hint} `, QUIET)]
 }
 
-const drawEffect = memoize((found: WhatIfCase): Span => span(summariseCase(found), isUneventful(found) ? GOOD : PLAIN))
-
-function listCaseDetails(state: State): readonly Detail[] {
-  const [row, { whatIf }] = [findSelectedRow(state, CASES), state.swarm]
-  if (row === null || whatIf === null) return []
-  const passages = [
-    ...(whatIf.error === null ? [] : [{ text: `The simulation failed: ${whatIf.error}`, look: DANGER }]),
-    ...(row.found === null ? [{ text: 'Not simulated yet', look: QUIET }] : describeCase(row.found)),
-    ...((whatIf.presumptions ?? []).length === 0 ? [] : [BLANK_LINE, { text: 'Presumed:', look: QUIET }]),
-    ...(whatIf.presumptions ?? []).map(text => ({ text, look: QUIET, sign: '· ' })),
-  ]
-  return [textDetail(state, `Without ${row.outage.name}`, () => passages)]
+function drawSign({ found }: CaseRow, { state }: CellContext): Span {
+  if (found === null) return span(' ')
+  if (isUneventful(found)) return span(typesetterOf(state).glyphs.done, GOOD)
+  return drawLevel(found.result === 'harmful' ? DANGER : WARNING)
 }
 
-/** Lines with the same remedy stand together above it, but no obvious effect moves up to a surprise. */
-const describeCase = memoize((one: WhatIfCase): readonly Passage[] => {
-  const { quorum, kind, lost, result, sampledFrom } = one
-  const facts = [
-    result === 'survives' && one.warnings.length === 0 && 'All services keep running',
-    quorum.hasQuorum && capitaliseFirstLetter(formatQuorumImpact(quorum)),
-    kind !== 'node' && `Lost: ${formatList(lost)}`,
-    sampledFrom.length > 0 && `This is the result of ${formatList(sampledFrom)}`,
-    result === 'harmful' && ACCEPTANCE_HINT,
-  ]
-  return [
-    ...[...Map.groupBy(explainCaseBriefly(one), ({ isObvious, remedy }) => `${isObvious} ${remedy}`).values()].flatMap(
-      lines => [
-        ...lines.map(line => ({
-          text: formatCaseLine(line, ALL_NAMES),
-          sign: line.isHarmful ? 'x ' : '▲ ',
-          signLook: line.isHarmful ? DANGER : WARNING,
-        })),
-        ...(lines[0]?.remedy ? [{ text: lines[0].remedy, sign: '  Remedy: ', signLook: STRONG }] : []),
-      ],
-    ),
-    ...facts.flatMap(text => (text === false ? [] : { text })),
-  ]
-})
+function drawQuorum({ found }: CaseRow): Span {
+  if (found === null) return span('…', QUIET)
+  const { hasQuorum, reachable, members, isAccepted } = found.quorum
+  return hasQuorum ? span(`${reachable} of ${members}`) : span('lost', isAccepted ? WARNING : DANGER)
+}
+
+function countColumn(effect: ServiceImpact['effect'], title: string, narrowTitle: string): Column<CaseRow> {
+  const cell = (row: CaseRow): Span => {
+    const services = listAffected(row, effect)
+    return span(String(services.length || ''), services.some(isHarmful) ? DANGER : WARNING)
+  }
+  return { name: effect, title, narrowTitle, rank: 3, isRight: true, cell }
+}
+
+const listAffected = ({ found }: CaseRow, wanted: ServiceImpact['effect']): readonly ServiceImpact[] =>
+  found?.services.filter(({ effect }) => effect === wanted) ?? []
+
+function drawInterrupted(row: CaseRow): Span {
+  const times = listAffected(row, 'interrupted').map(({ downMs }) => downMs ?? 0)
+  return span(times.length === 0 ? '' : `${times.length}, up to ${formatDowntime(Math.max(...times))}`)
+}
+
+function drawNote({ found }: CaseRow): Span {
+  if (found === null) return span('')
+  const count = found.warnings.length + listFullNodes(found).length
+  return count > 0
+    ? span(formatCount(count, 'warning'), WARNING)
+    : span(found.sampledFrom.length > 0 ? 'sampled' : '', QUIET)
+}

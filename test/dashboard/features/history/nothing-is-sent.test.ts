@@ -39,7 +39,9 @@ for (const [name, open] of [
         for (const { screen, focus } of everyPlace()) {
           for (const key of EVERY_KEY) {
             const app = openScreenAt(opened.copy(), screen, focus)
-            app.press(key, 'enter', 'y').settle()
+            // After a return to the present, Enter on a fix may ask.
+            if (app.press(key).state.past !== null) app.press('enter', 'y')
+            app.settle()
             assert.deepEqual(forbiddenEffects(app), [], `${key} on ${screen.kind}, ${focus}`)
             assert.equal(app.state.swarm.operations.question, null, `${key} on ${screen.kind}, ${focus}`)
             assert.deepEqual(liveStateOf(app.state).swarm.operations.running, [], `${key} on ${screen.kind}, ${focus}`)

@@ -38,7 +38,7 @@ describe('w on a service whose replicas all run', () => {
     assert.match(frameOf(app.state), /Why: web\.1.*log +Reading.*update +paused.*docker service rollback web/s)
     const facts = progressFacts(app.state)
     assert.deepEqual(textsUnder(facts, 'cause'), ['web.1 failed on w1: task: non-zero exit (1)'])
-    assert.deepEqual(textsUnder(facts, 'what to do'), [
+    assert.deepEqual(textsUnder(facts, 'fix'), [
       'Roll back first (u): docker service rollback web',
       'Fix the cause, then update again',
       'Or resume (U)',
@@ -70,7 +70,7 @@ describe('w on a service whose replicas all run', () => {
 
   test('names no keys in a read-only session', () => {
     const app = appWith(paused, { isReadOnly: true }, { screen: 'services' }).press('w')
-    assert.equal(textsUnder(progressFacts(app.state), 'what to do')[0], 'Roll back first: docker service rollback web')
+    assert.equal(textsUnder(progressFacts(app.state), 'fix')[0], 'Roll back first: docker service rollback web')
   })
 
   test('shows when its stalled update last made progress', () => {

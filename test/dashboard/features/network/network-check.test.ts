@@ -47,6 +47,30 @@ test('the three parts find their faults, leave nothing, and send no real packet'
   assert.equal(connect.mock.callCount(), 0)
 })
 
+test('faults stay in Problems and the doctor, with their age, until their part passes', async t => {
+  const { enter, press, pass, screen, state, simulator } = await open(t, 'split-network', { columns: 120, rows: 36 })
+  await enter(':check-network --traffic --ports')
+  await press('y')
+  await pass(180_000)
+  await press('1')
+  assert.match(screen(), /Problems 4 .* network +2 min\+ /s)
+  expectFrame('network-faults.120x36', state())
+  await press('!')
+  assert.match(screen(), /No traffic passes between node6 .*\(2 min ago\).* cause .* confirm .* fix /s)
+  expectFrame('network-faults.120x36', state())
+  for (const name of ['node5', 'node6']) simulator.world.machines[name].closedPorts = []
+  await enter(':check-network --ports')
+  await pass(10_000)
+  assert.match(screen(), /all answer/)
+  await press('1')
+  assert.match(screen(), /Problems 3 /)
+  await press('! left down enter')
+  await press('y')
+  await pass(60_000)
+  await press('1')
+  assert.match(screen(), /Problems 1 .*Large packets are lost/s)
+})
+
 test('a difference that ends in time is no fault, and the result reaches another screen', async t => {
   const { enter, press, pass, screen, simulator } = await open(t)
   await enter(':check-network')

@@ -151,11 +151,11 @@ describe('on the simulator', () => {
 
   test('home-lab has an image on one node, in a drain, a maintenance and a what-if', async t => {
     const { enter, press, screen } = await open(t, 'home-lab')
-    const missing = /recipes (?:probably stays|may stay) down: the image recipes:latest is missing on mini1 and nuc/
+    const missing = /recipes +(?:probably stays|may stay) down:? +the image recipes:latest is missing on mini1 and nuc/
     for (const command of [':drain mini2', ':what-if mini2', ':maintenance mini2']) {
       await enter(command)
       assert.match(screen(), missing, command)
-      assert.doesNotMatch(screen(), /recipes is down for|all good/, command)
+      assert.doesNotMatch(screen(), /recipes +is down for|all good/, command)
       await press('esc')
     }
   })

@@ -42,7 +42,7 @@ describe('a manager that is missing', () => {
 
     test(`and ${state} gets the unlock as the doctor's first remedy, with autolock only`, () => {
       const doctor = reading => show(appWith(reading, {}, { screen: 'doctor' }), 200, 50)
-      assert.match(doctor(withAutolock(reading)), /\. +│\n│ +· Unlock m3 if it has restarted.*docker swarm unlock/)
+      assert.match(doctor(withAutolock(reading)), /fix +· Unlock m3 if it has restarted.*\n.*docker swarm unlock/)
       assert.doesNotMatch(doctor(reading), /unlock/)
     })
   }

@@ -24,8 +24,12 @@ test('the screen fills as cases arrive, the worst first, with the measured memor
 })
 
 test('many services are counted in the list, and named below it', async t => {
-  const { state } = await open(t, ':what-if', { columns: 120, rows: 36 }, 'real-stacks')
+  const { state, press, screen } = await open(t, ':what-if', { columns: 120, rows: 36 }, 'real-stacks')
   expectFrame('real-stacks.120x36', state())
+  await press('tab down')
+  assert.match(screen(), /› ✗ +nextcloud_redis.*cause +its image keeps.*fix +Mount a volume/s)
+  await press('end')
+  assert.match(screen(), /assumes +· Images need no time to pull/)
 })
 
 test('Enter plays a case on a marked copy, where keys do not reach the swarm, and Esc returns', async t => {
@@ -100,9 +104,9 @@ test('an old result shows its age, R repeats it, and late cases are dropped', as
     Labels: { 'swarmtop.accept-risk': 'true' },
   }))
   await pass(61_000)
-  assert.match(screen(), /1 harmful · .* old, R repeats/)
+  assert.match(screen(), /1 harmful.* old, R repeats/s)
   await press('R')
-  assert.match(screen(), /1 degraded.*db stays down \(accepted\)/s)
+  assert.match(screen(), /1 degraded.*db +stays down \(accepted\)/s)
   const late = { kind: 'cases-found', requestId: first.requestId, part: first, now: state().now }
   assert.equal(update(state(), late).state.swarm.whatIf, state().swarm.whatIf)
 })

@@ -32,7 +32,7 @@ test('the details are those of the selected row', async t => {
 test('spare rows stay blank, also in a large terminal', async t => {
   for (const [place, titles] of [
     [':secrets', ['Secrets', 'Secret', 'Used']],
-    [':doctor', ['Doctor', 'Details']],
+    [':doctor', ['[Doctor', 'Details']],
     ['2', ['Nodes', 'Tasks', 'Node']],
     ['4', ['Tasks', 'Task']],
     ['6', ['Swarm']],

@@ -16,7 +16,7 @@ const SIZES = [
   [200, 50],
 ] as const
 
-const doctor: Partial<View> = { screen: { kind: 'doctor' }, focus: 'doctor' }
+const doctor: Partial<View> = { screen: { kind: 'checks' }, focus: 'doctor' }
 
 const healthy: Partial<ApiReading> = {
   ...wellReading,

@@ -201,14 +201,17 @@ describe("the tip for an idle node has the user's key", () => {
   })
 
   for (const [keys, tip, remedy] of [
-    [['B'], 'press B to rebalance', 'B  See which'],
-    [['Z'], 'press Z to rebalance', 'Z  See which'],
-    [[], 'type :rebalance', '· See which'],
+    [['B'], 'press B to rebalance', '\\(B\\)'],
+    [['Z'], 'press Z to rebalance', '\\(Z\\)'],
+    [[], 'type :rebalance', ' '],
   ] as const) {
     test(tip, () => {
       const app = appWith(reading, { bindings: rebindKeys(KEY_ACTIONS, { rebalance: keys }) })
       assert.match(frameOf(app.state), new RegExp(`Tip: w1 is idle; ${tip}`))
-      assert.match(frameOf(app.press(':').type('doctor').press('enter').state), new RegExp(`${remedy}.*:rebalance`))
+      assert.match(
+        frameOf(app.press(':').type('doctor').press('enter').state),
+        new RegExp(`▸ See which.*:rebalance ${remedy}`),
+      )
       for (const key of keys) assert.equal(app.press(key).view.screen.kind, 'rebalance')
     })
   }

@@ -256,7 +256,7 @@ describe('the problems', () => {
 
   test('Enter explains a node by its finding', () => {
     const frame = frameOf(focusProblems(appWith(troubledReading)).press('enter').state)
-    assert.match(readRows(frame, 'Doctor').find(row => row.startsWith('›')) ?? '', /m3/)
+    assert.match(readRows(frame, '[Doctor').find(row => row.startsWith('›')) ?? '', /m3/)
   })
 
   test('Enter explains an election, and opens the card for a lost quorum again', () => {

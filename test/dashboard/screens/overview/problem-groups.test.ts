@@ -54,7 +54,7 @@ function watch(services: Record<string, Parameters<typeof serviceSpec>[1]>): App
 const draw = ({ app }: AppOnSwarm) => frameOf(withUi(app.state, { size: { columns: 100, rows: 30 } }))
 const readProblems = (session: AppOnSwarm) =>
   readRows(draw(session), 'Problems').flatMap(row => (row.startsWith('Tip') ? [] : row.replace(/ \d+ (s|min)\b/, ':')))
-const readHint = (session: AppOnSwarm) => readPanel(draw(session), 'Problems').caption
+const readHint = (session: AppOnSwarm) => readPanel(draw(session), 'Problems').caption.replace(/.*! checks/, '')
 
 test('a node that is down shares the entry of its services, until the panel has the focus', () => {
   const session = watch({ db: ON_NODE5, queue: ON_NODE5 })

@@ -78,7 +78,7 @@ test('a paused update shows the failed task, the error and what to do', () => {
     'api.1 failed on w1: task: non-zero exit (137), killed (SIGKILL), often out of memory',
     'It has no memory limit, so w1 ran out of memory, or a program killed it',
   ])
-  assert.deepEqual(textsUnder(facts, 'what to do'), [
+  assert.deepEqual(textsUnder(facts, 'fix'), [
     'Roll back first (u): docker service rollback api',
     'On w1, check that it ran out of memory',
     "docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",

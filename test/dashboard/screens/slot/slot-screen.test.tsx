@@ -10,10 +10,10 @@ const thirdSlot = (service: string, view: StateFields['view'] = {}) =>
     { reading: troubledReading, view },
   )
 
-test('the explanation is between the service and the tasks of the slot, and has a pointer', () => {
+test('the explanation is between the service and the tasks of the slot', () => {
   const lines = renderScreen(thirdSlot('api'), 19)
   assert.deepEqual(upperBorders(lines), ['┌─ Service api ─┐', '┌─ Why: api.3 ─ 1-3 of 8 ─┐', '┏━ Tasks 2 ━┓'])
-  assert.match(lines[6], /^│ › now ▂ api\.3 is not running\. /)
+  assert.match(lines[6], /^│ now ▂ api\.3 is not running\. /)
 })
 
 test('with the focus, the explanation is shown in full and has the pointer only in the first row of a fact', () => {

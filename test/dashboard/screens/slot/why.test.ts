@@ -208,7 +208,7 @@ describe('a slot that fails', () => {
       'now: api.1 is not running. It keeps crashing',
       'failed: 4 × in 36 s on m1, w1: task: non-zero exit (137), killed (SIGKILL), often out of memory; last 5 s ago, about every 12 s',
       'cause: It has no memory limit, so w1 ran out of memory, or a program killed it',
-      "what to do: On w1, check that it ran out of memory: docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
+      "fix: On w1, check that it ran out of memory: docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
       'next: Next attempt in 3 s',
       'service: 0 of 1 running',
     ])
@@ -271,7 +271,7 @@ test('a paused update names the slot whose task failed', () => {
     lines.find(line => line.startsWith('update')) ?? '',
     /^update: paused: api\.1 failed on .*; no old task runs any more$/,
   )
-  assert.deepEqual(lines.slice(lines.indexOf(': · Or resume')).slice(1, 3), [
+  assert.deepEqual(lines.slice(lines.indexOf(': Or resume')).slice(1, 3), [
     ': ▲ Resumes the paused update of api: failing tasks may replace those that run',
     ': docker service update api',
   ])

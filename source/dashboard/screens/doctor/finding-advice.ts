@@ -1,0 +1,80 @@
+import { memoizeLast } from '../../../basics/memoize.ts'
+import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
+import { isDiagnostic, manualRemedy, mergeRemedies, type Remedy } from '../../../operations/remedies/remedy.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { CHECKED_TOPICS } from '../../../swarm/doctor/diagnose.ts'
+import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
+import { listFaultLines } from '../../../swarm/network/explain-fault.ts'
+import { type Fact, factList } from '../../components/facts/fact.ts'
+import { SEVERITY_LOOKS } from '../../components/level.ts'
+import { span } from '../../components/text/row.ts'
+import { QUIET } from '../../components/theme/theme.ts'
+import type { KeyBinding } from '../../state/key-bindings.ts'
+import { findKeyName } from '../../state/key-hints.ts'
+import type { State } from '../../state/state.ts'
+import { advicePanel } from '../panels/advice-panel.tsx'
+import { findSelectedRow } from '../panels/rows.ts'
+import { remedyFacts, troubleFacts, troubleHeading } from '../problems/advice-facts.ts'
+import { DOCTOR, type DoctorRow, findRowRemedies, listDoctorKeys } from './doctor.tsx'
+
+/** Explains the selected finding. Keys still act on its subject. */
+export const FINDING_ADVICE = advicePanel({
+  name: 'finding',
+  title: 'Details',
+  detailsOf: DOCTOR.name,
+  facts: listFacts,
+  preselected: state => listFacts(state).find(({ action }) => action !== undefined)?.id ?? null,
+  keys: listDoctorKeys,
+  inspects: (_, state) => askSelectedRow(state, DOCTOR.inspects),
+  taskOf: (_, state) => askSelectedRow(state, DOCTOR.taskOf),
+  empty: '',
+})
+
+function askSelectedRow<T>(state: State, ask?: (row: DoctorRow, state: State) => T | null): T | null {
+  const row = findSelectedRow(state, DOCTOR)
+  return row === null ? null : (ask?.(row, state) ?? null)
+}
+
+function listFacts(state: State): readonly Fact[] {
+  const [row, { reading }] = [findSelectedRow(state, DOCTOR), state.swarm]
+  return row === null || reading === null ? CHECKED : explainRow(row, reading.cluster, state.settings.bindings)
+}
+
+const CHECKED = factList(
+  'checked',
+  CHECKED_TOPICS.map(name => ({ name, parts: [span(name, QUIET)], hasBullet: true })),
+)
+
+const explainRow = memoizeLast((row: DoctorRow, cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] => {
+  const { finding, subject, isPart } = row
+  const { text, why } = explainFinding(finding, cluster.snapshot.takenAt)
+  const title = (isPart ? `${subject?.name}: ${text}` : text).replace(LAST_LINE_ENDS, '')
+  const heading = troubleHeading('finding', SEVERITY_LOOKS[finding.severity], title)
+  if (finding.kind === 'network-fault') {
+    const repeat = { label: 'then', text: `check the ${finding.part} again, in the tab Network` }
+    return [heading, ...troubleFacts('fault', [...listFaultLines(finding.fault), repeat])]
+  }
+  const remedies = listRemedies(row, cluster, keys)
+  return [
+    heading,
+    ...troubleFacts('finding', [{ label: 'why', text: why }]),
+    ...remedyFacts(remedies.filter(isDiagnostic), 'confirm'),
+    ...remedyFacts(remedies.filter(remedy => !isDiagnostic(remedy))),
+  ]
+})
+
+/** Errors often end with a line break, which would be shown as `␊`. */
+const LAST_LINE_ENDS = /[\n\r\u2028](?= |$)/g
+
+/** Each with its key. Several subjects get only the instructions: a command would name only the first. */
+function listRemedies(row: DoctorRow, cluster: Cluster, keys: readonly KeyBinding[]): readonly Remedy[] {
+  const { finding, subject } = row
+  if (subject === null)
+    return mergeRemedies(finding.subjects.flatMap(one => findRemedies(finding, one, cluster))).map(
+      ({ instruction, risks }) => ({ ...manualRemedy(instruction), risks }),
+    )
+  return findRowRemedies(row, cluster).map(remedy => {
+    const key = subject.kind === 'managers' ? '' : findKeyName(keys, remedy.keyAction ?? '')
+    return key === '' ? remedy : { ...remedy, instruction: `${remedy.instruction} (${key})` }
+  })
+}
