@@ -70,10 +70,7 @@ export function explainNetworkFault(fault: NetworkFault): FaultExplanation {
     case 'port':
       return {
         text: `Port ${fault.port} does not answer on ${names}`,
-        cause: fault.isRefused
-          ? 'refused: no task listens, or a firewall rejects it'
-          : 'no reply: a firewall drops it, or the node reaches no task',
-        fix: `check the firewall for ${fault.port}/tcp, and the target port of the service`,
+        ...explainPort(fault),
         confirm: { runOn: fault.origin, command: connectTo(fault.port), expected: 'fails' },
       }
     default:
@@ -83,6 +80,17 @@ export function explainNetworkFault(fault: NetworkFault): FaultExplanation {
 
 const LOST_UPDATE = `an update over port ${GOSSIP_PORT} was probably lost`
 const PING_HEADER_BYTES = 28
+
+function explainPort(fault: NetworkFault & { readonly kind: 'port' }): Pick<FaultExplanation, 'cause' | 'fix'> {
+  const { port, dataPathPort, isRefused } = fault
+  const fix = `check the firewall for ${port}/tcp, and the target port of the service`
+  if (isRefused) return { cause: 'refused: no task listens, or a firewall rejects it', fix }
+  if (dataPathPort === null) return { cause: 'no reply: a firewall probably drops it', fix }
+  return {
+    cause: `no reply: ${dataPathPort}/udp between the nodes is closed, or ${port}/tcp is`,
+    fix: `check ${dataPathPort}/udp with --traffic, then the firewall for ${port}/tcp`,
+  }
+}
 
 function explainBlockedTraffic(fault: NetworkFault & { readonly kind: 'blocked' }, runOn: string): FaultExplanation {
   const { port, suspect, nodes, peers } = fault

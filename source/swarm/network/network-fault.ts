@@ -23,8 +23,14 @@ export type FaultDetail =
   | { readonly kind: 'only-ping'; readonly lost: readonly PacketKind[] }
   /** Both are values of the network's option. */
   | { readonly kind: 'mtu'; readonly mtu: number; readonly workingMtu: number }
-  /** `origin`: the machine that has tried the port. */
-  | { readonly kind: 'port'; readonly port: number; readonly origin: string; readonly isRefused: boolean }
+  /** `origin`: the machine that has tried the port. `dataPathPort`: `null` in host mode. */
+  | {
+      readonly kind: 'port'
+      readonly port: number
+      readonly origin: string
+      readonly isRefused: boolean
+      readonly dataPathPort: number | null
+    }
 
 /** Equal for the same fault in another network or check. */
 export const identifyFault = (fault: NetworkFault): string =>

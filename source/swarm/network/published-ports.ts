@@ -4,20 +4,29 @@ import type { CheckGap, CheckScope, PartResult, PortAnswer, PortResult } from '.
 import { listSortedNodes, type NetworkFault, type NetworkNode } from './network-fault.ts'
 import { isServing, type NetworkTask, type NetworkTopology } from './topology.ts'
 
-/** A TCP port that should answer at the address of this node. */
-export type NodePort = { readonly service: Service; readonly port: number; readonly node: NetworkNode }
+/** A TCP port that should answer at the address of this node. `dataPathPort`: `null` in host mode, which needs no overlay. */
+export type NodePort = {
+  readonly service: Service
+  readonly port: number
+  readonly node: NetworkNode
+  readonly dataPathPort: number | null
+}
 
 export type TriedPort = NodePort & { readonly answer: PortAnswer }
 
 /** Ingress ports are on all nodes, and host ports on the nodes of their tasks. A service without a task has none. */
 export function listNodePorts(topology: NetworkTopology, scope: CheckScope): readonly NodePort[] {
-  const { nodes } = topology
+  const { nodes, dataPathPort } = topology
   const serving = listTasks(topology, scope).filter(isServing)
   return [...Map.groupBy(serving, ({ service }) => service)]
     .toSorted(([one], [other]) => compareNaturally(one.name, other.name))
     .flatMap(([service, own]) => [
-      ...listNumbers(service.ports, 'ingress').flatMap(port => nodes.map(node => ({ service, port, node }))),
-      ...own.flatMap(({ task, node }) => listNumbers(task.ports, 'host').map(port => ({ service, port, node }))),
+      ...listNumbers(service.ports, 'ingress').flatMap(port =>
+        nodes.map(node => ({ service, port, node, dataPathPort })),
+      ),
+      ...own.flatMap(({ task, node }) =>
+        listNumbers(task.ports, 'host').map(port => ({ service, port, node, dataPathPort: null })),
+      ),
     ])
 }
 
@@ -50,9 +59,10 @@ export function judgePorts(tried: readonly TriedPort[], origin: string): Pick<Pa
     const failed = answers.filter(isFailedPort)
     const nodes = listSortedNodes(failed.map(({ node }) => node))
     const isRefused = failed.every(({ answer }) => answer === 'refused')
-    return nodes.length === 0
-      ? []
-      : [{ kind: 'port', port, origin, isRefused, nodes, peers: [], networks: [], services: [service] }]
+    const place = { nodes, peers: [], networks: [], services: [service] }
+    return failed
+      .slice(0, 1)
+      .map(({ dataPathPort }) => ({ kind: 'port', port, origin, isRefused, dataPathPort, ...place }))
   })
   return { ports, faults }
 }

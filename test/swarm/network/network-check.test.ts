@@ -9,6 +9,7 @@ import { judgeTraffic, listTrafficTests } from '../../../source/swarm/network/ju
 import { createCheckScope, EMPTY_PART, notTested } from '../../../source/swarm/network/network-check.ts'
 import { createNetworkReport, formatCheckScope } from '../../../source/swarm/network/network-report.ts'
 import { chooseProbeSubnet } from '../../../source/swarm/network/probes.ts'
+import { judgePorts, listNodePorts } from '../../../source/swarm/network/published-ports.ts'
 import { buildTopology } from '../../../source/swarm/network/topology.ts'
 import { formatProbeResult, parseProbeResult } from '../../../source/swarm/rules/network-probe.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
@@ -281,3 +282,21 @@ test('the subnet of the probes is free, large enough, and not that of the last t
     ['198.18.0.0/24', '198.18.0.0/23', '198.18.1.0/24', '198.18.2.0/24'],
   )
 })
+
+for (const [mode, answer, expected] of [
+  ['ingress', 'silent', /^check 7789\/udp with --traffic, then .* 8080\/tcp$/],
+  ['ingress', 'refused', /^check the firewall for 8080\/tcp/],
+  ['host', 'silent', /^check the firewall for 8080\/tcp/],
+] as const) {
+  test(`a ${answer} ${mode} port has its own fix`, () => {
+    const { scope, topology } = build({ count: 1 })
+    const ports = [{ mode, protocol: 'tcp', published: 8080 }]
+    const tasks = topology.tasks.map(one => ({
+      ...one,
+      task: { ...one.task, ports },
+      service: { ...one.service, ports },
+    }))
+    const tried = listNodePorts({ ...topology, tasks, dataPathPort: 7789 }, scope).map(port => ({ ...port, answer }))
+    assert.match(explainNetworkFault(judgePorts(tried, 'n1').faults[0]).fix, expected)
+  })
+}
