@@ -143,6 +143,7 @@ function readCheckNetwork(flags: Flags, [network]: readonly string[], environmen
     network: network ?? null,
     image: flags.traffic ? image : null,
     triesPorts: flags.ports === true,
+    skipsDrained: flags.skipDrained === true,
     asJson: flags.json === true,
     waitMs: readWait(flags),
     options: readOptions(flags, environment),

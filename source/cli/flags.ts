@@ -151,6 +151,11 @@ export const FLAGS = {
     example: 'swarmtop check-network --ports',
     help: 'try the published TCP ports on the nodes',
   },
+  skipDrained: {
+    commands: ['check-network'],
+    example: 'swarmtop check-network --traffic --skip-drained',
+    help: 'leave drained nodes out of the check',
+  },
   onTrouble: {
     value: 'COMMAND',
     suggestions: { endings: [''] },

@@ -24,7 +24,11 @@ const COLUMNS = 80
 const MAX_ROWS = 30
 
 /** The verdict is the last line, so that it stays on a terminal. */
-export function formatNetworkReport(report: NetworkReport, isAscii: boolean): string {
+export function formatNetworkReport(report: NetworkReport, isAscii: boolean, skippable: readonly NamedNode[]): string {
+  const untested = CHECK_PARTS.flatMap(part => report.parts[part]?.gaps ?? []).map(({ nodes }) => nodes)
+  const isSkippable = (node: NamedNode): boolean => skippable.some(({ id }) => id === node.id)
+  const canSkip =
+    report.verdict === 'not-tested' && untested.some(nodes => nodes.length > 0 && nodes.every(isSkippable))
   const formatLine = ({ label, text, isCommand }: FaultLine): string =>
     `${label.padEnd(10)}${isCommand ? toPrintableCommand(text, isAscii) : text}`
   const sections = [
@@ -35,6 +39,7 @@ export function formatNetworkReport(report: NetworkReport, isAscii: boolean): st
       ...listFaultLines(fault).map(line => `  ${formatLine(line)}`),
     ]),
     [
+      ...(canSkip ? ['Drained nodes were not tested. To leave them out, add --skip-drained'] : []),
       `${report.scope.network ?? 'Overlay networks'}: ${formatNetworkVerdict(report)} (${formatCheckScope(report.scope)})`,
     ],
   ]
@@ -72,6 +77,7 @@ export function toNetworkJson({ scope, parts, verdict, faults, rows }: NetworkRe
     result: verdict,
     network: scope.network,
     nodes: scope.nodes,
+    skipped: scope.skipped,
     isSample: isSample(scope),
     checks: Object.fromEntries(
       CHECK_PARTS.map(part => [

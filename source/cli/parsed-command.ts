@@ -59,6 +59,7 @@ export type ParsedCommand =
       readonly network: string | null
       readonly image: string | null
       readonly triesPorts: boolean
+      readonly skipsDrained: boolean
       readonly asJson: boolean
       readonly waitMs: number
       readonly options: GivenOptions

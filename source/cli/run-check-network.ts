@@ -12,7 +12,7 @@ import type { Options } from '../dashboard/runtime/options.ts'
 import type { PartChoice, PartRequest } from '../dashboard/state/network-check.ts'
 import { readAllNetworks } from '../engine/network/part-context.ts'
 import { explainEngineProblem } from '../swarm/connection/engine-problem.ts'
-import { createCheckScope, explainUnknownOverlay } from '../swarm/network/network-check.ts'
+import { createCheckScope, explainUnknownOverlay, listSkippableNodes } from '../swarm/network/network-check.ts'
 import { createNetworkReport, type PartResults } from '../swarm/network/network-report.ts'
 import { explainLeftProbes, findExpiredProbes, listRemovalCommands, type ProbeObject } from '../swarm/network/probes.ts'
 import { EXIT_SIGNALS } from './exit-process.ts'
@@ -29,7 +29,7 @@ type CommandContext = {
 
 /** Checks the overlay networks, prints the result, and resolves with the exit code. */
 export async function runCheckNetwork(
-  { network, image, triesPorts, asJson, waitMs }: ParsedCommand & { kind: 'check-network' },
+  { network, image, triesPorts, skipsDrained, asJson, waitMs }: ParsedCommand & { kind: 'check-network' },
   { options, source, removeSignalHandlers }: CommandContext,
 ): Promise<number> {
   const { connection, read } = startReading(options, source)
@@ -52,7 +52,7 @@ export async function runCheckNetwork(
         image,
         expired: await offerRemoval(findExpiredProbes(services, networks.value, takenAt)),
       })
-    const scope = createCheckScope(cluster, network)
+    const scope = createCheckScope(cluster, network, skipsDrained)
     const requests = choices.map(choice => ({ ...choice, host, scope, isSimulated: scenario !== '' }))
 
     // A second signal must not interrupt the removal, nor must a closed terminal.
@@ -65,7 +65,7 @@ export async function runCheckNetwork(
     process.stdout.write(
       asJson
         ? `${visibleJson(JSON.stringify(toNetworkJson(report), null, 2))}\n`
-        : formatNetworkReport(report, options.isAscii),
+        : formatNetworkReport(report, options.isAscii, listSkippableNodes(cluster)),
     )
     return NETWORK_EXIT_CODES[report.verdict]
   } finally {

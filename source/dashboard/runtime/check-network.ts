@@ -78,7 +78,7 @@ const createSimulatedOrigin = (control: SimulationControl | null): PortOrigin =>
 /** The manager over ssh, or else this machine. */
 function findOrigin(
   endpoint: Endpoint,
-  { nodes, selfId }: NetworkTopology,
+  { nodes, allNodes, selfId }: NetworkTopology,
   { manager: { logins } }: PartContext,
 ): PortOrigin {
   if (endpoint.kind === 'ssh') {
@@ -90,7 +90,7 @@ function findOrigin(
     }
   }
   const own = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address))
-  const isInSwarm = nodes.some(({ address }) => own.includes(address) && !isLoopback(address))
+  const isInSwarm = allNodes.some(({ address }) => own.includes(address) && !isLoopback(address))
   // At the near end of a tunnel, the addresses of the nodes belong to other machines.
   const isSameNetwork = (ip: string): boolean =>
     endpoint.kind === 'unix' || (isInSwarm && !isLoopback(ip)) || isLoopback(endpoint.host) === isLoopback(ip)

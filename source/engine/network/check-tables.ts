@@ -111,7 +111,7 @@ class TableReader {
     client: EngineClient,
     node: NetworkNode,
     overlays: readonly Overlay[],
-    { nodes }: NetworkTopology,
+    { allNodes: nodes }: NetworkTopology,
   ): Promise<EngineResult<readonly TableDifference[]>> {
     const differences: (readonly TableDifference[])[] = []
     for (const overlay of overlays) {

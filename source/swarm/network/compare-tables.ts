@@ -1,5 +1,6 @@
 import { removePort } from '../rules/subnets.ts'
 import { isTerminal } from '../rules/task-states.ts'
+import type { Node } from '../snapshot/node.ts'
 import { asList, asObject, asText } from '../snapshot/read-field.ts'
 import type { NetworkNode } from './network-fault.ts'
 import { isServing, type NetworkTask, type Overlay } from './topology.ts'
@@ -69,7 +70,7 @@ export function findLastingDifferences(
  * `advertised`: the addresses that nodes report for themselves, by node ID. The manager has only the address from which
  * a worker connects, which differs behind NAT and on machines with several interfaces.
  */
-export type NodeAddresses = { readonly nodes: readonly NetworkNode[]; readonly advertised: ReadonlyMap<string, string> }
+export type NodeAddresses = { readonly nodes: readonly Node[]; readonly advertised: ReadonlyMap<string, string> }
 
 /** The tasks of a missing peer are not listed again. */
 export function compareTable(
@@ -80,7 +81,7 @@ export function compareTable(
 ): readonly TableDifference[] {
   const networkId = overlay.network.id
   if (table === null) return [{ kind: 'no-table', networkId, nodeId: owner.id, task: null }]
-  const addressOf = ({ id, manager, address }: NetworkNode): string =>
+  const addressOf = ({ id, manager, address }: Node): string =>
     advertised.get(id) ?? (manager === null ? address : removePort(manager.address))
   const known = new Set(nodes.map(addressOf))
   const hasStrangers = [...table.peers].some(address => !known.has(address))

@@ -17,6 +17,8 @@ export type CheckScope = {
   readonly nodes: readonly NamedNode[]
   readonly targets: readonly NamedNode[]
   readonly network: string | null
+  /** Drained nodes that the user has left out. */
+  readonly skipped: readonly NamedNode[]
 }
 
 export type PartResult = {
@@ -81,15 +83,25 @@ export function groupGaps(reasons: readonly (readonly [node: NamedNode, reason: 
 const MAX_NODES_FOR_ALL_PAIRS = 20
 const SAMPLED_TARGETS = 8
 
+/** Empty if all nodes are drained, because a check of no nodes would pass. */
+export function listSkippableNodes({ nodes }: Cluster): readonly NamedNode[] {
+  const drained = nodes.flatMap(({ node: { id, availability }, name }) =>
+    availability === 'drain' ? { id, name } : [],
+  )
+  return drained.length < nodes.length ? drained : []
+}
+
 /** The targets of a sample are spread evenly over the names, which often follow the zones. */
-export function createCheckScope(cluster: Cluster, network: string | null): CheckScope {
-  const sorted = cluster.nodes.toSorted((one, other) => compareNaturally(one.name, other.name))
+export function createCheckScope(cluster: Cluster, network: string | null, skipsDrained = false): CheckScope {
+  const skipped = skipsDrained ? listSkippableNodes(cluster) : []
+  const checked = cluster.nodes.filter(({ node }) => !skipped.some(({ id }) => id === node.id))
+  const sorted = checked.toSorted((one, other) => compareNaturally(one.name, other.name))
   const nodes = sorted.map(({ node, name }) => ({ id: node.id, name }))
-  if (nodes.length <= MAX_NODES_FOR_ALL_PAIRS) return { nodes, targets: nodes, network }
+  if (nodes.length <= MAX_NODES_FOR_ALL_PAIRS) return { nodes, targets: nodes, network, skipped }
   const usableIds = new Set(sorted.filter(({ node }) => explainNoProbe(node) === null).map(({ node }) => node.id))
   const usable = usableIds.size === 0 ? nodes : nodes.filter(({ id }) => usableIds.has(id))
   const targets = usable.filter((_, index) => (index * SAMPLED_TARGETS) % usable.length < SAMPLED_TARGETS)
-  return { nodes, targets, network }
+  return { nodes, targets, network, skipped }
 }
 
 export const isSample = ({ nodes, targets }: CheckScope): boolean => targets.length < nodes.length

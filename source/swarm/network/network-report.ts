@@ -79,9 +79,10 @@ export const listColumnNumbers = ({ nodes, targets }: CheckScope): readonly numb
   targets.map(target => nodes.findIndex(({ id }) => id === target.id) + 1)
 
 export const formatCheckScope = (scope: CheckScope): string =>
-  isSample(scope)
+  (isSample(scope)
     ? `a sample: each of ${scope.nodes.length} nodes against ${scope.targets.length}`
-    : formatCount(scope.nodes.length, 'node')
+    : formatCount(scope.nodes.length, 'node')) +
+  (scope.skipped.length > 0 ? `, without ${scope.skipped.length} drained` : '')
 
 export function formatNetworkVerdict({ verdict, faults, parts }: NetworkReport): string {
   if (verdict === 'fault') return formatCount(faults.length, 'fault')

@@ -18,6 +18,8 @@ export type NetworkTopology = {
   readonly selfId: string
   readonly dataPathPort: number
   readonly nodes: readonly NetworkNode[]
+  /** Also the nodes that are not checked. */
+  readonly allNodes: readonly Node[]
   /** Also the networks that are not checked. */
   readonly networks: readonly Network[]
   readonly overlays: readonly Overlay[]
@@ -56,6 +58,7 @@ export function buildTopology(reading: ApiReading, networks: readonly Network[],
     selfId: asText(NodeID),
     dataPathPort: asCount(asObject(Cluster).DataPathPort) || DEFAULT_DATA_PATH_PORT,
     nodes,
+    allNodes: [...known.values()],
     networks,
     overlays: networks
       .filter(network => isSwarmOverlay(network) && isChecked(network))

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { test } from 'node:test'
 import { apiManager, apiNode, apiService, apiTasks } from '../../helpers/builders/api.ts'
 import { STILL_SWARM, swarmtop } from '../../helpers/built-program.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 
 const check = (...args: string[]) => swarmtop(['check-network', ...args]).run()
@@ -72,3 +74,23 @@ test('ports are tried only at IP addresses of ready nodes, and the others count 
   assert.match(out, /web: port \d+ answers on 1 of 4 nodes, 3 not tested/)
   assert.equal(code, 3)
 })
+
+for (const [availabilities, flags, exitCode, namesFlag, end] of [
+  ['drain active active', '--traffic', 3, true, 'not fully tested (3 nodes)'],
+  ['drain active active', '--traffic --skip-drained', 0, false, 'traffic passes (2 nodes, without 1 drained)'],
+  ['drain active active', '--ports', 0, false, 'traffic not tested (3 nodes)'],
+  ['active pause active', '--traffic', 3, false, 'not fully tested (3 nodes)'],
+  ['drain pause active', '--traffic --skip-drained', 3, false, 'not fully tested (2 nodes, without 1 drained)'],
+  ['drain drain', '--traffic --skip-drained', 3, false, 'not fully tested (2 nodes)'],
+] as const) {
+  test(`${flags} has the exit code ${exitCode} on nodes with ${availabilities}`, async t => {
+    const file = `${temporaryFolder(t)}/drained.yaml`
+    const machines = availabilities
+      .split(' ')
+      .map((availability, index) => ({ name: `n${index}`, role: 'manager', availability }))
+    writeFileSync(file, JSON.stringify({ machines }))
+    const { code, out, error } = await check('--simulate', file, '--speed', '100', ...flags.split(' '))
+    assert.ok(out.endsWith(`${end}\n`), out + error)
+    assert.deepEqual([code, out.includes('--skip-drained')], [exitCode, namesFlag])
+  })
+}
