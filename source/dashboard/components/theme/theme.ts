@@ -71,7 +71,7 @@ export const CPU_LOOK: Look = { role: 'series-1' }
 export const MEMORY_LOOK: Look = { role: 'series-4' }
 
 /** The look of a used share, where 1 is all. `calm`: while there is room. */
-export const levelLook = (share: number, calm: Look = GOOD): Look =>
+export const levelLook = (share: number, calm: Look): Look =>
   share >= DANGER_SHARE ? DANGER : share >= WARNING_SHARE ? WARNING : calm
 
 const WARNING_SHARE = 0.8

@@ -27,6 +27,7 @@ import {
   DANGER,
   GOOD,
   type Look,
+  levelLook,
   MEMORY_LOOK,
   PLAIN,
   QUIET,
@@ -286,7 +287,7 @@ function usedFact(
   const share = used / capacity
   return fact(
     label,
-    meter(share, share > 0.9 ? WARNING : look),
+    meter(share, levelLook(share, look)),
     span(`${formatPercent(share).padStart(4)}  ${format(used)} of ${format(capacity)}`),
   )
 }

@@ -4,7 +4,7 @@ import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { SHARE } from '../../components/chart/value-axis.ts'
 import { type Row, type Span, span } from '../../components/text/row.ts'
-import { DANGER, levelLook, PLAIN, QUIET } from '../../components/theme/theme.ts'
+import { DANGER, type Look, levelLook, PLAIN, QUIET } from '../../components/theme/theme.ts'
 import { findNodeUsage } from '../../state/node-reports.ts'
 import type { UsageSample, UsageTable } from '../../state/observations.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
@@ -54,9 +54,9 @@ const listNodeRows = memoize((nodes: readonly ClusterNode[]): readonly TrendRow[
 )
 
 /** The share of all measured nodes together. */
-export function createTotalSeries(state: State, range: TimeRange, { resource, title }: UsedResource): Series {
+export function createTotalSeries(state: State, range: TimeRange, { resource, title, look }: UsedResource): Series {
   return {
-    ...createShareSeries(state, range, ({ nodes }) => sumShares(state, nodes, resource)),
+    ...createShareSeries(state, range, look, ({ nodes }) => sumShares(state, nodes, resource)),
     title,
     present: drawShare(sumPresentShares(state, resource)),
     detail: formatCoverage(state),
@@ -64,11 +64,11 @@ export function createTotalSeries(state: State, range: TimeRange, { resource, ti
 }
 
 function createNodeSeries(state: State, id: string, range: TimeRange, used: UsedResource): Series {
-  const { resource, title, formatRound } = used
+  const { resource, title, look, formatRound } = used
   const node = state.swarm.reading?.cluster.nodeById.get(id)?.node
   const share = findPresentShare(state, id, resource)
   return {
-    ...createShareSeries(state, range, ({ nodes }) => readUsed(nodes, id, resource)),
+    ...createShareSeries(state, range, look, ({ nodes }) => readUsed(nodes, id, resource)),
     title,
     present: node?.state === 'down' ? span('down', DANGER) : drawShare(share),
     detail: share === null || !node?.capacity[resource] ? '' : `of ${formatRound(node.capacity[resource])}`,
@@ -78,11 +78,12 @@ function createNodeSeries(state: State, id: string, range: TimeRange, used: Used
 const createShareSeries = (
   { swarm: { trends } }: State,
   range: TimeRange,
+  look: Look,
   read: (usage: UsageSample) => number | null,
 ): Omit<Series, 'title' | 'present'> => ({
   quantity: SHARE,
   shape: 'area',
-  createCurve: columns => colourValues(usagePoints(trends, range, columns, read), levelLook),
+  createCurve: columns => colourValues(usagePoints(trends, range, columns, read), share => levelLook(share, look)),
   widenScale: () => ({ base: 0, top: 1 }),
   formatPeak: formatPercent,
 })

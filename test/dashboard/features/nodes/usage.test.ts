@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { DEFAULT_PREFERENCES } from '../../../../source/dashboard/state/initial-state.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { startDashboard } from '../../../helpers/start-dashboard.ts'
 import { row } from '../../../helpers/terminal/dashboard-screen.ts'
 
@@ -126,4 +127,19 @@ test('the past shows the numbers of its time', async t => {
   assert.notEqual(readCpu(), earlier)
   await program.enter(':at 12:00:16')
   assert.equal(readCpu(), earlier)
+})
+
+test('the meters and graphs of a node have one colour for CPU and one for memory on all screens', async t => {
+  const program = await startDashboard(t, 'quiet-day', { columns: 160, rows: 40 })
+  for (const key of ['1', '2', '9']) {
+    await program.press(key)
+    await program.pass(12_000)
+    const lines = frameOf(program.state(), { depth: 256 }).split('\n')
+    const line = lines.find(text => /node4.*[■▁-█]/.test(text))
+    assert.deepEqual(
+      Array.from(line.matchAll(/38;5;(\d+)m[■▁-█]/g), ([, colour]) => colour).slice(0, 2),
+      ['75', '175'],
+      key,
+    )
+  }
 })
