@@ -157,7 +157,13 @@ export type TrendSample = {
  * One round of measurements. `nodes`: shares of each node's capacity. `services`: the sums over the measured tasks of
  * the largest services. `takenAt`: by this machine's clock.
  */
-export type UsageSample = { readonly takenAt: number; readonly nodes: UsageTable; readonly services: UsageTable }
+export type UsageSample = {
+  readonly takenAt: number
+  readonly nodes: UsageTable
+  readonly services: UsageTable
+  /** The round without the nodes that are late, whose last numbers it repeats. Omitted if none is late. */
+  readonly fresh?: UsageSample
+}
 
 /** A number for each ID, or NaN if it is not reported. Lists of plain numbers take a fraction of the memory of maps. */
 export type UsageTable = { readonly ids: readonly string[] } & { readonly [Name in keyof Usage]: readonly number[] }

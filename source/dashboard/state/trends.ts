@@ -6,6 +6,7 @@ import type { Cluster, SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { withSwarm } from './change-state.ts'
 import { displayNow } from './clock.ts'
+import { findNodeUsage } from './node-reports.ts'
 import type { Reading, RequestRates, TrendSample } from './observations.ts'
 import type { State } from './state.ts'
 import { mergeUsage, sampleUsage } from './usage-sample.ts'
@@ -16,8 +17,10 @@ export const MAX_TREND_SAMPLES = 1000
 /** Adds a sample for a new reading. `events`: the events since the previous reading. */
 export function addReadingToTrends(state: State, next: Reading, events: readonly SwarmEvent[]): readonly TrendSample[] {
   const { cluster, roundTripMs } = next
+  const updated = withSwarm(state, { reading: next })
+  const usage = new Map([...state.swarm.nodeReports.usage].filter(([id]) => findNodeUsage(updated, id) !== null))
   return addCountsToTrends(state.swarm.trends, {
-    at: displayNow(withSwarm(state, { reading: next })),
+    at: displayNow(updated),
     isSameSwarm: state.swarm.reading?.cluster.snapshot.clusterId === cluster.snapshot.clusterId,
     link: state.swarm.polling.link,
     loads: listLoads(state, cluster),
@@ -26,7 +29,7 @@ export function addReadingToTrends(state: State, next: Reading, events: readonly
       desired: cluster.desired,
       failures: countEndedTasks(events),
       roundTripMs,
-      ...sampleUsage(state.swarm.nodeReports, state.now, state.swarm.trends.at(-1)?.usage, (taskId, nodeId) =>
+      ...sampleUsage({ usage }, state.now, state.swarm.trends.at(-1)?.usage, (taskId, nodeId) =>
         mapServiceIds(cluster.nodeById.get(nodeId)?.tasks ?? []).get(taskId),
       ),
     },

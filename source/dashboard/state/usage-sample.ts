@@ -10,7 +10,7 @@ type FindServiceId = (taskId: string, nodeId: string) => string | undefined
  * clock. `previous` is kept until the next round is due, so the samples of one round share an object.
  */
 export function sampleUsage(
-  { usage }: NodeReports,
+  { usage }: Pick<NodeReports, 'usage'>,
   now: number,
   previous: UsageSample | undefined,
   findServiceId: FindServiceId,
@@ -23,13 +23,14 @@ export function sampleUsage(
   const ids = reports.map(({ nodeId }) => nodeId)
   const hasSameNodes = previous !== undefined && isSameList(previous.nodes.ids, ids)
   if (hasSameNodes && !isDue(previous, reports, now)) return { usage: previous }
-  const listShares = (name: keyof Usage) => reports.map(({ value }) => measureUsedShare([value], name) ?? Number.NaN)
-  const nodes = {
-    ids: hasSameNodes ? previous.nodes.ids : ids,
-    nanoCpus: listShares('nanoCpus'),
-    memoryBytes: listShares('memoryBytes'),
+  const createRound = (own: typeof reports, nodeIds: readonly string[] = own.map(one => one.nodeId)): UsageSample => {
+    const listShares = (name: keyof Usage) => own.map(({ value }) => measureUsedShare([value], name) ?? Number.NaN)
+    const nodes = { ids: nodeIds, nanoCpus: listShares('nanoCpus'), memoryBytes: listShares('memoryBytes') }
+    return { takenAt: now, nodes, services: keepLargest(sumByService(own, findServiceId)) }
   }
-  return { usage: { takenAt: now, nodes, services: keepLargest(sumByService(reports, findServiceId)) } }
+  const round = createRound(reports, hasSameNodes ? previous.nodes.ids : ids)
+  const fresh = reports.filter(({ at }) => now - at < MAX_ROUND_MS)
+  return { usage: fresh.length < reports.length ? { ...round, fresh: createRound(fresh) } : round }
 }
 
 /** Nodes are measured every 10 s. One late report leaves no gap. */

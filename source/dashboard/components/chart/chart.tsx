@@ -6,6 +6,7 @@ import { mergeSpans, type Row, type Span, span } from '../text/row.ts'
 import type { Typesetter } from '../text/typesetter.ts'
 import { FAINT, type Look, QUIET, WARNING } from '../theme/theme.ts'
 import { asciiOf } from './ascii-strokes.ts'
+import { labelGaps } from './bars.ts'
 import type { ChartValues, CurveShape } from './blessed-charts.ts'
 import type { Charts } from './load-charts.ts'
 import { type AxisScale, findAxisRow, toDots, toShare, type ValueAxis } from './value-axis.ts'
@@ -17,6 +18,8 @@ export type Curve = {
   readonly looks: readonly Look[]
   /** The values that were wanted, in the columns where they differ. */
   readonly targets?: ChartValues
+  /** `null` in the columns that were not measured. Omitted: all columns without a value. */
+  readonly measured?: ChartValues
 }
 
 type ChartProps = {
@@ -31,10 +34,11 @@ type ChartProps = {
 /** One curve beside its axis. Drawing is slow, so equal data is not drawn again. */
 export const Chart = memo(function Chart({ curve, shape, axis, axisWidth, marked = [] }: ChartProps): ReactNode {
   const { glyphs, isCoarse } = useTypesetter()
-  const { values, looks, targets = [] } = curve
+  const { values, looks, targets = [], measured = values } = curve
   const guides = marked.length * MIN_COLUMNS_PER_GUIDE <= values.length ? marked : []
 
   function drawCell(character: string, row: number, column: number): Span | null {
+    if (measured[column] === null && row === axis.labels.length - 1) return span(character, QUIET)
     if (character !== ' ') return span(isCoarse ? asciiOf(character) : character, looks[column])
     const target = targets[column]
     if (target != null && findAxisRow(axis, target) === row) return span(glyphs.line, WARNING)
@@ -45,6 +49,7 @@ export const Chart = memo(function Chart({ curve, shape, axis, axisWidth, marked
   const heights = values.map(value => (value === null ? null : toDots(axis, value)))
   const rows = useCharts()
     .drawCurve(heights, shape, axis.labels.length)
+    .map((text, row) => (row === axis.labels.length - 1 ? labelGaps(text, measured, isCoarse) : text))
     .map((text, row) => [
       span(`${axis.labels[row]} `.padStart(axisWidth), QUIET),
       ...joinCells(Array.from(text, (character, column) => drawCell(character, row, column))),
@@ -59,13 +64,13 @@ const MIN_COLUMNS_PER_GUIDE = 6
 export function drawSmallGraph(
   charts: Charts,
   { isCoarse }: Typesetter,
-  { values, looks }: Curve,
+  { values, looks, measured = values }: Curve,
   scale: AxisScale,
 ): Row {
   const blocks = charts.drawSparkline(values.map(value => (value === null ? null : toShare(scale, value))))
   return joinCells(
-    Array.from(blocks, (block, column) =>
-      block === ' ' ? null : span(isCoarse ? asciiOf(block) : block, looks[column]),
+    Array.from(labelGaps(blocks, measured, isCoarse), (block, column) =>
+      block === ' ' ? null : span(isCoarse ? asciiOf(block) : block, measured[column] === null ? QUIET : looks[column]),
     ),
   )
 }

@@ -41,7 +41,7 @@ export function GraphList({ panel, peers, pane }: GraphListProps): ReactNode {
   // With enough room, the graphs of all lists have the same columns.
   const longestOfAll = Math.max(...peers.map(peer => measureLongestName(peer.rows(state), measure)))
   const isAligned = measureCell(pane.width, longestOfAll) > TITLED_VALUE_WIDTH + WIDE_GRAPH_WIDTH
-  const nameWidth = isAligned ? longestOfAll : rowHeight === 1 ? measureLongestName(visible, measure) : 0
+  const nameWidth = isAligned ? longestOfAll : rowHeight === 1 ? measureLongestName(list.rows, measure) : 0
   const cellWidth = measureCell(pane.width, nameWidth)
   const labelWidth = Math.max(isAligned || !hasHeadings ? TITLED_VALUE_WIDTH : VALUE_WIDTH, ...labels)
 

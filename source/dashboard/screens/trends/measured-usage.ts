@@ -77,7 +77,7 @@ export function isUnmeasured(state: State): boolean {
   return nodeRequests.needs.usage.every(id => findNodeProblem(state, id, 'usage') !== null)
 }
 
-/** The last measurement of a node stays in the trends for some seconds after it has failed. */
+/** The last measurement of a node stays in the trends until the reading after its failure. */
 export const isReporting = (state: State, nodeId: string): boolean =>
   state.swarm.reading?.cluster.nodeById.get(nodeId)?.node.state !== 'down' &&
   findNodeProblem(state, nodeId, 'usage') === null

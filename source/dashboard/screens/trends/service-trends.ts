@@ -9,6 +9,7 @@ import type { TrendSample, UsageSample, UsageTable } from '../../state/observati
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { KEPT_SERVICES, readUsed } from '../../state/usage-sample.ts'
+import { listAllNodes } from '../usage/usage-table.ts'
 import {
   findUsageRange,
   formatCoverage,
@@ -56,13 +57,19 @@ function createServiceSeries(state: State, id: string, range: TimeRange, used: U
   const amount = findPresentUse(state, id, resource)
   const hasNoTasks = reading?.cluster.serviceById.get(id)?.running === 0
   const read = (usage: UsageSample) => (isComparable(state, usage) ? readUsed(usage.services, id, resource) : null)
+  // A service without a number had no task if all nodes were measured.
+  const nodeCount = listAllNodes(state).length
+  const readMeasured = (usage: UsageSample) => (usage.nodes.ids.length >= nodeCount ? 0 : read(usage))
   return {
     title,
     present: amount === null ? span(hasNoTasks ? 'no task' : '?', QUIET) : span(format(amount)),
     detail: amount !== null && resource === 'nanoCpus' ? 'cores' : '',
     quantity,
     shape: 'area',
-    createCurve: columns => colourValues(usagePoints(trends, range, columns, read), () => look),
+    createCurve: columns => ({
+      ...colourValues(usagePoints(trends, range, columns, read), () => look),
+      measured: usagePoints(trends, range, columns, readMeasured),
+    }),
     formatPeak: format,
   }
 }
@@ -88,31 +95,18 @@ function listServiceRows(state: State): readonly TrendRow[] {
   const { trends, reading } = state.swarm
   const latest = trends.findLast(({ usage }) => usage !== undefined)?.usage?.services
   if (reading === null || latest === undefined || isUnmeasured(state)) return NO_SERVICES
-  return rankServices(
-    reading.cluster.services,
-    findPeaks(state),
-    latest,
-    currentView(state).selection['service-trends'],
-  )
+  const selectedId = currentView(state).selection['service-trends']
+  return selectServices(reading.cluster.services, findPeaks(state), latest, selectedId)
 }
 
 const NO_SERVICES: readonly TrendRow[] = []
 
-/**
- * By their peaks, because present values would change the order with each measurement. Of many services, only the
- * largest are measured. One of these stays in the list when it loses all its tasks.
- */
-const rankServices = memoizeLast(
+/** Of many services, only the largest are measured. One of these stays in the list when it loses all its tasks. */
+const selectServices = memoizeLast(
   (services: readonly ClusterService[], peaks: Peaks, latest: UsageTable, selectedId: string | undefined) => {
     const isListed = ({ service: { id }, running }: ClusterService) =>
       services.length <= KEPT_SERVICES || id === selectedId || (running === 0 ? peaks.has(id) : latest.ids.includes(id))
-    const [mostCpu, mostMemory] = [findHighest(peaks, 'nanoCpus') || 1, findHighest(peaks, 'memoryBytes') || 1]
-    const measureSize = ({ id }: TrendRow) =>
-      (peaks.get(id)?.nanoCpus ?? 0) / mostCpu + (peaks.get(id)?.memoryBytes ?? 0) / mostMemory
-    return services
-      .filter(isListed)
-      .map(({ service: { id, name } }): TrendRow => ({ id, name }))
-      .sort((one, other) => measureSize(other) - measureSize(one))
+    return services.filter(isListed).map(({ service: { id, name } }): TrendRow => ({ id, name }))
   },
 )
 

@@ -1,6 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { type Area, BORDER_COLUMNS, BORDER_ROWS, titleWidth } from '../../components/area.ts'
+import { findGaps, gapSign } from '../../components/chart/bars.ts'
 import { Chart, type Curve } from '../../components/chart/chart.tsx'
 import { drawMarks, type Mark } from '../../components/chart/marks.ts'
 import { fitAxis, type ValueAxis } from '../../components/chart/value-axis.ts'
@@ -29,7 +30,7 @@ type LargeChartsProps = Area & {
 /** A chart for each series of the selected row, with its incidents. They stand side by side, unless the panel is high. */
 export function LargeCharts({ list, row, range, footer, width, height }: LargeChartsProps): ReactNode {
   const state = useDashboardState()
-  const { glyphs, keepName } = useTypesetter()
+  const { glyphs, keepName, isCoarse } = useTypesetter()
   const all = list.listSeries(state, row.id, range)
   const incidents = list.listIncidents(state, row.id).filter(({ at }) => at > range.from)
   const innerHeight = height - BORDER_ROWS - footer.length
@@ -44,8 +45,11 @@ export function LargeCharts({ list, row, range, footer, width, height }: LargeCh
   const caption = joinRows(Array<Row>(across).fill(times), span(glyphs.border.bottom.repeat(GAP), borderLook(false)))
   const during = ` ${formatSpan(state, range)}`
   const title = [span(keepName(row.name, titleWidth({ width, height }) - during.length), STRONG), span(during, QUIET)]
+  const hasGap = charts.some(({ curve }) => findGaps(curve.measured ?? curve.values).includes(true))
+  const gapNote = span(`${incidents.length > 0 ? '  ' : ''}${gapSign(isCoarse)} not measured`, QUIET)
+  const note = [...explainMarks(incidents, glyphs), ...(hasGap ? [gapNote] : [])]
   return (
-    <Panel {...{ width, height, title, caption, footer }} note={explainMarks(incidents, glyphs)}>
+    <Panel {...{ width, height, title, caption, footer, note }}>
       <WithCharts>
         <Box flexDirection={across === 1 ? 'column' : 'row'} columnGap={GAP}>
           <WidthContext value={area.width}>

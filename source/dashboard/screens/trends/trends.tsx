@@ -29,6 +29,7 @@ export const TRENDS_SCREEN = {
   name: 'trends',
   command: { aliases: ['trend', 'charts'], argument: null, description: 'trends' },
   panels: PANELS,
+  firstSorts: { 'service-trends': { column: 'cpu', isDescending: true } },
   layout: layoutTrends,
   hasCharts: () => true,
   Summary: SelectedTrend,

@@ -22,16 +22,16 @@ const draw = (shape, values, { targets = [], marked = [], isAscii = false } = {}
     { isAscii },
   )
 
-test('a line reaches from the lowest dot to the highest, and unknown values leave a gap', () => {
+test('a line reaches from the lowest dot to the highest, and unknown values leave a marked gap', () => {
   const values = [6, 6, null, 0, 0]
-  assert.deepEqual(draw('line', values), ['6 ⠉⠉', '0    ⣀⣀'])
-  assert.deepEqual(draw('line', values, { isAscii: true }), ['6 ""', '0    __'])
+  assert.deepEqual(draw('line', values), ['6 ⠉⠉', '0   ·⣀⣀'])
+  assert.deepEqual(draw('line', values, { isAscii: true }), ['6 ""', '0   ?__'])
 })
 
 test('an area is filled up to each value, 0 is a thin line, and a value above the axis fills its column', () => {
   const values = [0, null, 2, 2, null, 60]
-  assert.deepEqual(draw('area', values), ['6      ⣿', '0 ⣀ ⣶⣶ ⣿'])
-  assert.deepEqual(draw('area', values, { isAscii: true }), ['6      #', '0 _ ## #'])
+  assert.deepEqual(draw('area', values), ['6      ⣿', '0 ⣀·⣶⣶·⣿'])
+  assert.deepEqual(draw('area', values, { isAscii: true }), ['6      #', '0 _?##?#'])
 })
 
 test('a bar stays in its column', () => {

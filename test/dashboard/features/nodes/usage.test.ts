@@ -143,3 +143,11 @@ test('the meters and graphs of a node have one colour for CPU and one for memory
     )
   }
 })
+
+test('the trend of a task marks the time on another screen', async t => {
+  const program = await startDashboard(t, 'full-disk')
+  await program.press('4 7')
+  await program.pass(60_000)
+  await program.press('4')
+  assert.match(program.screen(), /CPU used [▁-█]·+[▁-█] peak/)
+})

@@ -29,14 +29,14 @@ function askNodes(names: readonly string[], refusing: readonly string[]): NodeRe
 test('each node has two graphs with its present values, and the selected one is large', () => {
   const text = textOf(measuredShop)
   assert.match(text, /^┌─ m1 last 15 min .*\n│ CPU used: 49% of 2 cores, peak 58% Memory used: 31% of 4 GiB/)
-  assert.match(text, /› m1 [▁-▇ ]+ 49% [▁-▇ ]+ 31% ┃\n┃ w1 [▁-▇ ]+ 60% .*\n┃ w2 .*\n┃ w3 down down ┃/)
+  assert.match(text, /› m1 [▁-▇·]+ 49% [▁-▇·]+ 31% ┃\n┃ w1 [▁-▇·]+ 60% .*\n┃ w2 .*\n┃ w3 down down ┃/)
   assert.match(text, /CPU \d+%, memory \d+% of all nodes/)
 })
 
 test('the services begin with the largest, and their heading names the scale', () => {
   assert.match(
     textOf(measuredShop, 'service-trends'),
-    /CPU used, 0 to 4 cores MEM used, 0 to 4 GiB ┃\n┃ › shop_storefront [▁-▇ ]+ 1\.55 [▁-▇ ]+ 2\.2 GiB/,
+    /CPU used↓, 0 to 4 cores MEM used, 0 to 4 GiB ┃\n┃ › shop_storefront [▁-▇·]+ 1\.55 [▁-▇·]+ 2\.2 GiB/,
   )
 })
 
@@ -46,7 +46,7 @@ test('a name that leaves no room has its graphs below it, and a click on them se
   const state = stateOn({ kind: 'trends' }, { ...fields, columns: 80, rows: 24 })
   const lines = frameOf(state).split('\n')
   const row = lines.findIndex(line => line.includes(name)) + 1
-  assert.match(lines[row], /^┃ +[▁ ]{20,} 0% /)
+  assert.match(lines[row], /^┃ +[▁·]{20,} 0% /)
   assert.deepEqual(clickTargetsOf(state)(10, row), { kind: 'row', panel: 'trends', id: nodeIdOf(name) })
 })
 
@@ -126,7 +126,7 @@ test('a partly measured swarm says so, and says what to do', () => {
 
 test('a node whose measurement has failed has no present value, and is not preselected', () => {
   const change = { ...measuredShop.change, nodeRequests: askNodes(['m1', 'w1', 'w2'], ['m1']) }
-  assert.match(textOf({ ...measuredShop, change }), /m1 [▁-▇ ]+ \? .*\n┃ › w1 [\s\S]*% on 2 of 3 nodes/)
+  assert.match(textOf({ ...measuredShop, change }), /m1 [▁-▇·]+ \? .*\n┃ › w1 [\s\S]*% on 2 of 3 nodes/)
 })
 
 test('the lists stay in their place when a node cannot be measured', () => {
@@ -181,7 +181,7 @@ test('the lists take turns in a small terminal, and their rows can be sorted and
   await program.press('tab')
   assert.match(
     program.screen(),
-    /┌─ shop_elasticsearch last[\s\S]*\[Services\].* 1-7 of [\s\S]*the largest of 60 services/,
+    /┌─ shop_catalog-api last[\s\S]*\[Services\].* 1-7 of [\s\S]*the largest of 60 services/,
   )
   await program.enter(':sort mem')
   assert.match(readRows(program.screen(), 'Nodes').slice(0, 3).join(), /MEM↓.*shop_elasticsearch.*shop_postgres/)
@@ -202,4 +202,54 @@ test('all six nodes are visible beside sixty services, which begin with the larg
   await program.pass(12_000)
   assert.equal(readRows(program.screen(), 'Nodes').filter(row => row.includes('prod-')).length, 6)
   assert.match(readPanel(program.screen(), 'Services').heading, / 1-5 of /)
+})
+
+test('the time on another screen is called not measured, in the large and the small graphs', async t => {
+  const program = await startDashboard(t, 'quiet-day')
+  for (const [key, ms] of [
+    ['9', 21_000],
+    ['7', 50_000],
+    ['9', 21_000],
+  ] as const) {
+    await program.press(key)
+    await program.pass(ms)
+  }
+  assert.match(readPanel(program.screen(), 'node1').heading, /· not measured/)
+  for (const title of ['node1', 'Nodes', 'Services'])
+    assert.match(readRows(program.screen(), title).join('\n'), /[⠁-⣿▁-▇]·+ not measured ·+[⠁-⣿▁-▇]/)
+})
+
+test('a service that had no task on measured nodes has a blank gap', () => {
+  const services = { ids: [], nanoCpus: [], memoryBytes: [] }
+  const trends = measuredShop.change.trends.map((sample, index) =>
+    index > 20 && index < 60 ? { ...sample, usage: { ...sample.usage, services } } : sample,
+  )
+  assert.match(
+    textOf({ reading: shopReading, change: { trends } }, 'service-trends'),
+    /› \w+ [▁-▇]+ [▁-▇]+·*[▁-▇]+ 1\.55/,
+  )
+})
+
+test('the graph of a dead node ends with its last measurement', async t => {
+  const program = await startDashboard(t, 'full-disk')
+  await program.press('9')
+  await program.pass(21_000)
+  await program.press('2 end K y 9')
+  await program.pass(20_000)
+  const countBlocks = name => program.screen().match(new RegExp(`${name} +([▁-▇]+)`))[1].length
+  const seconds = (40 * countBlocks('node5')) / countBlocks('node4')
+  assert.ok(seconds > 18 && seconds < 25, program.screen())
+})
+
+test('the services are sorted by their present CPU, and the heading marks it', async t => {
+  const program = await startDashboard(t, 'real-stacks')
+  await program.press('9')
+  await program.pass(3000)
+  const [heading, ...rows] = readRows(program.screen(), 'Services')
+  const cores = rows.map(row => Number(row.match(/ \d+\.\d\d /)[0]))
+  assert.match(heading, /CPU used↓/)
+  assert.deepEqual(
+    cores,
+    cores.toSorted((one, other) => other - one),
+  )
 })
