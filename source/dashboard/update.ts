@@ -42,7 +42,7 @@ import { followReading } from './features/readings/follow-reading.ts'
 import { freeMemory } from './features/readings/free-memory.ts'
 import { onReadingReceived } from './features/readings/receive-reading.ts'
 import { onNewClusterAnswered } from './features/recovery/recovery.ts'
-import { onSecretAnswered, onSecretEvent } from './features/secrets/ask-about-secrets.ts'
+import { onSecretAnswered, onSecretEvent, selectCreatedSecret } from './features/secrets/ask-about-secrets.ts'
 import { onResumed } from './features/time/resume.ts'
 import { setClock } from './features/time/set-clock.ts'
 import { nextDueAt, runDueTimers } from './features/time/timers.ts'
@@ -101,7 +101,9 @@ function handleLive(before: State, event: AppEvent): Step {
   const next = dispatch(state, event)
   if (next.state.past !== null) return next
   const advanced = [advanceSequences, advanceMaintenance, cancelUnwantedPlan].reduce(andThen, next)
-  const cancelled = andThen(advanced, next => cancelUnwantedLookup(selectNodeInTurn(next, state), state))
+  const cancelled = andThen(advanced, next =>
+    cancelUnwantedLookup(selectNodeInTurn(selectCreatedSecret(next), state), state),
+  )
   const read = andThen(cancelled, next => readNeededNodes(next, state, event))
   return andThen(read, next => ringIfWorse(next, state))
 }

@@ -1,7 +1,6 @@
 import { formatList } from '../../basics/name-lists.ts'
 import { findActiveBinding } from '../features/navigation/active-keys.ts'
 import { panelNames } from '../screens/registry.ts'
-import { listSecretActions } from '../screens/secrets/secret-actions.ts'
 import type { Action } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { formatKey, formatKeyGroup, type KeyGroup } from '../state/key-groups.ts'
@@ -36,8 +35,6 @@ export function formatNoEffect(
 
 /** Names the right key for users of other tools, or else says where this key works. */
 export function explainUnboundKey(state: State, key: string): string {
-  const commands = CHANGE_KEYS.includes(key) ? listSecretActions(state).map(([command]) => `:${command}`) : []
-  if (commands.length > 0) return `No key for that here. Use ${commands.join('  ')}`
   const hint = explainForeignKey(state, key)
   if (hint === null)
     return explainMisplacedKey(state, key) ?? explainForeignRefusal(state, key) ?? formatNoEffect(state, key)
@@ -46,9 +43,6 @@ export function explainUnboundKey(state: State, key: string): string {
     ? formatNoEffect(state, key, `${hint}.`)
     : `${formatKey(key)} only works ${place}. Here, ${hint}.`
 }
-
-/** These create, edit or remove an object on other screens or in other tools. */
-const CHANGE_KEYS: readonly string[] = ['+', 'a', 'e', 'r', 'd', 'D', 'x', 'delete', 'ctrl+d']
 
 const listPlaces = ({ settings: { bindings } }: State, key: string): readonly string[] => [
   ...new Set(bindings.flatMap(({ keys, group }) => (keys.includes(key) ? formatKeyGroup(group) : []))),
@@ -65,7 +59,7 @@ function explainMisplacedKey(state: State, key: string): string | null {
     return `${formatKey(key)} only works in simulations. This is a real swarm.`
   }
   if (actions.every(({ name }) => name.startsWith('remove-'))) {
-    return `${formatKey(key)} only removes ${formatList(actions.map(({ group }) => `${group}s`))}`
+    return `${formatKey(key)} only removes ${formatList(actions.flatMap(({ group }) => (group === 'secret' ? ['secrets', 'configs'] : `${group}s`)))}`
   }
   const { effect } = first
   const kind = first.group === 'machine' ? 'node' : first.group

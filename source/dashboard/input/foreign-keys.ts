@@ -27,6 +27,7 @@ const PHRASES = {
   mark: 'marks a row',
   'page-up': 'scrolls up',
   'remove-node': 'removes the node',
+  'remove-secret': 'removes it',
   'remove-service': 'removes the service',
   'remove-stack': 'removes the stack',
   'roll-back': 'rolls back',
@@ -45,7 +46,7 @@ type ForeignKey = { readonly keys: readonly string[] } & (
   | { readonly names: readonly (keyof typeof PHRASES)[]; readonly isTaken?: true }
 )
 
-const REMOVE = ['remove-node', 'remove-service', 'remove-stack'] as const
+const REMOVE = ['remove-node', 'remove-service', 'remove-stack', 'remove-secret'] as const
 
 /** The default keys of k9s, lazygit and htop that mean something else here, or nothing. */
 export const FOREIGN_KEYS: readonly ForeignKey[] = [

@@ -1,6 +1,7 @@
 import { sum } from '../../basics/amounts.ts'
 import { capitalise, formatCount } from '../../basics/text.ts'
 import type { Area } from '../components/area.ts'
+import { findShownSecretCommand } from '../features/forms/secret-commands.ts'
 import { activeKeyGroups } from '../features/navigation/active-keys.ts'
 import { formatRef } from '../features/navigation/crumbs.ts'
 import { CHECK_NETWORK_COMMAND } from '../features/operations/network-command.ts'
@@ -9,7 +10,6 @@ import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../featu
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { WHAT_IF_COMMAND } from '../features/what-if/what-if-command.ts'
 import { focusedPanel, selectedId } from '../screens/registry.ts'
-import { listSecretActions } from '../screens/secrets/secret-actions.ts'
 import { findInspectedObject, findSelectedTask } from '../screens/selection.ts'
 import { findShownNodeId } from '../screens/shown-service.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
@@ -133,10 +133,7 @@ function listOwnSections(state: State): readonly Section[] {
       : { title, cell: keyCell(state, binding, key) }
   })
   const commands = [
-    ...listSecretCells(state).map(cell => ({
-      title: cell.keys === ':remove' ? (formatMarks(state) ?? selected) : selected,
-      cell,
-    })),
+    ...listCommandCells(state, 'secret').map(cell => ({ title: selected, cell })),
     ...[...listCommandCells(state, 'node'), ...listWhatIfCells(state)].map(cell => ({
       title: formatNodes(state) ?? selected,
       cell,
@@ -191,6 +188,8 @@ function findSectionTitle(state: State, binding: KeyBinding, selected: string): 
         : formatServices(state)
     case 'stack':
       return marked ?? selected
+    case 'secret':
+      return binding.name === 'remove-secret' ? (marked ?? selected) : selected
     case 'everywhere':
       if (!ON_SELECTION.includes(binding.name)) return null
       return binding.name === 'logs' || binding.name === 'copy' ? (marked ?? selected) : selected
@@ -271,7 +270,7 @@ function listCommandCells(state: State, group: keyof typeof OBJECT_COMMANDS): re
   const isShown = group === 'stack' ? listShownStacks(state).length > 0 : activeKeyGroups(state).includes(group)
   if (!canChangeSwarm(state) || !isShown) return []
   return OBJECT_COMMANDS[group].flatMap(([name, label]) => {
-    const [command] = findCommands(name)
+    const [command] = findCommands(name).map(found => findShownSecretCommand(state, found) ?? found)
     if (command === undefined || command.whyNot?.(state, '') != null) return []
     // Without an argument, this command would do the same as its key.
     const choice = name === 'maint' ? { typed: `${command.name} ` } : { command: name }
@@ -291,15 +290,6 @@ function listWhatIfCells(state: State): readonly HelpCell[] {
   return [{ entry: commandEntry(WHAT_IF_COMMAND), keys: ':what-if', label: 'a node fails', isPossible: true }]
 }
 
-function listSecretCells(state: State): readonly HelpCell[] {
-  return listSecretActions(state).map(([command, label]) => ({
-    entry: { id: `command ${command}`, keys: [`:${command}`], text: label, words: [], choice: { command } },
-    keys: `:${command}`,
-    label,
-    isPossible: true,
-  }))
-}
-
 const OBJECT_COMMANDS = {
   node: [
     ['graceful', 'drain gently'],
@@ -307,6 +297,7 @@ const OBJECT_COMMANDS = {
     ['prune', 'unused images'],
   ],
   service: [['edit', 'edit as YAML']],
+  secret: [['prune', 'remove unused']],
   task: [['restart-task', '']],
   stack: [
     ['stop', 'scale all to 0'],

@@ -4,6 +4,7 @@ import { EDIT_SERVICE } from '../features/forms/edit-form.ts'
 import { INIT_SWARM } from '../features/forms/init-form.ts'
 import { JOIN_SWARM } from '../features/forms/join-form.ts'
 import { PROMOTE_OR_CHOOSE } from '../features/forms/promote-form.ts'
+import { SECRET_KEYS } from '../features/forms/secret-commands.ts'
 import { CREATE_SERVICE } from '../features/forms/service-form.ts'
 import { PAST_KEYS, TIME_KEYS } from '../features/history/past-keys.ts'
 import { INSPECT_KEYS } from '../features/inspect/inspect-keys.ts'
@@ -48,6 +49,7 @@ export const KEY_ACTIONS: readonly Action[] = [
   EDIT_SERVICE,
   ...SERVICE_SPEC_KEYS,
   ...STACK_KEYS,
+  ...SECRET_KEYS,
   ...SHELL_KEYS,
   ...TASK_KEYS,
   SWITCH_TOP,

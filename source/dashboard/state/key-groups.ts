@@ -11,6 +11,7 @@ export type KeyGroup =
   | 'node'
   | 'service'
   | 'stack'
+  | 'secret'
   | 'task'
   | 'top'
   | 'logs'
@@ -29,6 +30,7 @@ export const KEY_GROUP_TITLES: Readonly<Record<KeyGroup, string>> = {
   node: 'On a node',
   service: 'On a service',
   stack: 'On a stack',
+  secret: 'On a secret or config',
   task: 'On a task',
   top: 'In :top',
   logs: 'In logs',

@@ -37,6 +37,8 @@ export type View = {
    * the first visible column.
    */
   readonly selectedParts: Readonly<Partial<Record<string, string>>>
+  /** A secret or config that the user has created. It is selected as soon as its list has it. */
+  readonly createdName?: string | undefined
   readonly filter: Filter
   readonly sorts: Readonly<Partial<Record<string, Sort>>>
   /** For logs. Omitted until the user changes an option. */

@@ -51,7 +51,9 @@ describe('on a screen without nodes and services', () => {
       const hasOwnRemoval = screen === 'secrets' || screen === 'configs'
       assert.match(
         noticeAfter(state, 'ctrl+d'),
-        hasOwnRemoval ? /Use .*:remove/ : /^Ctrl\+D only removes nodes, services and stacks$/,
+        hasOwnRemoval
+          ? /^(Asking the swarm|No config is selected)/
+          : /^Ctrl\+D only removes nodes, services, stacks, secrets and configs$/,
       )
       assert.equal(runTypedCommand(state, 'remove').state.swarm.operations.question, null)
       assert.equal(noticeAfter(state, 't'), 'No service is selected here')

@@ -4,9 +4,8 @@ import { checkSecretName } from '../../../operations/secrets/create-secret.ts'
 import type { ObjectKind, Ref, ResourceRef } from '../../../swarm/api/references.ts'
 import { SECRET_KINDS, type SecretKind } from '../../../swarm/rules/secret-rules.ts'
 import { findInspectedDocument } from '../../screens/inspect/inspected-document.ts'
-import { findShownSecretKind } from '../../screens/secrets/secret-actions.ts'
 import { findInspectedObject } from '../../screens/selection.ts'
-import type { PromptCommand } from '../../state/action.ts'
+import type { Action, PromptCommand } from '../../state/action.ts'
 import { notify, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
@@ -41,6 +40,53 @@ export const SECRET_COMMANDS: Readonly<Record<SecretKind, readonly PromptCommand
       editConfig,
     ),
   ],
+}
+
+function explainNoSelection(state: State): string | null {
+  const kind = findShownSecretKind(state)
+  if (kind === undefined) return explainNoChangeNow(state)
+  return explainNoChange(state) ?? (findShownObject(state) === null ? `No ${kind} is selected` : null)
+}
+
+const explainNoChange = (state: State): string | null => explainNoChangeNow(state) ?? findSecretObstacle(state)
+
+const SECRET_KEY = { group: 'secret', yieldsKeys: true, whyNot: explainNoSelection } as const
+
+export const SECRET_KEYS: readonly Action[] = [
+  {
+    ...SECRET_KEY,
+    name: 'change-secret',
+    keys: ['e'],
+    description: 'rotate the secret, or edit the config',
+    barLabel: 'rotate',
+    formatBarLabel: state => (listedKindOf(state) === 'secret' ? 'rotate' : 'edit'),
+    run: state => (listedKindOf(state) === 'secret' ? rotate(state, 'secret', []) : editConfig(state, [])),
+  },
+  {
+    ...SECRET_KEY,
+    name: 'create-secret',
+    keys: ['n'],
+    description: 'new secret or config',
+    barLabel: 'new',
+    whyNot: explainNoChange,
+    run: state => createSecret(state, listedKindOf(state), []),
+  },
+  {
+    ...SECRET_KEY,
+    name: 'remove-secret',
+    keys: ['ctrl+d'],
+    description: 'remove the secret or config',
+    barLabel: 'remove',
+    run: state => removeSecrets(state, listedKindOf(state), []),
+  },
+]
+
+const listedKindOf = (state: State): SecretKind => findShownSecretKind(state) ?? 'secret'
+
+/** Defined for the lists of secrets and configs, and for the YAML of one. */
+function findShownSecretKind(state: State): SecretKind | undefined {
+  const { screen } = currentView(state)
+  return SECRET_KINDS.find(kind => screen.kind === `${kind}s` || screen.ref?.kind === kind)
 }
 
 /** The command that `:remove`, `:prune` or `:edit` stands for while secrets or configs are on the screen. */

@@ -10,11 +10,15 @@ import { createSequence, type SequenceTitle, type WayBack } from '../../../opera
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSecretUse, formatSecretUse } from '../../../swarm/cluster/secret-use.ts'
 import type { SecretKind } from '../../../swarm/rules/secret-rules.ts'
-import { notify } from '../../state/change-state.ts'
+import { rowIds } from '../../screens/registry.ts'
+import { notify, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
+import { currentView } from '../../state/screen.ts'
 import type { SecretEvent, SecretLookup } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
 import { fetchAgain } from '../connection/screen-resources.ts'
+import { listNamed } from '../navigation/find-by-name.ts'
+import { selectRow } from '../navigation/views.ts'
 import { askForOperations, askForSequence } from '../operations/ask-question.ts'
 import { canUndo, formatUndoKey, keepWayBack, remind } from '../operations/end-sequence.ts'
 import { findObstacle, withOperations } from '../operations/send-operation.ts'
@@ -40,9 +44,20 @@ export function onSecretAnswered(state: State, operation: Operation, outcome: Ou
   const kind = secretKindOf(operation)
   if (kind === undefined || outcome.kind === 'refused') return stay(state)
   const next = operation.kind === 'create-config' ? dropConfigDraft(state, operation.content) : state
-  return fetchAgain(operation.kind === `remove-${kind}` ? dropWaysBackTo(next, operation.name) : next, [
-    { kind: `${kind}s` },
+  const list = { kind: `${kind}s` } as const
+  if (operation.kind === `remove-${kind}`) return fetchAgain(dropWaysBackTo(next, operation.name), [list])
+  return fetchAgain(currentView(next).focus === list.kind ? withView(next, { createdName: operation.name }) : next, [
+    list,
   ])
+}
+
+/** Moves the selection to the secret or config that the user has created, unless the filter hides it. */
+export function selectCreatedSecret(state: State): State {
+  const { focus, createdName } = currentView(state)
+  if (createdName === undefined) return state
+  const id = listNamed(state, focus === 'secrets' ? 'secret' : 'config').find(({ name }) => name === createdName)?.id
+  if (id === undefined) return state
+  return selectRow(withView(state, { createdName: undefined }), focus, rowIds(state, focus).includes(id) ? id : null)
 }
 
 function dropWaysBackTo(state: State, removed: string): State {

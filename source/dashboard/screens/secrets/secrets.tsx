@@ -5,7 +5,6 @@ import { AGE_WIDTH, formatAge, formatOwnLabels } from '../../../swarm/cluster/do
 import { findSecretUse, formatSecretUse, type SecretUse } from '../../../swarm/cluster/secret-use.ts'
 import { readSecretList, type Secret } from '../../../swarm/snapshot/secret.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
-import { useDashboardState } from '../../components/contexts.ts'
 import { type Fact, fact } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { QUIET, WARNING } from '../../components/theme/theme.ts'
@@ -20,7 +19,6 @@ import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
 import { usersOfConfig, usersOfSecret } from '../resources/used-by.ts'
 import { usedByColumn } from '../resources/used-by-column.ts'
-import { listSecretActions } from './secret-actions.ts'
 
 /** A secret or a config, and the services that use it. */
 type SecretRow = { readonly secret: Secret; readonly usedBy: readonly string[]; readonly use: SecretUse | null }
@@ -126,18 +124,12 @@ export const CONFIGS: PanelDefinition<SecretRow, 'configs'> = {
 }
 
 function Secrets(pane: PaneProps): ReactNode {
-  return <ResourceTable panel={SECRETS} pane={pane} resource={{ kind: 'secrets' }} note={useCommands()} />
+  return <ResourceTable panel={SECRETS} pane={pane} resource={{ kind: 'secrets' }} />
 }
 
 function Configs(pane: PaneProps): ReactNode {
-  return <ResourceTable panel={CONFIGS} pane={pane} resource={{ kind: 'configs' }} note={useCommands()} />
+  return <ResourceTable panel={CONFIGS} pane={pane} resource={{ kind: 'configs' }} />
 }
-
-/** The key bar has only keys. */
-const useCommands = (): string =>
-  listSecretActions(useDashboardState())
-    .map(([command]) => `:${command}`)
-    .join('  ')
 
 function formatUse({ use, usedBy }: Omit<SecretRow, 'secret'>): string {
   if (use === null) return 'unused'
@@ -156,6 +148,8 @@ export const secretFacts = (state: State, secret: Secret): readonly Fact[] => [
 function listLikeSecrets(kind: 'secrets' | 'configs', usersOf: (id: string, cluster: Cluster) => readonly string[]) {
   return {
     isCounted: true,
+    // During a search in the past, `n` goes to the next hit.
+    keys: ({ past }: State) => (past?.searchText ? [] : (['secret'] as const)),
     needs: [{ kind }],
     rows: createResourceRows({ kind }, (answer, cluster) =>
       readSecretList(answer)

@@ -17,7 +17,7 @@ for (const [kind, title, command, other] of [
 
   test(`the ${kind} are listed with their ages`, () => {
     const lines = linesWith(resourcesWith({ kind }, { value }))
-    assert.match(lines[0], new RegExp(`^┏━ ${title} 1 ━ :rotate .*:prune ${command} ━┓`))
+    assert.match(lines[0], new RegExp(`^┏━ ${title} 1 ━┓`))
     assert.equal(lines[2], '┃ › shop_tls 3 h ago 2 h ago unused q4n8 ┃')
   })
 
