@@ -7,6 +7,7 @@ export type CommandSystem = { readonly isRoot: boolean; readonly packageManager:
 
 export const UPGRADE = '@upgrade'
 export const REBOOT_DUE = '@reboot-due'
+export const UPGRADE_ALL_NODES = `maintenance all --reboot -- ${UPGRADE}`
 
 /** `sudo`: the start of a command that needs root. A maintenance stores the name, because its nodes may differ. */
 const BUILT_IN_COMMANDS: Readonly<Record<string, Readonly<Record<PackageManager, (sudo: string) => string>>>> = {

@@ -3,7 +3,7 @@ import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
-import { UPGRADE } from '../../../operations/maintenance/built-in-commands.ts'
+import { UPGRADE_ALL_NODES } from '../../../operations/maintenance/built-in-commands.ts'
 import { checkBusyManagers } from '../../../operations/maintenance/check-access.ts'
 import { findQuorumObstacle } from '../../../operations/maintenance/check-node.ts'
 import { findChangesMeanwhile } from '../../../operations/maintenance/find-changes.ts'
@@ -88,7 +88,7 @@ function noRunLines(state: State): readonly MaintenanceLine[] {
   ]
 }
 
-const UPGRADE_HINT = `To let swarmtop upgrade the nodes: :maintenance all --reboot -- ${UPGRADE}`
+const UPGRADE_HINT = `To run a command on one or all nodes: :${UPGRADE_ALL_NODES}`
 
 function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null): readonly MaintenanceLine[] {
   const { maintenance } = run
