@@ -16,7 +16,11 @@ for (const [columns, rows, headings] of [
     await enter(':service billing-staging_migrate-database')
     assert.match(screen(), /replicated job, 1\/1 completed ·/)
     await enter(':node prod-mgr-hel1-03')
+    assert.match(screen(), /· ● manager ·/)
+    assert.doesNotMatch(screen(), /Reachable/)
     await press('M')
-    assert.match(screen(), /hel1-03 +Manager +Ready/)
+    assert.match(screen(), /hel1-03 +● manager +Ready/)
+    await press('6')
+    assert.match(screen(), /fsn1-01 .*★ Leader.*\n.*hel1-03 .*● manager/)
   })
 }

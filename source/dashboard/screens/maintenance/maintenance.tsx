@@ -26,7 +26,7 @@ import {
 } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { drawManagerRole } from '../nodes/manager-status.ts'
+import { drawRole } from '../nodes/manager-status.ts'
 import { drawTaskCount } from '../nodes/nodes.tsx'
 import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
@@ -73,7 +73,13 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
       nameOf: ({ name }) => name,
       cell: ({ name, entry }) => span(`${name}${entry?.isSelf ? ' *' : ''}`),
     },
-    { name: 'role', title: 'ROLE', rank: 4, sortBy: ({ entry }) => entry?.node.role ?? '', cell: drawRole },
+    {
+      name: 'role',
+      title: 'ROLE',
+      rank: 4,
+      sortBy: ({ entry }) => entry?.node.role ?? '',
+      cell: ({ entry }, { state }) => (entry === null ? [] : drawRole(state, entry.node, '  ')),
+    },
     {
       name: 'status',
       title: 'STATUS',
@@ -174,11 +180,6 @@ function measureNow(state: State, { width }: Area): number {
 }
 
 const NOW_STEP_ROWS = 6
-
-function drawRole({ entry }: MaintenanceRow, { state }: CellContext): Span {
-  if (entry === null) return span('')
-  return entry.node.manager === null ? span('Worker') : drawManagerRole(state, entry.node)
-}
 
 function stepLook({ node }: MaintenanceRow): Look {
   if (node === null) return WARNING

@@ -6,10 +6,9 @@ import { SECOND_MS } from '../../../basics/time-units.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import { explainEngineState } from '../../../operations/remedies/remedies-for-nodes.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
-import type { Cluster, ClusterNode, ClusterService, Quorum } from '../../../swarm/cluster/cluster.ts'
-import { formatManagerStatus, formatPlatform, nameTaskState } from '../../../swarm/cluster/docker-format.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { formatPlatform, nameTaskState } from '../../../swarm/cluster/docker-format.ts'
 import { findActivity, formatBusyTasks, isDraining } from '../../../swarm/cluster/find-activity.ts'
-import { findMember } from '../../../swarm/cluster/quorum.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
 import type { NodeHealth } from '../../../swarm/nodes/health.ts'
 import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
@@ -20,7 +19,7 @@ import { decideActivity } from '../../../swarm/rules/task-activity.ts'
 import { holdsResources } from '../../../swarm/rules/task-states.ts'
 import { readNodeDetails } from '../../../swarm/snapshot/node.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
-import { type Fact, type FactPart, fact, factList, heading, meter } from '../../components/facts/fact.ts'
+import { type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import {
   CPU_LOOK,
@@ -37,12 +36,12 @@ import {
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { isStale } from '../../state/last-known.ts'
-import { toKnownQuorum } from '../../state/manager-states.ts'
 import { adviseOnNode, findAllHealth, findNodeProblem, findNodeUsage } from '../../state/node-reports.ts'
 import type { NodeStatusTimes, Resource, StatusTimes } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { describeRole } from '../nodes/manager-status.ts'
 import { labelFacts } from '../panels/label-facts.ts'
 import { findShownNodeId } from '../shown-service.ts'
 import { healthFacts, memoryCgroupFacts } from './health-facts.ts'
@@ -57,7 +56,6 @@ export function nodeFacts(state: State): readonly Fact[] {
   const facts = factsOf(
     entry,
     cluster,
-    toKnownQuorum(state, cluster.quorum),
     state.swarm.statusTimes.nodes[nodeId],
     roundToSeconds(measureNodeStateAgeMs(state, nodeId) ?? 0),
     state.swarm.statusTimes.leader,
@@ -70,8 +68,12 @@ export function nodeFacts(state: State): readonly Fact[] {
     state.settings.bindings,
     state.past === null,
   )
-  return markLastKnown(state, facts)
+  return addRole(state, entry, markLastKnown(state, facts))
 }
+
+/** The role is not cached, because it also depends on the connection. */
+const addRole = (state: State, { node }: ClusterNode, facts: readonly Fact[]): readonly Fact[] =>
+  facts.map(line => (line.id === 'role' ? { ...line, parts: [...describeRole(state, node), ...line.parts] } : line))
 
 const markLastKnown = (state: State, facts: readonly Fact[]): readonly Fact[] =>
   isStale(state)
@@ -82,7 +84,7 @@ const markLastKnown = (state: State, facts: readonly Fact[]): readonly Fact[] =>
 export function briefNodeFacts(state: State, entry: ClusterNode, cluster: Cluster): readonly Fact[] {
   const health = findAllHealth(state).get(entry.node.id)
   return [
-    ...statusFacts(entry, toKnownQuorum(state, cluster.quorum), undefined, 0, null, 0),
+    ...addRole(state, entry, statusFacts(entry, undefined, 0, null, 0)),
     ...(health === undefined ? [] : healthFacts(entry, health, null, state.past === null)),
     ...markLastKnown(state, taskFacts(entry, cluster)),
     // A column has no room for the free amounts.
@@ -103,7 +105,6 @@ const factsOf = memoizeLast(
   (
     entry: ClusterNode,
     cluster: Cluster,
-    quorum: Quorum,
     statusTimes: NodeStatusTimes | undefined,
     stateAgeMs: number,
     leader: StatusTimes['leader'],
@@ -116,7 +117,7 @@ const factsOf = memoizeLast(
     bindings: readonly KeyBinding[],
     isLive: boolean,
   ): readonly Fact[] => [
-    ...statusFacts(entry, quorum, statusTimes, stateAgeMs, leader, displayTime),
+    ...statusFacts(entry, statusTimes, stateAgeMs, leader, displayTime),
     ...engineStateFact(entry, cluster),
     ...healthFacts(entry, health, problem && adviseOnNode(bindings, entry.name, problem), isLive),
     ...taskFacts(entry, cluster),
@@ -131,7 +132,6 @@ const factsOf = memoizeLast(
 
 function statusFacts(
   entry: ClusterNode,
-  quorum: Quorum,
   statusTimes: NodeStatusTimes | undefined,
   stateAgeMs: number,
   leader: StatusTimes['leader'],
@@ -158,10 +158,10 @@ function statusFacts(
     ),
     ...(node.availability === 'drain' && !isDraining(entry) ? [remainingTasksFact(entry)] : []),
     ...lockFacts(entry),
-    fact('role', span(node.role, STRONG), span(entry.isSelf ? '  swarmtop is connected to it' : '', QUIET)),
-    ...managerFacts(entry, quorum, agePiece(isLeader ? leader.since : statusTimes?.reachabilitySince)),
+    fact('role', node.manager === null ? span('') : agePiece(isLeader ? leader.since : statusTimes?.reachabilitySince)),
+    ...raftFacts(entry),
     fact('hostname', span(node.hostname || 'unknown')),
-    fact('address', span(node.address || 'unknown')),
+    fact('address', span(node.address || 'unknown'), span(entry.isSelf ? '  swarmtop is connected to it' : '', QUIET)),
     { ...fact('ID', span(node.id)), copies: node.id },
   ]
 }
@@ -194,16 +194,9 @@ function remainingTasksFact({ tasks, isAbsent }: ClusterNode): Fact {
   )
 }
 
-function managerFacts({ node }: ClusterNode, quorum: Quorum, since: FactPart): readonly Fact[] {
-  const { manager, role } = node
-  if (manager === null) {
-    return role === 'manager' ? [fact('manager', span('not a raft member yet, or no longer', WARNING))] : []
-  }
-  const look: Look = findMember(quorum, node.id)?.canVote ? GOOD : DANGER
-  return [
-    fact('manager', span(formatManagerStatus(node, quorum), manager.isLeader ? STRONG : look), since),
-    fact('raft address', span(manager.address)),
-  ]
+function raftFacts({ node: { manager, role } }: ClusterNode): readonly Fact[] {
+  if (manager !== null) return [fact('raft address', span(manager.address))]
+  return role === 'manager' ? [fact('manager', span('not a raft member yet, or no longer', WARNING))] : []
 }
 
 function taskFacts({ tasks, node }: ClusterNode, cluster: Cluster): readonly Fact[] {

@@ -8,11 +8,11 @@ import { formatBusyTasks } from '../../../swarm/cluster/find-activity.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
-import { availabilityLook, nodeStateLook, QUIET, STRONG } from '../../components/theme/theme.ts'
+import { availabilityLook, nodeStateLook, QUIET } from '../../components/theme/theme.ts'
 import { displayNow } from '../../state/clock.ts'
 import { isStale, withShownCounts } from '../../state/last-known.ts'
 import type { State } from '../../state/state.ts'
-import { drawManagerStatus } from '../nodes/manager-status.ts'
+import { describeRole } from '../nodes/manager-status.ts'
 import { formatMachineState } from '../nodes/nodes.tsx'
 import { Summary } from '../panels/panes.tsx'
 import { drawReservedAndUsed } from '../usage/node-usage.ts'
@@ -35,7 +35,6 @@ function statusRow(entry: ClusterNode, state: State): Row {
   const { node } = entry
   const statusTimes = state.swarm.statusTimes.nodes[node.id]
   const message = node.stateMessage === '' ? '' : ` (${node.stateMessage})`
-  const manager = drawManagerStatus(state, node).text
   return joinRows([
     [
       span(`${capitalise(node.state)}${message}`, nodeStateLook(node.state)),
@@ -45,7 +44,7 @@ function statusRow(entry: ClusterNode, state: State): Row {
       span(formatAvailability(entry), availabilityLook(node.availability)),
       span(formatMinAge(statusTimes === undefined ? null : displayNow(state) - statusTimes.availabilitySince), QUIET),
     ],
-    [span(manager === '' ? node.role : `${node.role}, ${manager}`, STRONG)],
+    describeRole(state, node),
     [span(formatTaskCount(entry, state))],
     [span(formatReservation(entry))],
   ])

@@ -1,12 +1,13 @@
 import { formatManagerStatus } from '../../../swarm/cluster/docker-format.ts'
 import { findMember } from '../../../swarm/cluster/quorum.ts'
 import type { Node } from '../../../swarm/snapshot/node.ts'
-import { type Span, span } from '../../components/text/row.ts'
-import { DANGER, GOOD, PLAIN } from '../../components/theme/theme.ts'
-import { toKnownQuorum } from '../../state/manager-states.ts'
+import { type Row, type Span, span } from '../../components/text/row.ts'
+import { DANGER, GOOD, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { isQuorumOutdated, listKnownManagers, toKnownQuorum } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
+import { drawManagerSign } from '../overview/manager-chain.ts'
 
-/** The manager status of a node in a list. Empty for a node outside raft. */
+/** The manager status of a node, as in `docker node ls`. Empty for a node outside raft. */
 export function drawManagerStatus(state: State, node: Node): Span {
   const { reading } = state.swarm
   if (node.manager === null || reading === null) return span('')
@@ -15,11 +16,22 @@ export function drawManagerStatus(state: State, node: Node): Span {
   return span(formatManagerStatus(node, quorum), look)
 }
 
-/** The role of a node in raft: `Leader`, `Manager`, or `Manager, no vote`. */
-export function drawManagerRole(state: State, node: Node): Span {
-  const { reading } = state.swarm
-  if (reading === null) return span('')
-  const quorum = toKnownQuorum(state, reading.cluster.quorum)
-  if (quorum.leader?.nodeId === node.id) return span('Leader', GOOD)
-  return findMember(quorum, node.id)?.canVote ? span('Manager') : span('Manager, no vote', DANGER)
+/**
+ * The role of a node on all screens: `★ Leader`, `● manager` or `worker`. Tapes wait for `Leader`, as Docker writes it.
+ * `indent` stands in for a missing symbol.
+ */
+export function drawRole(state: State, { id, role }: Pick<Node, 'id' | 'role'>, indent = ''): Row {
+  const manager = listKnownManagers(state).find(({ nodeId }) => nodeId === id)
+  if (manager === undefined)
+    return [role === 'manager' ? span(`${indent}no vote`, WARNING) : span(`${indent}worker`, QUIET)]
+  const leader = isQuorumOutdated(state) ? span(' leader?', QUIET) : span(' Leader', GOOD)
+  const other = span(manager.condition === 'old-entry' ? ' no vote' : ' manager')
+  return [drawManagerSign(state, manager), manager.isLeader ? leader : other]
+}
+
+/** The role, and the reason if a manager has no vote. */
+export function describeRole(state: State, node: Pick<Node, 'id' | 'role'>): Row {
+  const { canVote = true, successor } = listKnownManagers(state).find(({ nodeId }) => nodeId === node.id) ?? {}
+  const reason = span(successor ? `: an old entry of ${successor.name}` : ', unreachable', DANGER)
+  return [...drawRole(state, node), ...(canVote ? [] : [reason])]
 }

@@ -92,7 +92,8 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
     },
     {
       name: 'manager',
-      title: 'MANAGER',
+      title: 'MANAGER STATUS',
+      narrowTitle: 'MANAGER',
       rank: 3,
       reservedWidth: 'Unreachable'.length,
       sortBy: ({ node }) => (node.manager?.isLeader ? '0' : (node.manager?.reachability ?? '~')),

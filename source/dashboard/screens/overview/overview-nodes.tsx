@@ -8,7 +8,6 @@ import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { formatBusyTasks, isDraining } from '../../../swarm/cluster/find-activity.ts'
 import { measureUsedShare } from '../../../swarm/nodes/usage.ts'
 import { decideActivity } from '../../../swarm/rules/task-activity.ts'
-import type { Node } from '../../../swarm/snapshot/node.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -26,11 +25,12 @@ import { CPU_LOOK, DANGER, GOOD, MEMORY_LOOK, nodeStateLook, QUIET, WARNING } fr
 import { findKeyName, keyHint } from '../../state/key-hints.ts'
 import { withShownCounts } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
-import { isQuorumOutdated, type KnownManager, listKnownManagers } from '../../state/manager-states.ts'
+import { type KnownManager, listKnownManagers } from '../../state/manager-states.ts'
 import { findNodeProblem, isMeasuring } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { drawRole } from '../nodes/manager-status.ts'
 import { drawNodeName, formatMachineState, NODES } from '../nodes/nodes.tsx'
 import type { CellContext, Column } from '../panels/column.ts'
 import { shareWidth } from '../panels/layout.ts'
@@ -177,7 +177,7 @@ function chooseColumns(
             title: 'ROLE',
             rank: 2,
             fixedWidth: ROLE_WIDTH,
-            cell: ({ node }: ClusterNode) => drawRole(state, node, managers.get(node.id)),
+            cell: ({ node }: ClusterNode) => drawRole(state, node, '  '),
           },
         ]
       : []),
@@ -266,13 +266,6 @@ function drawStatus(entry: ClusterNode, manager: KnownManager | undefined, machi
   return availability === 'active'
     ? span('Ready', GOOD)
     : span(availability === 'drain' ? 'Drained' : 'Paused', WARNING)
-}
-
-function drawRole(state: State, { role }: Node, manager: KnownManager | undefined): Row {
-  if (manager === undefined) return [role === 'manager' ? span('  no vote', WARNING) : span('  worker', QUIET)]
-  const leader = isQuorumOutdated(state) ? ' leader?' : ' Leader'
-  const other = manager.condition === 'old-entry' ? ' no vote' : ' manager'
-  return [drawManagerSign(state, manager), span(manager.isLeader ? leader : other)]
 }
 
 function meterColumn(name: 'cpu' | 'mem', meters: MeterKind, width: number): Column<ClusterNode> {

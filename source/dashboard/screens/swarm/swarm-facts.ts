@@ -21,6 +21,7 @@ import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { TerminalSize } from '../../state/terminal-size.ts'
 import { isRevealed, objectOf } from '../inspect/inspected-document.ts'
+import { describeRole } from '../nodes/manager-status.ts'
 
 /** The page about the swarm's settings and the commands to join it. Empty before the settings were read. */
 export function swarmFacts(state: State): readonly Fact[] {
@@ -31,7 +32,7 @@ export function swarmFacts(state: State): readonly Fact[] {
   const now = swarmNow(state)
   return [
     ...identityFacts(settings, now),
-    ...managerFacts(cluster, isQuorumOutdated(state)),
+    ...managerFacts(state, cluster),
     ...certificateFacts(settings, cluster, now),
     ...raftFacts(settings),
     ...networkFacts(settings),
@@ -74,22 +75,15 @@ const dateParts = (at: number, now: number): readonly FactPart[] =>
 
 const formatDate = (at: number): string => new Date(at).toISOString().slice(0, 10)
 
-function managerFacts(cluster: Cluster, isOutdated: boolean): readonly Fact[] {
+function managerFacts(state: State, cluster: Cluster): readonly Fact[] {
   const { members, reachable, majority, toleratedLosses, hasQuorum } = cluster.quorum
-  const quorumText = `${isOutdated ? 'last known: ' : ''}${reachable} of ${formatCount(members.length, 'manager')} · majority ${majority} · can lose ${Math.max(0, toleratedLosses)}`
+  const quorumText = `${isQuorumOutdated(state) ? 'last known: ' : ''}${reachable} of ${formatCount(members.length, 'manager')} · majority ${majority} · can lose ${Math.max(0, toleratedLosses)}`
   const connectedNode = cluster.nodeById.get(cluster.snapshot.self.nodeId)
   return [
     heading('Managers'),
     fact('quorum', 'quorum', span(quorumText, hasQuorum ? (toleratedLosses > 0 ? GOOD : WARNING) : DANGER)),
-    ...members.map(({ nodeId, name, address, isLeader, canVote, successor }) => ({
-      ...fact(
-        `manager ${nodeId}`,
-        name,
-        span(address),
-        canVote
-          ? span(`  ${isOutdated ? 'was ' : ''}${isLeader ? 'leader' : 'reachable'}`, isLeader ? STRONG : QUIET)
-          : span(successor === null ? '  unreachable' : `  no vote: an old entry of ${successor.name}`, DANGER),
-      ),
+    ...members.map(({ nodeId, name, address }) => ({
+      ...fact(`manager ${nodeId}`, name, span(`${address}  `), ...describeRole(state, { id: nodeId, role: 'manager' })),
       opens: screenOf({ kind: 'node', id: nodeId }),
       copies: address,
     })),

@@ -17,7 +17,7 @@ const factsOf = (name: string, reading: Partial<ApiReading>, change: StateChange
 test('the page of a manager that is down shows the reason and the age of each state', () => {
   const facts = factsOf('m3', troubledReading)
   assert.deepEqual(textsUnder(facts, 'state'), ['Down: heartbeat failure  for at least 60 min'])
-  assert.deepEqual(textsUnder(facts, 'manager'), ['Unreachable  for at least 2 min'])
+  assert.deepEqual(textsUnder(facts, 'role'), ['✗ manager, unreachable  for at least 2 min'])
   assert.deepEqual(textsUnder(facts, 'raft address'), ['10.0.0.3:2377'])
   assert.deepEqual(textsUnder(facts, 'zone'), ['b'])
 })
@@ -47,7 +47,7 @@ test('the age of a leader counts from the start of its leadership, not of its re
     view: { screen: { kind: 'node', ref: { kind: 'node', id: nodeIdOf('m1') } } },
   })
   const facts = nodeFacts(withSwarm(state, { statusTimes: { ...state.swarm.statusTimes, leader } }))
-  assert.deepEqual(textsUnder(facts, 'manager'), ['Leader  for at least 5 min'])
+  assert.deepEqual(textsUnder(facts, 'role'), ['★ Leader  for at least 5 min'])
 })
 
 test('a drained node shows how many tasks are left on it', () => {

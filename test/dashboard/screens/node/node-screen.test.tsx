@@ -8,7 +8,7 @@ const node = (name: string, fields: StateFields = {}) =>
   stateOn({ kind: 'node', ref: { kind: 'node', id: nodeIdOf(name) } }, { reading: troubledReading, ...fields })
 
 test('the summary has the status, the machine and the labels from 16 rows on, and only the status with fewer', () => {
-  const status = '│ Ready ≥ 2 min · Active ≥ 2 min · manager, Leader · 2 running · reserved 0 CPU, 0 B │'
+  const status = '│ Ready ≥ 2 min · Active ≥ 2 min · ★ Leader · 2 running · reserved 0 CPU, 0 B │'
   assert.deepEqual(renderScreen(node('m1'), 16).slice(0, 5), [
     '┌─ Node m1 ─ CPU reserved 0% memory reserved 0% ─┐',
     status,
