@@ -1,3 +1,4 @@
+import { UPGRADE_ALL_NODES } from '../../operations/maintenance/built-in-commands.ts'
 import { type Row, span } from '../components/text/row.ts'
 import { STRONG } from '../components/theme/theme.ts'
 import { findActiveBinding } from '../features/navigation/active-keys.ts'
@@ -18,11 +19,14 @@ export type HelpEntry = {
   readonly choice: HelpChoice
 }
 
-/** The effect of Enter. `typed`: the start of a command, for the user to complete. `refusal`: why nothing happens. */
+/**
+ * The effect of Enter. `typed`: a command for the user to complete, on the screen that `after` opens. `refusal`: why
+ * nothing happens.
+ */
 export type HelpChoice =
   | { readonly key: string }
   | { readonly command: string }
-  | { readonly typed: string }
+  | { readonly typed: string; readonly after?: string }
   | { readonly refusal: string }
 
 /** An entry in its line. `keys` end with blanks. A long `label` continues in the next lines, whose `keys` are blank. */
@@ -39,6 +43,17 @@ export type HelpLine = { readonly cells: readonly HelpCell[] } | { readonly row:
 export const titleLine = (title: string): HelpLine => ({ row: [span(title, STRONG)] })
 
 export const BLANK_HELP_LINE: HelpLine = { row: [] }
+
+/** Common work that needs no selection. The menu has the text up to the colon. */
+export const PROCEDURES: readonly HelpEntry[] = [
+  { keys: [':rotate'], text: 'rotate secret: select it in the list of secrets', choice: { command: 'secrets' } },
+  { keys: [':stop'], text: 'stop stack: scale its services to 0', choice: { typed: 'stop ', after: 'stacks' } },
+  {
+    keys: [':maint'],
+    text: 'upgrade all nodes: drain, update and reboot one at a time',
+    choice: { typed: UPGRADE_ALL_NODES },
+  },
+].map(entry => ({ ...entry, id: entry.text, words: [] }))
 
 export function keyEntry(state: State, binding: KeyBinding): HelpEntry {
   const { name, keys, description, barLabel = '', group } = binding

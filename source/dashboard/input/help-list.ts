@@ -9,7 +9,15 @@ import type { KeyBinding } from '../state/key-bindings.ts'
 import { KEY_GROUP_TITLES, type KeyGroup } from '../state/key-groups.ts'
 import type { State } from '../state/state.ts'
 import { PROMPT_COMMANDS } from './commands.ts'
-import { BLANK_HELP_LINE, commandEntry, type HelpEntry, type HelpLine, keyEntry, titleLine } from './help-entry.ts'
+import {
+  BLANK_HELP_LINE,
+  commandEntry,
+  type HelpEntry,
+  type HelpLine,
+  keyEntry,
+  PROCEDURES,
+  titleLine,
+} from './help-entry.ts'
 import { isHelpMatch } from './help-search.ts'
 import { actionOf } from './key-actions.ts'
 
@@ -52,6 +60,7 @@ function listSections(state: State): readonly Section[] {
         .map(binding => keyEntry(state, binding)),
       legend: listLegend(state, group),
     })),
+    { title: 'Procedures', entries: isPast ? [] : PROCEDURES },
     { title: 'Commands', entries: commands.map(commandEntry) },
   ]
 }

@@ -4,11 +4,9 @@ import type { Area } from '../components/area.ts'
 import { findShownSecretCommand } from '../features/forms/secret-commands.ts'
 import { activeKeyGroups } from '../features/navigation/active-keys.ts'
 import { formatRef } from '../features/navigation/crumbs.ts'
-import { CHECK_NETWORK_COMMAND } from '../features/operations/network-command.ts'
 import { listShownStacks } from '../features/operations/stack-commands.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../features/operations/targets.ts'
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
-import { WHAT_IF_COMMAND } from '../features/what-if/what-if-command.ts'
 import { focusedPanel, selectedId } from '../screens/registry.ts'
 import { findInspectedObject, findSelectedTask } from '../screens/selection.ts'
 import { findShownNodeId } from '../screens/shown-service.ts'
@@ -26,6 +24,7 @@ import {
   type HelpEntry,
   type HelpLine,
   keyEntry,
+  PROCEDURES,
   titleLine,
 } from './help-entry.ts'
 import { actionOf, isUseful } from './key-actions.ts'
@@ -36,7 +35,7 @@ import { actionOf, isUseful } from './key-actions.ts'
  */
 export function listMenuLines(state: State, { width, height }: Area): readonly HelpLine[] {
   const count = Math.max(1, Math.floor(width / MIN_COLUMN_WIDTH))
-  const useful = { title: 'Everywhere', cells: listUsefulCells(state) }
+  const useful = { title: 'Everywhere', cells: addProcedures(state, listUsefulCells(state)) }
   const own = listOwnSections(state)
   const sections = [...(trimSections(own, count, height - countLines(useful, count)) ?? own), useful].map(
     ({ title, cells }) => [titleLine(title), ...arrangeInColumns(cells, count)],
@@ -106,6 +105,17 @@ function listUsefulCells(state: State): readonly HelpCell[] {
   })
 }
 
+/** Each of three columns begins with a procedure. Only the last column has room for the longest one. */
+function addProcedures(state: State, cells: readonly HelpCell[]): readonly HelpCell[] {
+  const hasOwnEntry = activeKeyGroups(state).some(group => group === 'secret' || group === 'stack')
+  if (hasOwnEntry || !canChangeSwarm(state)) return cells
+  const height = Math.ceil(cells.length / PROCEDURES.length)
+  return PROCEDURES.flatMap((entry, column) => [
+    { entry, keys: entry.keys.join(), label: entry.text.replace(/:.*/, ''), isPossible: true },
+    ...cells.slice(column * height, (column + 1) * height),
+  ])
+}
+
 /** The parentheses are for terminals that cannot dim a text. */
 const markImpossible = (label: string, isPossible: boolean): Pick<HelpCell, 'label' | 'isPossible'> => ({
   label: isPossible ? label : `(${label})`,
@@ -134,10 +144,7 @@ function listOwnSections(state: State): readonly Section[] {
   })
   const commands = [
     ...listCommandCells(state, 'secret').map(cell => ({ title: selected, cell })),
-    ...[...listCommandCells(state, 'node'), ...listWhatIfCells(state)].map(cell => ({
-      title: formatNodes(state) ?? selected,
-      cell,
-    })),
+    ...listCommandCells(state, 'node').map(cell => ({ title: formatNodes(state) ?? selected, cell })),
     ...(targetServices(state).length === 1 ? listCommandCells(state, 'service') : []).map(cell => ({
       title: formatServices(state) ?? selected,
       cell,
@@ -147,10 +154,6 @@ function listOwnSections(state: State): readonly Section[] {
       cell,
     })),
     ...listCommandCells(state, 'stack').map(cell => ({ title: formatStacks(state), cell })),
-    ...listNetworkCells(state).map(cell => ({
-      title: targetServices(state).length === 1 ? formatServices(state) : selected,
-      cell,
-    })),
   ]
   return [...Map.groupBy([...titled, ...commands], ({ title }) => title)]
     .map(([title, all]) => ({ title, cells: all.map(({ cell }) => cell) }))
@@ -278,18 +281,6 @@ function listCommandCells(state: State, group: keyof typeof OBJECT_COMMANDS): re
   })
 }
 
-/** The check also works in read-only mode. Its full name would widen the column of keys. */
-function listNetworkCells(state: State): readonly HelpCell[] {
-  const isOnService = activeKeyGroups(state).includes('service') && targetServices(state).length === 1
-  if (state.past !== null || !(isOnService || currentView(state).focus === 'networks')) return []
-  return [{ entry: commandEntry(CHECK_NETWORK_COMMAND), keys: ':ping', label: 'check-network', isPossible: true }]
-}
-
-function listWhatIfCells(state: State): readonly HelpCell[] {
-  if (!activeKeyGroups(state).includes('node') || WHAT_IF_COMMAND.whyNot?.(state, '') != null) return []
-  return [{ entry: commandEntry(WHAT_IF_COMMAND), keys: ':what-if', label: 'a node fails', isPossible: true }]
-}
-
 const OBJECT_COMMANDS = {
   node: [
     ['graceful', 'drain gently'],
@@ -300,7 +291,7 @@ const OBJECT_COMMANDS = {
   secret: [['prune', 'remove unused']],
   task: [['restart-task', '']],
   stack: [
-    ['stop', 'scale all to 0'],
-    ['start', 'scale up again'],
+    ['stop', 'stop stack'],
+    ['start', 'start stack'],
   ],
 } as const

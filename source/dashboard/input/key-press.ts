@@ -13,7 +13,7 @@ import { pressRecoveryKey, visibleRecoveryCard } from '../features/recovery/reco
 import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
 import { notify, withNavigation } from '../state/change-state.ts'
-import { type Step, stay } from '../state/effect.ts'
+import { andThen, type Step, stay } from '../state/effect.ts'
 import { newestEntryNumber } from '../state/journal.ts'
 import { findKeyBinding } from '../state/key-bindings.ts'
 import { keyHint } from '../state/key-hints.ts'
@@ -134,7 +134,10 @@ function runHelpChoice(state: State, choice: HelpChoice = { refusal: 'That is no
   if ('refusal' in choice) return stay(notify(state, 'info', choice.refusal))
   const uncovered = visibleRecoveryCard(state) === null ? state : withRecovery(state, { isCardClosed: true })
   const closed = withNavigation(uncovered, { isHelpOpen: false, prompt: null })
-  if ('typed' in choice) return stay(withNavigation(closed, { prompt: { kind: 'command', text: choice.typed } }))
+  if ('typed' in choice)
+    return andThen(runTypedCommand(closed, choice.after ?? ''), next =>
+      stay(withNavigation(next, { prompt: { kind: 'command', text: choice.typed } })),
+    )
   return 'key' in choice ? pressBoundKey(closed, choice.key) : runTypedCommand(closed, choice.command)
 }
 

@@ -2,6 +2,38 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { startDashboard } from '../../helpers/start-dashboard.ts'
 
+for (const size of [
+  { columns: 80, rows: 24 },
+  { columns: 120, rows: 36 },
+])
+  for (const [words, offer, key, result] of [
+    ['rotate secret', /e rotate/, 'e', /Next version of authentik_secret_key/],
+    ['upgrade all nodes', /:maintenance all --reboot -- @upgrade/, 'enter', /Maintenance 6.*Enter start/s],
+    ['stop stack', /› authentik .*:stop /s, 'enter', /Stop .*authentik\?/],
+  ] as const)
+    test(`three steps lead to "${words}" at ${size.columns} columns, and the search finds it`, async t => {
+      const { press, enter, screen } = await startDashboard(t, 'real-stacks', size)
+      const selected = new RegExp(`› \\S+ +${words}`)
+      assert.match(screen(), /\? help/)
+      await press('?')
+      const readLine = () =>
+        screen()
+          .split('\n')
+          .find(line => line.includes(words)) ?? ''
+      for (let moves = 0; !selected.test(screen()); moves++) {
+        assert.ok(moves < 20, screen())
+        await press(readLine().includes('› :') ? 'right' : 'down')
+      }
+      await press('enter')
+      assert.match(screen(), offer)
+      await press(key)
+      assert.match(screen(), result)
+
+      await press('esc 1 ?')
+      await enter(`/${words}`)
+      assert.match(screen(), new RegExp(`:\\w+ +${words}`))
+    })
+
 test('M says how to run a command, also on all nodes', async t => {
   const { press, screen } = await startDashboard(t, 'real-stacks', { columns: 80, rows: 24 })
   await press('M')

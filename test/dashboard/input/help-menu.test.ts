@@ -136,7 +136,7 @@ test('an entry that is no longer possible says why', () => {
 
 test('the smallest terminal scrolls the menu to its last entry', () => {
   const app = appWith(wellReading).happen({ kind: 'resized', columns: 60, rows: 16 }).press('?', 'G')
-  assert.match(readMenu(app.state).slice(-2).join(), /Ctrl\+C quit,› Tab next panel/)
+  assert.match(readMenu(app.state).slice(-2).join(), /› Ctrl\+C quit/)
 })
 
 test('with marks, each action stands under the object on which it acts', async t => {
