@@ -70,20 +70,20 @@ function arrangeInColumns(cells: readonly HelpCell[], count: number): readonly H
   return Array.from({ length: height }, (_, line) => ({ cells: columns.flatMap(column => column[line] ?? []) }))
 }
 
-/** Keys by the names of their actions, and the screens that have no tab in the header. */
+/** Keys by the names of their actions, and the screens that have no tab in the header. The key bar has `/` and `:`. */
 const USEFUL: readonly (readonly [name: string, label: string])[] = [
-  ['top', 'tasks by CPU'],
-  ['doctor', 'problems, tips'],
+  ['checks', 'checks, doctor'],
+  ['what-if', 'a zone fails'],
+  ['check-network', ''],
   ['networks', 'networks'],
   ['secrets', 'secrets'],
+  ['top', 'tasks by CPU'],
   ['create-service', 'new service'],
   ['measure', 'measure nodes'],
   ['read-now', 'refresh'],
   ['next-panel', 'next panel'],
   ['back', 'back'],
-  ['filter', 'filter'],
   ['sort', 'sort'],
-  ['command', 'command'],
   ['step-back', 'look back'],
   ['pause-time', 'pause or resume'],
   ['quit', 'quit'],
@@ -96,7 +96,8 @@ function listUsefulCells(state: State): readonly HelpCell[] {
     const command = PROMPT_COMMANDS.find(other => other.name === name)
     const entry = binding === undefined ? command && commandEntry(command) : keyEntry(state, binding)
     if (entry === undefined || ('refusal' in entry.choice && entry.keys.length === 0)) return []
-    const isPossible = (binding && actionOf(binding).whyNot?.(state)) == null && !('refusal' in entry.choice)
+    const isPossible =
+      (binding ? actionOf(binding) : command)?.whyNot?.(state, '') == null && !('refusal' in entry.choice)
     return {
       entry: { ...entry, id: `useful ${name}` },
       keys: formatChoice(entry),
@@ -118,7 +119,7 @@ function addProcedures(state: State, cells: readonly HelpCell[]): readonly HelpC
 
 /** The parentheses are for terminals that cannot dim a text. */
 const markImpossible = (label: string, isPossible: boolean): Pick<HelpCell, 'label' | 'isPossible'> => ({
-  label: isPossible ? label : `(${label})`,
+  label: isPossible || label === '' ? label : `(${label})`,
   isPossible,
 })
 

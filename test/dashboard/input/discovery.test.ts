@@ -10,6 +10,7 @@ for (const size of [
     ['rotate secret', /e rotate/, 'e', /Next version of authentik_secret_key/],
     ['upgrade all nodes', /:maintenance all --reboot -- @upgrade/, 'enter', /Maintenance 6.*Enter start/s],
     ['stop stack', /› authentik .*:stop /s, 'enter', /Stop .*authentik\?/],
+    ['a zone fails', /:what-if /, 'enter', /✗ +zone fsn1/],
   ] as const)
     test(`three steps lead to "${words}" at ${size.columns} columns, and the search finds it`, async t => {
       const { press, enter, screen } = await startDashboard(t, 'real-stacks', size)
@@ -31,7 +32,7 @@ for (const size of [
 
       await press('esc 1 ?')
       await enter(`/${words}`)
-      assert.match(screen(), new RegExp(`:\\w+ +${words}`))
+      assert.match(screen(), new RegExp(`:\\w+.* ${words}`))
     })
 
 test('M says how to run a command, also on all nodes', async t => {

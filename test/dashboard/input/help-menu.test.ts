@@ -112,7 +112,7 @@ test('the key of an entry runs it, and asks first', () => {
 
 test('a key that has another meaning on this screen is replaced by its command', async t => {
   const program = await openPlace(t, '3 l ?')
-  assert.match(readMenu(program.state()).join('\n'), /^:create new service/m)
+  assert.match(readMenu(program.state()).join('\n'), / :create new service/)
 })
 
 test('Enter without a selection, Esc, q and ? close the menu and do nothing else', () => {

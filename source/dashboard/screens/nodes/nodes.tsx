@@ -92,8 +92,7 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
     },
     {
       name: 'manager',
-      title: 'MANAGER STATUS',
-      narrowTitle: 'MANAGER',
+      title: 'MANAGER',
       rank: 3,
       reservedWidth: 'Unreachable'.length,
       sortBy: ({ node }) => (node.manager?.isLeader ? '0' : (node.manager?.reachability ?? '~')),
