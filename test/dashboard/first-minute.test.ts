@@ -27,7 +27,7 @@ for (const second of [0, 12, 18]) {
       await dashboard.press(keys)
       await dashboard.pass(3000)
       assert.match(card(dashboard), text)
-      assert.doesNotMatch(card(dashboard), /▲/)
+      assert.doesNotMatch(card(dashboard), /[▲✗]/)
       await dashboard.press('y')
     }
     await dashboard.pass(40_000)

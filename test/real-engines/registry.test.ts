@@ -79,7 +79,7 @@ describe('an image in a private registry', { skip: registryObstacle() ?? false }
     writeFileSync(file, `version: '3.8'\nservices: { web: { image: '${image}' } }\n`)
     const { terminal, enter, shows, asks, quitWithout } = await open(t)
     enter(`:create --name web --stop-grace-period 1s ${ON_WORKER.join(' ')} ${image}`)
-    await asks(/▲ web: the nodes need your login/)
+    await asks(/✗ web: the nodes need your login/)
     terminal.press('ctrl+r')
     await asks(/\[x\] --with-registry-auth/)
     await answer(terminal)
@@ -87,11 +87,11 @@ describe('an image in a private registry', { skip: registryObstacle() ?? false }
 
     // The manager has no image with this digest either.
     enter(`:create --name late --stop-grace-period 1s --constraint node.role==manager ${image}`)
-    await asks(/▲ late: the nodes need your login/)
+    await asks(/✗ late: the nodes need your login/)
     await answer(terminal)
     await shows(/No such image|no basic auth/)
     enter(':image late :1')
-    await asks(/Change the image.*▲ late: the nodes need your login/)
+    await asks(/Change the image.*✗ late: the nodes need your login/)
     terminal.press('ctrl+r')
     await asks(/\[x\] --with-registry-auth/)
     await answer(terminal)
@@ -99,7 +99,7 @@ describe('an image in a private registry', { skip: registryObstacle() ?? false }
     await shows(/change image late: 1 task replaced/)
 
     enter(`:deploy shop ${file}`)
-    await asks(/▲ shop_web: \S+ refuses the image .* use --with-registry-auth/)
+    await asks(/✗ shop_web: \S+ refuses the image .* use --with-registry-auth/)
     terminal.press('ctrl+r')
     assert.doesNotMatch(await asks(/\[x\] --with-registry-auth.* y deploy/), /refuses/)
     await quitWithout(lab.registry.password)

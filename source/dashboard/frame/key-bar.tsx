@@ -4,6 +4,7 @@ import { formatCount } from '../../basics/text.ts'
 import { Bar } from '../components/bar.tsx'
 import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../components/contexts.ts'
 import { type KeyHint, keyHintsRow } from '../components/key-hints.tsx'
+import { drawLevel } from '../components/level.ts'
 import { Line } from '../components/line.tsx'
 import { joinRows, type Row, span, textOfRow } from '../components/text/row.ts'
 import { typesetterOf } from '../components/text/typesetter.ts'
@@ -46,8 +47,8 @@ function NoticeWithKeys({ notice }: { readonly notice: Notice }): ReactNode {
 }
 
 export function noticeRow(notice: Notice): Row {
-  const sign = notice.weight === 'info' ? '' : '▲ '
-  return [span(sign + notice.text, weightLook(notice.weight))]
+  const look = weightLook(notice.weight)
+  return [notice.weight === 'info' ? span(notice.text, look) : drawLevel(look, notice.text)]
 }
 
 /** The keys of the top layer: the help, the recovery card or the screen. A question has its keys in its card. */

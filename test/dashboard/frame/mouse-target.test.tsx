@@ -76,7 +76,7 @@ test('each visible row of a list is a click target exactly once', () => {
   ] as const) {
     const app = appWith(reading).happen({ kind: 'resized', columns, rows }).press('3')
     const targets = listRowTargets(app, 8)
-    const drawn = frameOf(app.state).match(/zq\d+(?=[\s▲]+\d+\/\d+)/g) ?? []
+    const drawn = frameOf(app.state).match(/zq\d+(?=[\s▲✗]+\d+\/\d+)/g) ?? []
     assert.deepEqual(targets.map(nameOf), drawn)
   }
 })

@@ -43,7 +43,7 @@ test('a click selects a problem and its node, and a second click explains it', (
 test('a click selects the problem that is drawn above the banner of the connection', () => {
   const app = open().pass(1000).fail({ kind: 'unreachable', address: 'm1', detail: '' })
   assert.deepEqual(targetOf(app, /Data is/), { kind: 'panel', panel: 'problems' })
-  assert.match(frameOf(click(app, /▲ web/).state), /› ▲ web/)
+  assert.match(frameOf(click(app, /✗ web/).state), /› ✗ web/)
 })
 
 test('the wheel moves the selection of the problems that have the focus', () => {

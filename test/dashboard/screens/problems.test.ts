@@ -23,7 +23,7 @@ function readProblems(frame: string): readonly string[] {
   return rows
     .filter(row => !/^ *(√|Tip:|▲ Data is)/.test(row))
     .join(' ')
-    .split('▲')
+    .split(/[▲✗]/)
     .map(row => row.replace(/[›\s]+/g, ' ').trim())
     .filter(Boolean)
     .slice(0, Number(/\d+/.exec(heading)))
@@ -173,7 +173,7 @@ const failing = (name: string) =>
 test('problems that do not fit are named in the lower border', () => {
   const names = Array.from({ length: 9 }, (_, index) => `s${index}`)
   const reading = { services: names.map(name => apiService({ name, status: [0, 1] })), tasks: names.map(failing) }
-  assert.match(frameOf(stateOf({ ...SMALL, reading })), /▲ s3 .*\n└─ and 5 more: s4, s5, s6, s7, s8 ─/)
+  assert.match(frameOf(stateOf({ ...SMALL, reading })), /✗ s3 .*\n└─ and 5 more: s4, s5, s6, s7, s8 ─/)
 })
 
 test('a node that is down is shown among many broken services', () => {
@@ -192,7 +192,7 @@ test('a crash loop stays listed from its first failure on, and its age only grow
   const ages: number[] = []
   for (let second = 0; second < 60; second += 1) {
     await program.pass(SECOND_MS)
-    const age = /▲ importer +(\d+) s/.exec(program.screen())?.[1]
+    const age = /[▲✗] importer +(\d+) s/.exec(program.screen())?.[1]
     if (age !== undefined || ages.length > 0) ages.push(Number(age))
   }
   assert.ok(ages.length > 40)
@@ -270,7 +270,7 @@ test('tasks that start or stop normally are counted, and are no problem', () => 
   assert.match(wide, /old +1\/1 .* 1 stopping/)
   assert.match(small, /new +0\/2 +◐◐/)
   assert.match(small, /2 m1 .* Stopping/)
-  assert.doesNotMatch(small + wide, /▲/)
+  assert.doesNotMatch(small + wide, /[▲✗]/)
 })
 
 for (const scenario of ['maintenance', 'high-availability']) {
@@ -286,7 +286,7 @@ for (const scenario of ['maintenance', 'high-availability']) {
         .filter(row => !/[┌┏└┗]/.test(row))
         .map(row => row.replace(/(\u001b\[[\d;]+m)*(┃|› |[┄·]+)/g, '').replace(/\[1m( ?[\w-]+ ?\u001b\[22m)/, '$1'))
       assert.deepEqual(
-        contents.filter(row => /[█▲]|\[1m/.test(row) || loud.some(code => row.includes(code))),
+        contents.filter(row => /[█▲✗]|\[1m/.test(row) || loud.some(code => row.includes(code))),
         [],
       )
       assert.ok(rows.length > 10)

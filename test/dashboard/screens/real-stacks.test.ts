@@ -203,7 +203,7 @@ describe('the node with nine databases', () => {
   test('has a question that begins with them at 80x24, and names all in its details', async t => {
     const program = await startDashboard(t, 'real-stacks', SMALL)
     await program.enter(':drain prod-db-fsn1-01')
-    assert.match(questionLines(program.state())[1], /^▲ 9 services stay down: /)
+    assert.match(questionLines(program.state())[1], /^✗ 9 services stay down: /)
     await program.press('?')
     const details = questionLines(program.state()).join(' ')
     assert.equal(/9 services stay down.* stay pending/.exec(details)[0].match(/\.1\b/g).length, 9)

@@ -55,7 +55,7 @@ describe('the task history limit', () => {
   test('3: a loop is a problem for everyone, also while a task runs', async context => {
     const seen = watch(context, 3, serviceSpec('web', { image: 'crash:1' })).pass(90, 2)
     assert.equal(findLoops(seen, 60), 'always')
-    assert.match(seen.screen(), /▲ web/)
+    assert.match(seen.screen(), /[▲✗] web/)
     assert.match(seen.alerts.join(), /^begin \w+ service web$/)
     assert.match(await seen.report(), /not ended: `web/)
   })

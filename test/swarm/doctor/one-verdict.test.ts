@@ -54,7 +54,7 @@ describe('a server whose tasks end with exit code 0', () => {
   test('is in a crash loop for everyone, and the health check is named', async context => {
     const seen = watch(context, unhealthy).pass(45)
     const cause = 'exit code 0, probably stopped by its health check'
-    for (let second = 0; second < 12; second++) assert.match(seen.pass(1).screen(), new RegExp(`▲ web .* ${cause}`))
+    for (let second = 0; second < 12; second++) assert.match(seen.pass(1).screen(), new RegExp(`[▲✗] web .* ${cause}`))
     const { code, text } = seen.status()
     assert.equal(code, 2)
     assert.match(text, new RegExp(`web.1 keeps failing: ${cause}.*see why the health check fails`, 's'))
@@ -109,7 +109,7 @@ describe('a server whose tasks end with exit code 0', () => {
     const spec = serviceSpec('proxy', { image: 'done:1', replicas: 'global', restart: ON_FAILURE, ports: [80] })
     const seen = watch(context, spec).pass(60)
     assert.match(seen.status().text, /!! proxy: 0 of 2 running/)
-    assert.match(seen.screen(), /▲ proxy .* not restarted: exit code 0/)
+    assert.match(seen.screen(), /✗ proxy .* not restarted: exit code 0/)
   })
 })
 
@@ -360,7 +360,7 @@ describe('failures', () => {
     const seen = watch(context, serviceSpec('web', { image: 'crash:slow' })).pass(160)
     for (let second = 0; second < 60; second += 5) {
       assert.ok(seen.pass(5).status().code > 0)
-      assert.match(seen.screen(), /▲ web/)
+      assert.match(seen.screen(), /[▲✗] web/)
     }
     assert.match(seen.alerts.join(), /^begin \w+ service web(,worse critical service web)?$/)
     assert.match(seen.screen('w'), /failed +\d × in/)
@@ -398,7 +398,7 @@ describe('constraints that leave no node', () => {
 
   test("replace the scheduler's count", context => {
     const seen = watch(context, serviceSpec('db', { constraints })).pass(5)
-    assert.match(seen.screen(), /▲ db .* no node meets node.labels.edge == true/)
+    assert.match(seen.screen(), /✗ db .* no node meets node.labels.edge == true/)
     assert.match(seen.json().problems[0].text, /^db has nothing running, 1 wanted: no suitable node \(scheduling/)
   })
 

@@ -76,7 +76,7 @@ describe('a container that never ran', () => {
 
   test('shows the end of its error on the overview, not the layers before it', context => {
     const seen = watch(context, { startError: `${RUNC}exec: "/entry.sh": permission denied` })
-    assert.match(seen.screen(), /▲ api .* can't start: exec: "\/entry.sh": permission denied, \d+ failures/)
+    assert.match(seen.screen(), /✗ api .* can't start: exec: "\/entry.sh": permission denied, \d+ failures/)
   })
 
   test('has the same remedy if Swarm does not restart it', context => {

@@ -3,7 +3,7 @@ import type { Charset } from '../../state/terminal.ts'
 
 /**
  * The characters that frames are drawn with. Each is one cell wide. `▲` and `·` need no entry: all fonts have them,
- * and `visibleText` spells them in ASCII.
+ * and `visibleText` spells them in ASCII. The typesetter replaces `✗` with `cross`.
  */
 export type Glyphs = {
   readonly rule: string
@@ -30,7 +30,6 @@ export type Glyphs = {
   readonly running: string
   readonly starting: string
   readonly waiting: string
-  readonly failed: string
   /** A time about which nothing is known. */
   readonly unknown: string
   readonly tick: string
@@ -81,7 +80,6 @@ const UNICODE_GLYPHS: Glyphs = {
   running: '█',
   starting: '▒',
   waiting: '·',
-  failed: 'x',
   unknown: '┄',
   tick: '┴',
   done: '√',
@@ -107,7 +105,7 @@ const UNICODE_GLYPHS: Glyphs = {
     running: '█',
     complete: '√',
     shutdown: '■',
-    failed: 'x',
+    failed: '✗',
     rejected: '!',
     remove: '↓',
     orphaned: '?',
@@ -148,7 +146,7 @@ const CONSOLE_GLYPHS: Glyphs = {
   step: '>',
   unknown: '-',
   slot: { ...UNICODE_GLYPHS.slot, current: '═', start: '•', moved: '»', starting: '+' },
-  states: { ...UNICODE_GLYPHS.states, ...NUMBERED_STATES },
+  states: { ...UNICODE_GLYPHS.states, ...NUMBERED_STATES, failed: 'x' },
 }
 
 const ASCII_GLYPHS: Glyphs = {
@@ -171,7 +169,6 @@ const ASCII_GLYPHS: Glyphs = {
   running: '#',
   starting: '+',
   waiting: '.',
-  failed: 'x',
   unknown: '-',
   tick: '+',
   done: 'o',

@@ -54,12 +54,12 @@ const joinCells = (cells: readonly PastCell[], glyphs: Glyphs): Row =>
     cells.map(({ sign, isCursor }) => (isCursor ? span(glyphs.focusedBorder.left, KEY) : signSpan(sign, glyphs))),
   )
 
-export function signSpan(sign: PastSign, { rule, starting, failed, unknown, waiting }: Glyphs): Span {
+export function signSpan(sign: PastSign, { rule, starting, cross, unknown, waiting }: Glyphs): Span {
   const SIGNS: Readonly<Record<PastSign, readonly [string, Look]>> = {
     'no-quorum': ['Q', DANGER],
     election: ['L', DANGER],
     'no-answer': ['?', DANGER],
-    failure: [failed, DANGER],
+    failure: [cross, DANGER],
     'below-desired': [starting, WARNING],
     warning: [waiting, WARNING],
     unseen: [unknown === rule ? ' ' : unknown, QUIET],

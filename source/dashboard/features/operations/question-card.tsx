@@ -9,6 +9,7 @@ import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
 import { cardTextWidth } from '../../components/card-size.ts'
 import { useDashboardState, useGlyphs, useWidth } from '../../components/contexts.ts'
+import { levelSign } from '../../components/level.ts'
 import { Line } from '../../components/line.tsx'
 import { Passages, ScrolledPassages, useCountRows } from '../../components/passages.tsx'
 import { BLANK_LINE, type Passage } from '../../components/text/passage.ts'
@@ -162,7 +163,7 @@ function toPassages({ weight, text: shortText, fullText, label, remedy }: Conseq
   const text = fullText ?? shortText
   const look = weightLook(weight)
   if (label !== undefined) return [{ text, look, sign: label, signLook: weight === 'danger' ? look : STRONG }]
-  const consequence = { text, look, sign: weight === 'info' ? INDENT : '▲ ' }
+  const consequence = { text, look, sign: weight === 'info' ? INDENT : `${levelSign(look)} ` }
   if (remedy === undefined) return [consequence]
   return [consequence, { text: remedy.text, sign: INDENT }, { command: remedy.command }]
 }

@@ -1,8 +1,9 @@
 import { formatCount } from '../../../basics/text.ts'
 import { type Consequence, isNote } from '../../../operations/consequences/consequence.ts'
 import { isRisk } from '../../../operations/risks/risk.ts'
+import { levelSign } from '../../components/level.ts'
 import type { CountRows } from '../../components/passages.tsx'
-import type { Passage } from '../../components/text/passage.ts'
+import type { Passage, Prose } from '../../components/text/passage.ts'
 import { weightLook } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
@@ -79,11 +80,9 @@ export function fitSettings(consequences: readonly Consequence[], height: number
  * dangers are cut to one row each before any is left out. The last row counts the risks that are left out.
  */
 export function fitRisks(risks: readonly Consequence[], height: number, countRows: CountRows): readonly Passage[] {
-  const sign = '▲ '
   const limit = ({ text, weight }: Consequence, maxRows: number): Passage => ({
     text,
-    sign,
-    look: weightLook(weight),
+    ...markRisk(weight),
     maxRows,
   })
   const whole = risks.slice(0, height + 1).map(risk => limit(risk, height))
@@ -98,14 +97,19 @@ export function fitRisks(risks: readonly Consequence[], height: number, countRow
     if (free < 0) break
     shown.push(passage)
   }
-  return [...shown, ...countRisks(risks.slice(shown.length), sign)]
+  return [...shown, ...countRisks(risks.slice(shown.length))]
 }
 
-function countRisks(hidden: readonly Consequence[], sign: string): readonly Passage[] {
+function countRisks(hidden: readonly Consequence[]): readonly Passage[] {
   const [worst] = hidden
   if (worst === undefined) return []
   const counts = [...Map.groupBy(hidden, ({ weight }) => weight)].map(([weight, alike]) =>
     formatCount(alike.length, `more ${weight}`),
   )
-  return [{ text: `${counts.join(', ')}: press ?`, look: weightLook(worst.weight), sign }]
+  return [{ text: `${counts.join(', ')}: press ?`, ...markRisk(worst.weight) }]
 }
+
+const markRisk = (weight: Consequence['weight']): Pick<Prose, 'look' | 'sign'> => ({
+  look: weightLook(weight),
+  sign: `${levelSign(weightLook(weight))} `,
+})

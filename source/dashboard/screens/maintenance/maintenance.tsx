@@ -5,6 +5,7 @@ import { type CheckKind, isNodeUp, type NodeCheck } from '../../../operations/ma
 import { formatAvailability } from '../../../swarm/cluster/docker-format.ts'
 import { type Area, BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
+import { levelSign } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Passages } from '../../components/passages.tsx'
 import { Table } from '../../components/table/table.tsx'
@@ -284,8 +285,8 @@ function describeCheck(
   { kind, verdict, text, isUnchecked, remedies = [] }: NodeCheck,
   { done, waiting }: Glyphs,
 ): readonly Passage[] {
-  const sign = isUnchecked ? '?' : verdict === 'good' ? done : verdict === 'waits' ? waiting : '▲'
   const look = { good: isUnchecked ? QUIET : PLAIN, waits: WARNING, bad: WARNING, refused: DANGER }[verdict]
+  const sign = isUnchecked ? '?' : verdict === 'good' ? done : verdict === 'waits' ? waiting : levelSign(look)
   return [
     { text, look, sign: `${sign} ${formatCheckName(kind).padEnd(9)} ` },
     ...remedies.flatMap(remedy => [

@@ -4,6 +4,7 @@ import { isDraining } from '../../../swarm/cluster/find-activity.ts'
 import { hasNoNode } from '../../../swarm/cluster/troubled.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { useTypesetter } from '../../components/contexts.ts'
+import { drawLevel, SEVERITY_LOOKS } from '../../components/level.ts'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
 import { nodeNames } from '../../components/text/short-names.ts'
 import type { Glyphs } from '../../components/theme/glyphs.ts'
@@ -121,7 +122,7 @@ function taskCountSpans(entry: ClusterService): Row {
   const done = entry.kind === 'job' ? entry.dockerCounts.completed : entry.running
   const counts = `${done}/${entry.desired}`
   if (!entry.isBelowTarget && !hasNoNode(entry)) return [span(counts, entry.desired === 0 ? QUIET : GOOD)]
-  return [span(`▲ ${counts}`, rateShortage(entry) === 'critical' ? DANGER : WARNING)]
+  return [drawLevel(SEVERITY_LOOKS[rateShortage(entry)], counts)]
 }
 
 /** The number of running tasks on each node. A number that is wider than its column is vertical. */

@@ -11,6 +11,7 @@ import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
+import { drawLevel } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
 import { formatPosition, listWidth, type Window } from '../../components/table/list-size.ts'
 import { COLUMN_GAP, measureColumns, placeColumns } from '../../components/table/place-columns.ts'
@@ -220,7 +221,7 @@ const MIN_SPARE_FOR_CHANGES = 32
 function drawRatio(entry: ClusterService, { state }: CellContext): Span {
   const { id } = entry.service
   const ratio = formatCompletions(entry) ?? formatRatio(entry)
-  if (problemsOf(state).has(id)) return span(`▲ ${ratio}`, lookOfService(state, id))
+  if (problemsOf(state).has(id)) return drawLevel(lookOfService(state, id), ratio)
   if (entry.isBelowTarget) return span(`  ${ratio}`, PLAIN)
   const isIdle = entry.desired === 0 || (entry.running === 0 && entry.kind !== 'job')
   return span(`  ${ratio}`, isIdle ? QUIET : GOOD)

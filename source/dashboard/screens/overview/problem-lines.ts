@@ -2,6 +2,7 @@ import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durat
 import { memoize } from '../../../basics/memoize.ts'
 import { listNames } from '../../../basics/name-lists.ts'
 import type { Area } from '../../components/area.ts'
+import { drawLevel } from '../../components/level.ts'
 import { type Row, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { QUIET } from '../../components/theme/theme.ts'
@@ -57,11 +58,11 @@ function drawProblem(state: State, problem: ProblemGroup, nameWidth: number, are
   // The causes begin in the same column at every age.
   const ageCell = span(` ${time.padStart(AGE_WIDTH)}  `, QUIET)
   if (hasShortName(state, problem, width))
-    return drawBeside([span('▲ ', look), ...fit([span(problem.name, look)], nameWidth), ageCell], height)
+    return drawBeside([drawLevel(look), span(' '), ...fit([span(problem.name, look)], nameWidth), ageCell], height)
   const { members } = problem
   const maxNameWidth = width - INDENT.text.length - measure([ageCell]) - (height > 1 ? 0 : MIN_CAUSE_WIDTH)
   const name = members === undefined ? shorten(namesOf(listProblems(state)), maxNameWidth)(problem.name) : problem.name
-  const head = [span(`▲ ${name}`, look), span(time === '' ? '  ' : `  ${time}  `, QUIET)]
+  const head = [drawLevel(look, name), span(time === '' ? '  ' : `  ${time}  `, QUIET)]
   const whole = fitDomain([...head, ...cause], width)
   const lines =
     height === 1 || measure(whole) + AGE_WIDTH - time.length <= width

@@ -8,6 +8,7 @@ import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import { listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
 import { BORDER_COLUMNS, BORDER_ROWS, titleWidth } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
+import { drawLevel } from '../../components/level.ts'
 import { Lines } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
@@ -130,7 +131,7 @@ export function quorumAdviceRows(state: State, sign: string): readonly Row[] {
   if (cluster === undefined || isLeaderless(state) || isSingle(cluster.quorum)) return []
   const lost = diagnosisOf(state).filter(({ kind }) => kind === 'quorum-lost')
   return [
-    ...lost.map(finding => [span(`${sign} ${explainFinding(finding, cluster.snapshot.takenAt).text}`, DANGER)]),
+    ...lost.map(finding => [drawLevel(DANGER, explainFinding(finding, cluster.snapshot.takenAt).text)]),
     ...listQuorumWarnings(cluster).map(({ text }) => [span(`${sign} ${text}`, WARNING)]),
     ...listRoleChangeWarnings(cluster),
   ]

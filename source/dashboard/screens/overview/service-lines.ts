@@ -2,6 +2,7 @@ import { memoize, memoizeLast, memoizePair } from '../../../basics/memoize.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { dropStackName } from '../../../swarm/cluster/stacks.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
+import { levelSign } from '../../components/level.ts'
 import { visibleWindow, type Window } from '../../components/table/list-size.ts'
 import type { TableColumn } from '../../components/table/place-columns.ts'
 import { type Row, type Span, span } from '../../components/text/row.ts'
@@ -196,5 +197,5 @@ export function noteHiddenTrouble(state: State, lines: readonly ServiceLine[], w
   if (look === null) return []
   const named = sides.map(({ side, labels }) => `${side}: ${labels.join(', ')}`).join(' · ')
   const counted = sides.map(({ side, broken }) => `${broken.length} ${side}`).join(' · ')
-  return [span(` ▲ ${typesetterOf(state).measure(`▲ ${named}`) <= width ? named : counted} `, look)]
+  return [span(` ${levelSign(look)} ${typesetterOf(state).measure(`▲ ${named}`) <= width ? named : counted} `, look)]
 }

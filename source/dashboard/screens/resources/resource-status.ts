@@ -26,7 +26,7 @@ export function useResourceStatus(ref: ResourceRef): ResourceStatus {
   const { receivedAt = null, problem = null } = findResource(state, ref) ?? {}
   const age = receivedAt === null ? 0 : state.now - receivedAt
   const footer = useFooter(
-    problem === null ? [] : [{ text: `▲ ${formatProblem(problem)}`, look: DANGER, maxRows: MAX_PROBLEM_ROWS }],
+    problem === null ? [] : [{ text: `✗ ${formatProblem(problem)}`, look: DANGER, maxRows: MAX_PROBLEM_ROWS }],
   )
   return {
     placeholder: receivedAt !== null ? null : problem === null ? formatPlaceholder(state, ref) : 'No data',

@@ -15,7 +15,7 @@ export function loadRow(load: ApiLoad): Row {
   const total = failures.toLocaleString('en')
   const outcome: Row =
     failureRate > 0
-      ? [span(`▲ ${formatRate(failureRate)} failing`, DANGER), span(`, ${total} in total`)]
+      ? [span(`✗ ${formatRate(failureRate)} failing`, DANGER), span(`, ${total} in total`)]
       : [span(failures === 0 ? 'none failed' : `none failing, ${total} failed in total`, QUIET)]
   return joinRows([
     [span(`requests ${formatRate(requestsPerSecond)}`)],

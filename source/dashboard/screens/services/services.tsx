@@ -19,6 +19,7 @@ import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { useDashboardState } from '../../components/contexts.ts'
+import { levelSign } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { type Row, type Span, span } from '../../components/text/row.ts'
@@ -238,7 +239,7 @@ function drawReplicas(entry: ClusterService, { state }: CellContext): Row {
   const { service } = entry
   const mode = formatKind(entry, hasModeColumn(state))
   const isGood = entry.desired > 0 && !entry.isBelowTarget && !problemsOf(state).has(service.id)
-  const mark = problemsOf(state).has(service.id) ? '▲' : ' '
+  const mark = problemsOf(state).has(service.id) ? levelSign(lookOfService(state, service.id)) : ' '
   const counts = formatCompletions(entry) ?? formatRatio(entry)
   return [span(`${mark} ${counts}`, isGood ? GOOD : lookOfService(state, service.id)), span(mode, QUIET)]
 }

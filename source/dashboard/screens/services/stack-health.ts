@@ -3,6 +3,7 @@ import { summarizeServices } from '../../../swarm/cluster/build-cluster.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { isStoppedWithStack } from '../../../swarm/cluster/stacks.ts'
 import { hasUnfinishedUpdate, isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
+import { drawLevel } from '../../components/level.ts'
 import { joinRows, type Row, type Span, span, textOfRow } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { DANGER, GOOD, type Look, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
@@ -24,7 +25,7 @@ export function findTroubleLook(state: State, services: Services): Look | null {
 export function drawStackRatio(state: State, services: Services): Span {
   const { running, desired } = summarizeServices(services)
   const trouble = findTroubleLook(state, services)
-  if (trouble !== null) return span(`▲ ${running}/${desired}`, trouble)
+  if (trouble !== null) return drawLevel(trouble, `${running}/${desired}`)
   const stopped = formatStopped(services)
   if (stopped === STOPPED) return span(stopped, QUIET)
   return span(`${running}/${desired}`, desired === 0 || stopped !== '' ? QUIET : running < desired ? PLAIN : GOOD)
@@ -43,7 +44,7 @@ function drawSign(state: State, entry: ClusterService): Span {
   const { glyphs } = typesetterOf(state)
   const { service, running, desired, stopping, unreported, isBelowTarget } = entry
   const trouble = findTroubleLook(state, [entry])
-  if (trouble !== null) return span(isDown(entry) ? glyphs.cross : '▲', trouble)
+  if (trouble !== null) return drawLevel(trouble)
   if (unreported > 0) return span('?', WARNING)
   if (isBelowTarget || stopping > 0 || hasUnfinishedUpdate(service)) return span(glyphs.halfDot, WARNING)
   if (running > 0) return span(glyphs.dot, GOOD)

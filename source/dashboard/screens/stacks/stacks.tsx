@@ -10,19 +10,21 @@ import { decideActivity } from '../../../swarm/rules/task-activity.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { isJob, readStackLabel } from '../../../swarm/snapshot/service.ts'
 import { useDashboardState } from '../../components/contexts.ts'
+import { drawLevel } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { type Span, span } from '../../components/text/row.ts'
-import { DANGER, GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { isStale } from '../../state/last-known.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
-import { formatStopped } from '../services/stack-health.ts'
+import { findTroubleLook, formatStopped } from '../services/stack-health.ts'
 
 /** The services with the same stack label. Swarm itself has no stacks. */
 export type StackRow = {
@@ -193,9 +195,9 @@ const formatShortage = ({ service, running, desired }: ClusterService, stack: st
 const formatUpdate = (entry: ClusterService, stack: string, cluster: Cluster | undefined): string =>
   `${dropStackName(entry.service.name, stack)} ${(cluster && describeUpdate(entry, cluster)?.text) ?? ''}`
 
-function drawRunning({ services, running, desired, belowTarget }: StackRow): Span {
+function drawRunning({ services, running, desired, belowTarget }: StackRow, { state }: CellContext): Span {
   const text = `${running}/${desired}`
   const stopped = formatStopped(services)
   if (belowTarget.length === 0) return stopped === '' ? span(text, GOOD) : span(`${stopped}  ${text}`, QUIET)
-  return span(`▲ ${text}`, running === 0 ? DANGER : WARNING)
+  return drawLevel(findTroubleLook(state, services) ?? WARNING, text)
 }

@@ -190,7 +190,7 @@ failed to create service shop_site: Error response from daemon: port '80' is alr
     for (const view of ['summary', 'details']) {
       assert.match(
         session.screen,
-        /Deploy the stack shop\?[^▲]*▲ shop_site: refused: port '80' is already in use by service 'proxy'/,
+        /Deploy the stack shop\?[^▲✗]*✗ shop_site: refused: port '80' is already in use by service 'proxy'/,
         view,
       )
       assert.doesNotMatch(session.screen, /Creating|--detach|exit code/, view)
@@ -256,7 +256,7 @@ describe('after a failed deploy', () => {
   test('the same deploy warns that it repairs nothing, and fails again', () => {
     const bad = setImages({ shop_api: 'api:bad' })
     const session = new Session().deploy(bad)
-    session.on.pass(60).passUntil('a task is down', () => /▲ [01]\/2/.test(session.screen))
+    session.on.pass(60).passUntil('a task is down', () => /[▲✗] [01]\/2/.test(session.screen))
     session.enter('deploy shop stack.yml').plan(bad)
     assert.match(session.screen, /only \d of 2 tasks running now[^$]*a rollback can't return to the earlier spec/)
     session.on.press('y')

@@ -172,7 +172,7 @@ test('the question counts the tasks, measures their memory, and names the stack'
     return screen()
   }
   const low = await ask('--limit-memory 100M')
-  assert.match(low, /▲ shop_checkout\.\d uses \d+ MiB, above the new limit of 100 MiB/)
+  assert.match(low, /✗ shop_checkout\.\d uses \d+ MiB, above the new limit of 100 MiB/)
   assert.doesNotMatch(low, /New while/)
   assert.match(low, /Replaces \d tasks.*┃ +The next deploy of shop undoes this edit/s)
   assert.doesNotMatch(await ask('--limit-memory 500M'), /above the new limit|not measured/)

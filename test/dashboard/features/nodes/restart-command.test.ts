@@ -55,7 +55,7 @@ test('a refusal has its reason and f in one line', async t => {
 test('the question warns if the new task may start without its data', async t => {
   const program = await start(t, { replicas: 1, volumes: ['data:/data'] })
   await program.enter(':restart-task api.1')
-  assert.match(program.screen(), /▲ api may start empty on/)
+  assert.match(program.screen(), /✗ api may start empty on/)
 })
 
 test('the menu of a task, and :restart with a task, name the command', async t => {

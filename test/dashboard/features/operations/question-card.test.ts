@@ -60,7 +60,7 @@ test('the summary leaves out warnings before it cuts a danger', () => {
 
 test('the summary cuts dangers to one row before it leaves one out', () => {
   const lines = drawRisks(repeat(9, danger, LONG))
-  assert.equal(lines.filter(line => /^▲ a long text.*…$/.test(line)).length, 9)
+  assert.equal(lines.filter(line => /^✗ a long text.*…$/.test(line)).length, 9)
 })
 
 test('many dangers of one topic leave room for the other topics, and the rest is counted', () => {

@@ -89,11 +89,11 @@ describe('a new image', () => {
     const { app, plan, screen } = ask('image api :1.6.0')
     app.lookUp({ ...FOUND, platforms: [{ Architecture: 's390x', OS: 'linux' }] })
     plan()
-    assert.match(screen(), /▲ .*the image is for linux\/s390x/)
+    assert.match(screen(), /✗ .*the image is for linux\/s390x/)
   })
 
   for (const [line, answer, login, expected] of [
-    ['image api :1.6.O', MISSING, SENT, /▲ api: registry.example.com:5000 doesn't have this image/],
+    ['image api :1.6.O', MISSING, SENT, /✗ api: registry.example.com:5000 doesn't have this image/],
     ['image api :2', DOWN, UNUSED, /▲ api: the image isn't checked or pinned.*connection refused/],
     ['image api :2', REFUSED, NO_LOGIN, /isn't checked or pinned.*run docker login, then use --with-registry-auth/],
     [
@@ -102,8 +102,8 @@ describe('a new image', () => {
       SENT,
       /the nodes need your login for docker.io.*\[ \] --with-registry-auth Ctrl\+R/,
     ],
-    [`create --name b ${API}`, FOUND, SENT, /▲ b: the nodes need your login.*use --with-registry-auth/],
-    [`create --name b ${API}`, REFUSED, SENT, /▲ b: \S+ refuses the image. Its name or your login is wrong/],
+    [`create --name b ${API}`, FOUND, SENT, /✗ b: the nodes need your login.*use --with-registry-auth/],
+    [`create --name b ${API}`, REFUSED, SENT, /✗ b: \S+ refuses the image. Its name or your login is wrong/],
   ]) {
     test(`:${line} with the answer ${answer.kind} warns, and withdraws an early yes`, () => {
       const { app, plan, screen, sent } = ask(line)
@@ -164,7 +164,7 @@ describe('the login', () => {
     const { app, screen, sent } = ask(`create --name b ${API}`)
     app.lookUp(FOUND, SENT).press('ctrl+r').lookUp(FOUND, SENT).consider()
     assert.match(screen(), /\$ docker service create --with-registry-auth .*\[x\] --with-registry-auth/)
-    assert.doesNotMatch(screen(), /▲ b/)
+    assert.doesNotMatch(screen(), /[▲✗] b/)
     app.press('y')
     assert.equal(sent()[0].resolution.sendsLogin, true)
   })

@@ -60,8 +60,8 @@ for (const [scenario, afterMs, commands] of [
       const hasWeight = (...weights: readonly string[]) => consequences.some(({ weight }) => weights.includes(weight))
       const isHarmless = !hasWeight('danger', 'warning') && dockerCommands.length === 1
       assert.ok(card.length <= (isHarmless ? MAX_HARMLESS_LINES : MAX_LINES), text)
-      assert.match(card[1] ?? '', hasWeight('danger', 'warning') ? /^▲/ : /^\w/, text)
-      assert.equal(text.includes('▲'), hasWeight('danger', 'warning'), text)
+      assert.match(card[1] ?? '', hasWeight('danger') ? /^✗/ : hasWeight('warning') ? /^▲/ : /^\w/, text)
+      assert.equal(/[▲✗]/.test(text), hasWeight('danger', 'warning'), text)
       assert.doesNotMatch(text, /more danger/)
       assert.ok(text.includes(`$ ${dockerCommands[0]?.slice(0, 40)}`), text)
       assert.match(card.at(-1) ?? '', /Esc cancel.* \? details$/, text)
@@ -127,7 +127,7 @@ test('No is the default for one replica and for a second manager, before the pla
 test('questions about a lost quorum are short, and replace the recovery card', async context => {
   const program = await start(context, 'two-zones')
   await program.press('2 j K j j j K')
-  assert.match(program.card().join('\n'), /^Kill the machine b-manager1\?\n▲ Loses the quorum.+\n.+\n.+\n\$ swarmtop /)
+  assert.match(program.card().join('\n'), /^Kill the machine b-manager1\?\n✗ Loses the quorum.+\n.+\n.+\n\$ swarmtop /)
   await program.press('y')
   await program.pass(60_000)
   assert.match(program.screen(), /━ No quorum/)

@@ -33,5 +33,5 @@ test('the document of a removed object stays, and the error takes a row from it'
   const problem = { kind: 'http', status: 404, message: 'secret q4n8 not found' } as const
   const lines = renderScreen(inspect({ value, problem }), 7)
   assert.equal(lines[0], '┏━ YAML of secret shop_tls ━ 1-3 of 4 ━┓')
-  assert.deepEqual(lines.slice(-2), ['┗━┛', ' ▲ Not found: secret q4n8 not found'])
+  assert.deepEqual(lines.slice(-2), ['┗━┛', ' ✗ Not found: secret q4n8 not found'])
 })

@@ -28,6 +28,6 @@ test('the reason for a failed request is below the border and takes a row from t
   assert.match(lines[2], /^┃ › mon_default overlay swarm /)
   assert.deepEqual(lines.slice(3), [
     '┗━┛',
-    ' ▲ Loading failed: The engine returned error 500: store is closed; check its log',
+    ' ✗ Loading failed: The engine returned error 500: store is closed; check its log',
   ])
 })

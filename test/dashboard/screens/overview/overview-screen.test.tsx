@@ -213,7 +213,7 @@ describe('the problems', () => {
   }
   const readSelected = ({ state }: App) =>
     ['Problems', 'Nodes', 'Services'].map(
-      title => /› (?:▲ )?(\S+)/.exec(readRows(frameOf(state), title).join('\n'))?.[1],
+      title => /› (?:[▲✗] )?(\S+)/.exec(readRows(frameOf(state), title).join('\n'))?.[1],
     )
 
   test('are skipped by Tab if there are none', () => {
@@ -338,7 +338,7 @@ describe('other swarms', () => {
 
   test('one node: a single manager is no warning', () => {
     const frame = frameOf(swarms['one node'])
-    assert.doesNotMatch(frame, /▲/)
+    assert.doesNotMatch(frame, /[▲✗]/)
     assert.match(readRows(frame, 'Nodes')[1], /^› m1 \* Ready ★ Leader ●/)
   })
 

@@ -28,7 +28,7 @@ test('after a drain, one look tells what is down, why, and which key undoes it',
   await program.press('y')
   await program.pass(15 * SECOND_MS)
   const [cause, ...names] = readRows(program.screen(), 'Problems')
-  assert.match(cause, /^▲ 9 services wait for prod-db-fsn1-01 \d+ s node is drained$/)
+  assert.match(cause, /^✗ 9 services wait for prod-db-fsn1-01 \d+ s node is drained$/)
   assert.equal(names.join(' '), DATABASES.join(', '))
   assert.equal(readPanel(program.screen(), 'Problems').caption, 'press a to activate prod-db-fsn1-01')
 
@@ -60,21 +60,21 @@ test('a node that is down shares the entry of its services, until the panel has 
   const session = watch({ db: ON_NODE5, queue: ON_NODE5 })
   session.swarm.strike('node5', 'kill')
   assert.deepEqual(readProblems(session.pass(40)), [
-    '▲ 2 services wait for node5: node is down: heartbeat failure',
+    '✗ 2 services wait for node5: node is down: heartbeat failure',
     'db, queue',
   ])
   assert.equal(readHint(session), '')
   while (session.app.view.focus !== 'problems') session.press('tab')
-  assert.match(readProblems(session).join('\n'), /^› ▲ node5: node is down.*\n▲ db: node5 is down, /)
-  assert.match(readProblems(session.press('down', 'down')).at(-1), /^› ▲ queue: /)
+  assert.match(readProblems(session).join('\n'), /^› ▲ node5: node is down.*\n✗ db: node5 is down, /)
+  assert.match(readProblems(session.press('down', 'down')).at(-1), /^› ✗ queue: /)
 })
 
 test('only services with the same reason share an entry, and the panel grows for the other cause', () => {
   const needs = (label: string) => ({ constraints: [`node.labels.${label} == true`] })
   assert.deepEqual(readProblems(watch({ a: needs('gpu'), b: needs('ssd'), c: needs('gpu') })), [
-    '▲ 2 services wait: no node meets node.labels.gpu == true',
+    '✗ 2 services wait: no node meets node.labels.gpu == true',
     'a, c',
-    '▲ b: no node meets node.labels.ssd == true',
+    '✗ b: no node meets node.labels.ssd == true',
   ])
 })
 

@@ -77,14 +77,14 @@ for (const size of SIZES) {
   test(`at ${size.columns} columns, the connection is in the border if the problems need all rows`, () => {
     const reading = { nodes: deadManager, services: [apiService({ name: 'db' })], tasks: [failed] }
     const frame = draw(afterFailover({ reading }), size)
-    assert.match(readRows(frame, 'Problems').join('\n'), /^▲ m3 .*\n▲ db .*$/)
+    assert.match(readRows(frame, 'Problems').join('\n'), /^▲ m3 .*\n✗ db .*$/)
     assert.match(readPanel(frame, 'Problems').caption, /^▲ connected to ssh:/)
   })
 
   test(`at ${size.columns} columns, the whole advice follows a missing leader`, () => {
     const nodes = [m1, ...['02', '03'].map(end => apiManager(`prod-mgr-fsn1-${end}`, { reachability: 'unreachable' }))]
     const text = readRows(draw(appWith({ ...wellReading, nodes }).refuse(3).state, size), 'Problems').join(' ')
-    assert.match(text, /^▲ managers .*didn't answer: check their engines and the network/)
+    assert.match(text, /^✗ managers .*didn't answer: check their engines and the network/)
   })
 }
 

@@ -90,19 +90,19 @@ test('the first screen has the health of all stacks, and a broken service stays 
   assert.equal(readStacks(program)[2], '▸ billing 7/7 ●●√■●●')
   await drainDatabases(program)
   assert.equal(readStacks(program).length, 10)
-  assert.equal(readStacks(program)[2], '▸ billing ▲ 6/7 ●●√■●✗ 1 down')
+  assert.equal(readStacks(program)[2], '▸ billing ✗ 6/7 ●●√■●✗ 1 down')
   assert.deepEqual(rowIds(program.state(), 'services'), order)
   await program.press('end pageup')
-  assert.match(readRows(program.screen(), 'Services').join('\n'), /^▾ shop ▲ \d+\/23 .*✗✗✗.*^postgres ▲ 0\/1/ms)
+  assert.match(readRows(program.screen(), 'Services').join('\n'), /^▾ shop ✗ \d+\/23 .*✗✗✗.*^postgres ✗ 0\/1/ms)
 })
 
 test('the border names or counts the trouble that is out of sight', async t => {
   const program = await startDashboard(t, 'real-stacks', { columns: 80, rows: 24 })
   assert.doesNotMatch(program.screen(), /above|below/)
   await drainDatabases(program)
-  assert.match(program.screen(), /┗━ ▲ below: nextcloud, shop ━/)
+  assert.match(program.screen(), /┗━ ✗ below: nextcloud, shop ━/)
   await program.press('end pageup')
-  assert.match(program.screen(), /┗━ ▲ 6 above · 3 below ━/)
+  assert.match(program.screen(), /┗━ ✗ 6 above · 3 below ━/)
 })
 
 test('PgDn and PgUp go from stack to stack, and only the selected stack is unfolded', async t => {

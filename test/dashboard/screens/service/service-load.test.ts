@@ -26,7 +26,7 @@ for (const [service, hasFailures] of [
       rows.push(loadOf(program.screen()))
     }
     assert.match(program.screen(), /completed/)
-    const isLoud = rows.some(row => /^requests 100\/s · no task ready · ▲ 100\/s failing, [\d,]+ in total$/.test(row))
+    const isLoud = rows.some(row => /^requests 100\/s · no task ready · ✗ 100\/s failing, [\d,]+ in total$/.test(row))
     assert.equal(isLoud, hasFailures, rows.join('\n'))
     assert.match(rows.at(-1) ?? '', hasFailures ? /none failing/ : /none failed/)
     assert.equal(failuresOf(program.screen()) > 0, hasFailures)

@@ -40,7 +40,7 @@ for (const [State, words] of [
       services: [apiService({ name: 'web', update })],
       tasks: [apiTask({ service: 'web', slot: 1, node: 'w1', state: 'failed', createdAgoMs: MINUTE_MS })],
     }
-    assert.equal(renderScreen(services({ reading }), 4)[2], `┃ › web ▲ 0/1 ✗ web:1 ${words} ┃`)
+    assert.equal(renderScreen(services({ reading }), 4)[2], `┃ › web ✗ 0/1 ✗ web:1 ${words} ┃`)
   })
 }
 

@@ -21,7 +21,7 @@ test('after a failed request, the last settings stay, and the reason takes a row
   assert.deepEqual(rows.slice(1), [
     '┃ ID x7k2mq9w4hfz ┃',
     '┗━┛',
-    ' ▲ Loading failed: The engine returned error 500: store is closed; check its log',
+    ' ✗ Loading failed: The engine returned error 500: store is closed; check its log',
   ])
 })
 

@@ -30,7 +30,7 @@ test('a replay shows the same requests as the live dashboard, and scrubbing repl
   await recorder.close()
 
   const frames = watch.frames()
-  for (const text of [/▲ \d+\/s failing/, /[1-9][\d.]*\/s failed/])
+  for (const text of [/✗ \d+\/s failing/, /[1-9][\d.]*\/s failed/])
     assert.ok(frames.some(({ rows }) => text.test(rows.join())))
   const loaded = await loadTimeline(file)
   assert.ok(loaded.ok)
