@@ -71,6 +71,42 @@ test('a closed 4789 leaves the tables whole, and is found by traffic', async t =
   assertFault(result, 'blocked', 'node2', /4789\/udp/)
 })
 
+test('a drained manager leaves the check incomplete, unless it is skipped', async t => {
+  const { docker, check } = await prepare(t)
+  await docker('node update --availability drain node1')
+  await waitFor('the end of its task', async () => (await docker('ps --quiet')) === '')
+  assert.equal((await check(TRAFFIC)).code, 3)
+  assert.equal((await check([...TRAFFIC, '--skip-drained'])).code, 0)
+})
+
+test('a fault of the dashboard reaches Problems, and a fix of the doctor reaches the swarm', async t => {
+  const { lab, docker, drop, waitUntilClean } = await prepare(t)
+  await drop('node2', '-p udp --dport 4789')
+  const dashboard = swarmtop(onSockets(lab.socket('node1'))).open(t)
+  await dashboard.waitForScreen('web')
+  dashboard.type(`:check-network ${TRAFFIC.join(' ')}\r`)
+  await dashboard.waitForScreen('runs swarmtop-lab:1 on 3 nodes')
+  await pressUntilShown(dashboard, 'y', 'Checking')
+  await waitFor('the senders', async () => /-send\./.test(await docker('ps')))
+  await waitUntilClean()
+  dashboard.type('1')
+  await dashboard.waitForScreen(/✗ network .*No traffic passes between node2/)
+  await docker('node update --availability pause node3')
+  dashboard.type('!')
+  await dashboard.waitForScreen('node3 is paused')
+  dashboard.type('G')
+  await dashboard.waitForScreen('▸ Activate node3')
+  dashboard.type('\t')
+  await dashboard.waitForScreen('Enter fix')
+  dashboard.type('\r')
+  await dashboard.waitForScreen('Activate node3?')
+  await pressUntilShown(dashboard, 'y', 'activate node3')
+  await waitFor(
+    'the change',
+    async () => (await docker('node inspect node3 --format {{.Spec.Availability}}')) === 'active',
+  )
+})
+
 test('lost large packets name the MTU, and a network with that MTU passes', async t => {
   const { docker, check, drop } = await prepare(t)
   await drop('node3', '-p udp --dport 4789 -m length --length 1381:')

@@ -108,8 +108,7 @@ function listUsefulCells(state: State): readonly HelpCell[] {
 
 /** Each of three columns begins with a procedure. Only the last column has room for the longest one. */
 function addProcedures(state: State, cells: readonly HelpCell[]): readonly HelpCell[] {
-  const hasOwnEntry = activeKeyGroups(state).some(group => group === 'secret' || group === 'stack')
-  if (hasOwnEntry || !canChangeSwarm(state)) return cells
+  if (!canChangeSwarm(state)) return cells
   const height = Math.ceil(cells.length / PROCEDURES.length)
   return PROCEDURES.flatMap((entry, column) => [
     { entry, keys: entry.keys.join(), label: entry.text.replace(/:.*/, ''), isPossible: true },

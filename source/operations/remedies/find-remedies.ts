@@ -92,7 +92,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       if (finding.vote === 'kept') return [manualRemedy(`Check docker info and the engine's log on ${it}`)]
       if (findRejoinedNode(nodeId, cluster) !== null)
         return [operationRemedy(`Demote ${it}: its machine joined again as another node`, demotion, cluster)]
-      if (subject.detail !== undefined) return remediesForMaintainedNode(its, subject.detail)
+      if (subject.detail !== undefined) return remediesForMaintainedNode(nodeId, its, subject.detail)
       return [
         manualRemedy(`Start ${its} machine`),
         operationRemedy(`Demote ${it} if it doesn't come back soon`, demotion, cluster),
@@ -149,7 +149,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
         index === 0 ? step : { ...step, instruction: `${step.instruction}: ${step.command}`, command: '' },
       )
     case 'node-down':
-      if (subject.detail !== undefined) return remediesForMaintainedNode(its, subject.detail)
+      if (subject.detail !== undefined) return remediesForMaintainedNode(nodeId, its, subject.detail)
       return remediesForOldAddress(cluster) ?? remediesForDownNode(subject, { it, its }, cluster)
     case 'single-manager':
     case 'no-tolerance':
@@ -225,7 +225,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       const activation = { kind: 'activate', nodeId, name } as const
       if (subject.detail !== undefined) {
         return [
-          viewRemedy('maintenance', 'Continue its maintenance'),
+          continueMaintenance(nodeId),
           operationRemedy(`Activate ${it} if ${subject.detail} has finished`, activation, cluster),
         ]
       }
@@ -265,8 +265,13 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
   }
 }
 
-const remediesForMaintainedNode = (its: string, operator: string): readonly Proposal[] => [
-  viewRemedy('maintenance', 'Continue its maintenance'),
+const continueMaintenance = (nodeId: string): Proposal => ({
+  ...viewRemedy('maintenance', 'Continue its maintenance'),
+  action: { kind: 'maintenance', nodeId },
+})
+
+const remediesForMaintainedNode = (nodeId: string, its: string, operator: string): readonly Proposal[] => [
+  continueMaintenance(nodeId),
   manualRemedy(`Start ${its} machine if ${operator} has finished`),
 ]
 

@@ -73,7 +73,7 @@ function guardRemedy(proposal: Proposal, cluster: Cluster): Remedy | string {
   const harms = isOptional ? risks.filter(outweighsImprovement) : []
   return harms.length === 0
     ? { ...proposal, risks }
-    : `The usual fix is not safe now. ${listWarnings({ risks: harms })[0]}`
+    : `The usual fix is not safe now. ${listWarnings({ risks: harms })[0]?.text}`
 }
 
 const outweighsImprovement = ({ kind, weight }: Risk): boolean =>

@@ -356,7 +356,8 @@ function proposeForPlatform(
   const { image, labels } = pending.entry.service
   const words = `Swarm doesn't match arm with ${arm.architecture}: set the image again, so that the docker CLI drops arm`
   return [
-    proposeUpdate(words, ['--image', image], pending),
+    // swarmtop itself refuses an unchanged image.
+    { ...proposeUpdate(words, ['--image', image], pending), action: undefined },
     ...(readStackLabel(labels) === '' ? [] : [manualRemedy('Deploy its stack with --resolve-image never')]),
   ]
 }

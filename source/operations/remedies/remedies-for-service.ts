@@ -291,12 +291,12 @@ export function listDataRecoverySteps(
       ? []
       : [manualRemedy(`Activate ${dataNodeName}`, formatDockerCommand(activate, cluster), activate)]),
   ]
-  const { action, ...limit } = updateRemedy(
+  const limit = updateRemedy(
     `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${dataNodeName}`,
     service,
     { flags: ['--constraint-add', formatNodeConstraint(node.id, cluster)], tasks: 'moved-to-data' },
     cluster,
   )
   // Before the node is back, the constraint would stop the service.
-  return [...preparation, preparation.length === 0 && action ? { ...limit, action } : limit]
+  return [...preparation, preparation.length === 0 ? limit : { ...limit, action: undefined }]
 }

@@ -3,6 +3,7 @@ import type { ShellWord } from '../../basics/shell-command.ts'
 import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatServiceCommand } from '../changes/docker-command.ts'
+import type { Consequence } from '../consequences/consequence.ts'
 import type { Change } from '../consequences/explain-change.ts'
 import type { ServiceUpdate } from '../consequences/service-update.ts'
 import { formatDockerCommand, type Operation, type OperationKind } from '../operation.ts'
@@ -20,7 +21,7 @@ export type Proposal = {
   /** Empty if the remedy neither changes the swarm nor restarts an engine. */
   readonly changes: readonly Change[]
   /** Omitted if `changes` says it, or if swarmtop can't do it. */
-  readonly action?: RemedyAction
+  readonly action?: RemedyAction | undefined
   /** It improves something that works, so it is not worth a danger. */
   readonly isOptional?: true
   /** It replaces a removed secret or config. The swarm refuses every other change of such a service. */
@@ -152,16 +153,16 @@ export function mergeRemedies(
 }
 
 /** The risks of a remedy as sentences without a full stop, the worst first. Untrusted text. */
-export function listWarnings({ risks }: Pick<Remedy, 'risks'>): readonly string[] {
-  const texts = summariseRisks(risks).map(({ text }) => text.replace(/\.$/, ''))
-  const hidden = texts.length - MAX_WARNINGS
-  return hidden > 1 ? [...texts.slice(0, MAX_WARNINGS), `${hidden} more warnings`] : texts
+export function listWarnings({ risks }: Pick<Remedy, 'risks'>): readonly Pick<Consequence, 'text' | 'weight'>[] {
+  const all = summariseRisks(risks).map(({ text, weight }) => ({ text: text.replace(/\.$/, ''), weight }))
+  const hidden = all.length - MAX_WARNINGS
+  return hidden > 1 ? [...all.slice(0, MAX_WARNINGS), { text: `${hidden} more warnings`, weight: 'warning' }] : all
 }
 
 const MAX_WARNINGS = 4
 
 /** The instruction with its warnings, for a place that has one line or paragraph. */
 export function formatRemedy(remedy: Remedy): string {
-  const warnings = listWarnings(remedy)
+  const warnings = listWarnings(remedy).map(({ text }) => text)
   return warnings.length === 0 ? remedy.instruction : `${remedy.instruction}. Warning: ${warnings.join('. ')}`
 }

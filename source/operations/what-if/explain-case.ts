@@ -115,7 +115,7 @@ function explainOnlyNode({ lost, result }: WhatIfCase): CaseLine {
 function explainLostQuorum(quorum: QuorumImpact): CaseLine {
   const { cause, remedy, isAccepted, members } = quorum
   const text = markAccepted(formatQuorumImpact(quorum), isAccepted)
-  const effect = markAccepted('is lost', isAccepted)
+  const effect = markAccepted(`lost: ${quorum.reachable} of ${formatCount(members, 'manager')}`, isAccepted)
   return {
     subjects: ['quorum'],
     text,

@@ -1,6 +1,5 @@
 import { CHECK_PARTS, type CheckPart, type PartResult, pairKey } from './network-check.ts'
-import type { NetworkFault } from './network-fault.ts'
-import { identifyFault } from './network-fault.ts'
+import { identifyFault, type NetworkFault, type NetworkNode } from './network-fault.ts'
 
 /** A fault that no later check has disproved. `since`: when it was first found, by the swarm's clock. */
 export type KnownFault = { readonly part: CheckPart; readonly fault: NetworkFault; readonly since: number }
@@ -8,25 +7,38 @@ export type KnownFault = { readonly part: CheckPart; readonly fault: NetworkFaul
 /** `network`: the only one that was checked, or `null`. */
 type EndedPart = { readonly part: CheckPart; readonly result: PartResult; readonly network: string | null }
 
-/** Adds the faults of a result, and drops the earlier ones that it has tested again. */
+/** Adds the faults of a result. An earlier fault keeps only the nodes that were not tested again. */
 export function updateKnownFaults(known: readonly KnownFault[], ended: EndedPart, now: number): readonly KnownFault[] {
   const { part, result } = ended
-  const kept = known.filter(one => one.part !== part || !wasTested(one.fault, ended))
-  const found = result.faults.flatMap(fault => {
-    const earlier = known.find(one => one.part === part && identifyFault(one.fault) === identifyFault(fault))
-    return earlier !== undefined && kept.includes(earlier) ? [] : { part, fault, since: earlier?.since ?? now }
+  const earlier = known.filter(one => one.part === part)
+  const kept = earlier.flatMap(({ fault, since }) => {
+    const nodes = fault.nodes.filter(node => !wasTested(node, fault, ended))
+    return nodes.length === 0 ? [] : { part, fault: { ...fault, nodes }, since }
   })
-  return [...kept, ...found].toSorted((one, other) => CHECK_PARTS.indexOf(one.part) - CHECK_PARTS.indexOf(other.part))
+  const found = result.faults
+    .filter(fault => kept.every(one => identifyFault(one.fault) !== identifyFault(fault)))
+    .map(fault => ({ part, fault, since: earlier.find(one => isPartOf(fault, one.fault))?.since ?? now }))
+  return CHECK_PARTS.flatMap(other => (other === part ? [...kept, ...found] : known.filter(one => one.part === other)))
 }
 
-function wasTested(fault: NetworkFault, { result: { gaps, pairs, ports }, network }: EndedPart): boolean {
+function isPartOf(fault: NetworkFault, whole: NetworkFault): boolean {
+  const nodes = whole.nodes.filter(node => fault.nodes.some(({ id }) => id === node.id))
+  return identifyFault({ ...whole, nodes }) === identifyFault(fault)
+}
+
+function wasTested(
+  node: NetworkNode,
+  fault: NetworkFault,
+  { result: { gaps, pairs, ports }, network }: EndedPart,
+): boolean {
   if (network === null && gaps.length === 0) return true
-  const { nodes, peers, networks } = fault
   if (fault.kind === 'port') {
     const answers = ports.flatMap(({ port, answers }) => (port === fault.port ? answers : []))
-    return nodes.every(({ id }) => answers.some(({ node, answer }) => node.id === id && answer !== 'not-tested'))
+    const own = answers.find(answer => answer.node.id === node.id)
+    const hasAllPorts = network === null && ports.length > 0
+    return own === undefined ? hasAllPorts : own.answer !== 'not-tested'
   }
-  if (network !== null && networks.some(name => name !== network)) return false
-  const others = peers.length > 0 ? peers : nodes
-  return gaps.length === 0 || nodes.every(node => others.some(other => pairs.has(pairKey(node, other))))
+  if (network !== null && fault.networks.some(name => name !== network)) return false
+  const others = fault.peers.length > 0 ? fault.peers : fault.nodes
+  return gaps.length === 0 || others.some(other => (pairs.get(pairKey(node, other)) ?? 'unused') !== 'unused')
 }

@@ -1,5 +1,3 @@
-import type { PanelDefinition } from '../../screens/panels/panel.ts'
-import { measureBody, placePanels } from '../../screens/place-panels.ts'
 import {
   findPanel,
   findScreen,
@@ -57,15 +55,11 @@ export function selectRow(state: State, panel: View['focus'], id: string | null)
  */
 export function moveFocus(state: State, direction: 1 | -1): State {
   const view = currentView(state)
-  const placed = placePanels(state, measureBody(state)).bands.flat()
-  const isStop = (panel: PanelDefinition): boolean => {
-    const area = placed.find(one => one.panel === panel)?.area
-    if (area === undefined && panel.detailsOf !== undefined) return false
-    return panel.isSkipped?.({ state, area: area ?? measureBody(state) }) !== true
-  }
-  const panels = findScreen(view.screen).panels.flatMap(panel =>
-    panel.name === view.focus || isStop(panel) ? panel.name : [],
-  )
+  const panels = findScreen(view.screen)
+    .panels.filter(
+      ({ name, isSkippedIfEmpty, rows }) => name === view.focus || !isSkippedIfEmpty || rows(state).length > 0,
+    )
+    .map(({ name }) => name)
   if (panels.length < 2) return moveDetailFocus(state, direction) ?? state
   const index = panels.indexOf(view.focus)
   const focus = panels[(index + direction + panels.length) % panels.length] ?? view.focus

@@ -1,7 +1,7 @@
 import { findCreatedService } from '../../../operations/create-service.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSelectedRow } from '../../screens/panels/rows.ts'
-import { allIds, findPanel, focusedPanel } from '../../screens/registry.ts'
+import { allIds, focusedPanel } from '../../screens/registry.ts'
 import { notify, withNavigation, withView } from '../../state/change-state.ts'
 import { andThen, type Step } from '../../state/effect.ts'
 import { currentView } from '../../state/screen.ts'
@@ -36,8 +36,11 @@ export function followReading(state: State, before: State, cluster: Cluster): St
 function keepPosition(state: State, before: State): State {
   const kept = removeStaleMarks(storeSelections(state, before))
   if (before.swarm.reading === null || !hasLostSelection(state, before)) return kept
-  if (before.swarm.operations.question !== null && state.swarm.operations.question === null) return kept
-  return notify(kept, 'warning', `The selected item is gone${formatSelected(kept)}`)
+  // Enter must not start the fix of another finding.
+  const { detailsOf } = focusedPanel(kept)
+  const inList = detailsOf === undefined ? kept : selectRow(kept, detailsOf, null)
+  if (before.swarm.operations.question !== null && state.swarm.operations.question === null) return inList
+  return notify(inList, 'warning', `The selected item is gone${formatSelected(inList)}`)
 }
 
 /** Selects a service that the user has just created, in the first reading that has it. */
@@ -56,7 +59,7 @@ function selectNewService(state: State, previous: State): State {
 
 /** `. Now selected: web`, or `''` if nothing is left to select. */
 function formatSelected(state: State): string {
-  const panel = findPanel(focusedPanel(state).detailsOf ?? currentView(state).focus)
+  const panel = focusedPanel(state)
   const row = findSelectedRow(state, panel)
   return row === null ? '' : `. Now selected: ${panel.fieldsOf(row, state).name ?? panel.idOf(row)}`
 }

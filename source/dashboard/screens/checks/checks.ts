@@ -56,7 +56,7 @@ function layoutChecks(state: State, body: Area): ScreenLayout {
 }
 
 /**
- * The height of the list does not depend on its selected row. The last panel has the spare rows. In a small window, the
+ * The list keeps its height while it has the focus. The last panel has the spare rows. In a small window, the
  * last panel or the one above it gets none until it has the focus.
  */
 function shareHeight(state: State, panels: readonly PanelDefinition[], area: Area): readonly number[] {
@@ -66,14 +66,13 @@ function shareHeight(state: State, panels: readonly PanelDefinition[], area: Are
     return shareHeight(state, panels.toSpliced(hidden, 1), area).toSpliced(hidden, 0, 0)
   }
   const [wish = 0, ...wishes] = panels.map(panel => panel.measure?.({ state, area }) ?? measureList(state, panel))
-  const first = Math.min(wish, Math.floor((area.height / panels.length) * (focused === 0 ? FOCUS_FACTOR : 1)))
-  const others = shareFairly(
-    wishes.map(rows => Math.max(rows, MIN_HEIGHT)),
-    area.height - first,
-  )
+  const below = wishes.map(rows => Math.max(rows, MIN_HEIGHT))
+  const room = area.height - (focused === 0 ? below.length * MIN_HEIGHT : sum(below))
+  const first = Math.floor(Math.min(wish, area.height * MAX_SHARE, Math.max(room, area.height / panels.length)))
+  const others = shareFairly(below, area.height - first)
   const upper = [first, ...others].slice(0, -1)
   return [...upper, area.height - sum(upper)]
 }
 
 const MIN_HEIGHT = BORDER_ROWS + 4
-const FOCUS_FACTOR = 1.2
+const MAX_SHARE = 0.6

@@ -5,7 +5,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { DiagnosisContext, Finding } from '../../../swarm/doctor/finding.ts'
 import { addressUseOf, knownNetworksOf } from '../../state/address-use.ts'
 import { type ObservedContext, observedContextOf } from '../../state/diagnosis-context.ts'
-import { lacksTasks } from '../../state/live-state.ts'
+import { lacksTasks, liveStateOf } from '../../state/live-state.ts'
 import { findAllHealth } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 
@@ -19,9 +19,14 @@ export const diagnosisOf = memoize((state: State): readonly Finding[] => {
     addressUseOf(state),
     knownNetworksOf(state),
     findAllHealth(state),
-    state.swarm.networkFaults,
+    listFaultsUntil(liveStateOf(state).swarm.networkFaults, state.past && reading.cluster.snapshot.takenAt),
   )
 })
+
+/** The past has no faults of its own. It gets the present ones that were known at its time. */
+const listFaultsUntil = memoizeLast((faults: DiagnosisContext['networkFaults'], pastTime: number | null) =>
+  faults.filter(({ since }) => pastTime === null || since <= pastTime),
+)
 
 const NO_FINDINGS: readonly Finding[] = []
 

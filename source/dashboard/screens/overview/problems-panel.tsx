@@ -40,7 +40,7 @@ export const PROBLEMS: PanelDefinition<ListedProblem, 'problems'> = {
   name: 'problems',
   title: 'Problems',
   isCounted: true,
-  isSkipped: ({ state }) => listProblems(state).length === 0,
+  isSkippedIfEmpty: true,
   isUnsettled: state => currentView(state).focus !== 'problems',
   worksWithoutTasks: true,
   rows: listProblems,

@@ -13,19 +13,15 @@ import { KEY, QUIET } from '../../components/theme/theme.ts'
 import { findKeyName, listChangeBindings } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
 import { factsPanel, type PageOptions } from './facts-panel.tsx'
-import type { PanelDefinition, PanelPlace, PaneProps } from './panel.ts'
+import type { PanelDefinition, PaneProps } from './panel.ts'
 import { emptyText, findSelectedId, listRows } from './rows.ts'
 import { useClickableRows } from './use-list.ts'
 
-/**
- * Defines a page of causes and fixes, whose facts are wrapped. Below a list, Tab stops there only if the user can choose,
- * copy or scroll something.
- */
+/** Defines a page of causes and fixes, whose facts are wrapped. */
 export function advicePanel<Name extends string>(options: PageOptions<Name>): PanelDefinition<Fact, Name> {
   const panel: PanelDefinition<Fact, Name> = factsPanel({
     ...options,
     measure: ({ state, area }) => BORDER_ROWS + countAdviceRows(state, panel, area.width),
-    ...(options.detailsOf !== undefined && { isSkipped: place => isOnlyText(panel, place) }),
     Component: pane => <AdvicePage panel={panel} pane={pane} />,
   })
   return panel
@@ -33,10 +29,6 @@ export function advicePanel<Name extends string>(options: PageOptions<Name>): Pa
 
 export const countAdviceRows = (state: State, panel: PanelDefinition<Fact>, width: number): number =>
   wrapFacts(listRows(state, panel), width, typesetterOf(state)).flat().length
-
-const isOnlyText = (panel: PanelDefinition<Fact>, { state, area }: PanelPlace): boolean =>
-  panel.rows(state).every(({ action, command }) => action === undefined && command === undefined) &&
-  countAdviceRows(state, panel, area.width) <= Math.max(0, area.height - BORDER_ROWS)
 
 /** Scrolls by rows, because one fact can be higher than the panel. */
 function AdvicePage({ panel, pane }: { readonly panel: PanelDefinition<Fact>; readonly pane: PaneProps }): ReactNode {
@@ -72,7 +64,7 @@ function drawChoiceHint(state: State, { isFocused }: PaneProps): Row {
   const bullet = span(typesetterOf(state).glyphs.folded, KEY)
   return addMargins(
     isFocused
-      ? [span('select a fix with ', QUIET), bullet, span(' and press ', QUIET), span(key, KEY)]
-      : [span(key, KEY), span(' to choose a fix with ', QUIET), bullet],
+      ? [span('select a fix marked ', QUIET), bullet, span(' and press ', QUIET), span(key, KEY)]
+      : [span(key, KEY), span(' to choose a fix marked ', QUIET), bullet],
   )
 }

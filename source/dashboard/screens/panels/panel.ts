@@ -46,8 +46,8 @@ export type PanelDefinition<T = unknown, Name extends string = string> = {
   readonly isUnsettled?: (state: State) => boolean
   /** The panel explains the selected row of the list with this name. Its selection ends when that list gets the focus. */
   readonly detailsOf?: string
-  /** Whether Tab passes over the panel. */
-  readonly isSkipped?: (place: PanelPlace) => boolean
+  /** Tab passes over the panel while it has no rows. */
+  readonly isSkippedIfEmpty?: true
   /** The remedy that Enter starts. */
   actionOf?(row: T): RemedyAction | undefined
   /** The screen that Enter opens. */

@@ -3,7 +3,7 @@ import type { FaultLine } from '../../../swarm/network/explain-fault.ts'
 import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
 import { drawLevel } from '../../components/level.ts'
 import { type Row, span } from '../../components/text/row.ts'
-import { type Look, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { type Look, QUIET, STRONG, weightLook } from '../../components/theme/theme.ts'
 
 /** The first line of a finding, a network fault or an effect of an outage. */
 export const troubleHeading = (id: string, look: Look, text: string): Fact => ({
@@ -50,4 +50,4 @@ export function listRemedyLines(remedy: Remedy, maxInlineLength = Number.POSITIV
 
 /** A row for each warning of a remedy. They stand above its command, so a panel that is cut never shows it without them. */
 export const drawWarnings = (remedy: Remedy): readonly Row[] =>
-  listWarnings(remedy).map(text => [drawLevel(WARNING, text)])
+  listWarnings(remedy).map(({ text, weight }) => [drawLevel(weightLook(weight), text)])

@@ -10,7 +10,7 @@ import { drawLevel } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { span } from '../../components/text/row.ts'
-import { DANGER, KEY, type Look, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { DANGER, KEY, type Look, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { findKeyName } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
 import { advicePanel } from '../panels/advice-panel.tsx'
@@ -32,6 +32,7 @@ export const CASE_EFFECTS: PanelDefinition<EffectRow, 'case-effects'> = {
   name: 'case-effects',
   title: state => `Without ${findSelectedRow(state, CASES)?.outage.name ?? 'a node'}`,
   detailsOf: CASES.name,
+  isSkippedIfEmpty: true,
   rows: state => {
     const found = findSelectedRow(state, CASES)?.found
     return found ? listEffectRows(found, state.swarm.whatIf?.presumptions ?? null) : NONE
@@ -46,7 +47,7 @@ export const CASE_EFFECTS: PanelDefinition<EffectRow, 'case-effects'> = {
       rank: 1,
       minWidth: 16,
       nameOf: ({ name }) => name,
-      cell: ({ name }) => span(name, STRONG),
+      cell: ({ name }) => span(name),
     },
     { name: 'effect', title: 'EFFECT', rank: 2, minWidth: 23, cell: ({ effect }) => span(effect) },
     {
@@ -56,7 +57,7 @@ export const CASE_EFFECTS: PanelDefinition<EffectRow, 'case-effects'> = {
       minWidth: 24,
       yieldsToNames: true,
       hasNodeNames: true,
-      cell: ({ cause }) => span(cause, QUIET),
+      cell: ({ cause }) => span(cause),
     },
   ],
   empty: 'Not simulated yet',
@@ -67,6 +68,7 @@ export const EFFECT_ADVICE = advicePanel({
   name: 'case-advice',
   title: 'Details',
   detailsOf: CASE_EFFECTS.name,
+  isSkippedIfEmpty: true,
   facts: state => findSelectedRow(state, CASE_EFFECTS)?.facts ?? NONE,
   empty: '',
 })

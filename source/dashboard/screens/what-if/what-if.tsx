@@ -26,7 +26,7 @@ import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { addMargins, type Row, type Span, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
-import { DANGER, GOOD, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { DANGER, GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
 import type { WhatIf } from '../../state/what-if.ts'
@@ -64,7 +64,7 @@ export const CASES: PanelDefinition<CaseRow, 'what-if'> = {
       minWidth: 14,
       nameOf: ({ outage }) => outage.name,
       sortBy: ({ outage }) => outage.name,
-      cell: ({ outage }) => span(outage.name, STRONG),
+      cell: ({ outage }) => span(outage.name),
     },
     { name: 'quorum', title: 'QUORUM', rank: 2, cell: drawQuorum },
     countColumn('stays-down', 'STAY DOWN', 'DOWN'),

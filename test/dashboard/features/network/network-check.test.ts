@@ -55,7 +55,9 @@ test('faults stay in Problems and the doctor, with their age, until their part p
   await press('1')
   assert.match(screen(), /Problems 4 .* network +2 min\+ /s)
   expectFrame('network-faults.120x36', state())
-  await press('!')
+  await press(',')
+  assert.match(screen(), /Problems 4 .* End now/s)
+  await press('end !')
   assert.match(screen(), /No traffic passes between node6 .*\(2 min ago\).* cause .* confirm .* fix /s)
   expectFrame('network-faults.120x36', state())
   for (const name of ['node5', 'node6']) simulator.world.machines[name].closedPorts = []

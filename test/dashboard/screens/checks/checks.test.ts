@@ -63,3 +63,7 @@ for (const [columns, rows] of [
     assert.match(screen(), /tables .* at \d\d:/)
   })
 }
+
+test(':check is completed to the command that it runs', () => {
+  assert.equal(appWith(wellReading).type(':check').press('tab').state.ui.navigation.prompt.text, 'check-network')
+})

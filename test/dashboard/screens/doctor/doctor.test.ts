@@ -181,11 +181,12 @@ test('if the selected finding disappears, the next one is selected and a notice 
     nodes: [...managers, drained('w1'), apiNode({ name: 'w2', availability: 'pause' })],
   })
   assert.deepEqual(rows(app), ['node-drained w1', 'node-paused w2'])
-  app.press('up').readNext({
+  app.press('up', 'tab').readNext({
     ...oneDrained,
     nodes: [...managers, apiNode({ name: 'w1' }), apiNode({ name: 'w2', availability: 'pause' })],
   })
   assert.equal(selectedId(app.state, 'doctor'), 'node-paused')
+  assert.equal(app.view.focus, 'doctor')
   assert.match(app.notice, /is gone/)
 })
 
