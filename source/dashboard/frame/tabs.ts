@@ -4,6 +4,7 @@ import { type Row, span, textOfRow } from '../components/text/row.ts'
 import { typesetterOf } from '../components/text/typesetter.ts'
 import { KEY, QUIET, selectedLook } from '../components/theme/theme.ts'
 import { listCrumbs } from '../features/navigation/crumbs.ts'
+import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { MouseTarget } from '../state/event.ts'
 import { findKeyName } from '../state/key-hints.ts'
 import type { State } from '../state/state.ts'
@@ -45,36 +46,30 @@ const formatTab = ({ key, title }: Tab, isNamed: boolean): string => (isNamed ? 
 /** The path is more important than the keys of other screens. */
 const MIN_PATH_WIDTH = 28
 
-const TAB_SCREENS = [
-  'overview',
-  'nodes',
-  'services',
-  'tasks',
-  'stacks',
-  'swarm',
-  'events',
-  'matrix',
-  'trends',
-  'checks',
-]
+const TAB_SCREENS = ['overview', 'nodes', 'services', 'tasks', 'stacks', 'swarm', 'events', 'matrix', 'trends']
 
-/** `key`: `''` if the user has removed it. */
+/** `key`: `''` if the screen has none. */
 type Tab = { readonly name: string; readonly key: string; readonly title: string; readonly isCurrent: boolean }
 
+/** A screen without a digit has a tab while it is open. */
 function listTabs(state: State): readonly Tab[] {
   const current = state.ui.navigation.stack[findTabDepth(state)]?.screen.kind
-  // The header has no room for a tenth name, so Problems has the key of the checks.
-  return TAB_SCREENS.filter(name => name !== 'checks' || name === current).map(name => ({
+  return [...new Set([...TAB_SCREENS, ...FIRST_SCREENS.filter(name => name === current)])].map(name => ({
     name,
     key: findKeyName(state.settings.bindings, name),
-    title: capitalise(name),
+    title: state.settings.bindings.some(binding => binding.name === name) ? capitalise(name) : `:${name}`,
     isCurrent: name === current,
   }))
 }
 
 /** The overview is below all other screens. */
 const findTabDepth = ({ ui }: State): number =>
-  TAB_SCREENS.includes(ui.navigation.stack[1]?.screen.kind ?? '') ? 1 : 0
+  TAB_SCREENS.includes(ui.navigation.stack[1]?.screen.kind ?? '')
+    ? 1
+    : Math.max(
+        0,
+        ui.navigation.stack.findLastIndex(({ screen }) => screen.ref === undefined),
+      )
 
 /** Brackets mark the tab without colours. A long path loses its middle first, then the middle of its last name. */
 function drawCurrentTab(state: State, tabs: readonly Tab[], width: number): readonly TabPart[] {
@@ -96,7 +91,7 @@ function drawCurrentTab(state: State, tabs: readonly Tab[], width: number): read
     const room =
       width -
       widthOf([
-        { text: key, depth },
+        { text: key || glyphs.cut, depth },
         { text: '', depth },
       ])
     return { ...last, text: keepName(textOfRow(fitDomain([span(last.text)], room)), room) }
@@ -104,7 +99,7 @@ function drawCurrentTab(state: State, tabs: readonly Tab[], width: number): read
   const steps =
     path.length === 0
       ? [head]
-      : (choices.find(choice => widthOf(choice) <= width) ?? [{ text: key, depth }, ...shortest])
+      : (choices.find(choice => widthOf(choice) <= width) ?? [{ text: key || glyphs.cut, depth }, ...shortest])
   const [open, close] = state.ui.terminal.depth === 1 ? '[]' : '  '
   return steps.map(({ text, depth }, index) => ({
     row: [span(`${index === 0 ? open : separator}${text}${index === steps.length - 1 ? close : ''}`, CURRENT_TAB)],

@@ -22,6 +22,7 @@ for (const [columns, keys, tabs] of [
   [60, '9', '1 Overview 2 Nodes 3 4 5 6 7 8 [9 Trends]'],
   [60, '3 enter l', '1 Overview 2 [3 › logs api.1] 4 5 6 7 8 9'],
   [80, '1', '[1 Overview] 2 Nodes 3 Services 4 Tasks 5 Stacks 6 Swarm 7 8 9'],
+  [80, '!', '1 Overview 2 Nodes 3 Services 4 Tasks 5 Stacks 6 7 8 9 [! Checks]'],
   [80, 'enter', '[1 Overview › api] 2 Nodes 3 Services 4 Tasks 5 Stacks 6 7 8 9'],
   [100, '2', '1 Overview [2 Nodes] 3 Services 4 Tasks 5 Stacks 6 Swarm 7 Events 8 Matrix 9 Trends'],
   [200, '2 enter', '1 Overview  [2 Nodes › m1]  3 Services  4 Tasks  5 Stacks  6 Swarm  7 Events  8 Matrix  9 Trends'],

@@ -2,7 +2,7 @@ import { textWidth } from '../../../basics/cells.ts'
 import { listWidth } from '../table/list-size.ts'
 import { type Row, span } from '../text/row.ts'
 import type { Typesetter } from '../text/typesetter.ts'
-import { KEY, PLAIN, QUIET } from '../theme/theme.ts'
+import { KEY, QUIET } from '../theme/theme.ts'
 import { type Fact, partsRow } from './fact.ts'
 
 /** The rows of each fact in a panel of this width. `canAct`: the bullet of a fact with an action stands out. */
@@ -20,7 +20,7 @@ export function wrapFacts(
     const bullet = canAct && action ? { sign: `${glyphs.folded} `, signLook: KEY } : { sign: '· ', signLook: QUIET }
     const passages = [
       ...(parts.length === 0 ? [] : [{ text, ...(hasBullet && bullet) }]),
-      ...(command === undefined ? [] : [{ command, look: PLAIN }]),
+      ...(command === undefined ? [] : [{ command }]),
     ]
     // Wrapping would drop the indentation of a single row.
     const cut = (count: number) => (count === 1 ? [truncate(text, width)] : wrap(text, width, { maxRows: count }))

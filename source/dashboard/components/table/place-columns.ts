@@ -98,7 +98,7 @@ export function measureColumns<T>(
   { measure, domain }: Typesetter,
   columns: readonly TableColumn<T>[],
   items: readonly T[],
-  visible = items.slice(0, MEASURED_ROWS),
+  visible: readonly T[] = items.slice(0, MEASURED_ROWS),
 ): readonly MeasuredColumn<T>[] {
   return columns
     .map(column => demoteIfBlank(column, visible))

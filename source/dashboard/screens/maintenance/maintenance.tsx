@@ -290,7 +290,7 @@ function describeCheck(
   return [
     { text, look, sign: `${sign} ${formatCheckName(kind).padEnd(9)} ` },
     ...remedies.flatMap(remedy => [
-      ...(remedy.text === '' ? [] : [{ text: remedy.text, sign: '  ' }]),
+      ...(remedy.text === '' ? [] : [{ text: remedy.text, sign: '  fix       ' }]),
       { command: remedy.command },
     ]),
   ]

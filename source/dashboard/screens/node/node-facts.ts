@@ -1,5 +1,5 @@
 import { formatCores, formatMemory, formatPercent } from '../../../basics/amounts.ts'
-import { formatDockerDuration, formatShortDuration } from '../../../basics/durations.ts'
+import { formatShortDuration } from '../../../basics/durations.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
@@ -7,7 +7,7 @@ import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import { explainEngineState } from '../../../operations/remedies/remedies-for-nodes.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { formatPlatform, nameTaskState } from '../../../swarm/cluster/docker-format.ts'
+import { formatAge, formatPlatform, nameTaskState } from '../../../swarm/cluster/docker-format.ts'
 import { findActivity, formatBusyTasks, isDraining } from '../../../swarm/cluster/find-activity.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
 import type { NodeHealth } from '../../../swarm/nodes/health.ts'
@@ -334,7 +334,7 @@ function detailFacts({ plugins, certificateIssuer }: ReturnType<typeof readNodeD
 
 function ageFacts({ node }: ClusterNode, now: number): readonly Fact[] {
   return [
-    fact('joined', span(node.createdAt === 0 ? 'unknown' : `${formatDockerDuration(now - node.createdAt)} ago`)),
-    fact('last change', span(node.updatedAt === 0 ? 'unknown' : `${formatDockerDuration(now - node.updatedAt)} ago`)),
+    fact('joined', span(formatAge(node.createdAt, now) || 'unknown')),
+    fact('last change', span(formatAge(node.updatedAt, now) || 'unknown')),
   ]
 }

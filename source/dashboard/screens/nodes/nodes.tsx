@@ -117,7 +117,7 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
     },
     {
       name: 'rsvd',
-      title: 'CPU/MEM RESERVED',
+      title: 'CPU/MEM reserved',
       rank: 5,
       isMinor: true,
       isRight: true,
@@ -177,7 +177,7 @@ const AVAILABILITY_WORDS = { active: 'active', pause: 'paused', drain: 'drained'
 function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
   return {
     name,
-    title: `${name.toUpperCase()} USED`,
+    title: `${name.toUpperCase()} used`,
     rank: state => (isSortedByUsage(state, NODES) ? 0.5 : 5.5),
     isUsage: true,
     isRight: true,

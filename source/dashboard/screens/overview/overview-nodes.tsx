@@ -269,9 +269,9 @@ function drawStatus(entry: ClusterNode, manager: KnownManager | undefined, machi
 }
 
 function meterColumn(name: 'cpu' | 'mem', meters: MeterKind, width: number): Column<ClusterNode> {
-  const { resource, titles, look } = METERS[name]
+  const { resource, look } = METERS[name]
   const kind = meters === 'reserved' ? 'reserved' : 'used'
-  const title = [...titles.map(title => `${title} ${kind}`), ...titles].find(({ length }) => length <= width) ?? ''
+  const title = [`${name.toUpperCase()} ${kind}`, name.toUpperCase()].find(({ length }) => length <= width) ?? ''
   function cell({ node, reserved }: ClusterNode, { state }: CellContext): Row {
     const usage = findShownUsage(state, node.id)
     const reservedShare =
@@ -286,8 +286,8 @@ function meterColumn(name: 'cpu' | 'mem', meters: MeterKind, width: number): Col
 }
 
 const METERS = {
-  cpu: { resource: 'nanoCpus', titles: ['CPU'], look: CPU_LOOK },
-  mem: { resource: 'memoryBytes', titles: ['MEMORY', 'MEM'], look: MEMORY_LOOK },
+  cpu: { resource: 'nanoCpus', look: CPU_LOOK },
+  mem: { resource: 'memoryBytes', look: MEMORY_LOOK },
 } as const
 
 /** A simulated node that is down has the state of its machine here, because longer names would shrink the meters. */

@@ -14,9 +14,19 @@ export function listColumns<T>(state: State, panel: PanelDefinition<T>, width: n
   return markSorted(toTableColumns(chooseColumns(panel, state), { state, isNarrow }), state, panel)
 }
 
-/** The names of the columns that have room. */
-export function listVisibleColumns<T>(state: State, panel: PanelDefinition<T>, area: Area): readonly string[] {
-  const measured = measureColumns(typesetterOf(state), listColumns(state, panel, area.width), listRows(state, panel))
+/** The names of the columns that have room. `visible`: the rows on the screen. */
+export function listVisibleColumns<T>(
+  state: State,
+  panel: PanelDefinition<T>,
+  area: Area,
+  visible?: readonly T[],
+): readonly string[] {
+  const measured = measureColumns(
+    typesetterOf(state),
+    listColumns(state, panel, area.width),
+    listRows(state, panel),
+    visible,
+  )
   return placeColumns(measured, listWidth(area)).map(({ column }) => column.name)
 }
 

@@ -9,6 +9,7 @@ import {
 } from '../../../operations/rebalance/suggest-rebalance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { commandLine, type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
+import { drawLevel } from '../../components/level.ts'
 import { span } from '../../components/text/row.ts'
 import { GOOD, PLAIN, STRONG, weightLook } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
@@ -70,7 +71,7 @@ function updateFacts({ entry }: RebalanceRow, cluster: Cluster): readonly Fact[]
       'update',
       explainForceUpdate(entry, cluster).map(({ weight, text }) => ({
         name: text,
-        parts: [span(text, weightLook(weight))],
+        parts: [weight === 'info' ? span(text) : drawLevel(weightLook(weight), text)],
       })),
     ),
     { id: 'command', label: 'command', ...commandLine('', command) },

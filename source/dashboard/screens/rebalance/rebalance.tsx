@@ -49,6 +49,7 @@ export const REBALANCE: PanelDefinition<RebalanceRow, 'rebalance'> = {
       name: 'apart',
       title: 'IMBALANCE',
       rank: 2,
+      isRight: true,
       sortBy: ({ difference }) => difference.now,
       cell: ({ difference, isUneven }) =>
         span(formatChange(difference.now, difference.after), isUneven ? WARNING : PLAIN),
@@ -66,7 +67,7 @@ export const REBALANCE: PanelDefinition<RebalanceRow, 'rebalance'> = {
       name: 'nodes',
       title: 'TASKS ON NODES',
       rank: 4,
-      minWidth: 16,
+      minWidth: 22,
       hasNodeNames: true,
       separator: ', ',
       sortBy: ({ nodes }) => nodes.length,

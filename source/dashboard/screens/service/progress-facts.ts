@@ -1,10 +1,11 @@
-import { formatDockerDuration, formatDuration, formatShortDuration } from '../../../basics/durations.ts'
+import { formatDuration, formatShortDuration } from '../../../basics/durations.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import {
   findServiceIdleReason,
+  formatAge,
   formatIdleReason,
   formatUpdateState,
   nameTaskState,
@@ -92,9 +93,7 @@ function updateFacts(
     ...(isPaused ? causeFacts(entry, cluster) : []),
     ...(stalled === null ? [] : stalledFacts(stalled, now)),
     ...(isStopped ? finishFacts(entry, cluster, keys) : []),
-    ...(update.startedAt === null
-      ? []
-      : [fact('started', span(`${formatDockerDuration(now - update.startedAt)} ago`))]),
+    ...(update.startedAt === null ? [] : [fact('started', span(formatAge(update.startedAt, now)))]),
     fact('pace', span(formatUpdatePace(settings))),
     ...(isStopped ? [] : [fact('next', span(formatRemaining(slots, settings, update, now)))]),
     ...failureFacts(findUpdateFailures(entry), cluster, now),
@@ -160,7 +159,7 @@ function causeFacts(entry: ClusterService, cluster: Cluster): readonly Fact[] {
 }
 
 const stalledFacts = ({ since, cause }: StalledUpdate, now: number): readonly Fact[] => [
-  fact('last change', span(`${formatDockerDuration(now - since)} ago`, DANGER)),
+  fact('last change', span(formatAge(since, now), DANGER)),
   fact('cause', span(cause || 'no task explains it: Swarm has probably lost track of the update', DANGER)),
 ]
 
@@ -178,7 +177,7 @@ function failureFacts(failures: readonly Task[], cluster: Cluster, now: number):
       parts: [
         span(tasks.length === 1 ? '' : `${tasks.length} × `, STRONG),
         span(formatTaskEnd(newest), DANGER),
-        span(`${where}, ${tasks.length === 1 ? '' : 'last '}${formatDockerDuration(now - newest.stateAt)} ago`, QUIET),
+        span(`${where}, ${tasks.length === 1 ? '' : 'last '}${formatAge(newest.stateAt, now)}`, QUIET),
       ],
     }
   })
@@ -245,7 +244,7 @@ function formatSlotProgress(progress: SlotProgress, cluster: Cluster, now: numbe
   const { task } = progress
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
   const state = nameTaskState(task, findActivity(task, cluster))
-  const age = formatDockerDuration(now - task.stateAt)
+  const age = formatShortDuration(now - task.stateAt)
   switch (progress.stage) {
     case 'new':
       return `running${where} for ${age}`
@@ -298,7 +297,7 @@ const messageFacts = ({ update }: Service): readonly Fact[] =>
 function lastUpdateParts({ update, hasPreviousSpec }: Service, now: number) {
   if (update === null) return [span(hasPreviousSpec ? 'none since the last change' : 'never', QUIET)]
   const { startedAt, completedAt } = update
-  const ended = completedAt === null ? '' : ` ${formatDockerDuration(now - completedAt)} ago`
+  const ended = completedAt === null ? '' : ` ${formatAge(completedAt, now)}`
   const took =
     completedAt === null || startedAt === null ? '' : `, took ${formatShortDuration(completedAt - startedAt)}`
   const look = update.state === 'completed' ? GOOD : WARNING
@@ -356,5 +355,5 @@ function formatJobSlot(slot: Slot, task: Task | undefined, cluster: Cluster, now
   if (slot.downReason !== null) return formatSlotDownReason(slot, cluster, now)
   if (task === undefined) return 'no task'
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
-  return `${nameTaskState(task, findActivity(task, cluster))}${where} ${formatDockerDuration(now - task.stateAt)} ago`
+  return `${nameTaskState(task, findActivity(task, cluster))}${where} ${formatAge(task.stateAt, now)}`
 }

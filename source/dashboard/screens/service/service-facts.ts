@@ -1,6 +1,6 @@
 import { formatCores, formatMemory, formatPercent } from '../../../basics/amounts.ts'
 import { assertNever } from '../../../basics/assert-never.ts'
-import { formatDockerDuration, formatDuration } from '../../../basics/durations.ts'
+import { formatDuration } from '../../../basics/durations.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
@@ -8,6 +8,7 @@ import { specOf } from '../../../operations/service-edit/merge-specs.ts'
 import { readVariables } from '../../../operations/service-edit/variables.ts'
 import type { ObjectKind } from '../../../swarm/api/references.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { MASK, maskSetting, NOT_RECORDED } from '../../../swarm/masking/masking.ts'
 import { removeDigest } from '../../../swarm/rules/images.ts'
 import type { Mount } from '../../../swarm/snapshot/mount.ts'
@@ -88,13 +89,11 @@ function identityFacts(service: Service, now: number): readonly Fact[] {
     ...(digest === '' ? [] : [{ ...fact('digest', span(digest, QUIET)), copies: digest }]),
     fact('mode', span(formatMode(service))),
     ...(stack === '' ? [] : [{ ...fact('stack', span(stack)), opens: screenOf({ kind: 'stack', id: stack }) }]),
-    fact('created', span(formatAge(service.createdAt, now))),
-    fact('last change', span(formatAge(service.updatedAt, now))),
+    fact('created', span(formatAge(service.createdAt, now) || 'unknown')),
+    fact('last change', span(formatAge(service.updatedAt, now) || 'unknown')),
     { ...fact('ID', span(service.id)), copies: service.id },
   ]
 }
-
-const formatAge = (at: number, now: number): string => (at === 0 ? 'unknown' : `${formatDockerDuration(now - at)} ago`)
 
 function formatMode({ mode }: Service): string {
   switch (mode.kind) {

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { formatDockerDuration } from '../../../basics/durations.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   explainDockerCounts,
   findServiceIdleReason,
+  formatAge,
   formatCompletions,
   formatIdleReason,
   formatImage,
@@ -121,8 +121,8 @@ function updateRow(entry: ClusterService, cluster: Cluster, state: State): Row {
 }
 
 function ageOfUpdate({ startedAt, completedAt }: ServiceUpdateStatus, counts: string, now: number): string {
-  if (completedAt !== null) return `${counts && ','} ${formatDockerDuration(now - completedAt)} ago`
-  return startedAt === null ? '' : `, started ${formatDockerDuration(now - startedAt)} ago`
+  if (completedAt !== null) return `${counts && ','} ${formatAge(completedAt, now)}`
+  return startedAt === null ? '' : `, started ${formatAge(startedAt, now)}`
 }
 
 function explainUpdate(entry: ClusterService, cluster: Cluster, problem: UpdateDescription['problem']): string {

@@ -18,6 +18,7 @@ import { hasCrashed, KEEPS_RUNNING_LABEL, type ServiceKind } from '../../../swar
 import { findCurrentTask, findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { checkExtraTasks } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
+import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { isStartError } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -25,6 +26,7 @@ import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import type { Fact } from '../../components/facts/fact.ts'
+import { SEVERITY_LOOKS } from '../../components/level.ts'
 import { type Row, span } from '../../components/text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
@@ -237,7 +239,10 @@ function serviceFact({ service, slot, cluster }: SlotContext, isLastKnown: boole
     parts: [
       service.kind === 'job'
         ? span(`${dockerCounts.completed} of ${desired} completed`)
-        : span(formatRunningCount(running, desired, isLastKnown), service.isBelowTarget ? WARNING : PLAIN),
+        : span(
+            formatRunningCount(running, desired, isLastKnown),
+            service.isBelowTarget ? SEVERITY_LOOKS[rateShortage(service)] : PLAIN,
+          ),
       span(replicas && `; ${replicas}`, QUIET),
       ...(others.length === 0 ? [] : [span(`; same problem in ${named}${more}`, QUIET)]),
     ],

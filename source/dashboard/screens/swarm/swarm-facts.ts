@@ -6,6 +6,7 @@ import { formatCount } from '../../../basics/text.ts'
 import { DAY_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import { findJoinAddress, formatJoinCommand } from '../../../operations/membership/membership-change.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { findUnrotatedNodes } from '../../../swarm/cluster/root-rotation.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
 import { DEFAULT_DATA_PATH_PORT } from '../../../swarm/rules/overlay.ts'
@@ -71,7 +72,7 @@ function identityFacts({ id, createdAt, updatedAt, labels }: SwarmSettings, now:
 }
 
 const dateParts = (at: number, now: number): readonly FactPart[] =>
-  at === 0 ? [span('unknown', QUIET)] : [span(formatDate(at)), span(`, ${formatDockerDuration(now - at)} ago`, QUIET)]
+  at === 0 ? [span('unknown', QUIET)] : [span(formatDate(at)), span(`, ${formatAge(at, now)}`, QUIET)]
 
 const formatDate = (at: number): string => new Date(at).toISOString().slice(0, 10)
 

@@ -25,7 +25,6 @@ export function listMeasuredNodes<T>(
   const { state, area } = place
   const isSorted = isSortedByUsage(state, panel)
   const isUsage = (name: string) => panel.columns?.some(column => column.name === name && column.isUsage)
-  if (!isSorted && !listVisibleColumns(state, panel, area).some(isUsage)) return []
   const rows = listRows(state, panel)
   const selectedId = findSelectedId(state, panel)
   const selected = Math.max(
@@ -33,6 +32,7 @@ export function listMeasuredNodes<T>(
     rows.findIndex(row => panel.idOf(row) === selectedId),
   )
   const { first, end } = visibleWindow(rows.length, area.height - BORDER_ROWS - 1, selected)
+  if (!isSorted && !listVisibleColumns(state, panel, area, rows.slice(first, end)).some(isUsage)) return []
   // Lines below the table can shift its window by a few rows.
   const visible = rows.slice(Math.max(0, first - 4), end + 4).map(nodeIdOf)
   const listed = new Set(isSorted ? rows.map(nodeIdOf) : [])

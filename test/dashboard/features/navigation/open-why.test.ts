@@ -42,8 +42,8 @@ describe('w on a service whose replicas all run', () => {
       'Roll back first (u): docker service rollback web',
       'Fix the cause, then update again',
       'Or resume (U)',
-      '▲ Resumes the paused update of web: failing tasks may replace those that run',
-      '▲ Loses the way back: no rollback returns web to web:1',
+      '✗ Resumes the paused update of web: failing tasks may replace those that run',
+      '✗ Loses the way back: no rollback returns web to web:1',
       'docker service update web',
     ])
   })
@@ -75,7 +75,7 @@ describe('w on a service whose replicas all run', () => {
 
   test('shows when its stalled update last made progress', () => {
     const app = appWith(REPORTED_SWARMS['stalled-update'].reading, {}, { screen: 'services' }).press('w')
-    assert.deepEqual(textsUnder(progressFacts(app.state), 'last change'), ['3 days ago'])
+    assert.deepEqual(textsUnder(progressFacts(app.state), 'last change'), ['2 d ago'])
   })
 
   test('says that there are no problems where its update was completed', () => {

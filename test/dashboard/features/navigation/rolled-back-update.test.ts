@@ -54,7 +54,7 @@ test('the task that caused a rollback is named afterwards', () => {
     'web.1 failed on w1: task: non-zero exit (1)',
   ])
   const app = appWith(readingAfterRollback(firstFailure), {}, { screen: 'services' }).press('enter')
-  assert.match(frameOf(app.state), /rolled back 4 minutes ago: web\.1 failed on w1: task: non-zero exit \(1\)/)
+  assert.match(frameOf(app.state), /rolled back 4 min ago: web\.1 failed on w1: task: non-zero exit \(1\)/)
 })
 
 test('the task that caused a rollback is also named if the update kept the image', () =>

@@ -172,7 +172,7 @@ describe('the meters', () => {
   test('show the use if all nodes that are up are measured', () => {
     assert.deepEqual(readMeters(quarter, ['m1', 'w1'], true), [
       'Nodes 3 CPU, MEM used',
-      'CPU used MEMORY used',
+      'CPU used MEM used',
       '60% 10%',
       '60% 10%',
       '? ?',
@@ -182,7 +182,7 @@ describe('the meters', () => {
   test('show reservations while measuring is off, and name its key', () => {
     assert.deepEqual(readMeters(quarter, ['m1', 'w1'], false), [
       'Nodes 3 CPU, MEM reserved',
-      'CPU reserved MEMORY reserved',
+      'CPU reserved MEM reserved',
       '25% 25%',
       '25% 25%',
       '? ?',
@@ -192,7 +192,7 @@ describe('the meters', () => {
 
   test('have reservations in parentheses if only some nodes are measured', () => {
     const numbers = ['60% 10%', '(25%) (25%)', '? ?']
-    assert.deepEqual(readMeters(quarter, ['m1'], true), ['Nodes 3 used (reserved)', 'CPU used MEMORY used', ...numbers])
+    assert.deepEqual(readMeters(quarter, ['m1'], true), ['Nodes 3 used (reserved)', 'CPU used MEM used', ...numbers])
     assert.deepEqual(readMeters(quarter, ['m1'], true, 80), ['Nodes 3 used (reserved)', 'CPU MEM', ...numbers])
   })
 

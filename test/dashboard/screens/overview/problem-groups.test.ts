@@ -33,7 +33,12 @@ test('after a drain, one look tells what is down, why, and which key undoes it',
   assert.equal(readPanel(program.screen(), 'Problems').caption, 'press a to activate prod-db-fsn1-01')
 
   assert.equal(readPanel(drawLarge(), 'Services').place, place)
-  assert.equal(readRows(drawLarge(), 'Services').join().match(/✗/g).length, DATABASES.length)
+  assert.equal(
+    readRows(drawLarge(), 'Services')
+      .join()
+      .match(/✗(?! \d+\/)/g).length,
+    DATABASES.length,
+  )
   assert.equal(readRows(drawLarge(), 'Slots').filter(row => row.includes('Pending')).length, DATABASES.length)
 
   await program.press('a')

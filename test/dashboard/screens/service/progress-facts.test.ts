@@ -37,13 +37,13 @@ test('an update shows its total progress, its message, the next steps and each s
     '# Updating  2 of 4 tasks replaced',
     'progress: [50] 2 new, 1 starting, 1 old',
     'message: update in progress',
-    'started: 2 minutes ago',
+    'started: 2 min ago',
     'pace: 2 at a time, delay 10 s, stop-first, monitored for 5 s',
     'next: 2 slots left (about 2 min), then 11 s of monitoring',
     '# Slots',
-    'api.1: [100] running on w1 for 50 seconds',
-    'api.2: [100] running on w2 for 50 seconds',
-    'api.3: [67] preparing on w1 for 5 seconds',
+    'api.1: [100] running on w1 for 50 s',
+    'api.2: [100] running on w2 for 50 s',
+    'api.3: [67] preparing on w1 for 5 s',
     'api.4: [0] old, running on m1',
   ])
 })
@@ -83,12 +83,12 @@ test('a paused update shows the failed task, the error and what to do', () => {
     'On w1, check that it ran out of memory',
     "docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
     'Or resume (U)',
-    '▲ Resumes the paused update of api: failing tasks may replace those that run',
-    '▲ Loses the way back: no rollback returns api to api:0',
+    '✗ Resumes the paused update of api: failing tasks may replace those that run',
+    '✗ Loses the way back: no rollback returns api to api:0',
     'docker service update api',
   ])
   assert.deepEqual(textsUnder(facts, 'failed'), [
-    '2 × task: non-zero exit (137), killed (SIGKILL), often out of memory on w1, last 30 seconds ago',
+    '2 × task: non-zero exit (137), killed (SIGKILL), often out of memory on w1, last 30 s ago',
   ])
   assert.deepEqual(textsUnder(facts, 'next'), [])
   assert.deepEqual(textsUnder(facts, 'api.2'), ['[0] old, running on m1'])
@@ -123,7 +123,7 @@ test('a service without an update shows the result of the last one and the slots
   assert.deepEqual(linesOf(factsOf(service, [oldTask(1), pending])), [
     '# Below target  no update running',
     'running: [50] 1 of 2',
-    'last update: completed 3 minutes ago, took 2 min',
+    'last update: completed 3 min ago, took 2 min',
     'message: update completed',
     '# Not running',
     'api.2: Pending 60 s: no suitable node',
@@ -157,7 +157,7 @@ test('a job shows the number of completed, running and failed tasks', () => {
     'running: 1, 2 at a time',
     'remaining: 2',
     'failed attempts: 1',
-    'failed: boom on w1, 2 minutes ago',
+    'failed: boom on w1, 2 min ago',
   ])
 })
 

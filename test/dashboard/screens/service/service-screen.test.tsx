@@ -45,7 +45,7 @@ test('a service that crashes after its update does not read as completed', () =>
     apiTask({ service: 'web', slot: 1, node: 'm1', state: 'failed', createdAgoMs: MINUTE_MS }),
   ]
   const reading = { nodes, services: [apiService({ name: 'web', update })], tasks }
-  assert.match(renderScreen(service('web', { reading }), 16)[2], /^│ failing after the update 4 minutes ago/)
+  assert.match(renderScreen(service('web', { reading }), 16)[2], /^│ failing after the update 4 min ago/)
 })
 
 test('a service that has run once does not read as down', () => {
