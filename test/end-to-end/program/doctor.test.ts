@@ -41,7 +41,7 @@ test('advice from the doctor is printed by status, included in its JSON, and app
   assert.deepEqual(drained.commands, ['docker node update --availability active w1'])
 
   const terminal = swarmtop(sockets).open(t)
-  await terminal.waitForScreen(/3 tips in :doctor/)
+  await terminal.waitForScreen(/3 tips · ! checks/)
   terminal.press(': d o c t o r enter G')
   await terminal.waitForScreen(/› · {2}w1 is drained .* a activate/)
   terminal.press('a')
