@@ -94,9 +94,13 @@ const YEAR_HOURS = 365 * DAY_HOURS
  */
 export function parseDuration(text: string): number | null {
   const [, sign, rest = ''] = /^([+-]?)(.*)$/.exec(text) ?? []
-  const ms = NUMBER.test(rest) ? Number(rest) * SECOND_MS : sumNumbersWithUnits(rest)
+  const ms = parseExactDuration(rest)
   return ms === null ? null : Math.round(ms) * (sign === '-' && ms > 0 ? -1 : 1)
 }
+
+/** The same without a sign, and with fractions of a millisecond. */
+export const parseExactDuration = (text: string): number | null =>
+  NUMBER.test(text) ? Number(text) * SECOND_MS : sumNumbersWithUnits(text)
 
 const NUMBER = /^(?:\d{1,9}(?:\.\d{1,9})?|\.\d{1,9})$/
 const NUMBERS_WITH_UNITS = /^(?:(?:\d{1,9}(?:\.\d{1,9})?|\.\d{1,9}) ?[a-z]{1,7}(?: (?=\S)|(?=[\d.])|$))+$/i

@@ -1,6 +1,7 @@
 import { getField } from '../basics/objects.ts'
 import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiLoad } from '../swarm/api/simulation.ts'
+import type { AgentTask } from './state/machine.ts'
 import type { StoredTask } from './state/objects.ts'
 import { tasksOfNode, tasksOfService } from './state/store.ts'
 import type { StoreChange, Swarm } from './state/swarm.ts'
@@ -15,7 +16,14 @@ import { machineOfNode, type ServiceLoad, type World } from './state/world.ts'
 export function setLoad(world: World, service: string, requestsPerSecond: number): void {
   const before = getField(world.loads, service)
   if (before !== undefined) countRequests(world, before)
-  const none = { backends: {}, backendCount: 0, answeringCount: 0, countedAt: world.now, ...NO_REQUESTS }
+  const none = {
+    backends: {},
+    busyBackends: {},
+    backendCount: 0,
+    answeringCount: 0,
+    countedAt: world.now,
+    ...NO_REQUESTS,
+  }
   const load = { ...(before ?? none), requestsPerSecond }
   world.loads[service] = load
   updateAllBackends(world, service, load)
@@ -87,30 +95,67 @@ function countRequests(world: World, load: ServiceLoad): void {
   const requests = (load.requestsPerSecond * (world.now - load.countedAt)) / SECOND_MS
   load.requests += requests
   load.failures += requests * (load.backendCount === 0 ? 1 : 1 - load.answeringCount / load.backendCount)
+  if (requests > 0) {
+    for (const [task, nanoCpus] of findRequestCpus(world, load))
+      task.usedRequestCpuNs = addCpuTime(task, nanoCpus, world.now - load.countedAt)
+  }
   load.countedAt = world.now
 }
 
+/** The CPU time that a task has used for requests until this time. It assumes the present rate since the last count. */
+export function measureRequestCpuNs(world: World, task: AgentTask, at: number): number {
+  const load = getField(world.loads, task.assigned.serviceName)
+  return load === undefined ? 0 : addCpuTime(task, findRequestCpus(world, load).get(task) ?? 0, at - load.countedAt)
+}
+
+const addCpuTime = ({ usedRequestCpuNs = 0 }: AgentTask, nanoCpus: number, ms: number): number =>
+  Math.max(0, usedRequestCpuNs + Math.round((nanoCpus * ms) / SECOND_MS))
+
+/**
+ * The nano CPUs that each task uses for its requests, within its limit and its part of the machine.
+ * Leaves out: other services on the machine, and requests that fail for lack of CPU.
+ */
+function findRequestCpus({ machines }: World, load: ServiceLoad): ReadonlyMap<AgentTask, number> {
+  const used = new Map<AgentTask, number>()
+  for (const [name, taskIds] of Map.groupBy(Object.keys(load.busyBackends), id => load.busyBackends[id] ?? '')) {
+    const machine = machines[name]
+    if (machine === undefined) continue
+    for (const task of taskIds.flatMap(id => machine.tasks[id] ?? [])) {
+      const { requestCpuNs = 0, nanoCpus: idle = 0 } = task.behaviour
+      const limit = Number(task.assigned.spec.Resources?.Limits?.NanoCPUs || machine.nanoCpus)
+      const available = Math.max(0, Math.min(limit, machine.nanoCpus / taskIds.length) - idle)
+      used.set(task, Math.min(available, (requestCpuNs * load.requestsPerSecond) / load.backendCount))
+    }
+  }
+  return used
+}
+
+/** `busyOn`: its machine, if the backend uses CPU time for requests. */
+type Backend = { readonly answers: boolean; readonly busyOn?: string }
+
 /** A swarm and its fork (`--force-new-cluster`) both have the task, but its machine is in only one of them. */
-function checkBackend(world: World, taskId: string): boolean | null {
+function checkBackend(world: World, taskId: string): Backend | null {
   for (const swarm of Object.values(world.swarms)) {
     const task = swarm.tasks[taskId]
-    const answers = task === undefined ? null : checkTask(world, swarm, task)
-    if (answers !== null) return answers
+    const backend = task === undefined ? null : checkTask(world, swarm, task)
+    if (backend !== null) return backend
   }
   return null
 }
 
-function setBackend(load: ServiceLoad, taskId: string, answers: boolean | null): void {
+function setBackend(load: ServiceLoad, taskId: string, backend: Backend | null): void {
   const before = load.backends[taskId]
   if (before !== undefined) load.backendCount--
   if (before === true) load.answeringCount--
-  if (answers === null) {
+  delete load.busyBackends[taskId]
+  if (backend === null) {
     delete load.backends[taskId]
     return
   }
-  load.backends[taskId] = answers
+  load.backends[taskId] = backend.answers
   load.backendCount++
-  if (!answers) return
+  if (!backend.answers) return
+  if (backend.busyOn !== undefined) load.busyBackends[taskId] = backend.busyOn
   load.answeringCount++
   // The first start of a service is no outage.
   if (!load.hasAnswered) Object.assign(load, NO_REQUESTS, { hasAnswered: true })
@@ -123,15 +168,16 @@ function setBackend(load: ServiceLoad, taskId: string, answers: boolean | null):
  * Source: moby/libnetwork service_linux.go; moby/moby daemon/cluster/executor/container/controller.go
  * (activateServiceBinding, deactivateServiceBinding)
  */
-function checkTask(world: World, swarm: Swarm, task: StoredTask): boolean | null {
+function checkTask(world: World, swarm: Swarm, task: StoredTask): Backend | null {
   const machine = machineOfNode(world, swarm, task.nodeId)
   if (machine === undefined || swarm.services[task.serviceId] === undefined) return null
   if (machine.power !== 'on' || machine.isNetworkCut) {
     const isBackend = swarm.nodes[task.nodeId]?.status.state !== 'down' && task.status.state === 'running'
-    return isBackend ? false : null
+    return isBackend ? { answers: false } : null
   }
   const agentTask = machine.tasks[task.id]
   if (agentTask?.status.state !== 'running' || machine.containers[agentTask.containerId]?.state !== 'running')
     return null
-  return agentTask.step?.kind === 'leave-load-balancer' || agentTask.step?.kind === 'stop' ? null : true
+  if (agentTask.step?.kind === 'leave-load-balancer' || agentTask.step?.kind === 'stop') return null
+  return { answers: true, ...(agentTask.behaviour.requestCpuNs !== undefined && { busyOn: machine.name }) }
 }

@@ -1,4 +1,5 @@
 import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
+import { measureRequestCpuNs } from '../load.ts'
 import type { RouteResult } from '../state/call.ts'
 import type { Container } from '../state/container.ts'
 import type { Machine } from '../state/machine.ts'
@@ -28,10 +29,14 @@ function renderStats(call: Call, container: Container): object {
   if (state !== 'running')
     return { ...empty, ...first, read: ZERO_TIME, pids_stats: {}, cpu_stats: NO_CPU_STATS, memory_stats: {} }
   const load = findLoad(machine, container)
+  const task = machine.tasks[container.taskId]
   const renderCpu = (at: number) => ({
     cpu_usage: {
       ...NO_CPU_STATS.cpu_usage,
-      total_usage: START_CPU_NS + measureCpuNs(load, at - (container.startedAt ?? at)),
+      total_usage:
+        START_CPU_NS +
+        measureCpuNs(load, at - (container.startedAt ?? at)) +
+        (task === undefined ? 0 : measureRequestCpuNs(world, task, at)),
     },
     system_cpu_usage: Math.round(((at - (container.startedAt ?? at) + UPTIME_MS) * machine.nanoCpus) / SECOND_MS),
     online_cpus: machine.nanoCpus / 1e9,

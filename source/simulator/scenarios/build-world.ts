@@ -31,7 +31,11 @@ export function buildWorld(scenario: Scenario, seed: number, epochMs: number): W
   const swarms = scenario.machines.some(({ role }) => role !== null)
     ? [buildSwarm(scenario, machines, random, epochMs)]
     : []
-  const timeline = [...scenario.services.map(scheduleServiceCreation(scenario)), ...scenario.timeline]
+  const timeline = [
+    ...scenario.timeline.filter(isNeededByServices),
+    ...scenario.services.map(scheduleServiceCreation(scenario)),
+    ...scenario.timeline.filter(step => !isNeededByServices(step)),
+  ]
   const usedImages = timeline.flatMap(listImagesOfStep)
   const world = newWorld({
     scenario: scenario.name,
@@ -52,6 +56,10 @@ export function buildWorld(scenario: Scenario, seed: number, epochMs: number): W
   for (const [step, { at }] of timeline.entries()) setTimer(world, at - world.now, { kind: 'timeline', step, round: 0 })
   return world
 }
+
+/** These steps come first, because they have the same time as the services if there is no history. */
+const isNeededByServices = ({ action: { kind } }: ScenarioStep): boolean =>
+  kind === 'create-network' || kind === 'create-secret' || kind === 'create-config'
 
 /** Creates the services one after another, in the first minute of the history and before time 0. */
 function scheduleServiceCreation({

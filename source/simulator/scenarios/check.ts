@@ -4,23 +4,12 @@ import type { YamlPath } from '../../files/yaml.ts'
 import { formatUnknownKey, formatUnknownName, type ProblemAtPath } from '../../files/yaml-problems.ts'
 import { quoteForMessage } from '../../files/yaml-values.ts'
 import { isMachineAction } from '../../swarm/api/simulation.ts'
-import { isSameSpec } from '../../swarm/rules/same-spec.ts'
-import { checkServiceSpec } from '../control-api/check-service.ts'
-import { convertServiceSpec } from '../control-api/convert-service.ts'
-import { removeNewerSettings } from '../engine-api/newer-settings.ts'
+import { isImageReference, repositoryOf } from '../../swarm/rules/images.ts'
 import { BEHAVIOUR_FIELDS, findBehaviourField } from '../state/behaviour-fields.ts'
-import { describeEngine } from '../state/engine-version.ts'
 import { DEFAULT_BEHAVIOUR } from '../state/images.ts'
-import { publishedPortKey } from '../state/objects.ts'
-import { expandMachines, findActionWords, listAllServices, toServiceSpec } from './convert.ts'
-import {
-  ACTION_WORDS,
-  type ActionWord,
-  ONLY_ON,
-  type ScenarioFile,
-  type ServiceEntry,
-  type TimelineEntry,
-} from './schema.ts'
+import { checkObjects } from './check-objects.ts'
+import { expandMachines, findActionWords, listAllServices } from './convert.ts'
+import { ACTION_WORDS, type ActionWord, ONLY_ON, type ScenarioFile, TAGS, type TimelineEntry } from './schema.ts'
 
 const MAX_HISTORY_MS = 31 * DAY_MS
 const MAX_MACHINES = 5_000
@@ -34,13 +23,9 @@ export function checkScenario(file: ScenarioFile): readonly ProblemAtPath[] {
   return [
     ...checkHistory(file),
     ...checkMachines(file),
+    ...checkManager(file),
     ...checkImages(file),
-    ...listAllServices(file).flatMap(({ path, name, service }) => [
-      ...checkService(path, name, service),
-      ...checkEngines(path, name, service, file),
-      ...checkReferences(path, service, file),
-    ]),
-    ...checkPorts(file),
+    ...checkObjects(file),
     ...checkTimeline(file),
   ]
 }
@@ -58,7 +43,7 @@ function checkHistory({ history }: ScenarioFile): readonly ProblemAtPath[] {
   return [{ path: ['history'], text: 'history should be at most 744h: all of it is simulated at the start' }]
 }
 
-function checkMachines({ machines, services }: ScenarioFile): readonly ProblemAtPath[] {
+function checkMachines({ machines }: ScenarioFile): readonly ProblemAtPath[] {
   const complaints: ProblemAtPath[] = []
   const names = new Set<string>()
   const addresses = new Set<string>()
@@ -70,15 +55,16 @@ function checkMachines({ machines, services }: ScenarioFile): readonly ProblemAt
     if (addresses.has(address)) complain('address', `Two machines have the address ${address}: change one of them`)
     addresses.add(address)
   }
-  const hasManager = machines.some(({ role }) => role === 'manager')
-  const needsManager = machines.some(({ role }) => role === 'worker') || Object.keys(services).length > 0
-  if (needsManager && !hasManager) {
-    complaints.push({
-      path: ['machines'],
-      text: 'A swarm needs a manager: set role: manager on one machine, or role: none on all',
-    })
-  }
   return complaints
+}
+
+function checkManager({ machines, services, networks, secrets, configs }: ScenarioFile): readonly ProblemAtPath[] {
+  const path = ['machines']
+  if (machines.some(({ role }) => role === 'manager')) return []
+  if (machines.some(({ role }) => role === 'worker'))
+    return [{ path, text: 'A swarm needs a manager: set role: manager on one machine, or role: none on all' }]
+  if ([Object.keys(services), networks, secrets, configs].every(names => names.length === 0)) return []
+  return [{ path, text: 'Services, networks, secrets and configs need a swarm: set role: manager on one machine' }]
 }
 
 function checkImages({ images, machines }: ScenarioFile): readonly ProblemAtPath[] {
@@ -87,9 +73,12 @@ function checkImages({ images, machines }: ScenarioFile): readonly ProblemAtPath
     Object.entries(fields).flatMap(([name, lines]) => {
       const path = ['images', image, name]
       if (name === ONLY_ON) return findUnknownNames(path, 'machine', lines, machineNames)
+      if (name === TAGS) return checkTags(image, lines)
       const field = findBehaviourField(name)
       if (field === undefined) {
-        return [{ path, text: formatUnknownKey(['images', image], name, [...Object.keys(BEHAVIOUR_FIELDS), ONLY_ON]) }]
+        return [
+          { path, text: formatUnknownKey(['images', image], name, [...Object.keys(BEHAVIOUR_FIELDS), ONLY_ON, TAGS]) },
+        ]
       }
       const text = lines.join('\n')
       if (field.apply(DEFAULT_BEHAVIOUR, text) !== null) return []
@@ -98,56 +87,15 @@ function checkImages({ images, machines }: ScenarioFile): readonly ProblemAtPath
   )
 }
 
-/** A manager does not show settings that are newer than its engine, such as the mode of a job before 20.10. */
-function checkEngines(
-  path: YamlPath,
-  name: string,
-  service: ServiceEntry,
-  file: ScenarioFile,
-): readonly ProblemAtPath[] {
-  const spec = toServiceSpec(name, service)
-  const tooOld = file.machines
-    .flatMap(({ role, engine }) => (role === 'manager' && engine !== undefined ? describeEngine(engine) : []))
-    .find(({ apiVersion }) => !isSameSpec(spec, removeNewerSettings(spec, apiVersion)))
-  if (tooOld === undefined) return []
-  const text = `Engine ${tooOld.version} does not support all settings of ${name}: use a newer engine on the managers`
-  return [{ path, text }]
-}
-
-/** Reports what Swarm would refuse when the service is created. */
-function checkService(path: YamlPath, name: string, service: ServiceEntry): readonly ProblemAtPath[] {
-  const complaints: ProblemAtPath[] = []
-  if (service.mode !== 'replicated-job' && service['max-concurrent'] !== undefined) {
-    complaints.push({ path: [...path, 'max-concurrent'], text: 'max-concurrent only works with mode: replicated-job' })
-  }
-  const spec = convertServiceSpec(toServiceSpec(name, service))
-  const answer = spec.ok ? checkServiceSpec(spec.value) : spec
-  if (!answer.ok) {
-    const reason = answer.refusal.message.replace(/^rpc error: code = \w+ desc = /, '')
-    complaints.push({ path, text: `Swarm would reject service ${name}: ${reason}` })
-  }
-  return complaints
-}
-
-function checkPorts({ services }: ScenarioFile): readonly ProblemAtPath[] {
-  const holders = new Map<string, string>()
-  return Object.entries(services).flatMap(([name, { ports }]) =>
-    ports.flatMap(port => {
-      const key = publishedPortKey(port)
-      const holder = holders.get(key)
-      holders.set(key, name)
-      if (holder === undefined) return []
-      const text = `Port ${port.PublishedPort} is already published by ${holder}: use another port`
-      return [{ path: ['services', name, 'ports'], text }]
-    }),
-  )
-}
-
-/** Networks, secrets and configs of a service must be listed at the top level of the file. */
-function checkReferences(path: YamlPath, service: ServiceEntry, file: ScenarioFile): readonly ProblemAtPath[] {
-  return (['networks', 'secrets', 'configs'] as const).flatMap(key =>
-    findUnknownNames([...path, key], key.slice(0, -1), service[key], file[key]),
-  )
+function checkTags(image: string, tags: readonly string[]): readonly ProblemAtPath[] {
+  const path = ['images', image, TAGS]
+  const repository = repositoryOf(image)
+  if (repository !== image)
+    return [{ path, text: `${image} already has a tag: move tags to an entry for ${repository}` }]
+  return tags.flatMap((tag, index) => {
+    const text = `${quoteForMessage(tag)} is not a tag: write only the part after the colon, like 1.27`
+    return isImageReference(`any/image:${tag}`) ? [] : [{ path: [...path, index], text }]
+  })
 }
 
 /** `path`: of the list with `names`. */

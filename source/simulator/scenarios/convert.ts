@@ -4,16 +4,13 @@ import type { YamlPath } from '../../files/yaml.ts'
 import type { ApiServiceSpec, ApiUpdateConfig } from '../../swarm/api/service.ts'
 import { isMachineAction } from '../../swarm/api/simulation.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
-import { toFamiliarName } from '../../swarm/rules/images.ts'
-import { findBehaviourField } from '../state/behaviour-fields.ts'
-import { BUILT_IN_IMAGES, DEFAULT_BEHAVIOUR, findBehaviour, type ImageBehaviour } from '../state/images.ts'
 import type { ContainerSpec } from '../state/objects.ts'
 import type { Scenario, ScenarioAction, ScenarioMachine, ScenarioStep } from '../state/scenario.ts'
+import { toImages } from './images.ts'
 import {
   ACTION_WORDS,
   type ActionWord,
   type MachineEntry,
-  ONLY_ON,
   type ScenarioFile,
   type ServiceEntry,
   type TimelineEntry,
@@ -105,12 +102,12 @@ export function toServiceSpec(name: string, service: ServiceEntry): ApiServiceSp
 }
 
 function toContainerSpec(service: ServiceEntry): ContainerSpec {
-  const { args, env, health, volumes, secrets, configs } = service
+  const { args, env, environment, health, volumes, secrets, configs } = service
   return {
     Image: service.image,
     ...(service.stack !== undefined && { Labels: toStackLabel(service) }),
     ...(args && { Args: args }),
-    ...(env && { Env: env }),
+    ...((env ?? environment) && { Env: [...(env ?? []), ...(environment ?? [])] }),
     Init: false,
     ...(service['stop-grace'] !== undefined && { StopGracePeriod: service['stop-grace'] }),
     ...(health && { Healthcheck: toHealthcheck(health) }),
@@ -260,27 +257,6 @@ function entriesOf<T>(map: Readonly<Record<string, T>> | undefined): readonly (r
   return Object.entries(map ?? {})
 }
 
-/** Returns the built-in images with the changes and additions of the file. A tag inherits from its image. */
-export function toImages(entries: ScenarioFile['images']): Readonly<Record<string, ImageBehaviour>> {
-  const images: Record<string, ImageBehaviour> = { ...BUILT_IN_IMAGES }
-  for (const [written, fields] of Object.entries(entries)) {
-    const image = toFamiliarName(written)
-    let behaviour = findBehaviour(images, image)
-    for (const [name, lines] of Object.entries(fields)) {
-      behaviour = findBehaviourField(name)?.apply(behaviour, lines.join('\n')) ?? behaviour
-    }
-    const onlyOn = fields[ONLY_ON]
-    if (onlyOn !== undefined) behaviour = { ...behaviour, onlyOn }
-    images[image] = { ...behaviour, setByScenario: findChangedFields(findBehaviour(images, image), behaviour) }
-  }
-  return images
-}
-
-function findChangedFields(before: ImageBehaviour, after: ImageBehaviour): ImageBehaviour['setByScenario'] {
-  const keys = Object.keys(DEFAULT_BEHAVIOUR) as readonly (keyof ImageBehaviour)[]
-  return keys.filter(key => after[key] !== before[key] || after.setByScenario.includes(key))
-}
-
 type ExpandedMachine = {
   readonly name: string
   readonly address: string
@@ -311,7 +287,7 @@ function defaultAddress(position: number): string {
   return `10.0.${1 + Math.floor(position / MACHINES_PER_NETWORK)}.${1 + (position % MACHINES_PER_NETWORK)}`
 }
 
-type LocatedService = { readonly path: YamlPath; readonly name: string; readonly service: ServiceEntry }
+export type LocatedService = { readonly path: YamlPath; readonly name: string; readonly service: ServiceEntry }
 
 /** Returns the services of `services:` and those that the timeline creates, with their paths in the file. */
 export function listAllServices({ services, timeline }: ScenarioFile): readonly LocatedService[] {

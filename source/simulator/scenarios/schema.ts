@@ -20,6 +20,7 @@ import {
 } from '../../files/yaml-values.ts'
 import type { ApiPort } from '../../swarm/api/service.ts'
 import type { ApiMount } from '../../swarm/api/task.ts'
+import { isImageReference } from '../../swarm/rules/images.ts'
 import { DEFAULT_RESTART_POLICY, DEFAULT_UPDATE_CONFIG } from '../../swarm/rules/service-defaults.ts'
 import { parseEngineVersion } from '../state/engine-version.ts'
 
@@ -81,12 +82,27 @@ const updateSchema = mapWithKeys({
 
 const resourcesSchema = mapWithKeys({ cpus: nanoCpus.optional(), memory: memoryBytes.optional() })
 
+const imageName = textSchema('an image like nginx:1.27, with its name in lower case', text =>
+  isImageReference(text) ? text : null,
+)
+
+/** Both forms of a compose file become `NAME=value`. */
+const variablesSchema = z.union(
+  [
+    possiblyEmptyListOf(z.string()),
+    mapByName(z.string()).transform(values => Object.entries(values).map(entry => entry.join('='))),
+  ],
+  'should be a list like [MODE=test] or a map like { MODE: test }',
+)
+
 /** An entry of `services:`. The keys resemble those of a compose file and the flags of `docker service create`. */
 const serviceSchema = mapWithKeys({
-  image: nonEmptyText,
+  image: imageName,
   /** The arguments that follow the image in `docker service create`. */
   args: possiblyEmptyListOf(z.string()).optional(),
-  env: possiblyEmptyListOf(z.string()).optional(),
+  env: variablesSchema.optional(),
+  /** The name of `env` in a compose file. */
+  environment: variablesSchema.optional(),
   mode: enumOf(['replicated', 'global', 'replicated-job', 'global-job']).default('replicated'),
   /** For a replicated job: how many tasks have to complete. */
   replicas: integerBetween(0, 10_000).default(1),
@@ -163,7 +179,7 @@ const nameList = nonEmptyListOf(nonEmptyText)
 /** The actions of the timeline. An entry with `every` uses the next item of a list in each round. */
 const ACTIONS = {
   create: mapByName(serviceSchema).optional(),
-  image: mapByName(nonEmptyListOf(nonEmptyText)).optional(),
+  image: mapByName(nonEmptyListOf(imageName)).optional(),
   scale: mapByName(nonEmptyListOf(integerBetween(0, 10_000))).optional(),
   /** Requests per second. */
   load: mapByName(nonEmptyListOf(integerBetween(0, 1_000_000))).optional(),
@@ -204,8 +220,9 @@ const stepSchema = mapWithKeys({
 
 export type TimelineEntry = z.output<typeof stepSchema>
 
-/** The field of an image with the machines on which it was built. Unlike the other fields, no label can set it. */
+/** The fields of an image that no label can set: the machines on which it was built, and the tags that exist. */
 export const ONLY_ON = 'only-on'
+export const TAGS = 'tags'
 
 const DEFAULT_HISTORY_MS = 10 * MINUTE_MS
 
@@ -223,7 +240,7 @@ export const scenarioSchema = mapWithKeys({
   /** The version of Docker Engine on the machines that name none. */
   engine: engineVersion.optional(),
   machines: z.array(machineSchema).min(1),
-  /** Behaviour of the containers, by image. `state/behaviour-fields.ts` defines the fields, except `ONLY_ON`. */
+  /** Behaviour of the containers, by image. `state/behaviour-fields.ts` defines the fields, except `ONLY_ON` and `TAGS`. */
   images: mapByName(mapByName(possiblyEmptyListOf(z.string()))).default({}),
   /** Names of the overlay networks, secrets and configs that services can use. */
   networks: possiblyEmptyListOf(nonEmptyText).default([]),

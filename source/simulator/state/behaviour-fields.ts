@@ -1,6 +1,7 @@
 import { parseBoolean, parseChance, parseMemory, parseNumber } from '../../basics/amounts.ts'
-import { parseDuration } from '../../basics/durations.ts'
+import { parseDuration, parseExactDuration } from '../../basics/durations.ts'
 import { getField } from '../../basics/objects.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import { DEFAULT_BEHAVIOUR, IMAGE_SHELLS, type ImageBehaviour, type ImageShell, type Range } from './images.ts'
 
 /** Prefix of service labels that set how the containers behave: `swarmtop.sim.<field>`. */
@@ -15,6 +16,7 @@ type Field = {
 
 const RANGE_FORMAT = 'a duration like 250ms, 10s or 1m30s, or a range like 1s..4s'
 const CHANCE_FORMAT = 'a chance from 0 to 1, like 0.25'
+const IDLE_NANO_CPUS = 0.005e9
 const EXITS_AT_ONCE = { chance: 1, afterMs: [0, 0], code: 0 } as const
 const UNHEALTHY_AT_ONCE = { chance: 1, afterMs: [0, 0] } as const
 
@@ -79,6 +81,11 @@ export const BEHAVIOUR_FIELDS: Readonly<Record<string, Field>> = {
   cpu: defineField('a number of CPUs like 0.25', parseNumber, (behaviour, cpus) => ({
     ...behaviour,
     nanoCpus: Math.round(cpus * 1e9),
+  })),
+  'request-cpu': defineField('a duration like 5ms or 0.8ms', parseNanoseconds, (behaviour, requestCpuNs) => ({
+    nanoCpus: IDLE_NANO_CPUS,
+    ...behaviour,
+    requestCpuNs,
   })),
   size: defineField('an amount with a unit, like 1.2GiB', parseMemory, (behaviour, sizeBytes) => ({
     ...behaviour,
@@ -153,6 +160,11 @@ function parseRange(text: string): Range | null {
 
 function parseRangeOrNever(text: string): Range | 'never' | null {
   return text.toLowerCase() === 'never' ? 'never' : parseRange(text)
+}
+
+function parseNanoseconds(text: string): number | null {
+  const ms = parseExactDuration(text)
+  return ms === null ? null : Math.round(ms * MILLISECOND_NS)
 }
 
 function parseExitCode(text: string): number | null {

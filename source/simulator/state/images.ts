@@ -38,8 +38,10 @@ export type ImageBehaviour = {
   readonly unhealthy: { readonly chance: number; readonly afterMs: Range } | null
   /** Memory that a container uses. If its limit is lower, it is killed. */
   readonly memoryBytes: number
-  /** The most CPU that a container uses. This field and the next two are missing unless they are set. */
+  /** The most CPU that a container uses without requests. This field and the next three are missing unless they are set. */
   readonly nanoCpus?: number
+  /** The CPU time for each request of the service's load. */
+  readonly requestCpuNs?: number
   readonly sizeBytes?: number
   /** The best shell in the image. An image with a shell also has `sh`. */
   readonly shell?: ImageShell
@@ -90,10 +92,16 @@ export const DEFAULT_BEHAVIOUR: ImageBehaviour = {
   setByScenario: [],
 }
 
-/** Looks up `name:tag`, then `name`, and falls back to the default behaviour. */
+/** Looks up `name:tag`, then `*:tag`, then `name`, and falls back to the default behaviour. */
 export function findBehaviour(images: Readonly<Record<string, ImageBehaviour>>, image: string): ImageBehaviour {
-  const tagged = withoutDigest(image)
-  return getField(images, tagged) ?? getField(images, repositoryOf(image)) ?? DEFAULT_BEHAVIOUR
+  const tagged = withTag(image)
+  const tag = tagged.slice(tagged.lastIndexOf(':'))
+  return (
+    getField(images, tagged) ??
+    getField(images, `*${tag}`) ??
+    getField(images, repositoryOf(image)) ??
+    DEFAULT_BEHAVIOUR
+  )
 }
 
 /** The key for state per service and image. */

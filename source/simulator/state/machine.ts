@@ -179,6 +179,8 @@ export type AgentTask = {
   step: AgentStep | null
   /** The number of the last step. The timer of an older step is ignored. */
   stepSerial: number
+  /** The CPU time for requests, up to the `countedAt` of the service's load. */
+  usedRequestCpuNs?: number
 }
 
 export type MissingObject = { readonly kind: 'secret' | 'config'; readonly id: string }

@@ -11,7 +11,7 @@ export type Scenario = {
   readonly historyMs: number
   /** The first manager is the leader. */
   readonly machines: readonly ScenarioMachine[]
-  /** The key is `name:tag`, or `name` for all tags. */
+  /** The key is `name:tag`, `name` for all tags, or `*:tag` for all names. */
   readonly images: Readonly<Record<string, ImageBehaviour>>
   /** Created within a minute after the swarm. */
   readonly services: readonly ApiServiceSpec[]

@@ -29,7 +29,7 @@ export type World = {
   /** By key. There may be several. A swarm and its fork (`--force-new-cluster`) have the same cluster ID. */
   swarms: Record<string, Swarm>
   swarmSerial: number
-  /** By `name:tag`, or by `name` for all tags. */
+  /** By `name:tag`, by `name` for all tags, or by `*:tag` for all names. */
   readonly images: Readonly<Record<string, ImageBehaviour>>
   /** The digests that the scenario or the copied swarm names, by `name:tag`. */
   readonly digests?: Readonly<Record<string, string>>
@@ -149,6 +149,8 @@ export type ServiceLoad = {
   readonly requestsPerSecond: number
   /** The tasks behind the load balancer, by ID, and whether they answer. */
   readonly backends: Record<string, boolean>
+  /** The machines of the answering backends that use CPU time for requests, by task ID. */
+  readonly busyBackends: Record<string, string>
   backendCount: number
   answeringCount: number
   countedAt: number

@@ -240,11 +240,11 @@ const INVALID: readonly (readonly [yaml: string, ...messages: string[]])[] = [
   [
     `${ONE_MANAGER}\nnetworks: [back]\nservices:\n  web: { image: nginx, networks: [bakc], secrets: [key] }`,
     'shop.yaml:4:35: There is no network "bakc": did you mean back?',
-    'shop.yaml:4:52: There is no secret "key": there are none',
+    'shop.yaml:4:52: There is no secret "key": add secrets: [key] at the top level of the file',
   ],
   [
     `${ONE_MANAGER}\ntimeline:\n  - { at: 1s, create: { web: { image: nginx, mode: global, networks: [back] } } }\n  - { at: 9s, scale: { web: 2 } }`,
-    'shop.yaml:3:71: There is no network "back": there are none',
+    'shop.yaml:3:71: There is no network "back": add networks: [back] at the top level of the file',
     "shop.yaml:4:24: Can't scale web: only replicated services can be scaled",
   ],
   [
@@ -270,6 +270,41 @@ const INVALID: readonly (readonly [yaml: string, ...messages: string[]])[] = [
   [
     `${ONE_MANAGER}\nservices:\n  a: { image: a, ports: [80] }\n  b: { image: b, ports: [80:81] }`,
     'shop.yaml:4:18: Port 80 is already published by a: use another port',
+  ],
+  [
+    `${ONE_MANAGER}\nnetworks: [front.net, Host]\nsecrets: [my key, db, DB]\nservices: { a: { image: a, secrets: token } }`,
+    'shop.yaml:2:12: A network can\'t be called "front.net": use up to 63 letters, digits, - and _, with a letter or digit at each end',
+    'shop.yaml:2:23: The network Host has the same name as host, apart from upper and lower case: rename it',
+    'shop.yaml:3:11: A secret can\'t be called "my key": use up to 64 letters, digits, dots, - and _, with a letter or digit at each end',
+    'shop.yaml:3:23: The secret DB has the same name as db, apart from upper and lower case: rename it',
+    'shop.yaml:4:28: There is no secret "token": add it to secrets at the top level of the file',
+  ],
+  [
+    `${ONE_MANAGER}\nnetworks: [ingress]\nservices: { a: { image: a, networks: [ingress] }, b.c: { image: b } }`,
+    "shop.yaml:3:39: A service can't name the network ingress: remove it, and publish ports instead",
+    'shop.yaml:3:51: A service can\'t be called "b.c": use up to 63 letters, digits, - and _, with a letter or digit at each end',
+  ],
+  [
+    `${ONE_MANAGER}\nservices: { a: { image: a, ports: 80 } }\ntimeline:\n- { at: 1s, create: { A: { image: a }, b: { image: b, ports: 80 } } }`,
+    'shop.yaml:4:23: The service a already exists: use another name',
+    'shop.yaml:4:55: Port 80 is already published by a: use another port',
+  ],
+  [
+    `${ONE_MANAGER}\nservices: { a: { image: a } }\ntimeline: [{ at: 1s, image: { a: "A:2" } }]`,
+    'shop.yaml:3:31: timeline.image.a should be an image like nginx:1.27, with its name in lower case, not "A:2"',
+  ],
+  [
+    `${ONE_MANAGER}\nservices: { a: { image: a, env: { A: [1] } } }`,
+    'shop.yaml:2:28: services.a.env should be a list like [MODE=test] or a map like { MODE: test }',
+  ],
+  [
+    `${ONE_MANAGER}\nimages: { "a:1": { tags: [1] }, b: { tags: ["b:1"] } }`,
+    'shop.yaml:2:20: a:1 already has a tag: move tags to an entry for a',
+    'shop.yaml:2:45: "b:1" is not a tag: write only the part after the colon, like 1.27',
+  ],
+  [
+    'machines: [{ name: a, role: none }]\nsecrets: [key]',
+    'shop.yaml:1:1: Services, networks, secrets and configs need a swarm: set role: manager on one machine',
   ],
   [
     `${ONE_MANAGER}\nimages: { nginx: { stop: now, strat: 1s } }`,

@@ -7,6 +7,7 @@ machines:
 
 images:
   shop/web:
+    request-cpu: 32ms
     log-first: ["web listens on :80"]
     log-every: 700ms..3s
     log: [GET / 200 8ms, GET /news 200 15ms]
