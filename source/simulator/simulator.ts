@@ -1,5 +1,6 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { applyNodeAttachments } from './agent/agent.ts'
+import { onPlainExitDue } from './agent/plain-containers.ts'
 import { finishStep } from './agent/task-steps.ts'
 import { runAllocator } from './allocator/allocator.ts'
 import { queueAssignments, registerNode, sendAssignments, storeReports } from './dispatcher/dispatcher.ts'
@@ -153,6 +154,9 @@ function runTimer(world: World, event: TimerEvent): void {
       if (machine !== undefined && task?.stepSerial === event.serial) finishStep(world, machine, task)
       return
     }
+    case 'plain-exit':
+      onPlainExitDue(world, event.machine, event.containerId)
+      return
     case 'timeline':
       playStep(world, event.step, event.round)
       return

@@ -87,16 +87,19 @@ export function restoreAgentTask(world: World, machine: Machine, task: StoredTas
 
 /**
  * Ends all containers of a machine. `killed`: the engine is killed too and finds them at its next start, exited with
- * code 255. `stopped`: the engine stops and removes them. The agent's tasks stay, since they are on disk.
+ * code 255. `stopped`: the engine stops them, and removes those of tasks. `node-stopped`: only the swarm node stops,
+ * so plain containers keep running. The agent's tasks stay, since they are on disk.
  */
-export function endAllContainers(world: World, machine: Machine, how: 'killed' | 'stopped'): void {
+export function endAllContainers(world: World, machine: Machine, how: 'killed' | 'stopped' | 'node-stopped'): void {
   for (const task of Object.values(machine.tasks)) cancelStep(task)
   for (const [image, due] of Object.entries(machine.pulls)) if (due > world.now) delete machine.pulls[image]
   for (const container of Object.values(machine.containers)) {
-    if (how === 'stopped') {
+    const isPlain = container.plain !== undefined
+    if (isPlain && how === 'node-stopped') continue
+    if (how !== 'killed') {
       if (container.state === 'running') emitContainerEvent(world, machine, container, 'kill', { signal: '15' })
       endContainer(world, machine, container, stopExitCode(machine, container), 'stop')
-      removeContainer(world, machine, container)
+      if (!isPlain) removeContainer(world, machine, container)
     } else if (container.state === 'running') {
       container.state = 'exited'
       killExecs(world, container)
@@ -135,9 +138,9 @@ export function finishBoot(world: World, machine: Machine): void {
   setTimer(world, 0, { kind: 'retry-calls' })
 }
 
-/** Removes all containers, tasks and reports from a machine that leaves its swarm. */
+/** Removes all tasks, their containers and their reports from a machine that leaves its swarm. */
 export function resetAgent(world: World, machine: Machine): void {
-  endAllContainers(world, machine, 'stopped')
+  endAllContainers(world, machine, 'node-stopped')
   machine.tasks = newRecord()
   machine.pendingReports = newRecord()
 }

@@ -9,9 +9,10 @@ import type {
   ContainerSchedule,
   LogLoop,
   TimedLine,
+  Workload,
 } from '../state/container.ts'
 import { behaviourKey, DEFAULT_BEHAVIOUR, type ImageBehaviour } from '../state/images.ts'
-import type { AgentTask, CommandOutput } from '../state/machine.ts'
+import type { CommandOutput } from '../state/machine.ts'
 import type { ContainerSpec } from '../state/objects.ts'
 import { draw, drawWithin } from '../state/random.ts'
 import type { World } from '../state/world.ts'
@@ -27,13 +28,13 @@ const OUT_OF_MEMORY_MS = [300, 1_500] as const
 const SHORTEST_RUN_MS = 100
 
 /** Schedules when a container that starts now exits and how its health changes, from its image's behaviour. */
-export function scheduleEvents(world: World, agentTask: AgentTask, container: Container): ContainerSchedule {
-  const { behaviour, assigned } = agentTask
+export function scheduleEvents(world: World, workload: Workload, container: Container): ContainerSchedule {
+  const { behaviour, assigned } = workload
   const limit = assigned.spec.Resources?.Limits?.MemoryBytes ?? 0
   const isOutOfMemory = limit > 0 && behaviour.memoryBytes > limit
-  const exit = drawExit(world, agentTask)
+  const exit = drawExit(world, workload)
   return {
-    ...drawHealth(world, agentTask, container),
+    ...drawHealth(world, workload, container),
     isOutOfMemory,
     exitAt: isOutOfMemory
       ? world.now + drawWithin(world.random, OUT_OF_MEMORY_MS)
@@ -44,7 +45,7 @@ export function scheduleEvents(world: World, agentTask: AgentTask, container: Co
   }
 }
 
-function drawExit(world: World, { behaviour, assigned }: AgentTask): AgentTask['behaviour']['exit'] {
+function drawExit(world: World, { behaviour, assigned }: Workload): ImageBehaviour['exit'] {
   const { exit, exitPattern } = behaviour
   if (exit === null) return null
   if (exitPattern.length === 0) return draw(world.random) < exit.chance ? exit : null
@@ -60,7 +61,7 @@ function drawExit(world: World, { behaviour, assigned }: AgentTask): AgentTask['
  */
 function drawHealth(
   world: World,
-  { behaviour }: AgentTask,
+  { behaviour }: Workload,
   { healthCheck }: Container,
 ): Pick<ContainerSchedule, 'healthyAt' | 'unhealthyAt'> {
   if (healthCheck === null) return { healthyAt: null, unhealthyAt: null }

@@ -15,7 +15,7 @@ const LAST_HOST = 65_534
  * only the last published port.
  * Source: moby/moby daemon/cluster/executor/container/container.go (portBindings)
  */
-export function hostPortsOf({ endpointSpec }: StoredTask): readonly ApiPort[] {
+export function hostPortsOf({ endpointSpec }: Pick<StoredTask, 'endpointSpec'>): readonly ApiPort[] {
   const ports = (endpointSpec?.Ports ?? []).filter(port => !isIngressPort(port))
   return ports.length < 2 ? ports : [...new Map(ports.map(port => [formatContainerPort(port), port])).values()]
 }

@@ -4,7 +4,7 @@ import { SECOND_MS } from '../../basics/time-units.ts'
 import { emitContainerEvent, emitContainerNetworkEvents, emitVolumeEvent } from '../events/local-events.ts'
 import { updateBackend } from '../load.ts'
 import { scheduleLogReads } from '../logs/follow.ts'
-import { type Container, EMPTY_SCHEDULE } from '../state/container.ts'
+import { type Container, EMPTY_SCHEDULE, type Workload } from '../state/container.ts'
 import { resolveProcess, withTag } from '../state/images.ts'
 import type { AgentTask, Machine } from '../state/machine.ts'
 import { type ContainerSpec, formatFullTaskName, type StoredTask, usesIngress } from '../state/objects.ts'
@@ -19,6 +19,22 @@ import { createVolumes, mountPointsOf, removeAnonymousVolumes } from './volumes.
 export function containerOf(machine: Machine, task: AgentTask): Container | undefined {
   return machine.containers[task.containerId]
 }
+
+export function workloadOf(machine: Machine, { plain, taskId }: Container): Workload | undefined {
+  return plain ?? machine.tasks[taskId]
+}
+
+export const NOT_STARTED = {
+  bridgeHost: null,
+  state: 'created',
+  pid: 0,
+  startedAt: null,
+  finishedAt: null,
+  exitCode: 0,
+  isOutOfMemory: false,
+  health: 'none',
+  plan: EMPTY_SCHEDULE,
+} as const
 
 /** Source: moby/moby daemon/cluster/executor/container/container.go */
 export function createContainer(
@@ -50,15 +66,7 @@ export function createContainer(
     healthCheck: readHealthCheck(spec.Healthcheck),
     log: scheduleLog(assigned.spec, behaviour, commandOutput, id),
     createdAt,
-    bridgeHost: null,
-    state: 'created',
-    pid: 0,
-    startedAt: null,
-    finishedAt: null,
-    exitCode: 0,
-    isOutOfMemory: false,
-    health: 'none',
-    plan: EMPTY_SCHEDULE,
+    ...NOT_STARTED,
   }
   createVolumes(world, machine, container, spec)
   machine.containers[container.id] = container
@@ -66,12 +74,12 @@ export function createContainer(
   return container
 }
 
-export function startContainer(world: World, machine: Machine, task: AgentTask, container: Container): void {
+export function startContainer(world: World, machine: Machine, workload: Workload, container: Container): void {
   container.state = 'running'
   container.startedAt = world.now
   container.pid = 1_000 + Math.floor(draw(world.random) * 30_000)
   container.health = container.healthCheck === null ? 'none' : 'starting'
-  container.plan = scheduleEvents(world, task, container)
+  container.plan = scheduleEvents(world, workload, container)
   connectToBridge(machine, container)
   emitMountEvents(world, machine, container, 'mount')
   emitContainerNetworkEvents(world, machine, container, 'connect')
@@ -107,21 +115,30 @@ export function endContainer(
   emitContainerEvent(world, machine, container, 'die', attributes)
   updateBackend(world, container.labels['com.docker.swarm.service.name'] ?? '', container.taskId)
   scheduleLogReads(world)
+  endWaitStreams(world, container)
+}
+
+function endWaitStreams(world: World, container: Container): void {
+  if (container.waitStreams === undefined) return
+  const text = `${JSON.stringify({ StatusCode: container.exitCode })}\n`
+  for (const stream of container.waitStreams) world.deliveries.push({ stream, text, isLast: true })
+  container.waitStreams = []
 }
 
 /** The exit code of a container that gets the stop signal. A container that ignores the signal is killed. */
 export function stopExitCode(machine: Machine, container: Container): number {
   if (ignoresSignals(machine, container)) return EXIT_SIGKILL
-  return machine.tasks[container.taskId]?.behaviour.stopCode ?? 0
+  return workloadOf(machine, container)?.behaviour.stopCode ?? 0
 }
 
 /** The process has no signal handlers, so only SIGKILL ends it. */
-export function ignoresSignals(machine: Machine, { taskId }: Container): boolean {
-  return machine.tasks[taskId]?.behaviour.stopMs === 'ignores-signal'
+export function ignoresSignals(machine: Machine, container: Container): boolean {
+  return workloadOf(machine, container)?.behaviour.stopMs === 'ignores-signal'
 }
 
 export function removeContainer(world: World, machine: Machine, container: Container): void {
   endContainer(world, machine, container, EXIT_SIGKILL, 'exit')
+  endWaitStreams(world, container)
   delete machine.containers[container.id]
   removeAnonymousVolumes(world, machine, container)
   emitContainerEvent(world, machine, container, 'destroy')
@@ -146,7 +163,7 @@ function networksOf(swarm: Swarm | undefined, task: StoredTask): Container['netw
 }
 
 /** Source: moby/moby container/view.go (transform) */
-const commandOf = memoize((spec: ContainerSpec): string => {
+export const commandOf = memoize((spec: ContainerSpec): string => {
   const { entrypoint, command } = resolveProcess(spec)
   return [...entrypoint, ...command]
     .map((word, index) => (index > 0 && word.includes(' ') ? `'${word}'` : word))

@@ -38,7 +38,8 @@ export function runWords(context: ExecContext, [name = '', ...words]: readonly s
 
 /** An image without a shell has no other program either. */
 export function findContainerProgram({ machine, container }: ExecContext, path: string): Program | null {
-  const shell = machine.tasks[container.taskId]?.behaviour.shell ?? findDefaultShell(container.image)
+  const shell =
+    (container.plain ?? machine.tasks[container.taskId])?.behaviour.shell ?? findDefaultShell(container.image)
   if (shell === 'none') return null
   const name = removeFolder(path)
   if (name === 'cmd' && machine.os === 'windows') return runCmd

@@ -244,7 +244,7 @@ function explainMissingObject({ kind, id }: MissingObject): string {
  *
  * Source: moby/moby daemon/errors.go (translateContainerdStartErr)
  */
-function startErrorExitCode(problem: string): number {
+export function startErrorExitCode(problem: string): number {
   if (/permission denied/i.test(problem)) return EXIT_NOT_EXECUTABLE
   return /executable file not found|no such file or directory|not a directory/i.test(problem)
     ? EXIT_NOT_FOUND

@@ -79,7 +79,7 @@ export const goStrings: Shape<readonly string[]> = goSlice('string', (value, con
 })
 
 /** `name`: Go's name of the value type. Keys can be any text, even `__proto__`. */
-function map<T>(name: string, itemShape: Shape<T>): Shape<Readonly<Record<string, T>>> {
+export function goMap<T>(name: string, itemShape: Shape<T>): Shape<Readonly<Record<string, T>>> {
   return (value, context, path) => {
     if (!isObject(value)) return reportMismatch(value, context, path, `map[string]${name}`)
     const entries = Object.entries(value).map(([key, item]) => [key, itemShape(item, context, path)] as const)
@@ -88,7 +88,7 @@ function map<T>(name: string, itemShape: Shape<T>): Shape<Readonly<Record<string
   }
 }
 
-export const goStringMap: Shape<Readonly<Record<string, string>>> = map('string', (value, context, path) => {
+export const goStringMap: Shape<Readonly<Record<string, string>>> = goMap('string', (value, context, path) => {
   if (value === null) return ''
   return typeof value === 'string' ? value : reportMismatch(value, context, path, 'string')
 })

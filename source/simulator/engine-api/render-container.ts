@@ -4,10 +4,11 @@ import { capitaliseFirstLetter } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { ApiPort } from '../../swarm/api/service.ts'
 import { formatContainerPort, hostPortsOf } from '../agent/bridge.ts'
+import { workloadOf } from '../agent/containers.ts'
 import { mountPointsOf } from '../agent/volumes.ts'
-import type { Container } from '../state/container.ts'
+import type { Container, Workload } from '../state/container.ts'
 import { findImageProgram, resolveProcess } from '../state/images.ts'
-import type { ContainerSpec, StoredTask } from '../state/objects.ts'
+import type { ContainerSpec } from '../state/objects.ts'
 import { deriveHexId } from '../state/random.ts'
 import { formatTime, ZERO_TIME } from '../state/time.ts'
 import type { World } from '../state/world.ts'
@@ -21,7 +22,7 @@ import { type Call, readLooseBoolean } from './request.ts'
 export function renderContainer(call: Call, container: Container) {
   const { world, machine } = call
   const { id, image, log } = container
-  const task = machine.tasks[container.taskId]?.assigned
+  const task = workloadOf(machine, container)?.assigned
   const spec: ContainerSpec = task?.spec.ContainerSpec ?? {}
   const process = resolveProcess({ ...spec, Image: image })
   const [path = '', ...args] = [...process.entrypoint, ...process.command]
@@ -196,14 +197,14 @@ const DEFAULT_LOG_DRIVER = 'json-file'
  * Source: moby/moby daemon/cluster/executor/container/container.go (hostConfig), api/types/container/hostconfig.go
  * Leaves out: settings that a service cannot change, apart from those that people look at.
  */
-function renderHostConfig({ machine }: Call, container: Container, task: StoredTask | undefined) {
+function renderHostConfig({ machine }: Call, container: Container, task: Workload['assigned'] | undefined) {
   const template = removeNewerTaskSettings(task?.spec ?? {}, machine.engine.apiVersion)
   const { Resources, LogDriver } = template
   const spec: ContainerSpec = template.ContainerSpec ?? {}
   const { MemoryBytes = 0, NanoCPUs = 0, Pids = 0 } = Resources?.Limits ?? {}
   // By default, Docker allows a container as much swap as memory.
   const swapBytes = Number(Resources?.SwapBytes ?? MemoryBytes)
-  const ports = task === undefined ? [] : hostPortsOf(task)
+  const ports = container.plain?.assigned.endpointSpec?.Ports ?? (task === undefined ? [] : hostPortsOf(task))
   return {
     Binds: null,
     ContainerIDFile: '',
@@ -298,5 +299,6 @@ function bindPorts(
   ports: readonly ApiPort[],
   bind: (port: ApiPort) => readonly Binding[],
 ): Readonly<Record<string, readonly Binding[]>> {
-  return sortFields(Object.fromEntries(ports.map(port => [formatContainerPort(port), bind(port)])))
+  const groups = [...Map.groupBy(ports, formatContainerPort)]
+  return sortFields(Object.fromEntries(groups.map(([name, group]) => [name, group.flatMap(bind)])))
 }

@@ -22,6 +22,7 @@ import { deleteNode, inspectNode, listNodes, postNodeUpdate } from './nodes.ts'
 import { NOT_SIMULATED } from './not-simulated.ts'
 import type { Call, ClusterCall } from './request.ts'
 import { errorResult, toResult } from './result.ts'
+import { postContainerCreate, postContainerStart, postContainerWait } from './run-container.ts'
 import { createSecretHandlers } from './secrets.ts'
 import { deleteService, inspectService, listServices, postServiceCreate, postServiceUpdate } from './services.ts'
 import { readContainerStats } from './stats.ts'
@@ -65,6 +66,9 @@ export const ROUTES: readonly Route[] = [
   route('GET', '/containers/{id}/top', listContainerProcesses),
   route('GET', '/containers/{id}/stats', readContainerStats),
   route('POST', '/containers/prune', pruneContainers),
+  route('POST', '/containers/create', postContainerCreate),
+  route('POST', '/containers/{id}/start', postContainerStart),
+  route('POST', '/containers/{id}/wait', postContainerWait),
   route('POST', '/containers/{id}/kill', postContainerKill),
   route('POST', '/containers/{id}/stop', postContainerStop),
   route('DELETE', '/containers/{id}', deleteContainer),

@@ -41,7 +41,7 @@ export function forkSwarm(world: World, machine: Machine): number {
   Object.assign(membership, { swarm: fork.key, state: 'pending', session: null, isAgentLost: false })
   const { term = 0, sentEventCount = 0 } = membership.manager ?? {}
   membership.manager = newManagerState({ term, sentEventCount })
-  endAllContainers(world, machine, 'stopped')
+  endAllContainers(world, machine, 'node-stopped')
   if (old.raft.leaderId === membership.nodeId) old.raft.leaderId = ''
   old.forkKey = fork.key
   if (hasNoMachines(world, old)) delete world.swarms[old.key]

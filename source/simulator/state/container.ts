@@ -1,10 +1,17 @@
 import type { ApiPort } from '../../swarm/api/service.ts'
+import type { ImageBehaviour } from './images.ts'
+import type { StoredTask } from './objects.ts'
 
-/** A container of a task. It exists until the task object is deleted, whether it runs or not. */
+/** The container of a task exists until the task object is deleted, whether it runs or not. */
 export type Container = {
   readonly id: string
   readonly name: string
+  /** `''` for a plain container. */
   readonly taskId: string
+  /** Only for a plain container: a container of `docker run`, which belongs to no swarm. */
+  readonly plain?: Workload
+  /** The streams of the clients that wait for the exit. */
+  waitStreams?: readonly string[]
   readonly image: string
   /** As typed in a shell. */
   readonly command: string
@@ -26,6 +33,12 @@ export type Container = {
   isOutOfMemory: boolean
   health: 'none' | 'starting' | 'healthy' | 'unhealthy'
   plan: ContainerSchedule
+}
+
+/** The part of an agent's task that a container needs. The `serviceId` of a plain container is `''`. */
+export type Workload = {
+  readonly assigned: Pick<StoredTask, 'serviceId' | 'spec' | 'endpointSpec'>
+  readonly behaviour: ImageBehaviour
 }
 
 /** Source: moby/moby daemon/health.go */

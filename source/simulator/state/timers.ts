@@ -20,6 +20,7 @@ export type TimerEvent =
   | { readonly kind: 'leader'; readonly swarm: string; readonly term: number; readonly event: LeaderTimerEvent }
   /** `serial` is the number of the task's step. The timer is ignored if another step has begun since. */
   | { readonly kind: 'agent-step'; readonly machine: string; readonly taskId: string; readonly serial: number }
+  | { readonly kind: 'plain-exit'; readonly machine: string; readonly containerId: string }
   | { readonly kind: 'timeline'; readonly step: number; readonly round: number }
   | { readonly kind: 'stream-end'; readonly stream: string }
   /** A followed log may have new lines. */

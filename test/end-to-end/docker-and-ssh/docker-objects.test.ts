@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { dockerClis } from '../../helpers/docker-cli/docker-clis.ts'
+import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { dockerTerminal } from './docker-terminal.ts'
 import { rowsOf } from './rows-of.ts'
 
@@ -118,6 +119,21 @@ for (const cli of clis) {
     assert.match(info.out, / Swarm: active\n {2}NodeID: \w{25}\n {2}Is Manager: true/)
     assert.match(info.out, /swarmtop.simulation=test/)
     assert.match((await docker('system', 'df')).out, /Local Volumes\s+0/)
-    assert.match((await docker('run', 'web:1')).err, /POST \/containers\/create is not simulated/)
+    assert.match((await docker('pull', 'web:1')).err, /POST \/images\/create is not simulated/)
+  })
+
+  test(`docker ${cli.version} runs a plain container`, async context => {
+    const { docker } = await dockerTerminal(context, cli, simulatedSwarm({ images: { gone: { isMissing: true } } }))
+    const run = await docker('run', '-d', '-p', '80:80', '-e', 'A=1', '-l', 'b=2', '--name', 'api', 'api:latest')
+    assert.match(run.out, /^[0-9a-f]{64}\n$/)
+    assert.equal(run.code, 0)
+    assert.doesNotMatch(run.err, /daemon/)
+    assert.match((await docker('ps')).out, /api:latest .* Up .* 0\.0\.0\.0:80->80\/tcp.* api\n/)
+    assert.match((await docker('run', 'api')).err, /only with -d/)
+    assert.match((await docker('run', '-d', '--restart', 'always', 'api')).err, /--restart is not simulated/)
+    assert.match((await docker('run', '-d', '-v', 'a:/b', 'api')).err, /-v is not simulated/)
+    assert.match((await docker('run', '-d', 'gone')).err, /pull access denied/)
+    await docker('kill', 'api')
+    assert.match((await docker('ps', '-a', '--format', '{{.Status}}')).out, /^Exited \(137\).*\n$/)
   })
 }

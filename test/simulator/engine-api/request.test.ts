@@ -203,7 +203,7 @@ test('an API version that is too new is refused as JSON, and one that is too old
 test('endpoints that are not simulated answer 501, and unknown ones 404', () => {
   const { call } = simulatedSwarm()
   const cases: readonly (readonly [status: number, method: string, path: string])[] = [
-    [501, 'POST', '/containers/create'],
+    [501, 'POST', '/images/create'],
     [501, 'POST', '/v1.41/containers/web/pause'],
     [501, 'GET', '/images/library/redis:8/history'],
     [501, 'POST', '/build'],
