@@ -7,7 +7,8 @@ import type { Container, Workload } from '../state/container.ts'
 import { findBehaviour, withTag } from '../state/images.ts'
 import type { Machine } from '../state/machine.ts'
 import type { ContainerSpec } from '../state/objects.ts'
-import { drawBelow, drawContainerId } from '../state/random.ts'
+import { drawContainerId } from '../state/random.ts'
+import { drawUnusedName } from '../state/random-name.ts'
 import { setTimer } from '../state/timers.ts'
 import type { World } from '../state/world.ts'
 import { behaviourOfCommand, scheduleLog } from './behaviour.ts'
@@ -31,16 +32,18 @@ export function createPlainContainer(
   const behaviour = applyBehaviourLabels(command.behaviour, spec.Labels)
   if (behaviour.prepareError) return refused(500, behaviour.prepareError)
   if (machine.images[image] !== true) {
-    if (behaviour.isMissing || behaviour.isPrivate || behaviour.onlyOn !== undefined)
+    if (behaviour.isMissing) return refused(500, `manifest for ${image} not found: manifest unknown`)
+    if (behaviour.isPrivate || behaviour.onlyOn !== undefined)
       return refused(403, `pull access denied for ${repositoryOf(image)}, ${NO_REPOSITORY}`)
     machine.images[image] = true
     emitPullEvent(world, machine, image)
   }
+  const isTaken = (drawn: string): boolean => Object.values(machine.containers).some(other => other.name === drawn)
   const id = drawContainerId(world.random)
   const assigned = { serviceId: '', spec: { ContainerSpec: spec }, endpointSpec: { Ports: ports } }
   const container: Container = {
     id,
-    name: name || drawName(world, machine),
+    name: name || drawUnusedName(world.random, isTaken),
     taskId: '',
     plain: { assigned, behaviour },
     image,
@@ -86,14 +89,4 @@ export function onPlainExitDue(world: World, machineName: string, containerId: s
   const container = machine?.containers[containerId]
   if (machine === undefined || container?.plan.exitAt == null || container.plan.exitAt > world.now) return
   endContainer(world, machine, container, container.plan.exitCode, 'exit')
-}
-
-const ADJECTIVES = ['brave', 'clever', 'eager', 'festive', 'happy', 'jolly', 'quirky', 'serene']
-const SURNAMES = ['curie', 'darwin', 'euler', 'hopper', 'lamport', 'lovelace', 'noether', 'turing']
-
-function drawName({ random }: World, machine: Machine): string {
-  const taken = new Set(Object.values(machine.containers).map(({ name }) => name))
-  let name = [ADJECTIVES, SURNAMES].map(words => words[drawBelow(random, words.length)]).join('_')
-  while (taken.has(name)) name += drawBelow(random, 10)
-  return name
 }

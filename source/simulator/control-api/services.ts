@@ -2,7 +2,7 @@ import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { LeftOut } from '../../swarm/rules/left-out.ts'
 import { type Answer, granted, refused, refusedBySwarm } from '../state/answer.ts'
 import { hasJobMode, type StoredService } from '../state/objects.ts'
-import { drawBelow, type RandomState } from '../state/random.ts'
+import { drawUnusedName } from '../state/random-name.ts'
 import { type ChangedFields, transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { takeObjectId, type World } from '../state/world.ts'
@@ -55,7 +55,10 @@ export function createStoredService(
   )
   if (refusal !== null) return refusal
 
-  const spec = prepared.value.Name === '' ? { ...prepared.value, Name: drawUnusedName(world, swarm) } : prepared.value
+  const spec =
+    prepared.value.Name === ''
+      ? { ...prepared.value, Name: drawUnusedName(world.random, name => isNameTaken(swarm, name)) }
+      : prepared.value
   const id = takeObjectId(world)
   transact(world, swarm, transaction =>
     transaction.createService({
@@ -164,12 +167,6 @@ function checkVersion(service: StoredService, version: number): Answer<null> {
   return service.version === version ? granted(null) : refusedBySwarm('Unknown', 'update out of sequence')
 }
 
-function drawUnusedName(world: World, swarm: Swarm): string {
-  let name = drawName(world.random)
-  while (isNameTaken(swarm, name)) name = drawName(world.random)
-  return name
-}
-
 function isNameTaken(swarm: Swarm, name: string): boolean {
   const wanted = name.toLowerCase()
   return Object.values(swarm.services).some(({ spec }) => spec.Name?.toLowerCase() === wanted)
@@ -208,39 +205,4 @@ function restorePreviousSpec(
       message: 'manually requested rollback',
     },
   }
-}
-
-const ADJECTIVES = splitWords(`
-  admiring adoring affectionate agitated amazing awesome beautiful blissful bold brave busy charming clever compassionate
-  competent confident cool cranky dazzling determined dreamy eager ecstatic elastic elegant eloquent epic exciting
-  fervent festive focused friendly frosty funny gallant gifted goofy gracious great happy hopeful inspiring intelligent
-  jolly jovial keen kind laughing loving lucid magical modest musing mystifying nervous nice nifty nostalgic objective
-  optimistic peaceful pensive practical quirky quizzical relaxed romantic serene sharp silly sleepy stoic sweet tender
-  trusting upbeat vibrant vigilant vigorous wizardly wonderful youthful zealous zen`)
-
-const SURNAMES = splitWords(`
-  agnesi albattani almeida archimedes babbage banach bardeen bartik bassi bell bhabha blackwell bohr boyd brahmagupta
-  carson cartwright cerf chandrasekhar clarke colden cori curie curran darwin davinci dijkstra easley edison einstein
-  elion engelbart euclid euler faraday fermat fermi feynman franklin galileo gates goldberg hamilton hawking heisenberg
-  hermann hodgkin hopper hypatia jackson jang jepsen johnson joliot kalam kapitsa keller kepler khorana kilby kirch knuth
-  lalande lamarr leavitt lichterman liskov lovelace mahavira mayer mccarthy mcclintock meitner mendel mestorf mirzakhani
-  morse murdock neumann newton nightingale nobel noether noyce pare pasteur payne perlman poincare poitras ptolemy raman
-  ramanujan ride ritchie roentgen rosalind saha sammet shannon shaw shirley shockley sinoussi snyder spence stallman
-  swartz swirles tesla thompson torvalds turing varahamihira visvesvaraya volhard wiles williams wilson wing wozniak
-  wright yalow yonath`)
-
-/**
- * Draws a name like `clever_hopper` for a service without a name.
- * Source: moby/moby pkg/namesgenerator, of which these are a part
- */
-function drawName(random: RandomState): string {
-  return `${drawWord(random, ADJECTIVES)}_${drawWord(random, SURNAMES)}`
-}
-
-function drawWord(random: RandomState, list: readonly string[]): string {
-  return list[drawBelow(random, list.length)] ?? ''
-}
-
-function splitWords(text: string): readonly string[] {
-  return text.trim().split(/\s+/)
 }

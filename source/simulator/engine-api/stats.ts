@@ -79,8 +79,8 @@ type Load = {
 }
 
 /** Without settings, the name of the image decides, so that no random number is drawn. */
-function findLoad({ tasks, memoryBytes, nanoCpus }: Machine, { id, taskId, image }: Container): Load {
-  const { assigned, behaviour } = tasks[taskId] ?? {}
+function findLoad({ tasks, memoryBytes, nanoCpus }: Machine, { id, taskId, image, plain }: Container): Load {
+  const { assigned, behaviour } = plain ?? tasks[taskId] ?? {}
   const { MemoryBytes, NanoCPUs } = assigned?.spec.Resources?.Limits ?? {}
   const limitBytes = Number(MemoryBytes || memoryBytes)
   const share = deriveShare(image)

@@ -27,6 +27,15 @@ walkthrough({ scenario: 'one-machine' }, async (stage, section) => {
   const services = () => rows('server-01', 'service ls', 'NAME', 'MODE', 'REPLICAS', 'IMAGE', 'PORTS')
   const replicas = () => tasks('server-01', 'swarm_api')
 
+  await section('a plain container is not replaced when it ends', async () => {
+    await server('run -d --name api -p 80:80 api:latest')
+    assert.deepEqual(await rows('server-01', 'ps', 'NAMES'), ['api'])
+    await server('kill api')
+    await clock({ stepMs: 30_000 })
+    assert.deepEqual(await rows('server-01', 'ps', 'NAMES'), [])
+    await server('rm api')
+  })
+
   await section('init, create with a port, and scale to three', async () => {
     assert.match(await server('swarm init'), /^Swarm initialized: /)
     await clock({ isPaused: true })
@@ -111,6 +120,7 @@ walkthrough({ scenario: 'one-machine' }, async (stage, section) => {
   async function deploy() {
     const { code, out, err } = await say('server-01', 'stack deploy -c docker-compose.yml --with-registry-auth swarm')
     assert.equal(code, 0, err)
+    assert.doesNotMatch(err, /registry|digest/)
     return { out, err }
   }
 

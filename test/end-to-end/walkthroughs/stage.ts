@@ -18,7 +18,7 @@ export type Stage = {
   readonly socketOf: (machine: string) => string
   /** Runs docker on a machine and gives all that it said; words are divided by blanks. */
   readonly say: (machine: string, words: string) => Promise<CommandResult>
-  /** The same for what must work; gives what it printed on standard output. */
+  /** The same for what must work without a warning; gives what it printed on standard output. */
   readonly docker: (machine: string, words: string) => Promise<string>
   /** The same for what must be refused; gives what it printed on standard error. */
   readonly refused: (machine: string, words: string) => Promise<string>
@@ -46,6 +46,8 @@ export async function openStage(t: TestContext, cli: DockerCli, scenario: string
   const docker = async (machine: string, words: string) => {
     const { code, out, err } = await say(machine, words)
     assert.equal(code, 0, `${machine}$ docker ${words}: ${err}`)
+    assert.equal(err.replace(TWO_MANAGERS_WARNING, ''), '', `${machine}$ docker ${words} has printed a warning`)
+    assert.doesNotMatch(out, /warning|could not be accessed/i)
     return out
   }
 
@@ -119,6 +121,9 @@ export async function becomes<T>(look: () => Promise<T>, expected: T): Promise<v
 export function until<T>(look: () => Promise<T>, holds: (seen: T) => boolean): Promise<T> {
   return waitFor(String(holds), look, { until: holds })
 }
+
+/** Real engines print it too. */
+const TWO_MANAGERS_WARNING = /^WARNING: Running Swarm in a two-manager configuration.*\n(?: .*\n)+/
 
 const MOST_STEPS = 200
 

@@ -49,7 +49,7 @@ test('a refused container leaves nothing behind', () => {
     [{ HostConfig: { PortBindings: { '80/tcp': [{ HostPort: '80-90' }] } } }, /only with port numbers/],
     [{ Image: '' }, /invalid reference/],
     [{ Cmd: 1 }, /invalid JSON/],
-    [{ Image: 'gone' }, /pull access denied for gone/],
+    [{ Image: 'gone' }, /manifest for gone:latest not found/],
     [{ Image: 'own' }, /pull access denied/],
     [{ Image: 'built' }, /pull access denied/],
     [{ Image: 'big' }, /no space/],
