@@ -11,7 +11,7 @@ import {
   type MaintenanceSession,
   parseMaintenanceFile,
 } from '../../operations/maintenance/maintenance-file.ts'
-import type { StoredMaintenance } from '../state/maintenance.ts'
+import type { OldScenarioFile, StoredMaintenance } from '../state/maintenance.ts'
 
 export type LoadedMaintenance = { readonly found: StoredMaintenance | null; readonly error: string | null }
 
@@ -24,8 +24,8 @@ const SESSION_ID = randomUUID()
  * Reads the file of a maintenance. A damaged file is renamed, so that the next maintenance can be saved and no data is
  * lost. `error`: a sentence that says so.
  */
-export async function loadMaintenance(file: string): Promise<LoadedMaintenance> {
-  const text = await readOrNull(file)
+export async function loadMaintenance(file: string, old?: OldScenarioFile): Promise<LoadedMaintenance> {
+  const text = (await readOrNull(file)) ?? (old === undefined ? null : await adoptOldFile(file, old))
   if (typeof text !== 'string') {
     return {
       found: null,
@@ -43,6 +43,27 @@ export async function loadMaintenance(file: string): Promise<LoadedMaintenance> 
   } catch (error) {
     return { found: null, error: `${problem}. Can't rename ${file}: ${explainFileError(error)}` }
   }
+}
+
+/**
+ * Renames the old file and returns its text, if its nodes and one of its services are in this swarm. It does not name
+ * its scenario.
+ */
+async function adoptOldFile(file: string, old: OldScenarioFile): Promise<string | null> {
+  const text = await readOrNull(old.file)
+  if (typeof text !== 'string') return null
+  const read = parseMaintenanceFile(text)
+  if (!read.ok) return null
+  const services = read.maintenance.standing?.services ?? []
+  const names = new Set([...old.swarm.nodes, ...old.swarm.services].map(({ name }) => name))
+  const isKnown = ({ name }: { readonly name: string }): boolean => names.has(name)
+  const isOwn = read.maintenance.nodes.every(isKnown) && (services.length === 0 || services.some(isKnown))
+  return isOwn
+    ? rename(old.file, file).then(
+        () => text,
+        () => null,
+      )
+    : null
 }
 
 /**

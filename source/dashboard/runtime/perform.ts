@@ -191,8 +191,8 @@ export function createPerform(
       }
       case 'load-maintenance': {
         const { loadMaintenance } = await import('./maintenance-files.ts')
-        const { clusterId, file } = effect
-        return dispatch({ kind: 'maintenance-loaded', clusterId, ...(await loadMaintenance(file)) })
+        const { clusterId, file, old } = effect
+        return dispatch({ kind: 'maintenance-loaded', clusterId, ...(await loadMaintenance(file, old)) })
       }
       case 'find-awaited-manager': {
         const { findStoredManager } = await import('./maintenance-files.ts')

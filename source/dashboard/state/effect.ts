@@ -18,6 +18,7 @@ import type { AppEvent } from './event.ts'
 import type { EditDraft } from './form.ts'
 import type { ManagerAddress } from './hosts.ts'
 import type { CheckImages } from './inventory.ts'
+import type { OldScenarioFile } from './maintenance.ts'
 import type { NetworkCheckEffect } from './network-check.ts'
 import type { NodeTarget, ShellRequest } from './node-requests.ts'
 import type { WorkEffect } from './node-work.ts'
@@ -123,7 +124,12 @@ export type Effect =
   /** Creates a file, and its folders if necessary. Only its owner can read it. Never replaces a file. */
   | { readonly kind: 'save-file'; readonly file: string; readonly lines: readonly string[] }
   /** Reads the stored maintenance of this cluster. An unreadable file is renamed. */
-  | { readonly kind: 'load-maintenance'; readonly clusterId: string; readonly file: string }
+  | {
+      readonly kind: 'load-maintenance'
+      readonly clusterId: string
+      readonly file: string
+      readonly old?: OldScenarioFile
+    }
   /** Searches the stored maintenances for a manager of this host's swarm that may be off. */
   | { readonly kind: 'find-awaited-manager'; readonly folder: string; readonly host: string }
   /** Replaces the file atomically. `isTakeover`: even if another session wrote it last. */

@@ -1,5 +1,5 @@
 import { isMachineBusy, type MachineStatus } from '../../operations/maintenance/check-access.ts'
-import type { Maintenance } from '../../operations/maintenance/maintenance.ts'
+import type { Maintenance, SwarmBaseline } from '../../operations/maintenance/maintenance.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { OperationResult } from '../../recording/entry.ts'
@@ -8,6 +8,8 @@ import type { WorkSession } from './node-work.ts'
 export type MaintenanceState = {
   /** The cluster whose file was requested; `null` before the first request. */
   readonly requestedClusterId: string | null
+  /** The scenario of that cluster; `''` for a real one. */
+  readonly scenario?: string
   readonly requestedAt: number
   /** The maintenance that is shown or running. */
   readonly run: MaintenanceRun | null
@@ -18,6 +20,9 @@ export type MaintenanceState = {
   /** The ID of the last request: to save the maintenance, to plan it, or to a machine. */
   readonly lastRequestId: number
 }
+
+/** The file that older versions share among all scenarios with one cluster ID, and the swarm of the running scenario. */
+export type OldScenarioFile = { readonly file: string; readonly swarm: SwarmBaseline }
 
 export type MaintenanceRun = {
   readonly maintenance: Maintenance

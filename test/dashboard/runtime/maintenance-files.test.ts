@@ -131,3 +131,19 @@ describe('a saved maintenance', () => {
     assert.equal(await saveMaintenance(file, maintenance, true), 'permission denied')
   })
 })
+
+test('the old file of a simulation goes to the first scenario with its nodes and services', async t => {
+  const oldFile = await fileIn(t)
+  const swarm = {
+    ...createSwarmBaseline(clusterOf(wellReading)),
+    services: [{ serviceId: 's', name: 'web', isShort: false }],
+  }
+  const stored = { ...maintenance, standing: swarm }
+  await saveMaintenance(oldFile, stored, true)
+  const load = async (name, change) =>
+    (await loadMaintenance(join(dirname(oldFile), name), { file: oldFile, swarm: { ...swarm, ...change } })).found
+  assert.equal(await load('other-nodes', { nodes: swarm.nodes.slice(1) }), null)
+  assert.equal(await load('other-services', { services: [] }), null)
+  assert.deepEqual((await load('own', {})).maintenance, stored)
+  assert.deepEqual(await readdir(dirname(oldFile)), ['own'])
+})

@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto'
+import { createSwarmBaseline } from '../../../operations/maintenance/find-changes.ts'
 import { notify, withSwarm } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { MaintenanceRun, StoredMaintenance } from '../../state/maintenance.ts'
@@ -8,11 +10,18 @@ import { createMaintenanceRun, setMaintenanceRun } from './maintenance-run.ts'
 /**
  * The path of a cluster's maintenance file. `null` for our own simulation, which ends with the program, and for an
  * invalid cluster ID, which must not become part of a path.
+ *
+ * Each scenario has its own file, because it can have the cluster ID of another scenario, or of the swarm that it copies.
  */
-export function maintenanceFileOf({ settings }: State, clusterId: string): string | null {
+export function maintenanceFileOf(
+  { settings, swarm }: State,
+  clusterId: string,
+  scenario = swarm.reading?.cluster.snapshot.scenario ?? '',
+): string | null {
   const { stateFolder, source } = settings
   if (stateFolder === undefined || source.kind === 'simulator' || !/^[A-Za-z0-9_-]{1,64}$/.test(clusterId)) return null
-  return `${stateFolder}/maintenance-${clusterId}.json`
+  const suffix = scenario === '' ? '' : `_${createHash('sha256').update(scenario).digest('hex').slice(0, 12)}`
+  return `${stateFolder}/maintenance-${clusterId}${suffix}.json`
 }
 
 /** How often the progress of another session is read. */
@@ -20,15 +29,22 @@ const POLL_INTERVAL_MS = 5_000
 
 /** Loads the file once the cluster is known, and repeatedly while another session runs the maintenance. */
 export function loadMaintenanceIfDue(state: State): Step {
-  const clusterId = state.swarm.reading?.cluster.snapshot.clusterId ?? ''
+  const cluster = state.swarm.reading?.cluster
   const { maintenance } = state.swarm
   const isFollowed = maintenance.run?.phase === 'elsewhere' && state.now >= maintenance.requestedAt + POLL_INTERVAL_MS
-  if (clusterId === '') return findAwaitedManagerIfDue(state)
-  if (maintenance.requestedClusterId === clusterId && !isFollowed) return stay(state)
+  if (cluster === undefined || cluster.snapshot.clusterId === '') return findAwaitedManagerIfDue(state)
+  const { clusterId, scenario, isSimulatedCopy } = cluster.snapshot
+  const isSameScenario = (maintenance.scenario ?? scenario) === scenario
+  if (maintenance.requestedClusterId === clusterId && isSameScenario && !isFollowed) return stay(state)
   const file = maintenanceFileOf(state, clusterId)
+  const oldFile = scenario === '' || isSimulatedCopy ? null : maintenanceFileOf(state, clusterId, '')
+  const old = oldFile === null ? {} : { old: { file: oldFile, swarm: createSwarmBaseline(cluster) } }
+  const run = isSameScenario ? maintenance.run : null
   return {
-    state: withSwarm(state, { maintenance: { ...maintenance, requestedClusterId: clusterId, requestedAt: state.now } }),
-    effects: file === null ? [] : [{ kind: 'load-maintenance', clusterId, file }],
+    state: withSwarm(state, {
+      maintenance: { ...maintenance, run, scenario, requestedClusterId: clusterId, requestedAt: state.now },
+    }),
+    effects: file === null ? [] : [{ kind: 'load-maintenance', clusterId, file, ...old }],
   }
 }
 

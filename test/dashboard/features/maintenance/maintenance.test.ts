@@ -538,3 +538,29 @@ test('a node that is back is monitored again after a pause of swarmtop', () => {
   assert.deepEqual(session.pass(10).steps(), ['node4 returning'])
   finishNode(session, 'node4')
 })
+
+describe('the maintenance of a scenario', () => {
+  const rename = (swarm, scenario) => {
+    for (const { engineLabels } of Object.values(swarm.simulator.world.machines)) {
+      if (scenario === '') delete engineLabels['swarmtop.simulation']
+      else engineLabels['swarmtop.simulation'] = scenario
+    }
+    return swarm
+  }
+  const begin = () => openNodes(rename(busySwarm(), 'one'), 'node5').press('M', 'enter')
+
+  test('opens again only there, and not in a scenario or a real swarm with the same cluster ID', () => {
+    const { files } = begin()
+    const phaseIn = scenario =>
+      new AppOnSwarm(rename(busySwarm(), scenario), { files }).app.state.swarm.maintenance.run?.phase
+    assert.deepEqual(['other', '', 'one'].map(phaseIn), [undefined, undefined, 'found'])
+  })
+
+  test('does not continue if another scenario answers on the same socket', () => {
+    const session = begin()
+    rename(session.swarm, 'other')
+    session.press('R').pass(60_000)
+    assert.equal(session.app.state.swarm.maintenance.run, null)
+    assert.equal(session.files.size, 1)
+  })
+})
