@@ -251,7 +251,8 @@ function readSimulate(flags: Flags, [scenario = DEFAULT_SCENARIO]: readonly stri
   return { kind: 'simulate', options: readSimulation(flags, scenario), directory }
 }
 
-function readMachine(flags: Flags, [action = '', name]: readonly string[]): ParsedCommand {
+function readMachine(flags: Flags, [word = '', name]: readonly string[]): ParsedCommand {
+  const action = word === 'ls' ? 'list' : word
   if (action !== 'list' && !isMachineAction(action)) {
     throw new UsageError(`machine has no action "${action}": use ${ACTIONS.join(', ')}`)
   }

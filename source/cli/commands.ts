@@ -244,7 +244,7 @@ export const COMMANDS = {
         usage: 'ACTION NAME --listen DIR',
         help: `change a machine of the simulation in DIR; ACTION is ${MACHINE_ACTIONS.join(', ')}`,
       },
-      { usage: 'list --listen DIR', help: 'list the machines of the simulation in DIR' },
+      { usage: 'list --listen DIR', help: 'list the machines of the simulation in DIR; ls does the same' },
     ],
     summary: 'list or change the machines of a simulation',
     operands: [

@@ -99,6 +99,7 @@ describe('a command line', () => {
       name: 'node1',
       directory: '/s',
     })
+    assert.deepEqual(read('machine ls --listen /s'), { kind: 'machine-list', directory: '/s' })
     assert.deepEqual(read('machine list --listen /s'), { kind: 'machine-list', directory: '/s' })
   })
 

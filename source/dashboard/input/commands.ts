@@ -9,6 +9,7 @@ import { SORT_COMMAND } from '../features/navigation/sorting.ts'
 import { goTo, goToListedObject } from '../features/navigation/views.ts'
 import { PRUNE_COMMAND } from '../features/nodes/prune-command.ts'
 import { RESTART_TASK_COMMAND } from '../features/nodes/restart-command.ts'
+import { MACHINE_COMMAND } from '../features/operations/machine-command.ts'
 import { CHECK_NETWORK_COMMAND } from '../features/operations/network-command.ts'
 import { OPERATION_COMMANDS } from '../features/operations/operation-keys.ts'
 import { STACK_COMMANDS } from '../features/operations/stack-commands.ts'
@@ -68,6 +69,7 @@ const ACTION_COMMANDS: readonly PromptCommand[] = [
   PRUNE_COMMAND,
   CHECK_NETWORK_COMMAND,
   WHAT_IF_COMMAND,
+  MACHINE_COMMAND,
   ROTATE_COMMAND,
   SORT_COMMAND,
   FILTER_COMMAND,
@@ -104,8 +106,16 @@ export function splitCommandLine(text: string): CommandLine & { readonly argumen
   return { word, argument: text.slice(lead.length), argumentAt: gap === '' ? null : lead.length }
 }
 
-/** A whole `docker service create …` is the same as `:create …`, and likewise for `update`. */
-const PASTED_COMMAND = /^\s*(?:\$ +)?(?:sudo +)?docker +service +(create|update)(\s+|$)/
+/** Words that may stand before a command with the same arguments: `docker service create …` is `:create …`. */
+const PASTED_LEADS = [
+  /docker +service +(?=(?:create|update)(?:\s|$))/,
+  /service +(?=(?:create|update)\s+\S)/,
+  /docker +(?=(?:secret|config) +(?:create|rm|remove)\s)/,
+]
+
+const PASTED_COMMAND = new RegExp(
+  String.raw`^\s*(?:\$ +)?(?:sudo +)?(?:${PASTED_LEADS.map(lead => lead.source).join('|')})(\w+)(\s*)`,
+)
 
 /** The command with this name or alias. If there is none, all commands with a name that begins with the text. */
 export function findCommands(word: string): readonly PromptCommand[] {

@@ -1,8 +1,15 @@
 import { listNames } from '../../basics/name-lists.ts'
 import { findClosestWord } from '../../basics/text.ts'
+import type { Operation } from '../../operations/operation.ts'
+import { acceptValue, type Parsed } from '../../operations/values/typed-value.ts'
+import { parseValue } from '../../operations/values/value-request.ts'
+import { isMachineAction } from '../../swarm/api/simulation.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { findShownSecretCommand } from '../features/forms/secret-commands.ts'
 import { explainAmbiguity, findByKinds, listNamed } from '../features/navigation/find-by-name.ts'
 import { push } from '../features/navigation/views.ts'
+import { askForOperations } from '../features/operations/ask-question.ts'
+import { removalOf } from '../features/operations/operation-keys.ts'
 import { NO_DATA_YET } from '../features/operations/send-operation.ts'
 import type { CommandObjectKind, NamedRef, PromptCommand } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
@@ -10,25 +17,76 @@ import { type Step, stay } from '../state/effect.ts'
 import { findResource } from '../state/resource.ts'
 import type { State } from '../state/state.ts'
 import { findCommands, findTypedCommand, PROMPT_COMMAND_NAMES, splitCommandLine } from './commands.ts'
+import { DOCKER_PREFIX, type TranslatedChange, type Translation, translateDockerCommand } from './docker-commands.ts'
 
 /** Runs the text that was entered after `:`, or explains in one sentence why that is not possible. */
 export function runTypedCommand(state: State, text: string): Step {
   const { word, argument } = splitCommandLine(text)
   if (word === '') return stay(state)
   const [command, other] = findCommands(word)
-  if (word === 'docker') return warn(state, 'To run a docker command, put plan before it: :plan docker …')
-  if (command === undefined) {
-    return warn(state, `There is no command "${word}"${suggest(word, PROMPT_COMMAND_NAMES)}`)
-  }
+  const translation = translateDockerCommand(text)
+  // An object can be called `ls`.
+  const isName = command !== undefined && isKnownName(state, command, argument.trim())
+  if (translation !== null && !isName) return runTranslated(state, translation)
+  if (command === undefined) return warn(state, explainUnknownCommand(state, text, word))
   if (other !== undefined) {
     const names = findCommands(word).map(({ name }) => name)
     return warn(state, `"${word}" matches ${listNames(names, MAX_NAMES)}: type more`)
   }
   const typed = findTypedCommand(`${text} `)
   // An object can have the name of a subcommand.
-  return typed === null || typed.command === command || isKnownName(state, command, argument.trim())
+  return typed === null || typed.command === command || isName
     ? runFound(state, chooseForScreen(state, command, argument.trim()), argument)
     : runFound(state, typed.command, text.slice(typed.argumentAt ?? 0))
+}
+
+function explainUnknownCommand({ swarm }: State, text: string, word: string): string {
+  if (DOCKER_PREFIX.test(text))
+    return 'No key or screen does exactly this. To run it, put plan before it: :plan docker …'
+  const isForMachine = swarm.simulation !== null && isMachineAction(word)
+  return `There is no command "${word}"${isForMachine ? `: type :machine ${word} NAME` : suggest(word, PROMPT_COMMAND_NAMES)}`
+}
+
+function runTranslated(state: State, translation: Translation): Step {
+  if (translation.kind === 'line') return runTypedCommand(state, translation.text)
+  if (translation.kind === 'change') return askForTranslatedChange(state, translation)
+  const { object, name } = translation
+  const [command] = findCommands(translation.command)
+  const ownId = object === 'node' && name === 'self' ? state.swarm.reading?.cluster.snapshot.self.nodeId : undefined
+  return command === undefined ? stay(state) : runFound(state, { ...command, argument: [object] }, ownId ?? name)
+}
+
+/** As in the docker CLI, a name must be complete, while an ID may be short. */
+function askForTranslatedChange(state: State, { operation, object, targets }: TranslatedChange): Step {
+  const cluster = state.swarm.reading?.cluster
+  if (cluster === undefined) return warn(state, NO_DATA_YET)
+  const operations = new Map<string, readonly Operation[]>()
+  for (const { name, value } of targets) {
+    const found = findByKinds(state, [object], name).filter(
+      one => one.name === name || (object !== 'stack' && one.id.startsWith(name)),
+    )
+    const [named] = found
+    const problem = explainAmbiguity(found, name)
+    if (named === undefined || problem !== null)
+      return warn(state, problem ?? explainUnknownName(state, [object], name))
+    const created =
+      operation === 'remove'
+        ? acceptValue([removalOf(state, object, named.id)])
+        : createOperations(operation, named, value, cluster)
+    if (!created.ok) return warn(state, `${name}: ${created.error}`)
+    operations.set(named.id, created.value)
+  }
+  return askForOperations(state, [...operations.values()].flat())
+}
+
+function createOperations(
+  kind: Exclude<TranslatedChange['operation'], 'remove'>,
+  { id, name }: NamedRef,
+  value: string,
+  cluster: Cluster,
+): Parsed<readonly Operation[]> {
+  if (kind === 'scale' || kind === 'label-node') return parseValue({ kind, targets: [{ id, name }] }, value, cluster)
+  return acceptValue([kind === 'roll-back' ? { kind, serviceId: id, name } : { kind, nodeId: id, name }])
 }
 
 /** Among secrets, `:remove api` means the secret of that name. It means a service only if there is no such secret. */
@@ -79,9 +137,12 @@ function runOnUnknown(state: State, command: PromptCommand, kinds: readonly Comm
   if (kinds.length === 1 && isFetched(kind) && !isListKnown(state, kind)) {
     return stay(push(state, { kind: 'inspect', ref: { kind, id: name } }))
   }
-  if (state.swarm.reading === null) return warn(state, NO_DATA_YET)
+  return warn(state, state.swarm.reading === null ? NO_DATA_YET : explainUnknownName(state, kinds, name))
+}
+
+function explainUnknownName(state: State, kinds: readonly CommandObjectKind[], name: string): string {
   const known = kinds.flatMap(candidateKind => listNamed(state, candidateKind).map(named => named.name))
-  return warn(state, `There is no ${formatKinds(kinds)} "${name}"${suggest(name, known)}`)
+  return `There is no ${formatKinds(kinds)} "${name}"${suggest(name, known)}`
 }
 
 /** A list of many kinds would push the name off the line. */

@@ -32,6 +32,7 @@ const RELEASED = `
   leave: le[ave]
   local: loc[al]
   logs: log[s]
+  machine: mac[hine]
   maintenance: mai[ntenance]
   matrix: mat[rix] mx
   measure: me[asure]

@@ -343,7 +343,7 @@ function removeTargets(state: State): Step {
   return askForAll(state, groups.includes('stack') ? targetStacks(state) : [], id => removeStack(state, id))
 }
 
-function removalOf(state: State, kind: CommandObjectKind, id: string): Operation {
+export function removalOf(state: State, kind: CommandObjectKind, id: string): Operation {
   if (kind === 'node') return removeNode(nodeTarget(state, id), state)
   return kind === 'stack' ? removeStack(state, id) : { kind: 'remove-service', ...serviceTarget(state, id) }
 }
