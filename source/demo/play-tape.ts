@@ -4,6 +4,7 @@ import { SECOND_MS } from '../basics/time-units.ts'
 import type { Cast } from './cast/cast.ts'
 import type { CastSpool } from './cast/cast-spool.ts'
 import { startCast, type TypedCommand } from './cast-builder.ts'
+import { RefusalTracker } from './refusal-tracker.ts'
 import { RenderFailed } from './render-failed.ts'
 import {
   formatTapeMessage,
@@ -24,7 +25,7 @@ export type PlayedTape =
       readonly screenshots: readonly Screenshot[]
       readonly notices: readonly TapeMessage[]
     }
-  /** A command of the tape failed. `text`: the place in the tape and the reason, followed by the text of the screen. */
+  /** A command of the tape failed. `text`: its place and the reason, the text of the screen, and the last refusal. */
   | { readonly ok: false; readonly text: string }
 
 /** `cast`: contains only the frame of the screenshot. */
@@ -46,6 +47,7 @@ export async function playTape(
   const { startAt } = tape.settings
   try {
     const cast = await startCast(program, tape, typedCommand, spool)
+    const refusals = new RefusalTracker(program)
     const screenshots: Screenshot[] = []
     const notices: TapeMessage[] = []
     let copiedText: string | null = null
@@ -62,7 +64,8 @@ export async function playTape(
       const failure = await runCommand(command)
       if (failure !== null) {
         const text = formatTapeMessage({ place: command.place, text: `${failure}. The screen shows:` })
-        return { ok: false, text: `${text}\n${await cast.screenText()}` }
+        const refusal = refusals.last === null ? '' : `\n${formatTapeMessage(refusals.last)}`
+        return { ok: false, text: `${text}\n${await cast.screenText()}${refusal}` }
       }
     }
     return { ok: true, cast: await cast.finish(), lastScreen: await cast.screenText(), screenshots, notices }
@@ -74,6 +77,7 @@ export async function playTape(
           for (const key of command.keys) {
             if (program.hasQuit()) return typedCommand === null ? QUIT : null
             await cast.captureKey(key)
+            refusals.onInput(command.place, key)
             await program.dispatch({ kind: 'key-pressed', key })
             await cast.captureFrame()
             await sleep(command.delayMs)
@@ -90,6 +94,7 @@ export async function playTape(
           const text = copiedText ?? program.clipboard()
           if (program.hasQuit()) return QUIT
           if (text === '') return 'Nothing to paste: nothing was copied before'
+          refusals.onInput(command.place)
           await program.dispatch({ kind: 'pasted', text })
           await cast.captureFrame()
           return null
