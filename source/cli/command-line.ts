@@ -337,6 +337,7 @@ function readRender(flags: Flags, [file = '']: readonly string[]): ParsedCommand
     file,
     outputs: flags.output ?? [],
     showsKeys: flags.showKeys === true,
+    fontFile: flags.font ?? null,
     fontSize: readNumber('--font-size', flags.fontSize, { defaultValue: null, min: 1, max: 1000, unit: 'pixels' }),
     fromMs,
     toMs,

@@ -199,6 +199,15 @@ export const FLAGS = {
     example: 'swarmtop render demo.cast --show-keys --output demo.gif',
     help: 'show the pressed keys under the screen',
   },
+  font: {
+    value: 'FILE',
+    suggestions: { endings: ['.ttf', '.otf', '.ttc'] },
+    commands: ['render'],
+    example: 'swarmtop render demo.tape --font NanumGothic.ttf',
+    valueHint: 'a file, as in --font NanumGothic.ttf',
+    help: 'TTF, OTF or TTC file for the letters that the font of a GIF or PNG lacks, such as Korean',
+    summary: 'font for missing letters in a GIF or PNG',
+  },
   fontSize: {
     value: 'PIXELS',
     commands: ['render'],

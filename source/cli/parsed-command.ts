@@ -84,6 +84,7 @@ export type RenderOptions = {
   /** Files to write instead of those that the tape names; empty: those of the tape. */
   readonly outputs: readonly string[]
   readonly showsKeys: boolean
+  readonly fontFile: string | null
   readonly fontSize: number | null
   /** These four are only for a cast. The times are counted from its start. */
   readonly fromMs: number | null

@@ -11,6 +11,7 @@ import {
   isVideo,
   OUTPUT_KINDS,
 } from '../demo/output-files.ts'
+import type { FallbackFont } from '../demo/pixels/font.ts'
 import { isGifForVideo } from '../demo/pixels/gif-format.ts'
 import { RenderFailed } from '../demo/render-failed.ts'
 import { detectEncoding } from '../files/decode-text.ts'
@@ -52,6 +53,7 @@ export async function renderFiles(options: RenderOptions, target: RenderTarget):
     for (const output of names) throwIfUnwritable(output, await target.checkFile(output))
   }
   try {
+    const font = options.fontFile === null ? undefined : await loadFont(options.fontFile)
     const prepared = await prepareFiles(options, {
       outputs,
       createSpool,
@@ -60,7 +62,7 @@ export async function renderFiles(options: RenderOptions, target: RenderTarget):
     })
     if (!prepared.ok) return prepared
     prepared.notices.forEach(target.showNotice)
-    await saveFiles(prepared.files, target)
+    await saveFiles(prepared.files, font, target)
     return null
   } catch (error) {
     if (error instanceof RenderFailed) return { ok: false, errorKind: 'input', text: error.message }
@@ -73,6 +75,10 @@ export async function renderFiles(options: RenderOptions, target: RenderTarget):
 export const isCastName = (file: string): boolean => /\.cast$/i.test(file)
 
 const refuseFlags = (text: string): RenderError => ({ ok: false, errorKind: 'usage', text })
+
+/** The parser is large, so only `--font` loads it. */
+const loadFont = async (file: string): Promise<FallbackFont> =>
+  (await import('../demo/pixels/fallback-font.ts')).readFallbackFont(file)
 
 function throwIfUnwritable({ file }: OutputName, reason: string | null): void {
   if (reason !== null) throw new RenderFailed(`Can't write ${file}: ${reason}`)
@@ -119,6 +125,7 @@ async function openInput(file: string) {
 
 async function saveFiles(
   files: readonly PreparedFile[],
+  font: FallbackFont | undefined,
   { saveFile, showNotice, showProgress }: RenderTarget,
 ): Promise<void> {
   const missing = new Set<string>()
@@ -128,7 +135,7 @@ async function saveFiles(
     const { durationMs } = await measureCast(demo.cast)
     const onPlayed = (at: number): void =>
       showProgress(formatRenderProgress(`Writing ${basename(file)}`, at, durationMs))
-    const content = formatOutput(kind, { ...demo, cast: { ...demo.cast, onPlayed } }, onMissingCharacter)
+    const content = formatOutput(kind, { ...demo, cast: { ...demo.cast, onPlayed } }, { font, onMissingCharacter })
     throwIfUnwritable(output, await saveFile(output, content))
     return output
   }
@@ -141,7 +148,11 @@ async function saveFiles(
   }
   if (missing.size > 0) {
     const characters = listNames([...missing], MAX_LISTED_MISSING)
-    showNotice(`Drew a box for characters that the font lacks: ${characters}. An SVG uses the viewer's fonts`)
+    showNotice(
+      font === undefined
+        ? `Drew a box for characters that the font lacks: ${characters}. Add a font with --font FILE, or write an SVG`
+        : `Drew a box for characters that ${font.file} lacks too: ${characters}. Choose another --font, or write an SVG`,
+    )
   }
 }
 

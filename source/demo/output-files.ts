@@ -4,6 +4,7 @@ import { type Cast, formatCast, measureCast } from './cast/cast.ts'
 import { DARK_WINDOW, LIGHT_WINDOW } from './picture/palette.ts'
 import { castToGif, castToPng } from './pixels/cast-to-pixels.ts'
 import type { PixelSettings } from './pixels/picture-layout.ts'
+import type { PaintOptions } from './pixels/window-painter.ts'
 import { castToSvg } from './svg/cast-to-svg.ts'
 
 export type OutputKind = (typeof OUTPUT_KINDS)[number]
@@ -35,18 +36,19 @@ export type Demo = {
 export async function* formatOutput(
   kind: OutputKind,
   { cast, readLastScreen, settings, stillFraction }: Demo,
-  onMissingCharacter: (character: string) => void,
+  { font, onMissingCharacter }: Omit<PaintOptions, 'window'>,
 ): AsyncGenerator<string | Uint8Array> {
   const stillAt = stillFraction === null ? null : Math.round((await measureCast(cast)).durationMs * stillFraction)
   const window = cast.isLight ? LIGHT_WINDOW : DARK_WINDOW
-  const options = { ...settings, window, stillAt, onMissingCharacter }
+  const options = { ...settings, window, stillAt, font, onMissingCharacter }
+  const painted = font === undefined ? cast : composeLetters(cast)
   switch (kind) {
     case 'gif':
     case 'mp4':
     case 'webm':
-      return yield* castToGif(cast, { ...options, isForVideo: isVideo(kind) })
+      return yield* castToGif(painted, { ...options, isForVideo: isVideo(kind) })
     case 'png':
-      return yield await castToPng(cast, options)
+      return yield await castToPng(painted, options)
     case 'svg':
       return yield await castToSvg(cast, {
         hasTitleBar: settings.hasTitleBar,
@@ -60,4 +62,13 @@ export async function* formatOutput(
     default:
       return assertNever(kind)
   }
+}
+
+/** Joins the parts of decomposed Hangul syllables, as in the file names of macOS. Each part would get its own cell. */
+function composeLetters(cast: Cast): Cast {
+  async function* listEvents() {
+    for await (const event of cast.events)
+      yield event.kind === 'output' ? { ...event, data: event.data.normalize('NFC') } : event
+  }
+  return { ...cast, events: { [Symbol.asyncIterator]: listEvents } }
 }

@@ -124,7 +124,7 @@ test('text for a shell is not stored as keys', async context => {
 test('missing characters get one notice for all files', async context => {
   const { notices } = await renderText(context, `${SMALL}Caption "服务 ok 服 🚀"\nScreenshot b.png`, ['a.gif', 'a.svg'])
   assert.deepEqual(notices, [
-    "Drew a box for characters that the font lacks: 服, 务, 🚀. An SVG uses the viewer's fonts",
+    'Drew a box for characters that the font lacks: 服, 务, 🚀. Add a font with --font FILE, or write an SVG',
   ])
 })
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import opentype from 'opentype.js'
-import type { Font, Outline } from './font.ts'
+import { type Font, type Outline, toOutline, UNITS_PER_EM } from './font.ts'
 
 /**
  * Reads the characters that pictures can show from the files of DejaVu Sans Mono. The build replaces this file with its
- * result (build/adapt-libraries.ts), so the package contains neither the font files nor their parser.
+ * result (build/adapt-libraries.ts), so the package contains no font files, and only `--font` loads their parser.
  */
 export function readFont(): Font {
   return {
@@ -18,9 +18,6 @@ const LATIN = ['!~', '¡ſ', 'Șț']
 const OTHER_LETTERS = ['\u0300\u0328', 'Ơơ', 'Ưư', 'Ạỹ', 'Άώ', 'Ѐџ', 'Ґґ']
 const SIGNS = ['‐›', '←↵', '⇐⇕', '╱╳', '■◯', '✓✘', ...'€™−∙√∞≈≠≡≤≥⋮⋯⌘⌥⌫⏎␣★☆☐☑☒♥⚙⚠⚡❤❮❯➔➜➤\ufffd']
 
-/** An eighth of the font's precision, which is finer than a tenth of a pixel. */
-const UNITS_PER_EM = 256
-
 function readOutlines(file: string, ranges: readonly string[]): Readonly<Record<string, Outline>> {
   const bytes = readFileSync(new URL(import.meta.resolve(`dejavu-fonts-ttf/ttf/${file}`)))
   const font = opentype.parse(new Uint8Array(bytes).buffer)
@@ -32,15 +29,4 @@ function readOutlines(file: string, ranges: readonly string[]): Readonly<Record<
 function listRange(range: string): readonly string[] {
   const [first, last] = [range.charCodeAt(0), range.charCodeAt(range.length - 1)]
   return Array.from({ length: last - first + 1 }, (_, index) => String.fromCharCode(first + index))
-}
-
-function toOutline(commands: readonly opentype.PathCommand[]): Outline {
-  const contours: number[][][] = []
-  for (const command of commands) {
-    if (command.type === 'Z') continue
-    if (command.type === 'M') contours.push([])
-    const control = command.type === 'Q' ? [command.x1, command.y1] : []
-    contours.at(-1)?.push([command.x, command.y, ...control].map(Math.round))
-  }
-  return contours
 }

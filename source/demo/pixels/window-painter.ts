@@ -4,24 +4,31 @@ import { EMPTY_CELL, type ScreenCell, type ScreenRow } from '../cast/headless-sc
 import type { Box } from '../picture/character-boxes.ts'
 import { type CellColours, getCellColours, type WindowColours } from '../picture/palette.ts'
 import { countInkShades, drawGlyph, type Glyph } from './draw-glyph.ts'
+import type { FallbackFont } from './font.ts'
 import { type Bitmap, paintTiles, type Tile } from './paint-tiles.ts'
 import type { PictureLayout } from './picture-layout.ts'
 
 /** `onMissingCharacter` is called each time that a placeholder is painted. */
-export type PaintOptions = { readonly window: WindowColours; readonly onMissingCharacter: (character: string) => void }
+export type PaintOptions = {
+  readonly window: WindowColours
+  readonly font: FallbackFont | undefined
+  readonly onMissingCharacter: (character: string) => void
+}
 
 /** Paints a terminal window: completely for the first screen, and then only the cells that change. */
 export class WindowPainter {
   readonly #layout: PictureLayout
   readonly #title: string
   readonly #window: WindowColours
+  readonly #font: FallbackFont | undefined
   readonly #onMissingCharacter: (character: string) => void
   readonly #glyphs = new Map<string, Glyph>()
   readonly #colours = new Map<string, CellColours>()
   #painted: readonly ScreenRow[] | null = null
 
-  constructor(layout: PictureLayout, title: string, { window, onMissingCharacter }: PaintOptions) {
+  constructor(layout: PictureLayout, title: string, { window, font, onMissingCharacter }: PaintOptions) {
     this.#window = window
+    this.#font = font
     this.#layout = layout
     this.#title = title
     this.#onMissingCharacter = onMissingCharacter
@@ -55,7 +62,7 @@ export class WindowPainter {
 
   #findGlyph(cell: ScreenCell): Glyph {
     const key = [cell.width, cell.isBold, cell.isItalic, cell.isUnderlined, cell.text].join()
-    const glyph = findCached(this.#glyphs, key, () => drawGlyph(cell, this.#layout.cell))
+    const glyph = findCached(this.#glyphs, key, () => drawGlyph(cell, this.#layout.cell, this.#font))
     if (glyph.isMissing) this.#onMissingCharacter(cell.text)
     return glyph
   }
