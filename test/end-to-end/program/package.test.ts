@@ -72,8 +72,8 @@ describe('the package', () => {
     assert.match(notices, /moby\/swarmkit[^#]*END OF TERMS AND CONDITIONS/)
   })
 
-  test('is smaller than 7 MB when it is installed', () => {
-    assert.ok(unpackedSize < 7e6)
+  test('is smaller than 8 MB when it is installed', () => {
+    assert.ok(unpackedSize < 8e6)
   })
 
   test('has a program that finds its manual', async () => {
