@@ -41,8 +41,7 @@ export function runTypedCommand(state: State, text: string): Step {
 }
 
 function explainUnknownCommand({ swarm }: State, text: string, word: string): string {
-  if (DOCKER_PREFIX.test(text))
-    return 'No key or screen does exactly this. To run it, put plan before it: :plan docker …'
+  if (DOCKER_PREFIX.test(text)) return 'No key does exactly this, so put plan before it: :plan docker …'
   const isForMachine = swarm.simulation !== null && isMachineAction(word)
   return `There is no command "${word}"${isForMachine ? `: type :machine ${word} NAME` : suggest(word, PROMPT_COMMAND_NAMES)}`
 }

@@ -6,7 +6,7 @@ import { isMachineAction } from '../../swarm/api/simulation.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import type { ContainerSpec } from '../state/objects.ts'
 import type { Scenario, ScenarioAction, ScenarioMachine, ScenarioStep } from '../state/scenario.ts'
-import { toImages } from './images.ts'
+import { FAILING_TAGS, toImages } from './images.ts'
 import {
   ACTION_WORDS,
   type ActionWord,
@@ -23,7 +23,7 @@ export function toScenario(file: ScenarioFile, defaultName: string): Scenario {
     name: file.name ?? defaultName,
     historyMs: file.history,
     machines: expandMachines(file.machines).map(toMachine),
-    images: toImages(file.images),
+    images: { ...(file['failing-tags'] && FAILING_TAGS), ...toImages(file.images) },
     services: services.map(([name, service]) => toServiceSpec(name, service)),
     timeline: [...createInitialSteps(file), ...file.timeline.flatMap(toSteps)],
   }

@@ -39,7 +39,7 @@ function restrictTags(images: Images, repository: string, tags: readonly string[
   images[repository] = { ...behaviour, isMissing: true, ...(behaviour.onlyOn && { onlyOn: [] }) }
 }
 
-/** In built-in scenarios, these tags of any image make an update fail. */
+/** With `failing-tags`, these tags of any image make an update fail. */
 export const FAILING_TAGS: Readonly<Images> = {
   '*:missing': { ...DEFAULT_BEHAVIOUR, isMissing: true },
   '*:crash': {

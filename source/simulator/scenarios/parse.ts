@@ -5,7 +5,6 @@ import type { Scenario } from '../state/scenario.ts'
 import { readScenarioText } from './built-in/read-text.ts'
 import { checkScenario } from './check.ts'
 import { toScenario } from './convert.ts'
-import { FAILING_TAGS } from './images.ts'
 import { SCENARIO_NAMES } from './names.ts'
 import { scenarioSchema } from './schema.ts'
 
@@ -35,7 +34,7 @@ export function findBuiltInScenario(name: string): Scenario | null {
   if (builtIn === undefined) return null
   const parsed = parseScenario(readScenarioText(builtIn), builtIn)
   if (!parsed.ok) throw new Error(`The built-in scenario ${builtIn} is invalid: ${parsed.error}`)
-  return { ...parsed.scenario, images: { ...FAILING_TAGS, ...parsed.scenario.images } }
+  return parsed.scenario
 }
 
 function toFailure(problems: readonly YamlProblem[], file: string): ParsedScenario {

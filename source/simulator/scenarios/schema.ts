@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { parseDuration } from '../../basics/durations.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import {
+  booleanText,
   chance,
   durationMs,
   durationNs,
@@ -242,6 +243,8 @@ export const scenarioSchema = mapWithKeys({
   machines: z.array(machineSchema).min(1),
   /** Behaviour of the containers, by image. `state/behaviour-fields.ts` defines the fields, except `ONLY_ON` and `TAGS`. */
   images: mapByName(mapByName(possiblyEmptyListOf(z.string()))).default({}),
+  /** The tags `missing` and `crash` of any image do what they say. */
+  'failing-tags': booleanText.default(false),
   /** Names of the overlay networks, secrets and configs that services can use. */
   networks: possiblyEmptyListOf(nonEmptyText).default([]),
   secrets: possiblyEmptyListOf(nonEmptyText).default([]),

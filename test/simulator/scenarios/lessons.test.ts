@@ -2,8 +2,10 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { simulateRecordedSwarm } from '../../../source/planning/simulate-recorded-swarm.ts'
 import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
+import { SCENARIO_NAMES } from '../../../source/simulator/scenarios/names.ts'
 import { findBuiltInScenario, parseScenario } from '../../../source/simulator/scenarios/parse.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'
+import { findBehaviour } from '../../../source/simulator/state/images.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
 import { driveSwarm, EPOCH_MS } from '../../helpers/simulated-swarm.ts'
 
@@ -148,4 +150,9 @@ services: { api: { image: api, ports: [80] } }
 timeline: [{ at: -2m, remove: api }, { at: -1m, create: { api: { image: api, ports: [80], replicas: 2 } } }]`)
     assert.equal(call('/services/api').Spec.Mode.Replicated.Replicas, 2)
   })
+})
+
+test('all built-in scenarios have the failing tags', () => {
+  for (const name of SCENARIO_NAMES)
+    assert.ok(findBehaviour(findBuiltInScenario(name).images, 'api:missing').isMissing, name)
 })

@@ -1,4 +1,5 @@
 about: A service whose new version stops a few seconds after its start, and one that Swarm stops restarting after three attempts.
+failing-tags: true
 history: 1h
 
 machines:

@@ -1,4 +1,5 @@
 about: Three machines without a swarm. The exercise is to create a swarm and to run a service on it.
+failing-tags: true
 
 machines:
   - { name: manager1, role: none, address: 192.168.99.100 }

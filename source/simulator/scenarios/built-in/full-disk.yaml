@@ -1,4 +1,5 @@
 about: Old images fill the disk of node4, and the clock of node5 is ahead. api is near its memory limit, and search reserves far more than it uses.
+failing-tags: true
 history: 2h
 
 machines:

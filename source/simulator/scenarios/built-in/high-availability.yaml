@@ -1,4 +1,5 @@
 about: One manager, two workers, a service of four tasks. The exercise is to promote the workers and to lose managers.
+failing-tags: true
 history: 10m
 
 machines:

@@ -1,4 +1,5 @@
 about: One manager and two workers at home. A proxy on the manager, a database with a volume, an image that only one node has, and no health checks.
+failing-tags: true
 history: 30h
 
 machines:

@@ -1,4 +1,5 @@
 about: A manager and a worker without any service, and a machine that may join. The exercise is a service's life.
+failing-tags: true
 history: 10m
 
 machines:

@@ -1,4 +1,5 @@
 about: The leader's machine dies, another manager takes over, and the machine comes back. This repeats.
+failing-tags: true
 history: 2h
 
 machines:

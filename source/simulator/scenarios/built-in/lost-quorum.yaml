@@ -1,4 +1,5 @@
 about: Two of three managers die. Until one is back the swarm can't be changed. Running tasks keep running.
+failing-tags: true
 history: 2h
 
 machines:

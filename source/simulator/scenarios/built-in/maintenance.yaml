@@ -1,4 +1,5 @@
 about: Three managers and two workers. The exercise is to drain nodes, to lose managers, and to bring the swarm back.
+failing-tags: true
 history: 1h
 
 machines:

@@ -1,4 +1,5 @@
 about: One machine without a swarm. The exercise is to run many replicas on it, and to update them without downtime.
+failing-tags: true
 
 machines:
   - { name: server-01, role: none, cpus: 8, memory: 16GiB }

@@ -1,4 +1,5 @@
 about: A small shop on a normal day. Deployments, a burst of load, a container or a machine that dies now and then.
+failing-tags: true
 history: 26h
 
 machines:

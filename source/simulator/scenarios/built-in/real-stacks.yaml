@@ -1,4 +1,5 @@
 about: Sixty services in ten stacks, named and labelled as in production. A slow rolling update, and a crash now and then.
+failing-tags: true
 history: 50h
 
 machines:

@@ -1,4 +1,5 @@
 about: All tasks run, but not all reach each other. Port 7946 is closed on node5, port 4789 on node6, and node4 is behind a tunnel with a small MTU. Try :check-network.
+failing-tags: true
 
 machines:
   - { name: node, count: 3, role: manager }

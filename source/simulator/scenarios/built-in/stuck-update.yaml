@@ -1,4 +1,5 @@
 about: An update to a missing image pauses after its first task. Another update fails and rolls back.
+failing-tags: true
 history: 3h
 
 machines:

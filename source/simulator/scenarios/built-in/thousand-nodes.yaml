@@ -1,4 +1,5 @@
 about: A thousand nodes and ten thousand tasks, a few deployments at a time, a machine that dies now and then.
+failing-tags: true
 history: 3m
 
 machines:

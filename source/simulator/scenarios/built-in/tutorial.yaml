@@ -1,4 +1,5 @@
 about: The swarm of the tutorial. It has two managers, and version 2.0 of web crashes. Nothing happens until you act.
+failing-tags: true
 history: 1h
 
 machines:

@@ -1,4 +1,5 @@
 about: Two zones, two managers in one and one in the other. First the small zone is cut off, later the large one.
+failing-tags: true
 history: 2h
 
 machines:
