@@ -35,6 +35,9 @@ export class RefusalTracker {
     const { ui, swarm } = this.#state
     const endsPrompt = key === 'enter' && ui.navigation.prompt !== null
     this.#keyPlace = place
+    const open = swarm.operations.question
+    if (key === 'enter' && open?.selectedAnswer === 'no' && open.question.confirmation.kind !== 'type')
+      this.#keep(place, 'Enter cancels this confirmation: type y to confirm')
     if (!endsPrompt && swarm.operations.question === null) this.#requestPlace = place
   }
 

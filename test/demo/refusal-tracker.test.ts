@@ -17,6 +17,7 @@ for (const [name, lines, line, text] of [
   ['a pasted command', ['Type ":" Copy "frob"', 'Paste', 'Enter'], 3, /no command "frob"/],
   ['an invalid value', ['Type "3s"', 'Type "many" Enter', 'Escape'], 3, /number/],
   ['a key that a guard refuses', ['Type "2"', 'Type "a"', 'Type "1"'], 3, /already/],
+  ['an Enter that cancels', ['Type ":image storefront :missing" Enter Sleep 3s', 'Enter'], 3, /type y to confirm/],
   ['an early answer', ['Type ":drain node4" Enter', 'Type "y"'], 3, /ignored the key y: add a Sleep/],
   [
     'a change that the engine refuses',

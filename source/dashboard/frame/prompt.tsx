@@ -11,7 +11,7 @@ import { listFormKeys } from '../features/forms/form-keys.ts'
 import { valueHint, valuePromptLabel } from '../features/operations/value-text.ts'
 import { findCommands, findTypedCommand, splitCommandLine } from '../input/commands.ts'
 import { filterHint } from '../input/complete-prompt.ts'
-import { DOCKER_PREFIX, translateDockerCommand } from '../input/docker-commands.ts'
+import { isDockerCommand, translateDockerCommand } from '../input/docker-commands.ts'
 import { caretOf, ghostText, listCompletions } from '../input/prompt.ts'
 import type { Prompt, State } from '../state/state.ts'
 import { LastLine } from './key-bar.tsx'
@@ -117,7 +117,7 @@ const HINTS = {
 function commandHint(text: string): string {
   const { word } = splitCommandLine(text)
   const [command] = word === '' ? [] : findCommands(word)
-  if (command === undefined ? DOCKER_PREFIX.test(text) : translateDockerCommand(text) !== null)
+  if (command === undefined ? isDockerCommand(text) : translateDockerCommand(text) !== null)
     return 'opens its screen or confirmation'
   if (command === undefined) return word === '' ? HINTS.command : 'no such command'
   return findTypedCommand(text)?.command.description ?? HINTS.command

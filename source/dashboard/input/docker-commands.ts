@@ -30,7 +30,7 @@ export type TranslatedChange = {
 }
 
 /** The start of a command that was copied from a tutorial. */
-export const DOCKER_PREFIX = /^\s*(?:\$ +)?(?:sudo +)?docker(?:\s+|$)/
+const DOCKER_PREFIX = /^\s*(?:\$ +)?(?:sudo +)?docker(?:\s+|$)/
 
 /**
  * Reads a docker command, with or without the word `docker`. Null if no key or screen does the same: an option that
@@ -38,7 +38,7 @@ export const DOCKER_PREFIX = /^\s*(?:\$ +)?(?:sudo +)?docker(?:\s+|$)/
  */
 export function translateDockerCommand(text: string): Translation | null {
   const line = text.replace(DOCKER_PREFIX, '')
-  const words = splitArguments(line)
+  const words = splitArguments(line.replace(COMMENT, ''))
   if (!Array.isArray(words)) return null
   const [noun = '', verb = '', ...rest] = words
   const command = `${noun} ${getField(VERB_ALIASES, verb) ?? verb}`.trim()
@@ -47,9 +47,14 @@ export function translateDockerCommand(text: string): Translation | null {
   return getField(TRANSLATORS, command)?.(omit(rest, OUTPUT_OPTIONS).flatMap(splitOption)) ?? null
 }
 
+/** Whether the text begins as a docker command does, even if it can't be translated. */
+export const isDockerCommand = (text: string): boolean =>
+  DOCKER_PREFIX.test(text) || Object.hasOwn(TRANSLATORS, /^\s*(\w+ [\w-]+)\s+\S/.exec(text)?.[1] ?? '')
+
 const splitOption = (word: string): readonly string[] => /^(--[a-z-]+)=(.*)$/s.exec(word)?.slice(1) ?? [word]
 
-const VERB_ALIASES = { list: 'ls', remove: 'rm', down: 'rm', up: 'deploy' }
+const COMMENT = /\s#[^'"]*$/
+const VERB_ALIASES = { list: 'ls', remove: 'rm' }
 
 /** `words`: the options and operands. The value of an option is a word of its own. */
 type Translator = (words: readonly string[]) => Translation | null
@@ -62,7 +67,7 @@ const TRANSLATORS: Readonly<Record<string, Translator>> = {
   ...Object.fromEntries(INSPECTED_KINDS.map(kind => [`${kind} inspect`, show('inspect', kind)])),
   info: open('swarm'),
   events: open('events'),
-  ps: open('tasks'),
+  ps: words => show('nodes', 'node')(['self', ...omit(words, ['-a', '--all'])]),
   stats: open('top'),
   'node ps': words => show('nodes', 'node')(words.length === 0 ? ['self'] : words),
   'node update': translateNodeUpdate,
@@ -72,6 +77,7 @@ const TRANSLATORS: Readonly<Record<string, Translator>> = {
   'service ps': show('services', 'service'),
   'service logs': translateLogs,
   'service scale': change('scale', 'service'),
+  'service update': show('resume', 'service'),
   'service rollback': change('roll-back', 'service'),
   'service rm': change('remove', 'service'),
   'stack ps': show('stacks', 'stack'),

@@ -17,7 +17,7 @@ import { type Step, stay } from '../state/effect.ts'
 import { findResource } from '../state/resource.ts'
 import type { State } from '../state/state.ts'
 import { findCommands, findTypedCommand, PROMPT_COMMAND_NAMES, splitCommandLine } from './commands.ts'
-import { DOCKER_PREFIX, type TranslatedChange, type Translation, translateDockerCommand } from './docker-commands.ts'
+import { isDockerCommand, type TranslatedChange, type Translation, translateDockerCommand } from './docker-commands.ts'
 
 /** Runs the text that was entered after `:`, or explains in one sentence why that is not possible. */
 export function runTypedCommand(state: State, text: string): Step {
@@ -25,23 +25,33 @@ export function runTypedCommand(state: State, text: string): Step {
   if (word === '') return stay(state)
   const [command, other] = findCommands(word)
   const translation = translateDockerCommand(text)
-  // An object can be called `ls`.
+  // An object can have the name of a verb or of a subcommand.
   const isName = command !== undefined && isKnownName(state, command, argument.trim())
-  if (translation !== null && !isName) return runTranslated(state, translation)
-  if (command === undefined) return warn(state, explainUnknownCommand(state, text, word))
+  const hasPastedLead = !text.trimStart().startsWith(word)
+  if (translation !== null && (hasPastedLead ? isUpdatePaused(state, translation) : !isName))
+    return runTranslated(state, translation)
+  if (!hasPastedLead && !isName && isDockerCommand(text)) return warn(state, NO_TRANSLATION)
+  if (command === undefined) return warn(state, explainUnknownCommand(state, word))
   if (other !== undefined) {
     const names = findCommands(word).map(({ name }) => name)
     return warn(state, `"${word}" matches ${listNames(names, MAX_NAMES)}: type more`)
   }
   const typed = findTypedCommand(`${text} `)
-  // An object can have the name of a subcommand.
   return typed === null || typed.command === command || isName
     ? runFound(state, chooseForScreen(state, command, argument.trim()), argument)
     : runFound(state, typed.command, text.slice(typed.argumentAt ?? 0))
 }
 
-function explainUnknownCommand({ swarm }: State, text: string, word: string): string {
-  if (DOCKER_PREFIX.test(text)) return 'No key does exactly this, so put plan before it: :plan docker …'
+const NO_TRANSLATION = 'No key does exactly this: run it in a shell, or try :plan docker …'
+
+/** `docker service update web` resumes a paused update. Otherwise it is `:update web`, which opens the form. */
+function isUpdatePaused(state: State, translation: Translation): boolean {
+  const [named] = translation.kind === 'show' ? findByKinds(state, ['service'], translation.name) : []
+  const update = state.swarm.reading?.cluster.serviceById.get(named?.id ?? '')?.service.update
+  return update?.state === 'paused' || update?.state === 'rollback_paused'
+}
+
+function explainUnknownCommand({ swarm }: State, word: string): string {
   const isForMachine = swarm.simulation !== null && isMachineAction(word)
   return `There is no command "${word}"${isForMachine ? `: type :machine ${word} NAME` : suggest(word, PROMPT_COMMAND_NAMES)}`
 }
@@ -72,7 +82,8 @@ function askForTranslatedChange(state: State, { operation, object, targets }: Tr
       operation === 'remove'
         ? acceptValue([removalOf(state, object, named.id)])
         : createOperations(operation, named, value, cluster)
-    if (!created.ok) return warn(state, `${name}: ${created.error}`)
+    if (!created.ok)
+      return warn(state, value === '' ? `Write the number after the name: ${name}=3` : `${name}: ${created.error}`)
     operations.set(named.id, created.value)
   }
   return askForOperations(state, [...operations.values()].flat())

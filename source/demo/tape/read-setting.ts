@@ -42,7 +42,11 @@ export function readSetting(line: LineReader, state: SettingsState): void {
   if (applySetting !== undefined) applySetting(line, state)
   else if (ignored !== undefined) {
     readAnyValue(line)
-    state.ignoreSetting(column, ignored)
+    state.ignoreSetting(
+      column,
+      ignored,
+      ignored === 'FontFamily' ? 'render --font FILE adds missing letters' : undefined,
+    )
   } else if (readChange === undefined)
     throw new TapeError(column, `Unknown setting "${name}": ${formatWordSuggestion(name, SETTING_NAMES)}`)
   else if (!state.hasCommands) state.settings = { ...state.settings, ...readChange(line, state) }

@@ -1,3 +1,4 @@
+import { SCENARIO_ID_LABEL } from '../../swarm/api/simulation.ts'
 import type { RouteResult } from '../state/call.ts'
 import { isVersionBelow } from '../state/engine-version.ts'
 import { ENGINE_PLUGINS_BY_KIND } from '../state/objects.ts'
@@ -99,7 +100,10 @@ export function getInfo(call: Call): RouteResult {
     NCPU: machine.nanoCpus / 1e9,
     MemTotal: machine.memoryBytes,
     Name: machine.name,
-    Labels: Object.entries(machine.engineLabels).map(([name, value]) => `${name}=${value}`),
+    Labels: Object.entries({
+      ...machine.engineLabels,
+      ...(world.scenarioId && { [SCENARIO_ID_LABEL]: world.scenarioId }),
+    }).map(([name, value]) => `${name}=${value}`),
     ...renderVersionedFields(call.version),
     Swarm: swarmInfo,
     Warnings: swarmInfo.Warnings ?? null,

@@ -10,7 +10,7 @@ import { findBehaviour, withTag } from '../state/images.ts'
 import { describeMachine, type Machine, newManagerState } from '../state/machine.ts'
 import { newSwarm } from '../state/new-swarm.ts'
 import type { NodeSpec, StoredNode } from '../state/objects.ts'
-import { drawHex, drawId, type RandomState, seedRandom } from '../state/random.ts'
+import { deriveShortHexId, drawHex, drawId, type RandomState, seedRandom } from '../state/random.ts'
 import { collectDigests } from '../state/registry.ts'
 import type { Scenario, ScenarioMachine, ScenarioStep } from '../state/scenario.ts'
 import type { Swarm } from '../state/swarm.ts'
@@ -39,6 +39,9 @@ export function buildWorld(scenario: Scenario, seed: number, epochMs: number): W
   const usedImages = timeline.flatMap(listImagesOfStep)
   const world = newWorld({
     scenario: scenario.name,
+    scenarioId: deriveShortHexId(
+      [...machines.map(({ name }) => name), ...scenario.services.map(({ Name }) => Name)].join(),
+    ),
     epochMs,
     now: 0 - scenario.historyMs,
     random,

@@ -92,19 +92,19 @@ function checkReferences(kind: DeclaredKind, located: LocatedService, file: Scen
 }
 
 /**
- * Finds services with the same name or published port. The timeline may reuse those of a service that it removes. A
- * repeated `create` may wait until the user has removed the other service.
+ * Finds services that would have the same name or published port at one time. A repeated `create` may wait until the
+ * user has removed the other service.
  */
 function checkConflicts(file: ScenarioFile): readonly ProblemAtPath[] {
-  const removed = new Set(file.timeline.flatMap(({ remove = [] }) => remove))
   const timeline = file.timeline.map(step => (step.every === undefined ? step : { at: step.at }))
+  const services = listAllServices({ ...file, timeline }).toSorted((one, other) => one.at - other.at)
   const holders = new Map<string, string>()
-  return listAllServices({ ...file, timeline }).flatMap(({ path, name, service }) => {
+  return services.flatMap(({ path, name, service, at }) => {
     const claim = (key: string): readonly string[] => {
       const holder = holders.get(key)
       holders.set(key, name)
       if (holder === undefined) return []
-      return path[0] === 'timeline' && (removed.has(holder) || removed.has(name)) ? [] : [holder]
+      return file.timeline.some(step => step.at <= at && step.remove?.includes(holder)) ? [] : [holder]
     }
     return [
       ...claim(`name ${name.toLowerCase()}`).map(holder => ({

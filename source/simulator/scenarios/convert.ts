@@ -287,14 +287,19 @@ function defaultAddress(position: number): string {
   return `10.0.${1 + Math.floor(position / MACHINES_PER_NETWORK)}.${1 + (position % MACHINES_PER_NETWORK)}`
 }
 
-export type LocatedService = { readonly path: YamlPath; readonly name: string; readonly service: ServiceEntry }
+export type LocatedService = {
+  readonly path: YamlPath
+  readonly name: string
+  readonly service: ServiceEntry
+  readonly at: number
+}
 
-/** Returns the services of `services:` and those that the timeline creates, with their paths in the file. */
-export function listAllServices({ services, timeline }: ScenarioFile): readonly LocatedService[] {
-  const locate = (path: YamlPath, map: Readonly<Record<string, ServiceEntry>>) =>
-    Object.entries(map).map(([name, service]) => ({ path: [...path, name], name, service }))
+/** Returns the services of `services:` and those that the timeline creates, with their paths in the file and their times. */
+export function listAllServices({ services, timeline, history }: ScenarioFile): readonly LocatedService[] {
+  const locate = (path: YamlPath, map: Readonly<Record<string, ServiceEntry>>, at: number) =>
+    Object.entries(map).map(([name, service]) => ({ path: [...path, name], name, service, at }))
   return [
-    ...locate(['services'], services),
-    ...timeline.flatMap(({ create = {} }, index) => locate(['timeline', index, 'create'], create)),
+    ...locate(['services'], services, -history),
+    ...timeline.flatMap(({ create = {}, at }, index) => locate(['timeline', index, 'create'], create, at)),
   ]
 }

@@ -16,6 +16,8 @@ import type { Timer } from './timers.ts'
  */
 export type World = {
   readonly scenario: string
+  /** A hash of the names of the scenario's machines and services. */
+  readonly scenarioId?: string
   /** The time at which `now` is 0, in milliseconds since 1970. */
   readonly epochMs: number
   /** Milliseconds since `epochMs`. Negative during the scenario's history. */

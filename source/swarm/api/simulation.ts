@@ -73,5 +73,8 @@ export const isValidSpeed = (speed: number): boolean => speed >= MIN_SPEED && sp
 /** The engines of a simulation have this label if it is the copy of a real swarm. */
 export const COPY_LABEL = 'swarmtop.copy'
 
+/** This label in `/info` distinguishes scenarios that have the same name. */
+export const SCENARIO_ID_LABEL = 'swarmtop.scenario-id'
+
 /** The HTTP status with which a simulated engine reports that it has no digest for an image. */
 export const NO_REGISTRY_STATUS = 501

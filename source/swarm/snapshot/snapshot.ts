@@ -4,7 +4,7 @@ import { runToEnd } from '../../basics/steps.ts'
 import type { ApiReading } from '../api/info.ts'
 import type { ApiNode } from '../api/node.ts'
 import type { ApiService } from '../api/service.ts'
-import { COPY_LABEL } from '../api/simulation.ts'
+import { COPY_LABEL, SCENARIO_ID_LABEL } from '../api/simulation.ts'
 import type { ApiTask } from '../api/task.ts'
 import type { ClusterVolume } from '../rules/cluster-volumes.ts'
 import { DEFAULT_HISTORY_LIMIT } from '../rules/history-limit.ts'
@@ -29,6 +29,8 @@ export type Snapshot = {
   readonly apiVersion: string
   /** The scenario of a simulation. `''` for a real engine. */
   readonly scenario: string
+  /** Distinguishes scenarios with the same name. `''` for a real engine and for a copy. */
+  readonly scenarioId: string
   /**
    * The simulation is the copy of a real swarm. Its objects are real, but the data of its nodes' own engines is invented:
    * images, containers and their mounts, volumes, disks and usage.
@@ -95,6 +97,7 @@ export function* readSnapshotInSteps(
     engineVersion: asText(info.ServerVersion) || asText(version.Version),
     apiVersion: asText(version.ApiVersion),
     scenario: readScenarioLabel(info.Labels),
+    scenarioId: readLabel(info.Labels, SCENARIO_ID_LABEL) ?? '',
     isSimulatedCopy: hasCopyLabel(info.Labels),
     trustRoot: asText(asObject(cluster.TLSInfo).TrustRoot),
     isRootRotating: cluster.RootRotationInProgress === true,
@@ -165,12 +168,13 @@ export const reportsNoMemoryCgroup = ({ OSType, MemoryLimit }: ApiReading['info'
   OSType === 'linux' && MemoryLimit === false
 
 /** Simulated engines have a label with the name of their scenario. */
-export function readScenarioLabel(labels: ApiReading['info']['Labels']): string {
-  const label = asTexts(labels).find(text => text.startsWith(SCENARIO_LABEL))
-  return label?.slice(SCENARIO_LABEL.length) ?? ''
-}
+export const readScenarioLabel = (labels: ApiReading['info']['Labels']): string =>
+  readLabel(labels, 'swarmtop.simulation') ?? ''
 
 export const hasCopyLabel = (labels: ApiReading['info']['Labels']): boolean =>
-  asTexts(labels).some(text => text.startsWith(`${COPY_LABEL}=`))
+  readLabel(labels, COPY_LABEL) !== undefined
 
-const SCENARIO_LABEL = 'swarmtop.simulation='
+const readLabel = (labels: ApiReading['info']['Labels'], name: string): string | undefined =>
+  asTexts(labels)
+    .find(text => text.startsWith(`${name}=`))
+    ?.slice(name.length + 1)

@@ -4,6 +4,7 @@ import { toHistoryEntry } from '../../../source/dashboard/input/commands.ts'
 import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
 import { wellReading } from '../../helpers/builders/cluster.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 function enter(line, { names = ['web', 'api', 'w2'], settings = {} } = {}) {
   const services = names.map(name => apiService({ name }))
@@ -21,6 +22,7 @@ describe('a pasted docker command', () => {
   for (const [line, screen] of [
     ['node ls', { kind: 'nodes' }],
     ['$ sudo docker service list', { kind: 'services' }],
+    ['docker node ls # 노드 목록', { kind: 'nodes' }],
     ['docker secret ls', { kind: 'secrets' }],
     ['docker info', { kind: 'swarm' }],
     ['service ps web', enter('service web').view.screen],
@@ -62,12 +64,15 @@ describe('a pasted docker command', () => {
     ['docker service rm w1', /^There is no service "w1"/],
     ['docker service rm web nosuch', /^There is no service "nosuch"/],
     ['docker service scale web=many', /^web: /],
-    ['docker node update --availability drain --role manager w1', /put plan before it/],
-    ['docker node update --availability drain --label-add a=b w1', /put plan before it/],
-    ['docker -H ssh://other node promote w1', /put plan before it/],
-    ['docker service rm $NAME', /put plan before it/],
-    ['docker service rm web && echo done', /put plan before it/],
-    ['docker swarm join-token --rotate worker', /put plan before it/],
+    ['docker node update --availability drain --role manager w1', /No key does exactly this/],
+    ['docker node update --availability drain --label-add a=b w1', /No key does exactly this/],
+    ['docker -H ssh://other node promote w1', /No key does exactly this/],
+    ['docker service scale web 5', /web=3$/],
+    ['docker service down web', /No key does exactly this/],
+    ['node update --availability drian w1', /No key does exactly this/],
+    ['docker service rm $NAME', /No key does exactly this/],
+    ['docker service rm web && echo done', /No key does exactly this/],
+    ['docker swarm join-token --rotate worker', /No key does exactly this/],
   ]) {
     test(`is refused as a whole: ${line}`, () => {
       const app = enter(line)
@@ -75,6 +80,14 @@ describe('a pasted docker command', () => {
       assert.equal(requestOf(app), undefined)
     })
   }
+
+  test('resumes a paused update, and otherwise opens the form of the service', async t => {
+    const dashboard = await startDashboard(t, 'stuck-update', { columns: 100, rows: 30 })
+    await dashboard.pass(20_000)
+    await dashboard.enter(':docker service update web')
+    assert.equal(dashboard.state().swarm.operations.question.request.operations[0].kind, 'resume-update')
+    assert.equal(enter('docker service update web').state.ui.navigation.prompt.kind, 'form')
+  })
 
   test('changes nothing in a read-only session', () => {
     assert.match(noticeOf(enter('docker node promote w1', { settings: { isReadOnly: true } })), /read-only/i)

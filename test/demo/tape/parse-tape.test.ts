@@ -203,7 +203,7 @@ describe('the settings of a tape', () => {
       ].join('\n'),
     )
     assert.deepEqual(notices.map(formatTapeMessage), [
-      'demo.tape:2:5: Ignored these settings: FontFamily, Theme (use one of safe, dark, light, high-contrast), Shell, Require git, Env HOME',
+      'demo.tape:2:5: Ignored these settings: FontFamily (render --font FILE adds missing letters), Theme (use one of safe, dark, light, high-contrast), Shell, Require git, Env HOME',
     ])
   })
 })

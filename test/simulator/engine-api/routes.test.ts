@@ -122,7 +122,8 @@ test('a worker answers calls about itself, but not about the cluster', () => {
   const info = call('GET', '/info', undefined, 'node4').value as ApiInfo
   assert.equal(info.Name, 'node4')
   assert.equal(info.Swarm?.ControlAvailable, false)
-  assert.deepEqual(info.Labels, ['swarmtop.simulation=test'])
+  assert.deepEqual(info.Labels.slice(0, -1), ['swarmtop.simulation=test'])
+  assert.match(info.Labels.at(-1), /^swarmtop\.scenario-id=\w{12}$/)
   assert.equal(info.Swarm?.RemoteManagers?.length, 3)
   assert.equal(info.Swarm?.Cluster, undefined)
 })

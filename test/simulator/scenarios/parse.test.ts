@@ -285,7 +285,7 @@ const INVALID: readonly (readonly [yaml: string, ...messages: string[]])[] = [
     'shop.yaml:3:51: A service can\'t be called "b.c": use up to 63 letters, digits, - and _, with a letter or digit at each end',
   ],
   [
-    `${ONE_MANAGER}\nservices: { a: { image: a, ports: 80 } }\ntimeline:\n- { at: 1s, create: { A: { image: a }, b: { image: b, ports: 80 } } }`,
+    `${ONE_MANAGER}\nservices: { a: { image: a, ports: 80 } }\ntimeline:\n- { at: 1s, create: { A: { image: a }, b: { image: b, ports: 80 } } }\n- { at: 1h, remove: [a, b] }`,
     'shop.yaml:4:23: The service a already exists: use another name',
     'shop.yaml:4:55: Port 80 is already published by a: use another port',
   ],

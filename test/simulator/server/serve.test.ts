@@ -58,7 +58,11 @@ test('all services of the default scenario run from the beginning', async contex
     assert.equal(ServiceStatus?.RunningTasks, ServiceStatus?.DesiredTasks, Spec?.Name)
   }
   const info = await docker.info()
-  assert.deepEqual(info.Labels, ['swarmtop.simulation=quiet-day', `swarmtop.control=${simulation.control}`])
+  assert.deepEqual(info.Labels.slice(0, -1), [
+    'swarmtop.simulation=quiet-day',
+    `swarmtop.control=${simulation.control}`,
+  ])
+  assert.match(info.Labels.at(-1), /^swarmtop\.scenario-id=\w{12}$/)
   assert.equal(String(await docker.ping()), 'OK')
 })
 

@@ -83,7 +83,7 @@ function updateFromArguments(state: State, text: string): Step {
   if (found.length === 0)
     return warn(
       state,
-      isFirst && name !== '' ? `There is no service "${name}"` : `Name the service first: ${UPDATE_USAGE}`,
+      isFirst && name !== '' ? `There is no service "${name}"` : `Name an existing service: ${UPDATE_USAGE}`,
     )
   const ambiguity = explainAmbiguity(found, name)
   if (ambiguity !== null) return warn(state, ambiguity)

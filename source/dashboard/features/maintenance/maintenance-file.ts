@@ -13,15 +13,17 @@ import { createMaintenanceRun, setMaintenanceRun } from './maintenance-run.ts'
  *
  * Each scenario has its own file, because it can have the cluster ID of another scenario, or of the swarm that it copies.
  */
-export function maintenanceFileOf(
-  { settings, swarm }: State,
-  clusterId: string,
-  scenario = swarm.reading?.cluster.snapshot.scenario ?? '',
-): string | null {
-  const { stateFolder, source } = settings
+export function maintenanceFileOf(state: State, clusterId: string, scenario = identifyScenario(state)): string | null {
+  const { stateFolder, source } = state.settings
   if (stateFolder === undefined || source.kind === 'simulator' || !/^[A-Za-z0-9_-]{1,64}$/.test(clusterId)) return null
   const suffix = scenario === '' ? '' : `_${createHash('sha256').update(scenario).digest('hex').slice(0, 12)}`
   return `${stateFolder}/maintenance-${clusterId}${suffix}.json`
+}
+
+/** `''` for a real swarm. */
+function identifyScenario({ swarm }: State): string {
+  const { scenario = '', scenarioId } = swarm.reading?.cluster.snapshot ?? {}
+  return scenario === '' ? '' : `${scenario} ${scenarioId}`
 }
 
 /** How often the progress of another session is read. */
@@ -33,7 +35,8 @@ export function loadMaintenanceIfDue(state: State): Step {
   const { maintenance } = state.swarm
   const isFollowed = maintenance.run?.phase === 'elsewhere' && state.now >= maintenance.requestedAt + POLL_INTERVAL_MS
   if (cluster === undefined || cluster.snapshot.clusterId === '') return findAwaitedManagerIfDue(state)
-  const { clusterId, scenario, isSimulatedCopy } = cluster.snapshot
+  const { clusterId, isSimulatedCopy } = cluster.snapshot
+  const scenario = identifyScenario(state)
   const isSameScenario = (maintenance.scenario ?? scenario) === scenario
   if (maintenance.requestedClusterId === clusterId && isSameScenario && !isFollowed) return stay(state)
   const file = maintenanceFileOf(state, clusterId)

@@ -33,7 +33,7 @@ describe(':update', () => {
 
   for (const [line, notice] of [
     ['nope --replicas 3', 'There is no service "nope"'],
-    ['--replicas 3', 'Name the service first'],
+    ['--replicas 3', 'Name an existing service'],
     ['api --replicas', '--replicas needs a whole number'],
     ['api --replicas 2 --limit-cpu 0 --update-order stop-first', 'api already has these settings'],
     ['api --env-add A=two words', 'Each value needs its flag'],

@@ -556,6 +556,17 @@ describe('the maintenance of a scenario', () => {
     assert.deepEqual(['other', '', 'one'].map(phaseIn), [undefined, undefined, 'found'])
   })
 
+  test('does not open in a scenario of the same name with other machines', () => {
+    const other = rename(
+      simulatedSwarm({ epochMs: EPOCH_MS, managers: ['node1', 'node2', 'node3'], workers: ['a', 'b'] }),
+      'one',
+    )
+    const first = begin()
+    const { swarm } = new AppOnSwarm(other, { files: first.files }).app.state
+    assert.equal(swarm.maintenance.requestedClusterId, first.app.state.swarm.maintenance.requestedClusterId)
+    assert.equal(swarm.maintenance.run, null)
+  })
+
   test('does not continue if another scenario answers on the same socket', () => {
     const session = begin()
     rename(session.swarm, 'other')
