@@ -132,7 +132,7 @@ for (const cli of clis) {
     assert.match((await docker('run', 'api')).err, /only with -d/)
     assert.match((await docker('run', '-d', '--restart', 'always', 'api')).err, /--restart is not simulated/)
     assert.match((await docker('run', '-d', '-v', 'a:/b', 'api')).err, /-v is not simulated/)
-    assert.match((await docker('run', '-d', 'gone')).err, /pull access denied/)
+    assert.match((await docker('run', '-d', 'gone')).err, /manifest for gone:latest not found/)
     await docker('kill', 'api')
     assert.match((await docker('ps', '-a', '--format', '{{.Status}}')).out, /^Exited \(137\).*\n$/)
   })

@@ -557,10 +557,8 @@ describe('the maintenance of a scenario', () => {
   })
 
   test('does not open in a scenario of the same name with other machines', () => {
-    const other = rename(
-      simulatedSwarm({ epochMs: EPOCH_MS, managers: ['node1', 'node2', 'node3'], workers: ['a', 'b'] }),
-      'one',
-    )
+    const other = rename(busySwarm(), 'one')
+    other.simulator.world.scenarioId = simulatedSwarm({ workers: 3 }).simulator.world.scenarioId
     const first = begin()
     const { swarm } = new AppOnSwarm(other, { files: first.files }).app.state
     assert.equal(swarm.maintenance.requestedClusterId, first.app.state.swarm.maintenance.requestedClusterId)

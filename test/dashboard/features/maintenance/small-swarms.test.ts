@@ -147,8 +147,9 @@ describe('the only manager', () => {
 
   test('says how to continue if its reboot ends swarmtop', () => {
     const settings = { source: { kind: 'engine', name: 'node1' } }
-    const session = startTurn(createWorld({ managers: 1, workers: 2 }), { settings })
-    session.adapt = reading => ({ ...reading, info: { ...reading.info, Labels: [] } })
+    const world = createWorld({ managers: 1, workers: 2 })
+    for (const machine of Object.values(world.swarm.simulator.world.machines)) machine.engineLabels = {}
+    const session = startTurn(world, { settings })
     assert.match(
       screenOf(session.pass(2)),
       /If the reboot ends swarmtop, start it again.*node1 stays drained until then/,
