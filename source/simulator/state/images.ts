@@ -113,7 +113,7 @@ export function behaviourKey({ serviceId, spec }: Pick<StoredTask, 'serviceId' |
 export const nodeBehaviourKey = (task: Pick<StoredTask, 'serviceId' | 'spec' | 'nodeId'>): string =>
   `${behaviourKey(task)} ${task.nodeId}`
 
-export function withoutDigest(image: string): string {
+function withoutDigest(image: string): string {
   const digestAt = image.indexOf('@')
   return digestAt < 0 ? image : image.slice(0, digestAt)
 }
