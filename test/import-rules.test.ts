@@ -3,32 +3,24 @@ import { globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 
+const FOUNDATION = ['operations', 'files', 'swarm', 'basics']
+const BELOW_DASHBOARD = ['planning', 'engine', 'recording', 'simulator', 'text', ...FOUNDATION]
+
 /** The folders of `source/`, lowest first, and what each may import besides itself. All of that stands above it in this table. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   basics: [],
   swarm: ['basics'],
+  text: ['swarm', 'basics'],
   files: ['basics'],
   simulator: ['files', 'swarm/api', 'swarm/rules', 'basics'],
   operations: ['swarm', 'basics'],
-  recording: ['operations', 'files', 'swarm', 'basics'],
-  engine: ['operations', 'files', 'swarm', 'basics'],
-  planning: ['engine', 'operations', 'simulator', 'files', 'swarm', 'basics'],
-  dashboard: ['planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
+  recording: FOUNDATION,
+  engine: FOUNDATION,
+  planning: ['engine', 'simulator', ...FOUNDATION],
+  dashboard: BELOW_DASHBOARD,
   report: ['dashboard/state', 'dashboard/features/history/replay', 'recording', 'operations', 'swarm', 'basics'],
-  demo: ['dashboard', 'planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
-  cli: [
-    'demo',
-    'report',
-    'dashboard',
-    'planning',
-    'engine',
-    'recording',
-    'operations',
-    'simulator',
-    'files',
-    'swarm',
-    'basics',
-  ],
+  demo: ['dashboard', ...BELOW_DASHBOARD],
+  cli: ['demo', 'report', 'dashboard', ...BELOW_DASHBOARD],
   'cli.ts': ['cli', 'basics'],
   build: ['cli', 'demo/pixels', 'simulator/scenarios', 'basics'],
 }
@@ -108,7 +100,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
 
 /** Parts of the dashboard that open files and connections. The other parts import only these folders. */
 const CONNECTED = /^dashboard\/(features\/history\/(recorder|replay)|runtime|terminal)\//
-const FOR_PURE_PARTS = ['dashboard', 'recording', 'operations', 'swarm', 'basics']
+const FOR_PURE_PARTS = ['dashboard', 'recording', 'operations', 'text', 'swarm', 'basics']
 
 /** The only folders that use a package or a Node module. */
 const BELONGS_TO: Readonly<Record<string, string>> = {

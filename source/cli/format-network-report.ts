@@ -1,9 +1,5 @@
 import { textWidth } from '../basics/cells.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import { layOutPairs, SHORTEST_NAME_COLUMN } from '../dashboard/components/pair-picture.ts'
-import { toPrintableCommand } from '../dashboard/components/text/command.ts'
-import { textOfRow } from '../dashboard/components/text/row.ts'
-import { GLYPHS } from '../dashboard/components/theme/glyphs.ts'
 import { explainNetworkFault, type FaultLine, listFaultLines } from '../swarm/network/explain-fault.ts'
 import {
   CHECK_PARTS,
@@ -19,6 +15,10 @@ import {
   summarisePart,
 } from '../swarm/network/network-report.ts'
 import { formatPortAnswers } from '../swarm/network/published-ports.ts'
+import { toPrintableCommand } from '../text/command.ts'
+import { layOutPairs, SHORTEST_NAME_COLUMN } from '../text/pair-picture.ts'
+import { textOfRow } from '../text/row.ts'
+import { GLYPHS } from '../text/theme/glyphs.ts'
 
 const COLUMNS = 80
 const MAX_ROWS = 30

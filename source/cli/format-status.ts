@@ -2,11 +2,6 @@ import { textWidth } from '../basics/cells.ts'
 import { wrapCommand } from '../basics/shell-command.ts'
 import { capitalise, formatCount } from '../basics/text.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import { toPrintableCommand } from '../dashboard/components/text/command.ts'
-import { span, textOfRow } from '../dashboard/components/text/row.ts'
-import { nodeDomain } from '../dashboard/components/text/short-names.ts'
-import { createTypesetter, type Typesetter } from '../dashboard/components/text/typesetter.ts'
-import { wrapRow } from '../dashboard/components/text/wrap.ts'
 import type { Advice, AdviceStep, Judgement } from '../operations/remedies/judge-cluster.ts'
 import { explainEngineState } from '../operations/remedies/remedies-for-nodes.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
@@ -21,6 +16,11 @@ import {
 import { describeUpdate } from '../swarm/cluster/updates.ts'
 import type { Severity } from '../swarm/doctor/finding.ts'
 import { determineVerdict, type SwarmProblem } from '../swarm/doctor/verdict.ts'
+import { toPrintableCommand } from '../text/command.ts'
+import { span, textOfRow } from '../text/row.ts'
+import { nodeDomain } from '../text/short-names.ts'
+import { createTypesetter, type Typesetter } from '../text/typesetter.ts'
+import { wrapRow } from '../text/wrap.ts'
 
 /**
  * Formats one reading as plain text: the verdict and the problems, the managers, the nodes and services in the same

@@ -6,9 +6,9 @@ import {
   EXIT_UNSUPPORTED_SYSTEM,
   EXIT_USAGE,
 } from '../basics/exit-codes.ts'
-import { span, textOfRow } from '../dashboard/components/text/row.ts'
-import { wrapRow } from '../dashboard/components/text/wrap.ts'
 import { SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
+import { span, textOfRow } from '../text/row.ts'
+import { wrapRow } from '../text/wrap.ts'
 import { ACTION_LINES, COMMANDS, type CommandName, type CommandRow, type ExitCodes, MANUAL_PAGES } from './commands.ts'
 import { FLAGS, type FlagCommand, type FlagName, type FlagRow, formatCommands, spellFlag } from './flags.ts'
 

@@ -1,8 +1,8 @@
 import { styleText } from 'node:util'
 import { textWidth } from '../basics/cells.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import { span, textOfRow } from '../dashboard/components/text/row.ts'
-import { wrapRow } from '../dashboard/components/text/wrap.ts'
+import { span, textOfRow } from '../text/row.ts'
+import { wrapRow } from '../text/wrap.ts'
 
 /** `columns`: infinite for a file or a pipe. */
 export type TextOptions = { readonly isAscii: boolean; readonly hasColour: boolean; readonly columns: number }

@@ -1,5 +1,6 @@
 import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
+import { STRONG } from '../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from './components/area.ts'
 import { cardWidth } from './components/card-size.ts'
 import {
@@ -10,8 +11,6 @@ import {
   WidthContext,
 } from './components/contexts.ts'
 import { Line } from './components/line.tsx'
-import { typesetterOf } from './components/text/typesetter.ts'
-import { STRONG } from './components/theme/theme.ts'
 import { NoDataCard } from './features/connection/no-data-card.tsx'
 import { isFormPrompt } from './features/forms/form.ts'
 import { FormCard } from './features/forms/form-card.tsx'
@@ -32,6 +31,7 @@ import { BannerContext } from './screens/overview/problems-panel.tsx'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from './state/terminal-size.ts'
+import { typesetterOf } from './state/typesetting.ts'
 
 /**
  * The frame for a state, without a clock or effects. It is exactly as large as the terminal, so nothing wraps or

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import stringWidth from 'original-string-width'
 import { FastSegmenter, NARROW } from '../../source/basics/fast-segmenter.ts'
-import { GLYPHS } from '../../source/dashboard/components/theme/glyphs.ts'
+import { GLYPHS } from '../../source/text/theme/glyphs.ts'
 import { seeded } from '../helpers/properties.ts'
 import { anyCharacter } from '../helpers/texts/hostile-text.ts'
 

@@ -12,10 +12,10 @@ function testsIn(...paths: readonly string[]): readonly string[] {
 }
 
 test('a path in source/ stands for its tests', () => {
-  assert.deepEqual(testsIn(resolve('source/dashboard/components/text/row.ts'), './source/swarm/logs/'), [
-    'test/dashboard/components/text/row.test.ts',
+  assert.deepEqual(testsIn(resolve('source/text/row.ts'), './source/swarm/logs/'), [
     'test/swarm/logs/line.test.ts',
     'test/swarm/logs/merge-lines.test.ts',
+    'test/text/row.test.ts',
   ])
 })
 

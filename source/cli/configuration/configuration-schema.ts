@@ -2,7 +2,6 @@ import { z } from 'zod'
 import { parseBoolean } from '../../basics/amounts.ts'
 import { parseDuration } from '../../basics/durations.ts'
 import { HOUR_MS } from '../../basics/time-units.ts'
-import { THEME_NAMES } from '../../dashboard/state/state.ts'
 import { OFF } from '../../engine/nodes/node-rules.ts'
 import {
   booleanText,
@@ -14,6 +13,7 @@ import {
   textSchema,
 } from '../../files/yaml-values.ts'
 import { parseWorkLimitMs, WORK_LIMIT_HINT } from '../../operations/maintenance/node-work.ts'
+import { THEME_NAMES } from '../../text/theme/themes.ts'
 import { DASHBOARD_NAMES } from './dashboard-names.ts'
 import { readKey } from './read-key.ts'
 

@@ -1,8 +1,8 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import { type Row, type Span, span } from '../../text/row.ts'
 import { useTypesetter, useWidth } from './contexts.ts'
 import { Line } from './line.tsx'
-import { type Row, type Span, span } from './text/row.ts'
 
 type BarProps = {
   readonly left: Row

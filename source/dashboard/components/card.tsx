@@ -1,9 +1,9 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import type { Row } from '../../text/row.ts'
 import type { Area } from './area.ts'
 import { cardWidth } from './card-size.ts'
 import { Panel } from './panel.tsx'
-import type { Row } from './text/row.ts'
 
 type CardProps = {
   /** The size of the parent, whose middle the card covers. */

@@ -1,8 +1,8 @@
 import { createContext, use } from 'react'
+import type { Glyphs } from '../../text/theme/glyphs.ts'
+import type { Palette } from '../../text/theme/theme.ts'
+import { createTypesetter, type Typesetter } from '../../text/typesetter.ts'
 import type { State } from '../state/state.ts'
-import { createTypesetter, type Typesetter } from './text/typesetter.ts'
-import type { Glyphs } from './theme/glyphs.ts'
-import type { Palette } from './theme/theme.ts'
 
 /** Only `<Line>` and `<Panel>` turn looks into colours. */
 export const PaletteContext = createContext<Palette>({ theme: 'safe', depth: 1 })

@@ -1,8 +1,8 @@
 import chalk from 'chalk'
 import type { BoxProps } from 'ink'
 import { memoize } from '../../basics/memoize.ts'
-import type { BoxStyle } from './theme/glyphs.ts'
-import { type Look, type Palette, styleOf } from './theme/theme.ts'
+import type { BoxStyle } from '../../text/theme/glyphs.ts'
+import { type Look, type Palette, styleOf } from '../../text/theme/theme.ts'
 
 // chalk would reduce Ink's colours to those that it detects for standard output. The theme has already chosen them for
 // the terminal of this frame, which can also be a cast or a picture.

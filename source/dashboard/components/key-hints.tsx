@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
+import { joinRows, type Row, span } from '../../text/row.ts'
+import { KEY, type Look, PLAIN } from '../../text/theme/theme.ts'
 import { Line } from './line.tsx'
-import { joinRows, type Row, span } from './text/row.ts'
-import { KEY, type Look, PLAIN } from './theme/theme.ts'
 
 /** `isDefault`: Enter does the same. */
 export type KeyHint = readonly [key: string, label: string, isDefault?: boolean]

@@ -1,6 +1,6 @@
 import type { Severity } from '../../swarm/doctor/finding.ts'
-import { type Span, span } from './text/row.ts'
-import { DANGER, type Look, QUIET, WARNING } from './theme/theme.ts'
+import { type Span, span } from '../../text/row.ts'
+import { DANGER, type Look, QUIET, WARNING } from '../../text/theme/theme.ts'
 
 export const SEVERITY_LOOKS: Readonly<Record<Severity, Look>> = { critical: DANGER, degraded: WARNING, advice: QUIET }
 

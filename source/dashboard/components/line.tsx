@@ -1,9 +1,9 @@
 import { Text } from 'ink'
 import { memo, type ReactNode } from 'react'
+import { paintRow } from '../../text/paint.ts'
+import { isSameRow, type Row, toRow } from '../../text/row.ts'
+import type { Look } from '../../text/theme/theme.ts'
 import { usePalette, useTypesetter, useWidth } from './contexts.ts'
-import { paintRow } from './text/paint.ts'
-import { isSameRow, type Row, toRow } from './text/row.ts'
-import type { Look } from './theme/theme.ts'
 
 type LineProps = {
   /** Any text, also from the cluster. */

@@ -1,7 +1,7 @@
+import { type Row, span } from '../../text/row.ts'
+import { FAINT, type Look, levelLook, PLAIN } from '../../text/theme/theme.ts'
+import type { Typesetter } from '../../text/typesetter.ts'
 import { formatBars } from './chart/bars.ts'
-import { type Row, span } from './text/row.ts'
-import type { Typesetter } from './text/typesetter.ts'
-import { FAINT, type Look, levelLook, PLAIN } from './theme/theme.ts'
 
 /** `■■■■···· 31%`, in `width` cells. Without room for a bar, the height of one block shows the share. */
 export function meterRow(typesetter: Typesetter, { share, label, look }: Meter, width: number): Row {

@@ -1,13 +1,13 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import { cutRows } from '../../text/command.ts'
+import type { Passage } from '../../text/passage.ts'
+import { addMargins, joinRows, type Row, span, toRow } from '../../text/row.ts'
+import { borderLook, DANGER, QUIET, titleLook } from '../../text/theme/theme.ts'
 import { BORDER_COLUMNS, BORDER_ROWS } from './area.ts'
 import { useGlyphs, usePalette, useTypesetter, useWidth, WidthContext } from './contexts.ts'
 import { toBorderProps } from './ink-style.ts'
 import { Line, Lines } from './line.tsx'
-import { cutRows } from './text/command.ts'
-import type { Passage } from './text/passage.ts'
-import { addMargins, joinRows, type Row, span, toRow } from './text/row.ts'
-import { borderLook, DANGER, QUIET, titleLook } from './theme/theme.ts'
 
 type PanelProps = {
   /** Sizes include the border and the footer. */

@@ -1,10 +1,10 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import { cutRows } from '../../text/command.ts'
+import type { Passage, Prose } from '../../text/passage.ts'
+import type { Row } from '../../text/row.ts'
 import { useTypesetter, useWidth } from './contexts.ts'
 import { Lines } from './line.tsx'
-import { cutRows } from './text/command.ts'
-import type { Passage, Prose } from './text/passage.ts'
-import type { Row } from './text/row.ts'
 
 /** Wrapped text. Ink's own wrapping would begin lines with the blank between two words. */
 export function Paragraph({

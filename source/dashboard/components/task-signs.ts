@@ -1,8 +1,8 @@
 import { sum } from '../../basics/amounts.ts'
 import type { TaskActivity } from '../../swarm/rules/task-activity.ts'
-import { joinRows, type Row, span, textOfRow } from './text/row.ts'
-import type { Glyphs } from './theme/glyphs.ts'
-import { DANGER, GOOD, OLD_VERSIONS, QUIET, WARNING } from './theme/theme.ts'
+import { joinRows, type Row, span, textOfRow } from '../../text/row.ts'
+import type { Glyphs } from '../../text/theme/glyphs.ts'
+import { DANGER, GOOD, OLD_VERSIONS, QUIET, WARNING } from '../../text/theme/theme.ts'
 
 /** `old`: running, and not yet replaced by an update. A task that has only `ended` gets no sign. */
 export type SignKind = TaskActivity | 'old' | 'failing' | 'completed'

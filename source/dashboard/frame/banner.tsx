@@ -1,9 +1,9 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import type { Row } from '../../text/row.ts'
+import { WARNING } from '../../text/theme/theme.ts'
 import { useWidth } from '../components/contexts.ts'
 import { Line } from '../components/line.tsx'
-import type { Row } from '../components/text/row.ts'
-import { WARNING } from '../components/theme/theme.ts'
 
 export const BANNER_SIGN = ' ▲ '
 

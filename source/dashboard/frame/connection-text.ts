@@ -7,9 +7,8 @@ import type { ConnectionStatus } from '../../recording/entry.ts'
 import { formatLocked, UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
-import { joinRows, type Row, type Span, span } from '../components/text/row.ts'
-import { typesetterOf } from '../components/text/typesetter.ts'
-import { DANGER, GOOD, QUIET, WARNING } from '../components/theme/theme.ts'
+import { joinRows, type Row, type Span, span } from '../../text/row.ts'
+import { DANGER, GOOD, QUIET, WARNING } from '../../text/theme/theme.ts'
 import {
   explainFailure,
   formatLoginHint,
@@ -30,6 +29,7 @@ import { isMajorityMissing } from '../state/manager-states.ts'
 import { findAwaitedManager, isHostAway } from '../state/planned-outage.ts'
 import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
+import { typesetterOf } from '../state/typesetting.ts'
 
 /** The connection status at the right end of the header: `● live`. */
 export function linkRow(state: State): Row {

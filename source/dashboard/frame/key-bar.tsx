@@ -1,19 +1,19 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { formatCount } from '../../basics/text.ts'
+import { joinRows, type Row, span, textOfRow } from '../../text/row.ts'
+import { QUIET, STRONG, weightLook } from '../../text/theme/theme.ts'
 import { Bar } from '../components/bar.tsx'
 import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../components/contexts.ts'
 import { type KeyHint, keyHintsRow } from '../components/key-hints.tsx'
 import { drawLevel } from '../components/level.ts'
 import { Line } from '../components/line.tsx'
-import { joinRows, type Row, span, textOfRow } from '../components/text/row.ts'
-import { typesetterOf } from '../components/text/typesetter.ts'
-import { QUIET, STRONG, weightLook } from '../components/theme/theme.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../features/operations/targets.ts'
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { type BarKey, listBackKey, listBarKeys, listFixedKeys, listPastKeys, toBarKey } from '../input/bar-keys.ts'
 import { listHelpKeys } from '../input/help-keys.ts'
 import type { Notice, State } from '../state/state.ts'
+import { typesetterOf } from '../state/typesetting.ts'
 
 /** The last line of the screen while no prompt is open: the notice, else the keys that are useful here. */
 export function KeyBar(): ReactNode {

@@ -1,5 +1,4 @@
 import { TITLE_COLUMN, titleWidth } from '../components/area.ts'
-import { typesetterOf } from '../components/text/typesetter.ts'
 import type { PlacedDetail, PlacedPanel } from '../screens/panels/panel.ts'
 import { tabAt } from '../screens/panels/panel-title.ts'
 import type { ClickableRows } from '../screens/panels/use-list.ts'
@@ -9,6 +8,7 @@ import type { MouseTarget } from '../state/event.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { isTerminalTooSmall } from '../state/terminal-size.ts'
+import { typesetterOf } from '../state/typesetting.ts'
 import { layoutHeader } from './header.tsx'
 import { layoutDashboard } from './layout-dashboard.ts'
 

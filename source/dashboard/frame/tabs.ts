@@ -1,13 +1,13 @@
 import { sum } from '../../basics/amounts.ts'
 import { capitalise } from '../../basics/text.ts'
-import { type Row, span, textOfRow } from '../components/text/row.ts'
-import { typesetterOf } from '../components/text/typesetter.ts'
-import { KEY, QUIET, selectedLook } from '../components/theme/theme.ts'
+import { type Row, span, textOfRow } from '../../text/row.ts'
+import { KEY, QUIET, selectedLook } from '../../text/theme/theme.ts'
 import { listCrumbs } from '../features/navigation/crumbs.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { MouseTarget } from '../state/event.ts'
 import { findKeyName } from '../state/key-hints.ts'
 import type { State } from '../state/state.ts'
+import { typesetterOf } from '../state/typesetting.ts'
 
 /** A part of the tabs. `target`: where a click on it leads. */
 export type TabPart = { readonly row: Row; readonly target: MouseTarget | null }

@@ -1,6 +1,6 @@
 import { UPGRADE_ALL_NODES } from '../../operations/maintenance/built-in-commands.ts'
-import { type Row, span } from '../components/text/row.ts'
-import { STRONG } from '../components/theme/theme.ts'
+import { type Row, span } from '../../text/row.ts'
+import { STRONG } from '../../text/theme/theme.ts'
 import { findActiveBinding } from '../features/navigation/active-keys.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { PromptCommand } from '../state/action.ts'

@@ -1,13 +1,13 @@
+import { joinRows, type Row, span, textOfRow } from '../../text/row.ts'
+import { QUIET } from '../../text/theme/theme.ts'
 import { slotLegend } from '../components/slots/slots.tsx'
-import { joinRows, type Row, span, textOfRow } from '../components/text/row.ts'
-import { typesetterOf } from '../components/text/typesetter.ts'
-import { QUIET } from '../components/theme/theme.ts'
 import { signSpan } from '../features/history/past-bar.tsx'
 import { PAST_SIGNS } from '../features/history/past-cells.ts'
 import { activeKeyGroups } from '../features/navigation/active-keys.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
 import { KEY_GROUP_TITLES, type KeyGroup } from '../state/key-groups.ts'
 import type { State } from '../state/state.ts'
+import { typesetterOf } from '../state/typesetting.ts'
 import { PROMPT_COMMANDS } from './commands.ts'
 import {
   BLANK_HELP_LINE,

@@ -1,4 +1,5 @@
 import { MINUTE_MS } from '../../basics/time-units.ts'
+import { THEME_NAMES } from '../../text/theme/themes.ts'
 import { scaleStart } from '../components/slots/time-scale.ts'
 import { findShownScale } from '../screens/place-panels.ts'
 import type { PromptCommand } from '../state/action.ts'
@@ -7,7 +8,7 @@ import { swarmNow } from '../state/clock.ts'
 import { stay } from '../state/effect.ts'
 import { DEFAULT_PREFERENCES } from '../state/initial-state.ts'
 import { isMeasuring } from '../state/node-reports.ts'
-import { type Preferences, type State, THEME_NAMES } from '../state/state.ts'
+import type { Preferences, State } from '../state/state.ts'
 import { fixedWindowMs, formatTimeWindow } from '../state/time-window.ts'
 
 export const PREFERENCE_COMMANDS: readonly PromptCommand[] = [

@@ -1,4 +1,5 @@
 import { NO_INVENTORY } from '../../swarm/cluster/inventory.ts'
+import { PLAIN_TERMINAL } from '../../text/theme/terminal.ts'
 import { NO_MAINTENANCE } from './maintenance.ts'
 import { NO_NODE_REPORTS } from './node-reports.ts'
 import { NO_NODE_REQUESTS } from './node-requests.ts'
@@ -6,7 +7,6 @@ import { NO_OPERATIONS } from './operations.ts'
 import { OVERVIEW, screenKey, type View } from './screen.ts'
 import type { Preferences, RecoveryState, Settings, SimulationState, State } from './state.ts'
 import { NO_TASK_HISTORY } from './task-history.ts'
-import { PLAIN_TERMINAL } from './terminal.ts'
 
 /** The state at the start, with the first reading due at once. `now`: milliseconds since 1970. */
 export function createInitialState(options: {

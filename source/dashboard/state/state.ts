@@ -7,6 +7,8 @@ import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import type { ForcedCluster } from '../../swarm/cluster/recovery.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
 import type { KnownFault } from '../../swarm/network/known-faults.ts'
+import type { Terminal } from '../../text/theme/terminal.ts'
+import type { ThemeName } from '../../text/theme/themes.ts'
 import type { EditDraft, FormValues, OpenForm } from './form.ts'
 import type { DatedInventory } from './inventory.ts'
 import type { KeyBinding } from './key-bindings.ts'
@@ -29,7 +31,6 @@ import type { OperationsState } from './operations.ts'
 import type { Polling } from './polling.ts'
 import type { View } from './screen.ts'
 import type { TaskHistory } from './task-history.ts'
-import type { Terminal } from './terminal.ts'
 import type { TerminalSize } from './terminal-size.ts'
 import type { WhatIf } from './what-if.ts'
 
@@ -172,11 +173,6 @@ export type Preferences = {
   /** Whether the overview reads CPU and memory from the nodes. `null`: only in a small simulation. */
   readonly isMeasuring: boolean | null
 }
-
-export type ThemeName = (typeof THEME_NAMES)[number]
-
-/** `safe` is the default: it does not rely on the difference between red and green. */
-export const THEME_NAMES = ['safe', 'dark', 'light', 'high-contrast'] as const
 
 /**
  * How long a host has for its first reading before it is pinged, and then for the answer to the ping. Both times are

@@ -1,5 +1,5 @@
+import type { Depth, Terminal } from '../../text/theme/terminal.ts'
 import type { Options } from '../runtime/options.ts'
-import type { Depth, Terminal } from '../state/terminal.ts'
 
 type ColourfulStream = { readonly getColorDepth?: (environment?: object) => number }
 

@@ -1,7 +1,7 @@
 import { formatDuration } from '../../basics/durations.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
-import { toPrintableCommand } from '../components/text/command.ts'
+import { toPrintableCommand } from '../../text/command.ts'
 import type { RecordingStatus, State } from '../state/state.ts'
 
 /**

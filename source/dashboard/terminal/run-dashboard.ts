@@ -9,7 +9,7 @@ import {
 } from '../../basics/exit-codes.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { visibleText } from '../../basics/visible-text.ts'
-import { toPrintableCommand } from '../components/text/command.ts'
+import { toPrintableCommand } from '../../text/command.ts'
 import { explainFailure } from '../features/connection/explain-failure.ts'
 import type { Connection } from '../runtime/connect.ts'
 import { watchMemory } from '../runtime/limit-memory.ts'

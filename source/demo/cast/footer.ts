@@ -1,9 +1,9 @@
 import { cutToWidth, textWidth } from '../../basics/cells.ts'
 import { visibleText } from '../../basics/visible-text.ts'
-import { span, textOfRow } from '../../dashboard/components/text/row.ts'
-import { wrapRow } from '../../dashboard/components/text/wrap.ts'
 import { formatKey } from '../../dashboard/state/key-groups.ts'
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
+import { span, textOfRow } from '../../text/row.ts'
+import { wrapRow } from '../../text/wrap.ts'
 import type { AddCastEvent, CastEvent } from './cast.ts'
 
 export const FOOTER_ROWS = 2

@@ -1,7 +1,7 @@
 import { parseBoolean } from '../../basics/amounts.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
-import { THEME_NAMES } from '../../dashboard/state/state.ts'
 import { MAX_SPEED, MIN_SPEED } from '../../swarm/api/simulation.ts'
+import { THEME_NAMES } from '../../text/theme/themes.ts'
 import {
   compileWaitPattern,
   findEntry,

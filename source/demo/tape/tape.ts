@@ -1,4 +1,4 @@
-import type { ThemeName } from '../../dashboard/state/state.ts'
+import type { ThemeName } from '../../text/theme/themes.ts'
 import type { OutputKind } from '../output-files.ts'
 import { DEFAULT_PIXEL_SETTINGS, type PixelSettings } from '../pixels/picture-layout.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Bar } from '../../../source/dashboard/components/bar.tsx'
-import { span } from '../../../source/dashboard/components/text/row.ts'
+import { span } from '../../../source/text/row.ts'
 import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const CASES = [

@@ -4,7 +4,7 @@ import { Box } from 'ink'
 import stringWidth from 'string-width'
 import { Card } from '../../../source/dashboard/components/card.tsx'
 import { Lines } from '../../../source/dashboard/components/line.tsx'
-import { span } from '../../../source/dashboard/components/text/row.ts'
+import { span } from '../../../source/text/row.ts'
 import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 /** A card with `count` lines over a screen that is full of one character. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Columns } from '../../../source/dashboard/components/columns.tsx'
 import { Line, Lines } from '../../../source/dashboard/components/line.tsx'
-import { span } from '../../../source/dashboard/components/text/row.ts'
+import { span } from '../../../source/text/row.ts'
 import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const linesOf = (widths: readonly number[], gap = 0) =>

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { meterRow } from '../../../source/dashboard/components/meter.ts'
-import { textOfRow } from '../../../source/dashboard/components/text/row.ts'
-import { typesetterOf } from '../../../source/dashboard/components/text/typesetter.ts'
-import { GOOD } from '../../../source/dashboard/components/theme/theme.ts'
+import { typesetterOf } from '../../../source/dashboard/state/typesetting.ts'
+import { textOfRow } from '../../../source/text/row.ts'
+import { GOOD } from '../../../source/text/theme/theme.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { withTerminal } from '../../helpers/rendering/frame.tsx'
 

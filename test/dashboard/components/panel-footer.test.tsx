@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Line } from '../../../source/dashboard/components/line.tsx'
 import { Panel, useFooter } from '../../../source/dashboard/components/panel.tsx'
-import { span } from '../../../source/dashboard/components/text/row.ts'
+import { span } from '../../../source/text/row.ts'
 import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 test('the footer is below the border and counts towards the height', () => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Line } from '../../../source/dashboard/components/line.tsx'
 import { Panel } from '../../../source/dashboard/components/panel.tsx'
-import { span } from '../../../source/dashboard/components/text/row.ts'
 import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
+import { span } from '../../../source/text/row.ts'
 import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const panel = (props, ...texts: string[]) => (

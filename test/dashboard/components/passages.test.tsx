@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Paragraph, Passages, ScrolledPassages } from '../../../source/dashboard/components/passages.tsx'
-import { BLANK_LINE } from '../../../source/dashboard/components/text/passage.ts'
-import { createTypesetter } from '../../../source/dashboard/components/text/typesetter.ts'
+import { BLANK_LINE } from '../../../source/text/passage.ts'
+import { createTypesetter } from '../../../source/text/typesetter.ts'
 import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const COMMAND = 'docker node promote worker-in-zone-a worker-in-zone-b'

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type TaskCounts, taskSignsRow } from '../../../source/dashboard/components/task-signs.ts'
-import { textOfRow } from '../../../source/dashboard/components/text/row.ts'
-import { GLYPHS } from '../../../source/dashboard/components/theme/glyphs.ts'
+import { textOfRow } from '../../../source/text/row.ts'
+import { GLYPHS } from '../../../source/text/theme/glyphs.ts'
 
 const draw = (counts: TaskCounts, width: number, glyphs = GLYPHS.unicode) =>
   textOfRow(taskSignsRow(counts, glyphs, width))

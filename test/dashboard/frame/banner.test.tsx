@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { span } from '../../../source/dashboard/components/text/row.ts'
 import { Banner } from '../../../source/dashboard/frame/banner.tsx'
+import { span } from '../../../source/text/row.ts'
 import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 test('the banner is one line with a warning sign', () => {

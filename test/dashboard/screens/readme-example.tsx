@@ -2,13 +2,13 @@ import type { ReactNode } from 'react'
 import { memoize } from '../../../source/basics/memoize.ts'
 import { Panel } from '../../../source/dashboard/components/panel.tsx'
 import { Table } from '../../../source/dashboard/components/table/table.tsx'
-import { span } from '../../../source/dashboard/components/text/row.ts'
-import { STRONG } from '../../../source/dashboard/components/theme/theme.ts'
 import type { PanelDefinition, PaneProps } from '../../../source/dashboard/screens/panels/panel.ts'
 import { useTable } from '../../../source/dashboard/screens/panels/use-list.ts'
 import { screenOf } from '../../../source/dashboard/state/screen.ts'
 import type { ClusterService } from '../../../source/swarm/cluster/cluster.ts'
 import { formatServicePorts } from '../../../source/swarm/cluster/docker-format.ts'
+import { span } from '../../../source/text/row.ts'
+import { STRONG } from '../../../source/text/theme/theme.ts'
 
 export const PORTS: PanelDefinition<ClusterService, 'ports'> = {
   name: 'ports',

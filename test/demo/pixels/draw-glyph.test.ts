@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { GLYPHS } from '../../../source/dashboard/components/theme/glyphs.ts'
 import { EMPTY_CELL } from '../../../source/demo/cast/headless-screen.ts'
 import { countInkShades, drawGlyph } from '../../../source/demo/pixels/draw-glyph.ts'
 import { DEFAULT_PIXEL_SETTINGS, layOutPicture } from '../../../source/demo/pixels/picture-layout.ts'
+import { GLYPHS } from '../../../source/text/theme/glyphs.ts'
 
 const cellOf = fontSize => layOutPicture({ columns: 1, rows: 1 }, { ...DEFAULT_PIXEL_SETTINGS, fontSize }).cell
 const glyphOf = (text, more = {}, fontSize = 26) => drawGlyph({ ...EMPTY_CELL, text, ...more }, cellOf(fontSize))

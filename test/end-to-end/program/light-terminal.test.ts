@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { THEMES } from '../../../source/dashboard/components/theme/themes.ts'
+import { THEMES } from '../../../source/text/theme/themes.ts'
 import { STILL_SWARM, swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 

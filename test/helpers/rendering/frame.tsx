@@ -3,7 +3,7 @@ import { Dashboard } from '../../../source/dashboard/app.tsx'
 import { loadCharts } from '../../../source/dashboard/components/chart/load-charts.ts'
 import { withUi } from '../../../source/dashboard/state/change-state.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import type { Charset, Depth, Terminal } from '../../../source/dashboard/state/terminal.ts'
+import type { Charset, Depth, Terminal } from '../../../source/text/theme/terminal.ts'
 
 // Otherwise a frame would depend on whether an earlier test has shown a chart.
 await loadCharts()

@@ -1,4 +1,4 @@
-import { THEMES } from '../../../source/dashboard/components/theme/themes.ts'
+import { THEMES } from '../../../source/text/theme/themes.ts'
 import type { Terminal } from './terminal.ts'
 
 export type Shown = string | RegExp | ((screen: string) => boolean)

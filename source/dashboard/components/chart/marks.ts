@@ -1,6 +1,6 @@
-import { type Row, span } from '../text/row.ts'
-import type { Typesetter } from '../text/typesetter.ts'
-import type { Look } from '../theme/theme.ts'
+import { type Row, span } from '../../../text/row.ts'
+import type { Look } from '../../../text/theme/theme.ts'
+import type { Typesetter } from '../../../text/typesetter.ts'
 
 /** An event in a column of a chart. `labels`: the longest first. */
 export type Mark = {

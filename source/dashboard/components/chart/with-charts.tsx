@@ -1,6 +1,6 @@
 import { createContext, type ReactNode, use } from 'react'
+import { DANGER, QUIET } from '../../../text/theme/theme.ts'
 import { Line } from '../line.tsx'
-import { DANGER, QUIET } from '../theme/theme.ts'
 import { type Charts, loadedCharts } from './load-charts.ts'
 
 /** Shows its children when blessed-contrib is loaded, which all charts need. */

@@ -1,10 +1,10 @@
 import type { RemedyAction } from '../../../operations/remedies/remedy.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
+import { type Row, type Span, span, textOfRow } from '../../../text/row.ts'
+import type { Glyphs } from '../../../text/theme/glyphs.ts'
+import { FAINT, KEY, type Look, PLAIN, STRONG, taskStateLook } from '../../../text/theme/theme.ts'
 import type { ScreenRef } from '../../state/screen.ts'
-import { type Row, type Span, span, textOfRow } from '../text/row.ts'
-import type { Glyphs } from '../theme/glyphs.ts'
-import { FAINT, KEY, type Look, PLAIN, STRONG, taskStateLook } from '../theme/theme.ts'
 
 /** A line on a page about one object. Texts may be untrusted. */
 export type Fact = {

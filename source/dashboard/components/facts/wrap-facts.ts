@@ -1,8 +1,8 @@
 import { textWidth } from '../../../basics/cells.ts'
+import { type Row, span } from '../../../text/row.ts'
+import { KEY, QUIET } from '../../../text/theme/theme.ts'
+import type { Typesetter } from '../../../text/typesetter.ts'
 import { listWidth } from '../table/list-size.ts'
-import { type Row, span } from '../text/row.ts'
-import type { Typesetter } from '../text/typesetter.ts'
-import { KEY, QUIET } from '../theme/theme.ts'
 import { type Fact, partsRow } from './fact.ts'
 
 /** The rows of each fact in a panel of this width. `canAct`: the bullet of a fact with an action stands out. */

@@ -1,6 +1,6 @@
-import type { Depth } from '../../state/terminal.ts'
-import { type Row, type Span, span } from '../text/row.ts'
-import { type Look, PLAIN } from '../theme/theme.ts'
+import { type Row, type Span, span } from '../../../text/row.ts'
+import type { Depth } from '../../../text/theme/terminal.ts'
+import { type Look, PLAIN } from '../../../text/theme/theme.ts'
 
 /**
  * Applies the SGR sequences of a log line: 16, 256 and 24-bit colours, bold, dim and inverse. Each colour becomes the

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
+import { type Row, span } from '../../../text/row.ts'
+import { KEY, type Look, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { usePalette, useTypesetter, useWidth } from '../contexts.ts'
 import { Lines } from '../line.tsx'
-import { type Row, span } from '../text/row.ts'
-import { KEY, type Look, QUIET, WARNING } from '../theme/theme.ts'
 import { parseAnsiColours, plainText } from './ansi-colours.ts'
 
 export type ShownLogLine = {

@@ -3,9 +3,9 @@ import { textWidth } from '../../../basics/cells.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import { hasRunningPhase, type TaskLife } from '../../../swarm/life/task-life.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
-import { mergeSpans, type Row, type Span, span } from '../text/row.ts'
-import type { Glyphs } from '../theme/glyphs.ts'
-import { DANGER, GOOD, KEY, type Look, OLD_VERSIONS, QUIET, WARNING } from '../theme/theme.ts'
+import { mergeSpans, type Row, type Span, span } from '../../../text/row.ts'
+import type { Glyphs } from '../../../text/theme/glyphs.ts'
+import { DANGER, GOOD, KEY, type Look, OLD_VERSIONS, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import type { TimeLineCell } from './time-line.ts'
 
 /** A version of a service. `name`: its tag. `age`: 0 for the version in the spec, 1 for the one before. */

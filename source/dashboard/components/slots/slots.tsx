@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { sum } from '../../../basics/amounts.ts'
+import { type Row, span } from '../../../text/row.ts'
+import type { Glyphs } from '../../../text/theme/glyphs.ts'
+import { DANGER, GOOD, type Look, OLD_VERSIONS, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { useTypesetter } from '../contexts.ts'
 import { ListRow } from '../table/list.tsx'
-import { type Row, span } from '../text/row.ts'
-import type { Glyphs } from '../theme/glyphs.ts'
-import { DANGER, GOOD, type Look, OLD_VERSIONS, QUIET, WARNING } from '../theme/theme.ts'
 
 /** The widths of the parts of a slot's row. A part of width 0 is left out. */
 export type SlotColumns = Readonly<Record<'service' | 'number' | 'node' | 'bar' | 'status', number>>

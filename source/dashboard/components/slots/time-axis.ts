@@ -1,7 +1,7 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
-import { type Row, type Span, span } from '../text/row.ts'
-import type { Glyphs } from '../theme/glyphs.ts'
-import { QUIET } from '../theme/theme.ts'
+import { type Row, type Span, span } from '../../../text/row.ts'
+import type { Glyphs } from '../../../text/theme/glyphs.ts'
+import { QUIET } from '../../../text/theme/theme.ts'
 import { scaleStart, type TimeScale } from './time-scale.ts'
 
 type AxisOptions = {

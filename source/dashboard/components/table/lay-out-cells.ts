@@ -1,8 +1,8 @@
 import { textWidth } from '../../../basics/cells.ts'
 import { lazy, memoize } from '../../../basics/memoize.ts'
-import { joinRows, type Row, type Span, span } from '../text/row.ts'
-import type { Typesetter } from '../text/typesetter.ts'
-import { QUIET } from '../theme/theme.ts'
+import { joinRows, type Row, type Span, span } from '../../../text/row.ts'
+import { QUIET } from '../../../text/theme/theme.ts'
+import type { Typesetter } from '../../../text/typesetter.ts'
 import type { Window } from './list-size.ts'
 import {
   COLUMN_GAP,

@@ -1,9 +1,9 @@
 import { Box } from 'ink'
 import { createContext, type ReactNode, use } from 'react'
+import { type Row, span } from '../../../text/row.ts'
+import { KEY, QUIET, selectedLook } from '../../../text/theme/theme.ts'
 import { useGlyphs, useWidth } from '../contexts.ts'
 import { Line } from '../line.tsx'
-import { type Row, span } from '../text/row.ts'
-import { KEY, QUIET, selectedLook } from '../theme/theme.ts'
 import { MARKER_COLUMNS, type Window } from './list-size.ts'
 
 export type ListProps<T> = {

@@ -1,9 +1,9 @@
 import { sum } from '../../../basics/amounts.ts'
 import { textWidth } from '../../../basics/cells.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
-import { findTag } from '../text/cut-name.ts'
-import { type Row, type Span, textOfRow } from '../text/row.ts'
-import type { Typesetter } from '../text/typesetter.ts'
+import { findTag } from '../../../text/cut-name.ts'
+import { type Row, type Span, textOfRow } from '../../../text/row.ts'
+import type { Typesetter } from '../../../text/typesetter.ts'
 
 /** A column of a table. */
 export type TableColumn<T> = {

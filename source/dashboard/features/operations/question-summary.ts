@@ -1,10 +1,10 @@
 import { formatCount } from '../../../basics/text.ts'
 import { type Consequence, isNote } from '../../../operations/consequences/consequence.ts'
 import { isRisk } from '../../../operations/risks/risk.ts'
+import type { Passage, Prose } from '../../../text/passage.ts'
+import { weightLook } from '../../../text/theme/theme.ts'
 import { levelSign } from '../../components/level.ts'
 import type { CountRows } from '../../components/passages.tsx'
-import type { Passage, Prose } from '../../components/text/passage.ts'
-import { weightLook } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
 

@@ -1,12 +1,12 @@
 import { formatOperation } from '../../../operations/operation.ts'
-import { type Row, span } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
-import { QUIET, weightLook } from '../../components/theme/theme.ts'
+import { type Row, span } from '../../../text/row.ts'
+import { QUIET, weightLook } from '../../../text/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
 import { isInPause } from '../../state/journal.ts'
 import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 
 /** If a command does not fit, the name of its operation replaces it: a part of a command would be another command. */
 export function entryRow(state: State, entry: JournalEntry, gap: string, width: number): Row {

@@ -1,5 +1,5 @@
 import type { ObjectKind } from '../../../swarm/api/references.ts'
-import { type Row, textOfRow } from '../../components/text/row.ts'
+import { type Row, textOfRow } from '../../../text/row.ts'
 import type { DocumentOptions } from '../../state/screen.ts'
 
 /** A line of an inspected object, in YAML or JSON. */

@@ -1,5 +1,5 @@
-import { type Row, span } from '../../components/text/row.ts'
-import { FIELD, QUIET } from '../../components/theme/theme.ts'
+import { type Row, span } from '../../../text/row.ts'
+import { FIELD, QUIET } from '../../../text/theme/theme.ts'
 import { childPath, type DocumentLine } from './document.ts'
 import type { DocumentValue, MaskedDocument } from './mask-document.ts'
 import { formatFoldedValue, isContainer, sizeOf } from './yaml-lines.ts'

@@ -1,6 +1,6 @@
 import { formatCount } from '../../../basics/text.ts'
-import { type Row, type Span, span } from '../../components/text/row.ts'
-import { FIELD, QUIET } from '../../components/theme/theme.ts'
+import { type Row, type Span, span } from '../../../text/row.ts'
+import { FIELD, QUIET } from '../../../text/theme/theme.ts'
 import { childPath, type DocumentLine } from './document.ts'
 import type { DocumentValue, MaskedDocument } from './mask-document.ts'
 

@@ -1,5 +1,5 @@
-import type { Passage } from '../../components/text/passage.ts'
-import { DANGER, GOOD, KEY, type Look, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import type { Passage } from '../../../text/passage.ts'
+import { DANGER, GOOD, KEY, type Look, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
 

@@ -3,16 +3,9 @@ import type { ReactNode } from 'react'
 import { capitalise } from '../../../basics/text.ts'
 import { type CheckKind, isNodeUp, type NodeCheck } from '../../../operations/maintenance/maintenance.ts'
 import { formatAvailability } from '../../../swarm/cluster/docker-format.ts'
-import { type Area, BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
-import { useDashboardState } from '../../components/contexts.ts'
-import { levelSign } from '../../components/level.ts'
-import { Panel } from '../../components/panel.tsx'
-import { Passages } from '../../components/passages.tsx'
-import { Table } from '../../components/table/table.tsx'
-import { BLANK_LINE, type Passage } from '../../components/text/passage.ts'
-import { type Row, type Span, span } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
-import type { Glyphs } from '../../components/theme/glyphs.ts'
+import { BLANK_LINE, type Passage } from '../../../text/passage.ts'
+import { type Row, type Span, span } from '../../../text/row.ts'
+import type { Glyphs } from '../../../text/theme/glyphs.ts'
 import {
   availabilityLook,
   DANGER,
@@ -24,9 +17,16 @@ import {
   QUIET,
   STRONG,
   WARNING,
-} from '../../components/theme/theme.ts'
+} from '../../../text/theme/theme.ts'
+import { type Area, BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { levelSign } from '../../components/level.ts'
+import { Panel } from '../../components/panel.tsx'
+import { Passages } from '../../components/passages.tsx'
+import { Table } from '../../components/table/table.tsx'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 import { drawRole } from '../nodes/manager-status.ts'
 import { drawTaskCount } from '../nodes/nodes.tsx'
 import type { CellContext } from '../panels/column.ts'

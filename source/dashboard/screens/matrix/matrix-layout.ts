@@ -1,5 +1,5 @@
 import { memoize } from '../../../basics/memoize.ts'
-import { listSharedStarts, measureWidest } from '../../components/text/cut-name.ts'
+import { listSharedStarts, measureWidest } from '../../../text/cut-name.ts'
 
 /** The widths of the matrix, in cells. */
 export type MatrixLayout = {

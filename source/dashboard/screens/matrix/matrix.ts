@@ -8,10 +8,11 @@ import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import type { TaskActivity } from '../../../swarm/rules/task-activity.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
-import { dropDomain } from '../../components/text/short-names.ts'
-import { type Typesetter, typesetterOf } from '../../components/text/typesetter.ts'
+import { dropDomain } from '../../../text/short-names.ts'
+import type { Typesetter } from '../../../text/typesetter.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 import { layoutMatrix, type MatrixLayout } from './matrix-layout.ts'
 
 /**

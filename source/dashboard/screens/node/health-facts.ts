@@ -9,9 +9,9 @@ import {
   type NodeHealth,
 } from '../../../swarm/nodes/health.ts'
 import type { NodeAdvice } from '../../../swarm/nodes/node-problem.ts'
+import { span } from '../../../text/row.ts'
+import { PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { commandLine, type Fact, fact, heading } from '../../components/facts/fact.ts'
-import { span } from '../../components/text/row.ts'
-import { PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 
 const NOT_REPORTED = span('not reported', QUIET)
 

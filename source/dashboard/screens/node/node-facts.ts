@@ -19,8 +19,7 @@ import { decideActivity } from '../../../swarm/rules/task-activity.ts'
 import { holdsResources } from '../../../swarm/rules/task-states.ts'
 import { readNodeDetails } from '../../../swarm/snapshot/node.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
-import { type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
-import { span } from '../../components/text/row.ts'
+import { span } from '../../../text/row.ts'
 import {
   CPU_LOOK,
   DANGER,
@@ -32,7 +31,8 @@ import {
   QUIET,
   STRONG,
   WARNING,
-} from '../../components/theme/theme.ts'
+} from '../../../text/theme/theme.ts'
+import { type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { isStale } from '../../state/last-known.ts'

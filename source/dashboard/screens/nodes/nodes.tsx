@@ -7,14 +7,8 @@ import type { ApiSimulation } from '../../../swarm/api/simulation.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { formatAvailability, formatLabels, formatPlatform } from '../../../swarm/cluster/docker-format.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
-import { useDashboardState } from '../../components/contexts.ts'
-import { meterRow } from '../../components/meter.ts'
-import { Panel, useFooter } from '../../components/panel.tsx'
-import { MEASURED_ROWS } from '../../components/table/place-columns.ts'
-import { Table } from '../../components/table/table.tsx'
-import type { Passage } from '../../components/text/passage.ts'
-import { addMargins, type Row, type Span, span } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
+import type { Passage } from '../../../text/passage.ts'
+import { addMargins, type Row, type Span, span } from '../../../text/row.ts'
 import {
   availabilityLook,
   CPU_LOOK,
@@ -24,11 +18,17 @@ import {
   QUIET,
   STRONG,
   WARNING,
-} from '../../components/theme/theme.ts'
+} from '../../../text/theme/theme.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { meterRow } from '../../components/meter.ts'
+import { Panel, useFooter } from '../../components/panel.tsx'
+import { MEASURED_ROWS } from '../../components/table/place-columns.ts'
+import { Table } from '../../components/table/table.tsx'
 import { withShownCounts } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 import type { CellContext, Column } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, labelField, listRows } from '../panels/rows.ts'

@@ -1,8 +1,8 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { type Row, span } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
-import { QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { type Row, span } from '../../../text/row.ts'
+import { QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 import { formatTrackedProgress, type TrackedOperation } from './tracked-operations.ts'
 
 /** `drain w1 [####......] 3 of 5 tasks moved 12 s`, for a sequence `drain w1 and w2 step 1/2 …`. */

@@ -1,8 +1,7 @@
+import { joinRows, type Row, type Span, span } from '../../../text/row.ts'
+import { dropDomain } from '../../../text/short-names.ts'
+import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import type { Area } from '../../components/area.ts'
-import { joinRows, type Row, type Span, span } from '../../components/text/row.ts'
-import { dropDomain } from '../../components/text/short-names.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
-import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import {
   isQuorumOutdated,
   type KnownManager,
@@ -11,6 +10,7 @@ import {
   mayVote,
 } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 
 /**
  * Names all managers: `★ m1 leader ─ ● m2 · ✗ m3 unreachable`. If they do not fit, the names get shorter, and then only

@@ -1,5 +1,5 @@
+import type { Row, Span } from '../../../text/row.ts'
 import type { TableColumn } from '../../components/table/place-columns.ts'
-import type { Row, Span } from '../../components/text/row.ts'
 import type { State } from '../../state/state.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { maskSetting } from '../../../swarm/masking/masking.ts'
+import { span } from '../../../text/row.ts'
+import { QUIET } from '../../../text/theme/theme.ts'
 import { type Fact, heading } from '../../components/facts/fact.ts'
-import { span } from '../../components/text/row.ts'
-import { QUIET } from '../../components/theme/theme.ts'
 
 /** A section with one line for each label. Empty if there are none. */
 export function labelFacts(title: string, labels: Readonly<Record<string, string>>): readonly Fact[] {

@@ -1,8 +1,8 @@
-import { joinRows, type Row, span } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
-import { QUIET, titleLook, WARNING } from '../../components/theme/theme.ts'
+import { joinRows, type Row, span } from '../../../text/row.ts'
+import { QUIET, titleLook, WARNING } from '../../../text/theme/theme.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 import type { PanelDefinition, PlacedPanel } from './panel.ts'
 import { findFilter, listRows } from './rows.ts'
 

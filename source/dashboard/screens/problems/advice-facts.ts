@@ -1,9 +1,9 @@
 import { findRemedyAction, listWarnings, type Remedy } from '../../../operations/remedies/remedy.ts'
 import type { FaultLine } from '../../../swarm/network/explain-fault.ts'
+import { type Row, span } from '../../../text/row.ts'
+import { type Look, QUIET, STRONG, weightLook } from '../../../text/theme/theme.ts'
 import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
 import { drawLevel } from '../../components/level.ts'
-import { type Row, span } from '../../components/text/row.ts'
-import { type Look, QUIET, STRONG, weightLook } from '../../components/theme/theme.ts'
 
 /** The first line of a finding, a network fault or an effect of an outage. */
 export const troubleHeading = (id: string, look: Look, text: string): Fact => ({

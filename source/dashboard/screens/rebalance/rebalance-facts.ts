@@ -8,10 +8,10 @@ import {
   type RebalanceRow,
 } from '../../../operations/rebalance/suggest-rebalance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { span } from '../../../text/row.ts'
+import { GOOD, PLAIN, STRONG, weightLook } from '../../../text/theme/theme.ts'
 import { commandLine, type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
 import { drawLevel } from '../../components/level.ts'
-import { span } from '../../components/text/row.ts'
-import { GOOD, PLAIN, STRONG, weightLook } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { factsPanel } from '../panels/facts-panel.tsx'

@@ -8,12 +8,12 @@ import {
   suggestRebalance,
   UNCHANGED_SUGGESTIONS,
 } from '../../../operations/rebalance/suggest-rebalance.ts'
+import { span } from '../../../text/row.ts'
+import { GOOD, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { ListRow } from '../../components/table/list.tsx'
 import { Table } from '../../components/table/table.tsx'
-import { span } from '../../components/text/row.ts'
-import { GOOD, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'

@@ -1,5 +1,5 @@
-import { span } from '../../components/text/row.ts'
-import { PLAIN, QUIET } from '../../components/theme/theme.ts'
+import { span } from '../../../text/row.ts'
+import { PLAIN, QUIET } from '../../../text/theme/theme.ts'
 import type { Column } from '../panels/column.ts'
 
 /** The services that use an object. If there are more than three, their number comes first. `null`: unknown. */

@@ -1,9 +1,9 @@
 import { formatCount } from '../../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { evaluatePlacement } from '../../../swarm/cluster/placement.ts'
+import { span } from '../../../text/row.ts'
+import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import { type Fact, type FactLine, fact, factList, heading } from '../../components/facts/fact.ts'
-import { span } from '../../components/text/row.ts'
-import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 
 /** The nodes that match each constraint of a service, and those that match all. */
 export function placementFacts({ service }: ClusterService, { nodes }: Cluster): readonly Fact[] {

@@ -16,6 +16,8 @@ import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import type { Resources } from '../../../swarm/snapshot/node.ts'
 import { type FileReference, type Port, type Service, stackOf } from '../../../swarm/snapshot/service.ts'
 import type { HealthCheck, ServiceSettings, UpdateSettings } from '../../../swarm/snapshot/service-settings.ts'
+import { span } from '../../../text/row.ts'
+import { PLAIN, QUIET, STRONG } from '../../../text/theme/theme.ts'
 import {
   type Fact,
   type FactLine,
@@ -25,8 +27,6 @@ import {
   heading,
   imageFact,
 } from '../../components/facts/fact.ts'
-import { span } from '../../components/text/row.ts'
-import { PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'

@@ -1,6 +1,6 @@
 import type { ApiLoad } from '../../../swarm/api/simulation.ts'
-import { joinRows, type Row, span } from '../../components/text/row.ts'
-import { DANGER, QUIET } from '../../components/theme/theme.ts'
+import { joinRows, type Row, span } from '../../../text/row.ts'
+import { DANGER, QUIET } from '../../../text/theme/theme.ts'
 import type { State } from '../../state/state.ts'
 import { formatRate, measureFailureRate } from '../../state/trends.ts'
 

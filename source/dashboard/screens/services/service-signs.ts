@@ -3,12 +3,12 @@ import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
 import { findUpdateSlots } from '../../../swarm/cluster/update-progress.ts'
 import { decideActivity } from '../../../swarm/rules/task-activity.ts'
+import type { Row } from '../../../text/row.ts'
 import { countSigns, type SignKind, type TaskCounts, taskSignsRow } from '../../components/task-signs.ts'
-import type { Row } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
 import { findStoppedNodes } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 
 /** A sign for each slot of a service. */
 export function drawServiceSigns(state: State, entry: ClusterService, width: number): Row {

@@ -4,9 +4,9 @@ import { findPlacementObstacle, findPlacementObstacles } from '../../../swarm/cl
 import { readTaskNeeds } from '../../../swarm/cluster/scheduler-view.ts'
 import type { TaskNeeds } from '../../../swarm/rules/scheduler-filters.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
+import { span } from '../../../text/row.ts'
+import { QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import type { Fact } from '../../components/facts/fact.ts'
-import { span } from '../../components/text/row.ts'
-import { QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { SlotContext } from './slot-context.ts'
 

@@ -1,9 +1,9 @@
 import { BORDER_ROWS } from '../../components/area.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { wrapFacts } from '../../components/facts/wrap-facts.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
 import type { State } from '../../state/state.ts'
 import { bodySize } from '../../state/terminal-size.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 
 /** A border, the headings and one task. */
 export const MIN_TASKS_HEIGHT = 4

@@ -22,12 +22,12 @@ import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
-import { type Row, span } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
-import { downReasonLook, PLAIN, QUIET, taskStateLook, WARNING } from '../../components/theme/theme.ts'
+import { type Row, span } from '../../../text/row.ts'
+import { downReasonLook, PLAIN, QUIET, taskStateLook, WARNING } from '../../../text/theme/theme.ts'
 import { findKnownUntil, findStoppedNodes, formatLastKnownState } from '../../state/last-known.ts'
 import { findTaskLife } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 
 type ObservedSlot = { readonly service: ClusterService; readonly slot: Slot; readonly tasks: readonly ObservedTask[] }
 

@@ -3,13 +3,13 @@ import { formatShortDuration } from '../../../basics/durations.ts'
 import { adviseMemoryCgroup } from '../../../operations/remedies/remedies-for-nodes.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
+import type { Passage } from '../../../text/passage.ts'
+import { type Row, type Span, span } from '../../../text/row.ts'
+import { CPU_LOOK, MEMORY_LOOK, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { formatBars } from '../../components/chart/bars.ts'
-import type { Passage } from '../../components/text/passage.ts'
-import { type Row, type Span, span } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
-import { CPU_LOOK, MEMORY_LOOK, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { findAllHealth, findTaskUsage, lacksMemoryCgroup, readTaskUsage } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 
 /** As in `docker stats`, 100% is one core. */
 function formatCpu(nanoCpus: number): string {

@@ -20,15 +20,15 @@ import {
   type ServiceImpact,
   type WhatIfCase,
 } from '../../../operations/what-if/what-if-case.ts'
+import { addMargins, type Row, type Span, span } from '../../../text/row.ts'
+import { DANGER, GOOD, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { drawLevel } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
-import { addMargins, type Row, type Span, span } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
-import { DANGER, GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 import type { WhatIf } from '../../state/what-if.ts'
 import type { CellContext, Column } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'

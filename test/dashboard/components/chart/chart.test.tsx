@@ -5,9 +5,9 @@ import { Chart } from '../../../../source/dashboard/components/chart/chart.tsx'
 import { drawMarks } from '../../../../source/dashboard/components/chart/marks.ts'
 import { COUNT, fitAxis } from '../../../../source/dashboard/components/chart/value-axis.ts'
 import { WithCharts } from '../../../../source/dashboard/components/chart/with-charts.tsx'
-import { textOfRow } from '../../../../source/dashboard/components/text/row.ts'
-import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
-import { PLAIN } from '../../../../source/dashboard/components/theme/theme.ts'
+import { textOfRow } from '../../../../source/text/row.ts'
+import { PLAIN } from '../../../../source/text/theme/theme.ts'
+import { createTypesetter } from '../../../../source/text/typesetter.ts'
 import { renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 const typesetter = createTypesetter('unicode')

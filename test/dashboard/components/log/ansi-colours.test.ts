@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAnsiColours } from '../../../../source/dashboard/components/log/ansi-colours.ts'
-import type { Depth } from '../../../../source/dashboard/state/terminal.ts'
+import type { Depth } from '../../../../source/text/theme/terminal.ts'
 
 /** Formats each coloured part as `<31>text</>`. */
 function formatColours(text: string, depth: Depth = 256): string {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Log, type ShownLogLine } from '../../../../source/dashboard/components/log/log.tsx'
-import { PLAIN } from '../../../../source/dashboard/components/theme/theme.ts'
+import { PLAIN } from '../../../../source/text/theme/theme.ts'
 import { renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 const line = (text: string, fields: Partial<ShownLogLine> = {}): ShownLogLine => ({

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { placeSlotColumns, SlotRow, slotLegend } from '../../../../source/dashboard/components/slots/slots.tsx'
-import { span, textOfRow } from '../../../../source/dashboard/components/text/row.ts'
-import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
+import { span, textOfRow } from '../../../../source/text/row.ts'
+import { GLYPHS } from '../../../../source/text/theme/glyphs.ts'
 import { renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 /** A row of 30 cells after the columns of the pointer. */

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../../source/basics/time-units.ts'
 import { axisRow } from '../../../../source/dashboard/components/slots/time-axis.ts'
-import { span, textOfRow } from '../../../../source/dashboard/components/text/row.ts'
-import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
+import { span, textOfRow } from '../../../../source/text/row.ts'
+import { GLYPHS } from '../../../../source/text/theme/glyphs.ts'
 import { NOW } from '../../../helpers/builders/api.ts'
 
 /** Draws 45 cells that end at 12:00. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { List, type ListProps, ListRow, ListRows } from '../../../../source/dashboard/components/table/list.tsx'
-import { span } from '../../../../source/dashboard/components/text/row.ts'
+import { span } from '../../../../source/text/row.ts'
 import { renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 const list = (props: Partial<ListProps<string>> = {}) => (

@@ -5,8 +5,8 @@ import { MARKER_COLUMNS } from '../../../../source/dashboard/components/table/li
 import type { TableColumn } from '../../../../source/dashboard/components/table/place-columns.ts'
 import { measureColumns, placeColumns } from '../../../../source/dashboard/components/table/place-columns.ts'
 import { Table } from '../../../../source/dashboard/components/table/table.tsx'
-import { span } from '../../../../source/dashboard/components/text/row.ts'
-import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
+import { span } from '../../../../source/text/row.ts'
+import { createTypesetter } from '../../../../source/text/typesetter.ts'
 import { renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 type Thing = { readonly name: string; readonly count: number; readonly image: string; readonly port: string }

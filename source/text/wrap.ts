@@ -1,4 +1,4 @@
-import { splitGraphemes, takeCells, textWidth } from '../../../basics/cells.ts'
+import { splitGraphemes, takeCells, textWidth } from '../basics/cells.ts'
 import { mergeSpans, type Row, type Span, span } from './row.ts'
 
 export type WrapRules = {

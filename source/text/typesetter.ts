@@ -1,14 +1,12 @@
-import { cutEnd, cutMiddle, cutStart, dropCells, textWidth } from '../../../basics/cells.ts'
-import { memoizeLast } from '../../../basics/memoize.ts'
-import { visibleText } from '../../../basics/visible-text.ts'
-import type { State } from '../../state/state.ts'
-import type { Charset, Terminal } from '../../state/terminal.ts'
-import { GLYPHS, type Glyphs } from '../theme/glyphs.ts'
+import { cutEnd, cutMiddle, cutStart, dropCells, textWidth } from '../basics/cells.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import { commandRows, toPrintableCommand } from './command.ts'
 import { cutImage } from './cut-name.ts'
 import type { Passage } from './passage.ts'
 import { joinRows, padRow, type Row, type Span, span, toRow } from './row.ts'
-import { dropDomain, nodeDomain, type ShortName, type Spelling, shortenNames } from './short-names.ts'
+import { dropDomain, type ShortName, type Spelling, shortenNames } from './short-names.ts'
+import { GLYPHS, type Glyphs } from './theme/glyphs.ts'
+import type { Charset } from './theme/terminal.ts'
 import { type WrapRules, wrapRow } from './wrap.ts'
 
 /**
@@ -53,13 +51,6 @@ export type Typesetter = {
   /** The rows of passages, one below the other. */
   readonly layOut: (passages: readonly Passage[], width: number) => readonly Row[]
 }
-
-/** The same object while the terminal and the domain of the nodes stay the same. A new one renders every line again. */
-export function typesetterOf({ ui, swarm: { reading } }: State): Typesetter {
-  return reuseTypesetter(ui.terminal, reading === null ? '' : nodeDomain(reading.cluster))
-}
-
-const reuseTypesetter = memoizeLast(({ charset }: Terminal, domain: string) => createTypesetter(charset, domain))
 
 export function createTypesetter(charset: Charset, domain = ''): Typesetter {
   const glyphs = GLYPHS[charset]

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { span, textOfRow } from '../../../../source/dashboard/components/text/row.ts'
-import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
-import { seeded } from '../../../helpers/properties.ts'
+import { span, textOfRow } from '../../source/text/row.ts'
+import { createTypesetter } from '../../source/text/typesetter.ts'
+import { seeded } from '../helpers/properties.ts'
 
 const { fit, takeFitting, keepEnd } = createTypesetter('unicode')
 

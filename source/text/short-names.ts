@@ -1,8 +1,7 @@
-import { cutEnd, cutMiddle, cutStart, splitGraphemes, textWidth } from '../../../basics/cells.ts'
-import { memoize, memoizeLast } from '../../../basics/memoize.ts'
-import { PRINTABLE, visibleText } from '../../../basics/visible-text.ts'
-import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import type { State } from '../../state/state.ts'
+import { cutEnd, cutMiddle, cutStart, splitGraphemes, textWidth } from '../basics/cells.ts'
+import { memoize, memoizeLast } from '../basics/memoize.ts'
+import { PRINTABLE, visibleText } from '../basics/visible-text.ts'
+import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { cutName, measureWidest } from './cut-name.ts'
 
 /** Returns a name as it is drawn. */
@@ -163,13 +162,3 @@ function cutAround({ before, different, after }: Parts, width: number, cutSign: 
 }
 
 export const dropDomain = (text: string, domain: string): string => (domain === '' ? text : text.replaceAll(domain, ''))
-
-/** The length of the longest name of a node, without the domain that all share. */
-export const measureNodeNames = ({ swarm: { reading }, ui: { terminal } }: State): number =>
-  reading === null
-    ? 0
-    : measureLongest(nodeNames(reading.cluster), nodeDomain(reading.cluster), terminal.charset === 'ascii')
-
-const measureLongest = memoizeLast((names: readonly string[], domain: string, isAscii: boolean): number =>
-  names.reduce((longest, name) => Math.max(longest, textWidth(visibleText(dropDomain(name, domain), isAscii))), 1),
-)

@@ -1,8 +1,8 @@
-import { textWidth } from '../../../basics/cells.ts'
-import { convertCommandToAscii, MASKED_NOTE, MASKED_VALUE, wrapCommand } from '../../../basics/shell-command.ts'
-import { visibleText } from '../../../basics/visible-text.ts'
-import { KEY, type Look, QUIET } from '../theme/theme.ts'
+import { textWidth } from '../basics/cells.ts'
+import { convertCommandToAscii, MASKED_NOTE, MASKED_VALUE, wrapCommand } from '../basics/shell-command.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import { type Row, span } from './row.ts'
+import { KEY, type Look, QUIET } from './theme/theme.ts'
 import { wrapRow } from './wrap.ts'
 
 /**

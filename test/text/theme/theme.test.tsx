@@ -1,18 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { paintRow } from '../../../../source/dashboard/components/text/paint.ts'
-import { span } from '../../../../source/dashboard/components/text/row.ts'
-import type { Palette } from '../../../../source/dashboard/components/theme/theme.ts'
-import {
-  DANGER,
-  GOOD,
-  PLAIN,
-  QUIET,
-  STRONG,
-  selectedLook,
-  styleOf,
-  WARNING,
-} from '../../../../source/dashboard/components/theme/theme.ts'
+import { paintRow } from '../../../source/text/paint.ts'
+import { span } from '../../../source/text/row.ts'
+import type { Palette } from '../../../source/text/theme/theme.ts'
+import { DANGER, GOOD, PLAIN, QUIET, STRONG, selectedLook, styleOf, WARNING } from '../../../source/text/theme/theme.ts'
 
 const colourful: Palette = { theme: 'safe', depth: 256 }
 

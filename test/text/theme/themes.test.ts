@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { PLAIN, selectedLook, styleOf } from '../../../../source/dashboard/components/theme/theme.ts'
-import { type Role, SELECTION_COLOURS, THEMES } from '../../../../source/dashboard/components/theme/themes.ts'
-import { THEME_NAMES, type ThemeName } from '../../../../source/dashboard/state/state.ts'
-import { colourOfPalette, contrast, distance, type Eye, type Rgb } from '../../../helpers/rendering/colours.ts'
+import { PLAIN, selectedLook, styleOf } from '../../../source/text/theme/theme.ts'
+import { type Role, SELECTION_COLOURS, THEME_NAMES, THEMES, type ThemeName } from '../../../source/text/theme/themes.ts'
+import { colourOfPalette, contrast, distance, type Eye, type Rgb } from '../../helpers/rendering/colours.ts'
 
 /** Black, and the dark backgrounds of VS Code, Solarized and Dracula. */
 const DARK: readonly Rgb[] = [

@@ -1,5 +1,5 @@
-import type { Look } from '../theme/theme.ts'
 import type { Row } from './row.ts'
+import type { Look } from './theme/theme.ts'
 
 /** A part of a longer text. Passages are data, because cards and panels decide by their height what they show. */
 export type Passage = Prose | ShellCommand | SingleLine

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { highlight, mergeSpans, span } from '../../../../source/dashboard/components/text/row.ts'
-import { HIT, QUIET } from '../../../../source/dashboard/components/theme/theme.ts'
+import { highlight, mergeSpans, span } from '../../source/text/row.ts'
+import { HIT, QUIET } from '../../source/text/theme/theme.ts'
 
 const ROW = [span('one tw'), span('o two', QUIET)]
 

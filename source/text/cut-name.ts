@@ -1,5 +1,5 @@
-import { cutEnd, cutMiddle, cutStart, takeCells, textWidth } from '../../../basics/cells.ts'
-import { memoize } from '../../../basics/memoize.ts'
+import { cutEnd, cutMiddle, cutStart, takeCells, textWidth } from '../basics/cells.ts'
+import { memoize } from '../basics/memoize.ts'
 
 /**
  * Cuts a visible name once, where it says the least among `names`: in the prefix of its stack (`inv…_mariadb`), in the

@@ -1,4 +1,4 @@
-import { isSameLook, type Look, PLAIN, QUIET } from '../theme/theme.ts'
+import { isSameLook, type Look, PLAIN, QUIET } from './theme/theme.ts'
 
 /** Text with one look. The text can be anything: it is made visible where it is measured and drawn. */
 export type Span = { readonly text: string; readonly look: Look }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
+import { createTypesetter } from '../../source/text/typesetter.ts'
 
 const { shorten } = createTypesetter('unicode')
 

@@ -1,5 +1,5 @@
-import type { TaskState } from '../../../swarm/rules/task-states.ts'
-import type { Charset } from '../../state/terminal.ts'
+import type { TaskState } from '../../swarm/rules/task-states.ts'
+import type { Charset } from './terminal.ts'
 
 /**
  * The characters that frames are drawn with. Each is one cell wide. `▲` and `·` need no entry: all fonts have them,

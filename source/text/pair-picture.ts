@@ -4,8 +4,8 @@ import {
   type NetworkVerdict,
   type PairCell,
   type PairRow,
-} from '../../swarm/network/network-report.ts'
-import { joinRows, type Row, type Span, span } from './text/row.ts'
+} from '../swarm/network/network-report.ts'
+import { joinRows, type Row, type Span, span } from './row.ts'
 import type { Glyphs } from './theme/glyphs.ts'
 import { DANGER, FAINT, GOOD, type Look, PLAIN, QUIET, WARNING } from './theme/theme.ts'
 

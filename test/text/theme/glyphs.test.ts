@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { textWidth } from '../../../../source/basics/cells.ts'
-import { visibleText } from '../../../../source/basics/visible-text.ts'
-import type { Glyphs } from '../../../../source/dashboard/components/theme/glyphs.ts'
-import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
+import { textWidth } from '../../../source/basics/cells.ts'
+import { visibleText } from '../../../source/basics/visible-text.ts'
+import type { Glyphs } from '../../../source/text/theme/glyphs.ts'
+import { GLYPHS } from '../../../source/text/theme/glyphs.ts'
 
 const charactersOf = (glyphs: Glyphs): readonly string[] =>
   Object.values(glyphs).flatMap(glyph => (typeof glyph === 'string' ? [glyph] : Object.values(glyph)))

@@ -1,7 +1,7 @@
-import { memoize, memoizePair } from '../../../basics/memoize.ts'
-import { type Look, type Palette, styleOf } from '../theme/theme.ts'
-import type { Style } from '../theme/themes.ts'
+import { memoize, memoizePair } from '../basics/memoize.ts'
 import type { Row } from './row.ts'
+import { type Look, type Palette, styleOf } from './theme/theme.ts'
+import type { Style } from './theme/themes.ts'
 
 /**
  * A visible row with the escape sequences of its looks. Between two spans it has only the codes that differ, as Ink

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { span, textOfRow } from '../../../../source/dashboard/components/text/row.ts'
-import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
-import { DANGER } from '../../../../source/dashboard/components/theme/theme.ts'
-import { seeded } from '../../../helpers/properties.ts'
+import { span, textOfRow } from '../../source/text/row.ts'
+import { DANGER } from '../../source/text/theme/theme.ts'
+import { createTypesetter } from '../../source/text/typesetter.ts'
+import { seeded } from '../helpers/properties.ts'
 
 const { wrap, measure } = createTypesetter('unicode')
 const byWords = (text: string, width: number, options = {}) => wrap([span(text)], width, options).map(textOfRow)

@@ -1,5 +1,3 @@
-import type { ThemeName } from '../../state/state.ts'
-
 /** The purpose of a text. The six series distinguish items of one kind and have no other meaning. */
 export type Role = Emphasis | Health | OldVersion | 'key' | 'badge' | SeriesRole
 
@@ -114,3 +112,8 @@ function series(one: Pair, two: Pair, three: Pair, four: Pair, five: Pair, six: 
     'series-6': colour(...six),
   }
 }
+
+export type ThemeName = (typeof THEME_NAMES)[number]
+
+/** `safe` is the default: it does not rely on the difference between red and green. */
+export const THEME_NAMES = ['safe', 'dark', 'light', 'high-contrast'] as const

@@ -1,0 +1,24 @@
+import { textWidth } from '../../basics/cells.ts'
+import { memoizeLast } from '../../basics/memoize.ts'
+import { visibleText } from '../../basics/visible-text.ts'
+import { dropDomain, nodeDomain, nodeNames } from '../../text/short-names.ts'
+import type { Terminal } from '../../text/theme/terminal.ts'
+import { createTypesetter, type Typesetter } from '../../text/typesetter.ts'
+import type { State } from './state.ts'
+
+/** The same object while the terminal and the domain of the nodes stay the same. A new one renders every line again. */
+export function typesetterOf({ ui, swarm: { reading } }: State): Typesetter {
+  return reuseTypesetter(ui.terminal, reading === null ? '' : nodeDomain(reading.cluster))
+}
+
+const reuseTypesetter = memoizeLast(({ charset }: Terminal, domain: string) => createTypesetter(charset, domain))
+
+/** The length of the longest name of a node, without the domain that all share. */
+export const measureNodeNames = ({ swarm: { reading }, ui: { terminal } }: State): number =>
+  reading === null
+    ? 0
+    : measureLongest(nodeNames(reading.cluster), nodeDomain(reading.cluster), terminal.charset === 'ascii')
+
+const measureLongest = memoizeLast((names: readonly string[], domain: string, isAscii: boolean): number =>
+  names.reduce((longest, name) => Math.max(longest, textWidth(visibleText(dropDomain(name, domain), isAscii))), 1),
+)
