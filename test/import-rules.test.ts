@@ -4,13 +4,14 @@ import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 
 const FOUNDATION = ['operations', 'files', 'swarm', 'basics']
-const BELOW_DASHBOARD = ['planning', 'engine', 'recording', 'simulator', 'text', ...FOUNDATION]
+const BELOW_DASHBOARD = ['planning', 'engine', 'recording', 'simulator', 'process', 'text', ...FOUNDATION]
 
 /** The folders of `source/`, lowest first, and what each may import besides itself. All of that stands above it in this table. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   basics: [],
   swarm: ['basics'],
   text: ['swarm', 'basics'],
+  process: ['text', 'swarm/masking', 'basics'],
   files: ['basics'],
   simulator: ['files', 'swarm/api', 'swarm/rules', 'basics'],
   operations: ['swarm', 'basics'],

@@ -1,9 +1,9 @@
 import packageJson from '../../package.json' with { type: 'json' }
 import { EXIT_INPUT, EXIT_USAGE } from '../basics/exit-codes.ts'
-import { exitOnCrash } from '../dashboard/terminal/report-crash.ts'
+import { exitAfterResult, failCommand } from '../process/exit-process.ts'
+import { exitOnCrash } from '../process/report-crash.ts'
 import type { Start } from './bundle.ts'
 import { readCommandLine } from './command-line.ts'
-import { exitAfterResult, failCommand } from './exit-process.ts'
 import type { ParsedCommand } from './parsed-command.ts'
 
 /** Runs the command and sets the exit code. Modules that only some commands need are loaded by these commands. */

@@ -12,11 +12,11 @@ import { readInventory } from '../engine/nodes/read-inventory.ts'
 import { askRegistries } from '../engine/registry/ask-registries.ts'
 import { listInventoryNeeds } from '../operations/risks/inventory-risks.ts'
 import type { ServiceMove } from '../operations/risks/service-moves.ts'
+import type { ShowProgress } from '../process/progress-line.ts'
 import type { ClusterNode } from '../swarm/cluster/cluster.ts'
 import type { Inventory, PullStatus } from '../swarm/cluster/inventory.ts'
 import { explainNodeProblem } from '../swarm/nodes/node-problem.ts'
 import type { FirstReading } from './read-once.ts'
-import type { ShowProgress } from './render-progress.ts'
 
 /** Reads the engines of the nodes for a command. Each node needs one login. */
 export type NodeReader = {

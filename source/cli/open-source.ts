@@ -6,7 +6,7 @@ import type { SourceOptions } from '../dashboard/runtime/options.ts'
 import type { HostLogin } from '../dashboard/runtime/terminal-port.ts'
 import { hasLoginTerminal, isInForeground, logInOnTerminal } from '../dashboard/terminal/log-in.ts'
 import { type LoginOptions, SharedLogin } from '../engine/shared-login.ts'
-import { failCommand } from './exit-process.ts'
+import { failCommand } from '../process/exit-process.ts'
 
 /** Like `resolveSource`. If the user can answer, it also makes the first ssh login, before any time limit begins. */
 export async function openSource(

@@ -1,6 +1,7 @@
+import { formatRoundedDuration } from '../basics/durations.ts'
 import type { CastSpool } from '../demo/cast/cast-spool.ts'
 import type { Demo, OutputKind } from '../demo/output-files.ts'
-import type { ShowProgress } from './render-progress.ts'
+import type { ShowProgress } from '../process/progress-line.ts'
 
 /** `bytes`: of the tape or the cast. `outputs`: those of the command line. Spools are closed after the last file. */
 export type RenderInput = {
@@ -28,3 +29,9 @@ export type PreparedFile = OutputName & { readonly demo: Demo }
 
 /** `isFromTape`: the tape names the file. Its folder is then created, as in VHS. */
 export type OutputName = { readonly file: string; readonly kind: OutputKind; readonly isFromTape: boolean }
+
+/** `Writing demo.gif: 14 s of 3 min 20 s`. The times are those of the demo. */
+export function formatRenderProgress(step: string, doneMs: number, totalMs?: number): string {
+  const total = totalMs === undefined ? '' : ` of ${formatRoundedDuration(totalMs)}`
+  return `${step}: ${formatRoundedDuration(doneMs)}${total}`
+}

@@ -9,9 +9,10 @@ import { readCast } from '../demo/cast/read-cast.ts'
 import { formatOutputKinds, OUTPUT_KINDS } from '../demo/output-files.ts'
 import { DEFAULT_PIXEL_SETTINGS } from '../demo/pixels/picture-layout.ts'
 import { RenderFailed } from '../demo/render-failed.ts'
+import type { ShowProgress } from '../process/progress-line.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import type { PreparedRender, RenderInput } from './prepared-render.ts'
-import { formatRenderProgress, type ShowProgress } from './render-progress.ts'
+import { formatRenderProgress } from './prepared-render.ts'
 
 /** Reads the chosen part of a cast. Throws `RenderFailed` if the cast is damaged or too long. */
 export async function renderCast(

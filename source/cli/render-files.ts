@@ -18,10 +18,11 @@ import { detectEncoding } from '../files/decode-text.ts'
 import { explainFileError } from '../files/file-error.ts'
 import { type FileStream, openFile } from '../files/open-file.ts'
 import { isNameTaken } from '../files/write-file.ts'
+import type { ShowProgress } from '../process/progress-line.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import type { OutputName, PreparedFile, PreparedRender, RenderError, RenderInput } from './prepared-render.ts'
+import { formatRenderProgress } from './prepared-render.ts'
 import { renderCast } from './render-cast.ts'
-import { formatRenderProgress, type ShowProgress } from './render-progress.ts'
 import { renderTape } from './render-tape.ts'
 
 /** `checkFile` and `saveFile` resolve with null, or with a clause that says why the file can't be written. */

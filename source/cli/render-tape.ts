@@ -14,7 +14,7 @@ import { readTextFile } from '../files/read-text-file.ts'
 import { isNameTaken } from '../files/write-file.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import type { OutputName, PreparedFile, PreparedRender, RenderError, RenderInput } from './prepared-render.ts'
-import { formatRenderProgress } from './render-progress.ts'
+import { formatRenderProgress } from './prepared-render.ts'
 import { readTapeStart } from './typed-command.ts'
 
 /** Runs a tape. The outputs of the command line replace its `Output` commands, but not its screenshots. */

@@ -1,6 +1,6 @@
 import type { GivenOptions, Options } from '../dashboard/runtime/options.ts'
 import type { Preferences } from '../dashboard/state/state.ts'
-import { isOverSsh, isUtf8Locale } from '../dashboard/terminal/capabilities.ts'
+import { isOverSsh, isUtf8Locale } from '../process/capabilities.ts'
 import type { LoadedConfiguration } from './load-configuration.ts'
 
 const DEFAULT_INTERVAL_MS = 1000

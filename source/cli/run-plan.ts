@@ -13,13 +13,13 @@ import { type CommandPlan, judgePlan, type PlanResult, toPlanJson } from '../ope
 import { addInventoryProblems } from '../operations/commands/inventory-problems.ts'
 import { explainIncompletePlan } from '../operations/commands/list-trouble.ts'
 import { type PlannedCommand, planCommand, type RemoteCopy } from '../planning/sandbox/plan-command.ts'
-import { EXIT_SIGNALS } from './exit-process.ts'
+import { EXIT_SIGNALS } from '../process/exit-process.ts'
+import { createProgressLine } from '../process/progress-line.ts'
 import { formatPlanAsMarkdown, formatPlanAsText } from './format-plan.ts'
 import { openNodeReader } from './node-reader.ts'
 import type { OutputFormat, ParsedCommand } from './parsed-command.ts'
 import { readTextOptions } from './printer.ts'
 import { type FirstReading, startReading } from './read-once.ts'
-import { createProgressLine } from './render-progress.ts'
 
 const EXIT_CODES = {
   ...PLAN_EXIT_CODES,

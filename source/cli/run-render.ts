@@ -1,14 +1,14 @@
 import { stat } from 'node:fs/promises'
 import { EXIT_FAILED, EXIT_INPUT, EXIT_OK, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import { limitHeapGrowth } from '../dashboard/runtime/limit-memory.ts'
 import { checkReplaceable, replaceFile } from '../files/write-file.ts'
+import { exitOnSignals } from '../process/exit-process.ts'
+import { limitHeapGrowth } from '../process/limit-memory.ts'
+import { createProgressLine } from '../process/progress-line.ts'
 import type { SaveCompileCache } from './compile-cache.ts'
-import { exitOnSignals } from './exit-process.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import type { OutputName, RenderError } from './prepared-render.ts'
 import { isCastName, renderFiles } from './render-files.ts'
-import { createProgressLine } from './render-progress.ts'
 
 const EXIT_CODES = { failed: EXIT_FAILED, usage: EXIT_USAGE, input: EXIT_INPUT } as const satisfies Record<
   RenderError['errorKind'],

@@ -13,6 +13,7 @@ import {
   type WhatIfReport,
   type WhatIfRequest,
 } from '../operations/what-if/what-if-case.ts'
+import { createProgressLine, type ShowProgress } from '../process/progress-line.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import type { Inventory } from '../swarm/cluster/inventory.ts'
@@ -21,7 +22,6 @@ import { openNodeReader } from './node-reader.ts'
 import type { OutputFormat, ParsedCommand } from './parsed-command.ts'
 import { readTextOptions } from './printer.ts'
 import { startReading } from './read-once.ts'
-import { createProgressLine, type ShowProgress } from './render-progress.ts'
 
 /** Prints what the loss of nodes would do, and resolves with the exit code. */
 export async function runWhatIf(

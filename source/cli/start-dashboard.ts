@@ -11,8 +11,8 @@ import { type DashboardHooks, runDashboard } from '../dashboard/terminal/run-das
 import { createTerminalPort } from '../dashboard/terminal/terminal-port.ts'
 import { DASHBOARD_LOGIC } from '../dashboard/update.ts'
 import type { openCast } from '../demo/cast-recorder.ts'
+import { failCommand } from '../process/exit-process.ts'
 import type { Bundle, Start } from './bundle.ts'
-import { failCommand } from './exit-process.ts'
 import { openSource } from './open-source.ts'
 
 /** Runs the dashboard on a swarm or a recording, and sets the exit code. `onListening`: called once it handles signals. */

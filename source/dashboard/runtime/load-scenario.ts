@@ -5,11 +5,11 @@ import { suggestWord } from '../../basics/text.ts'
 import { type BufferedPipe, openBufferedPipe } from '../../files/buffered-pipe.ts'
 import { detectEncoding } from '../../files/decode-text.ts'
 import { readTextFile } from '../../files/read-text-file.ts'
+import { showFileProgress } from '../../process/file-progress.ts'
 import { SCENARIO_NAMES } from '../../simulator/scenarios/names.ts'
 import type { Simulator } from '../../simulator/simulator.ts'
 import type { Scenario } from '../../simulator/state/scenario.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
-import { showFileProgress } from './file-progress.ts'
 
 export type LoadedScenario =
   | { readonly ok: true; readonly scenario: Scenario }

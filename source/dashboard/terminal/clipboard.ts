@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { visibleText } from '../../basics/visible-text.ts'
-import { isOverSsh } from './capabilities.ts'
+import { isOverSsh } from '../../process/capabilities.ts'
 
 /**
  * Returns a function that copies a text through the terminal and through the system's clipboard program. It resolves with

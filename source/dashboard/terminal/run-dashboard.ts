@@ -9,22 +9,22 @@ import {
 } from '../../basics/exit-codes.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { visibleText } from '../../basics/visible-text.ts'
+import { detectTerminal } from '../../process/capabilities.ts'
+import { exitBySignal } from '../../process/exit-process.ts'
+import { watchMemory } from '../../process/limit-memory.ts'
+import { exitOnCrash, explainCrash } from '../../process/report-crash.ts'
 import { toPrintableCommand } from '../../text/command.ts'
 import { explainFailure } from '../features/connection/explain-failure.ts'
 import type { Connection } from '../runtime/connect.ts'
-import { watchMemory } from '../runtime/limit-memory.ts'
 import type { Options } from '../runtime/options.ts'
 import type { Listener, Program } from '../runtime/program.ts'
 import { liveStateOf } from '../state/live-state.ts'
 import type { State } from '../state/state.ts'
-import { detectTerminal } from './capabilities.ts'
-import { exitBySignal, releaseTerminal } from './exit-in-background.ts'
 import { explainMaintenance, explainRecordings } from './exit-message.ts'
 import type { ExternalPrograms } from './external-program.ts'
 import { waitForFirstReading } from './first-reading.ts'
 import { showDashboard } from './live-dashboard.tsx'
 import { disableBlockingWrites, waitUntilStalled } from './non-blocking-output.ts'
-import { exitOnCrash, explainCrash } from './report-crash.ts'
 
 export type DashboardHooks = {
   readonly openCast: OpenCast
@@ -210,4 +210,16 @@ function printExitMessages(state: State, crash: unknown, castError: string | nul
   if (state.past !== null || state.swarm.reading !== null || link.kind !== 'failed') return EXIT_OK
   process.stderr.write(`swarmtop: ${visibleText(explainFailure(state, link.problem))}\n`)
   return EXIT_NO_READING
+}
+
+/**
+ * Discards all further output, for a process that ends in the background. The shell has the terminal then, and the
+ * sequences that restore it would move the cursor away from the prompt. Callbacks of `write` are still called.
+ */
+function releaseTerminal(terminal: NodeJS.WriteStream): void {
+  terminal.write = (_: unknown, ...rest: unknown[]) => {
+    const whenWritten = rest.at(-1)
+    if (typeof whenWritten === 'function') process.nextTick(whenWritten)
+    return true
+  }
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createShortageDetector } from '../../../source/dashboard/runtime/limit-memory.ts'
+import { createShortageDetector } from '../../../source/process/limit-memory.ts'
 
 const MIB = 2 ** 20
 

@@ -1,11 +1,10 @@
-import type { Depth, Terminal } from '../../text/theme/terminal.ts'
-import type { Options } from '../runtime/options.ts'
+import type { Depth, Terminal } from '../text/theme/terminal.ts'
 
 type ColourfulStream = { readonly getColorDepth?: (environment?: object) => number }
 
 /** Colours and characters of the terminal, from the options, TERM and the environment. `stream`: standard output. */
 export function detectTerminal(
-  { hasColour, isAscii }: Pick<Options, 'hasColour' | 'isAscii'>,
+  { hasColour, isAscii }: { readonly hasColour: boolean; readonly isAscii: boolean },
   environment: NodeJS.ProcessEnv,
   stream: ColourfulStream,
 ): Terminal {

@@ -1,5 +1,4 @@
 import { takeCells } from '../basics/cells.ts'
-import { formatRoundedDuration } from '../basics/durations.ts'
 import { visibleText } from '../basics/visible-text.ts'
 
 /** Replaces the progress line. Null erases it, which is necessary before any other output. */
@@ -18,12 +17,6 @@ export function createProgressLine(stream: NodeJS.WriteStream): ShowProgress {
       shownAt = performance.now()
     }
   }
-}
-
-/** `Writing demo.gif: 14 s of 3 min 20 s`. The times are those of the demo. */
-export function formatRenderProgress(step: string, doneMs: number, totalMs?: number): string {
-  const total = totalMs === undefined ? '' : ` of ${formatRoundedDuration(totalMs)}`
-  return `${step}: ${formatRoundedDuration(doneMs)}${total}`
 }
 
 const ERASE_LINE = '\r\u001b[K'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { showFileProgress } from '../../../source/dashboard/runtime/file-progress.ts'
-import { HeldClock } from '../../helpers/held-clock.ts'
+import { showFileProgress } from '../../source/process/file-progress.ts'
+import { HeldClock } from '../helpers/held-clock.ts'
 
 function startProgress(isTTY: boolean) {
   const clock = new HeldClock()

@@ -1,7 +1,7 @@
-import packageJson from '../../../package.json' with { type: 'json' }
-import { EXIT_CRASHED } from '../../basics/exit-codes.ts'
-import { visibleText } from '../../basics/visible-text.ts'
-import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import packageJson from '../../package.json' with { type: 'json' }
+import { EXIT_CRASHED } from '../basics/exit-codes.ts'
+import { visibleText } from '../basics/visible-text.ts'
+import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 
 /** Users copy this text into bug reports, but an error may quote data with passwords. */
 export function explainCrash(error: unknown): string {

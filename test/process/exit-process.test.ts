@@ -11,7 +11,7 @@ test('a signal ends a program with a blocked thread, after its cleanup', async c
   // A pipe without a writer blocks the thread, as a slow DNS server or disk does.
   const script = `
     import { open } from 'node:fs'
-    import { exitOnSignals } from '${join(import.meta.dirname, '../../source/cli/exit-process.ts')}'
+    import { exitOnSignals } from '${join(import.meta.dirname, '../../source/process/exit-process.ts')}'
     exitOnSignals()
     process.on('exit', () => console.log('cleaned up'))
     open('${path('pipe')}', 'r', () => {})

@@ -1,11 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { WriteStream } from 'node:tty'
-import {
-  detectTerminal,
-  explainUnusableTerminal,
-  isUtf8Locale,
-} from '../../../source/dashboard/terminal/capabilities.ts'
+import { detectTerminal, explainUnusableTerminal, isUtf8Locale } from '../../source/process/capabilities.ts'
 
 const options = { hasColour: true, isAscii: false }
 const stream = { getColorDepth: WriteStream.prototype.getColorDepth }

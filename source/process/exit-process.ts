@@ -1,7 +1,6 @@
 import { constants } from 'node:os'
 import { exitCodeOfSignal } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import { exitBySignal } from '../dashboard/terminal/exit-in-background.ts'
 
 /** `text`: may have several lines, for example one for each error in a scenario. */
 export function failCommand(text: string, exitCode: number): void {
@@ -47,3 +46,12 @@ const EXIT_CHECK_MS = 200
  */
 const hasBusyThread = (): boolean =>
   process.getActiveResourcesInfo().some(kind => /^(?:FSReq|GetAddrInfo|GetNameInfo)/.test(kind))
+
+/**
+ * Ends the process by the signal's default action, without `exit` events. In the background, `process.exit` would use
+ * the terminal, and the kernel would stop the process until the user brings it to the foreground.
+ */
+export function exitBySignal(signal: NodeJS.Signals): void {
+  process.removeAllListeners(signal)
+  process.kill(process.pid, signal)
+}

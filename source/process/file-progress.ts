@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
-import { formatMemory } from '../../basics/amounts.ts'
-import { type Clock, SYSTEM_CLOCK } from '../../basics/clock.ts'
-import { visibleText } from '../../basics/visible-text.ts'
+import { formatMemory } from '../basics/amounts.ts'
+import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
+import { visibleText } from '../basics/visible-text.ts'
 
 /** How much of a file has been read, on standard error. */
 export type FileProgress = {

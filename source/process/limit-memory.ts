@@ -1,6 +1,6 @@
 import v8 from 'node:v8'
 import vm from 'node:vm'
-import { lazy } from '../../basics/memoize.ts'
+import { lazy } from '../basics/memoize.ts'
 
 /** The start leaves much garbage. The sooner it is collected, the less memory the process keeps. */
 const FIRST_CHECK_MS = 2_000
