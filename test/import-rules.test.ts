@@ -4,7 +4,16 @@ import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 
 const FOUNDATION = ['operations', 'files', 'swarm', 'basics']
-const BELOW_DASHBOARD = ['planning', 'engine', 'recording', 'simulator', 'process', 'text', ...FOUNDATION]
+const BELOW_DASHBOARD = [
+  'connections',
+  'planning',
+  'engine',
+  'recording',
+  'simulator',
+  'process',
+  'text',
+  ...FOUNDATION,
+]
 
 /** The folders of `source/`, lowest first, and what each may import besides itself. All of that stands above it in this table. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
@@ -18,6 +27,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   recording: FOUNDATION,
   engine: FOUNDATION,
   planning: ['engine', 'simulator', ...FOUNDATION],
+  connections: ['planning', 'engine', 'recording', 'simulator', 'process', ...FOUNDATION],
   dashboard: BELOW_DASHBOARD,
   report: ['dashboard/state', 'dashboard/features/history/replay', 'recording', 'operations', 'swarm', 'basics'],
   demo: ['dashboard', ...BELOW_DASHBOARD],
@@ -108,8 +118,8 @@ const BELONGS_TO: Readonly<Record<string, string>> = {
   dockerode: 'engine',
   'node:http': 'engine simulator/server planning/sandbox',
   'node:fs':
-    'engine files simulator/server simulator/scenarios/built-in recording planning/sandbox dashboard/features/history dashboard/runtime dashboard/terminal report demo cli build',
-  'node:child_process': 'engine cli dashboard/terminal',
+    'engine files simulator/server simulator/scenarios/built-in recording planning/sandbox connections dashboard/features/history dashboard/runtime dashboard/terminal report demo cli build',
+  'node:child_process': 'engine connections cli dashboard/terminal',
   yaml: 'files',
   '@xterm/headless': 'demo',
 }

@@ -61,7 +61,7 @@ async function runCommand(command: ParsedCommand, start: Start): Promise<void> {
 }
 
 async function simulate({ options, directory }: ParsedCommand & { kind: 'simulate' }): Promise<void> {
-  const { loadSimulationStart } = await import('../dashboard/runtime/load-scenario.ts')
+  const { loadSimulationStart } = await import('../connections/load-scenario.ts')
   const loaded = await loadSimulationStart(options.scenario)
   if (!loaded.ok) return failCommand(loaded.text, loaded.isUsage ? EXIT_USAGE : EXIT_INPUT)
   const { runSimulation } = await import('./run-simulation.ts')

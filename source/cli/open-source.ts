@@ -1,10 +1,13 @@
 import { EXIT_INPUT, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import { UNATTENDED_LOGINS } from '../dashboard/runtime/connect.ts'
-import { findSource, type Source } from '../dashboard/runtime/find-source.ts'
-import type { SourceOptions } from '../dashboard/runtime/options.ts'
-import type { HostLogin } from '../dashboard/runtime/terminal-port.ts'
-import { hasLoginTerminal, isInForeground, logInOnTerminal } from '../dashboard/terminal/log-in.ts'
+import { findSource, type Source, type SourceOptions } from '../connections/find-source.ts'
+import {
+  type HostLogin,
+  hasLoginTerminal,
+  isInForeground,
+  logInOnTerminal,
+  UNATTENDED_LOGINS,
+} from '../connections/log-in.ts'
 import { type LoginOptions, SharedLogin } from '../engine/shared-login.ts'
 import { failCommand } from '../process/exit-process.ts'
 

@@ -1,6 +1,6 @@
+import type { Source } from '../connections/find-source.ts'
 import { explainFailure } from '../dashboard/features/connection/explain-failure.ts'
 import { connect, type EngineConnection } from '../dashboard/runtime/connect.ts'
-import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { findReadingSource } from '../dashboard/state/hosts.ts'
 import type { Reading } from '../dashboard/state/observations.ts'

@@ -1,9 +1,9 @@
 import packageJson from '../../package.json' with { type: 'json' }
 import { SYSTEM_CLOCK } from '../basics/clock.ts'
 import { LIMITS } from '../basics/limits.ts'
+import type { Source } from '../connections/find-source.ts'
 import { readingFactsOf } from '../dashboard/features/history/recorder/observe-step.ts'
 import type { EngineConnection } from '../dashboard/runtime/connect.ts'
-import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { findReadingSource } from '../dashboard/state/hosts.ts'
 import { FORMAT_VERSION, type HeaderLine, type RecordedLine } from '../recording/line.ts'

@@ -1,6 +1,6 @@
 import { dirname, isAbsolute, join } from 'node:path'
 import { isSameData } from '../basics/objects.ts'
-import { isScenarioFile, loadScenario } from '../dashboard/runtime/load-scenario.ts'
+import { isScenarioFile, loadScenario } from '../connections/load-scenario.ts'
 import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from '../dashboard/state/terminal-size.ts'
 import type { TypedCommand } from '../demo/cast-builder.ts'
 import { type Demo, hasPixels, type OutputKind } from '../demo/output-files.ts'

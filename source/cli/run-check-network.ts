@@ -4,16 +4,21 @@ import { SYSTEM_CLOCK } from '../basics/clock.ts'
 import { EXIT_NO_READING, EXIT_USAGE, exitCodeOfSignal, NETWORK_EXIT_CODES } from '../basics/exit-codes.ts'
 import { ALL_NAMES, formatList } from '../basics/name-lists.ts'
 import { visibleJson, visibleText } from '../basics/visible-text.ts'
-import { runCheckPart } from '../dashboard/runtime/check-network.ts'
-import type { Engines } from '../dashboard/runtime/engines.ts'
-import type { Source } from '../dashboard/runtime/find-source.ts'
-import { createNodeLinks } from '../dashboard/runtime/node-links.ts'
+import { runCheckPart } from '../connections/check-network.ts'
+import type { Engines } from '../connections/engines.ts'
+import type { Source } from '../connections/find-source.ts'
+import { createNodeLinks } from '../connections/node-links.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
-import type { PartChoice, PartRequest } from '../dashboard/state/network-check.ts'
 import { readAllNetworks } from '../engine/network/part-context.ts'
 import { EXIT_SIGNALS } from '../process/exit-process.ts'
 import { explainEngineProblem } from '../swarm/connection/engine-problem.ts'
-import { createCheckScope, explainUnknownOverlay, listSkippableNodes } from '../swarm/network/network-check.ts'
+import {
+  createCheckScope,
+  explainUnknownOverlay,
+  listSkippableNodes,
+  type PartChoice,
+  type PartRequest,
+} from '../swarm/network/network-check.ts'
 import { createNetworkReport, type PartResults } from '../swarm/network/network-report.ts'
 import { explainLeftProbes, findExpiredProbes, listRemovalCommands, type ProbeObject } from '../swarm/network/probes.ts'
 import { formatNetworkReport, toNetworkJson } from './format-network-report.ts'

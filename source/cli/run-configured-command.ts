@@ -1,7 +1,7 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { EXIT_INPUT, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import { describeSource } from '../dashboard/runtime/find-source.ts'
+import { describeSource } from '../connections/find-source.ts'
 import type { GivenOptions, Options } from '../dashboard/runtime/options.ts'
 import { DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'

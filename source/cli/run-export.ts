@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { EXIT_CANNOT_CREATE, EXIT_INPUT, EXIT_NO_READING, EXIT_OK } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import type { Source } from '../dashboard/runtime/find-source.ts'
+import type { Source } from '../connections/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
 import { FILE_EXISTS } from '../files/file-error.ts'

@@ -1,7 +1,7 @@
 import { EXIT_INPUT, EXIT_OK } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import type { SimulationStart } from '../dashboard/runtime/load-scenario.ts'
-import type { SimulationOptions } from '../dashboard/runtime/options.ts'
+import type { SimulationOptions } from '../connections/find-source.ts'
+import type { SimulationStart } from '../connections/load-scenario.ts'
 
 /**
  * Serves a simulation until a signal ends it, and resolves with the exit code. On standard output: a line `MACHINE

@@ -1,6 +1,6 @@
 import { EXIT_NO_READING, EXIT_USAGE, WHAT_IF_EXIT_CODES } from '../basics/exit-codes.ts'
 import { visibleJson, visibleText } from '../basics/visible-text.ts'
-import type { Source } from '../dashboard/runtime/find-source.ts'
+import type { Source } from '../connections/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { findCasesInWorker, startWorker } from '../dashboard/runtime/planner.ts'
 import { isMeasuring } from '../dashboard/state/node-reports.ts'

@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { splitTypedWords } from '../basics/typed-words.ts'
-import type { SourceOptions } from '../dashboard/runtime/options.ts'
+import type { SourceOptions } from '../connections/find-source.ts'
 import type { TypedCommand, TypingStep } from '../demo/cast-builder.ts'
 import type { Tape, TapeCommand, TapeMessage, TapePlace, TapeSettings } from '../demo/tape/tape.ts'
 import { readCommandLine } from './command-line.ts'

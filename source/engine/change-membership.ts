@@ -1,3 +1,4 @@
+import { type EngineProblem, explainEngineProblem } from '../swarm/connection/engine-problem.ts'
 import type { NodeRole } from '../swarm/rules/node-spec.ts'
 import { readSwarmSettings } from '../swarm/snapshot/swarm-settings.ts'
 import type { EngineClient } from './client.ts'
@@ -39,3 +40,7 @@ export function requestLeave(
 export function requestUnlock(client: EngineClient, key: string, signal: AbortSignal): Promise<EngineResult<string>> {
   return requestText(client, { method: 'POST', path: '/swarm/unlock', body: { UnlockKey: key }, signal })
 }
+
+/** The engine's own messages say what to do. */
+export const explainMembershipProblem = (problem: EngineProblem): string =>
+  problem.kind === 'http' ? problem.message : explainEngineProblem(problem)

@@ -3,15 +3,10 @@ import { isJsonObject } from '../basics/objects.ts'
 import { changedItem, type Groups, type ItemChange, updateGroups } from '../basics/sorted-lists.ts'
 import { runToEnd } from '../basics/steps.ts'
 import { compareTexts } from '../basics/text.ts'
-import { RecordedCollection } from '../dashboard/features/history/replay/recorded-collection.ts'
-import {
-  type FindSpec,
-  readRecordedTask,
-  readSwarmInfo,
-  restoreService,
-} from '../dashboard/features/history/replay/recorded-swarm.ts'
 import type { RecordedService, RecordedState, RecordedTask } from '../recording/line.ts'
 import { applyPatch, type Patch } from '../recording/patch.ts'
+import { RecordedCollection } from '../recording/recorded-collection.ts'
+import { type FindSpec, readRecordedTask, readSwarmInfo, restoreService } from '../recording/recorded-swarm.ts'
 import type { ApiInfo } from '../swarm/api/info.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'

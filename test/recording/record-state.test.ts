@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
 import { runToEnd } from '../../source/basics/steps.ts'
-import { restoreResources } from '../../source/dashboard/features/history/replay/recorded-swarm.ts'
 import { planOperations } from '../../source/planning/plan-operations.ts'
 import { RECORDERS } from '../../source/recording/allowed-fields.ts'
 import type { RecordedState } from '../../source/recording/line.ts'
@@ -16,6 +15,7 @@ import {
   recordState,
   toRecordedState,
 } from '../../source/recording/record-state.ts'
+import { restoreResources } from '../../source/recording/recorded-swarm.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../source/swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../source/swarm/api/task.ts'

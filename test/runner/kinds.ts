@@ -59,7 +59,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/input/keys-fit-selection',
     'dashboard/runtime/kept-passwords',
     'dashboard/runtime/planner',
-    'dashboard/runtime/ssh-machines',
+    'connections/ssh-machines',
     'dashboard/screens/details/details',
     'dashboard/screens/overview/overview-meters',
     'dashboard/screens/overview/overview-room',

@@ -1,9 +1,10 @@
 import { homedir, hostname, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { SYSTEM_CLOCK } from '../../basics/clock.ts'
-import { MINUTE_MS } from '../../basics/time-units.ts'
 import { visibleText } from '../../basics/visible-text.ts'
-import type { LoginOptions } from '../../engine/shared-login.ts'
+import { type Engines, openEngines } from '../../connections/engines.ts'
+import type { Source } from '../../connections/find-source.ts'
+import { UNATTENDED_LOGINS } from '../../connections/log-in.ts'
 import type { FlightRecorder } from '../features/history/recorder/flight-recorder.ts'
 import { HEADLESS_LOGIC } from '../headless.ts'
 import { notify } from '../state/change-state.ts'
@@ -12,8 +13,6 @@ import { createInitialState } from '../state/initial-state.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
 import type { View } from '../state/screen.ts'
 import type { TerminalSize } from '../state/terminal-size.ts'
-import { type Engines, openEngines } from './engines.ts'
-import type { Source } from './find-source.ts'
 import type { Options } from './options.ts'
 import { createPerform } from './perform.ts'
 import { type StartPlanWorker, startWorker } from './planner.ts'
@@ -53,9 +52,6 @@ const NO_USER_INTERFACE: UserInterface = {
   columns: 80,
   rows: 24,
 }
-
-/** Without a terminal, no key can repeat a refused login. SSHGuard and fail2ban count refusals for up to 30 min. */
-export const UNATTENDED_LOGINS: LoginOptions = { loginPauseMs: 35 * MINUTE_MS }
 
 /** Opens the source's engines and starts the program, which requests the first reading at once. */
 export function connect(options: {

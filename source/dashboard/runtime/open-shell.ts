@@ -1,11 +1,11 @@
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
+import type { NodeLinks, NodeRoute } from '../../connections/node-links.ts'
 import type { EngineClient } from '../../engine/client.ts'
 import { type EngineResult, okResult } from '../../engine/engine.ts'
 import { findShell, prepareSshExec, startExec } from '../../engine/nodes/exec.ts'
 import type { NodeEffect } from '../state/effect.ts'
 import { type ShellEnd, type ShellRequest, WINDOWS_SHELL } from '../state/node-requests.ts'
-import type { NodeLinks, NodeRoute } from './node-links.ts'
 import type { Event } from './program.ts'
 import type { ProgramTerminal, Shell } from './terminal-port.ts'
 

@@ -1,3 +1,4 @@
+import type { SourceOptions } from '../../connections/find-source.ts'
 import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 import type { WorkSettings } from '../../operations/maintenance/node-work.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
@@ -45,14 +46,6 @@ export type GivenOptions = {
 
 /** `sizeBytes`: limit for all segments together. */
 export type RecordOptions = { readonly file: string; readonly sizeBytes: number }
-
-export type SourceOptions =
-  | { readonly kind: 'engine'; readonly hosts: readonly string[]; readonly context: string | null }
-  | { readonly kind: 'recording'; readonly file: string }
-  | ({ readonly kind: 'simulator' } & SimulationOptions)
-
-/** `scenario`: a name or a path, not looked up yet. */
-export type SimulationOptions = { readonly scenario: string; readonly seed: number; readonly speed: number }
 
 /** Limits for frames that no key press caused. */
 export type FrameLimits = {

@@ -4,6 +4,7 @@ import { formatMemory } from '../../basics/amounts.ts'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { LIMITS } from '../../basics/limits.ts'
+import type { Engines } from '../../connections/engines.ts'
 import { withDockerHost } from '../../engine/docker-environment.ts'
 import { withLocalSocket } from '../../engine/local-socket.ts'
 import { type ProgramEnd, runProgram } from '../../engine/run-program.ts'
@@ -29,7 +30,6 @@ import { DAEMON_ERROR, findLastError, listMessages } from '../../swarm/masking/d
 import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import type { Effect } from '../state/effect.ts'
-import type { Engines } from './engines.ts'
 import { type PlanWorker, type StartPlanWorker, sendReading } from './planner.ts'
 
 export type CommandContext = {

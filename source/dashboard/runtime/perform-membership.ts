@@ -1,12 +1,11 @@
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
-import { requestInit, requestJoin, requestLeave } from '../../engine/change-membership.ts'
+import type { Engines } from '../../connections/engines.ts'
+import { deriveManagerEndpoint } from '../../connections/manager-endpoint.ts'
+import { explainMembershipProblem, requestInit, requestJoin, requestLeave } from '../../engine/change-membership.ts'
 import type { EngineClient } from '../../engine/client.ts'
 import type { EngineResult } from '../../engine/engine.ts'
 import type { MembershipChange } from '../../operations/membership/membership-change.ts'
-import { type EngineProblem, explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
-import type { Engines } from './engines.ts'
-import { deriveManagerEndpoint } from './manager-endpoint.ts'
 
 /**
  * Changes the membership of a host or of a simulated machine. Returns the error, or `null`. The call gets a connection
@@ -44,7 +43,3 @@ function send(
   if (change.action === 'leave') return requestLeave(client, change.isForced, signal)
   return requestJoin(client, { client: engines.at(change.host).client, address: change.address }, change.role, signal)
 }
-
-/** The engine's own messages say what to do. */
-export const explainMembershipProblem = (problem: EngineProblem): string =>
-  problem.kind === 'http' ? problem.message : explainEngineProblem(problem)

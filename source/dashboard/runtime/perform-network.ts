@@ -1,7 +1,7 @@
+import { type CheckDependencies, runCheckPart } from '../../connections/check-network.ts'
 import type { CheckPart } from '../../swarm/network/network-check.ts'
 import { explainLeftProbes, type ProbeObject } from '../../swarm/network/probes.ts'
 import type { NetworkCheckEffect, NetworkCheckEvent } from '../state/network-check.ts'
-import { type CheckDependencies, runCheckPart } from './check-network.ts'
 
 type Dispatch = (event: NetworkCheckEvent) => void
 

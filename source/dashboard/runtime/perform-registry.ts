@@ -1,4 +1,5 @@
 import type { Clock } from '../../basics/clock.ts'
+import type { Engines } from '../../connections/engines.ts'
 import { type EngineResult, okResult } from '../../engine/engine.ts'
 import { lookUpImage } from '../../engine/registry/look-up-image.ts'
 import type { ReadLogin } from '../../engine/registry/read-login.ts'
@@ -7,7 +8,6 @@ import { LOGIN_SWITCH } from '../../operations/changes/image-resolution.ts'
 import type { ImageOperation } from '../../operations/questions/image-question.ts'
 import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
 import type { Effect } from '../state/effect.ts'
-import type { Engines } from './engines.ts'
 
 /** Logins exist only within these calls. Each has a client of its own, which keeps its headers until it is closed. */
 export type RegistryContext = {

@@ -3,6 +3,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { compareNaturally, suggestWord } from '../../basics/text.ts'
+import type { Engines } from '../../connections/engines.ts'
 import type { Engine } from '../../engine/engine.ts'
 import { explainFileError, IS_A_FOLDER } from '../../files/file-error.ts'
 import { readWholeFile } from '../../files/read-text-file.ts'
@@ -31,7 +32,6 @@ import type {
   SecretLookup,
   SecretRequest,
 } from '../state/secret-request.ts'
-import type { Engines } from './engines.ts'
 import type { TerminalPort } from './terminal-port.ts'
 
 type SecretContext = { readonly engines: Engines; readonly terminal: Pick<TerminalPort, 'edit'>; readonly clock: Clock }

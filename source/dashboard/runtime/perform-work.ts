@@ -2,21 +2,10 @@ import { assertNever } from '../../basics/assert-never.ts'
 import type { Clock } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { shortenText } from '../../basics/text.ts'
-import type { MachineStatus } from '../../operations/maintenance/check-access.ts'
+import type { Machines } from '../../connections/machines.ts'
 import type { CommandAttempt } from '../../operations/maintenance/node-work.ts'
 import type { WorkEffect } from '../state/node-work.ts'
 import type { Event } from './program.ts'
-
-/** The machines of the nodes, real or simulated. */
-export type Machines = {
-  readonly read: (effect: WorkEffect & { kind: 'read-machine' }) => Promise<MachineStatus>
-  readonly run: (
-    effect: WorkEffect & { kind: 'run-on-machine' },
-    onOutput: (read: () => string) => void,
-  ) => Promise<{ readonly attempt: CommandAttempt; readonly output: string }>
-  /** Resolves with `null`, or with a sentence about the failure. */
-  readonly unlock: (effect: WorkEffect & { kind: 'unlock-machine' }) => Promise<string | null>
-}
 
 type Dispatch = (event: Event) => void
 

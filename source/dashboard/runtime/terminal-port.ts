@@ -1,7 +1,6 @@
 import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
-import type { SshEndpoint } from '../../engine/endpoint.ts'
+import type { HostLogin } from '../../connections/log-in.ts'
 import type { Exec } from '../../engine/nodes/exec.ts'
-import type { SharedLogin } from '../../engine/shared-login.ts'
 
 /** A process in a container. `heading`: untrusted text. `program`: the words of a local command that runs it. */
 export type Shell = {
@@ -28,8 +27,6 @@ export type OpenedFile = { readonly name: string; readonly text: string | Uint8A
 
 /** `text`: the bytes, decoded. `hasFailed`: the editor has ended with an error, as vi does with `:cq`. */
 export type SavedFile = { readonly text: string; readonly bytes: Uint8Array; readonly hasFailed: boolean }
-
-export type HostLogin = { readonly endpoint: SshEndpoint; readonly login: SharedLogin }
 
 /** What effects can do with the terminal of this process. */
 export type TerminalPort = {

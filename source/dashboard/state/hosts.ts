@@ -1,13 +1,11 @@
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { compareEngineVersions } from '../../swarm/cluster/engine-versions.ts'
+import type { ConnectionSettings } from '../../swarm/connection/connection-settings.ts'
+import type { NodeTarget } from '../../swarm/nodes/node-target.ts'
 import { removePort } from '../../swarm/rules/subnets.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import { isReadFromSimulation } from './clock.ts'
-import type { NodeTarget } from './node-requests.ts'
-import type { ConnectionSettings, State } from './state.ts'
-
-/** A manager in the swarm's node list. `address`: with the raft port, `10.0.0.2:2377`. */
-export type ManagerAddress = { readonly hostname: string; readonly address: string }
+import type { State } from './state.ts'
 
 /**
  * The indexes of the hosts that can be asked at present: first the named ones, then the discovered ones, each in order

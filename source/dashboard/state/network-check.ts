@@ -1,4 +1,4 @@
-import type { CheckPart, CheckScope, PartResult } from '../../swarm/network/network-check.ts'
+import type { CheckPart, CheckScope, PartRequest, PartResult } from '../../swarm/network/network-check.ts'
 import type { ProbeObject } from '../../swarm/network/probes.ts'
 
 /** The last network check. It is never recorded. `image`: of the probes. */
@@ -11,18 +11,6 @@ export type NetworkCheck = {
 export type PartRun =
   | { readonly phase: 'running'; readonly requestId: number; readonly progress: string }
   | { readonly phase: 'done'; readonly result: PartResult; readonly endedAt: number }
-
-/** `expired`: probes of earlier checks, which are removed first. */
-export type PartChoice =
-  | { readonly part: 'tables' }
-  | { readonly part: 'ports' }
-  | { readonly part: 'traffic'; readonly image: string; readonly expired: readonly ProbeObject[] }
-
-export type PartRequest = PartChoice & {
-  readonly host: number
-  readonly isSimulated: boolean
-  readonly scope: CheckScope
-}
 
 export type NetworkCheckEffect =
   /** Replaces a run of the same part. */

@@ -1,9 +1,6 @@
 import type { NodeReport } from '../../recording/line.ts'
 import type { NodeInventory } from '../../swarm/cluster/inventory.ts'
-import type { NodeAddress, NodeProblem } from '../../swarm/nodes/node-problem.ts'
-
-/** A node whose own engine is called. `host`: the connected engine, from which the way to the node follows. */
-export type NodeTarget = { readonly host: number; readonly node: NodeAddress; readonly isSimulated: boolean }
+import type { NodeProblem } from '../../swarm/nodes/node-problem.ts'
 
 /** `usage`: CPU and memory of the node's tasks. `health`: its disk, unused images and clock. `inventory`: its images, and the volumes of its tasks. */
 export type NodeTopic = 'usage' | 'health' | 'inventory'

@@ -2,7 +2,7 @@ import type { NodeCommand } from '../../operations/maintenance/action.ts'
 import type { MachineStatus } from '../../operations/maintenance/check-access.ts'
 import type { MaintenancePlan, MaintenancePlanRequest } from '../../operations/maintenance/maintenance-plan.ts'
 import type { CommandAttempt, NodeWork } from '../../operations/maintenance/node-work.ts'
-import type { NodeTarget } from './node-requests.ts'
+import type { MachineTarget } from '../../swarm/nodes/node-target.ts'
 
 /** The part of a maintenance with commands that stays in memory. A `requestId` is `null` while no answer is awaited. */
 export type WorkSession = {
@@ -57,14 +57,11 @@ export const NO_WORK_SESSION: WorkSession = {
   plan: null,
 }
 
-/** `controlSocket`: of a simulation; `null` if there is none, or if it can't be reached. */
-export type MachineTarget = NodeTarget & { readonly controlSocket: string | null }
-
 /** Effects on the machine of a node. */
 export type WorkEffect = {
   readonly requestId: number
   readonly target: MachineTarget
-} /** `work`: `null` for a manager that gets no commands, but may be busy. */ & (
+} & (
   | { readonly kind: 'read-machine'; readonly work: NodeWork | null; readonly isAccessCheck: boolean }
   | { readonly kind: 'run-on-machine'; readonly command: NodeCommand }
   | { readonly kind: 'unlock-machine'; readonly key: string }

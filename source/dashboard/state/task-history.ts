@@ -2,7 +2,7 @@ import { sum } from '../../basics/amounts.ts'
 import { CopyOnWrite } from '../../basics/copy-on-write.ts'
 import { memoize, memoizeLast, shareText } from '../../basics/memoize.ts'
 import { isSameData } from '../../basics/objects.ts'
-import { diffLists, type ItemChange } from '../../basics/sorted-lists.ts'
+import { diffLists } from '../../basics/sorted-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
@@ -11,6 +11,7 @@ import { createNodeNames, type Node } from '../../swarm/snapshot/node.ts'
 import type { ServiceMode } from '../../swarm/snapshot/service.ts'
 import type { Sighting } from '../../swarm/snapshot/sighting.ts'
 import { followTask, type Task, withSighting } from '../../swarm/snapshot/task.ts'
+import { type TaskDifference, toTaskDifference } from '../../swarm/snapshot/task-difference.ts'
 import { type NodeAbsences, nodeLostAt, updateNodeAbsences } from './node-absences.ts'
 
 /** Observed data about tasks that Swarm does not keep: deleted tasks, earlier states, and times without answers. */
@@ -130,13 +131,6 @@ export type ReadingContext = ServiceModes & {
   readonly snapshot: { readonly clusterId: string; readonly takenAt: number }
 }
 
-/** Each list is in the order of task IDs. */
-export type TaskDifference = {
-  readonly removed: readonly Task[]
-  readonly added: readonly Task[]
-  readonly changed: readonly { readonly before: Task; readonly after: Task }[]
-}
-
 const NO_DIFFERENCE: TaskDifference = { removed: [], added: [], changed: [] }
 
 /**
@@ -160,22 +154,6 @@ export function addTaskDifference(
   const updated = applyDifference(history, differenceBetween(), { before, after, limits, copies })
   return enforceLimits(dropRemovedServices(updated, after), limits)
 }
-
-/** Sorts the changes of tasks by their kind. */
-export function toTaskDifference(changes: readonly ItemChange<Task>[]): TaskDifference {
-  const removed: Task[] = []
-  const added: Task[] = []
-  const changed: TaskDifference['changed'][number][] = []
-  for (const { before, after } of changes) {
-    if (before === null) added.push(after)
-    else if (after === null) removed.push(before)
-    else if (isUpdated(before, after)) changed.push({ before, after })
-  }
-  return { removed, added, changed }
-}
-
-const isUpdated = (before: Task, after: Task): boolean =>
-  before.updatedAt !== after.updatedAt || before.state !== after.state || before.desired !== after.desired
 
 type DifferenceInput = {
   readonly before: ReadingContext

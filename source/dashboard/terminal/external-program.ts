@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND } from '../../basics/exit-codes.ts'
+import { type HostLogin, logInOnTerminal } from '../../connections/log-in.ts'
 import { stopProcess } from '../../engine/stop-process.ts'
 import { decodeText } from '../../files/decode-text.ts'
 import { readWholeFile } from '../../files/read-text-file.ts'
-import type { HostLogin, OpenedFile, SavedFile, Shell, TerminalPort } from '../runtime/terminal-port.ts'
-import { logInOnTerminal } from './log-in.ts'
+import type { OpenedFile, SavedFile, Shell, TerminalPort } from '../runtime/terminal-port.ts'
 
 /** Releases the terminal while `run` is pending, and restores the dashboard afterwards, also after an error. */
 export type SuspendTerminal = (run: () => Promise<void>) => Promise<void>

@@ -1,7 +1,7 @@
+import { hasLoginTerminal } from '../../connections/log-in.ts'
 import type { TerminalPort } from '../runtime/terminal-port.ts'
 import { createClipboard } from './clipboard.ts'
 import type { ExternalPrograms } from './external-program.ts'
-import { hasLoginTerminal } from './log-in.ts'
 
 /** The terminal on standard output. */
 export const createTerminalPort = ({ open, edit, openShell, logIn, close }: ExternalPrograms): TerminalPort => ({

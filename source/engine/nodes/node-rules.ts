@@ -1,5 +1,5 @@
 import { suggestWord } from '../../basics/text.ts'
-import type { NodeAddress } from '../../swarm/nodes/node-problem.ts'
+import type { NodeAddress } from '../../swarm/nodes/node-target.ts'
 import { parseHost } from '../parse-host.ts'
 
 /** An entry of `nodes:` in the configuration. `pattern`: a hostname or node ID, in which `*` stands for any text. */

@@ -4,7 +4,7 @@ import type { ApiPortAnswer } from '../api/simulation.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { isSwarmOverlay, type Network } from '../snapshot/network.ts'
 import type { NetworkFault } from './network-fault.ts'
-import { explainNoProbe } from './probes.ts'
+import { explainNoProbe, type ProbeObject } from './probes.ts'
 
 /** The parts of a check run independently of each other. */
 export const CHECK_PARTS = ['tables', 'traffic', 'ports'] as const
@@ -117,4 +117,16 @@ export function explainUnknownOverlay(word: string, networks: readonly Network[]
   const names = overlays.map(({ name }) => name)
   const choice = names.length === 0 ? 'this swarm has none' : `the swarm has ${formatList(names)}`
   return `There is no overlay network "${word}": ${suggestWord(word, names, choice)}`
+}
+
+/** `expired`: probes of earlier checks, which are removed first. */
+export type PartChoice =
+  | { readonly part: 'tables' }
+  | { readonly part: 'ports' }
+  | { readonly part: 'traffic'; readonly image: string; readonly expired: readonly ProbeObject[] }
+
+export type PartRequest = PartChoice & {
+  readonly host: number
+  readonly isSimulated: boolean
+  readonly scope: CheckScope
 }

@@ -7,17 +7,6 @@ import {
   isRefusedLogin,
 } from '../connection/engine-problem.ts'
 
-/** The data of a node that is needed to reach its own engine. All of it comes from the swarm: untrusted. */
-export type NodeAddress = {
-  readonly id: string
-  readonly name: string
-  readonly hostname: string
-  readonly address: string
-  readonly engineVersion: string
-  /** swarmtop is connected to this engine. */
-  readonly isSelf: boolean
-}
-
 /** A node chooses its own hostname. ssh reads `-o…` as an option, and resolvers read `0xa9fea9fe` as an address. */
 export const isPlainHostname = (hostname: string): boolean =>
   /^\w[\w.-]*$/.test(hostname) && !hostname.split('.').every(part => /^(?:0x[\da-f]*|\d*)$/i.test(part))

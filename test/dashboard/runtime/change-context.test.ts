@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { findEngines } from '../../../source/dashboard/runtime/find-source.ts'
+import { findEngines } from '../../../source/connections/find-source.ts'
 import type { Program } from '../../../source/dashboard/runtime/program.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { contextFiles, dockerConfig } from '../../helpers/docker-cli/docker-config.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
+import { openEngines } from '../../../source/connections/engines.ts'
 import { createPerform } from '../../../source/dashboard/runtime/perform.ts'
 import { createPlanner, type ReadExistingIds } from '../../../source/dashboard/runtime/planner.ts'
 import type { Event } from '../../../source/dashboard/runtime/program.ts'

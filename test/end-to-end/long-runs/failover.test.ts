@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { connect, createServer, type Socket } from 'node:net'
 import { type TestContext, test } from 'node:test'
-import { findSource } from '../../../source/dashboard/runtime/find-source.ts'
+import { findSource } from '../../../source/connections/find-source.ts'
 import type { Program } from '../../../source/dashboard/runtime/program.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import type { Endpoint } from '../../../source/engine/endpoint.ts'

@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
-import { RecordedSwarm } from '../../../source/dashboard/features/history/replay/recorded-swarm.ts'
 import {
   FORMAT_VERSION,
   type HeaderLine,
@@ -12,6 +11,7 @@ import {
 } from '../../../source/recording/line.ts'
 import { readRecording } from '../../../source/recording/read-recording.ts'
 import { EMPTY_RECORDED_STATE } from '../../../source/recording/record-state.ts'
+import { RecordedSwarm } from '../../../source/recording/recorded-swarm.ts'
 import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
 import { findBuiltInScenario } from '../../../source/simulator/scenarios/parse.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { toInitialSwarm } from '../../../source/dashboard/runtime/initial-swarm.ts'
+import { toInitialSwarm } from '../../../source/connections/initial-swarm.ts'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
 import { simulateRecordedSwarm } from '../../../source/planning/simulate-recorded-swarm.ts'
 import { RECORDERS } from '../../../source/recording/allowed-fields.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { RecordedSwarm } from '../../../source/dashboard/features/history/replay/recorded-swarm.ts'
 import { recordState } from '../../../source/recording/record-state.ts'
+import { RecordedSwarm } from '../../../source/recording/recorded-swarm.ts'
 import { createRecordingScrubber } from '../../../source/recording/scrub/scrub-recording.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiVolume } from '../../../source/swarm/api/volume.ts'

@@ -1,4 +1,5 @@
 import { capitaliseFirstLetter } from '../../../basics/text.ts'
+import type { ConnectionSettings } from '../../../swarm/connection/connection-settings.ts'
 import type { ListedContext } from '../../../swarm/connection/docker-context.ts'
 import { CONTEXTS } from '../../screens/contexts/contexts.tsx'
 import { trackedOperations } from '../../screens/operations/tracked-operations.ts'
@@ -9,7 +10,7 @@ import { createInitialState } from '../../state/initial-state.ts'
 import { explainUnfinishedWork } from '../../state/maintenance.ts'
 import { explainReadOnlyPast } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
-import type { ConnectionSettings, State } from '../../state/state.ts'
+import type { State } from '../../state/state.ts'
 
 /** Short enough that a user who corrects a context's files sees the result. */
 const REFRESH_INTERVAL_MS = 5000

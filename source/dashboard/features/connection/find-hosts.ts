@@ -1,7 +1,8 @@
+import type { ConnectionSettings } from '../../../swarm/connection/connection-settings.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { isDiscoveredHost } from '../../state/hosts.ts'
-import type { ConnectionSettings, State } from '../../state/state.ts'
+import type { State } from '../../state/state.ts'
 
 /** Searches for hosts that lead to the swarm's managers whenever the list of managers changes. */
 export function findHostsIfManagersChanged(state: State): Step {

@@ -1,7 +1,8 @@
 import { MINUTE_MS } from '../../../basics/time-units.ts'
+import type { HostTimeouts } from '../../../swarm/connection/connection-settings.ts'
 import { listUsableHosts } from '../../state/hosts.ts'
 import type { ReadingInFlight } from '../../state/polling.ts'
-import type { HostTimeouts, State } from '../../state/state.ts'
+import type { State } from '../../state/state.ts'
 
 /**
  * A reading without an answer is followed by a ping after `pingAfterMs`. If the ping has no answer after

@@ -1,8 +1,9 @@
 import type { Maintenance } from '../../../operations/maintenance/maintenance.ts'
+import type { MachineTarget } from '../../../swarm/nodes/node-target.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
-import { type MachineTarget, NO_WORK_SESSION, type WorkSession } from '../../state/node-work.ts'
+import { NO_WORK_SESSION, type WorkSession } from '../../state/node-work.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
 

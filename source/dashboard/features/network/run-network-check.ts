@@ -1,6 +1,6 @@
 import type { CheckRequest, SendProbes } from '../../../operations/questions/question.ts'
 import { updateKnownFaults } from '../../../swarm/network/known-faults.ts'
-import { CHECK_PARTS, type CheckPart, createCheckScope } from '../../../swarm/network/network-check.ts'
+import { CHECK_PARTS, type CheckPart, createCheckScope, type PartChoice } from '../../../swarm/network/network-check.ts'
 import { formatNetworkVerdict } from '../../../swarm/network/network-report.ts'
 import { listRemovalCommands } from '../../../swarm/network/probes.ts'
 import { findChecksTab, NETWORK_TAB } from '../../screens/checks/checks.ts'
@@ -8,7 +8,7 @@ import { findShownCheck, isCheckRunning, reportOfCheck } from '../../screens/net
 import { notify, notifyNotDone, withSwarm } from '../../state/change-state.ts'
 import { isReadFromSimulation, swarmNow } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
-import type { NetworkCheckEvent, PartChoice, PartRun } from '../../state/network-check.ts'
+import type { NetworkCheckEvent, PartRun } from '../../state/network-check.ts'
 import type { State } from '../../state/state.ts'
 import { openChecksAtTop } from '../navigation/open-checks.ts'
 

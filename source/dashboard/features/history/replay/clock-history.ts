@@ -1,8 +1,8 @@
 import type { RecordedLine } from '../../../../recording/line.ts'
 import { applyPatch } from '../../../../recording/patch.ts'
+import { readSwarmInfo } from '../../../../recording/recorded-swarm.ts'
 import type { ApiInfo } from '../../../../swarm/api/info.ts'
 import { type ClockPoint, type DisplayClock, toDisplayTime } from '../../../state/display-clock.ts'
-import { readSwarmInfo } from './recorded-swarm.ts'
 
 /**
  * The times that a simulation's clock showed, collected line by line from a recording. A recording of a real swarm has

@@ -4,7 +4,8 @@ import { dateSlot } from '../../../../swarm/life/date-tasks.ts'
 import { mayHaveEndedWithEngine } from '../../../../swarm/life/outcome.ts'
 import type { Service } from '../../../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../../../swarm/snapshot/task.ts'
-import { recallTask, type TaskDifference, type TaskHistory, withObservedHistory } from '../../../state/task-history.ts'
+import type { TaskDifference } from '../../../../swarm/snapshot/task-difference.ts'
+import { recallTask, type TaskHistory, withObservedHistory } from '../../../state/task-history.ts'
 
 /** The reading that journal entries belong to. `clockOffsetMs`: the journal's clock minus the swarm's. */
 export type ComparedReading = {

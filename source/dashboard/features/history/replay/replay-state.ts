@@ -3,6 +3,12 @@ import { CopyOnWrite } from '../../../../basics/copy-on-write.ts'
 import { compareNaturally } from '../../../../basics/text.ts'
 import type { ReadingFacts, RecordedEntry, RecordedLine, RecordedState } from '../../../../recording/line.ts'
 import { diffJson, type Patch } from '../../../../recording/patch.ts'
+import {
+  type OtherResources,
+  RecordedSwarm,
+  restoreResources,
+  type SwarmDifference,
+} from '../../../../recording/recorded-swarm.ts'
 import { isAwaitingFirstReport } from '../../../../swarm/cluster/absent-node.ts'
 import { estimateClockOffset } from '../../../../swarm/life/node-times.ts'
 import type { Node } from '../../../../swarm/snapshot/node.ts'
@@ -23,7 +29,6 @@ import { addCountsToTrends, countEndedTasks } from '../../../state/trends.ts'
 import { sampleUsage } from '../../../state/usage-sample.ts'
 import { clockSetBackMs } from './clock-history.ts'
 import { type ComparedReading, markLosses } from './mark-losses.ts'
-import { type OtherResources, RecordedSwarm, restoreResources, type SwarmDifference } from './recorded-swarm.ts'
 
 /** The parts of the dashboard's state that depend on all earlier readings and events, not only on the last reading. */
 export type DerivedState = Pick<SwarmState, 'statusTimes' | 'journal' | 'taskHistory' | 'trends' | 'nodeReports'> &

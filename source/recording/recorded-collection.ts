@@ -1,5 +1,5 @@
-import type { Collection } from '../../../../recording/line.ts'
-import { applyPatch, type Patch } from '../../../../recording/patch.ts'
+import type { Collection } from './line.ts'
+import { applyPatch, type Patch } from './patch.ts'
 
 /**
  * The nodes, services, tasks or task templates of a recorded state, by ID. Patches change the collection in place:

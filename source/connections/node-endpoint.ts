@@ -1,16 +1,12 @@
 import { isIP } from 'node:net'
 import { homedir } from 'node:os'
-import { type Endpoint, formatHostAndPort, type SshEndpoint } from '../../engine/endpoint.ts'
-import { findEndpoints } from '../../engine/find-endpoints.ts'
-import { findNodeRule, type NodeRule, OFF, PLACEHOLDERS } from '../../engine/nodes/node-rules.ts'
-import { listDockerOptions, toSshOptions } from '../../engine/ssh-arguments.ts'
-import { findSshUser, inheritIdentity, readSshConfiguration } from '../../engine/ssh-configuration.ts'
-import {
-  isPlainHostname,
-  type NodeAddress,
-  type NodeCommandLine,
-  type NodeResult,
-} from '../../swarm/nodes/node-problem.ts'
+import { type Endpoint, formatHostAndPort, type SshEndpoint } from '../engine/endpoint.ts'
+import { findEndpoints } from '../engine/find-endpoints.ts'
+import { findNodeRule, type NodeRule, OFF, PLACEHOLDERS } from '../engine/nodes/node-rules.ts'
+import { listDockerOptions, toSshOptions } from '../engine/ssh-arguments.ts'
+import { findSshUser, inheritIdentity, readSshConfiguration } from '../engine/ssh-configuration.ts'
+import { isPlainHostname, type NodeCommandLine, type NodeResult } from '../swarm/nodes/node-problem.ts'
+import type { NodeAddress } from '../swarm/nodes/node-target.ts'
 import { deriveManagerEndpoint, isLoopback, parseMachineIp } from './manager-endpoint.ts'
 
 export type NodeAccess = { readonly rules: readonly NodeRule[]; readonly environment: NodeJS.ProcessEnv }

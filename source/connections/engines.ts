@@ -1,14 +1,13 @@
 import { homedir } from 'node:os'
-import { withEndpoint } from '../../engine/docker-environment.ts'
-import type { Endpoint } from '../../engine/endpoint.ts'
-import { type EngineOptions, type OpenEngine, openEngine } from '../../engine/open-engine.ts'
-import { getControlSocketPath } from '../../engine/simulation-control.ts'
-import type { ListedContext } from '../../swarm/connection/docker-context.ts'
-import type { ManagerAddress } from '../state/hosts.ts'
-import type { ConnectionSettings } from '../state/state.ts'
+import { withEndpoint } from '../engine/docker-environment.ts'
+import type { Endpoint } from '../engine/endpoint.ts'
+import { type EngineOptions, type OpenEngine, openEngine } from '../engine/open-engine.ts'
+import { getControlSocketPath } from '../engine/simulation-control.ts'
+import type { ConnectionSettings, ManagerAddress } from '../swarm/connection/connection-settings.ts'
+import type { ListedContext } from '../swarm/connection/docker-context.ts'
 import { findEngines, type Source } from './find-source.ts'
+import type { HostLogin } from './log-in.ts'
 import { deriveManagerEndpoint, isSameEndpoint } from './manager-endpoint.ts'
-import type { HostLogin } from './terminal-port.ts'
 
 /** The engines of the current docker context. */
 export type Engines = {
@@ -108,7 +107,7 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
         if (other !== host && !usableHosts.includes(other)) engine.dropReading()
     },
     listContexts: async () => {
-      const { listContexts } = await import('../../engine/list-contexts.ts')
+      const { listContexts } = await import('../engine/list-contexts.ts')
       return listContexts({ env: process.env, home: homedir() })
     },
     changeContext: async (context, onChange) => {

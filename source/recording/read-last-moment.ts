@@ -1,6 +1,6 @@
-import type { ConnectionStatus } from '../../../../recording/entry.ts'
-import { type ReadOptions, readRecording } from '../../../../recording/read-recording.ts'
-import type { ApiReading } from '../../../../swarm/api/info.ts'
+import type { ApiReading } from '../swarm/api/info.ts'
+import type { ConnectionStatus } from './entry.ts'
+import { type ReadOptions, readRecording } from './read-recording.ts'
 import { type OtherResources, RecordedSwarm } from './recorded-swarm.ts'
 
 /** The state of the swarm at the end of a recording. */

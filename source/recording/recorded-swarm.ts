@@ -1,25 +1,26 @@
-import { memoize } from '../../../../basics/memoize.ts'
-import { isJsonObject } from '../../../../basics/objects.ts'
-import type { ItemChange } from '../../../../basics/sorted-lists.ts'
-import type { RecordedService, RecordedServiceSpec, RecordedState, RecordedTask } from '../../../../recording/line.ts'
-import { applyPatch, type Patch } from '../../../../recording/patch.ts'
-import { EMPTY_RECORDED_STATE, RECORDED_RESOURCES, type RecordedResource } from '../../../../recording/record-state.ts'
-import type { ApiInfo, ApiReading } from '../../../../swarm/api/info.ts'
-import type { ApiNode } from '../../../../swarm/api/node.ts'
-import type { ApiService, ApiServiceSpec } from '../../../../swarm/api/service.ts'
-import type { ApiTask, ApiTaskSpec } from '../../../../swarm/api/task.ts'
-import { type Node, readNode } from '../../../../swarm/snapshot/node.ts'
-import { readService, type Service } from '../../../../swarm/snapshot/service.ts'
-import { readSnapshot, type Snapshot } from '../../../../swarm/snapshot/snapshot.ts'
-import { readTask, type Task } from '../../../../swarm/snapshot/task.ts'
-import { isClusterVolume } from '../../../../swarm/snapshot/volume.ts'
-import { type ReadingContext, type TaskDifference, toTaskDifference } from '../../../state/task-history.ts'
+import { memoize } from '../basics/memoize.ts'
+import { isJsonObject } from '../basics/objects.ts'
+import type { ItemChange } from '../basics/sorted-lists.ts'
+import type { ApiInfo, ApiReading } from '../swarm/api/info.ts'
+import type { ApiNode } from '../swarm/api/node.ts'
+import type { ApiService, ApiServiceSpec } from '../swarm/api/service.ts'
+import type { ApiTask, ApiTaskSpec } from '../swarm/api/task.ts'
+import { type Node, readNode } from '../swarm/snapshot/node.ts'
+import { readService, type Service } from '../swarm/snapshot/service.ts'
+import { readSnapshot, type Snapshot } from '../swarm/snapshot/snapshot.ts'
+import { readTask, type Task } from '../swarm/snapshot/task.ts'
+import { type TaskDifference, toTaskDifference } from '../swarm/snapshot/task-difference.ts'
+import { isClusterVolume } from '../swarm/snapshot/volume.ts'
+import type { RecordedService, RecordedServiceSpec, RecordedState, RecordedTask } from './line.ts'
+import { applyPatch, type Patch } from './patch.ts'
+import { EMPTY_RECORDED_STATE, RECORDED_RESOURCES, type RecordedResource } from './record-state.ts'
 import { RecordedCollection } from './recorded-collection.ts'
 
 /** The changes made by a patch. `haveNodesChanged` is also true if a node was added or removed. */
 export type SwarmDifference = { readonly tasks: TaskDifference; readonly haveNodesChanged: boolean }
 
-type RecordedContext = Pick<ReadingContext, 'snapshot'> & {
+type RecordedContext = {
+  readonly snapshot: Pick<Snapshot, 'clusterId' | 'takenAt'>
   readonly serviceById: ReadonlyMap<string, { readonly service: Service }>
   readonly isSimulated: boolean
 }

@@ -1,15 +1,15 @@
 import { createReadStream } from 'node:fs'
 import { basename } from 'node:path'
-import { isId } from '../../basics/objects.ts'
-import { suggestWord } from '../../basics/text.ts'
-import { type BufferedPipe, openBufferedPipe } from '../../files/buffered-pipe.ts'
-import { detectEncoding } from '../../files/decode-text.ts'
-import { readTextFile } from '../../files/read-text-file.ts'
-import { showFileProgress } from '../../process/file-progress.ts'
-import { SCENARIO_NAMES } from '../../simulator/scenarios/names.ts'
-import type { Simulator } from '../../simulator/simulator.ts'
-import type { Scenario } from '../../simulator/state/scenario.ts'
-import { asObject } from '../../swarm/snapshot/read-field.ts'
+import { isId } from '../basics/objects.ts'
+import { suggestWord } from '../basics/text.ts'
+import { type BufferedPipe, openBufferedPipe } from '../files/buffered-pipe.ts'
+import { detectEncoding } from '../files/decode-text.ts'
+import { readTextFile } from '../files/read-text-file.ts'
+import { showFileProgress } from '../process/file-progress.ts'
+import { SCENARIO_NAMES } from '../simulator/scenarios/names.ts'
+import type { Simulator } from '../simulator/simulator.ts'
+import type { Scenario } from '../simulator/state/scenario.ts'
+import { asObject } from '../swarm/snapshot/read-field.ts'
 
 export type LoadedScenario =
   | { readonly ok: true; readonly scenario: Scenario }
@@ -99,8 +99,8 @@ async function readStart(source: string | AsyncIterable<Buffer>): Promise<Buffer
 
 async function startFromScenario(scenario: Scenario): Promise<SimulationStart> {
   const [{ buildWorld }, { createSimulator }] = await Promise.all([
-    import('../../simulator/scenarios/build-world.ts'),
-    import('../../simulator/simulator.ts'),
+    import('../simulator/scenarios/build-world.ts'),
+    import('../simulator/simulator.ts'),
   ])
   return {
     name: scenario.name,
@@ -114,8 +114,8 @@ async function startFromScenario(scenario: Scenario): Promise<SimulationStart> {
 
 async function startFromRecording(file: string, pipe: BufferedPipe | null): Promise<LoadedSimulationStart> {
   const [{ readLastMoment }, { simulateRecordedSwarm }, { toInitialSwarm }] = await Promise.all([
-    import('../features/history/replay/read-last-moment.ts'),
-    import('../../planning/simulate-recorded-swarm.ts'),
+    import('../recording/read-last-moment.ts'),
+    import('../planning/simulate-recorded-swarm.ts'),
     import('./initial-swarm.ts'),
   ])
   const progress = showFileProgress(file)
@@ -137,7 +137,7 @@ async function startFromRecording(file: string, pipe: BufferedPipe | null): Prom
 }
 
 async function loadBuiltInScenario(name: string): Promise<LoadedScenario> {
-  const { findBuiltInScenario } = await import('../../simulator/scenarios/parse.ts')
+  const { findBuiltInScenario } = await import('../simulator/scenarios/parse.ts')
   const scenario = findBuiltInScenario(name)
   if (scenario !== null) return { ok: true, scenario }
   const names = `use ${SCENARIO_NAMES.join(', ')}; for a file use a name with a / or ending in .yaml or .jsonl`
@@ -148,7 +148,7 @@ async function loadBuiltInScenario(name: string): Promise<LoadedScenario> {
 async function readScenario(file: string, pipe: BufferedPipe | null): Promise<LoadedScenario> {
   const read = await readTextFile(file, { maxBytes: MAX_FILE_BYTES, source: pipe?.read() })
   if (!read.ok) return { ok: false, text: `Can't read ${file}: ${read.reason}`, isUsage: false }
-  const { parseScenario } = await import('../../simulator/scenarios/parse.ts')
+  const { parseScenario } = await import('../simulator/scenarios/parse.ts')
   const parsed = parseScenario(read.text, file)
   return parsed.ok ? parsed : { ok: false, text: parsed.error, isUsage: false }
 }

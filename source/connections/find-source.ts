@@ -1,15 +1,14 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { basename, dirname, resolve } from 'node:path'
-import { assertNever } from '../../basics/assert-never.ts'
-import { chooseSocketFolderPrefix } from '../../basics/socket-paths.ts'
-import type { Endpoint } from '../../engine/endpoint.ts'
-import { findEndpoints } from '../../engine/find-endpoints.ts'
-import type { SharedLogin } from '../../engine/shared-login.ts'
-import { readApiVersion } from '../../engine/version-negotiation.ts'
-import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { assertNever } from '../basics/assert-never.ts'
+import { chooseSocketFolderPrefix } from '../basics/socket-paths.ts'
+import type { Endpoint } from '../engine/endpoint.ts'
+import { findEndpoints } from '../engine/find-endpoints.ts'
+import type { SharedLogin } from '../engine/shared-login.ts'
+import { readApiVersion } from '../engine/version-negotiation.ts'
+import { explainEngineProblem } from '../swarm/connection/engine-problem.ts'
 import type { SimulationStart } from './load-scenario.ts'
-import type { SimulationOptions, SourceOptions } from './options.ts'
 
 /** The swarm to show and the endpoints of its engines. A simulation has already been started. */
 export type Source = {
@@ -80,7 +79,7 @@ async function startSimulation(options: SourceOptions & { kind: 'simulator' }): 
   const { loadSimulationStart } = await import('./load-scenario.ts')
   const loaded = await loadSimulationStart(options.scenario)
   if (!loaded.ok) return loaded
-  const { ListenError } = await import('../../simulator/server/unix-sockets.ts')
+  const { ListenError } = await import('../simulator/server/unix-sockets.ts')
   try {
     return { ok: true, source: await startServer(loaded.start, options) }
   } catch (error) {
@@ -93,7 +92,7 @@ async function startServer(
   { name, createSimulator }: SimulationStart,
   { seed, speed }: SimulationOptions,
 ): Promise<Source> {
-  const { serveWorld } = await import('../../simulator/server/serve.ts')
+  const { serveWorld } = await import('../simulator/server/serve.ts')
   const simulator = createSimulator(seed, Date.now())
   const directory = await makeDirectory(Object.keys(simulator.world.machines))
   const removeDirectory = () => rmSync(directory, { recursive: true, force: true })
@@ -113,7 +112,7 @@ async function startServer(
 }
 
 async function makeDirectory(machines: readonly string[]): Promise<string> {
-  const { ListenError } = await import('../../simulator/server/unix-sockets.ts')
+  const { ListenError } = await import('../simulator/server/unix-sockets.ts')
   const sockets = ['control', ...machines].map(name => `${name}.sock`)
   const prefix = chooseSocketFolderPrefix(resolve(tmpdir()), sockets)
   try {
@@ -122,3 +121,11 @@ async function makeDirectory(machines: readonly string[]): Promise<string> {
     throw new ListenError(`Can't create a folder for the simulation in ${dirname(prefix)}: ${(error as Error).message}`)
   }
 }
+
+export type SourceOptions =
+  | { readonly kind: 'engine'; readonly hosts: readonly string[]; readonly context: string | null }
+  | { readonly kind: 'recording'; readonly file: string }
+  | ({ readonly kind: 'simulator' } & SimulationOptions)
+
+/** `scenario`: a name or a path, not looked up yet. */
+export type SimulationOptions = { readonly scenario: string; readonly seed: number; readonly speed: number }

@@ -1,13 +1,13 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { isatty } from 'node:tty'
-import { textWidth } from '../../basics/cells.ts'
-import { EXIT_SIGINT } from '../../basics/exit-codes.ts'
-import { SECOND_MS } from '../../basics/time-units.ts'
-import { visibleText } from '../../basics/visible-text.ts'
-import { formatEndpointAddress } from '../../engine/endpoint.ts'
-import { TOOL_OPTIONS } from '../../engine/stop-process.ts'
-import type { HostLogin } from '../runtime/terminal-port.ts'
+import { textWidth } from '../basics/cells.ts'
+import { EXIT_SIGINT } from '../basics/exit-codes.ts'
+import { MINUTE_MS, SECOND_MS } from '../basics/time-units.ts'
+import { visibleText } from '../basics/visible-text.ts'
+import { formatEndpointAddress, type SshEndpoint } from '../engine/endpoint.ts'
+import type { LoginOptions, SharedLogin } from '../engine/shared-login.ts'
+import { TOOL_OPTIONS } from '../engine/stop-process.ts'
 
 export const hasLoginTerminal = (): boolean => isatty(0) && isatty(2)
 
@@ -56,3 +56,8 @@ function showLine(line: string): void {
 const INDEX = '\u001bD'
 const SAVE_CURSOR = '\u001b7'
 const RESTORE_CURSOR = '\u001b8'
+
+export type HostLogin = { readonly endpoint: SshEndpoint; readonly login: SharedLogin }
+
+/** Without a terminal, no key can repeat a refused login. SSHGuard and fail2ban count refusals for up to 30 min. */
+export const UNATTENDED_LOGINS: LoginOptions = { loginPauseMs: 35 * MINUTE_MS }

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
-import { createNodeLinks } from '../../../source/dashboard/runtime/node-links.ts'
-import { explainNodeProblem } from '../../../source/swarm/nodes/node-problem.ts'
-import { HeldClock } from '../../helpers/held-clock.ts'
-import { atEnd } from '../../helpers/process/at-end.ts'
-import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
+import { openEngines } from '../../source/connections/engines.ts'
+import { createNodeLinks } from '../../source/connections/node-links.ts'
+import { explainNodeProblem } from '../../source/swarm/nodes/node-problem.ts'
+import { HeldClock } from '../helpers/held-clock.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { startFakeEngine } from '../helpers/servers/fake-engine.ts'
 
 const W1 = { id: 'w1', name: 'w1', hostname: 'w1', address: '10.0.0.4', engineVersion: '28.2.2', isSelf: false }
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
-import { createNodeLinks } from '../../../source/dashboard/runtime/node-links.ts'
-import { explainNodeProblem } from '../../../source/swarm/nodes/node-problem.ts'
-import { HeldClock } from '../../helpers/held-clock.ts'
-import { atEnd } from '../../helpers/process/at-end.ts'
-import { putSshOnPath, SSH_ENDPOINT } from '../../helpers/servers/fake-ssh.ts'
+import { openEngines } from '../../source/connections/engines.ts'
+import { createNodeLinks } from '../../source/connections/node-links.ts'
+import { explainNodeProblem } from '../../source/swarm/nodes/node-problem.ts'
+import { HeldClock } from '../helpers/held-clock.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { putSshOnPath, SSH_ENDPOINT } from '../helpers/servers/fake-ssh.ts'
 
 /** All hosts but `ok…` refuse the user ops, `off…` can't be reached, and `new…` is unknown. IDs are the names. */
 const SSH = `

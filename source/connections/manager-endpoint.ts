@@ -1,8 +1,8 @@
 import { BlockList, isIP } from 'node:net'
 import { dirname, join, resolve } from 'node:path'
-import type { Endpoint } from '../../engine/endpoint.ts'
-import { removePort } from '../../swarm/rules/subnets.ts'
-import type { ManagerAddress } from '../state/hosts.ts'
+import type { Endpoint } from '../engine/endpoint.ts'
+import type { ManagerAddress } from '../swarm/connection/connection-settings.ts'
+import { removePort } from '../swarm/rules/subnets.ts'
 
 /**
  * The endpoint of a manager, derived from the known endpoint of another one: its address in the swarm, with the same

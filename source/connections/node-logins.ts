@@ -1,7 +1,7 @@
-import { LoginGuard } from '../../engine/login-guard.ts'
-import { isRefusedLogin } from '../../swarm/connection/engine-problem.ts'
-import { hasNodeRefusedLogin, type NodeProblem, type NodeResult } from '../../swarm/nodes/node-problem.ts'
-import type { NodeTarget } from '../state/node-requests.ts'
+import { LoginGuard } from '../engine/login-guard.ts'
+import { isRefusedLogin } from '../swarm/connection/engine-problem.ts'
+import { hasNodeRefusedLogin, type NodeProblem, type NodeResult } from '../swarm/nodes/node-problem.ts'
+import type { NodeTarget } from '../swarm/nodes/node-target.ts'
 
 /**
  * The ssh logins of one user at the nodes. A key that one node refuses is usually refused by all. So the first login

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { deriveManagerEndpoint } from '../../../source/dashboard/runtime/manager-endpoint.ts'
-import type { Endpoint } from '../../../source/engine/endpoint.ts'
-import { SSH_ENDPOINT } from '../../helpers/servers/fake-ssh.ts'
+import { deriveManagerEndpoint } from '../../source/connections/manager-endpoint.ts'
+import type { Endpoint } from '../../source/engine/endpoint.ts'
+import { SSH_ENDPOINT } from '../helpers/servers/fake-ssh.ts'
 
 const TLS = { ca: 'ca', cert: 'cert', key: 'key', verify: true }
 const TCP = {

@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises'
 import { hostname, networkInterfaces } from 'node:os'
-import { type Clock, elapsedNow, withTimeout } from '../../basics/clock.ts'
-import { EXIT_FAILED, EXIT_OK } from '../../basics/exit-codes.ts'
-import { LIMITS } from '../../basics/limits.ts'
-import { diagnoseConnectionError } from '../../engine/connection-problem.ts'
-import type { Endpoint } from '../../engine/endpoint.ts'
+import { type Clock, elapsedNow, withTimeout } from '../basics/clock.ts'
+import { EXIT_FAILED, EXIT_OK } from '../basics/exit-codes.ts'
+import { LIMITS } from '../basics/limits.ts'
+import { diagnoseConnectionError } from '../engine/connection-problem.ts'
+import type { Endpoint } from '../engine/endpoint.ts'
 import {
   hashBootId,
   type RemoteMachine,
@@ -13,25 +13,24 @@ import {
   runRemoteCommand,
   type StatusRequest,
   unlockRemoteEngine,
-} from '../../engine/nodes/remote-command.ts'
-import { SshError } from '../../engine/ssh-connection.ts'
-import type { MachineStatus } from '../../operations/maintenance/check-access.ts'
-import { BOOT_ID_FILE, findBuiltInName, type NodeWork, needsSudo } from '../../operations/maintenance/node-work.ts'
-import { findLastError } from '../../swarm/masking/docker-output.ts'
-import { MASK } from '../../swarm/masking/masking.ts'
+} from '../engine/nodes/remote-command.ts'
+import { SshError } from '../engine/ssh-connection.ts'
+import type { MachineStatus } from '../operations/maintenance/check-access.ts'
+import { BOOT_ID_FILE, findBuiltInName, type NodeWork, needsSudo } from '../operations/maintenance/node-work.ts'
+import { findLastError } from '../swarm/masking/docker-output.ts'
+import { MASK } from '../swarm/masking/masking.ts'
 import {
   explainNodeProblem,
   findFailedJumpHost,
-  type NodeAddress,
   type NodeCommandLine,
   type NodeProblem,
   type NodeResult,
   needsManualRetry,
-} from '../../swarm/nodes/node-problem.ts'
-import type { NodeTarget } from '../state/node-requests.ts'
+} from '../swarm/nodes/node-problem.ts'
+import type { NodeAddress, NodeTarget } from '../swarm/nodes/node-target.ts'
 import type { Engines } from './engines.ts'
+import type { Machines } from './machines.ts'
 import type { NodeLinks } from './node-links.ts'
-import type { Machines } from './perform-work.ts'
 
 type MachineRoute = RemoteMachine & { readonly commandLine: NodeCommandLine }
 

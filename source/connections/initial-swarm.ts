@@ -1,10 +1,10 @@
-import { type InitialSwarm, mapTemplates } from '../../planning/initial-swarm.ts'
-import type { ApiNetwork } from '../../swarm/api/network.ts'
-import type { ApiSecret } from '../../swarm/api/secret.ts'
-import type { ApiTaskSpec } from '../../swarm/api/task.ts'
-import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
-import { asObject } from '../../swarm/snapshot/read-field.ts'
-import type { LastMoment } from '../features/history/replay/read-last-moment.ts'
+import { type InitialSwarm, mapTemplates } from '../planning/initial-swarm.ts'
+import type { LastMoment } from '../recording/read-last-moment.ts'
+import type { ApiNetwork } from '../swarm/api/network.ts'
+import type { ApiSecret } from '../swarm/api/secret.ts'
+import type { ApiTaskSpec } from '../swarm/api/task.ts'
+import { NOT_RECORDED } from '../swarm/masking/masking.ts'
+import { asObject } from '../swarm/snapshot/read-field.ts'
 
 /** Converts the last moment of a recording into the initial state of a simulation. */
 export function toInitialSwarm({ reading, otherResources, link }: LastMoment): InitialSwarm {
