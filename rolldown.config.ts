@@ -23,15 +23,15 @@ const START_FILES = {
   text: ['text/wrap.ts'],
   connection: [
     'cli/run-configured-command.ts',
-    'cli/run-status.ts',
-    'cli/run-watch.ts',
+    'cli/commands/status/run-status.ts',
+    'cli/commands/watch/run-watch.ts',
     // For the configuration.
     'dashboard/state/state.ts',
     'operations/maintenance/node-work.ts',
     // For the simulator.
     'swarm/rules/network-probe.ts',
   ],
-  dashboard: ['cli/start-dashboard.ts'],
+  dashboard: ['cli/commands/start-dashboard.ts'],
 }
 
 const groups = Object.entries(START_FILES).map(([name, modules]) => ({

@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 import { EXIT_UNSUPPORTED_SYSTEM } from './basics/exit-codes.ts'
-import { openBundle } from './cli/bundle.ts'
-import { openCacheFolder } from './cli/cache-folder.ts'
-import { checkNodeVersion, checkPlatform, hasHome } from './cli/check-system.ts'
-import { openCompileCache } from './cli/compile-cache.ts'
+import { openBundle } from './cli/loader/bundle.ts'
+import { openCacheFolder } from './cli/loader/cache-folder.ts'
+import { checkNodeVersion, checkPlatform, hasHome } from './cli/loader/check-system.ts'
+import { openCompileCache } from './cli/loader/compile-cache.ts'
 
 const message = checkPlatform(process.platform) ?? checkNodeVersion(process.versions.node, process.argv.slice(1))
 if (message !== null) {

@@ -88,6 +88,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'runtime',
     'terminal',
   ],
+  cli: ['loader', 'parser', 'configuration', 'printer', 'reading', 'commands', 'run-configured-command', 'main'],
   'dashboard/features': [
     'navigation',
     'connection',
@@ -202,7 +203,13 @@ function graphOf(imports: readonly Import[]): ReadonlyMap<string, readonly strin
   return new Map(Array.from(byFile, ([from, all]) => [from, all.map(({ to }) => join(dirname(from), to))]))
 }
 
-const STATUS_FILES = ['cli.ts', 'cli/main.ts', 'cli/help.ts', 'cli/run-configured-command.ts', 'cli/run-status.ts']
+const STATUS_FILES = [
+  'cli.ts',
+  'cli/main.ts',
+  'cli/commands/help/help.ts',
+  'cli/run-configured-command.ts',
+  'cli/commands/status/run-status.ts',
+]
 
 function listLoaded(files: readonly string[]): readonly string[] {
   const imports = importsOfSource('start')
@@ -216,7 +223,7 @@ function listLoaded(files: readonly string[]): readonly string[] {
 }
 
 test('nothing heavy is loaded before a command needs it', () => {
-  const loaded = listLoaded([...STATUS_FILES, 'cli/start-dashboard.ts'])
+  const loaded = listLoaded([...STATUS_FILES, 'cli/commands/start-dashboard.ts'])
   assert.ok(loaded.includes('dashboard/update.ts'), 'the dashboard is not found by its imports')
   assert.deepEqual(
     loaded.filter(file => HEAVY.test(file) && !LIGHT.has(file)),

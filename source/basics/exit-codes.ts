@@ -1,4 +1,4 @@
-/* Scripts depend on these numbers. The help says what each means for a command: `cli/commands.ts` and `cli/help.ts`. */
+/* Scripts depend on these numbers. The help says what each means for a command: `cli/parser/commands.ts` and `cli/commands/help/help.ts`. */
 
 export const EXIT_OK = 0
 /** A tape did not find its text, or a simulation refused a change. */

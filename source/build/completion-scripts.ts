@@ -1,7 +1,7 @@
 import { quoteForShell } from '../basics/shell-command.ts'
-import { ACTION_LINES, ACTIONS, COMMAND_NAMES, type CompletionShell } from '../cli/commands.ts'
-import { listCommands, listFlags, listSpellings, summarizeCommand } from '../cli/help.ts'
-import { ENGINE_SCHEMES, type Files, SCENARIO_FILES, type Suggestions } from '../cli/suggestions.ts'
+import { listCommands, listFlags, listSpellings, summarizeCommand } from '../cli/commands/help/help.ts'
+import { ACTION_LINES, ACTIONS, COMMAND_NAMES, type CompletionShell } from '../cli/parser/commands.ts'
+import { ENGINE_SCHEMES, type Files, SCENARIO_FILES, type Suggestions } from '../cli/parser/suggestions.ts'
 import { SCENARIO_NAMES, SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
 
 /** Fills in the commands and flags where the template `completion/swarmtop.SHELL` names a part, as in `@COMMANDS@`. */

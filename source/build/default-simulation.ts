@@ -1,6 +1,6 @@
-import { COMMAND_NAMES } from '../cli/commands.ts'
-import { FLAGS, type FlagCommand } from '../cli/flags.ts'
-import { findGiven, parseFlags, UsageError } from '../cli/parse-flags.ts'
+import { COMMAND_NAMES } from '../cli/parser/commands.ts'
+import { FLAGS, type FlagCommand } from '../cli/parser/flags.ts'
+import { findGiven, parseFlags, UsageError } from '../cli/parser/parse-flags.ts'
 
 /**
  * Puts `--simulate` before the arguments of `npm start`, unless they name a source or need none. `DOCKER_HOST` and the

@@ -1,4 +1,3 @@
-import { ACTION_LINES, type ExitCodes, MANUAL_PAGES } from '../cli/commands.ts'
 import {
   COMMON_EXIT_CODES,
   explainFlag,
@@ -9,7 +8,8 @@ import {
   SCENARIO_NOTE,
   summarizeCommand,
   wrap,
-} from '../cli/help.ts'
+} from '../cli/commands/help/help.ts'
+import { ACTION_LINES, type ExitCodes, MANUAL_PAGES } from '../cli/parser/commands.ts'
 import { SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
 
 type Package = { readonly version: string; readonly description: string }

@@ -7,11 +7,11 @@ import { DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
 import { explainUnusableTerminal } from '../process/capabilities.ts'
 import { exitOnSignals, failCommand } from '../process/exit-process.ts'
-import type { Start } from './bundle.ts'
-import { type LoadedConfiguration, loadConfiguration } from './load-configuration.ts'
-import { openSource, resolveSource } from './open-source.ts'
-import type { ParsedCommand } from './parsed-command.ts'
-import { resolveOptions } from './resolve-options.ts'
+import { type LoadedConfiguration, loadConfiguration } from './configuration/load-configuration.ts'
+import { resolveOptions } from './configuration/resolve-options.ts'
+import type { Start } from './loader/bundle.ts'
+import type { ParsedCommand } from './parser/parsed-command.ts'
+import { openSource, resolveSource } from './reading/open-source.ts'
 
 type ConfiguredCommand = ParsedCommand & {
   kind: 'report' | 'export' | 'plan' | 'what-if' | 'check-network' | 'print-config' | 'watch' | 'status' | 'dashboard'
@@ -47,7 +47,7 @@ async function printReport({ file, from, to }: ParsedCommand & { kind: 'report' 
   const loaded = await loadConfiguration(process.env)
   if (!loaded.ok) return failCommand(loaded.text, EXIT_INPUT)
   printNotice(loaded)
-  const { runReport } = await import('./run-report.ts')
+  const { runReport } = await import('./commands/run-report.ts')
   const reported = await runReport(file, { from, to }, loaded.configuration.timeZone ?? DEFAULT_PREFERENCES.timeZone)
   for (const notice of reported.notices) process.stderr.write(`swarmtop: ${visibleText(notice)}\n`)
   if (!reported.ok) return failCommand(reported.text, reported.isUsageError ? EXIT_USAGE : EXIT_INPUT)
@@ -56,7 +56,7 @@ async function printReport({ file, from, to }: ParsedCommand & { kind: 'report' 
 
 async function exportSource(command: ParsedCommand & { kind: 'export' }): Promise<void> {
   const removeSignalHandlers = exitOnSignals()
-  const { exportRecording, exportMoment } = await import('./run-export.ts')
+  const { exportRecording, exportMoment } = await import('./commands/export/run-export.ts')
   if (command.source.kind === 'recording') process.exitCode = await exportRecording(command.source.file, command)
   else {
     const options = await loadOptions({ ...DEFAULT_OPTIONS, source: command.source })
@@ -74,7 +74,7 @@ async function plan(command: ParsedCommand & { kind: 'plan' }): Promise<void> {
   if (options === null) return
   const source = await openSource(options.source)
   if (source === null) return
-  const { runPlan } = await import('./run-plan.ts')
+  const { runPlan } = await import('./commands/plan/run-plan.ts')
   process.exitCode = await runPlan(command, { options, source, removeSignalHandlers })
 }
 
@@ -84,7 +84,7 @@ async function whatIf(command: ParsedCommand & { kind: 'what-if' }): Promise<voi
   if (options === null) return
   const source = await openSource(options.source)
   if (source === null) return
-  const { runWhatIf } = await import('./run-what-if.ts')
+  const { runWhatIf } = await import('./commands/what-if/run-what-if.ts')
   process.exitCode = await runWhatIf(command, options, source)
 }
 
@@ -96,7 +96,7 @@ async function checkNetwork(command: ParsedCommand & { kind: 'check-network' }):
     return failCommand('--traffic creates services, which read-only mode refuses: check without --traffic', EXIT_USAGE)
   const source = await openSource(options.source)
   if (source === null) return
-  const { runCheckNetwork } = await import('./run-check-network.ts')
+  const { runCheckNetwork } = await import('./commands/check-network/run-check-network.ts')
   process.exitCode = await runCheckNetwork(command, { options, source, removeSignalHandlers })
 }
 
@@ -116,7 +116,7 @@ async function runPrintConfig(command: ParsedCommand & { kind: 'print-config' })
   if (options === null) return
   const source = await resolveSource(options.source, describeSource)
   if (source === null) return
-  const { formatConfig } = await import('./format-config.ts')
+  const { formatConfig } = await import('./configuration/format-config.ts')
   process.stdout.write(formatConfig(options, source))
 }
 
@@ -129,7 +129,7 @@ async function watchForProblems(
   if (options === null) return
   const source = await openSource(options.source)
   if (source === null) return
-  const { runWatch } = await import('./run-watch.ts')
+  const { runWatch } = await import('./commands/watch/run-watch.ts')
   start.saveCompileCache(false)
   runWatch(options, source, { command, forMs })
 }
@@ -142,7 +142,7 @@ async function runStatusOrDashboard(
   const options = await loadOptions(command.options)
   if (options === null) return
   if (command.kind === 'dashboard' && isDashboardPossible()) {
-    const { startDashboard } = await import('./start-dashboard.ts')
+    const { startDashboard } = await import('./commands/start-dashboard.ts')
     return startDashboard(options, start, removeSignalHandlers)
   }
   if (options.source.kind === 'recording') return printEndOfRecording(options, options.source.file)
@@ -150,7 +150,7 @@ async function runStatusOrDashboard(
     process.stderr.write('swarmtop: nothing is recorded, since the dashboard needs a terminal\n')
   const source = await openSource(options.source)
   if (source === null) return
-  const { runStatus } = await import('./run-status.ts')
+  const { runStatus } = await import('./commands/status/run-status.ts')
   const { asJson, waitMs } = command.kind === 'status' ? command : { asJson: false, waitMs: MAX_ELECTION_MS }
   process.exitCode = await runStatus(options, source, { asJson, waitMs })
 }
@@ -171,7 +171,7 @@ async function printEndOfRecording(options: Options, file: string): Promise<void
   for (const notice of opened.replay.notices) {
     if (!opened.replay.printedNotices.has(notice)) process.stderr.write(`swarmtop: ${visibleText(notice)}\n`)
   }
-  const { printVerdict } = await import('./run-status.ts')
+  const { printVerdict } = await import('./commands/status/run-status.ts')
   const last = stateAtReplayEnd(options, opened.replay)
   const source = { kind: 'recording', name: `${opened.replay.name} at ${new Date(last.now).toISOString()}` } as const
   process.exitCode = printVerdict(last, source, { asJson: false, isAscii: options.isAscii })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { addDefaultSimulation } from '../../source/build/default-simulation.ts'
-import { readCommandLine } from '../../source/cli/command-line.ts'
+import { readCommandLine } from '../../source/cli/parser/command-line.ts'
 
 const wordsOf = (line: string) => line.split(' ').filter(Boolean)
 

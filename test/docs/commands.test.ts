@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import packageJson from '../../package.json' with { type: 'json' }
-import { readCommandLine } from '../../source/cli/command-line.ts'
-import { listCommands } from '../../source/cli/help.ts'
-import type { ParsedCommand } from '../../source/cli/parsed-command.ts'
+import { listCommands } from '../../source/cli/commands/help/help.ts'
+import { readCommandLine } from '../../source/cli/parser/command-line.ts'
+import type { ParsedCommand } from '../../source/cli/parser/parsed-command.ts'
 import { isScenarioFile } from '../../source/connections/load-scenario.ts'
 import { REMOVE_VARIABLE_KEY } from '../../source/dashboard/features/forms/variable-keys.ts'
 import { READ_NODES_KEY } from '../../source/dashboard/features/operations/question-inventory.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readCommandLine } from '../../source/cli/command-line.ts'
+import { readCommandLine } from '../../source/cli/parser/command-line.ts'
 import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { formatKey } from '../../source/dashboard/state/key-groups.ts'
 import { openKeyboard } from '../end-to-end/walkthroughs/by-keys/keyboard.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { readCommandLine } from '../../source/cli/command-line.ts'
-import { renderFiles } from '../../source/cli/render-files.ts'
+import { renderFiles } from '../../source/cli/commands/render/render-files.ts'
+import { readCommandLine } from '../../source/cli/parser/command-line.ts'
 
 /** `content`: the bytes as text. */
 export type RenderedFile = { readonly file: string; readonly bytes: Buffer; readonly content: string }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { formatStatus } from '../../source/cli/format-status.ts'
+import { formatStatus } from '../../source/cli/commands/status/format-status.ts'
 import { explainDemotion } from '../../source/operations/demote.ts'
 import { checkQuorumWithoutNode } from '../../source/operations/maintenance/check-node.ts'
 import { askBeforeFault } from '../../source/operations/questions/quorum-questions.ts'

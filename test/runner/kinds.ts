@@ -30,8 +30,8 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     // Checks on a held clock that no change is sent without a confirmation.
     'end-to-end/long-runs/faults',
     // Each of these takes as long as five or more fast files.
-    'cli/render-cast',
-    'cli/render-tape',
+    'cli/commands/render/render-cast',
+    'cli/commands/render/render-tape',
     'dashboard/cloud-names',
     'dashboard/features/deploy/deploy',
     'dashboard/features/forms/edit-form',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, type TestContext, test } from 'node:test'
-import { runReport } from '../../../source/cli/run-report.ts'
+import { runReport } from '../../../source/cli/commands/run-report.ts'
 import { createLineBuilder } from '../../../source/dashboard/features/history/recorder/line-builder.ts'
 import { observeStep } from '../../../source/dashboard/features/history/recorder/observe-step.ts'
 import { loadTimeline } from '../../../source/dashboard/features/history/replay/load-timeline.ts'

@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import { openCacheFolder } from '../../../source/cli/cache-folder.ts'
+import { openCacheFolder } from '../../../source/cli/loader/cache-folder.ts'
 import { swarmtop } from '../../helpers/built-program.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { parseExactJson } from '../../../source/basics/exact-json.ts'
-import { formatPlanAsText } from '../../../source/cli/format-plan.ts'
+import { formatPlanAsText } from '../../../source/cli/commands/plan/format-plan.ts'
 import type { CommandPlan } from '../../../source/operations/commands/command-plan.ts'
 import type { CommandEnd } from '../../../source/planning/commands/build-command-plan.ts'
 import { openCommandCopy } from '../../../source/planning/commands/command-copy.ts'

@@ -1,0 +1,120 @@
+import { textWidth } from '../../../basics/cells.ts'
+import { formatList } from '../../../basics/name-lists.ts'
+import { capitaliseFirstLetter, shortenText } from '../../../basics/text.ts'
+import { visibleText } from '../../../basics/visible-text.ts'
+import { type CommandPlan, hasError, judgePlan, type PlanResult } from '../../../operations/commands/command-plan.ts'
+import { explainCommandPlan, UNKNOWNS_TITLE } from '../../../operations/commands/explain-command-plan.ts'
+import { formatObjectName, type PlanEntry } from '../../../operations/commands/explain-planned-object.ts'
+import { formatTrouble, listUnplannedOutput } from '../../../operations/commands/list-trouble.ts'
+import { listOutputLines } from '../../../swarm/masking/docker-output.ts'
+import {
+  createPrinter,
+  joinParagraphs,
+  type Printer,
+  type TextColour,
+  type TextOptions,
+  toMarkdown,
+} from '../../printer.ts'
+import { formatComparisonAsMarkdown, formatComparisonAsText } from '../what-if/format-what-if.ts'
+
+const SIGN_COLOURS: Readonly<Record<PlanEntry['sign'], TextColour>> = { '+': 'green', '~': 'cyan', '-': 'yellow' }
+const RESULT_COLOURS: Readonly<Record<PlanResult, TextColour>> = {
+  unchanged: 'green',
+  changes: 'cyan',
+  harmful: 'red',
+  failed: 'red',
+}
+const TROUBLE_SIGNS = { danger: '✗', warning: '!' } as const
+
+/** A longer name gets a row of its own. */
+const MAX_NAME_COLUMNS = 32
+const MAX_NAMES = 20
+const INDENT = '    '
+/** The errors of a longer plan have left the screen when its verdict appears. */
+const SCREEN_ROWS = 20
+
+export function formatPlanAsText(plan: CommandPlan, options: TextOptions): string {
+  const { trouble, entries, unchanged, notes, verdict, counts } = explainCommandPlan(plan)
+  const printer = createPrinter(options)
+  const { paint, layOut } = printer
+  const body = [
+    trouble.flatMap(one =>
+      layOut(`${TROUBLE_SIGNS[one.weight]} `, formatTrouble(one, MAX_NAMES)).map(row =>
+        paint(one.weight === 'danger' ? 'red' : 'yellow', row),
+      ),
+    ),
+    [...formatEntries(entries, printer), ...(unchanged === '' ? [] : layOut('= ', unchanged))],
+    (plan.unknowns.length === 0
+      ? []
+      : [UNKNOWNS_TITLE, ...plan.unknowns.flatMap(text => layOut('  ', text, INDENT))]
+    ).map(row => paint('dim', row)),
+    ...(plan.whatIf === undefined ? [] : formatComparisonAsText(plan.whatIf, printer)),
+  ]
+  const failing =
+    body.flat().length + notes.length < SCREEN_ROWS ? [] : plan.objects.filter(hasError).map(formatObjectName)
+  return joinParagraphs([
+    listUnplannedOutput(plan).map(line => paint('dim', visibleText(line, options.isAscii))),
+    ...body,
+    [
+      ...notes.flatMap(text => layOut('', text)),
+      ...(failing.length === 0 ? [] : layOut('', `Errors above: ${formatList(failing)}`)),
+      ...layOut('', `${capitaliseFirstLetter(verdict)}${counts && `: ${counts}`}`).map(row =>
+        paint('bold', paint(RESULT_COLOURS[judgePlan(plan)], row)),
+      ),
+    ],
+  ])
+}
+
+/** A table if every change fits beside the names. Otherwise the changes stand below their name, and have the whole width. */
+function formatEntries(entries: readonly PlanEntry[], { columns, show, paint, layOut }: Printer): readonly string[] {
+  const measure = (text: string): number => textWidth(show(text))
+  const nameColumns = Math.max(0, ...entries.map(({ name }) => measure(name)))
+  const fits = (lines: PlanEntry['lines'], start: number): boolean =>
+    lines.every(({ text }) => start + measure(text) <= columns)
+  const isTable = nameColumns <= MAX_NAME_COLUMNS && entries.every(({ lines }) => fits(lines, nameColumns + 4))
+  return entries.flatMap(({ sign, name, lines }) => {
+    const label = paint(SIGN_COLOURS[sign], show(`${sign} ${name}`))
+    const start = (isTable ? nameColumns : measure(name)) + 4
+    if (!isTable && (lines.length > 1 || !fits(lines, start)))
+      return [label, ...lines.flatMap(({ text }) => layOut(INDENT, text, `${INDENT}  `))]
+    return lines.map(
+      ({ text }, index) =>
+        (index === 0 ? label + ' '.repeat(start - 2 - measure(name)) : ' '.repeat(start)) + show(text),
+    )
+  })
+}
+
+/** For GitHub and GitLab. Texts of the swarm can neither add markup nor mention people. */
+export function formatPlanAsMarkdown(plan: CommandPlan): string {
+  const { trouble, entries, unchanged, notes, verdict, counts } = explainCommandPlan(plan)
+  const output = shortenText(listOutputLines(plan.output).join('\n'), MAX_OUTPUT_LENGTH)
+  const rows = entries.map(
+    ({ sign, name, lines }) =>
+      `| \`${sign}\` | ${toMarkdown(name)} | ${lines.map(({ text }) => toMarkdown(text)).join('<br>')} |`,
+  )
+  return joinParagraphs([
+    [`### Plan: ${verdict}${counts && ` (${counts})`}`],
+    trouble.map(one => {
+      const text = toMarkdown(formatTrouble(one, MAX_NAMES))
+      return `- \`${TROUBLE_SIGNS[one.weight]}\` ${one.weight === 'danger' ? `**${text}**` : text}`
+    }),
+    rows.length === 0 ? [] : ['| | object | change |', '| --- | --- | --- |', ...rows],
+    unchanged === '' && notes.length === 0 ? [] : [`${[unchanged, ...notes].filter(Boolean).join('. ')}.`],
+    plan.unknowns.length === 0 ? [] : [UNKNOWNS_TITLE, '', ...plan.unknowns.map(text => `- ${toMarkdown(text)}`)],
+    ...(plan.whatIf === undefined ? [] : formatComparisonAsMarkdown(plan.whatIf)),
+    toCodeBlock([shortenText(plan.command, MAX_COMMAND_LENGTH)]),
+    output === ''
+      ? []
+      : ['<details><summary>Output of the command</summary>', '', ...toCodeBlock(output.split('\n')), '', '</details>'],
+  ])
+}
+
+/** GitHub refuses a comment of more than 65,536 characters. */
+const MAX_OUTPUT_LENGTH = 20_000
+const MAX_COMMAND_LENGTH = 1_000
+
+function toCodeBlock(lines: readonly string[]): readonly string[] {
+  const longest = Math.max(2, ...lines.flatMap(line => line.match(/`+/g) ?? []).map(({ length }) => length))
+  const fence = '`'.repeat(longest + 1)
+  return [fence, ...lines.map(line => visibleText(line)), fence]
+}

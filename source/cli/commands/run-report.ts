@@ -1,0 +1,57 @@
+import { visibleText } from '../../basics/visible-text.ts'
+import type { TimeZone } from '../../dashboard/state/calendar.ts'
+import { openBufferedPipe } from '../../files/buffered-pipe.ts'
+import { showFileProgress } from '../../process/file-progress.ts'
+import { isHeapFull } from '../../process/limit-memory.ts'
+import { readRecording } from '../../recording/read-recording.ts'
+import type { LineHandler } from '../../recording/segment-reader.ts'
+import type { RequestedSpan } from '../../report/parse-span.ts'
+import { createReport, type ReadLines, type ReportResult } from '../../report/report.ts'
+
+/** `notices`: one sentence for each missing part of the recording. */
+export type RunReport = ReportResult & { readonly notices: readonly string[] }
+
+/** Creates the report of a recording. Control characters from the swarm are made visible. */
+export async function runReport(
+  file: string,
+  span: RequestedSpan,
+  zone: TimeZone,
+  { isMemoryShort = isHeapFull, checkEvery = 8 * 1024 * 1024 } = {},
+): Promise<RunReport> {
+  let notices: readonly string[] = []
+  const progress = showFileProgress(file)
+  const pipe = await openBufferedPipe(file)
+  let passes = 0
+  const readLines: ReadLines = async onLine => {
+    const doneShare = passes / PASSES
+    passes += 1
+    let uncheckedLength = 0
+    const checkMemory: LineHandler = (line, text) => {
+      onLine(line)
+      uncheckedLength += text.length
+      if (uncheckedLength < checkEvery) return
+      uncheckedLength = 0
+      if (isMemoryShort()) throw new MemoryShortError()
+    }
+    const onProgress = (share: number, bytes: number) => progress.show(doneShare + share / PASSES, bytes)
+    const read = await readRecording(file, checkMemory, { pipe, onProgress })
+    if (read.ok) notices = read.notices
+    return read
+  }
+  const reported = await createReport(readLines, span, zone)
+    .catch((error: unknown): ReportResult => {
+      if (!(error instanceof MemoryShortError)) throw error
+      const text = `${file} has too many events for one report: choose a shorter time with --from and --to`
+      return { ok: false, text, isUsageError: false }
+    })
+    .finally(progress.end)
+  if (!reported.ok) return { ...reported, notices }
+  const lines = reported.markdown.split('\n').map(line => visibleText(line))
+  return { ok: true, markdown: lines.join('\n'), notices }
+}
+
+/** How often a report reads the recording. */
+const PASSES = 2
+
+/** A report stores each failure and each change in its time span, which can fill the heap. */
+class MemoryShortError extends Error {}

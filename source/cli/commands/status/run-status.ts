@@ -1,0 +1,141 @@
+import { type Clock, SYSTEM_CLOCK } from '../../../basics/clock.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
+import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
+import type { Source } from '../../../connections/find-source.ts'
+import { explainFailure } from '../../../dashboard/features/connection/explain-failure.ts'
+import { connect, type EngineConnection } from '../../../dashboard/runtime/connect.ts'
+import type { Options } from '../../../dashboard/runtime/options.ts'
+import type { Program } from '../../../dashboard/runtime/program.ts'
+import { addressUseOf, knownNetworksOf } from '../../../dashboard/state/address-use.ts'
+import { withSwarm } from '../../../dashboard/state/change-state.ts'
+import { findReadingSource } from '../../../dashboard/state/hosts.ts'
+import { isQuorumOutdated, toKnownQuorum } from '../../../dashboard/state/manager-states.ts'
+import type { Reading } from '../../../dashboard/state/observations.ts'
+import type { State } from '../../../dashboard/state/state.ts'
+import { judgeCluster } from '../../../operations/remedies/judge-cluster.ts'
+import {
+  createNoLeaderProblem,
+  createNoLeaderReport,
+  createStatusReport,
+  explainNeededManagers,
+  findExitCode,
+  type StatusSource,
+} from '../../../swarm/status-report.ts'
+import { explainMissingReading, waitForVerdict } from '../../reading/wait-for-verdict.ts'
+import { formatStatus } from './format-status.ts'
+
+/**
+ * Prints one reading and resolves with the exit code: 0 healthy, 1 degraded, 2 critical, 3 no reading. Runs the same
+ * polling as the dashboard, so that both distinguish a failed manager, a slow connection and a missing leader in the
+ * same way. `waitMs`: how long to wait for a leader.
+ */
+export async function runStatus(
+  options: Options,
+  source: Source,
+  { asJson, waitMs }: { readonly asJson: boolean; readonly waitMs: number },
+): Promise<number> {
+  const connection = connect({ options, source })
+  const state = await readStatus(connection, waitMs)
+  await connection.close()
+  return printVerdict(state, findReadingSource(state), { asJson, isAscii: options.isAscii })
+}
+
+/** A verdict from before a pause is outdated. */
+async function readStatus(connection: EngineConnection, waitMs: number): Promise<State> {
+  const verdict = await waitForVerdict(connection, { waitMs })
+  const pausedMs = SYSTEM_CLOCK.pausedMs()
+  const state = await waitForNetworks(connection.program, verdict)
+  return SYSTEM_CLOCK.pausedMs() === pausedMs ? state : readStatus(connection, waitMs)
+}
+
+/**
+ * Adds the networks to a verdict, for the check of their addresses. They are read after the tasks. If they take too
+ * long, that check is left out.
+ */
+export async function waitForNetworks(
+  program: Pick<Program, 'state' | 'subscribe'>,
+  verdict: State,
+  clock: Clock = SYSTEM_CLOCK,
+): Promise<State> {
+  if (verdict.swarm.reading === null || verdict.swarm.polling.link.kind !== 'live') return verdict
+  const { promise, resolve } = Promise.withResolvers<void>()
+  const check = ({ swarm: { resources } }: State) => {
+    if (resources.networks?.requestId === null) resolve()
+  }
+  const timer = clock.after(MAX_NETWORKS_MS, resolve)
+  const unsubscribe = program.subscribe(check)
+  check(program.state())
+  await promise
+  timer.cancel()
+  unsubscribe()
+  return withSwarm(verdict, { resources: program.state().swarm.resources })
+}
+
+const MAX_NETWORKS_MS = 2000
+
+type PrintOptions = { readonly asJson: boolean; readonly isAscii: boolean }
+
+/** Prints the status or the reason why there is none, and returns the exit code. */
+export function printVerdict(
+  state: State,
+  source: Pick<Source, 'kind' | 'name'>,
+  { asJson, isAscii }: PrintOptions,
+): number {
+  const { link } = state.swarm.polling
+  const about = { source: { kind: source.kind, name: source.name }, time: new Date(state.now).toISOString() }
+  if (state.swarm.reading !== null) return printReading(state, state.swarm.reading, about.source, { asJson, isAscii })
+  if (link.kind === 'failed') {
+    process.stderr.write(`swarmtop: ${visibleText(explainFailure(state, link.problem), isAscii)}\n`)
+    return findExitCode(null)
+  }
+  if (link.kind !== 'no-leader' || link.phase === 'election') {
+    const reason =
+      source.kind === 'recording' ? 'the recording has no complete data for this time' : explainMissingReading(link)
+    process.stderr.write(`swarmtop: ${visibleText(`${source.name}: ${reason}`, isAscii)}\n`)
+    return findExitCode(null)
+  }
+  const remoteManagers = link.problem?.managers?.length ?? null
+  const report = createNoLeaderReport({ ...about, remoteManagers, detail: explainNeededManagers(remoteManagers) })
+  print(
+    asJson
+      ? toJson(report)
+      : `${visibleText(`${source.name}: critical. ${report.problems.map(({ text }) => text).join('; ')}`, isAscii)}\n`,
+  )
+  return findExitCode(report)
+}
+
+/** A reading is old if its leader had no majority, and the command has waited in vain for a better one. */
+function printReading(state: State, reading: Reading, source: StatusSource, { asJson, isAscii }: PrintOptions): number {
+  const isOld = isQuorumOutdated(state)
+  const cluster = { ...reading.cluster, quorum: toKnownQuorum(state, reading.cluster.quorum) }
+  const { problems, advice } = judgeCluster(cluster, {
+    addressUse: addressUseOf(state),
+    networks: knownNetworksOf(state),
+  })
+  const noLeader = createNoLeaderProblem(explainNeededManagers(cluster.quorum.members.length))
+  const judgement = {
+    advice,
+    problems: state.swarm.polling.link.kind === 'no-leader' ? [noLeader, ...problems] : problems,
+  }
+  const age = isOld ? { ageSeconds: Math.round((state.now - reading.receivedAt) / SECOND_MS) } : {}
+  const time = new Date(isOld ? reading.receivedAt : state.now).toISOString()
+  const reported = advice.map(({ steps: _, ...entry }) => entry)
+  const report = createStatusReport({ source, time, cluster, ...age, ...judgement, advice: reported })
+  print(
+    asJson
+      ? toJson(report)
+      : formatStatus(cluster, judgement, source.name, { isAscii, columns: terminalColumns(), ...age }),
+  )
+  return findExitCode(report)
+}
+
+/** Null if the output goes to a file or another program. */
+const terminalColumns = (): number | null => (process.stdout.isTTY ? process.stdout.columns : null)
+
+function toJson(report: unknown): string {
+  return `${visibleJson(JSON.stringify(report, null, 2))}\n`
+}
+
+function print(text: string): void {
+  process.stdout.write(text)
+}

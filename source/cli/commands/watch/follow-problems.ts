@@ -1,0 +1,154 @@
+import { HOUR_MS } from '../../../basics/time-units.ts'
+
+export type AlertSeverity = 'critical' | 'degraded'
+
+/** A problem of one object of the swarm, at one time. */
+export type OpenProblem = {
+  /** Identifies the object. The text changes with every number in it. */
+  readonly key: string
+  readonly severity: AlertSeverity
+  /** `service api`, as in `status --json`. Untrusted text, like `text`. */
+  readonly object: string
+  readonly text: string
+  /** Applies even if the user chose a shorter duration. Left out: 0. */
+  readonly minDurationMs?: number
+  /** How long it had lasted when it was found. Left out: 0. */
+  readonly lastedMs?: number
+}
+
+/** The problems of the swarm at one time. */
+export type Observation = {
+  /** Milliseconds of a monotonic clock, for measuring durations. */
+  readonly now: number
+  /** Milliseconds since 1970. */
+  readonly time: number
+  readonly problems: readonly OpenProblem[]
+  /**
+   * `current`: problems that are not in the list have ended. `missing`: their state is unknown. `resumed`: data was
+   * missing for `QUIET_MS` or longer before this reading.
+   */
+  readonly data: 'current' | 'resumed' | 'missing'
+}
+
+/** Something to report. `worse`: a degraded object has become critical. */
+export type ProblemChange = {
+  readonly event: 'begin' | 'worse' | 'end'
+  /** For `end`: as it was reported before. */
+  readonly problem: OpenProblem
+  /** Milliseconds since 1970. */
+  readonly since: number
+  /** For `end`: until the problem was gone. */
+  readonly lastedMs: number
+}
+
+/**
+ * A service that keeps crashing runs for some seconds between its failures: a shorter absence does not interrupt a
+ * problem.
+ */
+export const QUIET_MS = 30_000
+/** The longest absence that an end can require. After this time, a problem that has ended is dropped. */
+export const MAX_QUIET_MS = HOUR_MS
+
+/**
+ * Decides when to report that problems begin and end. A problem begins when it has lasted `forMs`. It ends when it has
+ * been gone for `QUIET_MS`, and for twice as long each time it returns.
+ */
+export function followProblems(forMs: number): (observation: Observation) => readonly ProblemChange[] {
+  const followed = new Map<string, Followed>()
+
+  return observation => {
+    const open = new Map(observation.problems.map(problem => [problem.key, problem]))
+    const keys = new Set([...open.keys(), ...(observation.data === 'missing' ? [] : followed.keys())])
+    return [...keys].flatMap(key => {
+      const before = followed.get(key) ?? UNKNOWN
+      const { after, change } = follow(before, open.get(key) ?? null, { ...observation, forMs })
+      if (after.any === null) followed.delete(key)
+      else followed.set(key, after)
+      return change ?? []
+    })
+  }
+}
+
+type Followed = {
+  readonly any: Period | null
+  readonly critical: Period | null
+  /** The object's problem as last seen with each severity. */
+  readonly latest: Readonly<Partial<Record<AlertSeverity, OpenProblem>>>
+  readonly reported: OpenProblem | null
+}
+
+const UNKNOWN: Followed = { any: null, critical: null, latest: {}, reported: null }
+
+type Timing = Pick<Observation, 'now' | 'time' | 'data'> & { readonly forMs: number }
+
+function follow(
+  before: Followed,
+  problem: OpenProblem | null,
+  timing: Timing,
+): { readonly after: Followed; readonly change: ProblemChange | null } {
+  const any = followPeriod(before.any, problem, timing)
+  const critical = followPeriod(before.critical, problem?.severity === 'critical' ? problem : null, timing)
+  const latest = problem === null ? before.latest : { ...before.latest, [problem.severity]: problem }
+  const after = { any, critical, latest, reported: before.reported }
+  const [was, is] = [severityToReport(before), severityToReport(after)]
+  if (is === null && was !== null) {
+    const ended = { ...UNKNOWN, any, critical: critical && { ...critical, isReported: false } }
+    return { after: ended, change: changeOf('end', before.reported, before.any, timing) }
+  }
+  if (is === null || is === was || was === 'critical') return { after, change: null }
+  const reported = latest[is] ?? problem
+  const change = changeOf(was === null ? 'begin' : 'worse', reported, any, timing)
+  return { after: { ...after, reported }, change }
+}
+
+/** Null while the problem has not lasted long enough. */
+function severityToReport({ any, critical }: Followed): AlertSeverity | null {
+  if (any?.isReported !== true) return null
+  return critical?.isReported === true ? 'critical' : 'degraded'
+}
+
+function changeOf(
+  event: ProblemChange['event'],
+  problem: OpenProblem | null,
+  period: Period | null,
+  { now }: Timing,
+): ProblemChange | null {
+  if (problem === null || period === null) return null
+  return { event, problem, since: period.startedAt, lastedMs: (period.goneAt ?? now) - period.since }
+}
+
+/** The time in which an object has a problem, short absences included. */
+type Period = {
+  readonly since: number
+  /** The same in milliseconds since 1970. */
+  readonly startedAt: number
+  /** Null while the problem exists. */
+  readonly goneAt: number | null
+  readonly isReported: boolean
+  /** How long the problem has to be gone before it ends; 0 until it has been reported. */
+  readonly quietMs: number
+}
+
+function followPeriod(before: Period | null, problem: OpenProblem | null, timing: Timing): Period | null {
+  if (problem === null) return before === null ? null : interruptPeriod(before, timing)
+  const { now, time, forMs } = timing
+  const { minDurationMs = 0, lastedMs = 0 } = problem
+  const begun = { since: now - lastedMs, startedAt: time - lastedMs, isReported: false, quietMs: before?.quietMs ?? 0 }
+  const period = { ...(before !== null && isContinued(before, timing) ? before : begun), goneAt: null }
+  if (period.isReported || now - period.since < Math.max(forMs, minDurationMs)) return period
+  const quietMs = period.quietMs === 0 ? QUIET_MS : Math.min(2 * period.quietMs, MAX_QUIET_MS)
+  return { ...period, isReported: true, quietMs }
+}
+
+function isContinued({ isReported, goneAt }: Period, { now, forMs, data }: Timing): boolean {
+  if (isReported) return true
+  return data !== 'resumed' && (goneAt === null || now - goneAt < Math.min(forMs, QUIET_MS))
+}
+
+function interruptPeriod(before: Period, { now }: Timing): Period | null {
+  const period = { ...before, goneAt: before.goneAt ?? now }
+  const goneMs = now - period.goneAt
+  if (period.isReported && goneMs < period.quietMs) return period
+  const keptMs = period.quietMs === 0 ? QUIET_MS : MAX_QUIET_MS
+  return goneMs >= keptMs ? null : { ...period, isReported: false }
+}

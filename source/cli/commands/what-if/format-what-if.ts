@@ -1,0 +1,175 @@
+import { textWidth } from '../../../basics/cells.ts'
+import { ALL_NAMES, formatNames } from '../../../basics/name-lists.ts'
+import { formatCount } from '../../../basics/text.ts'
+import {
+  ACCEPTANCE_HINT,
+  compareBySurprise,
+  explainCase,
+  explainCaseBriefly,
+  formatCaseCounts,
+  formatCaseLine,
+  formatQuorumImpact,
+} from '../../../operations/what-if/explain-case.ts'
+import {
+  type CaseResult,
+  findWorstResult,
+  isUneventful,
+  type WhatIfCase,
+  type WhatIfComparison,
+  type WhatIfReport,
+  type WorsenedCase,
+} from '../../../operations/what-if/what-if-case.ts'
+import {
+  createPrinter,
+  joinParagraphs,
+  type Paragraphs,
+  type Printer,
+  type TextColour,
+  type TextOptions,
+  toMarkdown,
+} from '../../printer.ts'
+
+export function formatWhatIfAsText(report: WhatIfReport, options: TextOptions): string {
+  const printer = createPrinter(options)
+  const { paint } = printer
+  const verdict = paint('bold', paint(RESULT_COLOURS[findWorstResult(report.cases)], formatVerdict(report)))
+  return joinParagraphs([...layOutText(report, printer), [verdict]])
+}
+
+export const formatWhatIfAsMarkdown = (report: WhatIfReport): string =>
+  joinParagraphs([[`### What if: ${formatCaseCounts(report.cases)}`], ...layOutMarkdown(report, MAX_TABLE_LENGTH)])
+
+/** A part of a plan. `null`: the failures could not be simulated. */
+export function formatComparisonAsText(comparison: WhatIfComparison | null, printer: Printer): Paragraphs {
+  const [cases = [], ...rest] = comparison === null ? [] : layOutText(comparison, printer)
+  return [[...printer.layOut('', formatComparisonTitle(comparison)), ...cases], ...rest]
+}
+
+export const formatComparisonAsMarkdown = (comparison: WhatIfComparison | null): Paragraphs => [
+  [`#### ${formatComparisonTitle(comparison)}`],
+  ...(comparison === null ? [] : layOutMarkdown(comparison, MAX_TABLE_LENGTH / 3)),
+]
+
+function formatComparisonTitle(comparison: WhatIfComparison | null): string {
+  if (comparison === null) return 'What if: not simulated, because the command fails or leaves no quorum'
+  return comparison.cases.length === 0
+    ? 'What if: no loss of a node or a zone ends worse than before'
+    : 'What if: these losses end worse after the change'
+}
+
+const formatVerdict = ({ cases }: WhatIfReport): string =>
+  `${formatCount(cases.length, 'case')}: ${formatCaseCounts(cases)}`
+
+const RESULT_COLOURS: Readonly<Record<CaseResult, TextColour>> = {
+  harmful: 'red',
+  degraded: 'yellow',
+  survives: 'green',
+}
+/** A longer name gets a row of its own. */
+const MAX_NAME_COLUMNS = 20
+const MAX_NAMES = 20
+const MAX_LINES_PER_CASE = 12
+/** GitHub refuses a comment of more than 65,536 characters. */
+const MAX_TABLE_LENGTH = 45_000
+
+function layOutText({ cases, presumptions }: WhatIfReport, { show, paint, layOut }: Printer): Paragraphs {
+  const eventful = listEventful(cases)
+  const longest = Math.max(0, ...eventful.map(({ name }) => textWidth(show(name))))
+  const isTable = longest <= MAX_NAME_COLUMNS
+  const indent = ' '.repeat(isTable ? longest + 4 : 4)
+  const rows = eventful.flatMap(one => {
+    const label = show(`${signOf(one)} ${one.name}`)
+    const painted = paint(one.result === 'harmful' ? 'red' : 'yellow', label)
+    const [first = '', ...others] = listLines(one, cases).flatMap(text => layOut(indent, text, `${indent}  `))
+    return [...(isTable ? [painted + first.slice(textWidth(label))] : [painted, first]), ...others]
+  })
+  const list = (title: string, texts: readonly string[]): readonly string[] =>
+    texts.length === 0 ? [] : [title, ...texts.flatMap(text => layOut('  ', text, '    '))]
+  return [
+    [...rows, ...formatSurvivors(cases).flatMap(text => layOut('✓ ', text).map(row => paint('green', row)))],
+    list('Remedies:', listRemedies(cases)),
+    list('Presumed:', presumptions).map(row => paint('dim', row)),
+  ]
+}
+
+function layOutMarkdown({ cases, presumptions }: WhatIfReport, maxLength: number): Paragraphs {
+  const rows = listEventful(cases).map(
+    one => `| \`${signOf(one)}\` | ${toMarkdown(one.name)} | ${listLines(one, cases).map(toMarkdown).join('<br>')} |`,
+  )
+  const shown = takeFitting(rows, maxLength)
+  const list = (title: string, texts: readonly string[]): readonly string[] =>
+    texts.length === 0 ? [] : [title, '', ...texts.map(text => `- ${toMarkdown(text)}`)]
+  return [
+    shown.length === 0 ? [] : ['| | lost | effect |', '| --- | --- | --- |', ...shown],
+    shown.length === rows.length ? [] : [`${formatCount(rows.length - shown.length, 'more case')}: see \`--json\`.`],
+    formatSurvivors(cases).map(text => `\`✓\` ${toMarkdown(text)}`),
+    list('Remedies:', listRemedies(cases)),
+    list('Presumed:', presumptions),
+  ]
+}
+
+const listEventful = (cases: readonly WhatIfCase[]): readonly WhatIfCase[] =>
+  cases.filter(one => !isUneventful(one)).toSorted(compareBySurprise)
+
+function takeFitting(rows: readonly string[], maxLength: number): readonly string[] {
+  let length = 0
+  return rows.filter(row => {
+    length += row.length
+    return length <= maxLength
+  })
+}
+
+const signOf = ({ result }: WhatIfCase): string => (result === 'harmful' ? '✗' : '!')
+
+/** A single case is never cut. A quorum that is kept has a line if a manager is missing. */
+function listLines(one: WhatIfCase | WorsenedCase, cases: readonly WhatIfCase[]): readonly string[] {
+  const { quorum } = one
+  const lines = explainCaseBriefly(one).map(line => formatCaseLine(line, cases.length === 1 ? ALL_NAMES : MAX_NAMES))
+  const shown =
+    cases.length === 1 || lines.length <= MAX_LINES_PER_CASE ? lines : lines.slice(0, MAX_LINES_PER_CASE - 1)
+  return [
+    ...('resultBefore' in one ? [formatWorsening(one)] : []),
+    ...shown,
+    ...(shown === lines ? [] : [`${lines.length - shown.length} more: see --json`]),
+    ...(quorum.hasQuorum && quorum.reachable < quorum.members ? [formatQuorumImpact(quorum)] : []),
+  ]
+}
+
+function formatWorsening({ resultBefore, result, isMoved }: WorsenedCase): string {
+  const change =
+    resultBefore === result ? `${result} before, and worse after` : `${resultBefore} before, ${result} after`
+  return isMoved ? `${change}; the risk only moves here` : change
+}
+
+/** `m1 m2 w3, zone b`. Empty if each case has something to report. */
+function formatSurvivors(cases: readonly WhatIfCase[]): readonly string[] {
+  const { node = [], zone = [], named = [] } = Object.groupBy(cases.filter(isUneventful), ({ kind }) => kind)
+  const parts = [
+    node.length > MAX_NAMES ? formatCount(node.length, 'node') : node.map(({ name }) => name).join(' '),
+    formatNames(
+      zone.map(({ name }) => name),
+      MAX_NAMES,
+    ),
+    ...named.map(({ name, quorum }) => `${name}: all services keep running; ${formatQuorumImpact(quorum)}`),
+  ].filter(Boolean)
+  return parts.length === 0 ? [] : [parts.join(', ')]
+}
+
+/** Each remedy once, with its subjects. Those of surprises come first. */
+function listRemedies(cases: readonly WhatIfCase[]): readonly string[] {
+  const lines = cases
+    .flatMap(explainCase)
+    .filter(({ isAccepted, remedy }) => !isAccepted && remedy !== '')
+    .toSorted((one, other) => Number(one.isObvious) - Number(other.isObvious))
+  const isHarmful = cases.some(({ result, isOnlyNode }) => result === 'harmful' && !isOnlyNode)
+  return [
+    ...[...Map.groupBy(lines, ({ remedy }) => remedy)].map(
+      ([remedy, group]) =>
+        `${formatNames(
+          group.flatMap(({ subjects }) => subjects),
+          MAX_NAMES,
+        )}: ${remedy}`,
+    ),
+    ...(isHarmful ? [ACCEPTANCE_HINT] : []),
+  ]
+}

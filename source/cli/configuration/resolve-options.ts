@@ -1,0 +1,59 @@
+import type { GivenOptions, Options } from '../../dashboard/runtime/options.ts'
+import type { Preferences } from '../../dashboard/state/state.ts'
+import { isOverSsh, isUtf8Locale } from '../../process/capabilities.ts'
+import type { LoadedConfiguration } from './load-configuration.ts'
+
+const DEFAULT_INTERVAL_MS = 1000
+
+/** Users can't follow more than ten frames a second, and on a slow connection more frames would delay the keys. */
+const MIN_SSH_FRAME_GAP_MS = 100
+
+/** Precedence: command line, configuration file, environment, defaults. */
+export function resolveOptions(
+  given: GivenOptions,
+  { file, configuration }: LoadedConfiguration & { readonly ok: true },
+  defaults: Preferences,
+  environment: NodeJS.ProcessEnv,
+): Options {
+  const { theme, timeZone, zoneLabel, sharedPaths, hasBell, hasMouse, isMeasuring, columns } = configuration
+  return {
+    source: given.source,
+    intervalMs: given.intervalMs ?? configuration.intervalMs ?? given.defaultIntervalMs ?? DEFAULT_INTERVAL_MS,
+    isReadOnly: given.isReadOnly || (configuration.isReadOnly ?? false),
+    isAscii: given.isAscii || (configuration.isAscii ?? !isUtf8Locale(environment)),
+    hasColour: given.hasColour && (configuration.hasColour ?? true),
+    record: given.record,
+    castFile: given.castFile,
+    frameLimits: {
+      minGapMs: isOverSsh(environment) ? MIN_SSH_FRAME_GAP_MS : 0,
+      bytesPerSecond: given.bytesPerSecond,
+    },
+    configurationFile: file,
+    screen: configuration.screen ?? 'overview',
+    preferences: {
+      ...defaults,
+      theme: theme ?? (hasLightBackground(environment) ? 'light' : defaults.theme),
+      ...(theme !== undefined && { isThemeChosen: true }),
+      timeZone: timeZone ?? defaults.timeZone,
+      zoneLabel: zoneLabel ?? defaults.zoneLabel,
+      ...(sharedPaths && { sharedPaths }),
+      hasBell: hasBell ?? defaults.hasBell,
+      // Mouse reports load a slow connection, and prevent selecting text in the terminal.
+      hasMouse: hasMouse ?? !isOverSsh(environment),
+      isMeasuring: isMeasuring ?? defaults.isMeasuring,
+      columns: columns ?? defaults.columns,
+    },
+    bindings: configuration.bindings ?? null,
+    nodeRules: configuration.nodeRules ?? [],
+    ...(configuration.work && { work: configuration.work }),
+  }
+}
+
+/**
+ * Some terminals set COLORFGBG to the colours of their text and background, as in `0;15`. 0 to 6 and 8 are dark.
+ * Source: vim's src/term.c (term_bg_default)
+ */
+function hasLightBackground({ COLORFGBG = '' }: NodeJS.ProcessEnv): boolean {
+  const background = /;(\d{1,2})$/.exec(COLORFGBG)?.[1]
+  return background !== undefined && (background === '7' || Number(background) > 8)
+}

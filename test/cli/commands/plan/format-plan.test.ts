@@ -1,0 +1,123 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { formatPlanAsMarkdown, formatPlanAsText } from '../../../../source/cli/commands/plan/format-plan.ts'
+import { toPlanJson } from '../../../../source/operations/commands/command-plan.ts'
+import { planRequests, printPlan, withContainer, withTaskSettings } from '../../../helpers/operations/command-plans.ts'
+import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+
+function planWith(label: string, output: string) {
+  const swarm = simulatedSwarm()
+  swarm.create(serviceSpec('shop_api', { replicas: 3 }))
+  swarm.pass(60_000)
+  return planRequests(
+    swarm,
+    ({ changeService }) =>
+      changeService('shop_api', spec => ({ ...withContainer({ Image: 'redis:9' })(spec), Labels: { note: label } })),
+    { output },
+  )
+}
+
+test('the text fits the terminal, and shows the output without repeated lines', () => {
+  const plan = planWith('é', 'progress\nprogress\ndone\n')
+  const text = formatPlanAsText(plan, { isAscii: true, hasColour: false, columns: 60 })
+  assert.match(text, /^progress\ndone\n\n~ shop_api\n {4}image redis:8 -> redis:9/)
+  for (const line of text.split('\n')) assert.match(line, /^[ -~]{0,60}$/)
+})
+
+test('control characters of the swarm and of the command do not reach the terminal', () => {
+  const plan = planWith('\u001b]0;title\u0007', '\u001b[2J\u009b31m\u0007')
+  const text = formatPlanAsText(plan, { isAscii: false, hasColour: false, columns: 200 })
+  for (const printed of [text, formatPlanAsMarkdown(plan)]) assert.doesNotMatch(printed.replaceAll('\n', ''), /\p{Cc}/u)
+})
+
+test('texts can neither add Markdown nor mention people', () => {
+  const markdown = formatPlanAsMarkdown(planWith('<b>x</b> | [a](b) @all', '```\n# title'))
+  assert.match(markdown, /^### Plan: the swarm changes \(1 changed\)\n/)
+  assert.ok(
+    markdown.includes(
+      '| `~` | shop\\_api | image redis:8 → redis:9<br>label note → \\<b\\>x\\</b\\> \\| \\[a\\](b) `@all`<br>',
+    ),
+  )
+  assert.ok(markdown.includes('````\n```\n# title\n````'))
+})
+
+test('a label of 1 MB is shortened, and stays whole in JSON', () => {
+  const plan = planWith('long '.repeat(200_000), '')
+  for (const printed of [printPlan(plan), formatPlanAsMarkdown(plan)])
+    assert.ok(printed.length < 1_000, printed.slice(0, 1_000))
+  assert.equal(toPlanJson(plan).objects[0].fields.at(-1).to.length, 1_000_000)
+})
+
+describe('a plan of 18 services', () => {
+  const swarm = simulatedSwarm()
+  const names = Array.from({ length: 17 }, (_, index) => `shop_order-confirmation-${index + 1}`)
+  const route = host => ({ rule: `Host(shop.example.com) || Host(${host}.example.com) || Host(shop.example.org)` })
+  for (const name of names) swarm.create({ ...serviceSpec(name, { replicas: 2 }), Labels: route('old') })
+  swarm.pass(60_000)
+  const plan = planRequests(
+    swarm,
+    ({ call, changeService }) => {
+      const mounts = withContainer({ Mounts: [{ Type: 'volume', Source: 'data', Target: '/data' }] })
+      call('POST', '/services/create', mounts(serviceSpec('shop_db', { ports: [8080, 8443] })))
+      call('DELETE', `/services/${names[16]}`)
+      changeService(names[15], withTaskSettings({ Placement: { Constraints: ['node.labels.gpu==yes'] } }))
+      changeService(names[0], spec => ({ ...mounts(spec), Labels: route('new') }))
+      for (const name of names.slice(1, 5)) changeService(name, withContainer({ Image: 'redis:9' }))
+      for (const name of names.slice(5, 15)) changeService(name, spec => spec)
+    },
+    { output: names.map(name => `Updating service ${name} (id: abc)`).join('\n') },
+  )
+  const text = formatPlanAsText(plan, { isAscii: false, hasColour: false, columns: 80 })
+  const counts = '1 error, 2 warnings; 1 new, 6 changed, 1 removed'
+
+  test('begins with the trouble and ends with the verdict in a terminal', () => {
+    assert.equal(text.match(/^[✗!~+=-]/gm).join(''), '✗!!-+~~~~~~=', text)
+    assert.match(text, /^✗ shop_order-confirmation-16: 1 task without a place/)
+    assert.ok(text.endsWith(`Errors above: shop_order-confirmation-16\nSomething would end badly: ${counts}\n`), text)
+    assert.doesNotMatch(text, /.{81}|Updating/)
+  })
+
+  test('has one change in each line, and the ports and mounts of a new service', () => {
+    assert.match(
+      text,
+      /^ {4}label rule ….*Host\(old\.example\.com… → ….*Host\(new\.example\.com…\n {4}mount data at \/data added$/m,
+    )
+    assert.match(text, /^\+ shop_db\n {4}image redis:8, 1 replica on any of 5 nodes$/m)
+    assert.match(text, /^ {4}ports 8080:80, 8443:80\n {4}mount data at \/data$/m)
+  })
+
+  test('begins with the verdict and the trouble in Markdown', () => {
+    assert.ok(
+      formatPlanAsMarkdown(plan).startsWith(`### Plan: something would end badly (${counts})\n\n- \`✗\` **shop`),
+    )
+  })
+
+  test('has only the documented fields in JSON', () => {
+    const json = toPlanJson(plan)
+    const listKeys = objects => [...new Set(objects.flatMap(Object.keys))].join(' ')
+    assert.equal(
+      listKeys([json]),
+      'result command exitCode exceededLimit hasLeftProcess output requestCount unansweredRequests refusedCalls registryCalls objects quorum isSettled durationMs unknowns advice',
+    )
+    assert.equal(listKeys(json.objects), 'kind name change fields tasks problems')
+    assert.equal(listKeys(json.objects.flatMap(({ problems }) => problems)), 'severity kind text')
+    assert.equal(listKeys(json.advice), 'kind services details text')
+  })
+})
+
+for (const [output, cause] of [
+  [
+    "unknown flag: --x\n\nUsage:  docker service update\n\nRun 'docker service update --help' for more",
+    'unknown flag: --x',
+  ],
+  [
+    'yaml: unmarshal errors:\n  line 3: key "a" already defined',
+    'yaml: unmarshal errors: line 3: key "a" already defined',
+  ],
+  ['service update paused\noverall progress: 1 out of 2 tasks\n1/2: running\n2/2:', 'service update paused'],
+]) {
+  test(`a failed command has the cause "${cause}"`, () => {
+    const plan = planRequests(simulatedSwarm(), () => {}, { exitCode: 1, output })
+    assert.ok(printPlan(plan).endsWith(`✗ ${cause} (exit code 1)\n\nThe command failed: 1 error\n`), printPlan(plan))
+  })
+}

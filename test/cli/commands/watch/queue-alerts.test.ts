@@ -1,0 +1,102 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
+import type { Alert } from '../../../../source/cli/commands/watch/alert.ts'
+import { queueAlerts } from '../../../../source/cli/commands/watch/queue-alerts.ts'
+
+/** A queue for alerts such as `begin api`. `drain` ends the running command. */
+function createQueue() {
+  const sent: string[] = []
+  const leftOut: string[] = []
+  let end = () => {}
+  const queue = queueAlerts(
+    ({ event, id, severity }) => {
+      sent.push(`${event} ${id}${severity === 'critical' ? '!' : ''}`)
+      return new Promise(resolve => {
+        end = resolve
+      })
+    },
+    ({ id }) => leftOut.push(id),
+  )
+  return {
+    leftOut,
+    addAlerts: (...alerts: readonly string[]) => {
+      for (const alert of alerts) {
+        const [event, id = ''] = alert.split(' ')
+        const severity = event === 'worse' ? 'critical' : 'degraded'
+        queue({
+          event,
+          id,
+          severity,
+          object: id,
+          text: '',
+          since: '',
+          time: '',
+          durationSeconds: 0,
+        } as unknown as Alert)
+      }
+    },
+    /** What is sent while each command ends at once. */
+    drain: async () => {
+      for (let count = -1; count !== sent.length; ) {
+        count = sent.length
+        end()
+        await setImmediate()
+      }
+      return sent
+    },
+    sent,
+  }
+}
+
+test('critical problems go first, after the end of the same problem', async () => {
+  const { addAlerts, drain } = createQueue()
+  addAlerts('begin api')
+  await drain()
+  addAlerts('begin web', 'begin db', 'end api', 'begin api', 'worse api')
+  assert.deepEqual(await drain(), ['begin api', 'begin web', 'end api', 'begin api!', 'begin db'])
+})
+
+test('alerts are sent one after the other, in their order', async () => {
+  const { addAlerts, drain, sent } = createQueue()
+  addAlerts('begin api', 'begin web', 'end api')
+  assert.deepEqual(sent, ['begin api'])
+  assert.deepEqual(await drain(), ['begin api', 'begin web', 'end api'])
+  addAlerts('end web')
+  assert.deepEqual(await drain(), ['begin api', 'begin web', 'end api', 'end web'])
+})
+
+test('a problem that ends before its begin was sent is not sent', async () => {
+  const { addAlerts, drain } = createQueue()
+  addAlerts('begin api', 'begin web', 'worse web', 'end web', 'begin db')
+  assert.deepEqual(await drain(), ['begin api', 'begin db'])
+})
+
+test('a problem that gets worse before its begin was sent begins with the new severity', async () => {
+  const { addAlerts, drain } = createQueue()
+  addAlerts('begin api', 'begin web', 'worse web', 'worse api')
+  assert.deepEqual(await drain(), ['begin api', 'begin web!', 'worse api!'])
+})
+
+test('a problem that returns while its end waits is sent again', async () => {
+  const { addAlerts, drain } = createQueue()
+  addAlerts('begin api', 'end api', 'begin api', 'end api', 'begin api')
+  assert.deepEqual(await drain(), ['begin api', 'end api', 'begin api'])
+})
+
+test('a begin without room is left out with its end', async () => {
+  const { addAlerts, drain, leftOut } = createQueue()
+  const many = Array.from({ length: 101 }, (_, index) => `begin s${index}`)
+  addAlerts(...many, 'begin late', 'worse late', 'end s0', 'end late')
+  assert.deepEqual(leftOut, ['late'])
+  assert.deepEqual(await drain(), [...many, 'end s0'])
+})
+
+test('a problem without room that gets worse later begins with the new severity', async () => {
+  const { addAlerts, drain, sent } = createQueue()
+  addAlerts(...Array.from({ length: 101 }, (_, index) => `begin s${index}`), 'begin late')
+  await drain()
+  addAlerts('worse late', 'end late')
+  assert.deepEqual((await drain()).slice(101), ['begin late!', 'end late'])
+  assert.equal(sent.length, 103)
+})
