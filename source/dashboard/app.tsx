@@ -26,6 +26,7 @@ import { KeyBar } from './frame/key-bar.tsx'
 import { layoutDashboard } from './frame/layout-dashboard.ts'
 import { PromptLine } from './frame/prompt.tsx'
 import { Screen } from './frame/screen.tsx'
+import { findFormDefinition } from './input/forms.ts'
 import { findHelpPage } from './input/help-keys.ts'
 import { BannerContext } from './screens/overview/problems-panel.tsx'
 import { currentView } from './state/screen.ts'
@@ -111,7 +112,7 @@ function Body({ body }: { readonly body: Area }): ReactNode {
     <>
       {hasScreen && <Screen body={body} />}
       {recovery !== null && <RecoveryCard body={body} content={recovery} />}
-      {isFormPrompt(prompt) && <FormCard body={body} prompt={prompt} />}
+      {isFormPrompt(prompt) && <FormCard body={body} prompt={prompt} definition={findFormDefinition(prompt)} />}
       {question !== null && <QuestionCard body={body} openQuestion={question} />}
     </>
   )

@@ -11,6 +11,7 @@ import { valueHint, valuePromptLabel } from '../features/operations/value-text.t
 import { findCommands, findTypedCommand, splitCommandLine } from '../input/commands.ts'
 import { filterHint } from '../input/complete-prompt.ts'
 import { isDockerCommand, translateDockerCommand } from '../input/docker-commands.ts'
+import { findFormDefinition } from '../input/forms.ts'
 import { caretOf, ghostText, listCompletions } from '../input/prompt.ts'
 import type { Prompt, State } from '../state/state.ts'
 import { typesetterOf } from '../state/typesetting.ts'
@@ -21,7 +22,11 @@ export function PromptLine({ prompt }: { readonly prompt: Prompt }): ReactNode {
   const state = useDashboardState()
   return (
     <LastLine>
-      {isFormPrompt(prompt) ? <KeyHints hints={listFormKeys(state, prompt)} /> : <TypedText prompt={prompt} />}
+      {isFormPrompt(prompt) ? (
+        <KeyHints hints={listFormKeys(state, prompt, findFormDefinition(prompt))} />
+      ) : (
+        <TypedText prompt={prompt} />
+      )}
     </LastLine>
   )
 }

@@ -13,12 +13,16 @@ import type { Prompt, State } from '../state/state.ts'
 import { findTypedCommand, toHistoryEntry } from './commands.ts'
 import { findTypedFile } from './complete-file.ts'
 import { commonPrefix, findCompletion } from './complete-prompt.ts'
+import { findFormDefinition } from './forms.ts'
 import { runTypedCommand } from './run-command.ts'
 import { applyTyped } from './search.ts'
 
 /** Handles a key while a prompt is open. Filters and searches apply while the user types, commands on Enter. */
 export function pressPromptKey(state: State, prompt: Prompt, key: string, isBatched = false): Step {
-  if (isFormPrompt(prompt)) return pressFormKey(state, prompt, key, isBatched) ?? stay(editPrompt(state, prompt, key))
+  if (isFormPrompt(prompt))
+    return (
+      pressFormKey(state, prompt, findFormDefinition(prompt), key, isBatched) ?? stay(editPrompt(state, prompt, key))
+    )
   switch (key) {
     case 'enter':
       return enterPrompt(state, prompt)
@@ -42,7 +46,7 @@ export function pressPromptKey(state: State, prompt: Prompt, key: string, isBatc
  * in a shell.
  */
 export function typeIntoPrompt(state: State, prompt: Prompt, text: string): Step {
-  const pasted = isFormPrompt(prompt) ? pasteIntoForm(state, prompt, text) : null
+  const pasted = isFormPrompt(prompt) ? pasteIntoForm(state, prompt, findFormDefinition(prompt), text) : null
   if (pasted !== null) return stay(pasted)
   const line = removeSelection(prompt)
   const isCommand = prompt.kind === 'command'

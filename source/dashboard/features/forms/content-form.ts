@@ -2,11 +2,10 @@ import { formatContent, toSecretContent } from '../../../operations/secrets/crea
 import { findSecretVersions } from '../../../operations/secrets/secret-versions.ts'
 import { isSameSecretName, SECRET_KINDS } from '../../../swarm/rules/secret-rules.ts'
 import { readSecretList } from '../../../swarm/snapshot/secret.ts'
-import type { ContentForm, HiddenForm } from '../../state/form.ts'
+import type { ContentForm } from '../../state/form.ts'
 import { findResource } from '../../state/resource.ts'
 import type { ContentRequest } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
-import { editLine } from '../navigation/line-edit.ts'
 import { findSecretObstacle, lookUpSecrets } from '../secrets/look-up-secrets.ts'
 import { type FormDefinition, showForm } from './form.ts'
 
@@ -45,18 +44,3 @@ function explainWrongName(state: State, { action, kind, name }: ContentRequest):
     ? `There is no ${kinds.join(' or ')} "${name}"`
     : null
 }
-
-/**
- * Edits the hidden text at its end. `null` for the keys that close the form. `isBatched`: the key may be pasted by a
- * terminal that does not mark pastes. A line break must then not submit the form, or the next lines would run as keys.
- */
-export function pressHiddenKey(state: State, form: HiddenForm, key: string, isBatched: boolean): State | null {
-  const { hiddenText: text } = form
-  if (isBatched && (key === 'enter' || key === 'tab')) return pasteHiddenText(state, form, key === 'tab' ? '\t' : '\n')
-  if (key === 'enter' || key === 'esc') return null
-  return showForm(state, { ...form, hiddenText: editLine({ text, caret: text.length }, key)?.text ?? text })
-}
-
-/** Terminals send a pasted line feed as a carriage return. */
-export const pasteHiddenText = (state: State, form: HiddenForm, text: string): State =>
-  showForm(state, { ...form, hiddenText: form.hiddenText + text.replace(/\r(?!\n)/g, '\n') })

@@ -9,13 +9,15 @@ import { cardTextWidth } from '../../components/card-size.ts'
 import { useDashboardState, useGlyphs, useTypesetter, useWidth } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { Passages, useCountRows } from '../../components/passages.tsx'
-import type { FormField, FormPrompt } from './form.ts'
+import type { FormDefinition, FormField, FormPrompt } from './form.ts'
 import { fillForm } from './form-keys.ts'
 
+type FormCardProps = { readonly body: Area; readonly prompt: FormPrompt; readonly definition: FormDefinition }
+
 /** The fields of a form, and the docker command for their values. */
-export function FormCard({ body, prompt }: { readonly body: Area; readonly prompt: FormPrompt }): ReactNode {
+export function FormCard({ body, prompt, definition }: FormCardProps): ReactNode {
   const state = useDashboardState()
-  const { definition, fields, values, focused } = fillForm(state, prompt)
+  const { fields, values, focused } = fillForm(state, prompt, definition)
   const { measure } = useTypesetter()
   const width = cardTextWidth(body)
   const height = body.height - BORDER_ROWS

@@ -4,8 +4,7 @@ import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues, HiddenForm, OpenForm } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { State } from '../../state/state.ts'
-import { createContentForm, pasteHiddenText, pressHiddenKey } from './content-form.ts'
-import { createEditForm } from './edit-form.ts'
+import { editLine } from '../navigation/line-edit.ts'
 import {
   FOCUS_STEPS,
   type FormDefinition,
@@ -15,20 +14,7 @@ import {
   focusField,
   readValues,
   showForm,
-  withTypedText,
 } from './form.ts'
-import { INIT_FORM } from './init-form.ts'
-import { JOIN_FORM } from './join-form.ts'
-import { PROMOTE_FORM } from './promote-form.ts'
-import { SERVICE_FORM } from './service-form.ts'
-import { createUnlockForm, findUnlockKey } from './unlock-form.ts'
-
-const FORMS: Readonly<Record<Exclude<OpenForm['kind'], 'edit' | 'content' | 'unlock'>, FormDefinition>> = {
-  service: SERVICE_FORM,
-  init: INIT_FORM,
-  join: JOIN_FORM,
-  promote: PROMOTE_FORM,
-}
 
 /** The open form with its present fields and values. */
 export type FilledForm = {
@@ -39,8 +25,7 @@ export type FilledForm = {
   readonly isCopyOnly: boolean
 }
 
-export function fillForm(state: State, prompt: FormPrompt): FilledForm {
-  const definition = findDefinition(prompt)
+export function fillForm(state: State, prompt: FormPrompt, definition: FormDefinition): FilledForm {
   const fields = definition.listFields(state)
   return {
     definition,
@@ -51,19 +36,19 @@ export function fillForm(state: State, prompt: FormPrompt): FilledForm {
   }
 }
 
-function findDefinition({ form, text }: FormPrompt): FormDefinition {
-  if (form.kind === 'content') return createContentForm(form)
-  if (form.kind === 'unlock') return createUnlockForm(form)
-  return form.kind === 'edit' ? createEditForm(withTypedText(form, text)) : FORMS[form.kind]
-}
-
 /** Handles a key in a form. `null` if the key edits the text of the field. */
-export function pressFormKey(state: State, prompt: FormPrompt, key: string, isBatched: boolean): Step | null {
+export function pressFormKey(
+  state: State,
+  prompt: FormPrompt,
+  definition: FormDefinition,
+  key: string,
+  isBatched: boolean,
+): Step | null {
   const hidden =
-    'hiddenText' in prompt.form ? pressHiddenKey(state, prompt.form, key, isBatched && !isComplete(prompt.form)) : null
+    'hiddenText' in prompt.form ? pressHiddenKey(state, prompt.form, key, isBatched && !definition.isComplete) : null
   if (hidden !== null) return stay(hidden)
-  const filled = fillForm(state, prompt)
-  const { definition, fields, focused, values, isCopyOnly } = filled
+  const filled = fillForm(state, prompt, definition)
+  const { fields, focused, values, isCopyOnly } = filled
   const form = { ...prompt.form, values }
   const own = definition.pressKey?.(state, key) ?? null
   if (own !== null) return stay(own)
@@ -80,15 +65,16 @@ export function pressFormKey(state: State, prompt: FormPrompt, key: string, isBa
 }
 
 /** Handles pasted text in a form. `null` if it is inserted into the field as one line. */
-export function pasteIntoForm(state: State, prompt: FormPrompt, text: string): State | null {
+export function pasteIntoForm(
+  state: State,
+  prompt: FormPrompt,
+  definition: FormDefinition,
+  text: string,
+): State | null {
   if ('hiddenText' in prompt.form) return pasteHiddenText(state, prompt.form, text)
-  const { definition, focused } = fillForm(state, prompt)
+  const { focused } = fillForm(state, prompt, definition)
   return focused?.choices === undefined ? (definition.paste?.(state, text) ?? null) : state
 }
-
-/** A password manager types the unlock key and Enter at once. */
-const isComplete = ({ kind, hiddenText }: HiddenForm): boolean =>
-  kind === 'unlock' && findUnlockKey(hiddenText) === hiddenText
 
 /** Letters are text in a form. */
 export const COPY_KEY = 'ctrl+y'
@@ -112,8 +98,8 @@ function copyCommand(state: State, form: OpenForm, { definition, values }: Fille
 }
 
 /** The keys for the last line of the screen. */
-export function listFormKeys(state: State, prompt: FormPrompt): readonly KeyHint[] {
-  const { definition, fields, focused, isCopyOnly } = fillForm(state, prompt)
+export function listFormKeys(state: State, prompt: FormPrompt, definition: FormDefinition): readonly KeyHint[] {
+  const { fields, focused, isCopyOnly } = fillForm(state, prompt, definition)
   return [
     ['Enter', isCopyOnly ? 'copy' : (definition.submitLabel ?? 'continue')],
     ...((focused?.choices?.length ?? 0) > 1 ? [['← →', 'choose'] as const] : []),
@@ -125,3 +111,18 @@ export function listFormKeys(state: State, prompt: FormPrompt): readonly KeyHint
     ['Esc', isCopyOnly ? 'close' : (definition.cancelLabel ?? 'cancel')],
   ]
 }
+
+/**
+ * Edits the hidden text at its end. `null` for the keys that close the form. `isBatched`: the key may be pasted by a
+ * terminal that does not mark pastes. A line break must then not submit the form, or the next lines would run as keys.
+ */
+function pressHiddenKey(state: State, form: HiddenForm, key: string, isBatched: boolean): State | null {
+  const { hiddenText: text } = form
+  if (isBatched && (key === 'enter' || key === 'tab')) return pasteHiddenText(state, form, key === 'tab' ? '\t' : '\n')
+  if (key === 'enter' || key === 'esc') return null
+  return showForm(state, { ...form, hiddenText: editLine({ text, caret: text.length }, key)?.text ?? text })
+}
+
+/** Terminals send a pasted line feed as a carriage return. */
+const pasteHiddenText = (state: State, form: HiddenForm, text: string): State =>
+  showForm(state, { ...form, hiddenText: form.hiddenText + text.replace(/\r(?!\n)/g, '\n') })

@@ -13,6 +13,8 @@ export type FormDefinition = {
   readonly cancelLabel?: string
   /** Omitted: the preview is a command that the user can copy. */
   readonly hasCommand?: false
+  /** The hidden text needs no more lines, so Enter submits it even if it arrives together with the text. */
+  readonly isComplete?: boolean
   readonly listFields: (state: State) => readonly FormField[]
   readonly preview: (state: State, values: FormValues) => FormPreview
   /** A sentence below the command. */

@@ -11,6 +11,8 @@ export function createUnlockForm({ name, hiddenText }: OpenForm & { readonly kin
     title: `${name} is locked`,
     submitLabel: 'unlock',
     hasCommand: false,
+    // A password manager types the key and Enter at once.
+    isComplete: findUnlockKey(hiddenText) === hiddenText,
     listFields: () => [{ name: 'key', label: 'Unlock key', hint }],
     preview: () =>
       `The key goes only to ${name}, and is not stored. On another manager, ${UNLOCK_KEY_COMMAND} prints it.`,
@@ -24,4 +26,4 @@ export function createUnlockForm({ name, hiddenText }: OpenForm & { readonly kin
 }
 
 /** The last one, because the user can't see an earlier attempt in the field. */
-export const findUnlockKey = (text: string): string | undefined => /^.*(SWMKEY-1-\S+)/s.exec(text)?.[1]
+const findUnlockKey = (text: string): string | undefined => /^.*(SWMKEY-1-\S+)/s.exec(text)?.[1]

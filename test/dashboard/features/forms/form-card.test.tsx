@@ -1,13 +1,22 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FormCard } from '../../../../source/dashboard/features/forms/form-card.tsx'
+import { findFormDefinition } from '../../../../source/dashboard/input/forms.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 import { expectFrame } from '../../../helpers/rendering/expect-frame.ts'
 import { renderCard } from '../../../helpers/rendering/render-component.tsx'
 
 const cardOf = ({ state }: App, height = 16) =>
-  renderCard(<FormCard body={{ width: 70, height }} prompt={state.ui.navigation.prompt} />, height, { state })
+  renderCard(
+    <FormCard
+      body={{ width: 70, height }}
+      prompt={state.ui.navigation.prompt}
+      definition={findFormDefinition(state.ui.navigation.prompt)}
+    />,
+    height,
+    { state },
+  )
 
 test('a form shows its fields, and the command for their values', () => {
   const lines = cardOf(appWith(wellReading).press('n').type('nginx:1').press('tab').type('web'))
