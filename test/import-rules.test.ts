@@ -95,24 +95,38 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'history',
     'logs',
     'inspect',
-    'network',
+    'forms',
+    // A confirmation starts the probes, and the network command opens that confirmation.
+    'network/run-network-check',
     'operations',
+    'network',
+    'membership',
     'what-if',
     'nodes',
     'maintenance',
     'rebalance',
     'deploy',
     'secrets',
-    'forms',
+    'new-service',
+    'edit',
     'recovery',
     'readings',
     'time',
   ],
 }
 
-/** Parts of the dashboard that open files and connections. The other parts import only these folders. */
+/** Parts of the dashboard that open files and connections. The other parts import only these places. */
 const CONNECTED = /^dashboard\/(features\/history\/(recorder|replay)|runtime|terminal)\//
-const FOR_PURE_PARTS = ['dashboard', 'recording', 'operations', 'text', 'swarm', 'basics']
+const FOR_PURE_PARTS = [
+  'dashboard',
+  'recording',
+  'operations',
+  'files/yaml',
+  'files/yaml-problems',
+  'text',
+  'swarm',
+  'basics',
+]
 
 /** The only folders that use a package or a Node module. */
 const BELONGS_TO: Readonly<Record<string, string>> = {
@@ -137,21 +151,19 @@ test('folders import one way, types included', () => {
 
 function mayImport(from: string, to: string): boolean {
   const folder = folderOf(from)
-  const target = folderOf(to)
-  if (folder === 'dashboard' && !CONNECTED.test(from) && !FOR_PURE_PARTS.includes(target)) return false
-  if (folder !== target) return MAY_IMPORT[folder]?.some(place => isIn(place, to)) === true
+  if (folder === 'dashboard' && !CONNECTED.test(from) && !FOR_PURE_PARTS.some(place => isIn(place, to))) return false
+  if (folder !== folderOf(to)) return MAY_IMPORT[folder]?.some(place => isIn(place, to)) === true
   return Object.entries(PARTS)
     .filter(([place]) => isIn(place, from) && isIn(place, to))
-    .every(([place, parts]) => parts.indexOf(partOf(place, to)) <= parts.indexOf(partOf(place, from)))
+    .every(([place, parts]) => rankOf(place, parts, to) <= rankOf(place, parts, from))
 }
 
-const isIn = (place: string, file: string): boolean => file.startsWith(`${place}/`)
+/** `place`: a folder, or a file below one, without its extension. */
+const isIn = (place: string, file: string): boolean =>
+  file.startsWith(`${place}/`) || (place.includes('/') && file.replace(/\.tsx?$/, '') === place)
 
-/** In `simulator`: `state` for `simulator/state/world.ts`, and `raft` for `simulator/raft.ts`. */
-function partOf(place: string, file: string): string {
-  const [part = ''] = file.slice(place.length + 1).split('/')
-  return part.replace(/\.tsx?$/, '')
-}
+const rankOf = (place: string, parts: readonly string[], file: string): number =>
+  parts.findIndex(part => isIn(`${place}/${part}`, file))
 
 test('each folder imports only from folders above it in the table', () => {
   const order = Object.keys(MAY_IMPORT)
@@ -167,7 +179,7 @@ test('every folder has its rule, every part its place', () => {
   const files = importsOfSource().map(({ from }) => from)
   const missing = files.filter(file => {
     const hasNoPlace = Object.entries(PARTS).some(
-      ([place, parts]) => isIn(place, file) && !parts.includes(partOf(place, file)),
+      ([place, parts]) => isIn(place, file) && rankOf(place, parts, file) < 0,
     )
     return hasNoPlace || MAY_IMPORT[folderOf(file)] === undefined
   })

@@ -1,12 +1,12 @@
-import { previewEdit } from '../dashboard/features/forms/edit-fields.ts'
-import { withTypedText } from '../dashboard/features/forms/form.ts'
+import { previewEdit } from '../dashboard/features/edit/edit-fields.ts'
 import {
   ENTRY_FIELD,
   findFocusedRow,
   isRowChanged,
   valueOfRow,
   withRow,
-} from '../dashboard/features/forms/variable-rows.ts'
+} from '../dashboard/features/edit/variable-rows.ts'
+import { withTypedText } from '../dashboard/features/forms/form.ts'
 import { cutPossiblePassword, findCommands, splitCommandLine } from '../dashboard/input/commands.ts'
 import { isTyping } from '../dashboard/input/key-press.ts'
 import type { EditForm, FormValues } from '../dashboard/state/form.ts'

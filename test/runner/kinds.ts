@@ -34,7 +34,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'cli/commands/render/render-tape',
     'dashboard/cloud-names',
     'dashboard/features/deploy/deploy',
-    'dashboard/features/forms/edit-form',
+    'dashboard/features/edit/edit-form',
     'dashboard/features/history/recorder/flight-recorder',
     'dashboard/features/maintenance/broken-nodes',
     'dashboard/features/maintenance/maintenance',

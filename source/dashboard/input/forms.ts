@@ -1,11 +1,11 @@
-import { createContentForm } from '../features/forms/content-form.ts'
-import { createEditForm } from '../features/forms/edit-form.ts'
+import { createEditForm } from '../features/edit/edit-form.ts'
 import { type FormDefinition, type FormPrompt, withTypedText } from '../features/forms/form.ts'
-import { INIT_FORM } from '../features/forms/init-form.ts'
-import { JOIN_FORM } from '../features/forms/join-form.ts'
-import { PROMOTE_FORM } from '../features/forms/promote-form.ts'
-import { SERVICE_FORM } from '../features/forms/service-form.ts'
-import { createUnlockForm } from '../features/forms/unlock-form.ts'
+import { createUnlockForm } from '../features/maintenance/unlock-form.ts'
+import { INIT_FORM } from '../features/membership/init-form.ts'
+import { JOIN_FORM } from '../features/membership/join-form.ts'
+import { PROMOTE_FORM } from '../features/membership/promote-form.ts'
+import { SERVICE_FORM } from '../features/new-service/service-form.ts'
+import { createContentForm } from '../features/secrets/content-form.ts'
 import type { OpenForm } from '../state/form.ts'
 
 const FORMS: Readonly<Record<Exclude<OpenForm['kind'], 'edit' | 'content' | 'unlock'>, FormDefinition>> = {

@@ -13,9 +13,9 @@ import { convertServiceSpec } from '../../simulator/control-api/convert-service.
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { removeRpcPrefix } from '../../swarm/connection/engine-problem.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { type FileProblem, formatSpecFile, locateProblem, parseSpecFile } from '../features/edit/spec-file.ts'
 import type { Effect } from '../state/effect.ts'
 import type { EditDraft, EditorResult } from '../state/form.ts'
-import { type FileProblem, formatSpecFile, locateProblem, parseSpecFile } from './spec-file.ts'
 import type { TerminalPort } from './terminal-port.ts'
 
 type EditSpec = Effect & { readonly kind: 'edit-spec' }

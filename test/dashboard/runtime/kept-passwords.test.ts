@@ -37,7 +37,7 @@ import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { NOTATIONS, QUOTING_ERRORS } from '../../helpers/texts/notations.ts'
 import { stateWithText } from '../../helpers/texts/state-with-text.ts'
 import { fillTexts, TEXT_FIELDS } from '../../helpers/texts/text-fields.ts'
-import { startEditSession } from '../features/forms/edit-session.ts'
+import { startEditSession } from '../features/edit/edit-session.ts'
 
 /** Realistic passwords that no other text contains by chance. */
 const password = fc

@@ -6,8 +6,8 @@ import type { ContentForm } from '../../state/form.ts'
 import { findResource } from '../../state/resource.ts'
 import type { ContentRequest } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
-import { findSecretObstacle, lookUpSecrets } from '../secrets/look-up-secrets.ts'
-import { type FormDefinition, showForm } from './form.ts'
+import { type FormDefinition, showForm } from '../forms/form.ts'
+import { findSecretObstacle, lookUpSecrets } from './look-up-secrets.ts'
 
 export const openContentForm = (state: State, request: ContentRequest): State =>
   showForm(state, { kind: 'content', request, hiddenText: '', focus: 'content', values: {} })

@@ -12,9 +12,9 @@ import { findLostAddress } from '../../state/lost-address.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
+import { type FormDefinition, showForm } from '../forms/form.ts'
 import { explainNoChange, explainNoReading, listFreeMachines } from '../operations/review-membership.ts'
 import { sendMembership } from '../operations/send-membership.ts'
-import { type FormDefinition, showForm } from './form.ts'
 
 export const JOIN_SWARM: Action = {
   name: 'join',

@@ -5,9 +5,9 @@ import { withNavigation } from '../../state/change-state.ts'
 import { type EditForm, REVEAL_KEY, type VariableRow } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { State } from '../../state/state.ts'
+import { findNextField, focusField, showForm } from '../forms/form.ts'
 import { editLine, insertText } from '../navigation/line-edit.ts'
 import { listEditFields } from './edit-fields.ts'
-import { findNextField, focusField, showForm } from './form.ts'
 import {
   changeVariable,
   clearEntry,

@@ -13,11 +13,11 @@ import type { FormValues } from '../../state/form.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { startPlan } from '../deploy/plan-command.ts'
+import { type FormDefinition, type FormError, type FormField, showForm } from '../forms/form.ts'
 import { goTo } from '../navigation/views.ts'
 import { askForTypedOperations } from '../operations/resolve-image.ts'
 import { explainNoReading } from '../operations/review-membership.ts'
 import { findObstacle } from '../operations/send-operation.ts'
-import { type FormDefinition, type FormError, type FormField, showForm } from './form.ts'
 
 export const CREATE_SERVICE: Action = {
   name: 'create-service',

@@ -7,11 +7,11 @@ import { stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { type FormDefinition, showForm } from '../forms/form.ts'
 import { askForOperations, preselectNo } from '../operations/ask-question.ts'
 import { PROMOTE_NODE } from '../operations/operation-keys.ts'
 import { findObstacle } from '../operations/send-operation.ts'
 import { targetNodes } from '../operations/targets.ts'
-import { type FormDefinition, showForm } from './form.ts'
 
 /** Promotes the selected node. On a manager, it offers the workers instead. */
 export const PROMOTE_OR_CHOOSE: Action = {

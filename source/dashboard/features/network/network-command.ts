@@ -16,9 +16,9 @@ import { explainMissingTasks } from '../../state/read-only-reason.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 import { openChecks } from '../navigation/open-checks.ts'
-import { startNetworkCheck, startPart, stopPart } from '../network/run-network-check.ts'
-import { requestChange } from './ask-question.ts'
-import { explainNoReading } from './review-membership.ts'
+import { requestChange } from '../operations/ask-question.ts'
+import { explainNoReading } from '../operations/review-membership.ts'
+import { startNetworkCheck, startPart, stopPart } from './run-network-check.ts'
 
 const OPTIONS = ['--traffic', '--ports', '--image']
 

@@ -1,8 +1,8 @@
 import { formatCount } from '../../../basics/text.ts'
 import { UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import type { OpenForm } from '../../state/form.ts'
-import { sendUnlockKey } from '../maintenance/unlock-manager.ts'
-import type { FormDefinition } from './form.ts'
+import type { FormDefinition } from '../forms/form.ts'
+import { sendUnlockKey } from './unlock-manager.ts'
 
 /** Asks for the key of a locked manager. The user may paste all that `docker swarm unlock-key` prints. */
 export function createUnlockForm({ name, hiddenText }: OpenForm & { readonly kind: 'unlock' }): FormDefinition {

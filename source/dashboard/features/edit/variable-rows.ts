@@ -9,7 +9,7 @@ import {
 import { looksLikePassword } from '../../../swarm/masking/find-passwords.ts'
 import { hasPartOfMask, MASK } from '../../../swarm/masking/masking.ts'
 import type { EditDraft, EditForm, VariableRow } from '../../state/form.ts'
-import type { FormError, FormField } from './form.ts'
+import type { FormError, FormField } from '../forms/form.ts'
 
 /** The field above the rows of the variables. Its text adds variables, or finds them. */
 export const ENTRY_FIELD = VARIABLES.label

@@ -10,9 +10,9 @@ import type { FormValues } from '../../state/form.ts'
 import { isDiscoveredHost } from '../../state/hosts.ts'
 import { machineOfSocket } from '../../state/journal-text.ts'
 import type { State } from '../../state/state.ts'
+import { type FormDefinition, showForm } from '../forms/form.ts'
 import { requestChange } from '../operations/ask-question.ts'
 import { explainNoInit, findLinkProblem, formatHost, listFreeMachines } from '../operations/review-membership.ts'
-import { type FormDefinition, showForm } from './form.ts'
 
 export const INIT_SWARM: Action = {
   name: 'init',

@@ -14,8 +14,8 @@ import type { ContentAction } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
 import { formatRef } from '../navigation/crumbs.ts'
 import { listNamed } from '../navigation/find-by-name.ts'
-import { findSecretObstacle, lookUpSecrets, readContentFiles } from '../secrets/look-up-secrets.ts'
 import { openContentForm } from './content-form.ts'
+import { findSecretObstacle, lookUpSecrets, readContentFiles } from './look-up-secrets.ts'
 
 export const ROTATE_COMMAND: PromptCommand = {
   ...createRotateCommand(null),

@@ -6,10 +6,15 @@ import { type Step, stay } from '../../state/effect.ts'
 import type { State } from '../../state/state.ts'
 import { endNodeCall, startNodeCall } from '../connection/node-calls.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
-import { requestChange } from './ask-question.ts'
-import { explainNoChange, findLinkProblem, isConnectedToWorker, reviewMembership } from './review-membership.ts'
-import { NO_DATA_YET } from './send-operation.ts'
-import { targetNodes } from './targets.ts'
+import { requestChange } from '../operations/ask-question.ts'
+import {
+  explainNoChange,
+  findLinkProblem,
+  isConnectedToWorker,
+  reviewMembership,
+} from '../operations/review-membership.ts'
+import { NO_DATA_YET } from '../operations/send-operation.ts'
+import { targetNodes } from '../operations/targets.ts'
 
 export const LEAVE_SWARM: Action = {
   name: 'leave-swarm',

@@ -14,7 +14,7 @@ import { NOT_RECORDED } from '../../../swarm/masking/masking.ts'
 import { removeDigest } from '../../../swarm/rules/images.ts'
 import type { EditDraft, EditForm, FormPreview, FormValues } from '../../state/form.ts'
 import type { State } from '../../state/state.ts'
-import { type FormError, type FormField, focusField } from './form.ts'
+import { type FormError, type FormField, focusField } from '../forms/form.ts'
 import {
   addVariableRows,
   commitEntry,

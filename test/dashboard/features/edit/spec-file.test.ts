@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { formatSpecFile, parseSpecFile } from '../../../source/dashboard/runtime/spec-file.ts'
-import { writePath } from '../../../source/operations/service-edit/merge-specs.ts'
+import { formatSpecFile, parseSpecFile } from '../../../../source/dashboard/features/edit/spec-file.ts'
+import { writePath } from '../../../../source/operations/service-edit/merge-specs.ts'
 
 const share = (Target: string, password: string) => ({
   Target,
