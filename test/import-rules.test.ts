@@ -256,8 +256,12 @@ test('--version, --help and status load no screen', () => {
 const HEAVY =
   /^(yaml|zod|diff|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|report|demo|dashboard\/features\/history\/(recorder|replay))\/|^dashboard\/components\/chart\/blessed/
 
-/** The names of the scenarios alone, for the help. */
-const LIGHT: ReadonlySet<string> = new Set(['simulator/scenarios/names.ts'])
+/** The names of the scenarios, for the help, and the code that starts the workers of plans. */
+const LIGHT: ReadonlySet<string> = new Set([
+  'simulator/scenarios/names.ts',
+  'planning/worker-pool.ts',
+  'planning/worker-calls.ts',
+])
 
 /** `start`: without types and dynamic imports. */
 function importsOfSource(which: 'all' | 'start' = 'all'): readonly Import[] {

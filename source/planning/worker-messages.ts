@@ -24,7 +24,6 @@ export type PlanWorkerMessage =
   | { readonly kind: 'add'; readonly list: ReadingList; readonly items: readonly object[] }
   | {
       readonly kind: 'request-plan'
-      readonly number: number
       readonly operations: readonly Operation[]
       readonly existingIds: ExistingIds | null
     }
@@ -36,7 +35,7 @@ export type PlanWorkerMessage =
   | { readonly kind: 'answer'; readonly request: CopyRequest; readonly pausedMs: number }
   | { readonly kind: 'finish'; readonly end: CommandEnd; readonly whatIf: WhatIfOptions | undefined }
 
-export type PlanWorkerAnswer = { readonly number: number; readonly plan: Plan }
+export type PlanWorkerAnswer = { readonly plan: Plan }
 /** One for each message `answer` and `finish`, in their order. */
 type CopyWorkerAnswer = CopyAnswer | CommandPlan | null
 
@@ -61,11 +60,8 @@ export function createPlanMessageHandler(
         ;(lists[message.list] as object[]).push(...message.items)
         return
       case 'request-plan': {
-        const { number, operations, existingIds } = message
-        return answer({
-          number,
-          plan: planOperations({ reading: { ...header, ...lists }, operations, existingIds }),
-        })
+        const { operations, existingIds } = message
+        return answer({ plan: planOperations({ reading: { ...header, ...lists }, operations, existingIds }) })
       }
       case 'plan-maintenance':
         return answer(planMaintenance({ ...header, ...lists }, message.request))

@@ -1,8 +1,8 @@
 import { Worker } from 'node:worker_threads'
 import { SYSTEM_CLOCK } from '../../source/basics/clock.ts'
-import { createPlanner } from '../../source/dashboard/runtime/planner.ts'
 import type { Operation } from '../../source/operations/operation.ts'
 import { planOperations } from '../../source/planning/plan-operations.ts'
+import { createWorkerPool } from '../../source/planning/worker-pool.ts'
 import { buildWorld } from '../../source/simulator/scenarios/build-world.ts'
 import { findBuiltInScenario } from '../../source/simulator/scenarios/parse.ts'
 import { createSimulator } from '../../source/simulator/simulator.ts'
@@ -50,7 +50,7 @@ function operationsOn({ nodes, services }: ApiReading) {
 /** The bundled worker, as the dashboard has it: first it has to be started, then it has one reading after another. */
 async function measureWorker(reading: ApiReading, operation: Operation) {
   const worker = new URL('../../dist/plan-worker.js', import.meta.url)
-  const rehearsals = createPlanner(SYSTEM_CLOCK, () => new Worker(worker))
+  const rehearsals = createWorkerPool(SYSTEM_CLOCK, () => new Worker(worker))
   const start = performance.now()
   const startedMs = await longestHoldMs(() => rehearseOn(reading))
   const throughWorkerMs = Math.round(performance.now() - start)
@@ -58,9 +58,9 @@ async function measureWorker(reading: ApiReading, operation: Operation) {
   rehearsals.reset()
   return { startedMs, sentMs, throughWorkerMs }
 
-  function rehearseOn(kept: ApiReading): Promise<void> {
+  async function rehearseOn(kept: ApiReading): Promise<void> {
     rehearsals.setReading(0, kept)
-    return rehearsals.plan({ requestId: 1, host: 0, operations: [operation] }, () => {})
+    await rehearsals.plan({ host: 0, operations: [operation] })
   }
 }
 

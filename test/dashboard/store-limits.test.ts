@@ -4,13 +4,13 @@ import { MINUTE_MS, SECOND_MS } from '../../source/basics/time-units.ts'
 import { openEngines } from '../../source/connections/engines.ts'
 import { createLineBuilder } from '../../source/dashboard/features/history/recorder/line-builder.ts'
 import { createTimeline } from '../../source/dashboard/features/history/replay/timeline.ts'
-import { createPlanner } from '../../source/dashboard/runtime/planner.ts'
 import { DEFAULT_PREFERENCES } from '../../source/dashboard/state/initial-state.ts'
 import { addLogWriters } from '../../source/dashboard/state/log.ts'
 import { addNodeReport, NO_NODE_REPORTS } from '../../source/dashboard/state/node-reports.ts'
 import { addGap, addNodeAbsences, NO_TASK_HISTORY } from '../../source/dashboard/state/task-history.ts'
 import { mergeUsage } from '../../source/dashboard/state/usage-sample.ts'
 import { EventInbox } from '../../source/engine/changes/event-inbox.ts'
+import { createWorkerPool } from '../../source/planning/worker-pool.ts'
 import { rateHeap } from '../../source/process/limit-memory.ts'
 import { NO_TEMPLATES, TemplateRecorder } from '../../source/recording/record-templates.ts'
 import { readNode } from '../../source/swarm/snapshot/node.ts'
@@ -160,9 +160,9 @@ test('former managers keep no reading, and 1,000 of them keep their address', as
 })
 
 test('plans keep the readings of the last seven hosts', () => {
-  const planner = createPlanner()
-  for (const host of range(8)) planner.setReading(host, wellReading)
-  assert.deepEqual([planner.readingOf(0), planner.readingOf(1)], [undefined, wellReading])
+  const workers = createWorkerPool()
+  for (const host of range(8)) workers.setReading(host, wellReading)
+  assert.deepEqual([workers.readingOf(0), workers.readingOf(1)], [undefined, wellReading])
 })
 
 test('only a heap that began small keeps little room for garbage', () => {

@@ -58,7 +58,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/input/keyboard-layout',
     'dashboard/input/keys-fit-selection',
     'dashboard/runtime/kept-passwords',
-    'dashboard/runtime/planner',
+    'planning/worker-pool',
     'connections/ssh-machines',
     'dashboard/screens/details/details',
     'dashboard/screens/overview/overview-meters',

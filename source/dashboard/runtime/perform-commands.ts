@@ -13,24 +13,14 @@ import { readSshConfiguration } from '../../engine/ssh-configuration.ts'
 import { digestStackFiles } from '../../files/stack-files.ts'
 import { acceptedOutcome, type Outcome, refusedOutcome } from '../../operations/changes/calls.ts'
 import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
-import type { CommandPlan } from '../../operations/commands/command-plan.ts'
 import { type UserCommand, wordsOf } from '../../operations/commands/user-command.ts'
-import type { WhatIfOptions } from '../../planning/commands/command-copy.ts'
-import type { CopyAnswer } from '../../planning/commands/command-trial.ts'
-import type { InitialSwarm } from '../../planning/initial-swarm.ts'
-import {
-  type PlannedCommand,
-  type PlanOptions,
-  planCommand,
-  type RemoteCopy,
-} from '../../planning/sandbox/plan-command.ts'
-import type { PlanWorkerMessage } from '../../planning/worker-messages.ts'
+import { type PlannedCommand, type PlanOptions, planCommand } from '../../planning/sandbox/plan-command.ts'
+import { openCopyInWorker, type StartPlanWorker } from '../../planning/worker-calls.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { DAEMON_ERROR, findLastError, listMessages } from '../../swarm/masking/docker-output.ts'
 import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import type { Effect } from '../state/effect.ts'
-import { type PlanWorker, type StartPlanWorker, sendReading } from './planner.ts'
 
 export type CommandContext = {
   readonly engines: Engines
@@ -76,32 +66,6 @@ export async function readAndPlan(
     return await planCommand({ ...options, words, engine, reading: { ...read.value, sharedPaths }, openCopy, signal })
   } finally {
     engine.close()
-  }
-}
-
-/** `signal` rejects the calls that wait for the worker. */
-export async function openCopyInWorker(
-  worker: PlanWorker,
-  { reading, ...objects }: InitialSwarm,
-  signal: AbortSignal,
-  whatIf?: WhatIfOptions,
-): Promise<RemoteCopy> {
-  const waiting: ((answer: unknown) => void)[] = []
-  const ended = Promise.withResolvers<never>()
-  ended.promise.catch(() => {})
-  worker.on('message', (answer: unknown) => waiting.shift()?.(answer))
-  worker.on('error', ended.reject)
-  signal.addEventListener('abort', () => ended.reject(signal.reason), { once: true })
-  const ask = (message: PlanWorkerMessage): Promise<unknown> => {
-    const answered = new Promise(resolve => waiting.push(resolve))
-    worker.postMessage(message)
-    return Promise.race([answered, ended.promise])
-  }
-  await sendReading(worker, reading)
-  worker.postMessage({ kind: 'open-copy', objects } satisfies PlanWorkerMessage)
-  return {
-    answer: (request, pausedMs) => ask({ kind: 'answer', request, pausedMs }) as Promise<CopyAnswer | null>,
-    finish: end => ask({ kind: 'finish', end, whatIf }) as Promise<CommandPlan>,
   }
 }
 

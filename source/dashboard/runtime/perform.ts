@@ -11,6 +11,8 @@ import { type ReadLogin, readLogin as readDockerLogin } from '../../engine/regis
 import { listFolder } from '../../files/list-folder.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Outage } from '../../operations/what-if/outage.ts'
+import { type StartPlanWorker, startWorker } from '../../planning/worker-calls.ts'
+import { createWorkerPool } from '../../planning/worker-pool.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { buildEarlyCluster } from '../../swarm/cluster/early-cluster.ts'
 import { processReading } from '../../swarm/process-reading.ts'
@@ -21,9 +23,9 @@ import { createLogFollower, writeLogFile } from './follow-logs.ts'
 import { lookUpReferences } from './look-up-references.ts'
 import { performControl } from './perform-control.ts'
 import type { NodePerformer } from './perform-nodes.ts'
+import { performPlan } from './perform-plans.ts'
 import { performImageLookup, performWithLogin, type RegistryContext } from './perform-registry.ts'
 import { createSeek, type SeekableTimeline } from './perform-seek.ts'
-import { createPlanner, readExistingIds, type StartPlanWorker, startWorker } from './planner.ts'
 import type { Event, Perform } from './program.ts'
 import type { ProgramTerminal } from './terminal-port.ts'
 
@@ -75,7 +77,7 @@ export function createPerform(
 ): Perform {
   const pendingCalls = new Map<number, AbortController>()
   const logs = createLogFollower(clock)
-  const planner = createPlanner(clock, startPlanWorker)
+  const workers = createWorkerPool(clock, startPlanWorker)
   const seek = createSeek(timeline)
   let eventWatch: AbortController | null = null
   let commandPlan: AbortController | null = null
@@ -114,13 +116,11 @@ export function createPerform(
       case 'cancel-image-lookup':
         return imageLookup?.abort()
       case 'request-plan':
-        return planner.plan(effect, dispatch, signal => readExistingIds(engineOf(effect.host), effect, signal, clock))
       case 'plan-maintenance':
-        return planner.planMaintenance(effect, dispatch)
       case 'what-if':
-        return planner.findCases(effect, dispatch)
+        return performPlan(effect, { workers, engines, clock }, dispatch)
       case 'play-outage': {
-        const reading = planner.readingOf(effect.host)
+        const reading = workers.readingOf(effect.host)
         const fail = ({ message }: Error) => dispatch({ kind: 'copy-ended', error: message })
         return reading && playOutage?.(effect.outage, reading).catch(fail)
       }
@@ -253,7 +253,7 @@ export function createPerform(
 
   function stopWork(): void {
     logs.unfollow()
-    planner.reset()
+    workers.reset()
     imageLookup?.abort()
     commandPlan?.abort()
   }
@@ -366,7 +366,7 @@ export function createPerform(
     const processed = await runInSteps(processReading(reading, clusterOptions), clock)
     if (signal.aborted) return
     abandon(requestId)
-    planner.setReading(host, reading)
+    workers.setReading(host, reading)
     dispatch({ kind: 'reading-received', requestId, host, reading, roundTripMs, tasksAgeMs, processed })
   }
 }

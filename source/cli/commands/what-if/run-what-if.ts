@@ -2,7 +2,6 @@ import { EXIT_NO_READING, EXIT_USAGE, WHAT_IF_EXIT_CODES } from '../../../basics
 import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
 import type { Source } from '../../../connections/find-source.ts'
 import type { Options } from '../../../dashboard/runtime/options.ts'
-import { findCasesInWorker, startWorker } from '../../../dashboard/runtime/planner.ts'
 import { isMeasuring } from '../../../dashboard/state/node-reports.ts'
 import { addInventoryToCases, listMovesOfOutages } from '../../../operations/what-if/add-inventory.ts'
 import { compareCases } from '../../../operations/what-if/explain-case.ts'
@@ -13,6 +12,7 @@ import {
   type WhatIfReport,
   type WhatIfRequest,
 } from '../../../operations/what-if/what-if-case.ts'
+import { findCasesInWorker, startWorker } from '../../../planning/worker-calls.ts'
 import { createProgressLine, type ShowProgress } from '../../../process/progress-line.ts'
 import type { ApiReading } from '../../../swarm/api/info.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
