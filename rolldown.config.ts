@@ -26,7 +26,6 @@ const START_FILES = {
     'cli/commands/status/run-status.ts',
     'cli/commands/watch/run-watch.ts',
     // For the configuration.
-    'dashboard/state/state.ts',
     'operations/maintenance/node-work.ts',
     // For the simulator.
     'swarm/rules/network-probe.ts',

@@ -85,8 +85,10 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'headless',
     'update',
     'app',
+    'options',
     'runtime',
     'terminal',
+    'entry-points',
   ],
   cli: ['loader', 'parser', 'configuration', 'printer', 'reading', 'commands', 'run-configured-command', 'main'],
   'dashboard/features': [
@@ -116,7 +118,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Parts of the dashboard that open files and connections. The other parts import only these places. */
-const CONNECTED = /^dashboard\/(features\/history\/(recorder|replay)|runtime|terminal)\//
+const CONNECTED = /^dashboard\/(features\/history\/(recorder|replay)|options|runtime|terminal|entry-points)[/.]/
 const FOR_PURE_PARTS = [
   'dashboard',
   'recording',

@@ -2,7 +2,7 @@ import { assertNever } from '../basics/assert-never.ts'
 import { EXIT_INPUT, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
 import { describeSource } from '../connections/find-source.ts'
-import type { GivenOptions, Options } from '../dashboard/runtime/options.ts'
+import type { GivenOptions, Options } from '../dashboard/options.ts'
 import { DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
 import { explainUnusableTerminal } from '../process/capabilities.ts'
@@ -165,7 +165,7 @@ function isDashboardPossible(): boolean {
 
 /** A replay without a terminal. */
 async function printEndOfRecording(options: Options, file: string): Promise<void> {
-  const { stateAtReplayEnd, openReplay } = await import('../dashboard/runtime/open-replay.ts')
+  const { stateAtReplayEnd, openReplay } = await import('../dashboard/entry-points/open-replay.ts')
   const opened = await openReplay(file)
   if (!opened.ok) return failCommand(opened.text, EXIT_INPUT)
   for (const notice of opened.replay.notices) {

@@ -1,5 +1,5 @@
 import { formatShellCommand } from '../basics/shell-command.ts'
-import type { GivenOptions } from '../dashboard/runtime/options.ts'
+import type { GivenOptions } from '../dashboard/options.ts'
 import { withUi } from '../dashboard/state/change-state.ts'
 import type { State } from '../dashboard/state/state.ts'
 import type { Terminal } from '../text/theme/terminal.ts'

@@ -1,6 +1,6 @@
+import { NO_ENGINES, type Replay } from '../dashboard/entry-points/open-replay.ts'
 import { beginReplay } from '../dashboard/features/history/seek.ts'
 import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
-import { NO_ENGINES, type Replay } from '../dashboard/runtime/open-replay.ts'
 import { createPerform } from '../dashboard/runtime/perform.ts'
 import { createInitialState, DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
 import type { Preferences } from '../dashboard/state/state.ts'

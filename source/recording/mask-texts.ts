@@ -1,6 +1,7 @@
 import { memoize } from '../basics/memoize.ts'
 import { isJsonObject, type JsonObject } from '../basics/objects.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-text.ts'
+import { MAX_TEXT_LENGTH } from './line.ts'
 
 /**
  * Masks the passwords in all texts of a value, such as the state that is drawn in a cast. This must be done before
@@ -63,3 +64,8 @@ const SETTING_FIELDS: ReadonlySet<string> = new Set([
   'Labels',
   'Options',
 ])
+
+export const maskRecordedText = (text: string): string => limitTextLength(maskTextStrictly(text))
+
+/** Applied after masking: a password that is cut off would not be recognised, and masking can make a text longer. */
+export const limitTextLength = (text: string): string => text.slice(0, MAX_TEXT_LENGTH)

@@ -1,9 +1,9 @@
 import packageJson from '../../../package.json' with { type: 'json' }
 import { EXIT_INPUT } from '../../basics/exit-codes.ts'
+import { connect } from '../../dashboard/entry-points/connect.ts'
 import type { OpenedRecorder } from '../../dashboard/features/history/recorder/flight-recorder.ts'
 import { KEY_ACTIONS } from '../../dashboard/input/key-actions.ts'
-import { connect } from '../../dashboard/runtime/connect.ts'
-import type { Options } from '../../dashboard/runtime/options.ts'
+import type { Options } from '../../dashboard/options.ts'
 import { firstView } from '../../dashboard/screens/registry.ts'
 import { createExternalPrograms } from '../../dashboard/terminal/external-program.ts'
 import { type DashboardHooks, runDashboard } from '../../dashboard/terminal/run-dashboard.ts'
@@ -47,7 +47,7 @@ async function showSwarm(options: Options, bundle: Bundle, hooks: DashboardHooks
 }
 
 async function showRecording(options: Options, file: string, hooks: DashboardHooks): Promise<void> {
-  const { connectReplay, openReplay } = await import('../../dashboard/runtime/open-replay.ts')
+  const { connectReplay, openReplay } = await import('../../dashboard/entry-points/open-replay.ts')
   const opened = await openReplay(file)
   if (!opened.ok) return failCommand(opened.text, EXIT_INPUT)
   const externalPrograms = createExternalPrograms()

@@ -1,7 +1,7 @@
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Source, SourceOptions } from '../../connections/find-source.ts'
 import { KEY_ACTIONS } from '../../dashboard/input/key-actions.ts'
-import type { Options } from '../../dashboard/runtime/options.ts'
+import type { Options } from '../../dashboard/options.ts'
 import { maskWorkCommand, type WorkSettings } from '../../operations/maintenance/node-work.ts'
 
 /**

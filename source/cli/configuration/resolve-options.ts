@@ -1,4 +1,4 @@
-import type { GivenOptions, Options } from '../../dashboard/runtime/options.ts'
+import type { GivenOptions, Options } from '../../dashboard/options.ts'
 import type { Preferences } from '../../dashboard/state/state.ts'
 import { isOverSsh, isUtf8Locale } from '../../process/capabilities.ts'
 import type { LoadedConfiguration } from './load-configuration.ts'

@@ -1,5 +1,5 @@
 import type { SimulationOptions, SourceOptions } from '../../connections/find-source.ts'
-import type { GivenOptions } from '../../dashboard/runtime/options.ts'
+import type { GivenOptions } from '../../dashboard/options.ts'
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import type { CompletionShell, ManualPage } from './commands.ts'
 import type { FlagCommand } from './flags.ts'

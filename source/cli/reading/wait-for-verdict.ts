@@ -1,9 +1,8 @@
 import { type Clock, SYSTEM_CLOCK, sleep, withTimeout } from '../../basics/clock.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { visibleText } from '../../basics/visible-text.ts'
-import { withPolling } from '../../dashboard/features/connection/polling.ts'
 import type { Program } from '../../dashboard/runtime/program.ts'
-import { withSwarm } from '../../dashboard/state/change-state.ts'
+import { withPolling, withSwarm } from '../../dashboard/state/change-state.ts'
 import { findReadingSource, haveAllHostsFailed } from '../../dashboard/state/hosts.ts'
 import {
   isLeaderUncertain,

@@ -9,6 +9,10 @@ import type { QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { joinRows, type Row, type Span, span } from '../../text/row.ts'
 import { DANGER, GOOD, QUIET, WARNING } from '../../text/theme/theme.ts'
+import { isLoginAwaited } from '../features/connection/polling.ts'
+import { formatMachineUrl } from '../features/connection/simulation.ts'
+import { findRecoveryCard } from '../features/recovery/recovery.ts'
+import { adviseWithoutLeader } from '../screens/problems/problem-list.ts'
 import {
   explainFailure,
   formatLoginHint,
@@ -16,18 +20,14 @@ import {
   hostName,
   RESTART_REQUEST,
   waitsForRetryKey,
-} from '../features/connection/explain-failure.ts'
-import { isLoginAwaited } from '../features/connection/polling.ts'
-import { formatMachineUrl, isSimulationSilent } from '../features/connection/simulation.ts'
-import { findRecoveryCard } from '../features/recovery/recovery.ts'
-import { adviseWithoutLeader } from '../screens/problems/problem-list.ts'
+} from '../state/explain-failure.ts'
 import { isDiscoveredHost } from '../state/hosts.ts'
 import { keyHint } from '../state/key-hints.ts'
 import { lacksTasks } from '../state/live-state.ts'
 import { listLockedManagers, measureLeaderlessMs } from '../state/lost-quorum.ts'
 import { isMajorityMissing } from '../state/manager-states.ts'
 import { findAwaitedManager, isHostAway } from '../state/planned-outage.ts'
-import { isSimulated } from '../state/simulation.ts'
+import { isSimulated, isSimulationSilent } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
 import { typesetterOf } from '../state/typesetting.ts'
 

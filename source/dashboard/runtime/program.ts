@@ -112,3 +112,15 @@ export function startProgram(options: {
     },
   }
 }
+
+/** A running program and the resources that it uses. */
+export type Connection = {
+  readonly program: Program
+  /** Resolves when the program wants to end. */
+  readonly whenQuit: Promise<void>
+  /** Call this after the first frame. It starts the work that must not delay that frame. */
+  readonly onFirstFrame: () => Promise<void>
+  /** Call this when memory is short. It drops the oldest part of the history. */
+  readonly onMemoryShort: () => void
+  readonly close: () => Promise<void>
+}

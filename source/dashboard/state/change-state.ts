@@ -1,4 +1,5 @@
 import { realNow } from './live-state.ts'
+import type { Polling } from './polling.ts'
 import { currentView, type View } from './screen.ts'
 import type { Navigation, Notice, State, SwarmState, UiState } from './state.ts'
 
@@ -53,4 +54,8 @@ export function dropOldNotice(state: State): State {
   return notice !== null && !isKept && realNow(state) - noticeShownAt > MAX_NOTICE_AGE_MS
     ? withNavigation(state, { notice: null })
     : state
+}
+
+export function withPolling(state: State, change: Partial<Polling>): State {
+  return withSwarm(state, { polling: { ...state.swarm.polling, ...change } })
 }

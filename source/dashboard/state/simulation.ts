@@ -1,4 +1,4 @@
-import type { State } from './state.ts'
+import type { SimulationState, State } from './state.ts'
 
 /** Whether the swarm or the recording on the screen is simulated, even if its control socket cannot be reached. */
 export function isSimulated({ settings, swarm: { simulation, reading } }: State): boolean {
@@ -13,4 +13,9 @@ export const isSimulatedCopy = ({ swarm }: State): boolean => swarm.reading?.clu
 /** Whether the user may pause the simulation or change its speed. The copy of a what-if has no other user. */
 export function canControlClock(state: State): boolean {
   return isSimulated(state) && (!state.settings.isReadOnly || state.settings.playedOutage !== undefined)
+}
+
+/** Whether requests to the control socket got no answer. */
+export function isSimulationSilent({ status, lastAnsweredId }: SimulationState): boolean {
+  return status === null && lastAnsweredId > 0
 }

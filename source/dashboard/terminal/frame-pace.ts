@@ -1,6 +1,6 @@
 import type { Clock } from '../../basics/clock.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
-import type { FrameLimits } from '../runtime/options.ts'
+import type { FrameLimits } from '../options.ts'
 
 export type FrameOutput = Pick<NodeJS.WriteStream, 'bytesWritten' | 'writableNeedDrain'>
 

@@ -3,7 +3,7 @@ import { Component, type ReactNode, useEffect, useState, useSyncExternalStore } 
 import { SYSTEM_CLOCK } from '../../basics/clock.ts'
 import { Dashboard } from '../app.tsx'
 import { targetAt } from '../frame/mouse-target.ts'
-import type { FrameLimits } from '../runtime/options.ts'
+import type { FrameLimits } from '../options.ts'
 import type { Program } from '../runtime/program.ts'
 import { type ClickableRows, ClickableRowsContext } from '../screens/panels/use-list.ts'
 import type { State } from '../state/state.ts'

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Configuration } from '../../../source/cli/configuration/configuration.ts'
 import { resolveOptions } from '../../../source/cli/configuration/resolve-options.ts'
-import type { GivenOptions } from '../../../source/dashboard/runtime/options.ts'
+import type { GivenOptions } from '../../../source/dashboard/options.ts'
 import { DEFAULT_PREFERENCES } from '../../../source/dashboard/state/initial-state.ts'
 
 const DEFAULT_OPTIONS: GivenOptions = {

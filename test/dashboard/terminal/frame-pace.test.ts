@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import type { FrameLimits } from '../../../source/dashboard/runtime/options.ts'
+import type { FrameLimits } from '../../../source/dashboard/options.ts'
 import { paceFrames } from '../../../source/dashboard/terminal/frame-pace.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 

@@ -5,7 +5,7 @@ import { EXIT_NO_READING, exitCodeOfSignal, PLAN_EXIT_CODES } from '../../../bas
 import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
 import type { Engines } from '../../../connections/engines.ts'
 import type { Source } from '../../../connections/find-source.ts'
-import type { Options } from '../../../dashboard/runtime/options.ts'
+import type { Options } from '../../../dashboard/options.ts'
 import { isMeasuring } from '../../../dashboard/state/node-reports.ts'
 import { type CommandPlan, judgePlan, type PlanResult, toPlanJson } from '../../../operations/commands/command-plan.ts'
 import { addInventoryProblems } from '../../../operations/commands/inventory-problems.ts'

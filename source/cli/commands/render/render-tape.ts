@@ -137,7 +137,7 @@ async function startProgramFor(
   const { isReadOnly = false, intervalMs = null } = typedCommand?.options ?? {}
   const options = { ...settings, ...size, isReadOnly, intervalMs, preferences: { theme } }
   if (recording !== null) {
-    const { openReplay } = await import('../../../dashboard/runtime/open-replay.ts')
+    const { openReplay } = await import('../../../dashboard/entry-points/open-replay.ts')
     const opened = await openReplay(await findFile(recording, file))
     if (!opened.ok) return { ok: false, text: atPlace(recordingPlace, opened.text) }
     const { startProgramOnRecording } = await import('../../../demo/program-on-recording.ts')

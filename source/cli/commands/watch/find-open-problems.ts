@@ -1,7 +1,7 @@
 import { MINUTE_MS } from '../../../basics/time-units.ts'
-import { explainFailure } from '../../../dashboard/features/connection/explain-failure.ts'
 import { addressUseOf, knownNetworksOf } from '../../../dashboard/state/address-use.ts'
 import { observedContextOf } from '../../../dashboard/state/diagnosis-context.ts'
+import { explainFailure } from '../../../dashboard/state/explain-failure.ts'
 import { haveAllHostsFailed } from '../../../dashboard/state/hosts.ts'
 import { isLeaderUncertain, MAX_ELECTION_MS, MAX_STEP_DOWN_MS } from '../../../dashboard/state/lost-quorum.ts'
 import type { Reading } from '../../../dashboard/state/observations.ts'

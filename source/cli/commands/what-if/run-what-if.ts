@@ -1,7 +1,7 @@
 import { EXIT_NO_READING, EXIT_USAGE, WHAT_IF_EXIT_CODES } from '../../../basics/exit-codes.ts'
 import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
 import type { Source } from '../../../connections/find-source.ts'
-import type { Options } from '../../../dashboard/runtime/options.ts'
+import type { Options } from '../../../dashboard/options.ts'
 import { isMeasuring } from '../../../dashboard/state/node-reports.ts'
 import { addInventoryToCases, listMovesOfOutages } from '../../../operations/what-if/add-inventory.ts'
 import { compareCases } from '../../../operations/what-if/explain-case.ts'

@@ -13,11 +13,11 @@ import { Card } from '../../components/card.tsx'
 import { useDashboardState } from '../../components/contexts.ts'
 import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
 import { Paragraph, Passages } from '../../components/passages.tsx'
+import { describeFailure, formatRetry, hostName, RESTART_REQUEST } from '../../state/explain-failure.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { listLockedManagers } from '../../state/lost-quorum.ts'
 import { isMajorityMissing } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
-import { describeFailure, formatRetry, hostName, RESTART_REQUEST } from './explain-failure.ts'
 import { isLoginAwaited } from './polling.ts'
 
 /**

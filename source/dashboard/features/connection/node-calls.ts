@@ -1,26 +1,12 @@
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import type { ServiceContainer } from '../../../swarm/cluster/inventory.ts'
 import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
 import type { NodeTarget } from '../../../swarm/nodes/node-target.ts'
-import type { Task } from '../../../swarm/snapshot/task.ts'
-import { notify, withNavigation, withUi } from '../../state/change-state.ts'
+import { notify, withNavigation, withPolling, withUi } from '../../state/change-state.ts'
 import { type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import { adviseOnNode } from '../../state/node-reports.ts'
 import type { NodeCall } from '../../state/node-requests.ts'
 import type { State } from '../../state/state.ts'
-import { withPolling } from './polling.ts'
-
-/** The ID becomes part of a command line, so it has to be one. */
-export const hasContainer = ({ state, containerId }: Task): boolean => state === 'running' && /^\w+$/.test(containerId)
-
-export const listTaskContainers = ({
-  tasks,
-}: ClusterNode): readonly { readonly taskId: string; readonly containerId: string }[] =>
-  tasks.filter(hasContainer).map(({ id, containerId }) => ({ taskId: id, containerId }))
-
-export const listServiceContainers = ({ tasks }: ClusterNode): readonly ServiceContainer[] =>
-  tasks.filter(hasContainer).map(({ serviceId, containerId }) => ({ serviceId, containerId }))
 
 /** Starts a call that the user waits for. Until its answer, keys reach neither the dashboard nor the node. */
 export function startNodeCall(

@@ -3,13 +3,13 @@ import type { ConnectionStatus } from '../../../recording/entry.ts'
 import type { ClusterOptions } from '../../../swarm/cluster/build-cluster.ts'
 import { type EngineProblem, isEngineSilent, needsTerminalLogin } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { withSwarm } from '../../state/change-state.ts'
+import { withPolling } from '../../state/change-state.ts'
 import { isReadFromSimulation } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { chooseNextHost, isDiscoveredHost, listUsableHosts } from '../../state/hosts.ts'
 import { isResuming } from '../../state/last-known.ts'
 import { addLeaderlessSign, isEngineHanging, judgeLeaderlessPhase, MAX_ELECTION_MS } from '../../state/lost-quorum.ts'
-import type { Polling, ReadingInFlight } from '../../state/polling.ts'
+import type { ReadingInFlight } from '../../state/polling.ts'
 import type { State } from '../../state/state.ts'
 import { wantsEarlyReading, withoutEarlyReading } from './early-reading.ts'
 import { chooseScope, isFullReadingAwaited } from './reading-scope.ts'
@@ -361,8 +361,4 @@ function createNoAnswerProblem({ now, swarm: { polling }, settings }: State): En
   const address = settings.hosts[polling.host] ?? ''
   const seconds = Math.round((now - (polling.inFlight?.lastDataAt ?? now)) / SECOND_MS)
   return { kind: 'unreachable', address, detail: `waited ${seconds} s` }
-}
-
-export function withPolling(state: State, change: Partial<Polling>): State {
-  return withSwarm(state, { polling: { ...state.swarm.polling, ...change } })
 }

@@ -1,9 +1,10 @@
 import { type EngineProblem, needsTerminalLogin } from '../../../swarm/connection/engine-problem.ts'
+import { withPolling } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { isOlderHost, isOtherSwarm, listPreferredHosts, listUsableHosts, sortNewestFirst } from '../../state/hosts.ts'
 import { isHostAway } from '../../state/planned-outage.ts'
 import type { State } from '../../state/state.ts'
-import { abandonReading, noteHostProblem, PROBE_INTERVAL_MS, readIfDue, stopWatching, withPolling } from './polling.ts'
+import { abandonReading, noteHostProblem, PROBE_INTERVAL_MS, readIfDue, stopWatching } from './polling.ts'
 
 /** Probes another host: whether the preferred one works again, or whether another one has a leader. */
 export function probeIfDue(state: State): Step {

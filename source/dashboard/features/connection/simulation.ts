@@ -33,11 +33,6 @@ export function socketFolderOf({ controlSocket }: SimulationState): string {
 export const formatMachineUrl = (simulation: SimulationState, machine: string): string =>
   `unix://${socketFolderOf(simulation)}/${machine}.sock`
 
-/** Whether requests to the control socket got no answer. */
-export function isSimulationSilent({ status, lastAnsweredId }: SimulationState): boolean {
-  return status === null && lastAnsweredId > 0
-}
-
 /** Requests the status regularly, because other clients can change the simulation too. */
 export function requestSimulationIfDue(state: State): Step {
   const { simulation } = state.swarm

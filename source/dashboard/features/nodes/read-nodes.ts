@@ -1,6 +1,7 @@
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { listServiceContainers, listTaskContainers } from '../../../swarm/cluster/inventory.ts'
 import {
   hasNodeRefusedLogin,
   isSshFailure,
@@ -9,7 +10,7 @@ import {
   needsManualRetry,
 } from '../../../swarm/nodes/node-problem.ts'
 import { listNeededImages } from '../../../swarm/nodes/unused-images.ts'
-import { withSwarm } from '../../state/change-state.ts'
+import { withPolling, withSwarm } from '../../state/change-state.ts'
 import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import { isQuorumLost } from '../../state/lost-quorum.ts'
@@ -25,8 +26,6 @@ import {
 } from '../../state/node-requests.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
-import { listServiceContainers, listTaskContainers } from '../connection/node-calls.ts'
-import { withPolling } from '../connection/polling.ts'
 
 const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = { usage: 10_000, health: 2 * MINUTE_MS, inventory: 15_000 }
 const MAX_LIMITED_REQUESTS = 4

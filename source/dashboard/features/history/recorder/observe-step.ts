@@ -1,20 +1,14 @@
 import { isJsonObject } from '../../../../basics/objects.ts'
 import type { ConnectionStatus } from '../../../../recording/entry.ts'
-import {
-  type HeaderLine,
-  MAX_TEXT_LENGTH,
-  type NodeReport,
-  type ReadingFacts,
-  type RecordedEntry,
-} from '../../../../recording/line.ts'
+import type { HeaderLine, NodeReport, ReadingFacts, RecordedEntry } from '../../../../recording/line.ts'
+import { limitTextLength, maskRecordedText } from '../../../../recording/mask-texts.ts'
 import { diffJson } from '../../../../recording/patch.ts'
 import { RECORDED_RESOURCES, type RecordedResource } from '../../../../recording/record-state.ts'
 import type { ApiReading } from '../../../../swarm/api/info.ts'
-import { maskSettingStrictly, maskTextStrictly } from '../../../../swarm/masking/mask-text.ts'
-import { swarmPace } from '../../../state/clock.ts'
+import { maskSettingStrictly } from '../../../../swarm/masking/mask-text.ts'
 import type { AppEvent } from '../../../state/event.ts'
 import { findReadingSource } from '../../../state/hosts.ts'
-import type { Reading } from '../../../state/observations.ts'
+import { maskedHost, readingFactsOf } from '../../../state/reading-facts.ts'
 import type { State } from '../../../state/state.ts'
 
 /**
@@ -68,25 +62,10 @@ function readingIn(event: AppEvent, before: State, after: State): ObservedReadin
     facts: readingFactsOf(after, reading),
     run: {
       clusterId: reading.cluster.snapshot.clusterId,
-      source: { kind, name: maskText(name) },
+      source: { kind, name: maskRecordedText(name) },
       intervalMs: settings.intervalMs,
     },
   }
-}
-
-export const readingFactsOf = (state: State, { cluster, roundTripMs, host }: Reading): ReadingFacts => ({
-  roundTripMs,
-  host: maskedHost(state, host),
-  pace: swarmPace(state),
-  running: cluster.running,
-  desired: cluster.desired,
-  short: cluster.services.filter(({ isBelowTarget }) => isBelowTarget).length,
-  ...loadsOf(state),
-})
-
-function loadsOf({ swarm: { trends } }: State): Pick<ReadingFacts, 'loads'> {
-  const loads = trends.at(-1)?.loads
-  return loads === undefined ? {} : { loads }
 }
 
 function nodeReportIn(event: AppEvent, before: State, after: State): NodeReport | null {
@@ -120,13 +99,11 @@ function linkIn({ now: previousNow, swarm: { polling: before } }: State, after: 
 
 const REPEAT_LINK_EVERY_MS = 10_000
 
-const maskedHost = ({ settings }: State, host: number): string => maskText(settings.hosts[host] ?? '')
-
 const maskEntry = (entry: RecordedEntry): RecordedEntry => mask(entry) as RecordedEntry
 
 /** Masks passwords in all texts of the value. Labels are masked by their names too, as on the screen. */
 function mask(value: unknown): unknown {
-  if (typeof value === 'string') return maskText(value)
+  if (typeof value === 'string') return maskRecordedText(value)
   if (Array.isArray(value)) return value.map(mask)
   if (!isJsonObject(value)) return value
   return Object.fromEntries(
@@ -145,10 +122,5 @@ const isLabels = (value: unknown): value is Labels =>
 
 const maskLabels = (labels: Labels): Labels =>
   Object.fromEntries(
-    Object.entries(labels).map(([name, value]) => [name, limitLength(maskSettingStrictly(name, value))]),
+    Object.entries(labels).map(([name, value]) => [name, limitTextLength(maskSettingStrictly(name, value))]),
   )
-
-const maskText = (text: string): string => limitLength(maskTextStrictly(text))
-
-/** Applied after masking: a password that is cut off would not be recognised, and masking can make a text longer. */
-const limitLength = (text: string): string => text.slice(0, MAX_TEXT_LENGTH)

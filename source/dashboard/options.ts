@@ -1,8 +1,8 @@
-import type { SourceOptions } from '../../connections/find-source.ts'
-import type { NodeRule } from '../../engine/nodes/node-rules.ts'
-import type { WorkSettings } from '../../operations/maintenance/node-work.ts'
-import type { KeyBinding } from '../state/key-bindings.ts'
-import type { Preferences } from '../state/state.ts'
+import type { SourceOptions } from '../connections/find-source.ts'
+import type { NodeRule } from '../engine/nodes/node-rules.ts'
+import type { WorkSettings } from '../operations/maintenance/node-work.ts'
+import type { KeyBinding } from './state/key-bindings.ts'
+import type { Preferences } from './state/state.ts'
 
 /** The resolved options of a run. */
 export type Options = {
@@ -26,6 +26,17 @@ export type Options = {
   readonly work?: WorkSettings
 }
 
+/** `sizeBytes`: limit for all segments together. */
+export type RecordOptions = { readonly file: string; readonly sizeBytes: number }
+
+/** Limits for frames that no key press caused. */
+export type FrameLimits = {
+  /** Minimum time since the last frame of any kind. */
+  readonly minGapMs: number
+  /** Null: no limit. */
+  readonly bytesPerSecond: number | null
+}
+
 /** Options from the command line and NO_COLOR. `resolveOptions` adds the configuration and the defaults. */
 export type GivenOptions = {
   readonly source: SourceOptions
@@ -41,16 +52,5 @@ export type GivenOptions = {
   /** File for a recording of the terminal; null: none. */
   readonly castFile: string | null
   /** Limit for output that no key press caused; null: no limit. */
-  readonly bytesPerSecond: number | null
-}
-
-/** `sizeBytes`: limit for all segments together. */
-export type RecordOptions = { readonly file: string; readonly sizeBytes: number }
-
-/** Limits for frames that no key press caused. */
-export type FrameLimits = {
-  /** Minimum time since the last frame of any kind. */
-  readonly minGapMs: number
-  /** Null: no limit. */
   readonly bytesPerSecond: number | null
 }

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { describeFailure, explainFailure } from '../../../../source/dashboard/features/connection/explain-failure.ts'
-import { createSimulationState } from '../../../../source/dashboard/state/initial-state.ts'
-import type { Settings } from '../../../../source/dashboard/state/state.ts'
-import type { ApiSimulation } from '../../../../source/swarm/api/simulation.ts'
-import type { EngineProblem } from '../../../../source/swarm/connection/engine-problem.ts'
-import { NOW } from '../../../helpers/builders/api.ts'
-import { apiMachine, apiSimulation } from '../../../helpers/builders/simulation.ts'
-import { stateOf } from '../../../helpers/builders/state.ts'
+import { describeFailure, explainFailure } from '../../../source/dashboard/state/explain-failure.ts'
+import { createSimulationState } from '../../../source/dashboard/state/initial-state.ts'
+import type { Settings } from '../../../source/dashboard/state/state.ts'
+import type { ApiSimulation } from '../../../source/swarm/api/simulation.ts'
+import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
+import { NOW } from '../../helpers/builders/api.ts'
+import { apiMachine, apiSimulation } from '../../helpers/builders/simulation.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
 
 const noSocket: EngineProblem = { kind: 'no-socket', path: '/sim/m2.sock' }
 const notASwarm: EngineProblem = { kind: 'not-a-swarm', node: 'manager2' }

@@ -8,30 +8,18 @@ import { UNATTENDED_LOGINS } from '../../connections/log-in.ts'
 import { type StartPlanWorker, startWorker } from '../../planning/worker-calls.ts'
 import type { FlightRecorder } from '../features/history/recorder/flight-recorder.ts'
 import { HEADLESS_LOGIC } from '../headless.ts'
+import type { Options } from '../options.ts'
+import { createPerform } from '../runtime/perform.ts'
+import { type Connection, type Observe, startProgram } from '../runtime/program.ts'
+import { createSessionHistory, NO_SESSION_HISTORY } from '../runtime/session-history.ts'
+import { switchPrograms } from '../runtime/switch-programs.ts'
+import { NO_TERMINAL, type TerminalPort } from '../runtime/terminal-port.ts'
 import { notify } from '../state/change-state.ts'
 import type { Logic } from '../state/effect.ts'
 import { createInitialState } from '../state/initial-state.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
 import type { View } from '../state/screen.ts'
 import type { TerminalSize } from '../state/terminal-size.ts'
-import type { Options } from './options.ts'
-import { createPerform } from './perform.ts'
-import { type Observe, type Program, startProgram } from './program.ts'
-import { createSessionHistory, NO_SESSION_HISTORY } from './session-history.ts'
-import { switchPrograms } from './switch-programs.ts'
-import { NO_TERMINAL, type TerminalPort } from './terminal-port.ts'
-
-/** A running program and the resources that it uses. */
-export type Connection = {
-  readonly program: Program
-  /** Resolves when the program wants to end. */
-  readonly whenQuit: Promise<void>
-  /** Call this after the first frame. It starts the work that must not delay that frame. */
-  readonly onFirstFrame: () => Promise<void>
-  /** Call this when memory is short. It drops the oldest part of the history. */
-  readonly onMemoryShort: () => void
-  readonly close: () => Promise<void>
-}
 
 export type EngineConnection = Connection & { readonly engines: Engines }
 
@@ -119,7 +107,7 @@ export function connect(options: {
       nodeRules,
       startPlanWorker,
       playOutage: async (outage, reading) => {
-        const { playOutage } = await import('./play-outage.ts')
+        const { playOutage } = await import('../runtime/play-outage.ts')
         await playOutage(outage, reading, { program, terminal, clock: SYSTEM_CLOCK, startPlanWorker })
       },
       warnAtExit: text => void lastWarnings.add(text),

@@ -1,16 +1,16 @@
-import { formatShellCommand } from '../../../basics/shell-command.ts'
-import { SECOND_MS } from '../../../basics/time-units.ts'
-import type { ConnectionStatus } from '../../../recording/entry.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
+import type { ConnectionStatus } from '../../recording/entry.ts'
 import {
   type EngineProblem,
   explainEngineProblem,
   isCountedLogin,
   needsTerminalLogin,
-} from '../../../swarm/connection/engine-problem.ts'
-import { machineOfSocket } from '../../state/journal-text.ts'
-import { keyHint } from '../../state/key-hints.ts'
-import type { State } from '../../state/state.ts'
+} from '../../swarm/connection/engine-problem.ts'
+import { machineOfSocket } from './journal-text.ts'
+import { keyHint } from './key-hints.ts'
 import { isSimulationSilent } from './simulation.ts'
+import type { State } from './state.ts'
 
 /** `remedy`: a shell command, and a text that says what it does. */
 export type FailureExplanation = {
