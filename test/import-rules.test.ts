@@ -31,9 +31,14 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   dashboard: BELOW_DASHBOARD,
   report: ['dashboard/state', 'dashboard/features/history/replay', 'recording', 'operations', 'swarm', 'basics'],
   demo: ['dashboard', ...BELOW_DASHBOARD],
-  cli: ['demo', 'report', 'dashboard', ...BELOW_DASHBOARD],
+  cli: ['demo', 'report', 'dashboard/entry-points', 'dashboard/options', 'dashboard/state', ...BELOW_DASHBOARD],
   'cli.ts': ['cli', 'basics'],
   build: ['cli', 'demo/pixels', 'simulator/scenarios', 'basics'],
+}
+
+/** The configuration checks the names of keys, screens and columns. One file reads them from the dashboard's tables. */
+const FILE_MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
+  'cli/configuration/dashboard-names.ts': ['dashboard/input/key-actions.ts', 'dashboard/screens/registry.ts'],
 }
 
 /** The parts of a folder, lowest first. A part imports only from itself and from lower parts. */
@@ -151,7 +156,26 @@ test('folders import one way, types included', () => {
   assert.deepEqual(wrong.map(explain), [])
 })
 
+test('cli takes from the dashboard only its entry points with their options, its state and the names for the configuration', () => {
+  const files = [
+    'entry-points/connect.ts',
+    'options.ts',
+    'state/hosts.ts',
+    'input/key-actions.ts',
+    'runtime/perform.ts',
+    'terminal/run-dashboard.ts',
+    'features/connection/polling.ts',
+    'components/line.tsx',
+    'update.ts',
+  ]
+  const listAllowed = from => files.filter(file => mayImport(from, `dashboard/${file}`))
+  assert.deepEqual(listAllowed('cli/main.ts'), files.slice(0, 3))
+  assert.deepEqual(listAllowed('cli/configuration/dashboard-names.ts'), files.slice(0, 4))
+  assert.deepEqual(listAllowed('connections/engines.ts'), [])
+})
+
 function mayImport(from: string, to: string): boolean {
+  if (FILE_MAY_IMPORT[from]?.includes(to)) return true
   const folder = folderOf(from)
   if (folder === 'dashboard' && !CONNECTED.test(from) && !FOR_PURE_PARTS.some(place => isIn(place, to))) return false
   if (folder !== folderOf(to)) return MAY_IMPORT[folder]?.some(place => isIn(place, to)) === true

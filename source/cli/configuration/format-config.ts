@@ -1,8 +1,8 @@
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Source, SourceOptions } from '../../connections/find-source.ts'
-import { KEY_ACTIONS } from '../../dashboard/input/key-actions.ts'
 import type { Options } from '../../dashboard/options.ts'
 import { maskWorkCommand, type WorkSettings } from '../../operations/maintenance/node-work.ts'
+import { DASHBOARD_NAMES } from './dashboard-names.ts'
 
 /**
  * The settings in use, as JSON, with the names of the configuration file. Of TLS certificates and keys, only their use
@@ -58,7 +58,7 @@ function formatSimulation(source: SourceOptions) {
 
 /** By name of the binding. */
 function listChangedKeys({ bindings }: Options): Readonly<Record<string, readonly string[]>> {
-  const defaultKeys = new Map(KEY_ACTIONS.map(({ name, keys }) => [name, keys.join(' ')]))
+  const defaultKeys = new Map(DASHBOARD_NAMES.bindings.map(({ name, keys }) => [name, keys.join(' ')]))
   const changed = (bindings ?? []).filter(({ name, keys }) => defaultKeys.get(name) !== keys.join(' '))
   return Object.fromEntries(changed.map(({ name, keys }) => [name, keys]))
 }

@@ -1,7 +1,7 @@
 import { type Clock, SYSTEM_CLOCK, sleep, withTimeout } from '../../basics/clock.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { visibleText } from '../../basics/visible-text.ts'
-import type { Program } from '../../dashboard/runtime/program.ts'
+import type { EngineConnection } from '../../dashboard/entry-points/connect.ts'
 import { withPolling, withSwarm } from '../../dashboard/state/change-state.ts'
 import { findReadingSource, haveAllHostsFailed } from '../../dashboard/state/hosts.ts'
 import {
@@ -32,7 +32,7 @@ export type WaitOptions = {
 }
 
 type PolledConnection = {
-  readonly program: Pick<Program, 'subscribe'>
+  readonly program: Pick<EngineConnection['program'], 'subscribe'>
   readonly engines: { readonly at: (host: number) => Engine }
 }
 

@@ -4,7 +4,6 @@ import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
 import type { Source } from '../../../connections/find-source.ts'
 import { connect, type EngineConnection } from '../../../dashboard/entry-points/connect.ts'
 import type { Options } from '../../../dashboard/options.ts'
-import type { Program } from '../../../dashboard/runtime/program.ts'
 import { addressUseOf, knownNetworksOf } from '../../../dashboard/state/address-use.ts'
 import { withSwarm } from '../../../dashboard/state/change-state.ts'
 import { explainFailure } from '../../../dashboard/state/explain-failure.ts'
@@ -53,7 +52,7 @@ async function readStatus(connection: EngineConnection, waitMs: number): Promise
  * long, that check is left out.
  */
 export async function waitForNetworks(
-  program: Pick<Program, 'state' | 'subscribe'>,
+  program: Pick<EngineConnection['program'], 'state' | 'subscribe'>,
   verdict: State,
   clock: Clock = SYSTEM_CLOCK,
 ): Promise<State> {
