@@ -28,6 +28,9 @@ export function visibleJson(json: string): string {
   )
 }
 
+/** The output of `--json`. */
+export const formatJsonOutput = (value: unknown): string => `${visibleJson(JSON.stringify(value, null, 2))}\n`
+
 const INVISIBLE_IN_JSON = /[\x7f-\x9f\p{Cf}\u2028\u2029]/gu
 
 const escapeForJson = (unit: number): string => `\\u${unit.toString(16).padStart(4, '0')}`

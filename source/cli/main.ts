@@ -1,6 +1,7 @@
 import packageJson from '../../package.json' with { type: 'json' }
-import { EXIT_INPUT, EXIT_USAGE } from '../basics/exit-codes.ts'
-import { exitAfterResult, failCommand } from '../process/exit-process.ts'
+import { EXIT_INPUT, EXIT_OK, EXIT_USAGE } from '../basics/exit-codes.ts'
+import { exitAfterResult, exitOnSignals } from '../process/exit-process.ts'
+import { failCommand } from '../process/messages.ts'
 import { exitOnCrash } from '../process/report-crash.ts'
 import type { Start } from './loader/bundle.ts'
 import { readCommandLine } from './parser/command-line.ts'
@@ -11,61 +12,50 @@ export async function main(arguments_: readonly string[], start: Start): Promise
   process.on('uncaughtException', exitOnCrash)
   process.stdout.on('error', ignoreBrokenPipe)
   const command = readCommandLine(arguments_, process.env)
-  await runCommand(command, start)
+  process.exitCode = await runCommand(command, start)
   if (command.kind !== 'watch') exitAfterResult()
 }
 
-async function runCommand(command: ParsedCommand, start: Start): Promise<void> {
+async function runCommand(command: ParsedCommand, start: Start): Promise<number> {
+  if (command.kind === 'export' && command.source.kind === 'recording') {
+    exitOnSignals()
+    return (await import('./commands/export/run-export.ts')).exportRecording(command.source.file, command)
+  }
   switch (command.kind) {
     case 'help': {
       const { formatHelp } = await import('./commands/help/help.ts')
-      process.stdout.write(`${formatHelp(command.command)}\n`)
-      return
+      return printResult(`${formatHelp(command.command)}\n`)
     }
     case 'manual': {
       const { readManual } = await import('./commands/help/manual.ts')
       const { ok, text } = await readManual(command.page)
-      if (!ok) return failCommand(text, EXIT_INPUT)
-      process.stdout.write(text)
-      return
+      return ok ? printResult(text) : failCommand(text, EXIT_INPUT)
     }
     case 'version':
-      process.stdout.write(`${packageJson.version}\n`)
-      return
+      return printResult(`${packageJson.version}\n`)
     case 'completion':
     case 'context-names': {
       const { printCompletion, printContextNames } = await import('./commands/help/print-completion.ts')
       await (command.kind === 'completion' ? printCompletion(command.shell) : printContextNames())
-      return
+      return EXIT_OK
     }
     case 'usage':
-      return failCommand(command.text, EXIT_USAGE)
+      return failCommand(command.text.split('\n'), EXIT_USAGE)
     case 'simulate':
-      return simulate(command)
+      return (await import('./commands/simulate/run-simulation.ts')).runSimulation(command)
     case 'machine':
-    case 'machine-list': {
-      const { runMachine } = await import('./commands/simulate/run-machine.ts')
-      process.exitCode = await runMachine(command)
-      return
-    }
-    case 'render': {
-      const { runRender } = await import('./commands/render/run-render.ts')
-      process.exitCode = await runRender(command, start.saveCompileCache)
-      return
-    }
-    default: {
-      const { runConfiguredCommand } = await import('./run-configured-command.ts')
-      return runConfiguredCommand(command, start)
-    }
+    case 'machine-list':
+      return (await import('./commands/simulate/run-machine.ts')).runMachine(command)
+    case 'render':
+      return (await import('./commands/render/run-render.ts')).runRender(command, start.saveCompileCache)
+    default:
+      return (await import('./run-configured-command.ts')).runConfiguredCommand(command, start)
   }
 }
 
-async function simulate({ options, directory }: ParsedCommand & { kind: 'simulate' }): Promise<void> {
-  const { loadSimulationStart } = await import('../connections/load-scenario.ts')
-  const loaded = await loadSimulationStart(options.scenario)
-  if (!loaded.ok) return failCommand(loaded.text, loaded.isUsage ? EXIT_USAGE : EXIT_INPUT)
-  const { runSimulation } = await import('./commands/simulate/run-simulation.ts')
-  process.exitCode = await runSimulation(loaded.start, options, directory)
+function printResult(text: string): number {
+  process.stdout.write(text)
+  return EXIT_OK
 }
 
 /**

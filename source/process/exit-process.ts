@@ -1,13 +1,5 @@
 import { constants } from 'node:os'
 import { exitCodeOfSignal } from '../basics/exit-codes.ts'
-import { visibleText } from '../basics/visible-text.ts'
-
-/** `text`: may have several lines, for example one for each error in a scenario. */
-export function failCommand(text: string, exitCode: number): void {
-  const lines = text.split('\n').map(line => visibleText(line))
-  process.stderr.write(`swarmtop: ${lines.join('\n')}\n`)
-  process.exitCode = exitCode
-}
 
 export const EXIT_SIGNALS = ['SIGTERM', 'SIGHUP', 'SIGINT'] as const
 

@@ -1,7 +1,8 @@
 import { basename } from 'node:path'
 import { formatMemory } from '../basics/amounts.ts'
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
-import { visibleText } from '../basics/visible-text.ts'
+import { formatMessage } from './messages.ts'
+import { ERASE_LINE } from './progress-line.ts'
 
 /** How much of a file has been read, on standard error. */
 export type FileProgress = {
@@ -25,18 +26,18 @@ export function showFileProgress(
   file: string,
   { clock = SYSTEM_CLOCK, output = process.stderr }: { readonly clock?: Clock; readonly output?: Output } = {},
 ): FileProgress {
-  const name = visibleText(basename(file))
+  const name = basename(file)
   const startedAt = clock.monotonicNow()
   let nextAt = startedAt + SILENT_FOR_MS
   let size = 0
   let isLineShown = false
   const removeLine = () => {
-    if (isLineShown) output.write('\r\u001b[K')
+    if (isLineShown) output.write(ERASE_LINE)
     isLineShown = false
   }
   const sentenceTimer = clock.after(SENTENCE_AFTER_MS, () => {
     if (output.isTTY === true) return
-    output.write(`swarmtop: reading ${name}${size === 0 ? '' : `, ${formatMemory(size)}`}; this takes a while\n`)
+    output.write(formatMessage(`reading ${name}${size === 0 ? '' : `, ${formatMemory(size)}`}; this takes a while`))
   })
   return {
     show: (share, totalBytes) => {
@@ -44,12 +45,12 @@ export function showFileProgress(
       if (output.isTTY !== true || clock.monotonicNow() < nextAt) return
       nextAt = clock.monotonicNow() + SHOW_EVERY_MS
       isLineShown = true
-      output.write(`\r\u001b[Kswarmtop: reading ${name}, ${Math.floor(share * 100)} %`)
+      output.write(ERASE_LINE + formatMessage(`reading ${name}, ${Math.floor(share * 100)} %`).trimEnd())
     },
     print: text => {
       sentenceTimer.cancel()
       removeLine()
-      output.write(`swarmtop: ${visibleText(text)}\n`)
+      output.write(formatMessage(text))
     },
     end: () => {
       sentenceTimer.cancel()

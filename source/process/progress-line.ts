@@ -19,7 +19,7 @@ export function createProgressLine(stream: NodeJS.WriteStream): ShowProgress {
   }
 }
 
-const ERASE_LINE = '\r\u001b[K'
+export const ERASE_LINE = '\r\u001b[K'
 const REFRESH_MS = 250
 /** Room for the echo of Ctrl+C and the cursor. Only the last row of a wrapped line would be erased. */
 const FREE_COLUMNS = 3

@@ -1,12 +1,27 @@
+import { EXIT_INPUT, EXIT_OK, EXIT_USAGE } from '../../basics/exit-codes.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 import type { TimeZone } from '../../dashboard/state/calendar.ts'
 import { openBufferedPipe } from '../../files/buffered-pipe.ts'
 import { showFileProgress } from '../../process/file-progress.ts'
 import { isHeapFull } from '../../process/limit-memory.ts'
+import { failCommand, printMessage } from '../../process/messages.ts'
 import { readRecording } from '../../recording/read-recording.ts'
 import type { LineHandler } from '../../recording/segment-reader.ts'
 import type { RequestedSpan } from '../../report/parse-span.ts'
 import { createReport, type ReadLines, type ReportResult } from '../../report/report.ts'
+import type { ParsedCommand } from '../parser/parsed-command.ts'
+
+/** Prints the report of a recording, and resolves with the exit code. */
+export async function printReport(
+  { file, from, to }: ParsedCommand & { kind: 'report' },
+  zone: TimeZone,
+): Promise<number> {
+  const reported = await runReport(file, { from, to }, zone)
+  for (const notice of reported.notices) printMessage(notice)
+  if (!reported.ok) return failCommand(reported.text, reported.isUsageError ? EXIT_USAGE : EXIT_INPUT)
+  process.stdout.write(reported.markdown)
+  return EXIT_OK
+}
 
 /** `notices`: one sentence for each missing part of the recording. */
 export type RunReport = ReportResult & { readonly notices: readonly string[] }

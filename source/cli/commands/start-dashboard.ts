@@ -8,39 +8,39 @@ import {
 import type { Options } from '../../dashboard/options.ts'
 import type { openCast } from '../../demo/cast-recorder.ts'
 import { startWorker } from '../../planning/worker-calls.ts'
-import { failCommand } from '../../process/exit-process.ts'
+import { failCommand } from '../../process/messages.ts'
 import type { Bundle, Start } from '../loader/bundle.ts'
 import { openSource } from '../reading/open-source.ts'
 
-/** Runs the dashboard on a swarm or a recording, and sets the exit code. `onListening`: called once it handles signals. */
+/** Runs the dashboard on a swarm or a recording, and resolves with the exit code. `onListening`: called once it handles signals. */
 export function startDashboard(
   options: Options,
   { bundle, saveCompileCache }: Start,
   onListening: () => void,
-): Promise<void> {
+): Promise<number> {
   const hooks = { openCast: loadAndOpenCast, onListening, onStarted: saveCompileCache }
   const { source } = options
   return source.kind === 'recording' ? showRecording(options, source.file, hooks) : showSwarm(options, bundle, hooks)
 }
 
-async function showSwarm(options: Options, bundle: Bundle, hooks: DashboardHooks): Promise<void> {
+async function showSwarm(options: Options, bundle: Bundle, hooks: DashboardHooks): Promise<number> {
   const recording = await openRecorder(options)
   if (!recording.ok) return failCommand(recording.text, EXIT_INPUT)
   const { recorder } = recording
   const source = await openSource(options.source, { loginPauseMs: Number.POSITIVE_INFINITY })
-  if (source === null) return recorder?.close()
+  if (typeof source === 'number') {
+    await recorder?.close()
+    return source
+  }
   const startPlanWorker = () => startWorker(bundle.readCode)
-  process.exitCode = await runOnSwarm(
-    { options, source, recorder, startPlanWorker, watchInstallation: bundle.watch },
-    hooks,
-  )
+  return runOnSwarm({ options, source, recorder, startPlanWorker, watchInstallation: bundle.watch }, hooks)
 }
 
-async function showRecording(options: Options, file: string, hooks: DashboardHooks): Promise<void> {
+async function showRecording(options: Options, file: string, hooks: DashboardHooks): Promise<number> {
   const { openReplay } = await import('../../dashboard/entry-points/open-replay.ts')
   const opened = await openReplay(file)
   if (!opened.ok) return failCommand(opened.text, EXIT_INPUT)
-  process.exitCode = await runOnReplay(options, opened.replay, hooks)
+  return runOnReplay(options, opened.replay, hooks)
 }
 
 async function loadAndOpenCast(options: Parameters<typeof openCast>[0]): ReturnType<typeof openCast> {

@@ -1,4 +1,5 @@
 import { SECOND_MS } from '../../basics/time-units.ts'
+import { formatJsonOutput } from '../../basics/visible-text.ts'
 import type { Source, SourceOptions } from '../../connections/find-source.ts'
 import type { Options } from '../../dashboard/options.ts'
 import { maskWorkCommand, type WorkSettings } from '../../operations/maintenance/node-work.ts'
@@ -37,7 +38,7 @@ export function formatConfig(options: Options, source: Source): string {
     record:
       options.record === null ? null : { file: options.record.file, mebibytes: options.record.sizeBytes / 2 ** 20 },
   }
-  return `${JSON.stringify(config, null, 2)}\n`
+  return formatJsonOutput(config)
 }
 
 function formatWorkSettings({ commands, limitMs, reboot }: WorkSettings): object {

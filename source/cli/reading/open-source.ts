@@ -1,6 +1,5 @@
 import { EXIT_INPUT, EXIT_USAGE } from '../../basics/exit-codes.ts'
-import { visibleText } from '../../basics/visible-text.ts'
-import { findSource, type Source, type SourceOptions } from '../../connections/find-source.ts'
+import { type FoundSource, findSource, type Source, type SourceOptions } from '../../connections/find-source.ts'
 import {
   type HostLogin,
   hasLoginTerminal,
@@ -8,16 +7,26 @@ import {
   logInOnTerminal,
   UNATTENDED_LOGINS,
 } from '../../connections/log-in.ts'
+import type { Options } from '../../dashboard/options.ts'
 import { type LoginOptions, SharedLogin } from '../../engine/shared-login.ts'
-import { failCommand } from '../../process/exit-process.ts'
+import { failCommand, printMessage } from '../../process/messages.ts'
 
-/** Like `resolveSource`. If the user can answer, it also makes the first ssh login, before any time limit begins. */
+/** The start of a command that reads a swarm. */
+export type SourceContext = {
+  readonly options: Options
+  readonly source: Source
+  /** Call this before work that a signal has to undo, after adding handlers for that. */
+  readonly removeSignalHandlers: () => void
+}
+
+/** Like `reportSource`. If the user can answer, it also makes the first ssh login, before any time limit begins. */
 export async function openSource(
   options: SourceOptions,
   loginOptions: LoginOptions = UNATTENDED_LOGINS,
-): Promise<Source | null> {
-  const source = await resolveSource(options, findSource)
-  if (source?.endpoints[0]?.kind !== 'ssh' || !hasLoginTerminal() || !isInForeground()) return source
+): Promise<Source | number> {
+  const source = reportSource(await findSource(options))
+  if (typeof source === 'number') return source
+  if (source.endpoints[0]?.kind !== 'ssh' || !hasLoginTerminal() || !isInForeground()) return source
   const hosts: HostLogin[] = []
   for (const endpoint of source.endpoints) {
     if (endpoint.kind !== 'ssh') break
@@ -32,15 +41,9 @@ export async function openSource(
   return { ...source, logins, close }
 }
 
-/**
- * Finds the source and prints its warning. Without a source it prints the reason, sets the exit code and returns null.
- */
-export async function resolveSource(options: SourceOptions, find: typeof findSource): Promise<Source | null> {
-  const found = await find(options)
-  if (!found.ok) {
-    failCommand(found.text, found.isUsage ? EXIT_USAGE : EXIT_INPUT)
-    return null
-  }
-  if (found.source.warning) process.stderr.write(`swarmtop: ${visibleText(found.source.warning)}\n`)
+/** Prints the warning of a source and returns the source. Without one, it prints the reason and returns the exit code. */
+export function reportSource(found: FoundSource): Source | number {
+  if (!found.ok) return failCommand(found.text.split('\n'), found.isUsage ? EXIT_USAGE : EXIT_INPUT)
+  if (found.source.warning) printMessage(found.source.warning)
   return found.source
 }

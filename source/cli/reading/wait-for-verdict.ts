@@ -1,6 +1,5 @@
 import { type Clock, SYSTEM_CLOCK, sleep, withTimeout } from '../../basics/clock.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
-import { visibleText } from '../../basics/visible-text.ts'
 import type { EngineConnection } from '../../dashboard/entry-points/connect.ts'
 import { withPolling, withSwarm } from '../../dashboard/state/change-state.ts'
 import { findReadingSource, haveAllHostsFailed } from '../../dashboard/state/hosts.ts'
@@ -14,6 +13,7 @@ import {
 } from '../../dashboard/state/lost-quorum.ts'
 import type { State } from '../../dashboard/state/state.ts'
 import type { Engine } from '../../engine/engine.ts'
+import { printMessage } from '../../process/messages.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import { isEngineSilent } from '../../swarm/connection/engine-problem.ts'
 
@@ -43,7 +43,7 @@ type PolledConnection = {
  */
 export function waitForVerdict(
   { program, engines }: PolledConnection,
-  { waitMs = MAX_ELECTION_MS, onWait = printNotice, clock = SYSTEM_CLOCK }: WaitOptions = {},
+  { waitMs = MAX_ELECTION_MS, onWait = printMessage, clock = SYSTEM_CLOCK }: WaitOptions = {},
 ): Promise<State> {
   let startedAt = clock.now()
   const end = new AbortController()
@@ -121,10 +121,6 @@ function formatWait(reason: WaitReason, name: string, waitMs: number): string {
   if (reason === 'majority') return 'The leader reaches too few managers; waiting for them or for an election'
   const hint = waitMs < MAX_ELECTION_MS ? '' : ' (--wait SECONDS to wait less)'
   return `The swarm has no leader; waiting up to ${waitMs / SECOND_MS} s for an election${hint}`
-}
-
-function printNotice(notice: string): void {
-  process.stderr.write(`swarmtop: ${visibleText(notice)}\n`)
 }
 
 /** Explains a connection that has neither a reading nor a failure. */

@@ -1,11 +1,11 @@
 import { homedir, hostname, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { SYSTEM_CLOCK } from '../../basics/clock.ts'
-import { visibleText } from '../../basics/visible-text.ts'
 import { type Engines, openEngines } from '../../connections/engines.ts'
 import type { Source } from '../../connections/find-source.ts'
 import { UNATTENDED_LOGINS } from '../../connections/log-in.ts'
 import { type StartPlanWorker, startWorker } from '../../planning/worker-calls.ts'
+import { printMessage } from '../../process/messages.ts'
 import type { FlightRecorder } from '../features/history/recorder/flight-recorder.ts'
 import { HEADLESS_LOGIC } from '../headless.ts'
 import type { Options } from '../options.ts'
@@ -96,7 +96,7 @@ export function connect(options: {
   const history = hasHistory ? createSessionHistory() : NO_SESSION_HISTORY
   const lastWarnings = new Set<string>()
   const printWarnings = (): void => {
-    for (const text of lastWarnings) process.stderr.write(`swarmtop: ${visibleText(text)}\n`)
+    for (const text of lastWarnings) printMessage(text)
     lastWarnings.clear()
   }
   const perform = createPerform(

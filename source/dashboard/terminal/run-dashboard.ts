@@ -8,10 +8,10 @@ import {
   EXIT_SIGINT,
 } from '../../basics/exit-codes.ts'
 import { LIMITS } from '../../basics/limits.ts'
-import { visibleText } from '../../basics/visible-text.ts'
 import { detectTerminal } from '../../process/capabilities.ts'
 import { exitBySignal } from '../../process/exit-process.ts'
 import { watchMemory } from '../../process/limit-memory.ts'
+import { failCommand, printMessage } from '../../process/messages.ts'
 import { exitOnCrash, explainCrash } from '../../process/report-crash.ts'
 import { toPrintableCommand } from '../../text/command.ts'
 import type { Options } from '../options.ts'
@@ -73,8 +73,7 @@ export async function runDashboard(
   const cast = file === null ? NO_CAST : await openCast({ file, initialState: program.state(), onStop })
   if (!cast.ok) {
     await close()
-    process.stderr.write(`swarmtop: ${visibleText(cast.text)}\n`)
-    return EXIT_INPUT
+    return failCommand(cast.text, EXIT_INPUT)
   }
   if (cast.recorder !== null) program.subscribe(cast.recorder.recordEvent)
   // Node would print warnings across the screen.
@@ -181,9 +180,7 @@ function handleSignals(
     const hasProbes = liveStateOf(program.state()).swarm.networkCheck?.runs.traffic?.phase === 'running'
     const protectedUntil = performance.now() + (hasProbes ? LIMITS.probesMs.removal : 0)
     process.on('SIGINT', () =>
-      performance.now() < protectedUntil
-        ? process.stderr.write('swarmtop: removing the probes\n')
-        : process.exit(EXIT_SIGINT),
+      performance.now() < protectedUntil ? printMessage('removing the probes') : process.exit(EXIT_SIGINT),
     )
     process.off('uncaughtException', onCrash)
     process.on('uncaughtException', exitOnCrash)
@@ -200,15 +197,14 @@ function printExitMessages(state: State, crash: unknown, castError: string | nul
   const { running } = state.swarm.operations
   for (const { command, phase } of running) {
     const status = phase === 'sent' ? 'no answer yet, so check if this was done' : 'still running'
-    process.stderr.write(`swarmtop: ${status}: ${toPrintableCommand(command, false)}\n`)
+    printMessage(`${status}: ${toPrintableCommand(command, false)}`)
   }
   const maintenance = explainMaintenance(state)
   const texts = [...(maintenance === null ? [] : [maintenance]), ...explainRecordings(state, castError, existsSync)]
-  for (const text of texts) process.stderr.write(`swarmtop: ${visibleText(text)}\n`)
+  for (const text of texts) printMessage(text)
   const { link } = state.swarm.polling
   if (state.past !== null || state.swarm.reading !== null || link.kind !== 'failed') return EXIT_OK
-  process.stderr.write(`swarmtop: ${visibleText(explainFailure(state, link.problem))}\n`)
-  return EXIT_NO_READING
+  return failCommand(explainFailure(state, link.problem), EXIT_NO_READING)
 }
 
 /**

@@ -3,14 +3,14 @@ import { createInterface } from 'node:readline'
 import { SYSTEM_CLOCK } from '../../../basics/clock.ts'
 import { EXIT_NO_READING, EXIT_USAGE, exitCodeOfSignal, NETWORK_EXIT_CODES } from '../../../basics/exit-codes.ts'
 import { ALL_NAMES, formatList } from '../../../basics/name-lists.ts'
-import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
+import { formatJsonOutput } from '../../../basics/visible-text.ts'
 import { runCheckPart } from '../../../connections/check-network.ts'
 import type { Engines } from '../../../connections/engines.ts'
-import type { Source } from '../../../connections/find-source.ts'
 import { createNodeLinks } from '../../../connections/node-links.ts'
 import type { Options } from '../../../dashboard/options.ts'
 import { readAllNetworks } from '../../../engine/network/part-context.ts'
 import { EXIT_SIGNALS } from '../../../process/exit-process.ts'
+import { failCommand, printMessage } from '../../../process/messages.ts'
 import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import {
   createCheckScope,
@@ -27,32 +27,26 @@ import {
   type ProbeObject,
 } from '../../../swarm/network/probes.ts'
 import type { ParsedCommand } from '../../parser/parsed-command.ts'
+import type { SourceContext } from '../../reading/open-source.ts'
 import { startReading } from '../../reading/read-once.ts'
 import { formatNetworkReport, toNetworkJson } from './format-network-report.ts'
-
-type CommandContext = {
-  readonly options: Options
-  readonly source: Source
-  /** Called before the check starts, because a signal then has to remove the probes first. */
-  readonly removeSignalHandlers: () => void
-}
 
 /** Checks the overlay networks, prints the result, and resolves with the exit code. */
 export async function runCheckNetwork(
   { network, image, triesPorts, skipsDrained, asJson, waitMs }: ParsedCommand & { kind: 'check-network' },
-  { options, source, removeSignalHandlers }: CommandContext,
+  { options, source, removeSignalHandlers }: SourceContext,
 ): Promise<number> {
   const { connection, read } = startReading(options, source)
   const interrupted = new AbortController()
   const { signal } = interrupted
   try {
     const found = await read(waitMs)
-    if (!found.ok) return fail(found.text, EXIT_NO_READING)
+    if (!found.ok) return failCommand(found.text, EXIT_NO_READING)
     const { host, cluster } = found.shown
     const networks = await readAllNetworks(connection.engines.at(host), { clock: SYSTEM_CLOCK, signal })
-    if (!networks.ok) return fail(explainEngineProblem(networks.problem), EXIT_NO_READING)
+    if (!networks.ok) return failCommand(explainEngineProblem(networks.problem), EXIT_NO_READING)
     const unknown = network === null ? null : explainUnknownOverlay(network, networks.value)
-    if (unknown !== null) return fail(unknown, EXIT_USAGE)
+    if (unknown !== null) return failCommand(unknown, EXIT_USAGE)
 
     const { services, takenAt, scenario } = cluster.snapshot
     const choices: PartChoice[] = triesPorts ? [{ part: 'tables' }, { part: 'ports' }] : [{ part: 'tables' }]
@@ -74,7 +68,7 @@ export async function runCheckNetwork(
     const report = createNetworkReport(scope, parts)
     process.stdout.write(
       asJson
-        ? `${visibleJson(JSON.stringify(toNetworkJson(report), null, 2))}\n`
+        ? formatJsonOutput(toNetworkJson(report))
         : formatNetworkReport(report, options.isAscii, listSkippableNodes(cluster)),
     )
     return NETWORK_EXIT_CODES[report.verdict]
@@ -92,7 +86,7 @@ async function runParts(
   const links = createNodeLinks(engines, { rules, environment: process.env }, SYSTEM_CLOCK)
   // A login to a node ignores the signal.
   signal.addEventListener('abort', links.close)
-  const onLeft = (objects: readonly ProbeObject[]): void => warn(explainLeftProbes(objects))
+  const onLeft = (objects: readonly ProbeObject[]): void => printMessage(explainLeftProbes(objects))
   const running = requests.map(async request => {
     const onProgress = createProgressPrinter(request.part)
     return [
@@ -111,7 +105,7 @@ function createProgressPrinter(part: string): (text: string) => void {
   let lastStep = ''
   return text => {
     const step = text.replaceAll(/\d+/g, '')
-    if (step !== lastStep && process.stderr.isTTY) warn(`${part}: ${text}`)
+    if (step !== lastStep && process.stderr.isTTY) printMessage(`${part}: ${text}`)
     lastStep = step
   }
 }
@@ -121,10 +115,10 @@ async function offerRemoval(expired: readonly ProbeObject[]): Promise<readonly P
   if (expired.length === 0) return []
   const found = 'Probes of an earlier check are past their time limit'
   if (!process.stdin.isTTY || !process.stderr.isTTY) {
-    warn(`${found}. To remove them: ${listRemovalCommands(expired).join('; ')}`)
+    printMessage(`${found}. To remove them: ${listRemovalCommands(expired).join('; ')}`)
     return []
   }
-  warn(
+  printMessage(
     `${found}: ${formatList(
       expired.map(({ name }) => name),
       ALL_NAMES,
@@ -135,13 +129,4 @@ async function offerRemoval(expired: readonly ProbeObject[]): Promise<readonly P
   const { value: answer = '' } = await lines[Symbol.asyncIterator]().next()
   lines.close()
   return /^y(?:es)?$/i.test(answer.trim()) ? expired : []
-}
-
-function fail(text: string, exitCode: number): number {
-  warn(text)
-  return exitCode
-}
-
-function warn(text: string): void {
-  process.stderr.write(`swarmtop: ${visibleText(text)}\n`)
 }

@@ -1,12 +1,10 @@
 import { resolve } from 'node:path'
 import { EXIT_CANNOT_CREATE, EXIT_INPUT, EXIT_NO_READING, EXIT_OK } from '../../../basics/exit-codes.ts'
-import { visibleText } from '../../../basics/visible-text.ts'
-import type { Source } from '../../../connections/find-source.ts'
-import type { Options } from '../../../dashboard/options.ts'
 import { MAX_ELECTION_MS } from '../../../dashboard/state/lost-quorum.ts'
 import { FILE_EXISTS } from '../../../files/file-error.ts'
 import { type AppendText, createFile, isNameTaken } from '../../../files/write-file.ts'
 import { showFileProgress } from '../../../process/file-progress.ts'
+import { failCommand, printMessage } from '../../../process/messages.ts'
 import type { RecordedLine } from '../../../recording/line.ts'
 import { maskTexts } from '../../../recording/mask-texts.ts'
 import { readRecording } from '../../../recording/read-recording.ts'
@@ -14,6 +12,7 @@ import { createRecordingScrubber, type RecordingScrubber } from '../../../record
 import type { LineHandler } from '../../../recording/segment-reader.ts'
 import { newTrustRootExpiringAt } from '../../../simulator/state/root-certificate.ts'
 import type { ParsedCommand } from '../../parser/parsed-command.ts'
+import type { SourceContext } from '../../reading/open-source.ts'
 import { recordMoment } from './record-moment.ts'
 
 export type Export = Pick<ParsedCommand & { kind: 'export' }, 'isScrubbed' | 'output'> & {
@@ -24,16 +23,15 @@ export type Export = Pick<ParsedCommand & { kind: 'export' }, 'isScrubbed' | 'ou
 /** Saves the current state of a swarm as a recording of one moment. Resolves with the exit code. */
 export async function exportMoment(
   { isScrubbed, output, waitMs = MAX_ELECTION_MS }: Export,
-  options: Options,
-  source: Source,
+  { options, source }: SourceContext,
 ): Promise<number> {
   if (await isNameTaken(output)) {
     await source.close()
     return failToWrite(output, FILE_EXISTS)
   }
   const taken = await recordMoment(options, source, waitMs)
-  if (!taken.ok) return fail(taken.text, EXIT_NO_READING)
-  for (const notice of taken.notices) printError(notice)
+  if (!taken.ok) return failCommand(taken.text, EXIT_NO_READING)
+  for (const notice of taken.notices) printMessage(notice)
   const scrub = isScrubbed ? createScrubber() : keepUnchanged
   return createOutput(output, async add => {
     for (const line of taken.lines) await add(formatLine(scrub(line)))
@@ -54,10 +52,10 @@ export async function exportRecording(file: string, { isScrubbed, output }: Expo
     const onLine: LineHandler = line => add(formatLine(scrub(maskTexts(line))))
     const read = await readRecording(file, onLine, { onProgress: progress.show }).finally(progress.end)
     if (!read.ok) errorText = read.text
-    else for (const notice of read.notices) printError(notice)
+    else for (const notice of read.notices) printMessage(notice)
     return read.ok
   })
-  return errorText === null ? exitCode : fail(errorText, EXIT_INPUT)
+  return errorText === null ? exitCode : failCommand(errorText, EXIT_INPUT)
 }
 
 const keepUnchanged: RecordingScrubber = line => line
@@ -72,15 +70,6 @@ async function createOutput(output: string, fill: (add: AppendText) => Promise<b
 }
 
 const failToWrite = (output: string, reason: string): number =>
-  fail(`Can't write ${output}: ${reason}`, EXIT_CANNOT_CREATE)
+  failCommand(`Can't write ${output}: ${reason}`, EXIT_CANNOT_CREATE)
 
 const formatLine = (line: RecordedLine): string => `${JSON.stringify(line)}\n`
-
-function fail(text: string, exitCode: number): number {
-  printError(text)
-  return exitCode
-}
-
-function printError(text: string): void {
-  process.stderr.write(`swarmtop: ${visibleText(text)}\n`)
-}

@@ -2,9 +2,8 @@ import { once } from 'node:events'
 import { constants } from 'node:os'
 import { isatty } from 'node:tty'
 import { EXIT_NO_READING, exitCodeOfSignal, PLAN_EXIT_CODES } from '../../../basics/exit-codes.ts'
-import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
+import { formatJsonOutput } from '../../../basics/visible-text.ts'
 import type { Engines } from '../../../connections/engines.ts'
-import type { Source } from '../../../connections/find-source.ts'
 import type { Options } from '../../../dashboard/options.ts'
 import { isMeasuring } from '../../../dashboard/state/node-reports.ts'
 import { type CommandPlan, judgePlan, type PlanResult, toPlanJson } from '../../../operations/commands/command-plan.ts'
@@ -13,10 +12,12 @@ import { explainIncompletePlan } from '../../../operations/commands/list-trouble
 import { type PlannedCommand, planCommand, type RemoteCopy } from '../../../planning/sandbox/plan-command.ts'
 import { openCopyInWorker, startWorker } from '../../../planning/worker-calls.ts'
 import { EXIT_SIGNALS } from '../../../process/exit-process.ts'
+import { failCommand, printMessage } from '../../../process/messages.ts'
 import { createProgressLine } from '../../../process/progress-line.ts'
 import type { OutputFormat, ParsedCommand } from '../../parser/parsed-command.ts'
 import { readTextOptions } from '../../printer.ts'
 import { openNodeReader } from '../../reading/node-reader.ts'
+import type { SourceContext } from '../../reading/open-source.ts'
 import { type FirstReading, startReading } from '../../reading/read-once.ts'
 import { formatPlanAsMarkdown, formatPlanAsText } from './format-plan.ts'
 
@@ -26,15 +27,8 @@ const EXIT_CODES = {
   'not-run': PLAN_EXIT_CODES.failed,
 } as const satisfies Record<PlanResult | (PlannedCommand & { ok: false })['reason'], number>
 
-type PlanContext = {
-  readonly options: Options
-  readonly source: Source
-  /** Called before the command starts, because a signal then has to end the command first. */
-  readonly removeSignalHandlers: () => void
-}
-
 /** Prints the plan of a command, and resolves with the exit code. */
-export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context: PlanContext): Promise<number> {
+export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context: SourceContext): Promise<number> {
   const { options, source } = context
   const { connection, read } = startReading(options, source)
   const interrupted = new AbortController()
@@ -42,7 +36,7 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
   const worker = startWorker()
   try {
     const found = await read(command.waitMs)
-    if (!found.ok) return fail(found.text, EXIT_CODES['no-reading'], options)
+    if (!found.ok) return failCommand(found.text, EXIT_CODES['no-reading'], options.isAscii)
     for (const name of EXIT_SIGNALS) process.once(name, () => interrupted.abort(name))
     context.removeSignalHandlers()
     const whatIf = command.hasWhatIf ? { zoneLabel: options.preferences.zoneLabel } : undefined
@@ -55,20 +49,20 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
         const copy = await openCopyInWorker(worker, initial, interrupted.signal, whatIf)
         return command.hasWhatIf ? announceWhatIf(copy) : copy
       },
-      onSlow: () => process.stderr.write(STILL_RUNNING),
+      onSlow: () => printMessage(STILL_RUNNING),
       signal: interrupted.signal,
       // The output is shown at the end, so the user could not see what a prompt asks for.
       hasInput: !isatty(0),
     })
     interrupted.signal.throwIfAborted()
-    if (!planned.ok) return fail(planned.text, EXIT_CODES[planned.reason], options)
+    if (!planned.ok) return failCommand(planned.text, EXIT_CODES[planned.reason], options.isAscii)
     const plan = await Promise.race([
       addInventory(planned.plan, found, connection.engines, options),
       once(interrupted.signal, 'abort').then(() => Promise.reject(interrupted.signal.reason)),
     ])
     // The text has the failure too, and its verdict has to be the last line of a terminal.
     const isShown = command.format === 'text' && isatty(1) && isatty(2)
-    for (const text of isShown ? [] : explainIncompletePlan(plan)) fail(text, EXIT_CODES.failed, options)
+    for (const text of isShown ? [] : explainIncompletePlan(plan)) printMessage(text, options.isAscii)
     process.stdout.write(formatPlan(plan, command.format, options))
     return EXIT_CODES[judgePlan(plan)]
   } catch (error) {
@@ -91,7 +85,7 @@ async function addInventory(
   const reader = openNodeReader(found, { engines, options, mayLogIn: isMeasuring(found.state), showProgress })
   const inventory = await reader.readInventory(plan.moves ?? [])
   const problem = reader.close()
-  if (problem !== null) process.stderr.write(`swarmtop: ${visibleText(problem, options.isAscii)}\n`)
+  if (problem !== null) printMessage(problem, options.isAscii)
   return addInventoryProblems(plan, found.shown.cluster, inventory)
 }
 
@@ -105,15 +99,10 @@ const announceWhatIf = (copy: RemoteCopy): RemoteCopy => ({
   },
 })
 
-const STILL_RUNNING = 'swarmtop: the command still runs on the copy. Its output follows at the end; Ctrl+C stops it\n'
+const STILL_RUNNING = 'the command still runs on the copy. Its output follows at the end; Ctrl+C stops it'
 
 function formatPlan(plan: CommandPlan, format: OutputFormat, options: Options): string {
-  if (format === 'json') return `${visibleJson(JSON.stringify(toPlanJson(plan), null, 2))}\n`
+  if (format === 'json') return formatJsonOutput(toPlanJson(plan))
   if (format === 'markdown') return formatPlanAsMarkdown(plan)
   return formatPlanAsText(plan, readTextOptions(options))
-}
-
-function fail(text: string, exitCode: number, { isAscii }: Options): number {
-  process.stderr.write(`swarmtop: ${visibleText(text, isAscii)}\n`)
-  return exitCode
 }

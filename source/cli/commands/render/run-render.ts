@@ -4,6 +4,7 @@ import { visibleText } from '../../../basics/visible-text.ts'
 import { checkReplaceable, replaceFile } from '../../../files/write-file.ts'
 import { exitOnSignals } from '../../../process/exit-process.ts'
 import { limitHeapGrowth } from '../../../process/limit-memory.ts'
+import { printMessage } from '../../../process/messages.ts'
 import { createProgressLine } from '../../../process/progress-line.ts'
 import type { SaveCompileCache } from '../../loader/compile-cache.ts'
 import type { RenderOptions } from '../../parser/parsed-command.ts'
@@ -57,7 +58,6 @@ function formatFileSize(bytes: number): string {
 }
 
 function printError(text: string): void {
-  const lines = text.split('\n').map(line => visibleText(line))
   eraseProgress()
-  process.stderr.write(`swarmtop: ${lines.join('\n')}\n`)
+  printMessage(text.split('\n'))
 }

@@ -4,6 +4,7 @@ import { LIMITS } from '../../../basics/limits.ts'
 import { visibleText } from '../../../basics/visible-text.ts'
 import { openControl } from '../../../engine/open-control.ts'
 import type { ControlResult, SimulationControl } from '../../../engine/simulation-control.ts'
+import { failCommand } from '../../../process/messages.ts'
 import type { ApiMachine } from '../../../swarm/api/simulation.ts'
 import type { ParsedCommand } from '../../parser/parsed-command.ts'
 
@@ -18,8 +19,7 @@ export async function runMachine(command: ParsedCommand & { kind: 'machine' | 'm
     process.stdout.write(output.value)
     return EXIT_OK
   }
-  process.stderr.write(`swarmtop: ${visibleText(output.text)}\n`)
-  return output.kind === 'absent' ? EXIT_INPUT : EXIT_FAILED
+  return failCommand(output.text, output.kind === 'absent' ? EXIT_INPUT : EXIT_FAILED)
 }
 
 async function sendCommand(

@@ -1,6 +1,7 @@
 import { type Clock, SYSTEM_CLOCK } from '../../../basics/clock.ts'
+import { EXIT_INPUT } from '../../../basics/exit-codes.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
-import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
+import { formatJsonOutput, visibleText } from '../../../basics/visible-text.ts'
 import type { Source } from '../../../connections/find-source.ts'
 import { connect, type EngineConnection } from '../../../dashboard/entry-points/connect.ts'
 import type { Options } from '../../../dashboard/options.ts'
@@ -12,6 +13,7 @@ import { isQuorumOutdated, toKnownQuorum } from '../../../dashboard/state/manage
 import type { Reading } from '../../../dashboard/state/observations.ts'
 import type { State } from '../../../dashboard/state/state.ts'
 import { judgeCluster } from '../../../operations/remedies/judge-cluster.ts'
+import { failCommand, printMessage } from '../../../process/messages.ts'
 import {
   createNoLeaderProblem,
   createNoLeaderReport,
@@ -20,6 +22,8 @@ import {
   findExitCode,
   type StatusSource,
 } from '../../../swarm/status-report.ts'
+import type { ParsedCommand } from '../../parser/parsed-command.ts'
+import type { SourceContext } from '../../reading/open-source.ts'
 import { explainMissingReading, waitForVerdict } from '../../reading/wait-for-verdict.ts'
 import { formatStatus } from './format-status.ts'
 
@@ -29,14 +33,25 @@ import { formatStatus } from './format-status.ts'
  * same way. `waitMs`: how long to wait for a leader.
  */
 export async function runStatus(
-  options: Options,
-  source: Source,
-  { asJson, waitMs }: { readonly asJson: boolean; readonly waitMs: number },
+  { asJson, waitMs }: ParsedCommand & { kind: 'status' },
+  { options, source }: SourceContext,
 ): Promise<number> {
   const connection = connect({ options, source })
   const state = await readStatus(connection, waitMs)
   await connection.close()
   return printVerdict(state, findReadingSource(state), { asJson, isAscii: options.isAscii })
+}
+
+/** Prints the status at the end of a recording, for a replay without a terminal. */
+export async function printEndOfRecording(options: Options, file: string): Promise<number> {
+  const { stateAtReplayEnd, openReplay } = await import('../../../dashboard/entry-points/open-replay.ts')
+  const opened = await openReplay(file)
+  if (!opened.ok) return failCommand(opened.text, EXIT_INPUT)
+  const { replay } = opened
+  for (const notice of replay.notices) if (!replay.printedNotices.has(notice)) printMessage(notice)
+  const last = stateAtReplayEnd(options, replay)
+  const source = { kind: 'recording', name: `${replay.name} at ${new Date(last.now).toISOString()}` } as const
+  return printVerdict(last, source, { asJson: false, isAscii: options.isAscii })
 }
 
 /** A verdict from before a pause is outdated. */
@@ -83,21 +98,17 @@ export function printVerdict(
   const { link } = state.swarm.polling
   const about = { source: { kind: source.kind, name: source.name }, time: new Date(state.now).toISOString() }
   if (state.swarm.reading !== null) return printReading(state, state.swarm.reading, about.source, { asJson, isAscii })
-  if (link.kind === 'failed') {
-    process.stderr.write(`swarmtop: ${visibleText(explainFailure(state, link.problem), isAscii)}\n`)
-    return findExitCode(null)
-  }
+  if (link.kind === 'failed') return failCommand(explainFailure(state, link.problem), findExitCode(null), isAscii)
   if (link.kind !== 'no-leader' || link.phase === 'election') {
     const reason =
       source.kind === 'recording' ? 'the recording has no complete data for this time' : explainMissingReading(link)
-    process.stderr.write(`swarmtop: ${visibleText(`${source.name}: ${reason}`, isAscii)}\n`)
-    return findExitCode(null)
+    return failCommand(`${source.name}: ${reason}`, findExitCode(null), isAscii)
   }
   const remoteManagers = link.problem?.managers?.length ?? null
   const report = createNoLeaderReport({ ...about, remoteManagers, detail: explainNeededManagers(remoteManagers) })
-  print(
+  process.stdout.write(
     asJson
-      ? toJson(report)
+      ? formatJsonOutput(report)
       : `${visibleText(`${source.name}: critical. ${report.problems.map(({ text }) => text).join('; ')}`, isAscii)}\n`,
   )
   return findExitCode(report)
@@ -120,9 +131,9 @@ function printReading(state: State, reading: Reading, source: StatusSource, { as
   const time = new Date(isOld ? reading.receivedAt : state.now).toISOString()
   const reported = advice.map(({ steps: _, ...entry }) => entry)
   const report = createStatusReport({ source, time, cluster, ...age, ...judgement, advice: reported })
-  print(
+  process.stdout.write(
     asJson
-      ? toJson(report)
+      ? formatJsonOutput(report)
       : formatStatus(cluster, judgement, source.name, { isAscii, columns: terminalColumns(), ...age }),
   )
   return findExitCode(report)
@@ -130,11 +141,3 @@ function printReading(state: State, reading: Reading, source: StatusSource, { as
 
 /** Null if the output goes to a file or another program. */
 const terminalColumns = (): number | null => (process.stdout.isTTY ? process.stdout.columns : null)
-
-function toJson(report: unknown): string {
-  return `${visibleJson(JSON.stringify(report, null, 2))}\n`
-}
-
-function print(text: string): void {
-  process.stdout.write(text)
-}

@@ -1,11 +1,12 @@
 import { hostname } from 'node:os'
 import { SYSTEM_CLOCK } from '../../../basics/clock.ts'
 import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
-import type { Source } from '../../../connections/find-source.ts'
 import { connect } from '../../../dashboard/entry-points/connect.ts'
-import type { Options } from '../../../dashboard/options.ts'
 import { findReadingSource } from '../../../dashboard/state/hosts.ts'
 import { watchMemory } from '../../../process/limit-memory.ts'
+import { formatMessage } from '../../../process/messages.ts'
+import type { ParsedCommand } from '../../parser/parsed-command.ts'
+import type { SourceContext } from '../../reading/open-source.ts'
 import { type Alert, describeChange, formatAlert } from './alert.ts'
 import { createDescriptorWriter } from './descriptor-writer.ts'
 import { findOpenProblems } from './find-open-problems.ts'
@@ -18,9 +19,8 @@ import { runShellCommand } from './run-command.ts'
  * ends it.
  */
 export function runWatch(
-  options: Options,
-  source: Source,
-  { command, forMs }: { readonly command: string | null; readonly forMs: number },
+  { command, forMs }: ParsedCommand & { kind: 'watch' },
+  { options, source }: SourceContext,
 ): void {
   const write = createDescriptorWriter(1, code => {
     // Without a command, nothing is left to do when nothing reads the lines.
@@ -68,4 +68,4 @@ const reportSkippedAlert = ({ object }: Alert): void =>
 
 const writeError = createDescriptorWriter(2)
 
-const printError = (text: string): void => writeError(`swarmtop: ${visibleText(text)}\n`)
+const printError = (text: string): void => writeError(formatMessage(text))

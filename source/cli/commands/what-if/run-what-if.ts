@@ -1,5 +1,5 @@
 import { EXIT_NO_READING, EXIT_USAGE, WHAT_IF_EXIT_CODES } from '../../../basics/exit-codes.ts'
-import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
+import { formatJsonOutput } from '../../../basics/visible-text.ts'
 import type { Source } from '../../../connections/find-source.ts'
 import type { Options } from '../../../dashboard/options.ts'
 import { isMeasuring } from '../../../dashboard/state/node-reports.ts'
@@ -13,6 +13,7 @@ import {
   type WhatIfRequest,
 } from '../../../operations/what-if/what-if-case.ts'
 import { findCasesInWorker, startWorker } from '../../../planning/worker-calls.ts'
+import { printMessage } from '../../../process/messages.ts'
 import { createProgressLine, type ShowProgress } from '../../../process/progress-line.ts'
 import type { ApiReading } from '../../../swarm/api/info.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -20,20 +21,20 @@ import type { Inventory } from '../../../swarm/cluster/inventory.ts'
 import type { OutputFormat, ParsedCommand } from '../../parser/parsed-command.ts'
 import { readTextOptions } from '../../printer.ts'
 import { openNodeReader } from '../../reading/node-reader.ts'
+import type { SourceContext } from '../../reading/open-source.ts'
 import { startReading } from '../../reading/read-once.ts'
 import { formatWhatIfAsMarkdown, formatWhatIfAsText } from './format-what-if.ts'
 
 /** Prints what the loss of nodes would do, and resolves with the exit code. */
 export async function runWhatIf(
   command: ParsedCommand & { kind: 'what-if' },
-  options: Options,
-  source: Source,
+  { options, source }: SourceContext,
 ): Promise<number> {
   const showProgress = createProgressLine(process.stderr)
   process.once('exit', () => showProgress(null))
   const warn = (text: string): void => {
     showProgress(null)
-    process.stderr.write(`swarmtop: ${visibleText(text, options.isAscii)}\n`)
+    printMessage(text, options.isAscii)
   }
   const prepared = await prepareRequest(command, source, { options, showProgress, warn })
   if ('exitCode' in prepared) {
@@ -110,7 +111,6 @@ async function collectCases(
 }
 
 function formatReport(report: WhatIfReport, format: OutputFormat, options: Options): string {
-  if (format === 'json')
-    return `${visibleJson(JSON.stringify({ result: findWorstResult(report.cases), ...report }, null, 2))}\n`
+  if (format === 'json') return formatJsonOutput({ result: findWorstResult(report.cases), ...report })
   return format === 'markdown' ? formatWhatIfAsMarkdown(report) : formatWhatIfAsText(report, readTextOptions(options))
 }

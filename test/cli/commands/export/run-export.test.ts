@@ -60,7 +60,7 @@ async function exportFrom(
   const found = await findSource(source)
   assert.ok(found.ok)
   const named = name === undefined ? found.source : { ...found.source, name }
-  return exportMoment({ isScrubbed, output }, options, named)
+  return exportMoment({ isScrubbed, output }, { options, source: named })
 }
 
 test('a snapshot is a recording with one reading, and only its owner can open it', async context => {
