@@ -20,6 +20,24 @@ const quotePortably = (word: string): string =>
   /^[\w./-][\w.:@+/=,-]*$/.test(word) ? word : `'${word.replaceAll('\0', '␀').replaceAll(/['\\]/g, "'\\$&'")}'`
 
 /**
+ * Folds a script into one line, because some login shells refuse line breaks in quotes. It does not parse the script: give
+ * each comment its own line, and break a command only after `&&`, `||` or `|`.
+ */
+export const foldScript = (script: string): string =>
+  script
+    .split('\n')
+    .map(line => line.trim())
+    .filter(line => line !== '' && !line.startsWith('#'))
+    .map((line, index, lines) => {
+      const endsList = index === lines.length - 1 || lines[index + 1] === ';;'
+      return endsList ? line : `${line}${TAKES_NO_SEMICOLON.test(line) ? ' ' : '; '}`
+    })
+    .join('')
+
+/** A line that ends with an operator, opens a block, or is a pattern of `case`. */
+const TAKES_NO_SEMICOLON = /(?:[&|;{]|(?:^|; )(?:then|else|do)|^case .* in|^[^(]*\))$/
+
+/**
  * Replaces a masked value in a command. Bash prints `MASKED: parameter null or not set` and does not start the program
  * until the user has inserted the value.
  */

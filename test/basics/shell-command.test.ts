@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { convertCommandToAscii, wrapCommand } from '../../source/basics/shell-command.ts'
+import { convertCommandToAscii, foldScript, wrapCommand } from '../../source/basics/shell-command.ts'
 
 const wrap = (command: string, width: number, breaksWords = true) =>
   wrapCommand(command, { width, cellsOf: text => text.length, breaksWords })
@@ -37,3 +37,14 @@ for (const [name, rows, expected] of CASES) {
 test('converts a command to ASCII', () => {
   assert.equal(convertCommandToAscii("docker stack rm 'a é'"), "docker stack rm 'a '$'\\xc3\\xa9'")
 })
+
+const SCRIPTS: readonly (readonly [name: string, script: string, folded: string])[] = [
+  ['indents, empty lines and comments', '\n  a\n\n  # why\n  echo "#b  c" $#\n', 'a; echo "#b  c" $#'],
+  ['operators', 'a &&\nb ||\nc |\nd &\nwait', 'a && b || c | d & wait'],
+  ['a condition', 'if a; then\nb\nelse\nc\nfi\nd', 'if a; then b; else c; fi; d'],
+  ['a loop in a group', '{\nwhile a; do\nb\ndone\n}\nc', '{ while a; do b; done; }; c'],
+  ['a case', 'case $1 in\na) ;;\nb|c)\nd=$(e)\nf\n;;\nesac', 'case $1 in a) ;; b|c) d=$(e); f;; esac'],
+  ['keywords as arguments', 'echo to do\necho log in\na', 'echo to do; echo log in; a'],
+]
+for (const [name, script, folded] of SCRIPTS)
+  test(`a script with ${name} is folded into one line`, () => assert.equal(foldScript(script), folded))

@@ -1,6 +1,7 @@
 import { connect } from 'node:net'
 import { addAbortSignal, type Duplex } from 'node:stream'
 import { LIMITS } from '../../basics/limits.ts'
+import { foldScript } from '../../basics/shell-command.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { type ApiPortTarget, PORT_ANSWERS } from '../../swarm/api/simulation.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
@@ -65,15 +66,28 @@ export const createSshDialer =
 const SCRIPT_ANSWERS = [...PORT_ANSWERS, 'not-tested'] as const
 const SECONDS = LIMITS.callsMs.port / SECOND_MS
 
-/** One line, because some login shells refuse line breaks in quotes. */
-const SCRIPT = [
-  'export LC_ALL=C; echo;',
-  `if timeout ${SECONDS} bash -c : 2>/dev/null; then dial() { timeout ${SECONDS} bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$@"; };`,
-  `elif nc -h 2>&1 | grep -q -e -z; then dial() { nc -vnz -w ${SECONDS} "$@"; };`,
-  'else exit 0; fi;',
-  'while [ $# -gt 1 ]; do',
-  '{ error=$(dial "$1" "$2" 2>&1); case "$? $error" in 0*) word=open;; *refused*) word=refused;;',
-  '*Network*unreachable*|*denied*|*such*file*) word=not-tested;; *) word=silent;; esac;',
-  'echo "$1 $2 $word"; } & shift 2;',
-  'done; wait',
-].join(' ')
+const SCRIPT = foldScript(`
+  export LC_ALL=C
+  echo
+  if timeout ${SECONDS} bash -c : 2>/dev/null; then
+    dial() { timeout ${SECONDS} bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$@"; }
+  elif nc -h 2>&1 | grep -q -e -z; then
+    dial() { nc -vnz -w ${SECONDS} "$@"; }
+  else
+    exit 0
+  fi
+  while [ $# -gt 1 ]; do
+    {
+      error=$(dial "$1" "$2" 2>&1)
+      case "$? $error" in
+        0*) word=open;;
+        *refused*) word=refused;;
+        *Network*unreachable*|*denied*|*such*file*) word=not-tested;;
+        *) word=silent;;
+      esac
+      echo "$1 $2 $word"
+    } &
+    shift 2
+  done
+  wait
+`)

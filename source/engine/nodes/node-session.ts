@@ -1,6 +1,7 @@
 import { Duplex, PassThrough, type Readable } from 'node:stream'
 import { EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
 import { LIMITS } from '../../basics/limits.ts'
+import { foldScript } from '../../basics/shell-command.ts'
 import { ANSWER_BUDGET, AnswerLimitError } from '../answer-limits.ts'
 import type { SshEndpoint } from '../endpoint.ts'
 import type { LoginGuard } from '../login-guard.ts'
@@ -15,30 +16,42 @@ export const CONTAINERD = { configFile: '/etc/containerd/config.toml', defaultRo
  * The only commands that a session can run. `stats` prints the task ID, which ends the name of a task's container.
  * `api` serves one HTTP request: the engine then closes the connection, which ends `dial-stdio`.
  */
-const COMMANDS = {
-  info: 'docker "$@" version 2>&1 >/dev/null && docker "$@" info --format "{{.Swarm.NodeID}} {{.SystemTime}} {{.OSType}} {{.MemoryLimit}}" 2>&1',
-  stats: [
-    'lines=$(docker "$@" stats --no-stream --format "{{.Name}} {{.CPUPerc}} {{.MemUsage}}" 2>&1)',
-    '&& echo "$lines" | while read -r name cpu memory rest; do',
-    `case $name in *.*.${'?'.repeat(25)}) echo "\${name##*.} $cpu $memory";; esac; done`,
-    '|| { echo "$lines"; false; }',
-  ].join(' '),
-  disk: 'df -Pk "$(docker "$@" info --format "{{.DockerRootDir}}")" 2>&1',
-  containerd: [
-    `root=${CONTAINERD.defaultRoot}; while IFS=" =" read -r key value rest || [ "$key" ]; do case $key in`,
-    `root) root=\${value#?}; root=\${root%?};; "["*) break;; esac; done 2>/dev/null <${CONTAINERD.configFile};`,
-    'df -Pk "$root" 2>&1',
-  ].join(' '),
-  addresses: '{ ip -o address || hostname -I; } 2>/dev/null',
-  api: 'docker "$@" system dial-stdio 2>/dev/null',
-} as const
+type SessionCommand = 'info' | 'stats' | 'disk' | 'containerd' | 'addresses' | 'api'
 
-/** One line without single quotes and backslashes, so that every login shell passes it on unchanged. */
-const SCRIPT = [
-  'while read -r word; do case $word in',
-  ...Object.entries(COMMANDS).map(([word, command]) => `${word}) ${command};;`),
-  '*) continue;; esac; code=$?; echo; echo "#$code#"; done',
-].join(' ')
+/** The script has no single quotes or backslashes, so that every login shell passes it on unchanged. */
+const SCRIPT = foldScript(`
+  while read -r word; do
+    case $word in
+      info)
+        docker "$@" version 2>&1 >/dev/null &&
+          docker "$@" info --format "{{.Swarm.NodeID}} {{.SystemTime}} {{.OSType}} {{.MemoryLimit}}" 2>&1
+        ;;
+      stats)
+        lines=$(docker "$@" stats --no-stream --format "{{.Name}} {{.CPUPerc}} {{.MemUsage}}" 2>&1) &&
+          echo "$lines" | while read -r name cpu memory rest; do
+            case $name in *.*.${'?'.repeat(25)}) echo "\${name##*.} $cpu $memory";; esac
+          done || { echo "$lines"; false; }
+        ;;
+      disk) df -Pk "$(docker "$@" info --format "{{.DockerRootDir}}")" 2>&1;;
+      containerd)
+        root=${CONTAINERD.defaultRoot}
+        while IFS=" =" read -r key value rest || [ "$key" ]; do
+          case $key in
+            root) root=\${value#?}; root=\${root%?};;
+            "["*) break;;
+          esac
+        done 2>/dev/null <${CONTAINERD.configFile}
+        df -Pk "$root" 2>&1
+        ;;
+      addresses) { ip -o address || hostname -I; } 2>/dev/null;;
+      api) docker "$@" system dial-stdio 2>/dev/null;;
+      *) continue;;
+    esac
+    code=$?
+    echo
+    echo "#$code#"
+  done
+`)
 
 const END_MARK = /\n#(\d{1,3})#\n$/
 
@@ -64,7 +77,7 @@ export class NodeSession {
    * Resolves with the output. Rejects with an `SshError` if ssh or the command fails, or if `signal` aborts, and with
    * an `AnswerLimitError` if the output does not end.
    */
-  run(word: keyof typeof COMMANDS, signal: AbortSignal, input?: Readable): Promise<Buffer> {
+  run(word: SessionCommand, signal: AbortSignal, input?: Readable): Promise<Buffer> {
     const output = this.#queue.then(() => this.#runNow(word, signal, input))
     this.#queue = output.catch(() => {})
     return output

@@ -1,6 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto'
 import type { Duplex } from 'node:stream'
 import { EXIT_NOT_EXECUTABLE, EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
+import { foldScript } from '../../basics/shell-command.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { SshEndpoint } from '../endpoint.ts'
 import type { LoginGuard } from '../login-guard.ts'
@@ -48,19 +49,42 @@ const READ_ENGINE =
 const HAS_SESSION = 'grep -qs ") [^Z] [0-9]* [0-9]* $session " /proc/[0-9]*/stat'
 
 /** Lives as long as the session of a command. `STATUS_SCRIPT` finds the session by the name of this process. */
-const WATCH_SESSION = `session=$1; while kill -0 $session || ${HAS_SESSION}; do sleep 1; done`
+const WATCH_SESSION = foldScript(`
+  session=$1
+  while kill -0 $session || ${HAS_SESSION}; do
+    sleep 1
+  done
+`)
 
-const COMMAND_SCRIPT = [
-  'text=$1 seconds=$2 id=$3; shift 3',
-  `sh -n -c "$text" || exit ${EXIT_NOT_EXECUTABLE}`,
-  // One name can lead to several machines.
-  `case $(${READ_ENGINE}) in "$id":*) ;; ?*:*) echo "Not run: this is another node"; exit ${EXIT_NOT_EXECUTABLE};; esac`,
-  'setsid timeout -k 10 "$seconds" env "SWARMTOP_NODE_ID=$id" sh -c "$text" & group=$! ; exec 2>/dev/null',
-  `setsid sh -c '${WATCH_SESSION}' "SWARMTOP_SESSION=$id:$group" $group >/dev/null & wait $group`,
-  'code=$?; case $code in 124|137|143) ;; *) exit $code;; esac',
-  // BusyBox signals only the shell, and GNU does not wait for the shell's children.
-  'kill -TERM -$group; for second in $(seq 10); do kill -0 -$group && sleep 1; done; kill -KILL -$group; exit $code',
-].join('; ')
+const COMMAND_SCRIPT = foldScript(`
+  text=$1 seconds=$2 id=$3
+  shift 3
+  sh -n -c "$text" || exit ${EXIT_NOT_EXECUTABLE}
+  # Checks the node ID, because one name can lead to several machines.
+  case $(${READ_ENGINE}) in
+    "$id":*) ;;
+    ?*:*) echo "Not run: this is another node"; exit ${EXIT_NOT_EXECUTABLE};;
+  esac
+
+  setsid timeout -k 10 "$seconds" env "SWARMTOP_NODE_ID=$id" sh -c "$text" &
+  group=$!
+  exec 2>/dev/null
+  setsid sh -c '${WATCH_SESSION}' "SWARMTOP_SESSION=$id:$group" $group >/dev/null &
+  wait $group
+  code=$?
+  case $code in
+    124|137|143) ;;
+    *) exit $code;;
+  esac
+
+  # Ends the group after a timeout: BusyBox signals only the shell, and GNU does not wait for the shell's children.
+  kill -TERM -$group
+  for second in $(seq 10); do
+    kill -0 -$group && sleep 1
+  done
+  kill -KILL -$group
+  exit $code
+`)
 
 /** The key goes through the standard input, because other users can read the arguments of a process. */
 export const unlockRemoteEngine = (machine: RemoteMachine, key: string, signal: AbortSignal): Promise<RemoteEnd> =>
@@ -121,29 +145,44 @@ export async function readRemoteStatus(
 const KEEP_VERSION = 'sed "s/.*vmlinuz-//; s/-[a-z].*//"'
 
 /** Succeeds if a package asks for a reboot, or if a newer kernel is installed. */
-const IS_REBOOT_DUE = [
-  'test -f /var/run/reboot-required',
-  `{ echo "$kernel"; ls /boot/vmlinuz-*-"\${kernel##*-}"; } | ${KEEP_VERSION} | sort -V | tail -n 1 | grep -qvxF "\${kernel%%-[a-z]*}"`,
-  'LC_ALL=C timeout 15 dnf -C needs-restarting -r | grep -q "^Reboot is required"',
-].join(' || ')
+const IS_REBOOT_DUE = foldScript(`
+  test -f /var/run/reboot-required ||
+    { echo "$kernel"; ls /boot/vmlinuz-*-"\${kernel##*-}"; } |
+      ${KEEP_VERSION} | sort -V | tail -n 1 | grep -qvxF "\${kernel%%-[a-z]*}" ||
+    LC_ALL=C timeout 15 dnf -C needs-restarting -r | grep -q "^Reboot is required"
+`)
 
-/** Unquoted, the lines of an output become one. */
-const STATUS_SCRIPT = [
-  'exec 2>/dev/null',
-  'user=$(id -u); echo "#user $user"',
-  'setsid timeout -k 1 9 true && echo "#timeout"',
-  // This finds a command before its watcher has started, or without one.
-  'grep -qsw "SWARMTOP_NODE_ID[=]$1" /proc/[0-9]*/cmdline && echo "#busy"',
-  `sessions=$(cat /proc/[0-9]*/cmdline | tr "\\0" "\\n" | sed -n "s/^SWARMTOP_SESSION=$1://p" | grep -x "[0-9]*")`,
-  `for session in $sessions; do ${HAS_SESSION} && echo "#busy $session"; done`,
-  'command -v apt-get >/dev/null && echo "#apt"; command -v dnf >/dev/null && echo "#dnf"',
-  'kernel=$(uname -r); echo "#kernel $kernel"',
-  `$4 && { ${IS_REBOOT_DUE}; } && echo "#due"`,
-  'case $2$user in never*|unless-root0) ;; *) sudo -n true; echo "#sudo $?";; esac',
-  'set -f; boot=$(timeout 10 sh -c "$3") && echo "#boot" $boot',
-  'shift 4; error=$(timeout 25 docker "$@" version 2>&1 >/dev/null) || { echo "#error" $error; exit; }',
-  `echo "#engine" $(${READ_ENGINE})`,
-].join('; ')
+/** Arguments: the node ID, `testsSudo`, `bootIdCommand`, `testsReboot`, and the options of docker. */
+const STATUS_SCRIPT = foldScript(`
+  exec 2>/dev/null
+  user=$(id -u)
+  echo "#user $user"
+  setsid timeout -k 1 9 true && echo "#timeout"
+
+  # This finds a command before its watcher has started, or without one.
+  grep -qsw "SWARMTOP_NODE_ID[=]$1" /proc/[0-9]*/cmdline && echo "#busy"
+  sessions=$(cat /proc/[0-9]*/cmdline | tr "\\0" "\\n" | sed -n "s/^SWARMTOP_SESSION=$1://p" | grep -x "[0-9]*")
+  for session in $sessions; do
+    ${HAS_SESSION} && echo "#busy $session"
+  done
+
+  command -v apt-get >/dev/null && echo "#apt"
+  command -v dnf >/dev/null && echo "#dnf"
+  kernel=$(uname -r)
+  echo "#kernel $kernel"
+  $4 && { ${IS_REBOOT_DUE}; } && echo "#due"
+  case $2$user in
+    never*|unless-root0) ;;
+    *) sudo -n true; echo "#sudo $?";;
+  esac
+
+  # The outputs below have no quotes, so that their lines become one.
+  set -f
+  boot=$(timeout 10 sh -c "$3") && echo "#boot" $boot
+  shift 4
+  error=$(timeout 25 docker "$@" version 2>&1 >/dev/null) || { echo "#error" $error; exit; }
+  echo "#engine" $(${READ_ENGINE})
+`)
 
 /** The output of a configured command is not stored. */
 export const hashBootId = (text: string): string => createHash('sha256').update(text.trim()).digest('hex').slice(0, 12)
