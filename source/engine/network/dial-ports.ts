@@ -70,6 +70,7 @@ const SCRIPT = foldScript(`
   export LC_ALL=C
   echo
   if timeout ${SECONDS} bash -c : 2>/dev/null; then
+    # shellcheck disable=SC2016
     dial() { timeout ${SECONDS} bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$@"; }
   elif nc -h 2>&1 | grep -q -e -z; then
     dial() { nc -vnz -w ${SECONDS} "$@"; }

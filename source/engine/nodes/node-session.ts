@@ -23,14 +23,18 @@ const SCRIPT = foldScript(`
   while read -r word; do
     case $word in
       info)
-        docker "$@" version 2>&1 >/dev/null &&
+        { docker "$@" version >/dev/null; } 2>&1 &&
           docker "$@" info --format "{{.Swarm.NodeID}} {{.SystemTime}} {{.OSType}} {{.MemoryLimit}}" 2>&1
         ;;
       stats)
-        lines=$(docker "$@" stats --no-stream --format "{{.Name}} {{.CPUPerc}} {{.MemUsage}}" 2>&1) &&
+        if lines=$(docker "$@" stats --no-stream --format "{{.Name}} {{.CPUPerc}} {{.MemUsage}}" 2>&1); then
           echo "$lines" | while read -r name cpu memory rest; do
             case $name in *.*.${'?'.repeat(25)}) echo "\${name##*.} $cpu $memory";; esac
-          done || { echo "$lines"; false; }
+          done
+        else
+          echo "$lines"
+          false
+        fi
         ;;
       disk) df -Pk "$(docker "$@" info --format "{{.DockerRootDir}}")" 2>&1;;
       containerd)

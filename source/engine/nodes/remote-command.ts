@@ -51,7 +51,7 @@ const HAS_SESSION = 'grep -qs ") [^Z] [0-9]* [0-9]* $session " /proc/[0-9]*/stat
 /** Lives as long as the session of a command. `STATUS_SCRIPT` finds the session by the name of this process. */
 const WATCH_SESSION = foldScript(`
   session=$1
-  while kill -0 $session || ${HAS_SESSION}; do
+  while kill -0 "$session" || ${HAS_SESSION}; do
     sleep 1
   done
 `)
@@ -69,6 +69,7 @@ const COMMAND_SCRIPT = foldScript(`
   setsid timeout -k 10 "$seconds" env "SWARMTOP_NODE_ID=$id" sh -c "$text" &
   group=$!
   exec 2>/dev/null
+  # shellcheck disable=SC2016
   setsid sh -c '${WATCH_SESSION}' "SWARMTOP_SESSION=$id:$group" $group >/dev/null &
   wait $group
   code=$?
@@ -79,7 +80,7 @@ const COMMAND_SCRIPT = foldScript(`
 
   # Ends the group after a timeout: BusyBox signals only the shell, and GNU does not wait for the shell's children.
   kill -TERM -$group
-  for second in $(seq 10); do
+  for _ in $(seq 10); do
     kill -0 -$group && sleep 1
   done
   kill -KILL -$group
@@ -178,9 +179,12 @@ const STATUS_SCRIPT = foldScript(`
 
   # The outputs below have no quotes, so that their lines become one.
   set -f
+  # shellcheck disable=SC2086
   boot=$(timeout 10 sh -c "$3") && echo "#boot" $boot
   shift 4
+  # shellcheck disable=SC2086
   error=$(timeout 25 docker "$@" version 2>&1 >/dev/null) || { echo "#error" $error; exit; }
+  # shellcheck disable=SC2046
   echo "#engine" $(${READ_ENGINE})
 `)
 

@@ -8,6 +8,8 @@ export const SYNC_SECONDS = 45
  * - The tools are tried on the loopback interface first, so that an unfit image does not look like a broken network.
  * - `traceroute` sends the UDP packets, because some builds of BusyBox have no `nc -u`. It matches replies by port.
  * - A node answers ARP itself for each address in its table. So a missing answer means that the table lacks it.
+ * - The last `echo` has no quotes, so that the results become one line.
+ * - The script is not folded: no login shell reads it, and the simulator recognises a probe by this exact text.
  */
 export const PROBE_COMMAND: readonly string[] = [
   'sh',
