@@ -1,3 +1,5 @@
+/* Decides when the tasks of a slot started, stopped and ended. readme.md in this folder explains the rules with time lines. */
+
 import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
 import type { Groups } from '../../basics/sorted-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
