@@ -20,7 +20,7 @@ const FAST_SEGMENTER = join(import.meta.dirname, 'source/basics/fast-segmenter.t
 const START_FILES = {
   main: ['cli/main.ts'],
   // For the help, which needs no connection.
-  text: ['text/wrap.ts'],
+  text: ['text/wrap.ts', 'text/tables.ts'],
   connection: [
     'cli/run-configured-command.ts',
     'cli/commands/status/run-status.ts',

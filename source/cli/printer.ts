@@ -47,9 +47,3 @@ export function createPrinter({ isAscii, hasColour, columns }: TextOptions): Pri
 
 export const joinParagraphs = (paragraphs: Paragraphs): string =>
   paragraphs.flatMap(lines => (lines.length === 0 ? [] : `${lines.join('\n')}\n`)).join('\n')
-
-/** Words with `@` or `#` become code, because an escaped one still mentions a person or an issue. */
-export const toMarkdown = (text: string): string =>
-  visibleText(text).replace(/\S*[@#]\S*|[\\`*_[\]<>|~&$]/g, found =>
-    /[@#]/.test(found) ? `\`${found.replaceAll('`', "'").replaceAll('|', '\\|')}\`` : `\\${found}`,
-  )

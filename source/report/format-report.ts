@@ -4,12 +4,13 @@ import { formatCount } from '../basics/text.ts'
 import type { TimeSpan, Visibility, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { TimeZone } from '../dashboard/state/calendar.ts'
 import { formatFailureReason } from '../swarm/cluster/task-end.ts'
+import { formatMarkdownTable } from '../text/tables.ts'
 import { formatChanges, hasUpdateFailed, isNodeDownEvent } from './changes.ts'
 import { formatSentCommands } from './commands.ts'
 import { formatEvents } from './events.ts'
 import { type ReportFacts, type ServiceShortage, totalDurationMs } from './facts.ts'
 import { formatFailures } from './failures.ts'
-import { codeSpan, createTimeFormat, formatTable, type TimeFormat } from './markdown.ts'
+import { codeSpan, createTimeFormat, type TimeFormat } from './markdown.ts'
 import { formatRecordedProblems } from './problems.ts'
 import { formatShortages } from './shortages.ts'
 
@@ -129,7 +130,7 @@ function formatAvailability({ visibilityPeriods }: ReportFacts, time: TimeFormat
       formatRoundedDuration(totalDurationMs(visibilityPeriods, visibility)),
       visibility === 'seen' ? '' : formatPeriods(periods, time),
     ])
-  return ['## When the swarm answered', '', ...formatTable(['', 'Total', 'When'], rows, new Set(['Total']))]
+  return ['## When the swarm answered', '', ...formatMarkdownTable(['', 'Total', 'When'], rows, new Set(['Total'])), '']
 }
 
 /** In the order of the rows. */

@@ -7,6 +7,7 @@ import {
   type TimeZone,
 } from '../dashboard/state/calendar.ts'
 import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
+import { toCellCode, toInlineCode } from '../text/markdown.ts'
 
 /**
  * Puts untrusted text into a code span, so that it cannot become HTML, a link or a mention, and cannot end the span or
@@ -16,28 +17,12 @@ import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 export const codeSpan = (text: string): string => maskedSpan(maskTextStrictly(text))
 
 /** Like `codeSpan`, for a sentence whose data is masked already. */
-export const maskedSpan = (text: string): string => wrapInBackticks(formatFencedLine(text))
+export const maskedSpan = (text: string): string => toInlineCode(formatFencedLine(text))
 
 /** Commands are never cut, because a shortened command could do something else. */
-export const commandSpan = (command: string): string => wrapInBackticks(toSingleLine(maskTextStrictly(command)))
+export const commandSpan = (command: string): string => toInlineCode(toSingleLine(maskTextStrictly(command)))
 
-function wrapInBackticks(line: string): string {
-  if (line === '') return '` `'
-  const longestRun = Math.max(0, ...Array.from(line.matchAll(/`+/g), ([run]) => run.length))
-  const fence = '`'.repeat(longestRun + 1)
-  const needsSpaces = /^[` ]|[` ]$/.test(line)
-  return needsSpaces ? `${fence} ${line} ${fence}` : `${fence}${line}${fence}`
-}
-
-/**
- * Like `codeSpan`, for a table. There a `|` ends the cell even in a code span. Text with a `|` gets no code span: all
- * its punctuation is written as HTML entities instead.
- */
-export function tableCodeSpan(text: string): string {
-  if (!text.includes('|')) return codeSpan(text)
-  const line = formatFencedLine(maskTextStrictly(text))
-  return line.replace(/[!-/:-@[-`{-~]/g, character => `&#${character.charCodeAt(0)};`)
-}
+export const tableCodeSpan = (text: string): string => toCellCode(formatFencedLine(maskTextStrictly(text)))
 
 /** Formats masked text for a fenced block. Put a time before it, because at the start of a line it could close the block. */
 export const formatFencedLine = (text: string): string => shorten(toSingleLine(text))
@@ -63,24 +48,6 @@ function shorten(text: string): string {
 
 /** Some errors fill a page. Their cause is at the beginning. */
 const MAX_LENGTH = 300
-
-/**
- * Returns no lines if there are no rows. Cells are Markdown. `numericColumns`: their titles; they are right-aligned.
- */
-export function formatTable(
-  titles: readonly string[],
-  rows: readonly (readonly string[])[],
-  numericColumns: ReadonlySet<string> = new Set(),
-): readonly string[] {
-  if (rows.length === 0) return []
-  const formatRow = (cells: readonly string[]) => `| ${cells.join(' | ')} |`
-  return [
-    formatRow(titles),
-    formatRow(titles.map(title => (numericColumns.has(title) ? '---:' : '---'))),
-    ...rows.map(formatRow),
-    '',
-  ]
-}
 
 /** Formats the times of one report. If the span is within one day, times of that day have no date. */
 export type TimeFormat = {

@@ -14,6 +14,7 @@ import { MISSED_HEARTBEATS_MS } from '../swarm/life/task-times.ts'
 import { isLive } from '../swarm/rules/task-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../swarm/snapshot/task.ts'
+import { formatMarkdownTable } from '../text/tables.ts'
 import {
   intersectPeriods,
   measureSpans,
@@ -23,7 +24,7 @@ import {
   totalDurationMs,
 } from './facts.ts'
 import type { ClusterDiff } from './incremental-cluster.ts'
-import { codeSpan, formatTable, type TimeFormat, tableCodeSpan } from './markdown.ts'
+import { codeSpan, type TimeFormat, tableCodeSpan } from './markdown.ts'
 
 /**
  * Measures how long services are below target. A reading is valid until the next one. Time in which the swarm did not
@@ -229,11 +230,12 @@ export function formatShortages({ services, visibilityPeriods }: ReportFacts, ti
   return [
     '## Services below target',
     '',
-    ...formatTable(
+    ...formatMarkdownTable(
       ['Service', 'Total', 'None running', 'Times', 'Longest', 'Worst'],
       shown.map(service => formatRow(service, time)),
       new Set(['Total', 'None running', 'Times', 'Longest']),
     ),
+    '',
     ...(belowTarget.length > shown.length
       ? [`And ${belowTarget.length - shown.length} more for a shorter time.`, '']
       : []),

@@ -24,9 +24,9 @@ suite('untrusted text in Markdown', () => {
     test(`${JSON.stringify(text)} is written as ${expected}`, () => assert.equal(codeSpan(text), expected))
   }
 
-  test('a `|` in a table is escaped together with all punctuation', () => {
+  test('a `|` in a table stands between two code spans', () => {
     assert.equal(tableCodeSpan('api'), '`api`')
-    assert.equal(tableCodeSpan('a|b\\|<c>`'), 'a&#124;b&#92;&#124;&#60;c&#62;&#96;')
+    assert.equal(tableCodeSpan('a|b\\|<c>`'), '`a`&#124;`b\\`&#124;`` <c>` ``')
   })
 
   test('long text is cut', () => {
@@ -43,7 +43,7 @@ suite('untrusted text in Markdown', () => {
       fc.property(hostile, text => {
         assert.equal(withoutCode(visibleText(`- ${codeSpan(text)} and on`)), '- • and on')
         const cell = visibleText(tableCodeSpan(text))
-        assert.match(withoutCode(cell), /^(•|[^`<>[\]()|\\\n]*)$/)
+        assert.match(withoutCode(cell), /^(•|&#124;)*$/)
         assert.doesNotMatch(cell, /[|\n\r]/)
       }),
       seeded(),

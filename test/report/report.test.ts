@@ -237,7 +237,7 @@ function skeletonOf(markdown: string): string {
   const [head = '', timeLine = '', rest = ''] = markdown.split(/^```(?:text)?\n/m)
   const spans = `${head}\n${rest}`
     .split('\n')
-    .map(line => withoutCode(line.replaceAll(/(&#\d+;|[a-z0-9])*&#124;(&#\d+;|[a-z0-9])*/g, '`x`')))
+    .map(line => withoutCode(line).replaceAll('&#124;•', ''))
   return [...spans, ...timeLine.split('\n').map(line => line.slice(0, 10))].join('\n')
 }
 

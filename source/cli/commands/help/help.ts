@@ -8,6 +8,7 @@ import {
 } from '../../../basics/exit-codes.ts'
 import { SCENARIO_SUMMARIES } from '../../../simulator/scenarios/names.ts'
 import { span, textOfRow } from '../../../text/row.ts'
+import { alignColumns } from '../../../text/tables.ts'
 import { wrapRow } from '../../../text/wrap.ts'
 import {
   ACTION_LINES,
@@ -148,10 +149,8 @@ function formatScenarios(): string {
   return section('Scenarios', [...note, '', ...formatLines(SCENARIO_SUMMARIES)])
 }
 
-export function formatLines(lines: Readonly<Record<string, string>>): readonly string[] {
-  const column = Math.max(...Object.keys(lines).map(name => name.length)) + 3
-  return Object.entries(lines).map(([name, line]) => `  ${name.padEnd(column)}${line}`)
-}
+export const formatLines = (lines: Readonly<Record<string, string>>): readonly string[] =>
+  alignColumns(Object.entries(lines)).map(line => `  ${line}`)
 
 function formatExitCodes({ about, codes }: ExitCodes = { codes: [] }): readonly string[] {
   const all = [...codes, ...COMMON_EXIT_CODES.codes].toSorted(([one], [other]) => one - other)

@@ -7,14 +7,9 @@ import { explainCommandPlan, UNKNOWNS_TITLE } from '../../../operations/commands
 import { formatObjectName, type PlanEntry } from '../../../operations/commands/explain-planned-object.ts'
 import { formatTrouble, listUnplannedOutput } from '../../../operations/commands/list-trouble.ts'
 import { listOutputLines } from '../../../swarm/masking/docker-output.ts'
-import {
-  createPrinter,
-  joinParagraphs,
-  type Printer,
-  type TextColour,
-  type TextOptions,
-  toMarkdown,
-} from '../../printer.ts'
+import { toCodeBlock, toMarkdown } from '../../../text/markdown.ts'
+import { formatMarkdownTable } from '../../../text/tables.ts'
+import { createPrinter, joinParagraphs, type Printer, type TextColour, type TextOptions } from '../../printer.ts'
 import { formatComparisonAsMarkdown, formatComparisonAsText } from '../what-if/format-what-if.ts'
 
 const SIGN_COLOURS: Readonly<Record<PlanEntry['sign'], TextColour>> = { '+': 'green', '~': 'cyan', '-': 'yellow' }
@@ -88,17 +83,18 @@ function formatEntries(entries: readonly PlanEntry[], { columns, show, paint, la
 export function formatPlanAsMarkdown(plan: CommandPlan): string {
   const { trouble, entries, unchanged, notes, verdict, counts } = explainCommandPlan(plan)
   const output = shortenText(listOutputLines(plan.output).join('\n'), MAX_OUTPUT_LENGTH)
-  const rows = entries.map(
-    ({ sign, name, lines }) =>
-      `| \`${sign}\` | ${toMarkdown(name)} | ${lines.map(({ text }) => toMarkdown(text)).join('<br>')} |`,
-  )
+  const rows = entries.map(({ sign, name, lines }) => [
+    `\`${sign}\``,
+    toMarkdown(name),
+    lines.map(({ text }) => toMarkdown(text)).join('<br>'),
+  ])
   return joinParagraphs([
     [`### Plan: ${verdict}${counts && ` (${counts})`}`],
     trouble.map(one => {
       const text = toMarkdown(formatTrouble(one, MAX_NAMES))
       return `- \`${TROUBLE_SIGNS[one.weight]}\` ${one.weight === 'danger' ? `**${text}**` : text}`
     }),
-    rows.length === 0 ? [] : ['| | object | change |', '| --- | --- | --- |', ...rows],
+    formatMarkdownTable(['', 'object', 'change'], rows),
     unchanged === '' && notes.length === 0 ? [] : [`${[unchanged, ...notes].filter(Boolean).join('. ')}.`],
     plan.unknowns.length === 0 ? [] : [UNKNOWNS_TITLE, '', ...plan.unknowns.map(text => `- ${toMarkdown(text)}`)],
     ...(plan.whatIf === undefined ? [] : formatComparisonAsMarkdown(plan.whatIf)),
@@ -112,9 +108,3 @@ export function formatPlanAsMarkdown(plan: CommandPlan): string {
 /** GitHub refuses a comment of more than 65,536 characters. */
 const MAX_OUTPUT_LENGTH = 20_000
 const MAX_COMMAND_LENGTH = 1_000
-
-function toCodeBlock(lines: readonly string[]): readonly string[] {
-  const longest = Math.max(2, ...lines.flatMap(line => line.match(/`+/g) ?? []).map(({ length }) => length))
-  const fence = '`'.repeat(longest + 1)
-  return [fence, ...lines.map(line => visibleText(line)), fence]
-}

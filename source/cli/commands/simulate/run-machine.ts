@@ -6,6 +6,7 @@ import { openControl } from '../../../engine/open-control.ts'
 import type { ControlResult, SimulationControl } from '../../../engine/simulation-control.ts'
 import { failCommand } from '../../../process/messages.ts'
 import type { ApiMachine } from '../../../swarm/api/simulation.ts'
+import { alignColumns } from '../../../text/tables.ts'
 import type { ParsedCommand } from '../../parser/parsed-command.ts'
 
 /**
@@ -35,15 +36,9 @@ async function sendCommand(
   return state.ok ? { ok: true, value: formatMachines(state.value.machines) } : state
 }
 
-/** Aligns the columns as `docker node ls` does. */
 function formatMachines(machines: readonly ApiMachine[]): string {
   const rows = [['MACHINE', 'ADDRESS', 'POWER', 'NETWORK', 'SWARM', 'ROLE'], ...machines.map(formatCells)]
-  const widths = rows.reduce<readonly number[]>(
-    (widest, row) => row.map((word, column) => Math.max(widest[column] ?? 0, word.length)),
-    [],
-  )
-  const lines = rows.map(row => row.map((word, column) => word.padEnd(widths[column] ?? 0)).join('   '))
-  return lines.map(line => `${line.trimEnd()}\n`).join('')
+  return `${alignColumns(rows).join('\n')}\n`
 }
 
 function formatCells({ name, address, power, isCut, swarm, role }: ApiMachine): readonly string[] {

@@ -19,6 +19,7 @@ import { determineVerdict, type SwarmProblem } from '../../../swarm/doctor/verdi
 import { toPrintableCommand } from '../../../text/command.ts'
 import { span, textOfRow } from '../../../text/row.ts'
 import { nodeDomain } from '../../../text/short-names.ts'
+import { alignColumns } from '../../../text/tables.ts'
 import { createTypesetter, type Typesetter } from '../../../text/typesetter.ts'
 import { wrapRow } from '../../../text/wrap.ts'
 
@@ -65,7 +66,6 @@ type StatusOptions = {
 
 /** As in the docker CLI. */
 const MIN_COLUMN_WIDTH = 10
-const COLUMN_GAP = 3
 
 type PrintedColumn<T> = {
   readonly title: string
@@ -112,9 +112,9 @@ function formatTable<T>(
   if (items.length === 0) return []
   const rows = items.map(item => columns.map(({ cell }) => toVisible(cell(item))))
   const titles = columns.map(({ title }) => title)
-  const wideTable = alignRows([titles, ...rows], MIN_COLUMN_WIDTH, COLUMN_GAP)
+  const wideTable = alignColumns([titles, ...rows], { minWidth: MIN_COLUMN_WIDTH })
   if (width === null || maxLineWidth(wideTable) <= width) return wideTable
-  const narrowTable = alignRows([titles, ...rows], 0, NARROW_GAP)
+  const narrowTable = alignColumns([titles, ...rows], { gap: NARROW_GAP })
   const nameOf = columns[0]?.nameOf
   if (maxLineWidth(narrowTable) <= width || nameOf === undefined) return narrowTable
   const names = items.map(nameOf)
@@ -126,25 +126,13 @@ function formatTable<T>(
     const name = names[index] ?? ''
     return [first.replace(toVisible(name), () => shortName(name)), ...others]
   })
-  return alignRows([titles, ...shortRows], 0, NARROW_GAP)
+  return alignColumns([titles, ...shortRows], { gap: NARROW_GAP })
 }
 
 const NARROW_GAP = 2
 const MIN_NAME_WIDTH = 12
 
 const maxLineWidth = (lines: readonly string[]): number => Math.max(...lines.map(textWidth))
-
-function alignRows(rows: readonly (readonly string[])[], minWidth: number, gap: number): readonly string[] {
-  const widths = (rows[0] ?? []).map((_, index) =>
-    Math.max(minWidth, gap + Math.max(...rows.map(row => textWidth(row[index] ?? '')))),
-  )
-  return rows.map(row =>
-    row
-      .map((cell, index) => padEnd(cell, widths[index] ?? 0))
-      .join('')
-      .trimEnd(),
-  )
-}
 
 function formatAdviceList(advice: readonly Advice[], isAscii: boolean): readonly string[] {
   if (advice.length === 0) return []
@@ -210,8 +198,6 @@ function wrapWithSign(text: string, sign: string, isAscii: boolean): readonly st
   const lines = wrapRow([span(visibleText(text, isAscii))], PRINTED_COLUMNS - INDENT.length).map(textOfRow)
   return lines.map((line, index) => `${(index === 0 ? sign : '').padEnd(INDENT.length)}${line}`)
 }
-
-const padEnd = (text: string, width: number): string => text + ' '.repeat(Math.max(0, width - textWidth(text)))
 
 function formatProblem({ severity, text }: SwarmProblem): string {
   return `${PROBLEM_SIGNS[severity]} ${text}`

@@ -19,6 +19,8 @@ import {
   type WhatIfReport,
   type WorsenedCase,
 } from '../../../operations/what-if/what-if-case.ts'
+import { toMarkdown } from '../../../text/markdown.ts'
+import { formatMarkdownRow, formatMarkdownTable, type PrintedCells } from '../../../text/tables.ts'
 import {
   createPrinter,
   joinParagraphs,
@@ -26,7 +28,6 @@ import {
   type Printer,
   type TextColour,
   type TextOptions,
-  toMarkdown,
 } from '../../printer.ts'
 
 export function formatWhatIfAsText(report: WhatIfReport, options: TextOptions): string {
@@ -93,14 +94,16 @@ function layOutText({ cases, presumptions }: WhatIfReport, { show, paint, layOut
 }
 
 function layOutMarkdown({ cases, presumptions }: WhatIfReport, maxLength: number): Paragraphs {
-  const rows = listEventful(cases).map(
-    one => `| \`${signOf(one)}\` | ${toMarkdown(one.name)} | ${listLines(one, cases).map(toMarkdown).join('<br>')} |`,
-  )
+  const rows = listEventful(cases).map(one => [
+    `\`${signOf(one)}\``,
+    toMarkdown(one.name),
+    listLines(one, cases).map(toMarkdown).join('<br>'),
+  ])
   const shown = takeFitting(rows, maxLength)
   const list = (title: string, texts: readonly string[]): readonly string[] =>
     texts.length === 0 ? [] : [title, '', ...texts.map(text => `- ${toMarkdown(text)}`)]
   return [
-    shown.length === 0 ? [] : ['| | lost | effect |', '| --- | --- | --- |', ...shown],
+    formatMarkdownTable(['', 'lost', 'effect'], shown),
     shown.length === rows.length ? [] : [`${formatCount(rows.length - shown.length, 'more case')}: see \`--json\`.`],
     formatSurvivors(cases).map(text => `\`✓\` ${toMarkdown(text)}`),
     list('Remedies:', listRemedies(cases)),
@@ -111,10 +114,10 @@ function layOutMarkdown({ cases, presumptions }: WhatIfReport, maxLength: number
 const listEventful = (cases: readonly WhatIfCase[]): readonly WhatIfCase[] =>
   cases.filter(one => !isUneventful(one)).toSorted(compareBySurprise)
 
-function takeFitting(rows: readonly string[], maxLength: number): readonly string[] {
+function takeFitting(rows: readonly PrintedCells[], maxLength: number): readonly PrintedCells[] {
   let length = 0
   return rows.filter(row => {
-    length += row.length
+    length += formatMarkdownRow(row).length
     return length <= maxLength
   })
 }
