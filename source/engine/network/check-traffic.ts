@@ -20,6 +20,7 @@ import {
   describeProbeService,
   explainNoProbe,
   PROBE_LIFETIME_MS,
+  PROBE_NAME_PREFIX,
   type ProbeObject,
   type ProbeSetup,
 } from '../../swarm/network/probes.ts'
@@ -59,7 +60,7 @@ export async function checkTraffic(
   for (const [index, test] of listTrafficTests(topology).entries()) {
     if (signal.aborted) break
     const setup = {
-      name: `swarmtop-probe-${(topology.takenAt + index).toString(36)}`,
+      name: `${PROBE_NAME_PREFIX}${(topology.takenAt + index).toString(36)}`,
       image: options.image,
       startedAt: topology.takenAt + (clock.monotonicNow() - readAt) * speed,
       lifetimeMs: PROBE_LIFETIME_MS * Math.max(1, speed),

@@ -12,6 +12,8 @@ import type { Service } from '../snapshot/service.ts'
 
 export const PROBE_LIFETIME_MS = 5 * MINUTE_MS
 
+export const PROBE_NAME_PREFIX = 'swarmtop-probe-'
+
 /** Marks the services and networks of probes. The value is their time limit, by the manager's clock. */
 export const PROBE_LABEL = 'swarmtop.probe.until'
 
@@ -105,9 +107,9 @@ export function findExpiredProbes(
   networks: readonly Network[],
   now: number,
 ): readonly ProbeObject[] {
-  const isExpired = ({ labels }: Service | Network): boolean => {
+  const isExpired = ({ name, labels }: Service | Network): boolean => {
     const until = parseTime(labels[PROBE_LABEL])
-    return until > 0 && until < now
+    return name.startsWith(PROBE_NAME_PREFIX) && until > 0 && until < now
   }
   return [
     ...services.filter(isExpired).map(({ id, name }) => ({ kind: 'service', id, name }) as const),

@@ -109,21 +109,27 @@ for (const [name, stop] of [
   })
 }
 
-test('the question offers to remove only probes with our label that are past their time limit', async t => {
+test('the question offers to remove only probes with our name and label that are past their time limit', async t => {
   const { enter, press, pass, screen, swarm, listProbes } = await open(t, 'tutorial')
   for (const [name, until] of [
-    ['old-probe', '2020-01-01T00:00:00Z'],
-    ['new-probe', '2099-01-01T00:00:00Z'],
-    ['odd-probe', '1'],
+    ['swarmtop-probe-old', '2020-01-01T00:00:00Z'],
+    ['swarmtop-probe-new', '2099-01-01T00:00:00Z'],
+    ['swarmtop-probe-odd', '1'],
     ['swarmtop-probe-mine'],
+    ['copied-probe', '2020-01-01T00:00:00Z'],
   ])
     swarm.create({ ...serviceSpec(name), Labels: { 'swarmtop.probe.until': until } })
   await pass(5000)
   await enter(':check-network --traffic')
-  assert.match(screen(), /past their time limit: old-probe +┃/)
+  assert.match(screen(), /past their time limit: swarmtop-probe-old +┃/)
   await press('y')
   await pass(20_000)
-  assert.deepEqual(listProbes().sort(), ['new-probe', 'odd-probe', 'swarmtop-probe-mine'])
+  assert.deepEqual(listProbes().sort(), [
+    'copied-probe',
+    'swarmtop-probe-mine',
+    'swarmtop-probe-new',
+    'swarmtop-probe-odd',
+  ])
 })
 
 test('a drained node and a dead one are not tested', async t => {
