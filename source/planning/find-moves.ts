@@ -36,7 +36,7 @@ export function findMoves(
   nodeNames: NodeNames,
 ): Pick<Plan, 'moves' | 'pendingTasks'> {
   const changesByRun = runs.map(run => findSlotChanges(run, baseline))
-  const shownChanges = [...(changesByRun[0]?.values() ?? [])]
+  const shownChanges = listShownChanges(changesByRun)
     .map(change => ({ ...change, name: describeSlot(change.slot.sample, nodeNames) }))
     .toSorted(
       (one, other) =>
@@ -70,6 +70,20 @@ export function findMoves(
       ...findStillPending(runs[0], changesByRun[0], nodeNames, findCause),
     ],
   }
+}
+
+/**
+ * Returns the changes of the first run. Adds the starts of services that only another run changes: their pending tasks
+ * may take the room that the operations free.
+ */
+function listShownChanges([first, ...others]: readonly SlotChanges[]): readonly SlotChange[] {
+  const shown = [...(first?.values() ?? [])]
+  for (const changes of others) {
+    const shownIds = new Set(shown.map(({ slot }) => slot.serviceId))
+    for (const one of changes.values())
+      if (one.change === 'starts' && !shownIds.has(one.slot.serviceId)) shown.push(one)
+  }
+  return shown
 }
 
 type Effect = PlannedMove['change'] | 'waits'

@@ -54,6 +54,19 @@ const randomCase: fc.Arbitrary<RandomCase> = fc.record({
   ),
 })
 
+/** A pending task of api may take the room that the update of db frees. */
+const COMPETING = [239_304, 1, 2, 3].map((seed): [number, RandomCase] => [
+  seed,
+  {
+    services: [
+      { name: 'db', replicas: 4, memoryBytes: 3e9, maxReplicasPerNode: 1 },
+      { name: 'api', replicas: 5, memoryBytes: 3e9, constraints: ['node.role==worker'] },
+    ],
+    before: ['node4', 'node5'].map(node => ({ node, availability: 'drain' })),
+    operation: swarm => forceUpdate(swarm, 'db'),
+  },
+])
+
 test('a plan matches what the operation does in the swarm', () => {
   fc.assert(
     fc.property(
@@ -80,7 +93,7 @@ test('a plan matches what the operation does in the swarm', () => {
         assertPlanMatches(plan, first, slotsOf(driveSwarm(simulator, leader?.name)))
       },
     ),
-    seeded(15),
+    { ...seeded(15 + COMPETING.length), examples: COMPETING },
   )
 })
 
@@ -203,28 +216,43 @@ function assertPlanMatches(plan: Plan, first: Slots, last: Slots): void {
     assert.ok(after >= leastRunningAfter && after <= mostRunningAfter, `${service} has ${after} tasks`)
     assert.ok(after >= before || isPermanent, `the plan does not say that ${service} can stay short`)
   }
-  if (ranges.length > 0) return
+  const isExact = (key: string) => !ranges.some(({ serviceId }) => key.startsWith(serviceId))
   const planned = new Map(
     plan.moves.map(({ serviceId, slot, change }): [string, Effect] => [
       `${serviceId} ${slot}`,
       change === 'ends' || change === 'lost' ? 'gone' : change,
     ]),
   )
+  // The other services may get that room. The plan then has a range for their starts.
+  for (const [serviceId, moves] of Map.groupBy(plan.moves, ({ serviceId }) => serviceId)) {
+    const [move] = moves
+    if (move?.count == null || moves.some(({ change }) => change !== 'starts')) continue
+    takeStarts(planned, serviceId)
+    const started = takeStarts(actual, serviceId)
+    assert.ok(started >= move.count.least && started <= move.count.most, `${move.service} starts ${started} tasks`)
+  }
   const isRandom = (key: string) =>
     [...plan.pendingTasks, ...plan.moves].some(
       ({ serviceId, possibleTasks }) => possibleTasks.length > 1 && key.startsWith(serviceId),
     )
-  assert.deepEqual(formatEffects(planned, isRandom), formatEffects(actual, isRandom))
+  assert.deepEqual(formatEffects(planned, isRandom).filter(isExact), formatEffects(actual, isRandom).filter(isExact))
   const pending = [...last]
-    .filter(([key]) => !isRandom(key))
+    .filter(([key]) => isExact(key) && !isRandom(key))
     .flatMap(([key]) => (hasPending(first, key) ? [] : pendingIn(last, key)))
   assert.deepEqual(
     plan.pendingTasks
-      .filter(({ serviceId, wasPending }) => !wasPending && !isRandom(serviceId))
+      .filter(({ serviceId, wasPending }) => !wasPending && isExact(serviceId) && !isRandom(serviceId))
       .map(({ serviceId, reason }) => `${serviceId}: ${reason}`)
       .toSorted(),
     pending.map(({ ServiceID, Status }) => `${ServiceID}: ${Status?.Err}`).toSorted(),
   )
+}
+
+/** Removes the starts of a service, and returns their number. */
+function takeStarts(effects: Map<string, Effect>, serviceId: string): number {
+  const starts = [...effects].filter(([key, effect]) => key.startsWith(serviceId) && effect === 'starts')
+  for (const [key] of starts) effects.delete(key)
+  return starts.length
 }
 
 const isPending = ({ Status }: ApiTask): boolean => Status?.State === 'pending'
