@@ -21,6 +21,7 @@ export type CheckContext = {
   /** `TaskHistoryRetentionLimit`, which includes the current task. Negative: no limit. */
   readonly historyLimit: number
   readonly isNodeDown: boolean
+  readonly isNodePaused: boolean
 }
 
 export function chooseCheck(task: ApiTask, context: CheckContext): TaskCheck {
@@ -34,12 +35,17 @@ export function chooseCheck(task: ApiTask, context: CheckContext): TaskCheck {
 
 /**
  * An ended task gets the desired state `shutdown`. Its successor, if the policy allows one, is `ready` during the
- * restart delay. The ended task is deleted when successors have filled the history of its slot.
- * Source: moby/swarmkit manager/orchestrator/restart/restart.go (Restart), taskreaper/task_reaper.go (tick)
+ * restart delay. The ended task is deleted when successors have filled the history of its slot. A global task, which
+ * has no `Slot`, gets no successor on a paused node.
+ * Source: moby/swarmkit manager/orchestrator/restart/restart.go (Restart), taskreaper/task_reaper.go (tick),
+ * global/global.go (tickTasks)
  */
-function chooseCheckOfRunning({ Spec }: ApiTask, { unseenMs, historyLimit }: CheckContext): TaskCheck {
+function chooseCheckOfRunning(
+  { Spec, Slot }: ApiTask,
+  { unseenMs, historyLimit, isNodePaused }: CheckContext,
+): TaskCheck {
   const condition = Spec?.RestartPolicy?.Condition || 'any'
-  if (condition === 'none') return 'end'
+  if (condition === 'none' || (isNodePaused && !Slot)) return 'end'
   const { delayMs, maxAttempts } = readRestart(Spec?.RestartPolicy)
   if (delayMs > unseenMs) return condition === 'any' && maxAttempts === 0 ? 'none' : 'end'
   const limit = maxAttempts > 0 ? maxAttempts + 1 : historyLimit
@@ -105,17 +111,19 @@ function findChecks(known: KnownObjects, serviceId: string, round: CheckRound, c
 
 const groupByCheck = memoizeLast(
   (tasks: readonly ApiTask[], nodes: readonly ApiNode[], unseenMs: number, historyLimit: number): DueChecks => {
-    const upIds = findUpNodeIds(nodes)
-    const { end = [], read = [] } = Object.groupBy(tasks, task =>
-      chooseCheck(task, { unseenMs, historyLimit, isNodeDown: !upIds.has(task.NodeID ?? '') }),
-    )
+    const upNodes = findUpNodes(nodes)
+    const { end = [], read = [] } = Object.groupBy(tasks, task => {
+      const node = upNodes.get(task.NodeID ?? '')
+      const isNodePaused = node?.Spec?.Availability === 'pause'
+      return chooseCheck(task, { unseenMs, historyLimit, isNodeDown: node === undefined, isNodePaused })
+    })
     return { end, read }
   },
 )
 
 const findServiceIds = memoize((services: readonly ApiService[]): ReadonlySet<string> => new Set(services.map(idOf)))
 
-const findUpNodeIds = memoize(
-  (nodes: readonly ApiNode[]): ReadonlySet<string> =>
-    new Set(nodes.filter(({ Status }) => Status?.State !== 'down').map(idOf)),
+const findUpNodes = memoize(
+  (nodes: readonly ApiNode[]): ReadonlyMap<string, ApiNode> =>
+    new Map(nodes.filter(({ Status }) => Status?.State !== 'down').map(node => [node.ID, node])),
 )

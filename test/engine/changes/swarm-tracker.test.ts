@@ -107,6 +107,14 @@ test('a late reading finds a failure whose successor is already running', () => 
   assert.equal(stateOf(readNext(8000), id), 'failed')
 })
 
+test('the next reading finds the end of a global task on a paused node, which gets no successor', () => {
+  const { swarm, readNext, measure } = track([good('api'), good('agent', { replicas: 'global' })])
+  swarm.changeNode(swarm.tasks('agent')[0]?.NodeID ?? '', { Availability: 'pause' })
+  measure(5)
+  const id = endTask(swarm, 'agent')
+  assert.equal(stateOf(readNext(), id), 'failed')
+})
+
 test('services take turns if too many tasks need a check, and the reading has the age of the oldest', () => {
   const names = ['a', 'b', 'c']
   const { swarm, reader, readNext } = track(
@@ -132,11 +140,15 @@ const specs = fc.record({
     { Global: {} },
     { ReplicatedJob: { MaxConcurrent: 2, TotalCompletions: 4 } },
   ),
-  restart: fc.record({
-    Condition: fc.constantFrom('any', 'any', 'on-failure', 'none'),
-    Delay: fc.constantFrom(0, 0.5e9, 2e9, 5e9),
-    MaxAttempts: fc.constantFrom(0, 0, 1),
-  }),
+  // The default policy is frequent, because its running tasks usually get no check.
+  restart: fc.oneof(
+    fc.constant(undefined),
+    fc.record({
+      Condition: fc.constantFrom('any', 'any', 'on-failure', 'none'),
+      Delay: fc.constantFrom(0, 0.5e9, 2e9, 5e9),
+      MaxAttempts: fc.constantFrom(0, 0, 1),
+    }),
+  ),
   update: fc.record({
     Order: fc.constantFrom('stop-first', 'start-first'),
     Parallelism: fc.constant(1),
@@ -149,7 +161,7 @@ const steps = fc.oneof(
   { weight: 2, arbitrary: fc.record({ kind: fc.constant('update'), name, image }) },
   fc.record({ kind: fc.constant('scale'), name, replicas: fc.nat(4) }),
   fc.record({ kind: fc.constant('recreate'), name }),
-  fc.record({ kind: fc.constant('node'), node, Availability: fc.constantFrom('drain', 'active') }),
+  fc.record({ kind: fc.constant('node'), node, Availability: fc.constantFrom('drain', 'pause', 'active') }),
   fc.record({ kind: fc.constant('strike'), node, action: fc.constantFrom('poweroff', 'stop', 'start') }),
 )
 
@@ -186,6 +198,7 @@ test('without any full reading, no difference from the engine lasts for two read
     intervalMs: fc.constantFrom(500, 1000, 1000, 5000),
     historyLimit: fc.constantFrom(-1, 0, 1, 2, 5),
     hasEvents: fc.constantFrom(true, true, false),
+    paused: fc.constantFrom([], ['node4'], ['node1', 'node2', 'node3', 'node4']),
   })
   fc.assert(
     fc.property(
@@ -198,6 +211,7 @@ test('without any full reading, no difference from the engine lasts for two read
           Mode: mode,
         }))
         const { swarm, readNext } = track(services, options)
+        for (const node of options.paused) swarm.changeNode(node, { Availability: 'pause' })
         let wrongBefore = new Set<string>()
         for (const step of steps) {
           apply(swarm, step)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { chooseCheck } from '../../../source/engine/changes/task-checks.ts'
 
-const CONTEXT = { unseenMs: 2000, historyLimit: 5, isNodeDown: false }
+const CONTEXT = { unseenMs: 2000, historyLimit: 5, isNodeDown: false, isNodePaused: false }
 
 test('a running task needs a check if it can end without a waiting successor', () => {
   for (const [RestartPolicy, historyLimit, check] of [
@@ -20,6 +20,17 @@ test('a running task needs a check if it can end without a waiting successor', (
   ] as const) {
     const task = { ID: 'a', Spec: { RestartPolicy }, Status: { State: 'running' }, DesiredState: 'running' }
     assert.equal(chooseCheck(task, { ...CONTEXT, historyLimit }), check, JSON.stringify([RestartPolicy, historyLimit]))
+  }
+})
+
+test('on a paused node, only a global task can end without a successor', () => {
+  for (const [Slot, isNodePaused, check] of [
+    [undefined, true, 'end'],
+    [undefined, false, 'none'],
+    [1, true, 'none'],
+  ] as const) {
+    const task = { ID: 'a', Slot, Status: { State: 'running' }, DesiredState: 'running' }
+    assert.equal(chooseCheck(task, { ...CONTEXT, isNodePaused }), check, `slot ${Slot}, paused ${isNodePaused}`)
   }
 })
 
