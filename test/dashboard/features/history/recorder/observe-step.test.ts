@@ -2,7 +2,10 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { SECOND_MS } from '../../../../../source/basics/time-units.ts'
 import { observeStep } from '../../../../../source/dashboard/features/history/recorder/observe-step.ts'
+import { OPERATIONS, withoutSecrets } from '../../../../../source/operations/operation.ts'
 import type { ConnectionStatus } from '../../../../../source/recording/entry.ts'
+import { parseLine } from '../../../../../source/recording/parse-line.ts'
+import { createRecordingScrubber } from '../../../../../source/recording/scrub/scrub-recording.ts'
 import type { ApiSimulation } from '../../../../../source/swarm/api/simulation.ts'
 import { apiReading, NOW } from '../../../../helpers/builders/api.ts'
 import { wellReading } from '../../../../helpers/builders/cluster.ts'
@@ -52,6 +55,40 @@ test('the label changes of a drain are recorded as data, without secret values',
   const [entry] = observeStep({ kind: 'ticked', now: NOW }, before, after).entries
   assert.deepEqual(entry.operation.labels, { ...labels, set: { ...labels.set, password: '•••' } })
 })
+
+const LABEL_CHANGE = { set: { 'acme.owner': 'acme-ops', password: 'hunter2' }, unset: ['acme.rack'] }
+
+/** A value for each type of field that is not a text. All names contain `acme`, and all secrets are `hunter2`. */
+const SAMPLES = {
+  count: 2,
+  flag: true,
+  'flag?': true,
+  services: ['acme_api'],
+  arguments: ['--hostname', 'acme'],
+  labels: LABEL_CHANGE.set,
+  'label-names': LABEL_CHANGE.unset,
+  'label-change': LABEL_CHANGE,
+  'scaled-services': [{ serviceId: 'acme1', name: 'acme_api', replicas: 0, labels: LABEL_CHANGE }],
+  'version-changes': [{ kind: 'secret', from: 'acme-v1', to: 'acme-v2' }],
+  'image-resolution': { image: 'acme/api:2', platforms: [{ OS: 'linux' }], isPrivate: true, sendsLogin: true },
+  images: [{ id: 'acme2', tags: ['acme/api:1'], digests: [], bytes: 5e7, isUpperBound: false }],
+  unrecorded: { text: 'hunter2' },
+}
+
+for (const [kind, { fields }] of Object.entries(OPERATIONS)) {
+  test(`the operation ${kind} is recorded as data without secrets, and scrubbing replaces its names`, () => {
+    const values = Object.entries(fields).map(([name, type]) => [name, SAMPLES[type] ?? 'acme'])
+    const operation = withoutSecrets({ kind, ...Object.fromEntries(values) })
+    const entry = { at: NOW, kind: 'operation', operation, result: { kind: 'asked' }, command: 'docker' }
+    const before = stateOf({})
+    const { entries } = observeStep({ kind: 'ticked', now: NOW }, before, { ...before, newJournalEntries: [entry] })
+    const text = JSON.stringify({ kind: 'told', at: NOW, entries })
+    assert.doesNotMatch(text, /\[object Object\]|hunter2/)
+    const { line } = parseLine(text)
+    assert.deepEqual(line?.entries, [JSON.parse(JSON.stringify(entry).replaceAll('hunter2', '•••'))])
+    assert.doesNotMatch(JSON.stringify(createRecordingScrubber(() => '')(line)), /\[object Object\]|acme/)
+  })
+}
 
 /** The seconds in which the connection is recorded while nothing but the clock changes. */
 function secondsWithLink(link: ConnectionStatus, seconds: number): readonly number[] {
