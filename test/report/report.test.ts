@@ -235,9 +235,7 @@ function recordText(text: string): readonly RecordedLine[] {
 /** Removes all text that comes from the swarm: code spans become dots, and events keep only their times. */
 function skeletonOf(markdown: string): string {
   const [head = '', timeLine = '', rest = ''] = markdown.split(/^```(?:text)?\n/m)
-  const spans = `${head}\n${rest}`
-    .split('\n')
-    .map(line => withoutCode(line).replaceAll('&#124;•', ''))
+  const spans = `${head}\n${rest}`.split('\n').map(line => withoutCode(line).replaceAll('&#124;•', ''))
   return [...spans, ...timeLine.split('\n').map(line => line.slice(0, 10))].join('\n')
 }
 

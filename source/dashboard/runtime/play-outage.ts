@@ -9,11 +9,11 @@ import type { StartPlanWorker } from '../../planning/worker-calls.ts'
 import { createMemorySockets, type MemorySockets } from '../../simulator/server/memory-sockets.ts'
 import { serveWorld } from '../../simulator/server/serve.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
-import { NO_CONTEXT_IN_COPY } from '../features/connection/contexts.ts'
 import { findChecksTab, WHAT_IF_TAB } from '../screens/checks/checks.ts'
 import { createInitialState } from '../state/initial-state.ts'
 import type { State } from '../state/state.ts'
 import { DASHBOARD_LOGIC } from '../update.ts'
+import { confine } from './confine.ts'
 import { createPerform } from './perform.ts'
 import { type Perform, startProgram } from './program.ts'
 import { createSessionHistory } from './session-history.ts'
@@ -131,31 +131,4 @@ function createCopyState({ settings, ui }: State, outage: Outage, engines: Engin
     ...ui.size,
   })
   return { ...state, ui: { ...state.ui, terminal: ui.terminal } }
-}
-
-/** Refuses the effects that lead out of the copy. A command runs only after its plan, and may be any script. */
-function confine(perform: Perform, { leave, quit }: Readonly<Record<'leave' | 'quit', () => void>>): Perform {
-  return async (effect, dispatch) => {
-    switch (effect.kind) {
-      case 'leave-copy':
-        return leave()
-      case 'quit':
-        return quit()
-      case 'change-context':
-        return dispatch({
-          kind: 'context-refused',
-          requestId: effect.requestId,
-          text: NO_CONTEXT_IN_COPY,
-        })
-      case 'plan-command': {
-        const result = {
-          kind: 'failed',
-          text: "The docker CLI can't reach this copy: use swarmtop plan --what-if",
-        } as const
-        return dispatch({ kind: 'command-planned', requestId: effect.requestId, result })
-      }
-      default:
-        return perform(effect, dispatch)
-    }
-  }
 }
