@@ -1,55 +1,67 @@
+import { foldScript } from '../../basics/shell-command.ts'
+
 /** The nodes exchange their whole tables every 30 s. A difference that lasts this long is a fault. */
 export const SYNC_SECONDS = 45
+
+const SCRIPT = foldScript(`
+  trap 'exit 0' TERM
+  sleep "$1" &
+  lifetime=$!
+  shift
+
+  icmp() { ping -c 1 -W 1 -s $(($1 - 28)) "$to"; }
+  # Some builds of BusyBox have no nc -u. traceroute matches its replies by port.
+  udp() { traceroute -n -m 1 -q 1 -w 2 -p "$port" "$to" "$1" | grep "^ *1  *$to "; }
+  tcp() { timeout 4 wget -q -Y off -O /dev/null "http://$to:8000/$1"; }
+  try() { "$@" || "$@" || "$@"; } >/dev/null 2>&1
+
+  measure() {
+    end=$(($(date +%s) + ${SYNC_SECONDS}))
+    until try icmp 64; do
+      [ "$(date +%s)" -lt $end ] && sleep 1 && continue
+      # A node answers ARP itself for each address in its table. So a missing answer means that the table lacks it.
+      grep -q "^$to .* 0x2 " /proc/net/arp && echo silent || echo unknown
+      return
+    done
+    try udp 64 || lost="$lost small-udp"
+    try tcp small || lost="$lost small-tcp"
+    try udp "$full" || lost="$lost full-udp"
+    try tcp full || lost="$lost full-tcp"
+
+    # Searches for the largest ping that comes back.
+    low=64 high=$((full + 1))
+    try icmp "$full" && low=$full
+    while [ $((high - low)) -gt 1 ]; do
+      size=$(((low + high) / 2))
+      try icmp $size && low=$size || high=$size
+    done
+    echo "$low/$full$lost"
+  }
+
+  measure_all() {
+    for to; do
+      port=$((port + 10))
+      echo "$to $(measure)," &
+    done
+  }
+
+  # Tries the tools on the loopback interface, so that an unfit image does not look like a broken network.
+  to=127.0.0.1 port=33000
+  read -r full </sys/class/net/eth0/mtu || exit 127
+  cd /dev/shm && echo >small && head -c $((2 * full)) /dev/zero >full || exit 127
+  httpd -p 8000 && try icmp 64 && try udp 64 && try tcp full || exit 127
+
+  # Without quotes, the results become one line.
+  # shellcheck disable=SC2005,SC2046
+  echo $(measure_all "$@") &
+  wait $lifetime
+`)
 
 /**
  * The command of a probe's container. Its arguments are its lifetime in seconds, and the addresses of the probes to
  * test. It prints the results in one line, separated by commas, and answers other probes until its lifetime ends.
- *
- * - The tools are tried on the loopback interface first, so that an unfit image does not look like a broken network.
- * - `traceroute` sends the UDP packets, because some builds of BusyBox have no `nc -u`. It matches replies by port.
- * - A node answers ARP itself for each address in its table. So a missing answer means that the table lacks it.
- * - The last `echo` has no quotes, so that the results become one line.
- * - The script is not folded: no login shell reads it, and the simulator recognises a probe by this exact text.
  */
-export const PROBE_COMMAND: readonly string[] = [
-  'sh',
-  '-c',
-  `trap 'exit 0' TERM
-sleep "$1" & lifetime=$!
-shift
-icmp() { ping -c 1 -W 1 -s $(($1 - 28)) "$to"; }
-udp() { traceroute -n -m 1 -q 1 -w 2 -p "$port" "$to" "$1" | grep "^ *1  *$to "; }
-tcp() { timeout 4 wget -q -Y off -O /dev/null "http://$to:8000/$1"; }
-try() { "$@" || "$@" || "$@"; } >/dev/null 2>&1
-measure() {
-  end=$(($(date +%s) + ${SYNC_SECONDS}))
-  until try icmp 64; do
-    [ "$(date +%s)" -lt $end ] && sleep 1 && continue
-    grep -q "^$to .* 0x2 " /proc/net/arp && echo silent || echo unknown
-    return
-  done
-  try udp 64 || lost="$lost small-udp"
-  try tcp small || lost="$lost small-tcp"
-  try udp $full || lost="$lost full-udp"
-  try tcp full || lost="$lost full-tcp"
-  low=64 high=$((full + 1))
-  try icmp $full && low=$full
-  while [ $((high - low)) -gt 1 ]; do
-    size=$(((low + high) / 2))
-    try icmp $size && low=$size || high=$size
-  done
-  echo "$low/$full$lost"
-}
-to=127.0.0.1 port=33000
-read full </sys/class/net/eth0/mtu && cd /dev/shm && echo >small && head -c $((2 * full)) /dev/zero >full &&
-  httpd -p 8000 && try icmp 64 && try udp 64 && try tcp full || exit 127
-echo $(for to; do
-  port=$((port + 10))
-  echo "$to $(measure)," &
-done) &
-wait $lifetime`,
-  'probe',
-]
+export const PROBE_COMMAND: readonly string[] = ['sh', '-c', SCRIPT, 'probe']
 
 export const PACKET_KINDS = ['small-udp', 'small-tcp', 'full-udp', 'full-tcp'] as const
 export type PacketKind = (typeof PACKET_KINDS)[number]
