@@ -36,6 +36,15 @@ test('every path of the project that a page names exists', () => {
   for (const path of requireSome('paths', paths)) assert.ok(existsSync(join(ROOT, path)), path)
 })
 
+test('every file of code that a page in the source names exists', () => {
+  const files = findFiles('{*.ts,{source,test}/**/*.{ts,tsx}}').map(file => `/${file}`)
+  const names = findFiles('source/**/readme.md').flatMap(page => findAll(readText(page), /[`( ](\w[\w./-]*\.tsx?)\b/g))
+  assert.deepEqual(
+    requireSome('files', names).filter(name => !files.some(file => file.endsWith(`/${name}`))),
+    [],
+  )
+})
+
 test('swarmtop manual and the readme list every page', () => {
   assert.deepEqual(MANUAL_PAGE_NAMES.map(name => `media/docs/${name}.md`).toSorted(), MANUAL)
   const links = readLinks(readText('readme.md'))
