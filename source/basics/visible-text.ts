@@ -18,6 +18,9 @@ export function visibleText(text: string, isAscii = false): string {
     .replace(ISOLATED_MARK, '◌')
 }
 
+/** The output of `--json`. */
+export const formatJsonOutput = (value: unknown): string => `${visibleJson(JSON.stringify(value, null, 2))}\n`
+
 /**
  * Makes JSON safe for the terminal without changing its meaning: escapes the control characters and invisible
  * characters that JSON allows in strings. JSON itself escapes the other control characters.
@@ -27,9 +30,6 @@ export function visibleJson(json: string): string {
     Array.from({ length: character.length }, (_, index) => escapeForJson(character.charCodeAt(index))).join(''),
   )
 }
-
-/** The output of `--json`. */
-export const formatJsonOutput = (value: unknown): string => `${visibleJson(JSON.stringify(value, null, 2))}\n`
 
 const INVISIBLE_IN_JSON = /[\x7f-\x9f\p{Cf}\u2028\u2029]/gu
 

@@ -26,8 +26,8 @@ export async function runConfiguredCommand(command: ConfiguredCommand, start: St
   if (!loaded.ok) return failCommand(loaded.text.split('\n'), EXIT_INPUT)
   if (loaded.notice !== undefined) printMessage(loaded.notice)
   if (command.kind === 'report') {
-    const { printReport } = await import('./commands/run-report.ts')
-    return printReport(command, loaded.configuration.timeZone ?? DEFAULT_PREFERENCES.timeZone)
+    const { runReport } = await import('./commands/run-report.ts')
+    return runReport(command, loaded.configuration.timeZone ?? DEFAULT_PREFERENCES.timeZone)
   }
 
   const given = command.kind === 'export' ? { ...EXPORT_OPTIONS, source: command.source } : command.options

@@ -23,7 +23,7 @@ const IDLE_MS = MINUTE_MS
 
 type PlanRequest = { readonly host: number; readonly operations: readonly Operation[] }
 
-/** A string says why there is no plan. `null`: a newer request has replaced this one. */
+/** A string says why there is no plan. `null`: a newer request or a reset has dropped this one. */
 type PoolAnswer<T> = T | string | null
 
 /**

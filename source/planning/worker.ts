@@ -1,7 +1,7 @@
 import { parentPort } from 'node:worker_threads'
 import { createPlanMessageHandler } from './worker-messages.ts'
 
-/* The thread that makes plans, so that no frame waits for it. An error ends the thread, and the planner starts a new one. */
+/* The thread that makes plans, so that no frame waits for it. An error ends the thread, and the pool starts a new one. */
 
 parentPort?.on(
   'message',

@@ -22,6 +22,7 @@ export const maskedSpan = (text: string): string => toInlineCode(formatFencedLin
 /** Commands are never cut, because a shortened command could do something else. */
 export const commandSpan = (command: string): string => toInlineCode(toSingleLine(maskTextStrictly(command)))
 
+/** Like `codeSpan`, for a cell of a table. */
 export const tableCodeSpan = (text: string): string => toCellCode(formatFencedLine(maskTextStrictly(text)))
 
 /** Formats masked text for a fenced block. Put a time before it, because at the start of a line it could close the block. */

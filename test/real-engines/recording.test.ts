@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { runReport } from '../../source/cli/commands/run-report.ts'
+import { reportRecording } from '../../source/cli/commands/run-report.ts'
 import { loadTimeline } from '../../source/dashboard/features/history/replay/load-timeline.ts'
 import type { Observe, Program } from '../../source/dashboard/runtime/program.ts'
 import type { ScreenRef } from '../../source/dashboard/state/screen.ts'
@@ -58,7 +58,7 @@ test('no secret, no token, no environment and no argument is in the recording', 
 })
 
 test('the report tells the change of the leader, the time without one, and what failed', async () => {
-  const reported = await runReport(recording.file, { from: null, to: null }, 'utc')
+  const reported = await reportRecording(recording.file, { from: null, to: null }, 'utc')
   assert.ok(reported.ok)
   const { markdown } = reported
   // On a busy machine the verdict also has the time in which no engine answered.

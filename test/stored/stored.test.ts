@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { after, describe, test } from 'node:test'
 import { constants, gunzipSync } from 'node:zlib'
 import { exportRecording } from '../../source/cli/commands/export/run-export.ts'
-import { runReport } from '../../source/cli/commands/run-report.ts'
+import { reportRecording } from '../../source/cli/commands/run-report.ts'
 import { formatConfig } from '../../source/cli/configuration/format-config.ts'
 import { loadConfiguration } from '../../source/cli/configuration/load-configuration.ts'
 import { resolveOptions } from '../../source/cli/configuration/resolve-options.ts'
@@ -386,7 +386,7 @@ for (const [file, page] of [
   ['960e0389/shop.jsonl', '960e0389/shop.md'],
 ] as const) {
   test(`the report of ${file} names at each time what it named then`, async () => {
-    const reported = await runReport(stored(file), { from: null, to: null }, 'utc')
+    const reported = await reportRecording(stored(file), { from: null, to: null }, 'utc')
     assert.ok(reported.ok)
     const before = read(page).replaceAll(CORRECTED_TIMES, '')
     const names = new Set(Array.from(before.matchAll(/`([^\s`]+)`/g), ([, name = '']) => name))
@@ -538,7 +538,7 @@ test('960e0389/shop.jsonl has its edit, its rotation and each step of its mainte
 })
 
 test('the report of 960e0389/shop.jsonl masks none of its own words', async () => {
-  const { markdown } = await runReport(stored('960e0389/shop.jsonl'), { from: null, to: null }, 'utc')
+  const { markdown } = await reportRecording(stored('960e0389/shop.jsonl'), { from: null, to: null }, 'utc')
   assert.equal(markdown.match(/rotate db-password: done in 29 s/g).length, 2)
 })
 

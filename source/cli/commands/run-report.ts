@@ -12,11 +12,11 @@ import { createReport, type ReadLines, type ReportResult } from '../../report/re
 import type { ParsedCommand } from '../parser/parsed-command.ts'
 
 /** Prints the report of a recording, and resolves with the exit code. */
-export async function printReport(
+export async function runReport(
   { file, from, to }: ParsedCommand & { kind: 'report' },
   zone: TimeZone,
 ): Promise<number> {
-  const reported = await runReport(file, { from, to }, zone)
+  const reported = await reportRecording(file, { from, to }, zone)
   for (const notice of reported.notices) printMessage(notice)
   if (!reported.ok) return failCommand(reported.text, reported.isUsageError ? EXIT_USAGE : EXIT_INPUT)
   process.stdout.write(reported.markdown)
@@ -24,15 +24,15 @@ export async function printReport(
 }
 
 /** `notices`: one sentence for each missing part of the recording. */
-export type RunReport = ReportResult & { readonly notices: readonly string[] }
+export type RecordingReport = ReportResult & { readonly notices: readonly string[] }
 
 /** Creates the report of a recording. Control characters from the swarm are made visible. */
-export async function runReport(
+export async function reportRecording(
   file: string,
   span: RequestedSpan,
   zone: TimeZone,
   { isMemoryShort = isHeapFull, checkEvery = 8 * 1024 * 1024 } = {},
-): Promise<RunReport> {
+): Promise<RecordingReport> {
   let notices: readonly string[] = []
   const progress = showFileProgress(file)
   const pipe = await openBufferedPipe(file)

@@ -19,7 +19,10 @@ export type SourceContext = {
   readonly removeSignalHandlers: () => void
 }
 
-/** Like `reportSource`. If the user can answer, it also makes the first ssh login, before any time limit begins. */
+/**
+ * Finds the source, or prints the reason and resolves with the exit code. If the user can answer, it also makes the first
+ * ssh login, before any time limit begins.
+ */
 export async function openSource(
   options: SourceOptions,
   loginOptions: LoginOptions = UNATTENDED_LOGINS,

@@ -20,7 +20,7 @@ type Rule<Refused> = 'perform' | 'drop' | Exit | ((effect: Refused) => Event)
 
 const NO_DOCKER_CLI = "The docker CLI can't reach this copy: use swarmtop plan --what-if"
 
-/** Choose `perform` for a new effect only if it cannot reach a swarm without the copy's engines. */
+/** Refuse a new effect if it has any way to a swarm besides the copy's engines. */
 const RULES: { readonly [Kind in Effect['kind']]: Rule<Effect & { readonly kind: Kind }> } = {
   'leave-copy': 'leave',
   quit: 'quit',

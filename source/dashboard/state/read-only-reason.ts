@@ -1,3 +1,4 @@
+import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { keyHint } from './key-hints.ts'
 import { lacksTasks } from './live-state.ts'
 import type { State } from './state.ts'
@@ -25,3 +26,16 @@ export function canChangeSwarm({ past, settings, swarm: { polling, reading } }: 
 }
 
 export const NO_RECORDED_LOGS = 'Log lines are not recorded'
+
+export const NO_DATA_YET = 'No data from the swarm yet'
+
+/** Why there is no reading; `null` if there is one. */
+export function explainNoReading(state: State): string | null {
+  if (state.swarm.reading !== null) return null
+  if (findLinkProblem(state)?.kind !== 'not-a-swarm') return NO_DATA_YET
+  return `There is no swarm yet${keyHint(state, 'init', key => `: ${key} creates one`)}`
+}
+
+/** Why the last host gave no reading. */
+export const findLinkProblem = ({ swarm: { polling } }: State): EngineProblem | null =>
+  polling.link.kind === 'failed' ? polling.link.problem : null

@@ -6,7 +6,7 @@ import { normaliseImage } from '../rules/images.ts'
 import { isWithinPath } from '../snapshot/mount.ts'
 import { asTexts } from '../snapshot/read-field.ts'
 import type { Service } from '../snapshot/service.ts'
-import type { Task } from '../snapshot/task.ts'
+import { hasContainer } from '../snapshot/task.ts'
 import type { ClusterNode } from './cluster.ts'
 
 /** The facts about images and data that no spec has. It has only the images and nodes that were asked for. */
@@ -78,9 +78,6 @@ const findPostgresPath = ({ specs }: Service): string | undefined =>
 /** Whether the name of its image suggests that a service has data which each of its tasks deletes. */
 export const mayKeepDataInImageVolume = (service: Service): boolean =>
   findImageVolumes(service, NO_INVENTORY).folders.length > 0
-
-/** The ID becomes part of a command line, so it has to be one. */
-export const hasContainer = ({ state, containerId }: Task): boolean => state === 'running' && /^\w+$/.test(containerId)
 
 export const listTaskContainers = ({
   tasks,

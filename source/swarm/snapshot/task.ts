@@ -186,3 +186,6 @@ const NO_SERVICE = '(no service)'
 /** A removed node has its last known name, or else its ID, as in the docker CLI. */
 export const formatNodeName = (nodeId: string, names: Omit<NameLookup, 'serviceById'>): string =>
   names.nodeById.get(nodeId)?.name ?? names.lastNodeNames?.get(nodeId) ?? nodeId
+
+/** The ID becomes part of a command line, so it has to be one. */
+export const hasContainer = ({ state, containerId }: Task): boolean => state === 'running' && /^\w+$/.test(containerId)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { inspect } from 'node:util'
 import { exportRecording } from '../../../source/cli/commands/export/run-export.ts'
-import { runReport } from '../../../source/cli/commands/run-report.ts'
+import { reportRecording } from '../../../source/cli/commands/run-report.ts'
 import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { openCast } from '../../../source/demo/cast-recorder.ts'
 import { openRecorder } from '../../helpers/dashboard/open-recorder.ts'
@@ -30,7 +30,7 @@ test('the log lines that explain a failure reach no recording, export, report, c
 
   await recorder.close()
   assert.equal(await exportRecording(file, { isScrubbed: false, output: copy }), 0)
-  const report = await runReport(file, { from: null, to: null }, 'utc')
+  const report = await reportRecording(file, { from: null, to: null }, 'utc')
   assert.ok(report.ok)
   const caster = await openCast({ file: cast, initialState: shown, onStop: assert.fail })
   assert.ok(caster.ok)

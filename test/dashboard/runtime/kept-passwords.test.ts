@@ -5,7 +5,7 @@ import { type TestContext, test } from 'node:test'
 import fc from 'fast-check'
 import { exportRecording } from '../../../source/cli/commands/export/run-export.ts'
 import { formatPlanAsMarkdown } from '../../../source/cli/commands/plan/format-plan.ts'
-import { runReport } from '../../../source/cli/commands/run-report.ts'
+import { reportRecording } from '../../../source/cli/commands/run-report.ts'
 import { printVerdict } from '../../../source/cli/commands/status/run-status.ts'
 import { describeChange, formatAlert } from '../../../source/cli/commands/watch/alert.ts'
 import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-problems.ts'
@@ -204,7 +204,7 @@ test('recordings, exported copies and reports contain no passwords', async conte
       assert.equal(await exportRecording(file, { isScrubbed, output }), 0)
       assertNoPassword(readFileSync(output, 'utf8'), secret, output)
     }
-    const reported = await runReport(file, { from: null, to: null }, 'utc')
+    const reported = await reportRecording(file, { from: null, to: null }, 'utc')
     assert.ok(reported.ok)
     assertNoPassword(reported.markdown, secret, 'the report')
     assert.match(reported.markdown, /1 task failed \(1 cause\)/)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, type TestContext, test } from 'node:test'
-import { runReport } from '../../../source/cli/commands/run-report.ts'
+import { reportRecording } from '../../../source/cli/commands/run-report.ts'
 import { createLineBuilder } from '../../../source/dashboard/features/history/recorder/line-builder.ts'
 import { observeStep } from '../../../source/dashboard/features/history/recorder/observe-step.ts'
 import { loadTimeline } from '../../../source/dashboard/features/history/replay/load-timeline.ts'
@@ -108,7 +108,7 @@ suite('a recording replays to the frames that were drawn', () => {
       const loaded = await loadTimeline(file)
       assert.ok(loaded.ok)
       compareWithReplay(frames, loaded.timeline)
-      const reported = await runReport(file, { from: null, to: null }, 'utc')
+      const reported = await reportRecording(file, { from: null, to: null }, 'utc')
       assert.ok(reported.ok)
       for (const line of TOLD) assert.match(reported.markdown, line)
     })

@@ -16,10 +16,10 @@ import type { PromptCommand } from '../../state/action.ts'
 import { notify, withNavigation } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { CommandRequest } from '../../state/operations.ts'
-import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { replaceQuestion, withQuestion } from '../operations/ask-question.ts'
-import { NO_DATA_YET, withOperations } from '../operations/send-operation.ts'
+import { withOperations } from '../operations/send-operation.ts'
 
 export const PLAN_COMMANDS: readonly PromptCommand[] = [
   {

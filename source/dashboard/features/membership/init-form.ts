@@ -9,10 +9,11 @@ import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues } from '../../state/form.ts'
 import { isDiscoveredHost } from '../../state/hosts.ts'
 import { machineOfSocket } from '../../state/journal-text.ts'
+import { findLinkProblem } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { type FormDefinition, showForm } from '../forms/form.ts'
 import { requestChange } from '../operations/ask-question.ts'
-import { explainNoInit, findLinkProblem, formatHost, listFreeMachines } from '../operations/review-membership.ts'
+import { explainNoInit, formatHost, listFreeMachines } from '../operations/review-membership.ts'
 
 export const INIT_SWARM: Action = {
   name: 'init',

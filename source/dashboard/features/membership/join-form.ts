@@ -9,11 +9,11 @@ import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues } from '../../state/form.ts'
 import { findLostAddress } from '../../state/lost-address.ts'
-import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { explainNoChangeNow, explainNoReading } from '../../state/read-only-reason.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 import { type FormDefinition, showForm } from '../forms/form.ts'
-import { explainNoChange, explainNoReading, listFreeMachines } from '../operations/review-membership.ts'
+import { explainNoChange, listFreeMachines } from '../operations/review-membership.ts'
 import { sendMembership } from '../operations/send-membership.ts'
 
 export const JOIN_SWARM: Action = {

@@ -3,17 +3,12 @@ import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { Action } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
+import { findLinkProblem, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { endNodeCall, startNodeCall } from '../connection/node-calls.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { requestChange } from '../operations/ask-question.ts'
-import {
-  explainNoChange,
-  findLinkProblem,
-  isConnectedToWorker,
-  reviewMembership,
-} from '../operations/review-membership.ts'
-import { NO_DATA_YET } from '../operations/send-operation.ts'
+import { explainNoChange, isConnectedToWorker, reviewMembership } from '../operations/review-membership.ts'
 import { targetNodes } from '../operations/targets.ts'
 
 export const LEAVE_SWARM: Action = {

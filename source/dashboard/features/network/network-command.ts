@@ -12,12 +12,11 @@ import type { PromptCommand } from '../../state/action.ts'
 import { knownNetworksOf } from '../../state/address-use.ts'
 import { notify } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
-import { explainMissingTasks } from '../../state/read-only-reason.ts'
+import { explainMissingTasks, explainNoReading } from '../../state/read-only-reason.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 import { openChecks } from '../navigation/open-checks.ts'
 import { requestChange } from '../operations/ask-question.ts'
-import { explainNoReading } from '../operations/review-membership.ts'
 import { startNetworkCheck, startPart, stopPart } from './run-network-check.ts'
 
 const OPTIONS = ['--traffic', '--ports', '--image']

@@ -1,7 +1,7 @@
 import { createTaskRestart, explainNoSuccessor, type RestartTask } from '../../../operations/restart-task.ts'
-import { hasContainer } from '../../../swarm/cluster/inventory.ts'
 import type { NodeResult } from '../../../swarm/nodes/node-problem.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
+import { hasContainer } from '../../../swarm/snapshot/task.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import type { NamedRef, PromptCommand } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'

@@ -5,14 +5,12 @@ import type { Question } from '../../../operations/questions/question.ts'
 import type { ApiMachine } from '../../../swarm/api/simulation.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { findMember } from '../../../swarm/cluster/quorum.ts'
-import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { isPlainHostname } from '../../../swarm/nodes/node-problem.ts'
 import { hostName } from '../../state/explain-failure.ts'
 import { keyHint } from '../../state/key-hints.ts'
-import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { explainNoChangeNow, findLinkProblem, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { formatMachineUrl } from '../connection/simulation.ts'
-import { NO_DATA_YET } from './send-operation.ts'
 
 /** The question before an engine creates or leaves a swarm, or the reason why it can't. */
 export function reviewMembership(state: State, change: InitSwarm | LeaveSwarm): Question | string {
@@ -35,17 +33,6 @@ export function explainNoInit(state: State): string | null {
   const { kind } = state.swarm.polling.link
   return kind === 'live' || kind === 'no-leader' ? 'This engine is already in a swarm' : "The engine isn't responding"
 }
-
-/** Why there is no reading; `null` if there is one. */
-export function explainNoReading(state: State): string | null {
-  if (state.swarm.reading !== null) return null
-  if (findLinkProblem(state)?.kind !== 'not-a-swarm') return NO_DATA_YET
-  return `There is no swarm yet${keyHint(state, 'init', key => `: ${key} creates one`)}`
-}
-
-/** Why the last host gave no reading. */
-export const findLinkProblem = ({ swarm: { polling } }: State): EngineProblem | null =>
-  polling.link.kind === 'failed' ? polling.link.problem : null
 
 /** A last reading from the time when the engine was a manager says nothing about it. */
 export const isConnectedToWorker = (state: State): boolean =>

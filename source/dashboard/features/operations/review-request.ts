@@ -29,13 +29,13 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findLostAddress, isPromotion } from '../../state/lost-address.ts'
 import { findManagerMachines, isQuorumLost } from '../../state/lost-quorum.ts'
 import type { ChangeRequest, CommandRequest, OperationsState, SpecFingerprints } from '../../state/operations.ts'
-import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { canChangeSwarm, explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { SIMULATION_NOT_RESPONDING, socketFolderOf } from '../connection/simulation.ts'
 import { findEditRisks } from './review-edit.ts'
 import { reviewMaintenance } from './review-maintenance.ts'
 import { reviewMembership } from './review-membership.ts'
-import { findObstacle, NO_DATA_YET } from './send-operation.ts'
+import { findObstacle } from './send-operation.ts'
 
 /**
  * The question about a request in the present swarm, or why the request is impossible. `no-question`: it runs without

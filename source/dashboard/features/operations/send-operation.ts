@@ -24,7 +24,7 @@ import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import type { MaintenanceState } from '../../state/maintenance.ts'
 import type { CommandRequest, OperationsState, RunningOperation } from '../../state/operations.ts'
-import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { readNow } from '../connection/polling.ts'
 
@@ -179,8 +179,6 @@ export const watchOperation = (running: RunningOperation, after: Cluster, now: n
   elapsedMs: now - running.startedAt,
   previous: running.progress,
 })
-
-export const NO_DATA_YET = 'No data from the swarm yet'
 
 /**
  * Why the operation is impossible now, or `null`. Checked at the key and again when the user confirms, because the

@@ -7,13 +7,12 @@ import {
 import type { CommandObjectKind, NamedRef, PromptCommand } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { explainAmbiguity, findByKinds, listNamed } from '../navigation/find-by-name.ts'
 import { push } from '../navigation/views.ts'
 import { askForValue, askForValueOfTargets, createValueRequest, enterValue } from './ask-value.ts'
-import { NO_DATA_YET } from './send-operation.ts'
 
 /** The operation that a command performs on each kind of object. */
 type OperationByKind = { readonly node?: ValueOperationKind; readonly service?: ValueOperationKind }

@@ -11,14 +11,13 @@ import { findShownService } from '../../screens/shown-service.ts'
 import type { Action } from '../../state/action.ts'
 import { notify, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { canChangeSwarm, explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { copyText } from '../navigation/copy.ts'
 import { moveSelection, push } from '../navigation/views.ts'
 import { askForSequence } from '../operations/ask-question.ts'
-import { NO_DATA_YET } from '../operations/send-operation.ts'
 
 export const REBALANCE_KEYS: readonly Action[] = [
   {

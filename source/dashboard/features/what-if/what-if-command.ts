@@ -16,11 +16,10 @@ import type { PromptCommand } from '../../state/action.ts'
 import { notify, withSwarm } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { findMeasuredMemory, mayReadNode } from '../../state/node-reports.ts'
-import { explainMissingTasks } from '../../state/read-only-reason.ts'
+import { explainMissingTasks, explainNoReading } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import type { WhatIfEvent } from '../../state/what-if.ts'
 import { openChecksAtTop } from '../navigation/open-checks.ts'
-import { explainNoReading } from '../operations/review-membership.ts'
 
 export const WHAT_IF_COMMAND: PromptCommand = {
   name: 'what-if',

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { exportRecording } from '../../../../source/cli/commands/export/run-export.ts'
-import { runReport } from '../../../../source/cli/commands/run-report.ts'
+import { reportRecording } from '../../../../source/cli/commands/run-report.ts'
 import { loadTimeline } from '../../../../source/dashboard/features/history/replay/load-timeline.ts'
 import { openRecorder } from '../../../helpers/dashboard/open-recorder.ts'
 import { compareWithReplay, watchFrames } from '../../../helpers/dashboard/watched-frames.ts'
@@ -39,7 +39,7 @@ test('a recording has the numbers of the nodes and says that a shell was opened,
   assert.match(text, /"shell".*"api\.3"/)
   assert.doesNotMatch(text, /typed-in-private/)
 
-  const reported = await runReport(file, { from: null, to: null }, 'utc')
+  const reported = await reportRecording(file, { from: null, to: null }, 'utc')
   assert.match(reported.ok ? reported.markdown : '', /opened a shell in .*api\.3/)
 
   const output = `${file}.scrubbed`

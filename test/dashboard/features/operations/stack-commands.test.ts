@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { exportRecording } from '../../../../source/cli/commands/export/run-export.ts'
-import { runReport } from '../../../../source/cli/commands/run-report.ts'
+import { reportRecording } from '../../../../source/cli/commands/run-report.ts'
 import { openRecorder } from '../../../helpers/dashboard/open-recorder.ts'
 import { temporaryFolder } from '../../../helpers/process/temporary-folder.ts'
 import { startDashboard } from '../../../helpers/start-dashboard.ts'
@@ -105,7 +105,7 @@ test('a recording has the commands, and a scrubbed copy has no names', async t =
     await confirm(program)
   }
   await recorder.close()
-  const report = async name => (await runReport(name, { from: null, to: null }, 'utc')).markdown
+  const report = async name => (await reportRecording(name, { from: null, to: null }, 'utc')).markdown
   assert.match(
     await report(file),
     /stop -t 10.*--replicas 0 --label-add swarmtop.replicas=3 billing_api.*4 services run as planned/s,
