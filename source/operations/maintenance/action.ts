@@ -16,8 +16,6 @@ import type { CommandStage } from './node-work.ts'
 export type MaintenanceInput = CheckInput & {
   readonly cluster: Cluster
   readonly readAt: number
-  /** Names of the services that a rebalance would suggest. */
-  readonly unevenServices: readonly string[]
   /** The swarm does not answer, so `cluster` is only its last known state. */
   readonly isSwarmSilent: boolean
   /** The manager whose restart explains that; `null` if there is none. */

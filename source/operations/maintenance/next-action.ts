@@ -13,6 +13,7 @@ import { formatResultDetail, type ResultDetail } from '../progress/result-detail
 import { isUnlikelyToRun } from '../progress/slot-state.ts'
 import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { gracefulDrain, type LeftToDrain } from '../questions/graceful-drain.ts'
+import { findUnevenServices } from '../rebalance/suggest-rebalance.ts'
 import { listOpenChecks } from './accepted-risks.ts'
 import { changeStep, holdForChecks, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
 import { awaitRecovery, limitWait, listMissingTasks } from './await-recovery.ts'
@@ -137,9 +138,9 @@ function advanceNode(
     case 'returning':
       return holdIfChangedByOthers(maintenance, node, entry) ?? waitUntilSteady(maintenance, node, entry, input)
     case 'activating':
-      return restoreNode(maintenance, node, entry)
+      return restoreNode(maintenance, node, entry, input.cluster)
     case 'spreading':
-      return input.unevenServices.length === 0 ? changeStep(maintenance, node, { step: 'over' }) : keepWaiting('')
+      return needsRebalance(input.cluster) ? keepWaiting('') : changeStep(maintenance, node, { step: 'over' })
     case 'testing':
     case 'working':
     case 'recovering':
@@ -385,7 +386,7 @@ function waitUntilSteady(
 }
 
 /** Restores the previous availability and removes the lock in one update of the node. */
-function restoreNode(maintenance: Maintenance, node: MaintainedNode, entry: ClusterNode): NextAction {
+function restoreNode(maintenance: Maintenance, node: MaintainedNode, entry: ClusterNode, cluster: Cluster): NextAction {
   const before = node.before ?? 'active'
   const isOurs = hasOurLock(entry, maintenance)
   if (node.isUndrained && isOurs)
@@ -394,14 +395,20 @@ function restoreNode(maintenance: Maintenance, node: MaintainedNode, entry: Clus
     const labels = isOurs ? REMOVE_LOCK_LABEL : { set: {}, unset: [] }
     return startOperation({ kind: OPERATION_FOR_AVAILABILITY[before], nodeId: node.nodeId, name: entry.name, labels })
   }
-  return changeStep(maintenance, node, { step: chooseLastStep(maintenance, node), steadySince: null })
+  return changeStep(maintenance, node, { step: chooseLastStep(maintenance, node, cluster), steadySince: null })
 }
 
 /** The drain of a skipped node has moved tasks too, so the next node waits for them. */
-function chooseLastStep(maintenance: Maintenance, { outcome, before }: MaintainedNode): MaintainedNode['step'] {
+function chooseLastStep(
+  maintenance: Maintenance,
+  { outcome, before }: MaintainedNode,
+  cluster: Cluster,
+): MaintainedNode['step'] {
   if (maintenance.work !== undefined) return outcome === 'done' || hasWaitingNodes(maintenance) ? 'recovering' : 'over'
-  return outcome === 'done' && (before ?? 'active') === 'active' ? 'spreading' : 'over'
+  return outcome === 'done' && (before ?? 'active') === 'active' && needsRebalance(cluster) ? 'spreading' : 'over'
 }
+
+const needsRebalance = (cluster: Cluster): boolean => findUnevenServices(cluster).length > 0
 
 const hasOurLock = ({ node }: ClusterNode, maintenance: Maintenance): boolean =>
   readLock(node)?.text === formatLockLabel(maintenance)

@@ -1,3 +1,4 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findOpenNodes } from '../consequences/open-nodes.ts'
 import {
@@ -91,6 +92,11 @@ export function suggestRebalance(cluster: Cluster, choice: RebalanceChoice = UNC
     restartCount: chosen.reduce((sum, { taskNodeIds }) => sum + taskNodeIds.length, 0),
   }
 }
+
+/** The services that a rebalance selects by default. */
+export const findUnevenServices = memoize((cluster: Cluster): readonly string[] =>
+  suggestRebalance(cluster).rows.flatMap(({ isChosen, entry }) => (isChosen ? [entry.service.name] : [])),
+)
 
 const idOf = ({ entry }: Candidate): string => entry.service.id
 

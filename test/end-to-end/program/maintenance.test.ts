@@ -89,7 +89,7 @@ describe('the next session continues a maintenance', () => {
         await pressUntilShown(second, 'enter', 'node5 is empty. Do your work')
         await pressUntilShown(second, 'enter', isWatched)
       }
-      const screen = await pressUntilShown(second, 'W', /Now unbalanced|Finished: 1 node/)
+      const screen = await pressUntilShown(second, 'W', /Now unbalanced: api|Finished: 1 node/)
       if (!screen.includes('Finished')) await pressUntilShown(second, 'enter', 'Finished: 1 node')
       await waitFor('the file to be gone', () => maintenanceFiles().length === 0)
       const { out } = await swarmtop(['status', '--json', ...onSockets(`${directory}/node1.sock`)]).run()

@@ -65,7 +65,6 @@ export const createInput = (
   readAt: NOW,
   otherHostCount: 1,
   nodePlan: null,
-  unevenServices: [],
   isSwarmSilent: false,
   awaitedManagerId: null,
   session: { findStatus: () => null, command: 'none', waitedMs: 0, isReadingFresh: true },

@@ -25,6 +25,7 @@ import {
 } from './maintenance-builders.ts'
 
 describe('the next action of a maintenance', () => {
+  const uneven = withW1({}, { tasks: apiTasks('api', ['w2', 'w2', 'w2']) })
   const steps: readonly (readonly [string, Partial<MaintainedNode>, Cluster, string])[] = [
     ['starts with the checks', {}, healthy, 'w1 checks'],
     ['drains once the checks have passed', { step: 'checks' }, healthy, 'w1 draining'],
@@ -114,7 +115,8 @@ describe('the next action of a maintenance', () => {
       withW1({ availability: 'drain', labels: OTHER_LOCK_LABEL }),
       'do activate w1',
     ],
-    ['offers a rebalance once the node is active', { step: 'activating', before: 'active' }, healthy, 'w1 spreading'],
+    ['offers a rebalance once the node is active', { step: 'activating', before: 'active' }, uneven, 'w1 spreading'],
+    ['offers no rebalance if no service needs one', { step: 'activating', before: 'active' }, healthy, 'w1 over'],
     [
       'offers no rebalance if the node stays drained',
       { step: 'activating', before: 'drain' },
@@ -128,10 +130,7 @@ describe('the next action of a maintenance', () => {
   }
 
   test('waits for the user if a service needs a rebalance', () => {
-    assert.equal(
-      formatNextAction(createMaintenance(['w1'], { step: 'spreading' }), healthy, { unevenServices: ['api'] }),
-      'waits',
-    )
+    assert.equal(formatNextAction(createMaintenance(['w1'], { step: 'spreading' }), uneven), 'waits')
   })
 
   test('is the same for the same input', () => {

@@ -1,5 +1,5 @@
 import { LIMITS } from '../../../basics/limits.ts'
-import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { memoizeLast } from '../../../basics/memoize.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { MaintenanceInput, WorkInput } from '../../../operations/maintenance/action.ts'
 import { isBeforeDrain } from '../../../operations/maintenance/check-access.ts'
@@ -7,7 +7,6 @@ import type { CheckedHealth } from '../../../operations/maintenance/check-health
 import { type CheckedInventory, listMovesFromNode } from '../../../operations/maintenance/check-inventory.ts'
 import type { NodePlan } from '../../../operations/maintenance/check-node.ts'
 import { findCurrentNode, type Maintenance } from '../../../operations/maintenance/maintenance.ts'
-import { suggestRebalance } from '../../../operations/rebalance/suggest-rebalance.ts'
 import {
   type InventoryNeeds,
   listInventoryNeeds,
@@ -28,7 +27,6 @@ import type { State } from '../../state/state.ts'
 
 /** The cluster as it was read, and data that only this session has. */
 export function maintenanceInputOf(state: State, { cluster, receivedAt }: Reading): MaintenanceInput {
-  const isSpreading = state.swarm.maintenance.run?.maintenance.nodes.some(({ step }) => step === 'spreading') ?? false
   return {
     cluster,
     readAt: receivedAt,
@@ -37,7 +35,6 @@ export function maintenanceInputOf(state: State, { cluster, receivedAt }: Readin
     nodePlan: findNodePlan(state),
     health: findCheckedHealth(state),
     inventory: findCheckedInventory(state),
-    unevenServices: isSpreading ? findUnevenServices(cluster) : [],
     isSwarmSilent: isStale(state),
     awaitedManagerId: findAwaitedManager(state)?.node.id ?? null,
     session: workInputOf(state, cluster, receivedAt),
@@ -56,11 +53,6 @@ function workInputOf({ swarm: { maintenance, polling }, now }: State, cluster: C
     isReadingFresh: polling.link.kind === 'live' && readAt > wait.since,
   }
 }
-
-/** The services that a rebalance selects by default. */
-export const findUnevenServices = memoize((cluster: Cluster): readonly string[] =>
-  suggestRebalance(cluster).rows.flatMap(({ isChosen, entry }) => (isChosen ? [entry.service.name] : [])),
-)
 
 /** After this time the maintenance continues without a plan. */
 const MAX_PLAN_WAIT_MS = 3_000

@@ -7,6 +7,7 @@ import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { State } from '../../state/state.ts'
 import type { MaintenanceRow } from './maintenance-rows.ts'
 import { formatNodeTrouble } from './result-text.ts'
+import { isAskingToContinue } from './work-text.ts'
 
 /** The step of a node in a word or two, or the user who has locked the node. */
 export function formatMaintenanceStep(state: State, { node, lock }: MaintenanceRow): string {
@@ -23,7 +24,7 @@ export function formatMaintenanceStep(state: State, { node, lock }: MaintenanceR
     case 'recovering':
       return 'recovering'
     case 'confirming':
-      return 'go on?'
+      return run !== null && isAskingToContinue(run) ? 'go on?' : 'recovering'
     case 'waiting':
       return stage === 'local' ? 'by hand' : run?.phase === 'proposed' ? '' : 'waiting'
     case 'checks':

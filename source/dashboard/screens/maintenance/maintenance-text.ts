@@ -17,6 +17,7 @@ import {
   type Maintenance,
 } from '../../../operations/maintenance/maintenance.ts'
 import { decideNextAction } from '../../../operations/maintenance/next-action.ts'
+import { findUnevenServices } from '../../../operations/rebalance/suggest-rebalance.ts'
 import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { findMachineStatus, type MaintenanceRun } from '../../state/maintenance.ts'
@@ -25,7 +26,7 @@ import { currentView } from '../../state/screen.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
 import { findOpenChecks } from './maintenance-checks.ts'
-import { findUnevenServices, MAX_CHECKED_NODES, maintenanceInputOf } from './maintenance-inputs.ts'
+import { MAX_CHECKED_NODES, maintenanceInputOf } from './maintenance-inputs.ts'
 import { keyLine, type MaintenanceLine, weightedLine } from './maintenance-line.ts'
 import { formatMaintenanceStep } from './maintenance-steps.ts'
 import { canSkipCheck, describeWait } from './maintenance-wait.ts'
@@ -241,7 +242,8 @@ function turnLines(state: State, run: MaintenanceRun, node: MaintainedNode): rea
 }
 
 function rebalanceLines(state: State, { name }: MaintainedNode): readonly MaintenanceLine[] {
-  const uneven = state.swarm.reading === null ? [] : maintenanceInputOf(state, state.swarm.reading).unevenServices
+  const uneven = state.swarm.reading === null ? [] : findUnevenServices(state.swarm.reading.cluster)
+  if (uneven.length === 0) return [weightedLine('good', `${name} is active again.`)]
   return [
     weightedLine('good', `${name} is active again. Its old tasks stay on the other nodes.`),
     weightedLine('plain', `Now unbalanced: ${formatNames(uneven)}`),

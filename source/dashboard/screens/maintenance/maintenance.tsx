@@ -38,7 +38,7 @@ import { listNodesToCheck } from './maintenance-inputs.ts'
 import { toMaintenancePassage } from './maintenance-line.ts'
 import { findNodeInTurn, listMaintainedNodes, type MaintenanceRow } from './maintenance-rows.ts'
 import { formatMaintenanceStep, listMaintenanceSteps } from './maintenance-steps.ts'
-import { maintenanceLines } from './maintenance-text.ts'
+import { maintenanceLines, needsUser } from './maintenance-text.ts'
 import { formatNodeTrouble, listNodeResult } from './result-text.ts'
 import { WorkPanel } from './work-panel.tsx'
 
@@ -112,7 +112,7 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
       minWidth: 14,
       hasNodeNames: true,
       sortBy: ({ node }) => node?.step ?? '',
-      cell: (row, { state }) => span(formatMaintenanceStep(state, row), stepLook(row)),
+      cell: (row, { state }) => span(formatMaintenanceStep(state, row), stepLook(state, row)),
     },
     {
       name: 'checks',
@@ -182,12 +182,12 @@ function measureNow(state: State, { width }: Area): number {
 
 const NOW_STEP_ROWS = 6
 
-function stepLook({ node }: MaintenanceRow): Look {
+function stepLook(state: State, { node }: MaintenanceRow): Look {
   if (node === null) return WARNING
   if (node.step === 'waiting') return QUIET
   if (node.step === 'over' && formatNodeTrouble(node) !== '') return WARNING
   if (node.step === 'over') return node.outcome === 'done' ? GOOD : QUIET
-  return node.step === 'in-hand' || node.step === 'confirming' ? KEY : PLAIN
+  return node.step === 'in-hand' || (node.step === 'confirming' && needsUser(state)) ? KEY : PLAIN
 }
 
 /** The names of the checks that are not good. If a node is off, only the other nodes are checked. */
