@@ -25,7 +25,9 @@ export async function diagnoseConnectionError(error: Error, endpoint: Endpoint, 
     case 'EACCES':
     case 'EPERM':
       return { kind: 'permission-denied', path: address, group: await readSocketGroup(address) }
+    // A plain file gives the first code on Linux, and the second on macOS.
     case 'ECONNREFUSED':
+    case 'ENOTSOCK':
       return { kind: 'refused', address }
     case 'ENOTFOUND':
     case 'EAI_AGAIN':

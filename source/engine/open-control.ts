@@ -89,10 +89,13 @@ function explainConnectionError(path: string, error: unknown): ControlResult<nev
 const formatStartCommand = (path: string): string =>
   `start one with ${formatShellCommand(['swarmtop', 'simulate', '--listen', dirname(path)])}`
 
+const explainEnded = (path: string): string => `The simulation at ${path} has ended; ${formatStartCommand(path)}`
+
 const REASONS: Readonly<Record<string, (path: string) => string>> = {
   ENOENT: path => `No simulation is running: there is no ${path}; ${formatStartCommand(path)}`,
   ENOTDIR: path => `No simulation is running: there is no ${path}`,
-  ECONNREFUSED: path => `The simulation at ${path} has ended; ${formatStartCommand(path)}`,
+  ECONNREFUSED: explainEnded,
+  ENOTSOCK: explainEnded,
   EACCES: path => `Permission denied: ${path} belongs to the user who started the simulation`,
   ABORT_ERR: path => `${path} didn't answer in time`,
 }

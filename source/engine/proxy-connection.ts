@@ -94,4 +94,5 @@ const REASONS: Readonly<Record<string, string>> = {
   ENOTFOUND: 'unknown host',
   EAI_AGAIN: 'unknown host',
   ECONNRESET: 'it closed the connection',
+  EPIPE: 'it closed the connection',
 }

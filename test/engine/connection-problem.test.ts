@@ -3,6 +3,7 @@ import { chmod, chown, readFile, stat, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
+import { diagnoseConnectionError } from '../../source/engine/connection-problem.ts'
 import type { Endpoint } from '../../source/engine/endpoint.ts'
 import { setEnvironment } from '../helpers/process/environment.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
@@ -33,6 +34,12 @@ test('A socket without a server', async context => {
   const path = join(temporaryFolder(context), 'file')
   await writeFile(path, '')
   assert.deepEqual(await ping(context, socketAt(path)), { kind: 'refused', address: path })
+})
+
+test('A plain file, as macOS reports it', async () => {
+  const error = Object.assign(new Error('connect ENOTSOCK /file'), { code: 'ENOTSOCK' })
+  const problem = await diagnoseConnectionError(error, socketAt('/file'), '/_ping')
+  assert.deepEqual(problem, { kind: 'refused', address: '/file' })
 })
 
 test('A socket without permission: the problem names its group', async context => {

@@ -91,7 +91,7 @@ for (const tls of [null, TLS]) {
 
 for (const scheme of ['http', 'socks5']) {
   test(`The problem names a proxy for ${scheme} that closes the connection`, async context => {
-    const server = createServer(socket => socket.on('error', () => {}).resetAndDestroy())
+    const server = createServer(socket => socket.on('error', () => {}).once('data', () => socket.resetAndDestroy()))
     const proxy = (await listen(context, server)).replace('http', scheme)
     const answer = await openForTest(context, { ...engineAt('m1', { HTTPS_PROXY: proxy }), tls: TLS }).ping(
       NEVER_ABORTED,
