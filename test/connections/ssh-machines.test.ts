@@ -11,13 +11,14 @@ import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
 import { findProgram } from '../../source/engine/run-program.ts'
 import { BOOT_ID_FILE } from '../../source/operations/maintenance/node-work.ts'
 import { atEnd } from '../helpers/process/at-end.ts'
+import { needsLinux } from '../helpers/process/needs-linux.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 import { waitFor } from '../helpers/process/wait-for.ts'
 import { putSshOnPath, SSH_ENDPOINT } from '../helpers/servers/fake-ssh.ts'
 import { enginesAt } from '../helpers/start-dashboard.ts'
 
 const ID = `node${process.pid}`
-const options = { skip: process.platform !== 'linux' }
+const options = needsLinux('setsid and /proc, which commands on nodes use')
 
 /** An ssh that runs its command in a folder of this machine, with its own `docker` and `sudo`. */
 function openMachine(t, { hosts = [SSH_ENDPOINT], rules = [], node = {} } = {}) {

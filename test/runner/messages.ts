@@ -7,7 +7,7 @@ export type Message =
   | { readonly kind: 'file-claimed'; readonly file: string }
   | { readonly kind: 'test-began'; readonly name: string }
   | { readonly kind: 'passed'; readonly name: string; readonly durationMs: number }
-  | { readonly kind: 'skipped' }
+  | { readonly kind: 'skipped'; readonly reason: string | null }
   | { readonly kind: 'failed'; readonly test: FailedTest }
   | { readonly kind: 'diagnostic'; readonly text: string }
   | { readonly kind: 'file-ended' }

@@ -25,6 +25,7 @@ export class Output {
   readonly #endedFiles: Duration[] = []
   readonly #passed: Duration[] = []
   readonly #failures: Failure[] = []
+  readonly #skipNotes = new Set<string>()
   #skipped = 0
   #isLineOpen = false
 
@@ -47,7 +48,8 @@ export class Output {
     this.#passed.push([title, durationMs])
   }
 
-  onSkipped(): void {
+  onSkipped(reason: string | null): void {
+    if (reason !== null) this.#skipNotes.add(`Skipped: ${reason}`)
     this.#skipped += 1
   }
 
@@ -73,6 +75,7 @@ export class Output {
       ...this.#failures.map(failure => formatFailure({ ...failure, reason: firstLineOf(failure.reason) }).trimEnd()),
       `Ran ${this.#formatFiles()}.`,
       ...(hasResults ? [] : ['No test ran.']),
+      ...this.#skipNotes,
       ...notes,
       `${this.#passed.length} passed, ${this.#failures.length} failed, ${this.#skipped} skipped`,
     ]

@@ -21,6 +21,6 @@ function sendEvent({ type, data }: TestEvent): void {
   if (type !== 'test:pass' && type !== 'test:fail') return
   const { name, skip, todo, details } = data
   if (type === 'test:fail') sendMessage({ kind: 'failed', test: toFailedTest(data) })
-  else if (skip || todo) sendMessage({ kind: 'skipped' })
+  else if (skip || todo) sendMessage({ kind: 'skipped', reason: typeof skip === 'string' ? skip : null })
   else if (details.type === 'test') sendMessage({ kind: 'passed', name, durationMs: details.duration_ms })
 }

@@ -51,6 +51,12 @@ async function prepareProgram(t: TestContext) {
   }
 }
 
+test('each reason for skipping tests is named once', async t => {
+  const skips = "test('reads', { skip: 'only Linux has /proc' }, () => {})"
+  const { text } = await start(t, [PASSES, skips, skips]).ended
+  assert.match(text, / s\.\nSkipped: only Linux has \/proc\nA note\.\n1 passed, 0 failed, 2 skipped\n$/)
+})
+
 test('the counts are the last line, after the notes', async t => {
   const prints = "test('prints', () => { process.stdout.write('half a line') })"
   const { hasPassed, text } = await start(t, [`${PASSES}; test.skip('is skipped')`, prints]).ended

@@ -144,7 +144,7 @@ class BatchProgress {
         this.#output.onPassed(`${this.file}: ${message.name}`, message.durationMs)
         break
       case 'skipped':
-        this.#output.onSkipped()
+        this.#output.onSkipped(message.reason)
         break
       case 'failed':
         this.#failed.push(message.test)

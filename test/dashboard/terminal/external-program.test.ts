@@ -25,10 +25,10 @@ function open(environment: NodeJS.ProcessEnv): Promise<string | null> {
 
 test('text is opened in a temporary file that only the user can read', async () => {
   const report = join(folder, 'seen')
-  const PAGER = `f() { { stat -c %a "$1"; cat "$1"; echo "$1"; } >${report}; }; f`
+  const PAGER = `f() { { ls -l "$1" | cut -c 1-10; cat "$1"; echo "$1"; } >${report}; }; f`
   assert.equal(await open({ PAGER }), null)
   const [mode, text, path = ''] = (await readFile(report, 'utf8')).split('\n')
-  assert.deepEqual([mode, text], ['600', 'ID: s1'])
+  assert.deepEqual([mode, text], ['-rw-------', 'ID: s1'])
   await assert.rejects(stat(path), { code: 'ENOENT' })
 })
 

@@ -7,11 +7,13 @@ import { fileURLToPath } from 'node:url'
 import { documentedFlag, listFlags } from '../../../source/cli/commands/help/help.ts'
 import { ACTIONS, COMMANDS, MANUAL_PAGE_NAMES } from '../../../source/cli/parser/commands.ts'
 import { SCENARIO_NAMES } from '../../../source/simulator/scenarios/names.ts'
+import { needsLinux } from '../../helpers/process/needs-linux.ts'
 import { findCommand } from '../../real-engines/lab/commands.ts'
 
 const PAGE = fileURLToPath(new URL('../../../dist/swarmtop.1', import.meta.url))
 
-const skip = findCommand('man') === null && process.env.SWARMTOP_LAB !== 'required' && 'there is no man here'
+const lacksMan = findCommand('man') === null && process.env.SWARMTOP_LAB !== 'required'
+const skip = lacksMan ? 'there is no man here' : needsLinux('a man with --warnings and -l').skip
 
 test('man shows every command, action, option, scenario and page, without a warning', { skip }, () => {
   const lines = readPage()

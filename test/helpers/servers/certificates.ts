@@ -5,7 +5,9 @@ import { join } from 'node:path'
 
 type Certificate = { readonly cert: string; readonly key: string }
 
-const NEW_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes']
+/** Without `named_curve`, the LibreSSL of macOS writes the parameters of the curve, which Node refuses. */
+const CURVE = ['-pkeyopt', 'ec_paramgen_curve:P-256', '-pkeyopt', 'ec_param_enc:named_curve']
+const NEW_KEY = ['-newkey', 'ec', ...CURVE, '-nodes']
 
 /**
  * Creates a certificate authority with openssl. `sign` creates a certificate for names such as `IP:127.0.0.1`. No files

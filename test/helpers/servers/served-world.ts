@@ -51,7 +51,10 @@ export function callSocket(
   })
 }
 
-/** Writes these bytes, and returns everything that the server sends until it closes the connection. */
+/**
+ * Writes these bytes, and returns everything that the server sends until it closes the connection. Write little more than
+ * the server reads: a failed write can close the socket before the answer is read.
+ */
 export function writeRaw(socketPath: string, bytes: string | Buffer): Promise<string> {
   return new Promise(resolve => {
     const socket = connect(socketPath, () => socket.write(bytes))

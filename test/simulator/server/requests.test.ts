@@ -8,6 +8,7 @@ import fc from 'fast-check'
 import type { InjectedFault } from '../../../source/simulator/machines.ts'
 import type { Simulator } from '../../../source/simulator/simulator.ts'
 import type { Reply } from '../../../source/simulator/state/call.ts'
+import { needsLinux } from '../../helpers/process/needs-linux.ts'
 import { seeded } from '../../helpers/properties.ts'
 import { callSocket, servedWorld, writeRaw } from '../../helpers/servers/served-world.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
@@ -26,7 +27,7 @@ test('invalid HTTP is refused, and the next request is answered', async context 
   for (const bytes of [...nonsense.slice(1), randomBytes(4096)]) {
     assert.match(await writeRaw(pathOf('node1'), bytes), /^HTTP\/1\.1 400 /)
   }
-  const endless = `GET /?${'x'.repeat(2 * MIB)} HTTP/1.1\r\nHost: x\r\n\r\n`
+  const endless = `GET /?${'x'.repeat(MIB)} HTTP/1.1\r\nHost: x\r\n\r\n`
   assert.match(await writeRaw(pathOf('node1'), endless), /^HTTP\/1\.1 431 /)
   assert.equal((await callSocket(pathOf('node1'), 'GET', '/_ping')).body, 'OK')
 })
@@ -35,7 +36,7 @@ test('a body that is too large is refused in JSON and closes the connection, eve
   const { pathOf, control } = await servedWorld(context)
   const head = 'POST /services/create HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n'
   const withLength = `${head}Content-Length: ${100 * MIB}\r\n\r\n{`
-  const chunked = `${head}Transfer-Encoding: chunked\r\n\r\n${(5 * MIB).toString(16)}\r\n${'x'.repeat(5 * MIB)}\r\n`
+  const chunked = `${head}Transfer-Encoding: chunked\r\n\r\n${(5 * MIB).toString(16)}\r\n${'x'.repeat(4 * MIB + 1)}`
   for (const path of [pathOf('node1'), control]) {
     for (const bytes of [withLength, chunked]) {
       const answer = await writeRaw(path, bytes)
@@ -74,7 +75,9 @@ test('the connection of a client that does not read its stream is closed', async
   socket.destroy()
 })
 
-test('hundreds of simultaneous clients all get an answer', async context => {
+const withLongQueue = needsLinux('a queue for more than 128 new connections')
+
+test('hundreds of simultaneous clients all get an answer', withLongQueue, async context => {
   const { pathOf } = await servedWorld(context)
   const answers = await Promise.all(Array.from({ length: 400 }, () => callSocket(pathOf('node1'), 'GET', '/nodes')))
   assert.deepEqual(new Set(answers.map(({ status }) => status)), new Set([200]))

@@ -33,7 +33,8 @@ test('a simulation has one socket per machine, for its owner only, and removes t
 test('the error names a directory that cannot be created, and a long path creates nothing', async context => {
   const directory = temporaryFolder(context)
   await writeFile(join(directory, 'file'), '')
-  await assert.rejects(serveQuietDay('/proc/nobody/makes/this'), /^Error: Can't create .*: ENOENT/)
+  // macOS has no /proc, and its root folder is read-only.
+  await assert.rejects(serveQuietDay('/proc/nobody/makes/this'), /^Error: Can't create .*: (ENOENT|EROFS)/)
   await assert.rejects(serveQuietDay(join(directory, 'file')), /is not a folder/)
   await assert.rejects(serveQuietDay(join(directory, 'file', 'below')), /is not a folder/)
   await assert.rejects(serveQuietDay(join(directory, 'a'.repeat(100))), /longer than 10[37] bytes/)
