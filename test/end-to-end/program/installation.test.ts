@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
-import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { copyFileSync, existsSync, readdirSync, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, type TestContext, test } from 'node:test'
@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import packageJson from '../../../package.json' with { type: 'json' }
 import { simulate } from '../../helpers/built-program.ts'
+import { copyRepository } from '../../helpers/copy-repository.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { openTerminal, type Terminal } from '../../helpers/terminal/terminal.ts'
@@ -28,7 +29,6 @@ describe('a user starts swarmtop', { skip }, () => {
   before(async () => {
     await copyRepository(clone)
     const manifest = readFileSync(join(clone, 'package.json'), 'utf8')
-    symlinkSync(join(ROOT, 'node_modules'), join(clone, 'node_modules'))
     await run('npm', ['pack', '--pack-destination', folder], { cwd: clone })
     assert.equal(readFileSync(join(clone, 'package.json'), 'utf8'), manifest)
   })
@@ -90,18 +90,6 @@ test('a Node version that is too old prints a command that works', { skip }, asy
   assert.match(command, /^npx /)
   assert.equal((await run('sh', ['-c', command], user)).stdout, `${packageJson.version}\n`)
 })
-
-/** The files of the working tree, without tests, as a git repository of one commit. */
-async function copyRepository(folder: string): Promise<void> {
-  const list = ['ls-files', '--cached', '--others', '--exclude-standard', '--', ':!test']
-  const { stdout } = await run('git', list, { cwd: ROOT })
-  const files = stdout.split('\n').filter(file => file !== '' && existsSync(join(ROOT, file)))
-  for (const file of files) cpSync(join(ROOT, file), join(folder, file))
-  const git = (...args: readonly string[]) => run('git', args, { cwd: folder })
-  await git('init', '--quiet')
-  await git('add', '.')
-  await git('-c', 'user.name=test', '-c', 'user.email=test', 'commit', '--quiet', '--message', 'All files')
-}
 
 type User = { readonly cwd: string; readonly env: Readonly<Record<string, string>> }
 
