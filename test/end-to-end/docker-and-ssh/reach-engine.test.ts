@@ -438,7 +438,7 @@ const ENTER_NETWORK = `
   printf '%s\\n' '127.0.0.1 localhost' '::1 localhost' '10.77.0.1 engine.test' '10.77.0.2 proxy.test' > /run/hosts
   mount --bind /run/hosts /etc/hosts
   : > /run/resolv.conf
-  mount --bind /run/resolv.conf /etc/resolv.conf
+  [ ! -e /etc/resolv.conf ] || mount --bind /run/resolv.conf /etc/resolv.conf
   exec "$@"`
 
 /** Starts a client with the setting of each row, one after the other: requests do not say which client sent them. */

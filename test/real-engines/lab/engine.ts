@@ -38,10 +38,10 @@ exec nice -n -10 dockerd --config-file "$directory/daemon.json" --data-root "$di
 
 /**
  * crun runs the containers where it is installed: it takes a third less processor time for one than runc.
- * Debian 12's crun refuses the OCI version of the fetched engine.
+ * The crun of Debian 12 and Ubuntu 24.04 refuses the OCI version of newer engines than 20.10.
  */
 function daemonSettings({ hasContainerdStore = false }: LabRecord): object {
-  const path = usesFetchedEngine() ? null : findCommand('crun')
+  const path = readLabVersion().startsWith('20.') ? findCommand('crun') : null
   return {
     'insecure-registries': [REGISTRY_ADDRESS],
     features: { 'containerd-snapshotter': hasContainerdStore },
