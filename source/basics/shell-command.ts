@@ -71,7 +71,8 @@ const escapeForShell = (text: string): string =>
     .replaceAll('\0', '␀')
     .replace(/[^ -~]|['\\!]/gu, character => ESCAPES[character] ?? escapeBytes(character))
 
-const ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\t': '\\t', '\\': '\\\\', "'": "\\'" }
+/** Without `\'`: the history of bash 3.2 takes it for the closing quote, and then expands a `!` in a later word. */
+const ESCAPES: Readonly<Record<string, string>> = { '\n': '\\n', '\t': '\\t', '\\': '\\\\' }
 
 const escapeBytes = (character: string): string =>
   Array.from(new TextEncoder().encode(character), byte => `\\x${byte.toString(16).padStart(2, '0')}`).join('')

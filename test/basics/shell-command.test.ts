@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { convertCommandToAscii, foldScript, wrapCommand } from '../../source/basics/shell-command.ts'
+import { convertCommandToAscii, foldScript, quoteForShell, wrapCommand } from '../../source/basics/shell-command.ts'
 
 const wrap = (command: string, width: number, breaksWords = true) =>
   wrapCommand(command, { width, cellsOf: text => text.length, breaksWords })
@@ -36,6 +36,10 @@ for (const [name, rows, expected] of CASES) {
 
 test('converts a command to ASCII', () => {
   assert.equal(convertCommandToAscii("docker stack rm 'a é'"), "docker stack rm 'a '$'\\xc3\\xa9'")
+})
+
+test('a quote between escapes is written as a byte, which the bash 3.2 of macOS also understands', () => {
+  assert.equal(quoteForShell("a'\n"), String.raw`$'a\x27\n'`)
 })
 
 const SCRIPTS: readonly (readonly [name: string, script: string, folded: string])[] = [
