@@ -13,7 +13,9 @@ export async function runInPage(page: { readonly script: string; readonly given:
   try {
     const file = join(directory, 'page.html')
     await writeFile(file, pageOf(page))
-    return readAnswer(await run('chromium', [...OPTIONS, `--user-data-dir=${directory}`, pathToFileURL(file).href]))
+    const command = ['chromium', ...OPTIONS, `--user-data-dir=${directory}`, pathToFileURL(file).href]
+    // Chromium also writes to its home folder.
+    return readAnswer(await run('env', [`HOME=${directory}`, ...command]))
   } finally {
     await rm(directory, { recursive: true, force: true, maxRetries: 5 })
   }
