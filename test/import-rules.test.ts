@@ -151,6 +151,7 @@ const BELONGS_TO: Readonly<Record<string, string>> = {
     'engine files simulator/server simulator/scenarios/built-in recording planning/sandbox connections dashboard/features/history dashboard/runtime dashboard/terminal report demo cli build',
   'node:child_process': 'engine connections cli dashboard/terminal',
   yaml: 'files',
+  marked: 'cli/commands/manual',
   '@xterm/headless': 'demo',
 }
 
@@ -288,7 +289,7 @@ test('--version, --help and status load no screen', () => {
 
 /** Modules that are loaded only when they are needed. */
 const HEAVY =
-  /^(yaml|zod|diff|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|report|demo|dashboard\/features\/history\/(recorder|replay))\/|^dashboard\/components\/chart\/blessed/
+  /^(yaml|zod|diff|marked|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|report|demo|dashboard\/features\/history\/(recorder|replay))\/|^dashboard\/components\/chart\/blessed/
 
 /** The names of the scenarios, for the help, and the code that starts the workers of plans. */
 const LIGHT: ReadonlySet<string> = new Set([

@@ -49,7 +49,7 @@ export function formatManPage({ version, description }: Package, date: Date): st
       row.example === undefined ? [] : [item(bold(row.example), summarizeCommand(row))],
     ),
     '.SH "SEE ALSO"',
-    formatText('swarmtop manual PAGE prints one of these pages:'),
+    formatText('swarmtop manual PAGE shows one of these pages:'),
     ...Object.entries(MANUAL_PAGES).map(([name, line]) => item(bold(name), line)),
     '',
   ].join('\n')
@@ -72,7 +72,7 @@ const VARIABLES = [
   ['HTTP_PROXY HTTPS_PROXY NO_PROXY', 'proxies for tcp://'],
   ['NO_COLOR', 'no colours, if it is not empty'],
   ['LC_ALL LC_CTYPE LANG', 'ASCII only, if the locale is not UTF-8'],
-  ['PAGER VISUAL EDITOR', 'programs that show an object in full'],
+  ['PAGER VISUAL EDITOR', 'programs that show an object in full; PAGER also shows the manual'],
   ['XDG_CONFIG_HOME XDG_STATE_HOME XDG_CACHE_HOME', 'folders to use instead of ~/.config, ~/.local/state and ~/.cache'],
 ] as const
 

@@ -1,5 +1,5 @@
 import packageJson from '../../package.json' with { type: 'json' }
-import { EXIT_INPUT, EXIT_OK, EXIT_USAGE } from '../basics/exit-codes.ts'
+import { EXIT_OK, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { exitAfterResult, exitOnSignals } from '../process/exit-process.ts'
 import { failCommand } from '../process/messages.ts'
 import { exitOnCrash } from '../process/report-crash.ts'
@@ -26,11 +26,10 @@ async function runCommand(command: ParsedCommand, start: Start): Promise<number>
       const { formatHelp } = await import('./commands/help/help.ts')
       return printResult(`${formatHelp(command.command)}\n`)
     }
-    case 'manual': {
-      const { readManual } = await import('./commands/help/manual.ts')
-      const { ok, text } = await readManual(command.page)
-      return ok ? printResult(text) : failCommand(text, EXIT_INPUT)
-    }
+    case 'manual':
+    case 'manual-list':
+    case 'manual-search':
+      return (await import('./commands/manual/run-manual.ts')).runManual(command)
     case 'version':
       return printResult(`${packageJson.version}\n`)
     case 'completion':

@@ -55,12 +55,12 @@ function parseArguments(arguments_: readonly string[], environment: NodeJS.Proce
   const command = isCommand(word) ? word : null
   if (flags.help) return { kind: 'help', command }
   if (flags.version || command === 'version') return { kind: 'version' }
-  if (command === 'help') return readHelp(operands[0])
+  if (command === 'help') return readHelp(flags, operands, environment)
   if (command === null && word !== undefined) throw new UsageError(explainUnknown(word, COMMAND_NAMES))
   if (command === 'plan' && (operands.length > 0 || !planned[0])) throw new UsageError(PLAN_USAGE)
   if (command !== null) checkOperands(command, operands)
   if (command === 'completion') return readCompletion(operands)
-  if (command === 'manual') return readManualPage(operands[0])
+  if (command === 'manual') return readManual(flags, operands, environment)
   refuseMisplaced(flags, command ?? 'dashboard')
   refuseEmpty(parsed)
   switch (command) {
@@ -158,21 +158,21 @@ function separateScenario(arguments_: readonly string[]): readonly string[] {
   )
 }
 
-function readHelp(command: string | undefined): ParsedCommand {
+function readHelp(flags: Flags, [command]: readonly string[], environment: NodeJS.ProcessEnv): ParsedCommand {
   if (command === undefined) return { kind: 'help', command: null }
   if (command === 'dashboard' || isCommand(command)) return { kind: 'help', command }
-  const page = findManualPage(command)
-  if (page !== undefined) return { kind: 'manual', page }
+  if (findManualPage(command) !== undefined) return readManual(flags, [command], environment)
   throw new UsageError(explainUnknown(command, ['dashboard', ...COMMAND_NAMES, ...MANUAL_PAGE_NAMES]))
 }
 
-function readManualPage(name: string | undefined): ParsedCommand {
-  if (name === undefined) return { kind: 'manual', page: null }
+function readManual(flags: Flags, operands: readonly string[], environment: NodeJS.ProcessEnv): ParsedCommand {
+  const words = operands.join(' ').match(/\S+/g)
+  if (words === null) return { kind: 'manual-list' }
+  const [name = '', anchor] = words[0].toLowerCase().split('/')
   const command: CommandRow | null = isCommand(name) ? COMMANDS[name] : null
   const page = command?.page ?? findManualPage(name)
-  if (page !== undefined) return { kind: 'manual', page }
-  const hint = suggestWord(name, MANUAL_PAGE_NAMES, 'swarmtop manual lists the pages')
-  throw new UsageError(`The manual has no page "${name}": ${hint}`)
+  if (page === undefined || words.length > 1) return { kind: 'manual-search', words }
+  return { kind: 'manual', page, anchor: anchor || null, ...readAppearance(flags, environment) }
 }
 
 /** Pages link to each other by their file names, so `plan.md` counts too. */
@@ -300,6 +300,12 @@ function readOptions(flags: Flags, environment: NodeJS.ProcessEnv): GivenOptions
     }),
     intervalMs: readDuration('--interval', flags.interval, { defaultMs: null, minMs: 100, maxMs: HOUR_MS }),
     isReadOnly: flags.readOnly === true,
+    ...readAppearance(flags, environment),
+  }
+}
+
+function readAppearance(flags: Flags, environment: NodeJS.ProcessEnv): Pick<GivenOptions, 'isAscii' | 'hasColour'> {
+  return {
     isAscii: flags.ascii === true,
     hasColour: flags.color !== false && (environment.NO_COLOR ?? '') === '',
   }

@@ -276,8 +276,13 @@ export const COMMANDS = {
     page: 'install',
   },
   manual: {
-    forms: [{ usage: '[PAGE]', help: 'print a page of the manual, or list the pages' }],
-    operands: [{ suggestions: { words: MANUAL_PAGE_NAMES } }],
+    forms: [
+      { usage: '[PAGE]', help: 'show a page in $PAGER, or list the pages; a pipe gets Markdown' },
+      { usage: 'WORD...', help: 'list the sections that contain all these words' },
+      { usage: 'PAGE/SECTION', help: 'show one section from that list' },
+    ],
+    summary: 'read or search the manual',
+    operands: [{ suggestions: { words: MANUAL_PAGE_NAMES }, isRepeatable: true }],
     example: 'swarmtop manual troubleshooting',
   },
   help: {

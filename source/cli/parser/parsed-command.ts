@@ -69,7 +69,16 @@ export type ParsedCommand =
   /** `command`: null for the help about all commands. */
   | { readonly kind: 'help'; readonly command: FlagCommand | null }
   /** `page`: null for the list of pages. */
-  | { readonly kind: 'manual'; readonly page: ManualPage | null }
+  /** `anchor`: a section, or null for the whole page. */
+  | {
+      readonly kind: 'manual'
+      readonly page: ManualPage
+      readonly anchor: string | null
+      readonly isAscii: boolean
+      readonly hasColour: boolean
+    }
+  | { readonly kind: 'manual-list' }
+  | { readonly kind: 'manual-search'; readonly words: readonly string[] }
   | { readonly kind: 'version' }
   | { readonly kind: 'completion'; readonly shell: CompletionShell }
   /** Prints the names of the docker contexts, for the completion scripts. */

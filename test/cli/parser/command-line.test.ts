@@ -314,7 +314,6 @@ const findOptions = (lines: readonly string[]) =>
 
 test('a page of the manual is found by its name, its title, its file or its command', () => {
   const table = [
-    ['manual', null],
     ['manual troubleshooting', 'troubleshooting'],
     ['manual maintenance', 'maintenance'],
     ['manual configuration', 'keys'],
@@ -322,9 +321,22 @@ test('a page of the manual is found by its name, its title, its file or its comm
     ['manual watch', 'scripts'],
     ['help security', 'security'],
   ] as const
-  for (const [line, page] of table) assert.deepEqual(read(line), { kind: 'manual', page }, line)
-  assert.equal(usageErrorOf('manual plans'), 'The manual has no page "plans": did you mean plan?')
-  assert.equal(usageErrorOf('manual version'), 'The manual has no page "version": swarmtop manual lists the pages')
+  for (const [line, page] of table)
+    assert.deepEqual(read(line), { kind: 'manual', page, anchor: null, isAscii: false, hasColour: true }, line)
+})
+
+test('manual lists the pages, opens a section, or searches for other words', () => {
+  const table = [
+    ['manual', { kind: 'manual-list' }],
+    [
+      'manual plan/Limits --ascii --no-color',
+      { kind: 'manual', page: 'plan', anchor: 'limits', isAscii: true, hasColour: false },
+    ],
+    ['manual drain', { kind: 'manual-search', words: ['drain'] }],
+    ['manual plan drift', { kind: 'manual-search', words: ['plan', 'drift'] }],
+    ['manual 4789/udp', { kind: 'manual-search', words: ['4789/udp'] }],
+  ] as const
+  for (const [line, command] of table) assert.deepEqual(read(line), command, line)
 })
 
 test('the help of a command has only its options and exit codes', () => {
