@@ -7,7 +7,7 @@ const [KIB, MIB] = [2 ** 10, 2 ** 20]
 
 /**
  * The limits on everything that engines and child processes send. They only stop faults, and are far above what real
- * swarms need. media/docs/security.md names those that a user can meet.
+ * swarms need. media/docs/reference.md names those that a user can meet.
  */
 export const LIMITS = {
   /** The body of one answer. Its time starts with the headers. `findAnswerLimit` has the paths of each kind. */

@@ -55,6 +55,7 @@ export type CompletionShell = (typeof COMPLETION_SHELLS)[number]
 
 /** The files of media/docs/, in the order of reading. */
 export const MANUAL_PAGES = {
+  'how-to': 'twenty everyday jobs, each in one line',
   install: 'install, connect to a swarm, reach its nodes',
   tutorial: 'ten minutes on the simulator',
   screens: 'slots, quorum, problems, logs, CPU and memory',
@@ -66,9 +67,10 @@ export const MANUAL_PAGES = {
   recording: 'record, replay and report; make a GIF',
   plan: 'preview a deploy, detect drift',
   'what-if': 'see what the loss of a node or a zone would do',
-  scripts: 'status, its JSON, and alerts',
+  scripts: 'status, its exit codes, and alerts',
   simulator: 'scenarios, and the docker CLI on a simulated swarm',
-  security: 'read-only access, masking, files and limits',
+  security: 'read-only access, masking, secrets',
+  reference: 'names, JSON fields, file formats and limits',
   figures: 'speed, memory and file sizes',
   development: 'tests, packages and publishing',
 } as const

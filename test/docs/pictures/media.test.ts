@@ -6,6 +6,7 @@ import { dockerClis } from '../../helpers/docker-cli/docker-clis.ts'
 import { readText } from '../../helpers/project-files.ts'
 import { IS_WHOLE_SWEEP } from '../../helpers/sweeps.ts'
 import { INCIDENT, recordIncident } from './incident.ts'
+import { OVERVIEW_PICTURE, renderOverviewPicture } from './overview-picture.ts'
 import { PLAN_PICTURE, renderPlanPicture } from './plan-picture.ts'
 import { DEMOS, renderMedia, TAPES } from './tapes.ts'
 
@@ -22,7 +23,7 @@ const isSwept = (tape: string) =>
   IS_WHOLE_SWEEP || !STORED_TAPES.has(tape) || readText('readme.md').includes(`demos/${basename(tape, 'tape')}`)
 
 describe('media', () => {
-  const written = new Set([PLAN_PICTURE])
+  const written = new Set([OVERVIEW_PICTURE, PLAN_PICTURE])
 
   test(`${INCIDENT} is what is recorded`, async () => {
     const recorded = await recordIncident()
@@ -39,6 +40,11 @@ describe('media', () => {
       }
     })
   }
+
+  test(`${OVERVIEW_PICTURE} shows the overview`, async () => {
+    const isCurrent = readFileSync(join(DEMOS, OVERVIEW_PICTURE)).equals(await renderOverviewPicture())
+    assert.ok(isCurrent, `${OVERVIEW_PICTURE} is stale: npm run media renews it`)
+  })
 
   test(`${PLAN_PICTURE} shows the output of its command`, { skip: dockerClis().length === 0 }, async () => {
     const isCurrent = readFileSync(join(DEMOS, PLAN_PICTURE)).equals(await renderPlanPicture())

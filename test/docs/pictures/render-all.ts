@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { INCIDENT, recordIncident } from './incident.ts'
+import { OVERVIEW_PICTURE, renderOverviewPicture } from './overview-picture.ts'
 import { PLAN_PICTURE, renderPlanPicture } from './plan-picture.ts'
 import { DEMOS, renderMedia, TAPES } from './tapes.ts'
 
@@ -8,6 +9,7 @@ process.chdir(DEMOS)
 const startedAt = performance.now()
 write(INCIDENT, await recordIncident())
 for (const tape of TAPES) for (const { file, bytes } of await renderMedia(tape)) write(file, bytes)
+write(OVERVIEW_PICTURE, await renderOverviewPicture())
 write(PLAN_PICTURE, await renderPlanPicture())
 console.log(`${((performance.now() - startedAt) / 1000).toFixed(1)} s`)
 

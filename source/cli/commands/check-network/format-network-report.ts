@@ -71,7 +71,7 @@ function listPartLines(part: CheckPart, result: PartResult | undefined): readonl
   ]
 }
 
-/** Scripts depend on these fields. media/docs/networks.md describes them. */
+/** Scripts depend on these fields. media/docs/reference.md describes them. */
 export function toNetworkJson({ scope, parts, verdict, faults, rows }: NetworkReport): object {
   return {
     result: verdict,

@@ -5,7 +5,7 @@ import { maskTextStrictly } from '../../../swarm/masking/mask-text.ts'
 import type { StatusSource } from '../../../swarm/status-report.ts'
 import type { AlertSeverity, ProblemChange } from './follow-problems.ts'
 
-/** The input of the user's command. Its names are documented in media/docs/scripts.md and do not change. */
+/** The input of the user's command. Its names are documented in media/docs/reference.md and do not change. */
 export type Alert = {
   readonly event: ProblemChange['event']
   /** The same in all messages about one problem, also after a restart of swarmtop. */
