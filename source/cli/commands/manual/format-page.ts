@@ -82,11 +82,13 @@ function formatInline(tokens: readonly Token[], look: Look, terminal: Terminal):
   })
 }
 
-/** Names the page, file or web address of a link, unless its text does. Empty for a link within the page. */
+const PAGE_LINK = /^[\w-]+\.md(?:#|$)/
+
+/** Names the section, file or web address of a link, unless its text does. Empty for a link within the page. */
 function formatLinkTarget({ href, text }: Tokens.Link): string {
-  const page = /^([\w-]+)\.md(?:#|$)/.exec(href)?.[1]
-  if (href.startsWith('#') || href === text || page === text.toLowerCase()) return ''
-  return page === undefined ? ` (${href})` : ` [${page}]`
+  const address = PAGE_LINK.test(href) ? href.replace('.md', '').replace('#', '/') : null
+  if (href.startsWith('#') || href === text || address === text.toLowerCase()) return ''
+  return address === null ? ` (${href})` : ` [${address}]`
 }
 
 /** The symbols of the dashboard that pages explain. */

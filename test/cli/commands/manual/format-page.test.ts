@@ -13,7 +13,8 @@ test('syntax is hidden, but keys and the targets of links remain', () => {
   const table = [
     ['# Title\n## Part', 'Title\n━━━━━\n\nPart\n────'],
     ['Press `d`\n**twice**, a \\* <b> & "c"', 'Press `d` twice, a * <b> & "c"'],
-    ['[masking](security.md#masking)', 'masking [security]'],
+    ['[masking](security.md#masking)', 'masking [security/masking]'],
+    ['[alerts](scripts.md)', 'alerts [scripts]'],
     ['[Security](security.md), [below](#files)', 'Security, below'],
     ['[VHS](https://example.com/vhs.md)', 'VHS (https://example.com/vhs.md)'],
     ['<https://example.com>', 'https://example.com'],
