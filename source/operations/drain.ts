@@ -162,7 +162,7 @@ function explainMembers(members: readonly QuorumMember[], { quorum }: Cluster): 
         sideNote(
           'leader-change',
           { id, name },
-          `${name} is the leader: if you switch it off, the swarm has no leader for 10 to 20 s`,
+          `${name} is the leader: if you switch it off, an election usually takes 10 to 20 s`,
         ),
       ),
   ]

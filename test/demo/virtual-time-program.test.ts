@@ -8,9 +8,9 @@ test('virtual time passes while a plan waits for an answer of the engine', async
   await pass(5000)
   proxy.meet(on(/secrets/, late(300)))
   await press('3', 'f')
-  assert.match(screen(), /working out/i)
+  assert.match(screen(), /calculating/i)
   await pass(1000)
-  assert.doesNotMatch(screen(), /working out/i)
+  assert.doesNotMatch(screen(), /calculating/i)
 })
 
 test('virtual time passes while the lookup of an image waits for an answer of the engine', async t => {

@@ -158,7 +158,7 @@ test('If the object cannot be read, nothing is changed and the refusal says so',
   })
   const answer = await openForTest(context, endpoint).performOperation(DRAIN, NEVER_ABORTED)
   const text =
-    'The swarm has no leader; an election can take 90 s; if it fails, start or unlock managers until more than half are up (nothing was changed)'
+    'The swarm has no leader; elections take up to 90 s; if it fails, start or unlock managers until more than half are up (nothing was changed)'
   assert.equal(refusalIn(answer), text)
   assert.deepEqual(requests, ['GET /nodes/n1'])
 })

@@ -172,7 +172,7 @@ describe('the question about a manager shows how many managers are left if it is
         'No service has a task on this node',
         'm1 stays a manager',
         'If you switch it off: 2 of 3 managers reachable, majority 2, can lose 0',
-        'm1 is the leader: if you switch it off, the swarm has no leader for 10 to 20 s',
+        'm1 is the leader: if you switch it off, an election usually takes 10 to 20 s',
         'You are connected to m1: if you switch it off, you need another manager',
         containersOn('m1'),
         'Enter: no',

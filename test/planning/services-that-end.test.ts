@@ -93,7 +93,7 @@ test('a docker CLI that waits for a migration can go on, and the plan advises --
     assert.equal((call('GET', '/services/migrate').value as ApiService).UpdateStatus?.State, 'completed')
   })
   assert.equal(judgePlan(plan), 'changes')
-  assert.match(printPlan(plan), /add --detach.*1 task started on .*Presumed to complete: migrate/s)
+  assert.match(printPlan(plan), /add --detach.*1 task started on .*Assumed to complete: migrate/s)
 })
 
 describe('the failure action rollback', () => {

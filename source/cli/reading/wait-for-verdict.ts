@@ -127,7 +127,7 @@ function formatWait(reason: WaitReason, name: string, waitMs: number): string {
 export function explainMissingReading(link: ConnectionStatus): string {
   if (link.kind !== 'no-leader') return 'no complete answer in time; check the engine and the connection to it'
   return link.phase === 'election'
-    ? 'the swarm has no leader yet; an election can take 90 s, so try again'
+    ? 'the swarm has no leader yet; elections take up to 90 s, so try again'
     : 'the swarm has lost its quorum; start or reconnect its other managers'
 }
 

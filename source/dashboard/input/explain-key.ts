@@ -27,7 +27,7 @@ export function addOtherMeaning(state: State, key: string, action: Action): Stat
 export function formatNoEffect(
   state: State,
   key: string,
-  advice = keyHint(state, 'help', help => `${help} lists the keys.`),
+  advice = keyHint(state, 'help', help => `${help} opens the menu.`),
 ): string {
   if (isNonLatinKey(key) && !state.settings.bindings.some(({ keys }) => keys.includes(key))) return LAYOUT_NOTICE
   return `${formatKey(key)} does nothing here${advice && `. ${advice}`}`

@@ -29,7 +29,7 @@ import { openOrFold } from './move-in-panel.ts'
 export function onClicked(before: State, target: MouseTarget | null, button: 'left' | 'right'): Step {
   if (isTerminalTooSmall(before.ui.size) || before.ui.nodeCall !== null) return stay(before)
   if (before.swarm.operations.question !== null)
-    return stay(notify(before, 'info', "The mouse can't answer questions. Esc cancels."))
+    return stay(notify(before, 'info', 'Use the keyboard to confirm. Esc cancels.'))
   const state = withNavigation(storeSelections(before), { notice: null })
   const isCovered = isScreenCovered(state)
   if (isCovered) return button === 'right' ? pressKey(state, 'esc') : stay(state)

@@ -134,7 +134,7 @@ function formatTasks(
     ...(count === 0 ? [] : replaced),
     formatStarted(slots, 'task', parallelism === null ? ' added' : ' started'),
     formatStopped(slots),
-    unplaced === 0 ? '' : `${formatCount(unplaced, 'task')} without a place`,
+    unplaced === 0 ? '' : `${formatCount(unplaced, 'task')} can't be scheduled`,
     count < 2 || parallelism === null ? '' : parallelism === 0 ? 'all at once' : `${parallelism} at a time`,
     count === 0 || duration === A_MOMENT ? '' : `about ${duration}`,
     count === 0 || lowestRunning === 0 ? '' : `at least ${lowestRunning} running`,

@@ -147,7 +147,7 @@ export const findQuorumObstacle = (
 function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']): readonly NodeCheck[] {
   const isDrained = !isOnlyNode(entry, cluster)
   if (plan === 'awaited' && isDrained)
-    return [{ kind: 'room', verdict: 'waits', text: 'Still working out the effects…' }]
+    return [{ kind: 'room', verdict: 'waits', text: 'Still calculating the effects…' }]
   const drainPlan = plan === 'awaited' || !isDrained ? null : plan
   const change = { kind: isDrained ? 'drain' : 'restart-engine', nodeId: entry.node.id, name: entry.name } as const
   // Earlier drains may bring any number of a service's tasks to this node, so all of them count.

@@ -57,7 +57,7 @@ export function parseUpdateArguments(text: string): Parsed<UpdateArguments> {
 }
 
 /** The word may be a part of a password, so the message does not repeat it. */
-const STRAY_WORD = 'Each value needs its flag, and quotes if it has blanks'
+const STRAY_WORD = 'Each value needs its flag, and quotes if it has spaces'
 
 /** `docker service update` has only these short options. A word such as `-Dfoo=bar` belongs to the value before it. */
 const NEXT_OPTION = /^(?:--|-[dqtuw])/

@@ -47,25 +47,25 @@ export function listUnknowns(
     ...settings.map(
       (setting): Unknown => [
         writes.filter(({ uncompared }) => uncompared.includes(setting)).map(({ name }) => name),
-        list => `A setting that the recording lacks: ${setting}. Presumed unchanged: ${list}`,
+        list => `A setting that the recording lacks: ${setting}. Assumed unchanged: ${list}`,
       ],
     ),
-    [images, list => `Whether an image exists and starts. Presumed to start: ${list}`],
-    [presumedFixed, list => `Whether the change ends a failure. Presumed fixed: ${list}`],
+    [images, list => `Whether an image exists and starts. Assumed to start: ${list}`],
+    [presumedFixed, list => `Whether the change ends a failure. Assumed fixed: ${list}`],
     [secrets.map(({ name }) => name), list => `A secret's content. Swarm refuses the command if it differs: ${list}`],
     [configs.map(({ name }) => name), list => `A config's content. Swarm refuses the command if it differs: ${list}`],
-    [paths.map(({ Source = '' }) => Source), list => `Whether the nodes have a path. Presumed to exist: ${list}`],
+    [paths.map(({ Source = '' }) => Source), list => `Whether the nodes have a path. Assumed to exist: ${list}`],
     [
       newPorts.flatMap(({ PublishedPort }) => (PublishedPort === undefined ? [] : String(PublishedPort))),
-      list => `Whether other programs on the nodes use a port. Presumed free: ${list}`,
+      list => `Whether other programs on the nodes use a port. Assumed free: ${list}`,
     ],
     [
       started.flatMap(({ after }) => (after?.job == null ? [] : (after.spec.Name ?? ''))),
-      list => `How long a job runs and how it ends. Presumed to complete: ${list}`,
+      list => `How long a job runs and how it ends. Assumed to complete: ${list}`,
     ],
     [
       started.flatMap(({ id, after }) => (endsByItself(findKindInCopy(swarm, id)) ? (after?.spec.Name ?? '') : [])),
-      list => `How long a run takes and how it ends. Presumed to complete: ${list}`,
+      list => `How long a run takes and how it ends. Assumed to complete: ${list}`,
     ],
     [
       isSampled ? [] : started.flatMap(({ after }) => (after?.spec.Mode?.Global ? [] : (after?.spec.Name ?? []))),

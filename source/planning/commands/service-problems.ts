@@ -92,7 +92,7 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
   switch (risk.kind) {
     case 'pending': {
       const reason = context.explainUnplaced(id) ?? pendingTasks[0]?.reason
-      const text = `${formatCount(pendingTasks.length, 'task')} without a place: ${reason}`
+      const text = `${formatCount(pendingTasks.length, 'task')} can't be scheduled: ${reason}`
       return waitsAsBefore(effects, context.cluster) ? existing('unplaced', text) : error('unplaced', text)
     }
     case 'missing-object':
@@ -133,7 +133,7 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
     case 'shared-writes':
       return warning('data', clause)
     case 'runs-again':
-      return effects.after?.job == null ? null : warning('job', 'the job runs again from the start')
+      return effects.after?.job == null ? null : warning('job', 'the job will run again from the start')
     case 'loses-settings':
       return warning(risk.weight === 'danger' ? 'engine' : 'update', clause)
     default:

@@ -67,7 +67,7 @@ export function explainTaskState(task: Task, context: TaskContext): StateExplana
     case 'ready':
       return task.desired === 'ready'
         ? {
-            meaning: 'Its container is created and waits for its turn',
+            meaning: 'Its container is created and waits to be started',
             causes: 'the restart delay, or the old task is still stopping',
             next: 'It starts by itself',
           }

@@ -226,8 +226,8 @@ export const isEngineSilent = (problem: EngineProblem): boolean =>
 /** During an election the engine gives the same answer as without a quorum, so the sentence covers both cases. */
 function explainNoLeader({ how, detail }: ProblemOf<'no-leader'>): string {
   return how === 'quorum'
-    ? 'The swarm has no leader; an election can take 90 s; if it fails, start or unlock managers until more than half are up'
-    : `The swarm had no leader in time${formatDetail(detail)}; an election can take 90 s, so try again`
+    ? 'The swarm has no leader; elections take up to 90 s; if it fails, start or unlock managers until more than half are up'
+    : `The swarm had no leader in time${formatDetail(detail)}; elections take up to 90 s, so try again`
 }
 
 /**

@@ -269,7 +269,7 @@ export const NODE_EXPLANATIONS = {
   }),
   'drained-with-tasks': ({ subjects }) => ({
     text: formatSubjects(subjects, 'drained node', `is draining, ${subjects[0].detail}`, 'still run tasks'),
-    why: "A drain doesn't stop jobs, and some tasks take long to stop, so the machine is not free yet",
+    why: "A drain doesn't stop jobs, and some tasks are slow to stop, so the machine is not free yet",
   }),
   'node-paused': ({ subjects }, now) => ({
     text: formatSubjects(subjects, 'node', `is paused${afterComma(formatMinimumAge(subjects[0], now))}`, 'are paused'),
@@ -316,7 +316,7 @@ export const NODE_EXPLANATIONS = {
 /** Source: moby/swarmkit manager/orchestrator/global/global.go: a global service has one task on each node. */
 function explainReplacement({ isReplaced, modes, hasJobs, subjects }: FindingOf<'node-down'>): string {
   const back = subjects.length === 1 ? 'the node is' : 'the nodes are'
-  const global = `Global services run there again when ${back} back`
+  const global = `Global services will restart there when ${back} back`
   if (modes === 'global') return global
   const isMixed = modes === 'mixed'
   const replaced = isReplaced

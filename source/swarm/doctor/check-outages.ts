@@ -90,12 +90,12 @@ const isLostWithEngine = ({ lostWith }: Task): boolean => lostWith === 'engine'
 const isJustReplaced = ({ slot: { tasks, liveTask }, task }: LostTask): boolean =>
   tasks.indexOf(task) <= 1 && liveTask !== null && liveTask.createdAt - task.stateAt < MAX_REPORT_DELAY_MS
 
-/** `restarted, and 11 tasks start again`. A slot that neither starts nor runs has a problem of its own. */
+/** `restarted, and 11 tasks are starting`. A slot that neither starts nor runs has a problem of its own. */
 export function formatRestart({ times, starting, running }: FindingOf<'engine-restarted'>): string {
   const tasks = starting + running
   const restarted = times < MIN_OUTAGES ? 'restarted' : `restarted ${times} times`
-  const verb = `${starting > 0 ? 'start' : 'run'}${tasks === 1 ? 's' : ''}`
-  return tasks === 0 ? restarted : `${restarted}, and ${formatCount(tasks, 'task')} ${verb} again`
+  const verb = starting > 0 ? `${tasks === 1 ? 'is' : 'are'} starting` : 'recovered'
+  return tasks === 0 ? restarted : `${restarted}, and ${formatCount(tasks, 'task')} ${verb}`
 }
 
 export const OUTAGE_EXPLANATIONS = {

@@ -135,6 +135,6 @@ const NO_SPARE_NODE = {
   'max-replicas': {
     one: 'is at its limit of replicas per node',
     many: 'are at their limit of replicas per node',
-    why: 'If a node fails, the limit leaves too few places, and some replicas stay pending',
+    why: "If a node fails, some replicas can't be scheduled because of this limit",
   },
 } as const

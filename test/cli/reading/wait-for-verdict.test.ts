@@ -207,7 +207,7 @@ for (const [waitMs, least] of [
     assert.ok(seconds >= least && seconds <= least + 1, String(seconds))
     assert.deepEqual(printResult(context, status), {
       code: 3,
-      text: 'swarmtop: prod: the swarm has no leader yet; an election can take 90 s, so try again\n',
+      text: 'swarmtop: prod: the swarm has no leader yet; elections take up to 90 s, so try again\n',
     })
   })
 }

@@ -23,7 +23,7 @@ const CASES: readonly (readonly [link: ConnectionStatus, header: string, banner:
   [
     { kind: 'no-leader', phase: 'election', since },
     '○ electing a leader 14 s',
-    'Data is 16 s old · elections take 10 to 90 s; tasks keep running',
+    'Data is 16 s old · elections take up to 90 s; tasks keep running',
   ],
   [
     { kind: 'no-leader', phase: 'no-quorum', since },
@@ -90,7 +90,7 @@ test('the banner names unreachable managers during an election, but not in a sim
   const reading = { ...wellReading, nodes: [apiManager('m1', { isLeader: true }), ...others] }
   assert.match(textOf(bannerRow(stateOf({ link, reading }))) ?? '', /m2, m3 didn't answer: check their engines/)
   const simulation = { ...createSimulationState('/sim/control.sock', NOW), status: apiSimulation() }
-  assert.match(textOf(bannerRow(stateOf({ link, reading, change: { simulation } }))) ?? '', /take 10 to 90 s/)
+  assert.match(textOf(bannerRow(stateOf({ link, reading, change: { simulation } }))) ?? '', /take up to 90 s/)
 })
 
 test('the banner for a failed connection shows the sockets of other managers in a simulation', () => {

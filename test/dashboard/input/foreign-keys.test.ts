@@ -43,7 +43,7 @@ describe('a key of k9s, lazygit or htop', () => {
       ['3', 'ctrl+u', 'Ctrl+U does nothing here. PgUp scrolls up, / filters.'],
       ['3', 'backspace', 'Backspace does nothing here. Esc goes back.'],
       ['3', 'Q', 'Q does nothing here. q quits from the first screen.'],
-      ['3', 'h', 'h does nothing here. ? lists the keys.'],
+      ['3', 'h', 'h does nothing here. ? opens the menu.'],
       ['2', '0', '0 only works in logs. Here, 3 lists all services.'],
       ['2', 'x', 'x does nothing here. Ctrl+D removes the node.'],
       ['2', 'f9', `${formatKey('f9')} does nothing here. d drains the node.`],

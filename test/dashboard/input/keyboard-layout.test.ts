@@ -19,7 +19,7 @@ test('a key of another script says to switch the layout', () => {
 
 test('Latin letters and shared signs get the usual notice', () => {
   for (const key of 'éüßñłığơµ§°€´¿·') {
-    assert.equal(appWith(wellReading).press('3', key).notice, `${key} does nothing here. ? lists the keys.`)
+    assert.equal(appWith(wellReading).press('3', key).notice, `${key} does nothing here. ? opens the menu.`)
   }
 })
 

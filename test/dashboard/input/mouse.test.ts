@@ -63,7 +63,7 @@ describe('a click', () => {
     const appWithQuestion = appWith(reading).press('2', 'G', 'd').consider()
     for (const button of ['left', 'right'] as const) {
       assert.notEqual(click(appWithQuestion, w1, button).state.swarm.operations.question, null)
-      assert.equal(appWithQuestion.notice, "The mouse can't answer questions. Esc cancels.")
+      assert.equal(appWithQuestion.notice, 'Use the keyboard to confirm. Esc cancels.')
     }
     assert.equal(wheel(appWithQuestion, w1, 1).state.ui.navigation, appWithQuestion.state.ui.navigation)
     const appWithHelp = appWith(reading).press('?')

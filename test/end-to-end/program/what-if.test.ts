@@ -75,7 +75,7 @@ test('plan --what-if names the losses that a change makes harmful, and only then
   assert.deepEqual([without.code, tied.code, scaled.code, failed.code], [2, 1, 2, 4])
   assert.deepEqual([JSON.parse(without.out).whatIf, JSON.parse(failed.out).whatIf], [undefined, null])
   assert.match(tied.out, /a-worker1 +survives before, harmful after\n +cache stays down: it needs/)
-  assert.match(scaled.out, /#### What if: no loss of a node or a zone ends worse/)
+  assert.match(scaled.out, /#### What if: no loss of a node or a zone is worse/)
 })
 
 test('the built dashboard plays a case, and returns', async t => {

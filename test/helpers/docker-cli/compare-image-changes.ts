@@ -23,7 +23,7 @@ export async function openBothClients(t, { socket, config, cli = 'docker' }) {
   await shows(/● live/)
 
   /** Waits for the complete question. */
-  const asks = pattern => shows(new RegExp(`^(?!.*(?:Asking the|Still working|read first)).*${pattern.source}`))
+  const asks = pattern => shows(new RegExp(`^(?!.*(?:Asking the|Still calculating|read first)).*${pattern.source}`))
   const enter = line => {
     terminal.type(line)
     terminal.press('enter')

@@ -3,8 +3,8 @@ import type { Shown } from './dashboard-screen.ts'
 import type { Terminal } from './terminal.ts'
 
 const HINT = /Esc (?:cancel|back) {3}(?:(?:g|Ctrl\+O) \w+ {3})?\? (?:details|summary)/
-const PLANNING = /Still working out the effects…|Working out the effects takes long/
-const OPEN = new RegExp(`${HINT.source}|read first|Esc takes it back`)
+const PLANNING = /Still calculating the effects…|Calculating the effects is slow/
+const OPEN = new RegExp(`${HINT.source}|read first|Yes, once the`)
 
 /** An open question that accepts keys and shows its plan. */
 export const QUESTION_WITH_PLAN: readonly Shown[] = [HINT, screen => !PLANNING.test(screen)]

@@ -50,7 +50,7 @@ test('a command that sends a job unchanged is planned as a change that runs it a
   )
   swarm.pass(60_000)
   const plan = planRequests(swarm, client => client.changeService('migrate', spec => spec))
-  assert.match(printPlan(plan), /the job runs again from the start/)
+  assert.match(printPlan(plan), /the job will run again from the start/)
   assert.equal(judgePlan(plan), 'changes')
   assert.equal(judgePlan(planRequests(swarm, client => client.changeService('api', spec => spec))), 'unchanged')
 })

@@ -48,7 +48,7 @@ describe('the plan of a command', () => {
       ({ changeService }) => changeService('api', withContainer({ Image: 'api:2.0' })),
       'changes',
       /~ api +image api:1\.9 → api:2\.0\s+all 4 tasks replaced, .*2 at a time, about \d+ s, at least 2 running/,
-      /Presumed to start: api:2\.0$/m,
+      /Assumed to start: api:2\.0$/m,
       /^Quorum: unchanged, 3 of 3 managers/m,
     ],
     [
@@ -74,7 +74,7 @@ describe('the plan of a command', () => {
       'a reservation without room',
       ({ changeService }) => changeService('db', reserve(9 * GIB)),
       'harmful',
-      /^✗ db: 1 task without a place: no node has room, 9 GiB asked, 8 GiB free on node4$/m,
+      /^✗ db: 1 task can't be scheduled: no node has room, 9 GiB asked, 8 GiB free on node4$/m,
       /its volume data stays on node4/,
     ],
     [

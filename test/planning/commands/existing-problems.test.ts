@@ -106,7 +106,7 @@ describe('a service that keeps failing', () => {
       const plan = planRequests(createSwarm(behaviour, pinned), command)
       const printed = printPlan(plan)
       assert.equal(/keep failing|! app/.test(printed), !isFixed, printed)
-      assert.equal(/Presumed fixed: app/.test(printed), isFixed, printed)
+      assert.equal(/Assumed fixed: app/.test(printed), isFixed, printed)
       if (isFixed) assert.equal(judgePlan(plan), 'changes', printed)
     })
   }

@@ -129,11 +129,11 @@ const sentences: readonly (readonly [EngineProblem, string])[] = [
   ],
   [
     { kind: 'no-leader', how: 'quorum', detail: 'The swarm does not have a leader. …' },
-    'The swarm has no leader; an election can take 90 s; if it fails, start or unlock managers until more than half are up',
+    'The swarm has no leader; elections take up to 90 s; if it fails, start or unlock managers until more than half are up',
   ],
   [
     { kind: 'no-leader', how: 'timeout', detail: 'context deadline exceeded' },
-    'The swarm had no leader in time (context deadline exceeded); an election can take 90 s, so try again',
+    'The swarm had no leader in time (context deadline exceeded); elections take up to 90 s, so try again',
   ],
   [
     { kind: 'other-swarm', address: 'unix:///b.sock' },

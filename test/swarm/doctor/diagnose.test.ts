@@ -528,7 +528,7 @@ test('the text for a node that is down says that its tasks run elsewhere only if
   const agentTasks = [apiTask({ service: 'agent', node: 'm1' }), apiTask({ service: 'agent', node: 'w1' })]
   assert.match(
     whyDown({ ...replaced, services: [agent], tasks: agentTasks })[0] ?? '',
-    /^Global services run there again when the node is back\. This/,
+    /^Global services will restart there when the node is back\. This/,
   )
   assert.match(
     whyDown({
@@ -536,6 +536,6 @@ test('the text for a node that is down says that its tasks run elsewhere only if
       services: [...replaced.services, agent],
       tasks: [...replaced.tasks, ...agentTasks],
     })[0] ?? '',
-    /^Replicated services that ran there have all their tasks on other nodes\. Global services run there again when/,
+    /^Replicated services that ran there have all their tasks on other nodes\. Global services will restart there when/,
   )
 })

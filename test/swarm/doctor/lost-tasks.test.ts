@@ -49,15 +49,15 @@ for (const [name, action] of Object.entries({ 'a restart of Docker': 'stop', 'a 
 
     test('is one problem and one event, and the problem ends by itself', async context => {
       const seen = restart(context)
-      assert.deepEqual(problemsOf(seen), ['node2: its engine restarted, and 4 tasks start again'])
-      assert.match(seen.status().text, /The engine of node2 restarted, and 4 tasks start again/)
-      assert.deepEqual(problemsOf(seen.pass(15, 5)), ['node2: its engine restarted, and 4 tasks run again'])
+      assert.deepEqual(problemsOf(seen), ['node2: its engine restarted, and 4 tasks are starting'])
+      assert.match(seen.status().text, /The engine of node2 restarted, and 4 tasks are starting/)
+      assert.deepEqual(problemsOf(seen.pass(15, 5)), ['node2: its engine restarted, and 4 tasks recovered'])
       assert.equal(seen.status().code, 0)
       assert.deepEqual(problemsOf(seen.pass(30, 10)), [])
       assert.deepEqual(textsOf(seen.app.state.swarm.journal), ['the engine of node2 restarted, which ended 4 tasks'])
       assert.deepEqual(seen.alerts, [])
       const report = await seen.report()
-      assert.match(report, /## Problems\n\n[^\n]*`The engine of node2 restarted, and 4 tasks start again`\n/)
+      assert.match(report, /## Problems\n\n[^\n]*`The engine of node2 restarted, and 4 tasks are starting`\n/)
       assert.doesNotMatch(report, /No such container|exit \(255\)|tasks failed/)
     })
 
@@ -78,7 +78,7 @@ for (const [name, action] of Object.entries({ 'a restart of Docker': 'stop', 'a 
 test('an engine that keeps restarting stays a problem between its restarts', context => {
   const seen = watch(context)
   for (let round = 0; round < 3; round++) switchOff(seen, 'stop', 1).pass(70, 5)
-  assert.deepEqual(problemsOf(seen), ['node2: its engine restarted 3 times, and 4 tasks run again'])
+  assert.deepEqual(problemsOf(seen), ['node2: its engine restarted 3 times, and 4 tasks recovered'])
   assert.deepEqual([seen.status().code, seen.alerts], [1, ['begin degraded node node2']])
   assert.deepEqual(problemsOf(seen.pass(300, 60)), [])
 })

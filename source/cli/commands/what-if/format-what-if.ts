@@ -54,8 +54,8 @@ export const formatComparisonAsMarkdown = (comparison: WhatIfComparison | null):
 function formatComparisonTitle(comparison: WhatIfComparison | null): string {
   if (comparison === null) return 'What if: not simulated, because the command fails or leaves no quorum'
   return comparison.cases.length === 0
-    ? 'What if: no loss of a node or a zone ends worse than before'
-    : 'What if: these losses end worse after the change'
+    ? 'What if: no loss of a node or a zone is worse than before'
+    : 'What if: these losses are worse after the change'
 }
 
 const formatVerdict = ({ cases }: WhatIfReport): string =>
@@ -88,8 +88,8 @@ function layOutText({ cases, presumptions }: WhatIfReport, { show, paint, layOut
     texts.length === 0 ? [] : [title, ...texts.flatMap(text => layOut('  ', text, '    '))]
   return [
     [...rows, ...formatSurvivors(cases).flatMap(text => layOut('✓ ', text).map(row => paint('green', row)))],
-    list('Remedies:', listRemedies(cases)),
-    list('Presumed:', presumptions).map(row => paint('dim', row)),
+    list('Fixes:', listRemedies(cases)),
+    list('Assumptions:', presumptions).map(row => paint('dim', row)),
   ]
 }
 
@@ -106,8 +106,8 @@ function layOutMarkdown({ cases, presumptions }: WhatIfReport, maxLength: number
     formatMarkdownTable(['', 'lost', 'effect'], shown),
     shown.length === rows.length ? [] : [`${formatCount(rows.length - shown.length, 'more case')}: see \`--json\`.`],
     formatSurvivors(cases).map(text => `\`✓\` ${toMarkdown(text)}`),
-    list('Remedies:', listRemedies(cases)),
-    list('Presumed:', presumptions),
+    list('Fixes:', listRemedies(cases)),
+    list('Assumptions:', presumptions),
   ]
 }
 

@@ -191,7 +191,7 @@ export function refreshQuestion(state: State, running: OperationsState['running'
   if (review.kind === 'refused') return stay(refuse(state, review.reason))
   if (review.kind === 'no-question') {
     return stay(
-      notifyNotDone(decline(state), 'info', 'The swarm changed and the question was closed. Nothing was done.'),
+      notifyNotDone(decline(state), 'info', 'The swarm changed and the confirmation was closed. Nothing was done.'),
     )
   }
   const baseQuestion = review.question

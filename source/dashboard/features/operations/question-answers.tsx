@@ -28,7 +28,7 @@ export function Answers({ openQuestion }: Props): ReactNode {
     return (
       <Indented>
         <Line>
-          {[span(`Yes, once ${awaited}`, STRONG), span(' '.repeat(GAP)), ...keyHintsRow([['Esc', 'takes it back']])]}
+          {[span(`Yes, once ${awaited}`, STRONG), span(' '.repeat(GAP)), ...keyHintsRow([['Esc', 'cancel']])]}
         </Line>
       </Indented>
     )

@@ -156,8 +156,8 @@ function explainInventory(state: State, { question, hasDetails, mayLogIn }: Open
   return text === '' ? [] : [{ text, look: QUIET, sign: INDENT }]
 }
 
-const PLANNING = 'Still working out the effects…'
-const PLANNING_TAKES_LONG = 'Working out the effects takes long. You can answer without them.'
+const PLANNING = 'Still calculating the effects…'
+const PLANNING_TAKES_LONG = 'Calculating the effects is slow. You can answer without them.'
 
 function toPassages({ weight, text: shortText, fullText, label, remedy }: Consequence): readonly Passage[] {
   const text = fullText ?? shortText

@@ -25,7 +25,7 @@ export function reviewMaintenance(state: State): Question | string | null {
   return askBeforeMaintenance(run.maintenance, facts, reading.cluster)
 }
 
-const UNCHECKED_NODES = `This covers the managers and the next ${MAX_CHECKED_NODES} nodes. The others are checked at their turn.`
+const UNCHECKED_NODES = `This covers the managers and the next ${MAX_CHECKED_NODES} nodes. The others are checked later.`
 
 /** Stores the risks and ends a hold. `advanceMaintenance` does the rest. */
 export function acceptMaintenanceRisks(state: State, { risks }: AcceptRisks): State {

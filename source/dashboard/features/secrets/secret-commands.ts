@@ -145,7 +145,7 @@ function createSecret(state: State, kind: SecretKind, [name, ...files]: readonly
     return warn(state, `For options, use :plan docker ${kind} create …`)
   const problem = checkSecretName(kind, name)
   if (problem !== null) return warn(state, problem)
-  if (files.length > 1) return warn(state, 'Name only one file, in quotes if its name has blanks')
+  if (files.length > 1) return warn(state, 'Name only one file, in quotes if its name has spaces')
   return askForContent(state, { action: 'create', kind }, [name, ...files])
 }
 
@@ -169,7 +169,7 @@ function askForContent(state: State, action: ContentAction, words: readonly stri
   if (typed === undefined) return readContentFiles(state, { ...action, sources })
   return sources.length === 1
     ? stay(openContentForm(state, { ...action, name: typed.name }))
-    : warn(state, 'Each name needs one file, in quotes if it has blanks: NAME FILE NAME FILE')
+    : warn(state, 'Each name needs one file, in quotes if it has spaces: NAME FILE NAME FILE')
 }
 
 function removeSecrets(state: State, kind: SecretKind, words: readonly string[]): Step {

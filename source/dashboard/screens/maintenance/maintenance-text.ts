@@ -361,7 +361,7 @@ function formatPlan({ nodes, manner, work }: Maintenance): string {
   if (work !== undefined) {
     const { length } = nodes.filter(({ step }) => step === 'waiting')
     return length > 1
-      ? `${length} nodes, one at a time, with a question after the first.`
+      ? `${length} nodes, one at a time, with a confirmation after the first.`
       : `${formatCount(length, 'node')}.`
   }
   const how = `${manner === 'graceful' ? 'drained gracefully' : 'drained'}, handed to you, then activated.`

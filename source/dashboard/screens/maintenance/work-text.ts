@@ -33,7 +33,7 @@ export function listWorkPlanLines(state: State, run: MaintenanceRun): readonly M
     ...findRestartNotes(state, nodes).map(text => weightedLine('plain', text)),
     weightedLine(
       'quiet',
-      condition !== '' && run.session.plan !== null ? 'The plan presumes that --if skips no node' : '',
+      condition !== '' && run.session.plan !== null ? 'The plan assumes that --if skips no node' : '',
     ),
     weightedLine('quiet', `Each command may take ${formatDuration(limitMs)}`),
   ].filter(({ text }) => text !== '')

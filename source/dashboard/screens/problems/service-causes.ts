@@ -34,7 +34,7 @@ export function listServiceCauses(
   const text = [
     formatSlotCause(worst, entry, cluster),
     failures < 2 ? '' : `${failures} failures`,
-    isOver ? 'runs again' : '',
+    isOver ? 'recovered' : '',
   ]
   return [...others, { text: text.filter(Boolean).join(', '), age: measureAge(state, since, isMinimum) }]
 }

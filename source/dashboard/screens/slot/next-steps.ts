@@ -117,7 +117,7 @@ function explainNodeDown(nodeId: string, { service, cluster }: SlotContext): rea
   const warning = `${name} can't be reached${message}. The container may still be running there.`
   if (isJob(spec)) return [warning, explainJobOnDownNode(spec)]
   if (spec.mode.kind === 'global')
-    return [warning, `Global service, one task per node: it runs again when ${name} is back`]
+    return [warning, `Global service, one task per node: it will restart when ${name} is back`]
   if (spec.restartCondition === 'none') return [warning, 'Not replaced: the restart condition is none']
   return [
     warning,

@@ -72,7 +72,7 @@ describe('a plan of 18 services', () => {
 
   test('begins with the trouble and ends with the verdict in a terminal', () => {
     assert.equal(text.match(/^[✗!~+=-]/gm).join(''), '✗!!-+~~~~~~=', text)
-    assert.match(text, /^✗ shop_order-confirmation-16: 1 task without a place/)
+    assert.match(text, /^✗ shop_order-confirmation-16: 1 task can't be scheduled/)
     assert.ok(text.endsWith(`Errors above: shop_order-confirmation-16\nSomething would end badly: ${counts}\n`), text)
     assert.doesNotMatch(text, /.{81}|Updating/)
   })

@@ -57,7 +57,7 @@ const ANSWERS = [
     [`  Type "${LONG_NAME}" to confirm:`, '  ap▏', '  Enter remove service   Esc cancel   ? details'],
   ],
   ['an obstacle', open => withQuestion(open, { obstacle: 'Not now' }), ['  Not now', '  Esc close   ? details']],
-  ['an early yes', open => ({ ...open, isConfirmed: true }), ['  Yes, once the effects are known   Esc takes it back']],
+  ['an early yes', open => ({ ...open, isConfirmed: true }), ['  Yes, once the effects are known   Esc cancel']],
 ] as const
 
 for (const [what, change, lines] of ANSWERS) {

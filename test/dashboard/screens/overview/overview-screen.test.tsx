@@ -240,9 +240,9 @@ describe('the problems', () => {
     const tasks = [{ createdAgoMs: 8_000 }, crash].map(fields =>
       apiTask({ service: 'api', slot: 1, node: 'w1', ...fields }),
     )
-    const app = focusProblems(appWith({ ...wellReading, services: [apiService({ name: 'api' })], tasks })).press(
-      'enter',
-    )
+    const app = focusProblems(appWith({ ...wellReading, services: [apiService({ name: 'api' })], tasks }))
+    assert.match(frameOf(app.state), /api.*, recovered/)
+    app.press('enter')
     assert.match(
       frameOf(app.state),
       /api\.1 is running on w1, but failed recently.*\n.*once on w1: task: non-zero exit \(7\)/,
