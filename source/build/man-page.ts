@@ -65,7 +65,7 @@ const FILES = [
 /** Names of variables, divided by blanks, and their use. */
 const VARIABLES = [
   ['DOCKER_HOST DOCKER_CONTEXT', 'the engine, without --host and --context'],
-  ['DOCKER_AUTH_CONFIG', 'registry logins that win over those in config.json'],
+  ['DOCKER_AUTH_CONFIG', 'registry logins that override those in config.json'],
   ['DOCKER_CONFIG', 'the folder to use instead of ~/.docker'],
   ['DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_CERT_PATH DOCKER_CUSTOM_HEADERS', 'how to connect, as with the docker CLI'],
   ['DOCKER_API_VERSION', "API version to use instead of the engine's own"],

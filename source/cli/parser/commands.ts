@@ -44,7 +44,7 @@ export const ACTION_LINES: Readonly<Record<(typeof ACTIONS)[number], string>> = 
   list: 'list the machines',
   kill: 'end all processes of the machine; connections to it are refused',
   poweroff: 'cut the power of the machine; connections to it time out',
-  stop: 'shut the machine down in order',
+  stop: 'shut the machine down cleanly',
   start: 'start the machine again',
   cut: 'disconnect the network of the machine',
   heal: 'connect the network of the machine again',
@@ -85,8 +85,8 @@ export const COMMANDS = {
       codes: [
         [STATUS_EXIT_CODES.healthy, 'healthy'],
         [STATUS_EXIT_CODES.degraded, 'degraded'],
-        [STATUS_EXIT_CODES.critical, 'no quorum, or a service has nothing running'],
-        [EXIT_NO_READING, 'no data, or an election'],
+        [STATUS_EXIT_CODES.critical, 'no quorum, or a service has no running task'],
+        [EXIT_NO_READING, 'no data, or the managers are electing a leader'],
       ],
     },
     example: 'swarmtop status --json',
@@ -96,7 +96,7 @@ export const COMMANDS = {
     forms: [
       {
         usage: '[--on-trouble COMMAND] [--for 30s]',
-        help: 'print a line when a problem has lasted 30 s and when it ends; run COMMAND with it as JSON on standard input',
+        help: 'print a line when a problem has lasted 30 s and when it ends; COMMAND receives the problem as JSON on standard input',
       },
     ],
     summary: 'report problems, for example by mail',
@@ -108,7 +108,7 @@ export const COMMANDS = {
     forms: [
       {
         usage: '[--json|--markdown] -- COMMAND...',
-        help: 'run a docker command or a script on a simulated copy of the swarm, and print what it would change; everything else in a script really runs',
+        help: 'run a docker command or a script on a simulated copy of the swarm, and print what it would change; the other commands of a script are not simulated: they really run',
       },
     ],
     summary: 'show what a docker command would change',
@@ -129,15 +129,15 @@ export const COMMANDS = {
     forms: [
       {
         usage: '[NODE|LABEL=VALUE...]',
-        help: 'switch off each node and each zone in a simulated copy of the swarm, or the named nodes together, and print what would stay down',
+        help: 'simulate the failure of each node and each zone, and print what would stay down; if you name nodes, they fail together',
       },
     ],
-    summary: 'show what a failed node or zone would do',
+    summary: 'show what happens if a node or a zone fails',
     operands: [{ suggestions: { words: ['zone='] }, isRepeatable: true }],
     exitCodes: {
       codes: [
-        [WHAT_IF_EXIT_CODES.survives, 'no case is harmful'],
-        [WHAT_IF_EXIT_CODES.harmful, 'a case is harmful'],
+        [WHAT_IF_EXIT_CODES.survives, 'no simulated failure is harmful'],
+        [WHAT_IF_EXIT_CODES.harmful, 'harmful: the quorum is lost, or a service stays down or runs without data'],
         [EXIT_NO_READING, 'no data'],
       ],
     },
@@ -148,15 +148,15 @@ export const COMMANDS = {
     forms: [
       {
         usage: '[NETWORK] [--traffic] [--ports]',
-        help: "compare each node's tables of the overlay networks with the manager's tasks; on request, send test packets and try published ports",
+        help: "compare the overlay network tables of each node with the manager's task list; optionally send test packets and try published ports",
       },
     ],
     summary: 'find tasks that cannot reach each other',
     operands: [{ suggestions: { words: ['ingress'] } }],
     exitCodes: {
       codes: [
-        [NETWORK_EXIT_CODES.fine, 'fine'],
-        [NETWORK_EXIT_CODES.fault, 'a fault'],
+        [NETWORK_EXIT_CODES.fine, 'no fault found'],
+        [NETWORK_EXIT_CODES.fault, 'a fault was found'],
         [NETWORK_EXIT_CODES['not-tested'], 'not fully tested'],
       ],
     },
@@ -167,7 +167,7 @@ export const COMMANDS = {
     forms: [{ usage: 'FILE', help: 'dashboard of a recording' }],
     operands: [{ suggestions: RECORDING, valueHint: 'a recording: swarmtop replay FILE' }],
     exitCodes: {
-      about: 'without a terminal: as status, for the end of the recording',
+      about: 'without a terminal: the codes of swarmtop status, for the end of the recording',
       codes: [[EXIT_INPUT, "can't read the recording"]],
     },
     example: 'swarmtop replay night.jsonl',
@@ -232,7 +232,7 @@ export const COMMANDS = {
     forms: [
       {
         usage: '[SCENARIO] --listen DIR',
-        help: 'run only the simulator, until Ctrl+C; prints MACHINE unix://DIR/MACHINE.sock for each machine, then ready; use these URLs with docker -H and --host',
+        help: 'run only the simulator, until Ctrl+C; prints MACHINE unix://DIR/MACHINE.sock for each machine, then the word ready; use these URLs with docker -H and --host',
       },
     ],
     summary: 'run only the simulator',

@@ -69,7 +69,7 @@ export const FLAGS = {
   interval: {
     value: 'SECONDS',
     commands: LIVE,
-    help: 'time between refreshes, 0.1 to 3600 (default 1, with watch 5)',
+    help: 'time between refreshes, 0.1 to 3600 (default 1; 5 for watch)',
     summary: 'time between refreshes',
   },
   record: {
@@ -100,7 +100,7 @@ export const FLAGS = {
     value: 'N',
     commands: ON_SCREEN,
     example: 'swarmtop --max-bytes-per-second 2000',
-    help: 'limit output on a slow connection; keys still answer at once',
+    help: 'limit output on a slow connection; key presses are not delayed',
     summary: 'limit output on a slow connection',
   },
   json: {
@@ -122,14 +122,14 @@ export const FLAGS = {
   whatIf: {
     commands: ['plan'],
     example: 'swarmtop plan --what-if -- COMMAND',
-    help: 'also show the losses of a node or a zone that end worse after the change',
+    help: 'also show which node or zone failures would do more harm after the change',
     summary: 'also simulate failures',
   },
   measure: {
     commands: ['what-if'],
     example: 'swarmtop what-if --measure',
     help: 'log in to the nodes, and check their memory, images and volumes',
-    summary: 'also read the nodes',
+    summary: 'also check memory, images and volumes',
   },
   traffic: {
     commands: ['check-network'],
@@ -144,7 +144,7 @@ export const FLAGS = {
     example: `swarmtop check-network --traffic --image ${DEFAULT_PROBE_IMAGE}`,
     valueHint: `an image, as in --image ${DEFAULT_PROBE_IMAGE}`,
     help: `image with BusyBox for these containers (default ${DEFAULT_PROBE_IMAGE})`,
-    summary: 'image of the probes',
+    summary: 'image for the test containers',
   },
   ports: {
     commands: ['check-network'],
@@ -191,7 +191,7 @@ export const FLAGS = {
     value: 'SECONDS',
     commands: ['render'],
     example: 'swarmtop render demo.cast --max-pause 2s --output demo.gif',
-    help: 'shorten the pauses of a cast to this length; clocks and numbers may change in a pause',
+    help: 'shorten the pauses of a cast to this length; a pause is a time in which only clocks and numbers change',
     summary: 'shorten the pauses of a cast',
   },
   showKeys: {
@@ -205,14 +205,14 @@ export const FLAGS = {
     commands: ['render'],
     example: 'swarmtop render demo.tape --font NanumGothic.ttf',
     valueHint: 'a file, as in --font NanumGothic.ttf',
-    help: 'TTF, OTF or TTC file for the letters that the font of a GIF or PNG lacks, such as Korean',
+    help: 'TTF, OTF or TTC file for letters that are missing in a GIF or PNG, such as Korean',
     summary: 'font for missing letters in a GIF or PNG',
   },
   fontSize: {
     value: 'PIXELS',
     commands: ['render'],
     example: 'swarmtop render demo.cast --font-size 16 --output demo.gif',
-    help: 'size of the letters in a GIF or PNG: the nearest of a few from 12 to 32',
+    help: 'size of the letters in a GIF or PNG, 12 to 32; rounded to the nearest available size',
     summary: 'size of the letters in a GIF or PNG',
   },
   scrub: {

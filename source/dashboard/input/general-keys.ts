@@ -58,7 +58,7 @@ const INSPECTABLE_KINDS: readonly CommandObjectKind[] = [
 export const GENERAL_KEYS: readonly Action[] = [
   key('help', ['?'], 'this help', {
     run: state => stay(withNavigation(searchHelp(state, ''), { isHelpOpen: true, helpPage: 'menu' })),
-    command: { name: 'help', aliases: ['h'], description: 'a menu, and all keys' },
+    command: { name: 'help', aliases: ['h'], description: 'open the menu; Tab there lists all keys' },
   }),
   screenKey('overview', '1', 'overview'),
   screenKey('nodes', '2', 'nodes'),
@@ -169,11 +169,11 @@ export const GENERAL_KEYS: readonly Action[] = [
     run: state => stay(changeWindow(state, -1)),
   }),
   key('longer-window', ['>'], 'longer time span', { run: state => stay(changeWindow(state, 1)) }),
-  key('measure', ['%'], 'measure CPU and memory on the overview, or stop; logs in to the nodes', {
+  key('measure', ['%'], 'measure CPU and memory on the overview (on/off); logs in to the nodes', {
     yieldsKeys: true,
     run: state => stay(switchMeasuring(state)),
     whyNot: explainReadOnlyPast,
-    command: { name: 'measure', description: 'measure CPU and memory on the overview, or stop' },
+    command: { name: 'measure', description: 'measure CPU and memory on the overview (on/off)' },
   }),
   key('rebalance', ['B'], 'rebalance tasks across nodes', { run: state => stay(openRebalance(state)) }),
   key('down', ['down', 'j'], 'down', { run: state => move(state, 'row', 1) }),
@@ -190,8 +190,8 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('page-up', ['pageup', 'ctrl+b'], 'page up', { run: state => move(state, 'page', -1) }),
   key('first', ['home', 'g'], 'first row', { run: state => move(state, 'end', -1) }),
   key('last', ['end', 'G'], 'last row', { run: state => move(state, 'end', 1) }),
-  key('next-hit', ['n'], 'next search hit', { run: state => goToHit(state, 1) }),
-  key('previous-hit', ['N'], 'previous search hit', { run: state => goToHit(state, -1) }),
+  key('next-hit', ['n'], 'next search match', { run: state => goToHit(state, 1) }),
+  key('previous-hit', ['N'], 'previous search match', { run: state => goToHit(state, -1) }),
   key('sort', ['o'], 'sort by next column', {
     barLabel: 'sort',
     run: state => stay(sortByNext(state)),

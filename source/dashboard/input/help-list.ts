@@ -88,10 +88,10 @@ function listLegend(state: State, group: KeyGroup): readonly HelpLine[] {
       row: [GAP, ...joinRows(signs.slice(line * SIGNS_PER_LINE, (line + 1) * SIGNS_PER_LINE), GAP)],
     })),
   ]
-  if (group === 'everywhere') return draw('In the time lines of slots', slotLegend(glyphs))
+  if (group === 'everywhere') return draw('Symbols in the timelines of slots', slotLegend(glyphs))
   if (group !== 'past' || state.past === null) return []
   return draw(
-    'On the bar below',
+    'Symbols on the bar below',
     PAST_SIGNS.map(([sign, text]) => [signSpan(sign, glyphs), span(` ${text}`, QUIET)]),
   )
 }

@@ -29,7 +29,7 @@ export const SCENARIO_SUMMARIES: Readonly<Record<ScenarioName, string>> = {
   'lost-quorum': 'two of three managers fail and come back',
   'crash-loop': 'a new version that keeps crashing',
   'stuck-update': 'an update that pauses, another that rolls back',
-  'two-zones': 'services spread over two zones, and a cut between them',
+  'two-zones': 'services spread over two zones that get disconnected',
   'full-disk': 'a full disk, a wrong clock, tasks near their memory limit',
   'split-network': 'closed ports and a small MTU, for check-network',
   'home-lab': 'one manager, two workers, a database with a volume',

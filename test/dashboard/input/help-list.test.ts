@@ -20,7 +20,7 @@ test('the list shows all descriptions in full at every width', () => {
     const text = readList(state).join(' ')
     for (const { description } of [...KEY_ACTIONS, ...PROMPT_COMMANDS])
       assert.ok(text.includes(description), description)
-    assert.match(text, /In the time lines of slots ● new/)
+    assert.match(text, /Symbols in the timelines of slots ● new/)
   }
 })
 
@@ -33,7 +33,7 @@ test('in the past, the list starts with the time keys and omits keys that do not
       cells.slice(0, 8).map(({ keys }) => keys.trim()),
       ['\\', '[', ']', '.', ',', '←', '→', 'End'],
     )
-    assert.ok(readList(past.state).includes('On the bar below'))
+    assert.ok(readList(past.state).includes('Symbols on the bar below'))
     const text = cells.map(({ label }) => label).join('\n')
     assert.match(text, /why it isn't running/)
     assert.doesNotMatch(text, /force update|drain: |remove|kill/)

@@ -43,13 +43,13 @@ function formatOverview(): string {
 }
 
 const USAGE = {
-  'swarmtop [OPTIONS]': 'dashboard of your swarm; ? shows its keys',
+  'swarmtop [OPTIONS]': 'dashboard of your swarm; ? opens a menu',
   'swarmtop --simulate [SCENARIO]': 'dashboard of a simulated swarm',
   'swarmtop COMMAND [OPTIONS]': 'see swarmtop help COMMAND',
 }
 
 const MORE = {
-  'swarmtop help dashboard': 'defaults and ranges of these options; the scenarios',
+  'swarmtop help dashboard': 'details of these options, and a list of scenarios',
   'swarmtop manual tutorial': MANUAL_PAGES.tutorial,
 }
 
@@ -66,12 +66,12 @@ const DASHBOARD: CommandRow = {
 /** Paragraphs of the dashboard's help and of the man page. */
 export const NOTES = [
   'Without --host and --context, swarmtop finds the swarm the way the docker CLI does: DOCKER_HOST, DOCKER_CONTEXT, the current context. For tcp:// it uses DOCKER_TLS_VERIFY, DOCKER_CERT_PATH, HTTP_PROXY, HTTPS_PROXY and NO_PROXY.',
-  'In the dashboard, ? shows all keys and Ctrl+C quits.',
+  'In the dashboard, ? opens a menu, and Tab in that menu lists all keys. Ctrl+C quits.',
   'The configuration file is swarmtop/config.yaml in $XDG_CONFIG_HOME or ~/.config.',
 ]
 
 export const SCENARIO_NOTE =
-  'SCENARIO is a built-in name (default: quiet-day) or a YAML file: its name contains a / or ends in .yaml or .yml. A recording or export (.jsonl, .gz) works too: the simulation starts with the swarm at its end.'
+  'SCENARIO is a built-in name (default: quiet-day) or a YAML file. The file name must contain a / or end in .yaml or .yml. A recording or export (.jsonl, .gz) works too: the simulation starts from the last recorded state.'
 
 export const COMMON_EXIT_CODES: ExitCodes = {
   codes: [
@@ -79,7 +79,7 @@ export const COMMON_EXIT_CODES: ExitCodes = {
     [EXIT_INPUT, 'error in the configuration or in a file'],
     [EXIT_UNSUPPORTED_SYSTEM, 'Node is too old'],
     [EXIT_CRASHED, 'swarmtop crashed'],
-    [EXIT_OUTPUT, 'the terminal accepts no output'],
+    [EXIT_OUTPUT, 'writing to the terminal failed'],
     [EXIT_SIGINT, 'ended by Ctrl+C (the dashboard and simulate: 0)'],
   ],
 }

@@ -44,7 +44,7 @@ export const EDIT_COMMANDS: readonly PromptCommand[] = [
   {
     name: 'update',
     argument: ['service'],
-    description: `as docker service update: ${UPDATE_USAGE}`,
+    description: `like docker service update: ${UPDATE_USAGE}`,
     run: EDIT_SERVICE.run,
     runWith: updateFromArguments,
     maskArgument: maskUpdateArguments,
@@ -63,7 +63,7 @@ export const EDIT_COMMANDS: readonly PromptCommand[] = [
 /** In the YAML of a service, the key for the editor runs `:edit` where changes are allowed. */
 export const EDIT_DOCUMENT: Action = {
   ...OPEN_COPY,
-  description: 'edit a service in $EDITOR; of other objects, open a copy',
+  description: 'edit a service in $EDITOR; other objects open as a copy',
   run: state => {
     const { ref } = currentView(state).screen
     const canEdit = ref?.kind === 'service' && state.past === null && !state.settings.isReadOnly

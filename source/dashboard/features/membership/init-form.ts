@@ -20,7 +20,7 @@ export const INIT_SWARM: Action = {
   keys: ['I'],
   yieldsKeys: true,
   group: 'everywhere',
-  description: 'create a swarm, on an engine that is in none',
+  description: 'create a swarm, if the engine is not in one',
   barLabel: 'create a swarm',
   run: state => stay(showForm(state, { kind: 'init', focus: 'address', values: {} })),
   whyNot: explainNoInit,

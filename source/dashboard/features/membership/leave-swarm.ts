@@ -24,7 +24,7 @@ export const LEAVE_SWARM: Action = {
   command: {
     name: 'leave',
     argument: ['node'],
-    description: 'let a node leave the swarm',
+    description: 'make a node leave the swarm',
     runOn: (state, { id }) => askToLeave(state, state.swarm.reading?.cluster.nodeById.get(id)),
   },
 }

@@ -12,7 +12,7 @@ export const OPEN_CHECKS: Action = {
   keys: ['!'],
   group: 'everywhere',
   yieldsKeys: true,
-  description: 'checks: the doctor, what if a node or zone fails, the network; again: the next tab',
+  description: 'checks: doctor, what if a node or zone fails, network; press again for the next tab',
   run: state => stay(openChecks(state, findChecksTab(state, 1) ?? DOCTOR_TAB)),
 }
 

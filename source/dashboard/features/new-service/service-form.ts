@@ -32,7 +32,7 @@ export const CREATE_SERVICE: Action = {
   command: {
     name: 'create',
     argument: 'text',
-    description: 'as docker service create: create --name web -p 80:80 nginx',
+    description: 'like docker service create: create --name web -p 80:80 nginx',
     runWith: createFromArguments,
   },
 }

@@ -34,7 +34,7 @@ export const MACHINE_KEYS: readonly Action[] = [
     isUrgent: isOff,
   }),
   machineKey('cut', 'X', cutOrHeal, {
-    description: 'cut or heal its network',
+    description: 'cut or heal (reconnect) its network',
     effect: 'cuts the network of a node',
     isUseful: state => canOfferFault(state) || isCut(state),
     isUrgent: isCut,

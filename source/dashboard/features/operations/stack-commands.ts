@@ -10,7 +10,7 @@ import { serviceTarget, targetStacks } from './targets.ts'
 
 export const STACK_COMMANDS: readonly PromptCommand[] = [
   defineCommand('stop', 'stop a stack: scale its services to 0'),
-  defineCommand('start', 'start a stopped stack with its old replicas'),
+  defineCommand('start', 'start a stopped stack with its previous replica counts'),
 ]
 
 function defineCommand(action: 'stop' | 'start', description: string): PromptCommand {
