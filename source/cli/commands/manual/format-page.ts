@@ -82,13 +82,12 @@ function formatInline(tokens: readonly Token[], look: Look, terminal: Terminal):
   })
 }
 
-const PAGE_LINK = /^[\w-]+\.md(?:#|$)/
-
-/** Names the section, file or web address of a link, unless its text does. Empty for a link within the page. */
+/** Names the section, file or web address of a link. Empty within a page, and if the link's text names the page. */
 function formatLinkTarget({ href, text }: Tokens.Link): string {
-  const address = PAGE_LINK.test(href) ? href.replace('.md', '').replace('#', '/') : null
-  if (href.startsWith('#') || href === text || address === text.toLowerCase()) return ''
-  return address === null ? ` (${href})` : ` [${address}]`
+  const [, page, anchor] = /^([\w-]+)\.md(?:#(.+))?$/.exec(href) ?? []
+  if (href.startsWith('#') || href === text || page === text.toLowerCase()) return ''
+  if (page === undefined) return ` (${href})`
+  return anchor === undefined ? ` [${page}]` : ` [${page}/${anchor}]`
 }
 
 /** The symbols of the dashboard that pages explain. */

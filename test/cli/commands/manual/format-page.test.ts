@@ -15,7 +15,7 @@ test('syntax is hidden, but keys and the targets of links remain', () => {
     ['Press `d`\n**twice**, a \\* <b> & "c"', 'Press `d` twice, a * <b> & "c"'],
     ['[masking](security.md#masking)', 'masking [security/masking]'],
     ['[alerts](scripts.md)', 'alerts [scripts]'],
-    ['[Security](security.md), [below](#files)', 'Security, below'],
+    ['[Security](security.md#files), [below](#files)', 'Security, below'],
     ['[VHS](https://example.com/vhs.md)', 'VHS (https://example.com/vhs.md)'],
     ['<https://example.com>', 'https://example.com'],
     ['![A drain\nof w1](../demos/drain.svg)', 'Picture: A drain of w1'],
