@@ -51,7 +51,7 @@ export function explainMissingMajority(state: State): string {
   const [first, ...others] = listKnownManagers(state)
   if (first !== undefined && others.length === 0)
     return `Start ${first.name}, the only manager. If its disk is lost, restore /var/lib/docker/swarm or create a new swarm.`
-  return 'No majority: bring managers back. The recovery opens after 90 s without a leader.'
+  return 'No majority: bring managers back. The recovery opens after 90 s.'
 }
 
 /** Whether the leader and the votes are only the last known ones. Calls hang as soon as the leader is gone. */

@@ -83,7 +83,7 @@ function suggestManagers({ members, reachable }: Quorum): string {
   if (reachable < members.length) return 'Bring back the managers that are unreachable now, or replace them'
   return members.length < 3
     ? 'Run three managers'
-    : 'Spread the managers so that fewer than half can fail together, as over three zones'
+    : 'Spread the managers so that fewer than half can fail together, for example over three zones'
 }
 
 function listServiceImpacts(baseline: Baseline, run: OutageRun, quorum: QuorumImpact): readonly ServiceImpact[] {

@@ -11,7 +11,7 @@ import { renderOrFail } from '../../helpers/render-in-memory.ts'
 export const PLAN_PICTURE = 'plan.png'
 export const PLAN_ARGUMENTS = 'plan --simulate -- docker node update --availability drain node4'.split(' ')
 
-const SIZE = { columns: 100, rows: 14 }
+const SIZE = { columns: 100, rows: 15 }
 
 /** Renders the output of the readme's plan command. A tape can show only the dashboard. */
 export const renderPlanPicture = (): Promise<Buffer> =>
