@@ -21,8 +21,10 @@ import { readRecording } from '../../source/recording/read-recording.ts'
 import { upgradeEntry } from '../../source/recording/upgrade-entry.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
+import { AppOnSwarm } from '../helpers/dashboard/app-on-swarm.ts'
 import { readingOf } from '../helpers/planning-builders.ts'
 import { renderInMemory } from '../helpers/render-in-memory.ts'
+import { frameOf } from '../helpers/rendering/frame.tsx'
 import { driveSwarm } from '../helpers/simulated-swarm.ts'
 
 /*
@@ -247,6 +249,40 @@ const RECORDINGS: readonly Recording[] = [
     ],
     services: ['api shop/api:1.9 3 of 9 tasks run', 'mailer shop/mailer:2 2 of 6 tasks run'],
   },
+  {
+    file: 'dcce0583/shop.jsonl',
+    segments: ['dcce0583/shop.jsonl'],
+    moments: 128,
+    nodes: [
+      'm1 manager ready active 3 tasks zone=a',
+      'm2 manager ready active 2 tasks zone=a',
+      'm3 manager ready active 2 tasks zone=a',
+      'w1 worker ready active 3 tasks zone=b',
+      'w2 worker ready active 2 tasks zone=b',
+    ],
+    services: [
+      'api shop/api:1.9@sha256:884407ec9cc05d77e36e0b00b413e3e72c8a99aa91480153902666b25058f996 3 of 7 tasks run',
+      'db postgres:17@sha256:9dbb4664125bb18cc08edd4ff224909eca8e6fe074119a2c2b1451d5e19e7dbc 1 of 1 tasks run',
+      'edge traefik:3.4@sha256:859b9259a6e4d6d95548328d52fb85602cbe44f22058f178e9dbd857bd1278e9 2 of 4 tasks run',
+    ],
+  },
+  {
+    file: 'dcce0583/stopped.jsonl',
+    segments: ['dcce0583/stopped.jsonl'],
+    moments: 1,
+    nodes: [
+      'm1 manager ready active 2 tasks zone=a',
+      'm2 manager ready active 1 tasks zone=a',
+      'm3 manager ready active 1 tasks zone=a',
+      'w1 worker ready active 1 tasks zone=b',
+      'w2 worker ready active 2 tasks zone=b',
+    ],
+    services: [
+      'api shop/api:1.9@sha256:884407ec9cc05d77e36e0b00b413e3e72c8a99aa91480153902666b25058f996 0 of 3 tasks run',
+      'db postgres:17@sha256:9dbb4664125bb18cc08edd4ff224909eca8e6fe074119a2c2b1451d5e19e7dbc 0 of 0 tasks run',
+      'edge traefik:3.4@sha256:859b9259a6e4d6d95548328d52fb85602cbe44f22058f178e9dbd857bd1278e9 2 of 4 tasks run',
+    ],
+  },
 ]
 
 for (const { file, segments, moments: count, nodes, services } of RECORDINGS) {
@@ -359,9 +395,13 @@ const isManager = (node: string): boolean => node.includes(' manager ready ')
 function nameIn(entry: RecordedEntry): string {
   if (entry.kind === 'fault') return entry.fault.machine
   if (entry.kind === 'operation' && entry.operation.kind === 'set-history-limit') return ''
-  // The request is shown as its command, which names the images.
-  if (entry.kind === 'operation' && entry.operation.kind === 'prune')
-    return entry.result.kind === 'asked' ? 'image' : entry.operation.name
+  // A request is shown as its command, which may name other objects than the operation does.
+  if (entry.kind === 'operation' && entry.result.kind === 'asked') {
+    const { operation } = entry
+    if (operation.kind === 'prune') return 'image'
+    if (operation.kind === 'restart-task') return operation.containerId.slice(0, 12)
+    if (operation.kind === 'stop-stack' || operation.kind === 'start-stack') return operation.scaled[0].name
+  }
   const named: { readonly [field: string]: unknown } =
     entry.kind === 'happening' ? entry.happening : entry.kind === 'operation' ? entry.operation : entry
   const [node] = entry.kind === 'maintenance' ? entry.nodes : entry.kind === 'sequence' ? entry.title.names : []
@@ -384,6 +424,7 @@ for (const [file, page] of [
   ['c10f333/shop-scrubbed.jsonl', 'c10f333/shop-scrubbed.md'],
   ['5b5a130e/shop.jsonl', '5b5a130e/shop.md'],
   ['960e0389/shop.jsonl', '960e0389/shop.md'],
+  ['dcce0583/shop.jsonl', 'dcce0583/shop.md'],
 ] as const) {
   test(`the report of ${file} names at each time what it named then`, async () => {
     const reported = await reportRecording(stored(file), { from: null, to: null }, 'utc')
@@ -540,6 +581,34 @@ test('960e0389/shop.jsonl has its edit, its rotation and each step of its mainte
 test('the report of 960e0389/shop.jsonl masks none of its own words', async () => {
   const { markdown } = await reportRecording(stored('960e0389/shop.jsonl'), { from: null, to: null }, 'utc')
   assert.equal(markdown.match(/rotate db-password: done in 29 s/g).length, 2)
+})
+
+test('dcce0583/shop.jsonl has its rotation, its stop, its start and its restarted task in a replay', async () => {
+  const opened = await openReplay(stored('dcce0583/shop.jsonl'))
+  assert.ok(opened.ok)
+  const { journal } = opened.replay.timeline.seek({ kind: 'last' })
+  const events = journal.map(entry => describeEntry(entry).text).join('\n')
+  for (const event of [
+    /--secret-add source=cert_v2,.*--secret-add source=key_v2,.* edge/,
+    /rotate cert and key: done/,
+    /--replicas 0 --label-add swarmtop.replicas=1 --label-add swarmtop.data-nodes=w1 db/,
+    /stop stack shop: 2 services stopped/,
+    /--replicas 3 --label-rm swarmtop.replicas api/,
+    /db starts on m1, but its data is on w1/,
+    /restart api\.2: runs on w1/,
+  ]) {
+    assert.match(events, event)
+  }
+})
+
+test('the stack that dcce0583 has stopped starts with its replicas, and names the node with its data', async () => {
+  const loaded = await loadSimulationStart(stored('dcce0583/stopped.jsonl'))
+  const swarm = driveSwarm(loaded.start.createSimulator(1, Date.UTC(2027, 0, 2)), 'm1')
+  const session = new AppOnSwarm(swarm, { machines: ['m1'] })
+  session.type(':start shop').press('enter')
+  const screen = frameOf(session.app.state)
+  assert.match(screen, /api 3 and db 1/)
+  assert.match(screen, /data (?:of db )?is on w1/)
 })
 
 async function pagesOf(tape: string): Promise<ReadonlyMap<string, string>> {

@@ -10,6 +10,7 @@ const SHIPPED = [
   ['5b5a130e', 'media/*.tape', 10],
   ['50421569/media/demos', '*.tape', 10],
   ['960e0389/media/demos', '*.tape', 17],
+  ['dcce0583/media/demos', '*.tape', 17],
 ]
 
 for (const [folder, pattern, count] of SHIPPED) {
