@@ -68,6 +68,8 @@ export const toSshOptions = (settings: readonly string[]): readonly string[] =>
 export const formatSshSetting = (name: string, value: string): string =>
   `${name}=${/[\s"'\\#]/.test(value) ? `"${value.replaceAll(/["\\]/g, '\\$&')}"` : value}`
 
+export const formatControlPath = (path: string): string => formatSshSetting('ControlPath', escapeSshTokens(path))
+
 /** ssh replaces tokens such as `%h` in paths and commands. */
 export const escapeSshTokens = (text: string): string => text.replaceAll('%', '%%')
 

@@ -8,13 +8,7 @@ import { EXIT_SSH_FAILED } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { chooseSocketFolderPrefix } from '../basics/socket-paths.ts'
 import type { SshEndpoint } from './endpoint.ts'
-import {
-  createSshArguments,
-  escapeSshTokens,
-  formatSshSetting,
-  type SshCommand,
-  withSshSettings,
-} from './ssh-arguments.ts'
+import { createSshArguments, formatControlPath, type SshCommand, withSshSettings } from './ssh-arguments.ts'
 import { runSshTool, type SshConnection, SshError, startSsh } from './ssh-connection.ts'
 import { startTerminalLogin, type TerminalLoginOptions } from './terminal-login.ts'
 import { killPidOnExit, removeSocketOnExit } from './watchdog.ts'
@@ -34,7 +28,7 @@ export class SshMaster {
   #answeredAt = Number.NEGATIVE_INFINITY
 
   constructor(host: SshEndpoint, path: string, owner: 'swarmtop' | 'user', clock: Clock) {
-    this.endpoint = withSshSettings(host, formatSshSetting('ControlPath', escapeSshTokens(path)))
+    this.endpoint = withSshSettings(host, formatControlPath(path))
     this.#path = path
     this.#clock = clock
     this.#removeSocket = owner === 'user' ? null : removeSocketOnExit(path)

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { execFileSync, spawn } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
@@ -25,7 +25,7 @@ async function start(t: TestContext, { passphrase = PASSPHRASE, server = [] } = 
   execFileSync('ssh-keygen', ['-p', '-a', '1', '-P', '', '-N', passphrase, '-f', ssh.keyFile])
   const host = `ssh://${ssh.user}@127.0.0.1:${ssh.port}${socket}`
   const program = (words: readonly string[] = [], options = {}) => swarmtop([...words, '--host', host], options)
-  const findControlPath = () => /ControlPath=(\S+)/.exec(ssh.started().findLast(line => line.startsWith('-N')))[1]
+  const findControlPath = () => /.*ControlPath=(\S+)/.exec(ssh.started().findLast(line => line.startsWith('-N')))[1]
   return {
     ssh,
     host,
@@ -182,19 +182,23 @@ describe('a login that needed an answer', { skip }, () => {
     await terminal.waitForScreen(LIVE)
   })
 
-  for (const [way, logins] of [
+  for (const [way, logins, hasMaster = false] of [
     ['ProxyJump none', 1],
     ['ProxyJump 127.0.0.2', 2],
     ['ProxyJump bastion,bastion', 3],
     ['ProxyCommand ssh -W %h:%p bastion', 2],
     ['ProxyCommand busybox nc %h %p', 1],
+    ['ProxyJump bastion', 1, true],
   ]) {
-    test(`outlives Ctrl+C in a pager and Ctrl+Z, and ends after kill -9: ${way}`, async t => {
-      const { ssh, program, configure, findControlPath, waitForLogout } = await start(t)
-      configure('Host bastion 127.0.0.2', 'HostName 127.0.0.1', `Port ${ssh.port}`, 'Host 127.0.0.1', way)
+    test(`outlives Ctrl+C in a pager and Ctrl+Z, and ends after kill -9: ${way}${hasMaster ? ' and its master' : ''}`, async t => {
+      const { ssh, program, configure, findControlPath } = await start(t)
+      const jump = ['HostName 127.0.0.1', `Port ${ssh.port}`, `ControlPath ${temporaryFolder(t)}/master`]
+      configure('Host bastion 127.0.0.2', ...jump, 'Host 127.0.0.1', way)
+      atEnd(t, () => spawnSync('ssh', ['-O', 'exit', 'bastion']))
+      const masters = Number(hasMaster)
       const terminal = await openShell(t)
-      terminal.type(`${program().commandLine}\r`)
-      for (let number = 1; number <= logins; number += 1) await answerPrompt(terminal, number)
+      terminal.type(`${hasMaster ? 'ssh -fNM bastion; ' : ''}${program().commandLine}\r`)
+      for (let number = 1; number <= masters + logins; number += 1) await answerPrompt(terminal, number)
       await terminal.waitForScreen(LIVE)
       terminal.press('2 i')
       await terminal.waitForScreen('Availability:')
@@ -206,8 +210,8 @@ describe('a login that needed an answer', { skip }, () => {
       await terminal.waitForScreen('Stopped')
       terminal.type(`ssh -n -S ${findControlPath()} 127.0.0.1 'echo answer $((6 * 7))'; kill -9 $(jobs -p)\r`)
       await terminal.waitForScreen('answer 42')
-      await waitForLogout()
-      assert.equal(ssh.count().connections, logins)
+      await waitFor('the end of its logins', () => ssh.count().open === masters)
+      assert.equal(ssh.count().connections, masters + logins)
     })
   }
 

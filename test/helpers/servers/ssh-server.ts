@@ -122,7 +122,8 @@ async function startSshd(
     'ListenAddress 127.0.0.1',
     `HostKey ${directory}/host`,
     `AuthorizedKeysFile ${directory}/authorized`,
-    `SetEnv PATH=${directory}/remote:/usr/bin:/bin`,
+    // The startup files in the real home folder can take a second for each session.
+    `SetEnv PATH=${directory}/remote:/usr/bin:/bin HOME=${directory}`,
     'PasswordAuthentication no',
     'KbdInteractiveAuthentication no',
     'UsePAM no',
