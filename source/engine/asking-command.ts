@@ -45,12 +45,22 @@ async function protectProxy(configuration: SshConfiguration, hops: number): Prom
   const { proxyjump: [jumps] = [], proxycommand: [configured = null] = [] } = configuration
   const command = jumps === undefined ? configured : await formatJumps(jumps.split(','), hops)
   if (command === null) return null
-  const script = SSH_FORWARDING.test(command) ? formatJumpScript() : 'trap "" INT QUIT TSTP; exec "$@"'
-  const shell = formatPortableCommand(['sh', '-c', `echo ${getProxyMark()} $$ >&2; ${script}`, 'sh'])
-  return `${escapeSshTokens(shell)} ${command}`
+  const reportPid = `echo ${getProxyMark()} $$ >&2`
+  const scripts = SSH_FORWARDING.test(command)
+    ? [OUTLAST_LOGIN, `${reportPid}; ${formatJumpScript()}`]
+    : [`${reportPid}; trap "" INT QUIT TSTP; exec "$@"`]
+  // Each script runs the words after it.
+  return `${escapeSshTokens(formatPortableCommand(scripts.flatMap(script => ['sh', '-c', script, 'sh'])))} ${command}`
 }
 
 const SSH_FORWARDING = /^(?:\S*\/)?ssh (?:.* )?-\w*W/
+
+/** Before OpenSSH 8.4, a login fails with "Interrupted system call" if the process of its proxy exits meanwhile. */
+const OUTLAST_LOGIN = foldScript(`
+  "$@" || exit
+  exec </dev/null >/dev/null 2>&1
+  while kill -0 $PPID; do sleep 1; done
+`)
 
 /**
  * Starts the ssh for a jump host, which is in its arguments. `-f` closes the input of an ssh that uses a master or starts

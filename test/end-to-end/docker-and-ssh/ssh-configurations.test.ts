@@ -11,7 +11,7 @@ import { findSshServerObstacle, startSshServer } from '../../helpers/servers/ssh
 import { IS_WHOLE_SWEEP, sweepCases } from '../../helpers/sweeps.ts'
 import { openTerminal, type Terminal } from '../../helpers/terminal/terminal.ts'
 
-const DIRECT = 'ProxyJump none'
+const DIRECT = 'ProxyCommand none'
 const JUMPS = ['ProxyJump bastion', 'ProxyCommand ssh -W %h:%p bastion']
 
 /** `shared`: the hosts with `ControlMaster auto`. `open`: the host whose master runs before each login. */
