@@ -3,8 +3,8 @@ import { visibleText } from '../../basics/visible-text.ts'
 import { isOverSsh } from '../../process/capabilities.ts'
 
 /**
- * Returns a function that copies a text through the terminal and through the system's clipboard program. It resolves with
- * whether a program took the text. The programs run one after another, so that the last text stays in the clipboard.
+ * Returns a function that copies a text through the terminal, tmux and the system's clipboard program. It resolves with
+ * whether a program took the text. Copies run one after another, so that the last text stays in the clipboard.
  */
 export function createClipboard(
   write: (sequence: string) => void,
@@ -15,13 +15,25 @@ export function createClipboard(
   return text => {
     write(clipboardSequence(text, environment))
     lastCopy = lastCopy.then(async () => {
-      for (const words of listPrograms(environment, platform))
-        if (await pipeToProgram(words, showControls(text), environment)) return true
-      return false
+      const pipeToFirst = async (programs: readonly (readonly string[])[]): Promise<boolean> => {
+        for (const words of programs) if (await pipeToProgram(words, showControls(text), environment)) return true
+        return false
+      }
+      // tmux passes the text on with OSC 52, which some terminals ignore. So the system's program runs too.
+      const results = await Promise.all(
+        [environment.TMUX ? TMUX_PROGRAMS : [], listPrograms(environment, platform)].map(pipeToFirst),
+      )
+      return results.includes(true)
     })
     return lastCopy
   }
 }
+
+/** By default, tmux ignores OSC 52 from its programs. `-w` also fills the terminal's clipboard, and needs tmux 3.2. */
+const TMUX_PROGRAMS = [
+  ['tmux', 'load-buffer', '-w', '-'],
+  ['tmux', 'load-buffer', '-'],
+]
 
 /** Over SSH, a program would fill the clipboard of the wrong machine. */
 function listPrograms(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): readonly (readonly string[])[] {

@@ -57,3 +57,18 @@ for (const [where, platform, environment, exitCodes, expected] of [
       assert.equal(readFileSync(join(results, expected), expected === 'clip.exe' ? 'utf16le' : 'utf8'), 'hé␛')
   })
 }
+
+for (const [where, environment, fails, expected] of [
+  ['over ssh', { SSH_TTY: '/dev/pts/1', DISPLAY: ':0' }, 'false', ['tmux load-buffer -w -']],
+  ['before version 3.2', {}, '[ "$2" = -w ]', ['tmux load-buffer -']],
+  ['under X11', { DISPLAY: ':0' }, 'false', ['tmux load-buffer -w -', 'xclip -selection clipboard']],
+]) {
+  test(`tmux ${where} gets the text as a buffer`, async t => {
+    const [PATH, results] = [temporaryFolder(t), temporaryFolder(t)]
+    for (const name of ['tmux', 'xclip'])
+      writeFileSync(join(PATH, name), `#!/bin/sh\n! ${fails} && /bin/cat > "${results}/${name} $*"`, { mode: 0o700 })
+    assert(await createClipboard(() => {}, { ...environment, TMUX: '/tmp/tmux', PATH }, 'linux')('hé'))
+    assert.deepEqual(readdirSync(results), expected)
+    assert.equal(readFileSync(join(results, expected[0]), 'utf8'), 'hé')
+  })
+}
