@@ -13,6 +13,7 @@ import type { ConnectUnixSocket } from '../engine/open-socket.ts'
 import type { SimulationControl } from '../engine/simulation-control.ts'
 import { explainUnknownOverlay, notTested, type PartRequest, type PartResult } from '../swarm/network/network-check.ts'
 import type { NetworkTopology } from '../swarm/network/topology.ts'
+import { isUniqueHostname } from '../swarm/snapshot/node.ts'
 import type { Engines } from './engines.ts'
 import { isLoopback, parseMachineIp } from './manager-endpoint.ts'
 import type { NodeLinks } from './node-links.ts'
@@ -42,11 +43,15 @@ export async function runCheckPart(request: PartRequest, dependencies: CheckDepe
     if (unknown !== null) return notTested(unknown)
     switch (request.part) {
       case 'tables':
-        return await checkTables(topology, context, (node, work) =>
-          links.use({ host, isSimulated, node: { ...node, isSelf: node.id === topology.selfId } }, link =>
-            work(link.client),
-          ),
-        )
+        return await checkTables(topology, context, (node, work) => {
+          const hasUniqueHostname = isUniqueHostname(node.hostname, topology.nodes)
+          const target = {
+            host,
+            isSimulated,
+            node: { ...node, hasUniqueHostname, isSelf: node.id === topology.selfId },
+          }
+          return links.use(target, link => work(link.client))
+        })
       case 'traffic':
         return await checkTraffic(topology, context, { ...request, onLeft })
       case 'ports': {

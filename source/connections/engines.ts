@@ -24,8 +24,8 @@ export type Engines = {
   readonly dockerEnvironment: (host: number, environment: NodeJS.ProcessEnv) => NodeJS.ProcessEnv | null
   /** Allows ssh logins again after a refusal, except for those that wait for the terminal. */
   readonly allowLogins: () => void
-  /** The named hosts whose login waits for the terminal. */
-  readonly listWaitingLogins: () => readonly HostLogin[]
+  /** The named hosts whose login waits for the terminal. If there are none, those whose login is down. */
+  readonly listTerminalLogins: () => readonly HostLogin[]
   readonly connectionSettings: () => Required<ConnectionSettings>
   readonly listContexts: () => Promise<readonly ListedContext[]>
   /** Adds these managers as hosts if they can be reached in the same way as `host`. Does not connect to them. */
@@ -66,11 +66,12 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     for (const engine of engines) engine.close()
     await source.close()
   }
+  const listNamedLogins = (): readonly HostLogin[] =>
+    source.endpoints.flatMap((endpoint, host) =>
+      endpoint.kind === 'ssh' ? { endpoint, login: pickHost(engines, host).logins } : [],
+    )
   const listWaitingLogins = (): readonly HostLogin[] =>
-    source.endpoints.flatMap((endpoint, host) => {
-      const { logins: login } = pickHost(engines, host)
-      return endpoint.kind === 'ssh' && login.isWaitingForTerminal ? { endpoint, login } : []
-    })
+    listNamedLogins().filter(({ login }) => login.isWaitingForTerminal)
   return {
     at: host => pickHost(engines, host),
     endpointAt: host => pickHost(endpoints, host),
@@ -83,7 +84,10 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
       const waiting = listWaitingLogins().map(({ login }) => login)
       for (const { logins } of engines) if (!waiting.includes(logins)) logins.guard.allow()
     },
-    listWaitingLogins,
+    listTerminalLogins: () => {
+      const waiting = listWaitingLogins()
+      return waiting.length > 0 ? waiting : listNamedLogins().filter(({ login }) => login.isDown)
+    },
     connectionSettings: () => ({
       source: { kind: source.kind, name: source.name, context: source.endpoints[0]?.context ?? '' },
       hosts: endpoints.map(endpoint => endpoint.name),

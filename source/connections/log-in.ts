@@ -32,14 +32,14 @@ function readProcessGroups(): readonly (string | undefined)[] {
 
 /**
  * Lets ssh ask on this terminal, for one host after another until a login works or the user presses Ctrl+C. Resolves
- * with false if all hosts have failed.
+ * with whether a login has worked.
  */
 export async function logInOnTerminal(hosts: readonly HostLogin[]): Promise<boolean> {
   for (const { endpoint, login } of hosts) {
     const notice = setTimeout(showLine, SECOND_MS, `Connecting to ${formatEndpointAddress(endpoint)}`)
     const failure = await login.logInOnTerminal(endpoint, { showLine, onConnected: () => clearTimeout(notice) })
     clearTimeout(notice)
-    if (failure === null || failure.exitCode === EXIT_SIGINT) return true
+    if (failure === null || failure.exitCode === EXIT_SIGINT) return failure === null
   }
   return false
 }
@@ -60,4 +60,4 @@ const RESTORE_CURSOR = '\u001b8'
 export type HostLogin = { readonly endpoint: SshEndpoint; readonly login: SharedLogin }
 
 /** Without a terminal, no key can repeat a refused login. SSHGuard and fail2ban count refusals for up to 30 min. */
-export const UNATTENDED_LOGINS: LoginOptions = { loginPauseMs: 35 * MINUTE_MS }
+export const UNATTENDED_LOGINS: LoginOptions = { loginPauseMs: 35 * MINUTE_MS, isUnattended: true }

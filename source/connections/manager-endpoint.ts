@@ -1,6 +1,6 @@
 import { BlockList, isIP } from 'node:net'
 import { dirname, join, resolve } from 'node:path'
-import type { Endpoint } from '../engine/endpoint.ts'
+import type { Endpoint, SshEndpoint } from '../engine/endpoint.ts'
 import type { ManagerAddress } from '../swarm/connection/connection-settings.ts'
 import { removePort } from '../swarm/rules/subnets.ts'
 
@@ -13,9 +13,10 @@ import { removePort } from '../swarm/rules/subnets.ts'
  */
 export function deriveManagerEndpoint(
   knownEndpoint: Endpoint,
-  { hostname, address }: ManagerAddress,
+  manager: ManagerAddress,
   isSimulated: boolean,
 ): Endpoint | null {
+  const { hostname, address } = manager
   const { headers: _, ...template } = knownEndpoint
   const { context } = template
   if (template.kind === 'unix') {
@@ -33,12 +34,20 @@ export function deriveManagerEndpoint(
   const user = template.user === '' ? '' : `${encodeURIComponent(template.user)}@`
   const port = template.port === null ? '' : `:${template.port}`
   const name = `ssh://${user}${urlHost}${port}${template.socketPath}`
-  return { ...template, name, host, requiresKnownHostKey: true, foundThrough: template.foundThrough ?? template }
+  const foundThrough = template.foundThrough ?? template
+  return withNodeHostname({ ...template, name, host, requiresKnownHostKey: true, foundThrough }, manager)
 }
 
-/** Compares only the addresses. */
+/** Sets the name whose host key may serve for the node's address. The name of another node is removed. */
+export const withNodeHostname = (
+  { nodeHostname: _, ...endpoint }: SshEndpoint,
+  { hostname, hasUniqueHostname }: ManagerAddress,
+): SshEndpoint => (hasUniqueHostname ? { ...endpoint, nodeHostname: hostname } : endpoint)
+
+/** Compares the addresses. Two found managers also need the same `nodeHostname`, because it chooses their host key. */
 export function isSameEndpoint(one: Endpoint, other: Endpoint): boolean {
-  return keyOf(one) === keyOf(other)
+  const areFound = one.kind === 'ssh' && other.kind === 'ssh' && one.foundThrough && other.foundThrough
+  return keyOf(one) === keyOf(other) && (!areFound || one.nodeHostname === other.nodeHostname)
 }
 
 function keyOf(endpoint: Endpoint): string {

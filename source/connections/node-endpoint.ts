@@ -2,12 +2,13 @@ import { isIP } from 'node:net'
 import { homedir } from 'node:os'
 import { type Endpoint, formatHostAndPort, type SshEndpoint } from '../engine/endpoint.ts'
 import { findEndpoints } from '../engine/find-endpoints.ts'
+import { completeFoundHost } from '../engine/found-host.ts'
 import { findNodeRule, type NodeRule, OFF, PLACEHOLDERS } from '../engine/nodes/node-rules.ts'
 import { listDockerOptions, toSshOptions } from '../engine/ssh-arguments.ts'
-import { findSshUser, inheritIdentity, readSshConfiguration } from '../engine/ssh-configuration.ts'
+import { findSshUser, readSshConfiguration } from '../engine/ssh-configuration.ts'
 import { isPlainHostname, type NodeCommandLine, type NodeResult } from '../swarm/nodes/node-problem.ts'
 import type { NodeAddress } from '../swarm/nodes/node-target.ts'
-import { deriveManagerEndpoint, isLoopback, parseMachineIp } from './manager-endpoint.ts'
+import { deriveManagerEndpoint, isLoopback, parseMachineIp, withNodeHostname } from './manager-endpoint.ts'
 
 export type NodeAccess = { readonly rules: readonly NodeRule[]; readonly environment: NodeJS.ProcessEnv }
 
@@ -27,7 +28,7 @@ export async function findNodeEndpoint(
   if (machine !== null) return { ok: true, value: machine }
   if (connected.kind !== 'ssh' || isSimulated) return { ok: false, problem: { kind: 'no-rule' } }
   const host = parseMachineIp(node.address)
-  return host === null ? refuseName('address') : { ok: true, value: await jumpTo(host, connected) }
+  return host === null ? refuseName('address') : { ok: true, value: await jumpTo(host, node, connected) }
 }
 
 const isOnThisMachine = (endpoint: Endpoint): boolean => endpoint.kind === 'unix' || isLoopback(endpoint.host)
@@ -40,10 +41,11 @@ const refuseName = (field: 'hostname' | 'address'): NodeResult<never> => ({
 /** A TCP connection uses the certificates of the connected engine. Headers go only to hosts that the user named. */
 async function applyRule(
   { url }: NodeRule,
-  { hostname, address }: NodeAddress,
+  node: NodeAddress,
   connected: Endpoint,
   env: NodeJS.ProcessEnv,
 ): Promise<NodeResult<Endpoint>> {
+  const { hostname, address } = node
   const ip = parseMachineIp(address)
   if (url.includes('{hostname}') && !isUsableHostname(hostname)) return refuseName('hostname')
   if (url.includes('{address}') && ip === null) return refuseName('address')
@@ -59,7 +61,9 @@ async function applyRule(
   const jump = endpoint.kind === 'ssh' &&
     connected.kind === 'ssh' &&
     (await isBehind(endpoint, connected)) && { jump: connected }
-  return { ok: true, value: { ...endpoint, ...tls, ...jump, ...(host !== url && { headers: {} }) } }
+  const ruled = { ...endpoint, ...tls, ...jump, ...(host !== url && { headers: {} }) }
+  const isSshToAddress = ruled.kind === 'ssh' && url.includes('{address}')
+  return { ok: true, value: isSshToAddress ? await completeFoundHost(withNodeHostname(ruled, node)) : ruled }
 }
 
 /** Whether the user's `ProxyJump` for the node is this manager. */
@@ -72,12 +76,13 @@ const isUsableHostname = (hostname: string): boolean =>
   isPlainHostname(hostname) || (/^[\d.]+$/.test(hostname) && parseMachineIp(hostname) !== null)
 
 /** The manager's port may be a forwarded one, so the node gets the default port. */
-async function jumpTo(host: string, manager: SshEndpoint): Promise<SshEndpoint> {
+async function jumpTo(host: string, node: NodeAddress, manager: SshEndpoint): Promise<SshEndpoint> {
   const { socketPath, foundThrough = manager } = manager
-  const jump = await inheritIdentity(manager)
+  const jump = await completeFoundHost(manager)
   const user = jump.user || findSshUser(await readSshConfiguration(jump))
   const name = `ssh://${addUser(user, bracketIpv6(host))}${socketPath}`
-  return inheritIdentity({ kind: 'ssh', name, context: '', user, host, port: null, socketPath, jump, foundThrough })
+  const endpoint = { kind: 'ssh', name, context: '', user, host, port: null, socketPath, jump, foundThrough } as const
+  return completeFoundHost(withNodeHostname(endpoint, node))
 }
 
 const formatJump = ({ user, host, port }: SshEndpoint): string =>

@@ -4,10 +4,10 @@ import { compareNaturally } from '../basics/text.ts'
 import { MINUTE_MS } from '../basics/time-units.ts'
 import type { Endpoint, SshEndpoint } from '../engine/endpoint.ts'
 import type { EngineResult } from '../engine/engine.ts'
+import { completeFoundHost } from '../engine/found-host.ts'
 import { createApiLink, type NodeEngineInfo, type NodeLink, openSshLink } from '../engine/nodes/node-link.ts'
 import { findNodeRule, OFF } from '../engine/nodes/node-rules.ts'
 import type { SharedLogin } from '../engine/shared-login.ts'
-import { inheritIdentity } from '../engine/ssh-configuration.ts'
 import { MIN_NODE_VERSION, type NodeCommandLine, type NodeResult } from '../swarm/nodes/node-problem.ts'
 import type { NodeTarget } from '../swarm/nodes/node-target.ts'
 import type { Engines } from './engines.ts'
@@ -69,7 +69,7 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
     const connected = engines.endpointAt(host)
     const { logins } = engines.at(host)
     const found = node.isSelf
-      ? ({ ok: true, value: connected.kind === 'ssh' ? await inheritIdentity(connected) : connected } as const)
+      ? ({ ok: true, value: connected.kind === 'ssh' ? await completeFoundHost(connected) : connected } as const)
       : await findNodeEndpoint(connected, node, isSimulated, access)
     if (!found.ok) return found
     const isNamed = node.isSelf && host < engines.connectionSettings().namedHostCount

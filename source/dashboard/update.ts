@@ -1,13 +1,14 @@
 import { onConnectionEvent } from './features/connection/connection-events.ts'
 import { onContextChanged, onContextRefused, onContextsListed } from './features/connection/contexts.ts'
 import { onEarlyReadingReceived } from './features/connection/early-reading.ts'
-import { onLoginEnded, readNow } from './features/connection/polling.ts'
+import { readNow } from './features/connection/polling.ts'
 import {
   onClockRefused,
   onFaultInjected,
   onFaultRefused,
   onSimulationReported,
 } from './features/connection/simulation.ts'
+import { onLoginEnded } from './features/connection/ssh-login.ts'
 import { cancelUnwantedPlan, onCommandPlanned, onCommandStillRuns } from './features/deploy/plan-command.ts'
 import { onSpecEdited } from './features/edit/edit-commands.ts'
 import { onEditAnswered, onReferencesLookedUp } from './features/edit/propose-edit.ts'

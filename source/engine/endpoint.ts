@@ -33,6 +33,8 @@ export type EndpointAddress =
       readonly jump?: SshEndpoint
       /** The host that the user named, if this one is an address in its swarm. */
       readonly foundThrough?: SshEndpoint
+      /** The hostname of the node at this address, unless another node has it too. Untrusted. */
+      readonly nodeHostname?: string
       /** Values of `ssh -o`, such as `IdentitiesOnly=yes`. */
       readonly settings?: readonly string[]
     }

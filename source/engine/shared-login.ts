@@ -1,10 +1,12 @@
 import type { Duplex } from 'node:stream'
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
 import { EXIT_SSH_FAILED } from '../basics/exit-codes.ts'
+import type { SshFailure } from '../swarm/connection/explain-ssh.ts'
 import { formatEndpointAddress, type SshEndpoint } from './endpoint.ts'
+import { completeFoundHost } from './found-host.ts'
 import { LoginGuard } from './login-guard.ts'
 import { createSshArguments, type SshCommand, withSshSettings } from './ssh-arguments.ts'
-import { inheritIdentity, readSshConfiguration } from './ssh-configuration.ts'
+import { readSshConfiguration } from './ssh-configuration.ts'
 import { SshConnection, SshError } from './ssh-connection.ts'
 import { CLOSED, createControlPath, NO_OWN_LOGIN, SshMaster } from './ssh-master.ts'
 import type { LoginTerminal } from './terminal-login.ts'
@@ -15,32 +17,42 @@ type Route = { readonly endpoint: SshEndpoint; readonly master: SshMaster | null
 /** Connections that start at the same time wait for one search. It is aborted when all of them have given up. */
 type Search = { readonly route: Promise<Route>; readonly abandoned: AbortController; waitingCount: number }
 
-/** `loginPauseMs`: as in `LoginGuard`. `hasTerminal`: the user can log in with `logInOnTerminal`. */
-export type LoginOptions = { readonly clock?: Clock; readonly loginPauseMs?: number; readonly hasTerminal?: boolean }
+export type LoginOptions = {
+  readonly clock?: Clock
+  /** As in `LoginGuard`. */
+  readonly loginPauseMs?: number
+  /** The user can log in with `logInOnTerminal`. */
+  readonly hasTerminal?: boolean
+  /** The user can answer only at the start. So later logins are tried without an answer: the agent may have the key. */
+  readonly isUnattended?: boolean
+}
 
 /**
  * One ssh login for all connections to a manager, and through it to nodes. The login is checked before a connection
  * starts, and replaced if it has ended or hangs. So no request has to be sent twice. A login that needs an answer
- * of the user stays for as long as ssh keeps it, and only `logInOnTerminal` replaces it.
+ * of the user stays for as long as ssh keeps it. Only `logInOnTerminal` replaces it, unless the command is unattended.
  */
 export class SharedLogin {
   readonly guard: LoginGuard
   readonly #clock: Clock
   readonly #hasTerminal: boolean
+  readonly #isUnattended: boolean
   readonly #closed = new AbortController()
   #current: SshMaster | null = null
   /** Includes replaced masters that still have sessions. */
   #masters: readonly SshMaster[] = []
   #search: Search | null = null
   #canCreateSocket = true
+  #wasNeeded = false
   #needsAnswer = false
   /** Why the last login on the terminal has failed. The next connection reports that instead of trying again. */
   #terminalFailure: SshError | null = null
 
-  constructor({ clock = SYSTEM_CLOCK, loginPauseMs, hasTerminal = false }: LoginOptions) {
+  constructor({ clock = SYSTEM_CLOCK, loginPauseMs, hasTerminal = false, isUnattended = false }: LoginOptions) {
     this.guard = new LoginGuard({ pauseMs: loginPauseMs, clock })
     this.#clock = clock
     this.#hasTerminal = hasTerminal
+    this.#isUnattended = isUnattended
   }
 
   /** Whether a login without a terminal is known to fail. */
@@ -52,23 +64,39 @@ export class SharedLogin {
     return this.#hasTerminal && this.needsUser && this.#current === null
   }
 
+  /** Whether this login can't be replaced unless the user loads a key into the agent. */
+  get #needsRestart(): boolean {
+    return this.#isUnattended && this.#needsAnswer
+  }
+
+  /** Whether the login was needed, and has failed, ended or not finished yet. */
+  get isDown(): boolean {
+    return this.#wasNeeded && (this.#current?.hasEnded ?? true)
+  }
+
   /** Logs in unless a master runs, and lets ssh ask the user. Resolves with the failure, or with null. */
   async logInOnTerminal(manager: SshEndpoint, terminal: LoginTerminal): Promise<SshError | null> {
+    // The server may hold the running login until the user opens a link that only the terminal shows.
+    this.#search?.abandoned.abort(CLOSED)
+    const route = this.#findRoute(manager, this.#closed.signal, terminal)
+    this.#search = { route, abandoned: new AbortController(), waitingCount: 1 }
     try {
-      await this.#findRoute(manager, this.#closed.signal, terminal)
+      await route
       this.#terminalFailure = null
       this.guard.allow()
     } catch (error) {
       if (!(error instanceof SshError)) throw error
       this.#terminalFailure = error
       this.guard.report(error)
+    } finally {
+      this.#search = null
     }
     return this.#terminalFailure
   }
 
   /** Returns the input and output of the command. `target`: the manager, or a node whose `jump` is the manager. */
   connect(target: SshEndpoint, command: SshCommand): Duplex {
-    const connection = new SshConnection()
+    const connection = new SshConnection(target.jump === undefined && this.#needsRestart ? 'restart' : undefined)
     const closed = new AbortController()
     connection.once('close', () => closed.abort())
     this.#awaitRoute(target.jump ?? target, closed.signal)
@@ -104,6 +132,8 @@ export class SharedLogin {
     try {
       return await search.route
     } catch (error) {
+      const isReplacedByTerminal = search.abandoned.signal.aborted && !signal.aborted
+      if (isReplacedByTerminal) return this.#awaitRoute(manager, signal)
       throw error instanceof SshError ? this.#addDetails(error, manager) : error
     } finally {
       signal.removeEventListener('abort', giveUp)
@@ -112,9 +142,19 @@ export class SharedLogin {
   }
 
   #addDetails({ stderr, exitCode, details }: SshError, manager: SshEndpoint): SshError {
-    const target = formatEndpointAddress(manager)
-    const needs = manager.foundThrough === undefined ? this.isWaitingForTerminal && 'terminal' : this.needsUser && 'key'
-    return new SshError(stderr, exitCode, { ...details, target, ...(needs && { needs }) })
+    const needs = this.#findNeed(manager)
+    return new SshError(stderr, exitCode, {
+      ...details,
+      target: formatEndpointAddress(manager),
+      ...(needs && { needs }),
+    })
+  }
+
+  #findNeed({ foundThrough }: SshEndpoint): SshFailure['needs'] {
+    if (foundThrough !== undefined) return this.needsUser ? 'key' : undefined
+    if (this.#needsRestart) return 'restart'
+    const isTerminalGone = this.#isUnattended && this.#terminalFailure === null
+    return this.isWaitingForTerminal && !isTerminalGone ? 'terminal' : undefined
   }
 
   #startSearch(manager: SshEndpoint): Search {
@@ -125,6 +165,7 @@ export class SharedLogin {
 
   async #findRoute(manager: SshEndpoint, signal: AbortSignal, terminal?: LoginTerminal): Promise<Route> {
     signal.throwIfAborted()
+    this.#wasNeeded = true
     const previous = this.#current
     const wasListening = previous !== null && (await previous.isListening())
     if (wasListening && (this.needsUser || (await previous.isAnswering()))) return this.#use(previous, signal)
@@ -133,7 +174,7 @@ export class SharedLogin {
     // For a host that the user has named, a master of the user may have started since the failure.
     if (manager.foundThrough !== undefined) this.#throwKnownFailure()
 
-    const endpoint = await inheritIdentity(manager)
+    const endpoint = await completeFoundHost(manager)
     const configuration = await readSshConfiguration(endpoint)
     const { controlpath: [path] = [], controlmaster, controlpersist } = configuration
     signal.throwIfAborted()
@@ -146,11 +187,13 @@ export class SharedLogin {
       users.close()
     }
 
+    // The loss is reported before the next login, which may hang for as long as the link is down.
+    if (terminal === undefined && previous !== null && this.#needsAnswer) throw LOST
     if (terminal === undefined) this.#throwKnownFailure()
     const logIn = async (master: SshMaster): Promise<Route> => {
       signal.throwIfAborted()
       if (terminal === undefined) await this.guard.attempt(() => master.logIn(signal))
-      else this.#needsAnswer = await master.logInOnTerminal({ terminal, configuration, signal })
+      this.#needsAnswer = terminal !== undefined && (await master.logInOnTerminal({ terminal, configuration, signal }))
       return this.#use(master, signal)
     }
     // This ssh is not OpenSSH, or its configuration has an error, which the connection then reports.
@@ -162,7 +205,8 @@ export class SharedLogin {
 
   /** Prevents a login that would only count as another refusal. */
   #throwKnownFailure(): void {
-    const failure = this.#terminalFailure ?? (this.#needsAnswer ? LOST : this.guard.findRefusal())
+    const waitsForAnswer = this.#needsAnswer && !this.#isUnattended
+    const failure = this.#terminalFailure ?? (waitsForAnswer ? LOST : this.guard.findRefusal())
     if (!this.needsUser) this.#terminalFailure = null
     if (failure !== null) throw failure
   }

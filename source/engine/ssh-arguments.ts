@@ -26,7 +26,7 @@ export function createSshArguments(endpoint: SshEndpoint, { options, words, mayA
     '-C',
     ...(mayAsk ? [] : ['-o', 'BatchMode=yes']),
     ...toSshOptions([...settings, ...COMMON_SETTINGS]),
-    ...(requiresKnownHostKey ? ['-o', 'StrictHostKeyChecking=yes'] : []),
+    ...(requiresKnownHostKey ? toSshOptions(KNOWN_KEY_SETTINGS) : []),
     ...(jump === undefined ? [] : ['-o', `ProxyCommand=${formatProxyCommand(jump)}`]),
     ...listDestination(endpoint),
     ...(words.length === 0 ? [] : [formatPortableCommand(words)]),
@@ -61,12 +61,18 @@ const COMMON_SETTINGS = [
   'ControlMaster=no',
 ]
 
+/** ssh accepts no new host key, and adds nothing to `known_hosts`. */
+const KNOWN_KEY_SETTINGS = ['StrictHostKeyChecking=yes', 'UpdateHostKeys=no', 'CheckHostIP=no']
+
 export const toSshOptions = (settings: readonly string[]): readonly string[] =>
   settings.flatMap(setting => ['-o', setting])
 
-/** Formats a setting whose value may contain spaces and quotes. */
-export const formatSshSetting = (name: string, value: string): string =>
-  `${name}=${/[\s"'\\#]/.test(value) ? `"${value.replaceAll(/["\\]/g, '\\$&')}"` : value}`
+/** Formats a setting whose values may contain spaces and quotes. */
+export const formatSshSetting = (name: string, ...values: readonly string[]): string =>
+  `${name}=${values.map(quoteValue).join(' ')}`
+
+const quoteValue = (value: string): string =>
+  /[\s"'\\#]/.test(value) ? `"${value.replaceAll(/["\\]/g, '\\$&')}"` : value
 
 export const formatControlPath = (path: string): string => formatSshSetting('ControlPath', escapeSshTokens(path))
 

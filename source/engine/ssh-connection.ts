@@ -3,7 +3,7 @@ import { constants } from 'node:os'
 import { Duplex, type Readable, type Writable } from 'node:stream'
 import { EXIT_SSH_FAILED, exitCodeOfSignal } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
-import type { SshFailure } from '../swarm/connection/explain-ssh.ts'
+import { hasLostMaster, type SshFailure } from '../swarm/connection/explain-ssh.ts'
 import { releaseProcess, stopProcess, TOOL_OPTIONS } from './stop-process.ts'
 import { killOnExit } from './watchdog.ts'
 
@@ -51,9 +51,12 @@ export class SshConnection extends Duplex {
   #stderr = ''
   #masterLog = ''
   #hasOutput = false
+  readonly #lost: SshDetails
 
-  constructor() {
+  /** `needs`: what the next login needs if this connection is lost. */
+  constructor(needs?: SshFailure['needs']) {
     super({ allowHalfOpen: false })
+    this.#lost = { isLost: true, ...(needs && { needs }) }
   }
 
   start(words: readonly string[]): this {
@@ -88,11 +91,18 @@ export class SshConnection extends Duplex {
     this.#masterLog = (this.#masterLog + text).slice(-REPORTED_LENGTH)
   }
 
-  /** The master's lines about refused channels may belong to other connections. */
-  #readReason(code: number | null): string {
-    const isRefusalCause = code === EXIT_SSH_FAILED && !this.#hasOutput
+  #createError(exitCode: number | null): SshError {
+    const hasFailed = exitCode === EXIT_SSH_FAILED
+    const isRefusalCause = hasFailed && !this.#hasOutput
     const own = removeDebug(isRefusalCause ? this.#stderr : this.#stderr.replaceAll(REFUSED_SESSION, ''))
-    if (own === '' && code === EXIT_SSH_FAILED) return removeDebug(this.#masterLog.replaceAll(REFUSED_CHANNEL, ''))
+    // A session prints no reason if its master ends.
+    if (hasFailed && (own === '' || hasLostMaster(own)))
+      return new SshError(removeDebug(this.#masterLog.replaceAll(REFUSED_CHANNEL, '')), exitCode, this.#lost)
+    return new SshError(this.#addForwardingReason(own), exitCode, hasFailed && this.#hasOutput ? this.#lost : {})
+  }
+
+  /** The master's lines about refused channels may belong to other connections. */
+  #addForwardingReason(own: string): string {
     if (!/stdio forwarding request failed/i.test(own)) return own
     const [reason, ...others] = new Set(Array.from(this.#masterLog.matchAll(REFUSED_CHANNEL), ([, text]) => text))
     return reason === undefined || others.length > 0 ? own : `${reason}\n${own}`
@@ -101,8 +111,7 @@ export class SshConnection extends Duplex {
   /** After ssh has exited, the pipe may still contain the end of an answer that the caller reads slowly. */
   #finish({ stdout }: Ssh, code: number | null, signal: NodeJS.Signals | null): void {
     const exitCode = signal === null ? code : exitCodeOfSignal(constants.signals[signal])
-    const isLost = code === EXIT_SSH_FAILED && this.#hasOutput
-    if (code !== 0) this.destroy(new SshError(this.#readReason(code), exitCode, isLost ? { isLost } : {}))
+    if (code !== 0) this.destroy(this.#createError(exitCode))
     else if (stdout.closed) this.push(null)
     else stdout.once('close', () => this.push(null))
   }

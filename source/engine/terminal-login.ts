@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline'
 import { setTimeout as delay } from 'node:timers/promises'
 import { EXIT_SIGINT, EXIT_SSH_FAILED } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
+import { isMultiplexingLine } from '../swarm/connection/explain-ssh.ts'
 import { createAskingCommand, parseProxyPid } from './asking-command.ts'
 import type { SshEndpoint } from './endpoint.ts'
 import { createSshArguments } from './ssh-arguments.ts'
@@ -55,7 +56,7 @@ export async function startTerminalLogin(
     if (line.startsWith('debug1: Server host ')) terminal.onConnected()
     if (VERBOSE_LINE.test(line)) return
     if (isLoggedIn) onLog(`${line}\n`)
-    else showWhileRunning(ssh, terminal, line)
+    else if (!isMultiplexingLine(line) && !OLD_SERVER_WARNING.test(line)) showWhileRunning(ssh, terminal, line)
   })
   const whenEnded = once(lines, 'close')
   const [code, signalName] = await once(ssh, 'exit').catch(() => [])
@@ -77,6 +78,9 @@ export async function startTerminalLogin(
 
 /** The lines that `-v` adds. */
 const VERBOSE_LINE = /^(?:debug\d: |OpenSSH_|Authenticated (?:to|using|with) |Transferred: |Bytes per second: )/
+
+/** OpenSSH 10.1 prints these lines at each login. A server's banner may begin with `** ` too. */
+const OLD_SERVER_WARNING = /^\*\* .*(?:post-quantum|store now, decrypt later|pq\.html)/
 
 /** The delay keeps a quick login silent, and leaves the last error to the caller's own message. */
 function showWhileRunning(ssh: ChildProcess, terminal: LoginTerminal, line: string): void {

@@ -110,10 +110,18 @@ export type RecordedEntry = { readonly at: number } & (
   | {
       readonly kind: 'no-answer'
       readonly host: string
+      /** The name of a discovered manager, whose URL has only its address. */
+      readonly node?: string
       readonly problem: EngineProblem
       readonly isSimulated: boolean
     }
-  | { readonly kind: 'host-changed'; readonly from: string; readonly to: string }
+  | {
+      readonly kind: 'host-changed'
+      readonly from: string
+      readonly to: string
+      /** The names of both managers, if they are known and differ. */
+      readonly nodes?: { readonly from: string; readonly to: string }
+    }
   | { readonly kind: 'leader-lost' }
   | { readonly kind: 'quorum-lost' }
   | { readonly kind: 'answers-again'; readonly afterMs: number }

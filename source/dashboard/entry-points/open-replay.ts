@@ -129,7 +129,7 @@ export const NO_ENGINES: Engines = {
     controlSockets: [],
   }),
   allowLogins: () => {},
-  listWaitingLogins: () => [],
+  listTerminalLogins: () => [],
   findHosts: () => {},
   listContexts: async () => [],
   changeContext: async () => ({ ok: false, text: 'A recording has no contexts' }),

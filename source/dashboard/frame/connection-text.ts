@@ -9,19 +9,19 @@ import type { QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { joinRows, type Row, type Span, span } from '../../text/row.ts'
 import { DANGER, GOOD, QUIET, WARNING } from '../../text/theme/theme.ts'
-import { isLoginAwaited } from '../features/connection/polling.ts'
 import { formatMachineUrl } from '../features/connection/simulation.ts'
+import { isLoginOffered } from '../features/connection/ssh-login.ts'
 import { findRecoveryCard } from '../features/recovery/recovery.ts'
 import { adviseWithoutLeader } from '../screens/problems/problem-list.ts'
 import {
   explainFailure,
+  explainOtherManagers,
   formatLoginHint,
   formatRetry,
-  hostName,
   RESTART_REQUEST,
   waitsForRetryKey,
 } from '../state/explain-failure.ts'
-import { isDiscoveredHost } from '../state/hosts.ts'
+import { hostUrl, isDiscoveredHost, nameHost } from '../state/hosts.ts'
 import { keyHint } from '../state/key-hints.ts'
 import { lacksTasks } from '../state/live-state.ts'
 import { listLockedManagers, measureLeaderlessMs } from '../state/lost-quorum.ts'
@@ -111,10 +111,11 @@ const restartRow = ({ ui, swarm }: State): Row | null =>
 
 const TASKS_ARE_READ = 'Tasks are still being read. Problems appear after that.'
 
-/** `R now`, until the next attempt is due. */
+/** The offer to log in, or `R now` until the next attempt is due. */
 function retryKeySpans(link: ConnectionStatus & { readonly kind: 'failed' }, state: State): readonly Span[] {
-  const isDue = link.retryAt <= state.now || waitsForRetryKey(link, state)
-  const key = state.past === null && !isDue ? keyHint(state, 'read-now', own => `${own} now`) : ''
+  if (waitsForRetryKey(link, state)) return []
+  if (isLoginOffered(state)) return [span(formatLoginHint(state))]
+  const key = state.past === null && link.retryAt > state.now ? keyHint(state, 'read-now', own => `${own} now`) : ''
   return key === '' ? [] : [span(key)]
 }
 
@@ -135,19 +136,14 @@ function describeLeaderless({ phase }: ConnectionStatus & { readonly kind: 'no-l
   return isMajorityMissing(state) ? span('no majority', DANGER) : span('electing a leader', WARNING)
 }
 
-/**
- * Why the discovered host that was tried last failed. Left out in a simulation, where machines are stopped on purpose.
- */
-function failedHostSpans(state: State): readonly Span[] {
-  const { failedHost } = state.swarm.polling
-  if (failedHost === null || !isDiscoveredHost(state.settings, failedHost.host) || isSimulated(state)) return []
-  return [span(`also tried ${hostName(state, failedHost.host)}: ${explainEngineProblem(failedHost.problem)}`)]
-}
-
-/** If the user named only one host, suggests the swarm's other managers: one of them may be reachable. */
-function otherManagersSpans({ settings, swarm: { reading, simulation } }: State): readonly Span[] {
-  if (reading === null || settings.hosts.length > 1) return []
-  if (simulation !== null && isSimulationSilent(simulation)) return []
+/** Why no other manager takes over. With a single socket, it suggests the others: one of them may be reachable. */
+function otherManagersSpans(state: State): readonly Span[] {
+  const explanation = explainOtherManagers(state)
+  if (explanation !== null) return [span(explanation)]
+  const { hosts } = state.settings
+  const { reading, simulation } = state.swarm
+  if (reading === null || hosts.length > 1) return []
+  if (simulation === null ? isSimulated(state) : isSimulationSilent(simulation)) return []
   const { quorum, snapshot } = reading.cluster
   const others = quorum.members.filter(({ nodeId, successor }) => successor === null && nodeId !== snapshot.self.nodeId)
   if (others.length === 0) return []
@@ -172,10 +168,12 @@ function otherHostRow(state: State): Row | null {
   const { host, failedHost } = state.swarm.polling
   if (host === 0 || failedHost === null || isSimulated(state)) return null
   const found = isDiscoveredHost(state.settings, host) ? ', another manager,' : ''
-  const instead = `${hostName(state, host)}${found} instead of ${hostName(state, failedHost.host)}`
+  // Two hosts can lead to the same manager.
+  const describe = nameHost(state, host) === nameHost(state, failedHost.host) ? hostUrl : nameHost
+  const instead = `${describe(state, host)}${found} instead of ${describe(state, failedHost.host)}`
   const reason = isHostAway(state, failedHost.host) ? 'it is in maintenance' : explainEngineProblem(failedHost.problem)
   const text = `connected to ${instead}: ${reason}`
-  return isLoginAwaited(state) ? joinRows([[span(formatLoginHint(state), WARNING)], [span(text)]]) : [span(text)]
+  return isLoginOffered(state) ? joinRows([[span(formatLoginHint(state), WARNING)], [span(text)]]) : [span(text)]
 }
 
 /** The engine in use works, but reports a problem. */
@@ -185,7 +183,7 @@ function engineStateRow({ swarm: { reading } }: State): Row | null {
 }
 
 function reasonSpans(link: Exclude<ConnectionStatus, { readonly kind: 'live' }>, state: State): readonly Span[] {
-  const host = hostName(state, state.swarm.polling.host)
+  const host = nameHost(state, state.swarm.polling.host)
   switch (link.kind) {
     case 'connecting':
       return [span(`connecting to ${host}`)]
@@ -204,7 +202,6 @@ function reasonSpans(link: Exclude<ConnectionStatus, { readonly kind: 'live' }>,
         span(formatRetry(link, state)),
         ...retryKeySpans(link, state),
         span(explainFailure(state, link.problem), DANGER),
-        ...failedHostSpans(state),
         ...otherManagersSpans(state),
       ]
     default:

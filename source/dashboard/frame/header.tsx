@@ -8,7 +8,7 @@ import { useDashboardState } from '../components/contexts.ts'
 import { pastBadge } from '../features/history/past-text.ts'
 import { formatClockTime } from '../state/calendar.ts'
 import { displayNow } from '../state/clock.ts'
-import { formatHostNumber } from '../state/hosts.ts'
+import { formatHostNumber, hostUrl, nameHost } from '../state/hosts.ts'
 import { machineOfSocket } from '../state/journal-text.ts'
 import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
@@ -112,14 +112,15 @@ function recordingParts(state: State): readonly Part[] {
 function nameParts(state: State): readonly Part[] {
   const { settings } = state
   const { polling, reading } = state.swarm
+  // After a failure, the hosts are tried in turn. The name stays that of the data on the screen.
+  const host = polling.link.kind === 'failed' ? (reading?.host ?? 0) : polling.host
   const scenario = reading?.cluster.snapshot.scenario ?? ''
-  if (scenario === '') return [{ rank: 2, row: [sourceNameSpan(state)], minWidth: MIN_NAME_WIDTH }]
-  const host = settings.hosts[polling.host] ?? ''
-  const other = span(`${machineOfSocket(host)} (${formatHostNumber(settings, polling.host)})`, WARNING)
+  if (scenario === '') return [{ rank: 2, row: [sourceNameSpan(state, host)], minWidth: MIN_NAME_WIDTH }]
+  const other = span(`${machineOfSocket(hostUrl(state, host))} (${formatHostNumber(settings, host)})`, WARNING)
   return [
     { rank: 3, row: [span(scenario, STRONG)], minWidth: MIN_NAME_WIDTH },
-    ...(polling.host === 0 ? [] : [{ rank: 2, row: [other], minWidth: MIN_NAME_WIDTH }]),
-    ...(settings.source.kind === 'simulator' || polling.host > 0
+    ...(host === 0 ? [] : [{ rank: 2, row: [other], minWidth: MIN_NAME_WIDTH }]),
+    ...(settings.source.kind === 'simulator' || host > 0
       ? []
       : [{ rank: 7, row: [span(settings.source.name)], minWidth: MIN_NAME_WIDTH }]),
   ]
@@ -137,10 +138,10 @@ const SIMULATION_LOOK: Look = { role: 'series-4' }
 /** A copy has the names of the user's swarm, so it could be taken for it. */
 const COPY_LOOK: Look = { ...SIMULATION_LOOK, bold: true, inverse: true }
 
-/** The name from the command line or the context; the host while a fallback host answers. */
-function sourceNameSpan({ settings, swarm: { polling } }: State): Span {
-  if (polling.host === 0) return span(settings.source.name, STRONG)
-  return span(`${settings.hosts[polling.host] ?? ''} (${formatHostNumber(settings, polling.host)})`, WARNING)
+/** The name from the command line or the context; that of the manager while a fallback host answers. */
+function sourceNameSpan(state: State, host: number): Span {
+  if (host === 0) return span(state.settings.source.name, STRONG)
+  return span(`${nameHost(state, host)} (${formatHostNumber(state.settings, host)})`, WARNING)
 }
 
 /** Fits the start and end of a long path, which are enough to recognise a host. */

@@ -1,6 +1,7 @@
 import { hasFailedOrWasLost } from '../../swarm/life/outcome.ts'
-import { isLoginAwaited, readNow } from '../features/connection/polling.ts'
+import { readNow } from '../features/connection/polling.ts'
 import { fetchNow } from '../features/connection/screen-resources.ts'
+import { canLogIn } from '../features/connection/ssh-login.ts'
 import { goToNow } from '../features/history/past-keys.ts'
 import { openInspect } from '../features/inspect/inspect-keys.ts'
 import { openLogs } from '../features/logs/log-keys.ts'
@@ -217,8 +218,8 @@ export const GENERAL_KEYS: readonly Action[] = [
 
 /** Repeats refused logins too. Without a working manager, a login on the terminal comes before all others. */
 function refresh(state: State): Step {
-  const logIn = isLoginAwaited(state) ? [{ kind: 'log-in' } as const] : []
-  if (logIn.length > 0 && state.swarm.polling.link.kind === 'failed') return { state, effects: logIn }
+  const logIn = canLogIn(state) ? [{ kind: 'log-in' } as const] : []
+  if (logIn.length > 0 && state.swarm.polling.link.kind !== 'live') return { state, effects: logIn }
   const allowed: Step = { state: allowDoctorLogins(state), effects: [...logIn, { kind: 'allow-logins' }] }
   return [readNow, fetchNow, readNodesNow, repeatShownWhatIf].reduce(andThen, allowed)
 }

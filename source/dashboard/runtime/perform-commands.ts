@@ -101,12 +101,18 @@ export async function runUserCommand(
   }
 }
 
-/** Null if the docker CLI can connect by itself. Its ssh can't ask the user, and fails on a `RemoteCommand`. */
+/**
+ * Null if the docker CLI can connect by itself. Its ssh can't ask the user, lacks the keys for a found manager, and fails
+ * on a `RemoteCommand`.
+ */
 async function findSharedConnection(engines: Engines, host: number): Promise<(() => Duplex) | null> {
   const endpoint = engines.endpointAt(host)
   if (endpoint.kind !== 'ssh') return null
   const { logins } = engines.at(host)
-  const isNeeded = logins.needsUser || (await readSshConfiguration(endpoint)).remotecommand !== undefined
+  const isNeeded =
+    logins.needsUser ||
+    endpoint.foundThrough !== undefined ||
+    (await readSshConfiguration(endpoint)).remotecommand !== undefined
   return isNeeded ? () => logins.connect(endpoint, createDialCommand(endpoint)) : null
 }
 

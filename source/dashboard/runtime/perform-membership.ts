@@ -19,7 +19,7 @@ export async function changeMembership(
   const connected = engines.endpointAt(change.host)
   const endpoint =
     change.action === 'join'
-      ? deriveManagerEndpoint(connected, { hostname: change.name, address: '' }, true)
+      ? deriveManagerEndpoint(connected, { hostname: change.name, hasUniqueHostname: true, address: '' }, true)
       : connected
   if (endpoint === null) return `${change.name} is not a machine of this simulation`
   const engine = endpoint === connected ? engines.openAgain(change.host) : engines.open(endpoint)

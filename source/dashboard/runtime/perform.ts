@@ -179,7 +179,7 @@ export function createPerform(
         engines.allowLogins()
         return (await nodes)?.allowLogins()
       case 'log-in':
-        if (!(await terminal.logIn?.(engines.listWaitingLogins()))) engines.allowLogins()
+        if (!(await terminal.logIn?.(engines.listTerminalLogins()))) engines.allowLogins()
         return dispatch({ kind: 'login-ended' })
       case 'follow-logs':
         return logs.follow(engineOf(effect.host), effect, dispatch)

@@ -7,9 +7,10 @@ import {
   isCountedLogin,
   needsTerminalLogin,
 } from '../../swarm/connection/engine-problem.ts'
+import { isDiscoveredHost, listManagers, listUsableHosts, nameHost } from './hosts.ts'
 import { machineOfSocket } from './journal-text.ts'
 import { keyHint } from './key-hints.ts'
-import { isSimulationSilent } from './simulation.ts'
+import { isSimulated, isSimulationSilent } from './simulation.ts'
 import type { State } from './state.ts'
 
 /** `remedy`: a shell command, and a text that says what it does. */
@@ -70,6 +71,43 @@ export const waitsForRetryKey = (
   { past }: State,
 ): boolean => past === null && problem.kind === 'ssh' && (isCountedLogin(problem) || needsTerminalLogin(problem))
 
-export const hostName = (state: State, host: number): string => state.settings.hosts[host] ?? ''
+/**
+ * Why no other manager takes over, and what helps. `null` if the user has named all managers, or until all others
+ * have failed.
+ */
+export function explainOtherManagers(state: State): string | null {
+  const { settings } = state
+  const { polling } = state.swarm
+  const { hosts, namedHostCount = hosts.length } = settings
+  const isRemote = state.past === null && !isSimulated(state) && !hosts[0]?.startsWith('unix:')
+  if (polling.link.kind !== 'failed' || !isRemote || listManagers(state).length <= namedHostCount) return null
+  const advice = 'start swarmtop with one -H for each manager'
+  const found = listUsableHosts(settings).filter(host => isDiscoveredHost(settings, host))
+  if (found.length === 0) return `other managers can't be found through this connection; ${advice}`
+  const failures = found.flatMap(host => {
+    const problem = polling.hostProblems[host]
+    return problem === undefined ? [] : { name: nameHost(state, host), reason: formatShortReason(problem) }
+  })
+  if (failures.length < found.length) return null
+  const groups = Array.from(
+    Map.groupBy(failures, ({ reason }) => reason),
+    ([reason, group]) => `${group.map(({ name }) => name).join(', ')} (${reason})`,
+  )
+  return `can't use ${groups.join(' or ')}; ${advice}`
+}
+
+/** The usual reasons are short, so that managers share them and the advice stays in sight. */
+function formatShortReason(problem: EngineProblem): string {
+  if (problem.kind === 'unreachable') return 'no answer'
+  const known = problem.kind === 'ssh' ? SHORT_SSH_REASONS.find(([error]) => error.test(problem.stderr)) : undefined
+  return known?.[1] ?? explainEngineProblem(problem)
+}
+
+const SHORT_SSH_REASONS: readonly (readonly [error: RegExp, reason: string])[] = [
+  [/host identification has changed/i, 'the ssh host key has changed'],
+  [/no .* host key is known/i, 'unknown ssh host key'],
+  [/permission denied \(/i, 'ssh needs a key without a prompt'],
+  [/no route to host|network is unreachable|timed out/i, 'no answer'],
+]
 
 export const RESTART_REQUEST = 'swarmtop was replaced: restart it to use the new version'

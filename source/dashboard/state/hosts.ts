@@ -3,7 +3,7 @@ import { compareEngineVersions } from '../../swarm/cluster/engine-versions.ts'
 import type { ConnectionSettings } from '../../swarm/connection/connection-settings.ts'
 import type { NodeTarget } from '../../swarm/nodes/node-target.ts'
 import { removePort } from '../../swarm/rules/subnets.ts'
-import type { Node } from '../../swarm/snapshot/node.ts'
+import { isUniqueHostname, type Node } from '../../swarm/snapshot/node.ts'
 import { isReadFromSimulation } from './clock.ts'
 import type { State } from './state.ts'
 
@@ -19,6 +19,14 @@ export function listUsableHosts({ hosts, usableHosts: usable }: ConnectionSettin
 export function isDiscoveredHost({ hosts, namedHostCount = hosts.length }: ConnectionSettings, host: number): boolean {
   return host >= namedHostCount
 }
+
+/** The name of the manager behind a host; the host's URL if that is not known. */
+export function nameHost(state: State, host: number): string {
+  const nodeId = findManagerOfHost(state, host)?.id ?? ''
+  return state.swarm.reading?.cluster.nodeById.get(nodeId)?.name ?? hostUrl(state, host)
+}
+
+export const hostUrl = ({ settings }: State, host: number): string => settings.hosts[host] ?? ''
 
 /** The position of a host, shown after its name: `2 of 3`, or `found` for a discovered host. */
 export function formatHostNumber(connection: ConnectionSettings, host: number): string {
@@ -113,7 +121,7 @@ export function isOlderHost(state: State, host: number): boolean {
   )
 }
 
-const listManagers = ({ swarm: { reading } }: State): readonly Node[] =>
+export const listManagers = ({ swarm: { reading } }: State): readonly Node[] =>
   reading?.cluster.quorum.members
     .filter(({ successor }) => successor === null)
     .flatMap(({ nodeId }) => reading.cluster.nodeById.get(nodeId)?.node ?? []) ?? []
@@ -157,9 +165,10 @@ export function isOtherSwarm({ settings, swarm: { reading } }: State, host: numb
 export function createNodeTarget(state: State, { node, name, isSelf }: ClusterNode): NodeTarget {
   const { id, hostname, engineVersion, manager } = node
   const address = ['', '0.0.0.0'].includes(node.address) ? removePort(manager?.address ?? '') : node.address
+  const hasUniqueHostname = isUniqueHostname(hostname, state.swarm.reading?.cluster.snapshot.nodes ?? [])
   return {
     host: state.swarm.reading?.host ?? 0,
-    node: { id, name, hostname, address, engineVersion, isSelf },
+    node: { id, name, hostname, hasUniqueHostname, address, engineVersion, isSelf },
     isSimulated: isReadFromSimulation(state),
   }
 }

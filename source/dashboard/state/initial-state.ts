@@ -77,6 +77,7 @@ export function createInitialState(options: {
         failedHost: null,
         nodeIdsByHost: {},
         lockedHosts: {},
+        hostProblems: {},
         hostConditions: {},
         knownManagers: '',
       },

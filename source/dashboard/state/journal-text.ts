@@ -41,11 +41,11 @@ export function describeEntry(entry: DescribedEntry): EntryText {
     case 'membership':
       return describeMembership(entry)
     case 'no-answer':
-      if (entry.isSimulated) return danger(`${machineOfSocket(entry.host)} stopped responding`)
-      if (entry.problem.kind === 'ssh' && entry.problem.isLost) return danger(explainEngineProblem(entry.problem))
-      return danger(`lost the connection to ${entry.host}: ${explainEngineProblem(entry.problem)}`)
-    case 'host-changed':
-      return warning(`connected to ${entry.to} instead of ${entry.from}`)
+      return danger(formatNoAnswer(entry))
+    case 'host-changed': {
+      const { from, to } = entry.nodes ?? entry
+      return warning(`connected to ${to} instead of ${from}`)
+    }
     case 'leader-lost':
       return danger('the swarm has no leader')
     case 'quorum-lost':
@@ -67,6 +67,14 @@ export function describeEntry(entry: DescribedEntry): EntryText {
 
 /** An entry of the journal, or one that has no number yet. */
 type DescribedEntry = RecordedEntry & Partial<Pick<JournalEntry, 'number' | 'repeated'>>
+
+function formatNoAnswer({ host, node, problem, isSimulated }: RecordedEntry & { readonly kind: 'no-answer' }): string {
+  if (isSimulated) return `${machineOfSocket(host)} stopped responding`
+  if (problem.kind === 'ssh' && problem.isLost)
+    return explainEngineProblem({ ...problem, target: node ?? problem.target })
+  if (problem.kind === 'unreachable' && problem.isLost) return explainEngineProblem(problem)
+  return `lost the connection to ${node ?? host}: ${explainEngineProblem(problem)}`
+}
 
 /** `api (3 slots) failed on w1, w2: task: non-zero exit (1) (12 times)` */
 function describeRepeated(happening: SwarmEvent, { times, tasks, nodes }: RepeatedFailure): EntryText {

@@ -39,6 +39,8 @@ export type Polling = {
   readonly nodeIdsByHost: Readonly<Record<number, string>>
   /** The names of the nodes that have reported a lock, by their host. A reading clears them. */
   readonly lockedHosts: Readonly<Record<number, string>>
+  /** The last problem of each host that has failed. A reading clears them. */
+  readonly hostProblems: Readonly<Record<number, EngineProblem>>
   /** By host: its manager has answered without a leader, or its engine has not answered. A reading clears them. */
   readonly hostConditions: Readonly<Record<number, 'up' | 'unreachable'>>
   /** The managers at the last search for hosts, as a key: hosts are searched again when it changes. */

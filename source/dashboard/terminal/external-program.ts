@@ -110,6 +110,7 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
   }
 
   async function logIn(hosts: readonly HostLogin[]): Promise<boolean> {
+    if (hosts.length === 0) return false
     // A key that is held down asks several times.
     if (isOpen) return true
     const result = await lendTerminal(() => {

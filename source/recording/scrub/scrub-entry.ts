@@ -148,9 +148,19 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
           result: 'text' in entry.result ? { ...entry.result, text: TEXT_LEFT_OUT } : entry.result,
         }
       case 'no-answer':
-        return { ...entry, host: names.replaceHost(entry.host), problem: replaceProblem(entry.problem) }
+        return {
+          ...entry,
+          host: names.replaceHost(entry.host),
+          ...(entry.node && { node: replaceNode(entry.node) }),
+          problem: replaceProblem(entry.problem),
+        }
       case 'host-changed':
-        return { ...entry, from: names.replaceHost(entry.from), to: names.replaceHost(entry.to) }
+        return {
+          ...entry,
+          from: names.replaceHost(entry.from),
+          to: names.replaceHost(entry.to),
+          ...(entry.nodes && { nodes: { from: replaceNode(entry.nodes.from), to: replaceNode(entry.nodes.to) } }),
+        }
       case 'leader-lost':
       case 'quorum-lost':
       case 'answers-again':

@@ -26,5 +26,10 @@ export type ConnectionSettings = {
  */
 export type HostTimeouts = { readonly pingAfterMs: number; readonly pingTimeoutMs: number }
 
-/** A manager in the swarm's node list. `address`: with the raft port, `10.0.0.2:2377`. */
-export type ManagerAddress = { readonly hostname: string; readonly address: string }
+/** A manager in the swarm's node list. */
+export type ManagerAddress = {
+  readonly hostname: string
+  readonly hasUniqueHostname: boolean
+  /** With the raft port: `10.0.0.2:2377`. */
+  readonly address: string
+}

@@ -16,8 +16,8 @@ export type EngineProblem =
   /** `group`: the group that owns the socket, or `''` if it is unknown. */
   | { readonly kind: 'permission-denied'; readonly path: string; readonly group: string }
   | { readonly kind: 'refused'; readonly address: string }
-  /** The connection was neither accepted nor refused. */
-  | { readonly kind: 'unreachable'; readonly address: string; readonly detail: string }
+  /** The connection was neither accepted nor refused. `isLost`: this host has answered before. */
+  | { readonly kind: 'unreachable'; readonly address: string; readonly detail: string; readonly isLost?: boolean }
   | { readonly kind: 'host-not-found'; readonly host: string }
   /** The proxy did not connect to the engine at `address`. `reason`: `connection refused`, `it answered 407 …`. */
   | { readonly kind: 'proxy'; readonly proxy: string; readonly address: string; readonly reason: string }
@@ -115,6 +115,8 @@ export function explainEngineProblem(problem: EngineProblem): string {
     case 'refused':
       return `Connection refused: ${problem.address}; start the engine there, or choose another one with --host`
     case 'unreachable':
+      if (problem.isLost)
+        return `${problem.address} stopped answering (${problem.detail}); check the machine and the network`
       if (problem.address.startsWith('ssh:'))
         return `${problem.address} doesn't answer (${problem.detail}); connect with ssh in a shell to see what it waits for`
       return problem.address.startsWith('unix:')
@@ -191,6 +193,10 @@ export const isCountedLogin = (failure: Pick<ProblemOf<'ssh'>, 'stderr' | 'exitC
 
 export const needsTerminalLogin = (problem: EngineProblem): boolean =>
   problem.kind === 'ssh' && problem.needs === 'terminal'
+
+/** Whether the login at a named host keeps failing until the user acts. */
+export const needsUserLogin = (problem: EngineProblem): boolean =>
+  problem.kind === 'ssh' && (problem.needs === 'terminal' || problem.needs === 'restart')
 
 type ProblemOf<Kind extends EngineProblem['kind']> = Extract<EngineProblem, { readonly kind: Kind }>
 

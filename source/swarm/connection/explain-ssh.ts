@@ -7,8 +7,11 @@ export type SshFailure = {
   readonly exitCode: number | null
   /** The connection had worked. */
   readonly isLost?: boolean
-  /** `terminal`: the next login waits for the user, whom ssh may ask. `key`: ssh never asks for this host. */
-  readonly needs?: 'terminal' | 'key'
+  /**
+   * `terminal`: the next login waits for the user, whom ssh may ask. `key`: ssh never asks for this host. `restart`: the
+   * lost login needed an answer, and this command asks only at its start.
+   */
+  readonly needs?: 'terminal' | 'key' | 'restart'
 }
 
 /**
@@ -16,14 +19,11 @@ export type SshFailure = {
  * to accept the new key.
  */
 export function explainSsh({ target, stderr, exitCode, isLost, needs }: SshFailure): string {
-  const lines = stderr
-    .split(/[\r\n]+/)
-    .map(line => line.trim().replaceAll(/\s+/g, ' ').replace(/\.+$/, '').replace(DISCONNECT, ''))
-    .filter(line => line !== '' && !/^debug\d:/.test(line))
+  const lines = listMessageLines(stderr)
   const last = lines.findLast(line => !NOISE.test(line)) ?? lines.at(-1) ?? ''
   if (exitCode === null)
     return `Can't run ssh to connect to ${target}${last === '' ? '' : ` (${last})`}; check that ssh is installed and in your PATH`
-  if (isLost) {
+  if (isLost && needs !== 'restart') {
     const lost = `The connection to ${target} was lost${last === '' ? '' : ` (${last})`}`
     return needs === 'terminal' ? `${lost}; log in again` : lost
   }
@@ -32,6 +32,8 @@ export function explainSsh({ target, stderr, exitCode, isLost, needs }: SshFailu
     return `The ssh host key of ${target} has changed: the machine was reinstalled, or someone intercepts the connection; find out which before you connect`
   if (/revoked host key detected/i.test(stderr))
     return `The ssh host key of ${target} is revoked, so another machine may pretend to be this one; ask who revoked it before you connect`
+  if (needs === 'restart')
+    return `The connection to ${target} was lost, and swarmtop can't log in again without a prompt; load your key with ssh-add, or restart swarmtop`
   const isLoginRefused = lines.some(line => /permission denied \(/i.test(line))
   const relevantLines = lines.filter(line => isLoginRefused || !KEY_ERROR.test(line))
   for (const { line: pattern, advice } of SSH_CAUSES) {
@@ -43,6 +45,23 @@ export function explainSsh({ target, stderr, exitCode, isLost, needs }: SshFailu
     last === '' ? `ssh to ${target} failed with exit code ${exitCode}` : `ssh to ${target} failed: ${last}`
   return `${failure}; check that ${exitCode === EXIT_SSH_FAILED ? 'ssh connects in a shell' : 'this user can run docker there'}`
 }
+
+/** Whether ssh has failed only because its master had ended, and it was not allowed to log in by itself. */
+export const hasLostMaster = (stderr: string): boolean =>
+  stderr.split('\n').some(isMultiplexingLine) && listMessageLines(stderr).every(line => NOISE.test(line))
+
+/** Whether a line is about the socket between ssh and its master, which means nothing to the user. */
+export const isMultiplexingLine = (line: string): boolean =>
+  /^(?:mux_\w+|muxclient|mm_\w+_fd|process_mux_\w+): |^control ?socket |^failed to connect to new control master/i.test(
+    line,
+  )
+
+/** The lines of ssh's output that may be shown. */
+const listMessageLines = (stderr: string): readonly string[] =>
+  stderr
+    .split(/[\r\n]+/)
+    .map(line => line.trim().replaceAll(/\s+/g, ' ').replace(/\.+$/, '').replace(BEFORE_REASON, ''))
+    .filter(line => line !== '' && !IGNORED.test(line) && !isMultiplexingLine(line))
 
 /** `line` matches the line of ssh's output that contains the reason. Banners, warnings and later errors surround it. */
 type SshCause = {
@@ -122,8 +141,12 @@ function adviseAfterRefusal(needs: SshFailure['needs'], line: string): string {
 const KEY_ERROR = /identity|load key|too open/i
 
 /** The text before the server's reason. */
-const DISCONNECT = /^Received disconnect from \S+ port \d+:\d+: /
+const BEFORE_REASON =
+  /^(?:Received disconnect from \S+ port \d+:\d+|mux_client_request_session: session request failed): /
+
+/** Debug output, and the warning about older servers that OpenSSH prints since 10.1. */
+const IGNORED = /^(?:debug\d:|\*\* )/
 
 /** Lines without a reason. Some only report that the connection was closed. */
 const NOISE =
-  /^(?:debug\d:|warning:|@|jumphost |(?:kex|ssh)_exchange_identification|connection (?:to .* )?closed|disconnected from|stdio forwarding failed)/i
+  /^(?:warning:|@|jumphost |(?:kex|ssh)_exchange_identification|connection (?:to .* )?closed|disconnected from|stdio forwarding failed)/i

@@ -9,6 +9,7 @@ export type NodeAddress = {
   readonly id: string
   readonly name: string
   readonly hostname: string
+  readonly hasUniqueHostname: boolean
   readonly address: string
   readonly engineVersion: string
   /** swarmtop is connected to this engine. */

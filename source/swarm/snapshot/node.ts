@@ -1,4 +1,5 @@
 import { parseTime } from '../../basics/durations.ts'
+import { memoize } from '../../basics/memoize.ts'
 import type { ApiGenericResource, ApiNode, ApiResources } from '../api/node.ts'
 import type { NodeTopology } from '../rules/cluster-volumes.ts'
 import type { GenericResource } from '../rules/generic-resources.ts'
@@ -194,3 +195,11 @@ export function createNodeNames(nodes: readonly Node[]): ReadonlyMap<string, str
   }
   return names
 }
+
+/** Whether only one node has this hostname. Case is ignored, as by ssh and DNS. */
+export const isUniqueHostname = (hostname: string, nodes: readonly Node[]): boolean =>
+  groupByLowerHostname(nodes).get(hostname.toLowerCase())?.length === 1
+
+const groupByLowerHostname = memoize((nodes: readonly Node[]) =>
+  Map.groupBy(nodes, node => node.hostname.toLowerCase()),
+)

@@ -18,8 +18,8 @@ const refused = { kind: 'refused', address: '10.0.0.1:2375' } as const
 
 const CASES: readonly (readonly [link: ConnectionStatus, header: string, banner: string | null])[] = [
   [{ kind: 'live' }, '● live', null],
-  [{ kind: 'connecting', since }, '○ connecting 14 s', 'Data is 16 s old · connecting to ssh://ops@m1'],
-  [{ kind: 'late', since }, '○ no answer for 14 s', 'Data is 16 s old · checking if ssh://ops@m1 is still up'],
+  [{ kind: 'connecting', since }, '○ connecting 14 s', 'Data is 16 s old · connecting to m1'],
+  [{ kind: 'late', since }, '○ no answer for 14 s', 'Data is 16 s old · checking if m1 is still up'],
   [
     { kind: 'no-leader', phase: 'election', since },
     '○ electing a leader 14 s',
@@ -54,12 +54,18 @@ test('the banner says that the engine responds if it answers pings but sends no 
   const answered = withSwarm(state, {
     polling: { ...state.swarm.polling, inFlight: { ...inFlight, ping: 'answered' as const } },
   })
-  assert.match(textOf(bannerRow(answered)) ?? '', /ssh:\/\/ops@m1 responds; waiting for the rest of the data/)
+  assert.match(textOf(bannerRow(answered)) ?? '', / m1 responds; waiting for the rest of the data/)
 })
 
 test('the banner for a failed connection shows the reason, the next retry and other managers', () => {
-  const formatBanner = (retryAt: number) =>
-    textOf(bannerRow(stateOf({ link: { kind: 'failed', problem: refused, since, retryAt } }))) ?? ''
+  const formatBanner = (retryAt: number, host = 'unix:///run/docker.sock') =>
+    textOf(
+      bannerRow(stateOf({ link: { kind: 'failed', problem: refused, since, retryAt }, settings: { hosts: [host] } })),
+    ) ?? ''
+  assert.match(
+    formatBanner(NOW, 'ssh://localhost'),
+    /can't be found through this connection; .* one -H for each manager$/,
+  )
   assert.match(
     formatBanner(NOW + 3500),
     /Data is 0 s old · retry in 4 s · R now · .*10\.0\.0\.1:2375.* · try --host with m2 10\.0\.0\.2, m3/,
@@ -105,10 +111,7 @@ test('the banner explains a switch to another host in a real swarm, but not in a
     const failedHost = { host: 0, problem: refused }
     return textOf(bannerRow(withSwarm(state, { polling: { ...state.swarm.polling, host: 1, failedHost } })))
   }
-  assert.match(
-    formatBanner('engine') ?? '',
-    /connected to tcp:\/\/m2 instead of tcp:\/\/m1: Connection refused: 10\.0\.0\.1:2375/,
-  )
+  assert.match(formatBanner('engine') ?? '', /connected to m2 instead of m1: Connection refused: 10\.0\.0\.1:2375/)
   assert.equal(formatBanner('simulator'), null)
 })
 

@@ -70,7 +70,11 @@ describe('discovered hosts', () => {
     const effects = () => app.effects.splice(0).filter(({ kind }) => kind === 'find-hosts')
     app.state = withSwarm(app.state, { polling: { ...app.state.swarm.polling, knownManagers: '' } })
     app.readNext(wellReading)
-    const managers = ['2', '3'].map(digit => ({ hostname: `m${digit}`, address: `10.0.0.${digit}:2377` }))
+    const managers = ['2', '3'].map(digit => ({
+      hostname: `m${digit}`,
+      hasUniqueHostname: true,
+      address: `10.0.0.${digit}:2377`,
+    }))
     assert.deepEqual(effects(), [{ kind: 'find-hosts', host: 0, isSimulated: false, managers }])
     assert.deepEqual(app.readNext(wellReading) && effects(), [])
     const [, ...others] = wellReading.nodes ?? []
@@ -161,7 +165,9 @@ describe('discovered hosts', () => {
 
   test('that also fail do not hide why the named host failed', () => {
     const app = appWithDiscoveredHosts().fail(refused).fail({ kind: 'refused', address: FOUND })
-    assert.match(banner(app), /Connection refused: m1:2376.* · also tried tcp:\/\/10\.0\.0\.2:2376: Connection refused/)
+    assert.match(banner(app), /Connection refused: m1:2376[^·]*$/)
+    app.fail({ kind: 'unreachable', address: OTHER, detail: 'waited 4 s' })
+    assert.match(banner(app), /Connection refused: m1:2376.* · can't use m2 \(Connection refused.* or m3 \(no answer\)/)
   })
 
   test('are dropped when the docker context changes', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { STILL_SWARM, simulate, swarmtop } from '../../helpers/built-program.ts'
@@ -169,6 +169,17 @@ describe('a login that needed an answer', { skip }, () => {
     assert.equal((await swarmtop(['report', recording]).run()).error, '')
   })
 
+  test('is lost under watch, whose alert says what helps', async t => {
+    const { program, cutLogin } = await start(t)
+    const terminal = program(['watch', '--for', '0s'], { columns: 300 }).open(t)
+    await answerPrompt(terminal, 1)
+    await terminal.waitForScreen('watching')
+    cutLogin()
+    await terminal.waitForScreen(/begin critical: .* can't log in again .* ssh-add, or restart swarmtop/)
+    assert.doesNotMatch(terminal.screen(), /mux_/)
+    assert.equal(countPrompts(terminal), 1)
+  })
+
   test('waits for R in another context', async t => {
     const { host, socket } = await start(t)
     const env = { DOCKER_CONFIG: await dockerConfig(t, contextFiles('prod', host)) }
@@ -251,6 +262,36 @@ describe('a login that needed an answer', { skip }, () => {
       assert.equal(ssh.count().connections, 1)
     })
   }
+})
+
+test('R shows the link of a server that holds the login, and Ctrl+C returns', { skip }, async t => {
+  const folder = temporaryFolder(t)
+  const [banner, hold, key] = ['banner', 'hold', 'key'].map(name => join(folder, name))
+  const server = [
+    `Banner ${banner}`,
+    'AuthorizedKeysFile none',
+    `AuthorizedKeysCommand /bin/sh -c "while [ -e ${hold} ]; do sleep 0.05; done; cat ${key}"`,
+    'AuthorizedKeysCommandUser root',
+  ]
+  const { ssh, program, cutLogin } = await start(t, { passphrase: '', server })
+  copyFileSync(`${ssh.keyFile}.pub`, key)
+  const terminal = program().open(t)
+  await terminal.waitForScreen(LIVE)
+  writeFileSync(hold, '')
+  writeFileSync(banner, 'Open https://login.example/1\n')
+  cutLogin()
+  await waitFor('the login without a terminal', () => ssh.count().connections === 2)
+  await terminal.waitForScreen(/failed for|no answer for/)
+  terminal.press('R')
+  await terminal.waitForScreen('https://login.example/1')
+  writeFileSync(banner, 'Open https://login.example/2\n')
+  terminal.press('ctrl+c')
+  await terminal.waitForScreen(/failed for|no answer for/)
+  terminal.press('R')
+  await terminal.waitForScreen('https://login.example/2')
+  rmSync(hold)
+  await terminal.waitForScreen(LIVE)
+  await waitFor('the end of the other logins', () => ssh.count().open === 1)
 })
 
 describe('a lost login is replaced without R', { skip }, () => {

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { LIMITS } from '../../../source/basics/limits.ts'
 import { openEngines } from '../../../source/connections/engines.ts'
+import { UNATTENDED_LOGINS } from '../../../source/connections/log-in.ts'
 import { explainEngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
 import { swarmtop } from '../../helpers/built-program.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
@@ -17,7 +18,7 @@ import { findSshServerObstacle, startSshServer } from '../../helpers/servers/ssh
 
 const IGNORE = () => {}
 
-async function start(t: TestContext, serverSettings: readonly string[] = []) {
+async function start(t: TestContext, serverSettings: readonly string[] = [], options = {}) {
   const fake = await startFakeEngine(t, { '/events': (_, response) => response.write('{"Type":"node"}\n') })
   assert(fake.endpoint.kind === 'unix')
   const ssh = await startSshServer(t, serverSettings)
@@ -26,7 +27,7 @@ async function start(t: TestContext, serverSettings: readonly string[] = []) {
   const name = `ssh://${user}@127.0.0.1:${port}${socketPath}`
   const endpoints = [{ ...SSH_ENDPOINT, name, user, host: '127.0.0.1', port, socketPath }]
   const clock = new HeldClock()
-  const engines = openEngines({ kind: 'engine', name, endpoints, close: async () => {} }, { clock })
+  const engines = openEngines({ kind: 'engine', name, endpoints, close: async () => {} }, { ...options, clock })
   atEnd(t, engines.close)
   const engine = engines.at(0)
   const ping = async () => assert.deepEqual({ ...(await engine.ping(t.signal)), value: 0 }, { ok: true, value: 0 })
@@ -137,6 +138,15 @@ describe('the shared login', { skip: findSshServerObstacle() }, () => {
     assert.equal(ssh.count().logins, 2)
   })
 
+  test('gets the terminal only while it is down', async t => {
+    const { engines, ping, findSocket } = await start(t)
+    assert.deepEqual(engines.listTerminalLogins(), [])
+    await ping()
+    assert.deepEqual(engines.listTerminalLogins(), [])
+    process.kill(findMasterPid(findSocket()), 'SIGKILL')
+    await waitFor('the end of the login', () => engines.listTerminalLogins().length === 1)
+  })
+
   test('is replaced if it hangs, and later ends with its streams', async t => {
     const { ssh, clock, watch, findSocket, pingPastHangingMaster, waitForOpenLogins } = await start(t)
     const ended = Promise.withResolvers<void>()
@@ -218,8 +228,8 @@ describe('the shared login', { skip: findSshServerObstacle() }, () => {
 })
 
 describe('a shared login that needed a passphrase', { skip: findSshServerObstacle() }, () => {
-  async function logIn(t: TestContext, serverSettings: readonly string[] = []) {
-    const stage = await start(t, serverSettings)
+  async function logIn(t: TestContext, serverSettings: readonly string[] = [], options = {}) {
+    const stage = await start(t, serverSettings, options)
     execFileSync('ssh-keygen', ['-p', '-a', '1', '-P', '', '-N', 'secret', '-f', stage.ssh.keyFile])
     const askpass = join(temporaryFolder(t), 'askpass')
     writeFileSync(askpass, '#!/bin/sh\necho secret\n', { mode: 0o755 })
@@ -243,10 +253,44 @@ describe('a shared login that needed a passphrase', { skip: findSshServerObstacl
     assert.equal(ssh.count().connections, 1)
   })
 
+  for (const [command, options, expected] of [
+    ['the dashboard', {}, /^The connection to \S+ was lost$/],
+    ['watch', UNATTENDED_LOGINS, /^The connection to \S+ was lost, and swarmtop can't log in again/],
+  ]) {
+    test(`is reported as lost to ${command} if it ends while a session waits for it`, async t => {
+      const { ssh, engine, findSocket } = await logIn(t, [], options)
+      const pid = findMasterPid(findSocket())
+      suspendMaster(t, findSocket())
+      const answer = engine.ping(t.signal)
+      await waitFor('the ping', () => ssh.started().some(line => line.endsWith('dial-stdio')))
+      process.kill(pid, 'SIGKILL')
+      assert.match(explainEngineProblem((await answer).problem), expected)
+    })
+  }
+
+  test('is replaced in an unattended command when its key works without a prompt, after the pause', async t => {
+    const { ssh, engine, clock, ping, findSocket, waitForOpenLogins } = await logIn(t, [], UNATTENDED_LOGINS)
+    process.kill(findMasterPid(findSocket()), 'SIGKILL')
+    await waitForOpenLogins(0)
+    for (const connections of [1, 2, 2]) {
+      assert.match(explainEngineProblem((await engine.ping(t.signal)).problem), /can't log in again.*ssh-add.*restart/)
+      assert.equal(ssh.count().connections, connections)
+    }
+    execFileSync('ssh-keygen', ['-p', '-P', 'secret', '-N', '', '-f', ssh.keyFile])
+    clock.advance(UNATTENDED_LOGINS.loginPauseMs - 1)
+    assert(!(await engine.ping(t.signal)).ok)
+    clock.advance(1)
+    await ping()
+    assert.deepEqual([ssh.count().connections, engine.logins.needsUser], [3, false])
+  })
+
   test('names MaxSessions instead of logging in again', async t => {
     const { ssh, engine } = await logIn(t, ['MaxSessions 1'])
     assert((await engine.readSwarm(t.signal, IGNORE)).ok)
-    assert.match(explainEngineProblem((await engine.ping(t.signal)).problem), /raise MaxSessions/)
+    assert.match(
+      explainEngineProblem((await engine.ping(t.signal)).problem),
+      /failed: Session open refused by peer; .*raise MaxSessions/,
+    )
     assert((await engine.readSwarm(t.signal, IGNORE)).ok)
     assert.equal(ssh.count().connections, 1)
   })
@@ -272,6 +316,12 @@ describe("the user's master", { skip: findSshServerObstacle() }, () => {
     })
     await ping()
     assert.equal(ssh.count().connections, 2)
+  })
+
+  test('is suggested by an unattended command, which does not offer the terminal', async t => {
+    const { engine, configureSharing } = await start(t, [], { ...UNATTENDED_LOGINS, hasTerminal: true })
+    configureSharing('PubkeyAuthentication no')
+    assert.match(explainEngineProblem((await engine.ping(t.signal)).problem), /ssh-add.*ssh -fNM/)
   })
 
   test('is started once with ControlPersist, and stays', async t => {

@@ -18,7 +18,10 @@ for (const [part, said] of [
   [{}, `${QUIET} -l ops -- m1 docker system dial-stdio`],
   [{ user: '', port: 2222 }, `${QUIET} -p 2222 -- m1 docker system dial-stdio`],
   [{ socketPath: '/x/y.sock' }, `${QUIET} -l ops -- m1 docker --host unix:///x/y.sock system dial-stdio`],
-  [{ requiresKnownHostKey: true }, `${QUIET} -o StrictHostKeyChecking=yes -l ops -- m1 docker system dial-stdio`],
+  [
+    { requiresKnownHostKey: true },
+    `${QUIET} -o StrictHostKeyChecking=yes -o UpdateHostKeys=no -o CheckHostIP=no -l ops -- m1 docker system dial-stdio`,
+  ],
   [{ socketPath: "/it's;x" }, `${QUIET} -l ops -- m1 docker --host 'unix:///it'\\''s;x' system dial-stdio`],
 ] as const) {
   const endpoint = { ...SSH_ENDPOINT, ...part }

@@ -22,7 +22,15 @@ export type SshServers = {
   readonly stopAll: () => void
 }
 
-export async function startSshServers(machines: readonly Machine[], directory: string): Promise<SshServers> {
+/**
+ * `isOnLan`: the client is in the network of the machines, as on a bastion. It finds their names in `/etc/hosts`, and knows
+ * their keys only by these names.
+ */
+export async function startSshServers(
+  machines: readonly Machine[],
+  directory: string,
+  { isOnLan = false } = {},
+): Promise<SshServers> {
   const within = (name: string) => join(directory, name)
   const read = (name: string) => readFileSync(within(name), 'utf8')
   mkdirSync(within('bin'), { recursive: true })
@@ -35,11 +43,13 @@ export async function startSshServers(machines: readonly Machine[], directory: s
     writeFileSync(
       within('known'),
       machines
-        .map(({ name, address }) => (knownKeys.has(name) ? `${name},${address} ${knownKeys.get(name)}` : ''))
+        .map(({ name, address }) =>
+          knownKeys.has(name) ? `${isOnLan ? name : `${name},${address}`} ${knownKeys.get(name)}` : '',
+        )
         .join(''),
     )
   writeKnownKeys()
-  writeClient(machines, directory)
+  writeClient(machines, directory, isOnLan)
   const servers = new Map(
     await Promise.all(machines.map(async machine => [machine.name, await startSshd(machine, directory)] as const)),
   )
@@ -87,7 +97,7 @@ function killWithChildren(pid: number): void {
   }
 }
 
-function writeClient(machines: readonly Machine[], directory: string): void {
+function writeClient(machines: readonly Machine[], directory: string, isOnLan: boolean): void {
   const hosts = machines.map(
     ({ name, namespace, address }) =>
       `Host ${name}\n  ProxyCommand nsenter --net=/run/netns/${namespace} busybox nc ${address} 22`,
@@ -95,9 +105,15 @@ function writeClient(machines: readonly Machine[], directory: string): void {
   const common = [`UserKnownHostsFile ${directory}/known`, `IdentityFile ${directory}/client`, 'IdentityAgent none']
   // An address must never be tried in the network of this machine.
   const direct = 'ProxyCommand false'
-  writeFileSync(join(directory, 'config'), [...hosts, 'Host *', ...common, direct, ''].join('\n'))
+  writeFileSync(
+    join(directory, 'config'),
+    [...(isOnLan ? common : [...hosts, 'Host *', ...common, direct]), ''].join('\n'),
+  )
+  writeFileSync(join(directory, 'hosts'), machines.map(({ name, address }) => `${address} ${name}\n`).join(''))
+  const lan = machines[0].namespace.replace(/[^-]+$/, 'switch')
+  const enterLan = `nsenter --net=/run/netns/${lan} unshare --mount sh -c 'mount --bind "$0" /etc/hosts && exec "$@"' '${directory}/hosts'`
   writeFileSync(join(directory, 'commands'), '')
-  const script = `echo "$*" >> '${directory}/commands'\nexec /usr/bin/ssh -F '${directory}/config' "$@"`
+  const script = `echo "$*" >> '${directory}/commands'\nexec ${isOnLan ? enterLan : ''} /usr/bin/ssh -F '${directory}/config' "$@"`
   writeFileSync(join(directory, 'bin', 'ssh'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
 }
 
@@ -105,7 +121,7 @@ async function startSshd({ name, namespace, socket }: Machine, directory: string
   const config = [
     `HostKey ${directory}/${name}`,
     `AuthorizedKeysFile ${directory}/client.pub`,
-    `SetEnv LAB_MACHINE=${name} DOCKER_HOST=unix://${socket} PATH=${COMMAND_ENV.PATH}`,
+    `SetEnv LAB_MACHINE=${name} DOCKER_HOST=unix://${socket} PATH=${COMMAND_ENV.PATH} HOME=${directory}`,
     'PasswordAuthentication no',
     'KbdInteractiveAuthentication no',
     'UsePAM no',

@@ -246,7 +246,7 @@ const ENTRIES: readonly RecordedEntry[] = [
   { kind: 'maintenance', at: 1, what: 'held', nodes: ['node1', 'node2'], skipped: [], reason: 'node1 is not Ready' },
   { kind: 'fault', at: 1, fault: { kind: 'fault', action: 'kill', nodeId: 'x', machine: 'node1' } },
   { kind: 'new-cluster', at: 1, name: 'node1', result: { kind: 'failed', text: 'x' } },
-  { kind: 'host-changed', at: 1, from: 'ssh://ops@m1', to: 'tcp://10.0.0.1:2376' },
+  { kind: 'host-changed', at: 1, from: 'ssh://ops@m1', to: 'tcp://10.0.0.1:2376', nodes: { from: 'm1', to: 'm2' } },
 ]
 
 const PROBLEMS: readonly EngineProblem[] = [
@@ -286,7 +286,7 @@ const LINES: readonly RecordedLine[] = [
     {
       kind: 'told',
       at: EPOCH_MS,
-      entries: [{ kind: 'no-answer', at: 1, host: 'ssh://ops@m1', problem: cause, isSimulated: true }],
+      entries: [{ kind: 'no-answer', at: 1, host: 'ssh://ops@m1', node: 'm1', problem: cause, isSimulated: true }],
     },
   ]),
 ]

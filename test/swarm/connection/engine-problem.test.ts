@@ -366,3 +366,29 @@ test('ssh: ssh is not installed', () => {
     "Can't run ssh to connect to ops@m1 (spawn ssh ENOENT); check that ssh is installed and in your PATH",
   )
 })
+
+const OLD_SERVER_WARNING = [
+  '** WARNING: connection is not using a post-quantum key exchange algorithm.',
+  '** This session may be vulnerable to "store now, decrypt later" attacks.',
+  '** The server may need to be upgraded. See https://openssh.com/pq.html',
+]
+
+for (const [title, lines] of [
+  ['the warning about an older server', OLD_SERVER_WARNING],
+  ['a session without its master', ['mux_client_request_session: read from master failed: Broken pipe']],
+  ['a master that does not greet', ['muxclient: master hello exchange failed']],
+  ['a stale socket', ['Control socket connect(/tmp/swarmtop-x/ssh): Connection refused']],
+]) {
+  test(`${title} is never the reason of an ssh error`, () => {
+    for (const [stderr, more] of [
+      [[], { isLost: true }],
+      [['Connection reset by 10.0.0.1 port 22'], { isLost: true }],
+      [['Connection closed by 10.0.0.1 port 22'], {}],
+      [[], { exitCode: 1 }],
+    ]) {
+      const explain = all =>
+        explainEngineProblem({ kind: 'ssh', target: 'm1', exitCode: 255, ...more, stderr: all.join('\r\n') })
+      assert.equal(explain([...stderr, ...lines]), explain(stderr))
+    }
+  })
+}

@@ -1,13 +1,14 @@
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { addressUseOf, knownNetworksOf } from '../../../dashboard/state/address-use.ts'
 import { observedContextOf } from '../../../dashboard/state/diagnosis-context.ts'
-import { explainFailure } from '../../../dashboard/state/explain-failure.ts'
+import { explainFailure, explainOtherManagers } from '../../../dashboard/state/explain-failure.ts'
 import { haveAllHostsFailed } from '../../../dashboard/state/hosts.ts'
 import { isLeaderUncertain, MAX_ELECTION_MS, MAX_STEP_DOWN_MS } from '../../../dashboard/state/lost-quorum.ts'
 import type { Reading } from '../../../dashboard/state/observations.ts'
 import type { Settings, State } from '../../../dashboard/state/state.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
+import { isCountedLogin, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
 import { diagnose, EMPTY_CONTEXT } from '../../../swarm/doctor/diagnose.ts'
 import { listSwarmProblems, type SwarmProblem, type SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
 import { createNoLeaderReport, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
@@ -118,7 +119,10 @@ function explainMissingData(state: State, machine: string, silentMs: number): Op
   const key = `engine ${nameEngine(state.settings, machine)}`
   const engine = { key, severity: 'critical', object: 'engine', lastedMs: silentMs } as const
   if (link.kind === 'failed' && haveAllHostsFailed(state)) {
-    return { ...engine, text: explainFailure(state, link.problem) }
+    const text = [explainFailure(state, link.problem), explainOtherManagers(state) ?? []].flat().join('; ')
+    // A refused login is an alert of its own. It outlasts the lost link, whose alert may have been sent.
+    const isLoginStuck = needsUserLogin(link.problem) || (link.problem.kind === 'ssh' && isCountedLogin(link.problem))
+    return { ...engine, text, ...(isLoginStuck && { key: `login to ${key}` }) }
   }
   if (silentMs < MAX_SILENCE_MS) return null
   return {

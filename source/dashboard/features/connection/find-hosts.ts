@@ -1,5 +1,7 @@
 import type { ConnectionSettings } from '../../../swarm/connection/connection-settings.ts'
+import { isUniqueHostname } from '../../../swarm/snapshot/node.ts'
 import { withSwarm } from '../../state/change-state.ts'
+import { isReadFromSimulation } from '../../state/clock.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { isDiscoveredHost } from '../../state/hosts.ts'
 import type { State } from '../../state/state.ts'
@@ -12,13 +14,18 @@ export function findHostsIfManagersChanged(state: State): Step {
   const { host, cluster } = reading
   const { quorum, nodeById, snapshot } = cluster
   const isSimulated = simulation?.status != null
+  // The addresses of a simulation are made up. Its sockets are used only if its control socket is beside them.
+  if (isReadFromSimulation(state) && !isSimulated) return stay(state)
   // The host in use already leads to this manager.
   const isKnown = (nodeId: string) =>
     !isSimulated && !isDiscoveredHost(settings, host) && nodeId === snapshot.self.nodeId
   const managers = quorum.members
     .filter(({ nodeId, successor }) => successor === null && !isKnown(nodeId))
     .toSorted((a, b) => Number(b.canVote) - Number(a.canVote))
-    .map(({ nodeId, address }) => ({ hostname: nodeById.get(nodeId)?.node.hostname ?? '', address }))
+    .map(({ nodeId, address }) => {
+      const hostname = nodeById.get(nodeId)?.node.hostname ?? ''
+      return { hostname, hasUniqueHostname: isUniqueHostname(hostname, snapshot.nodes), address }
+    })
   const knownManagers = JSON.stringify([host, isSimulated, managers])
   if (knownManagers === polling.knownManagers) return stay(state)
   return {

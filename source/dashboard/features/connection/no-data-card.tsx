@@ -13,12 +13,13 @@ import { Card } from '../../components/card.tsx'
 import { useDashboardState } from '../../components/contexts.ts'
 import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
 import { Paragraph, Passages } from '../../components/passages.tsx'
-import { describeFailure, formatRetry, hostName, RESTART_REQUEST } from '../../state/explain-failure.ts'
+import { describeFailure, formatRetry, RESTART_REQUEST } from '../../state/explain-failure.ts'
+import { hostUrl } from '../../state/hosts.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { listLockedManagers } from '../../state/lost-quorum.ts'
 import { isMajorityMissing } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
-import { isLoginAwaited } from './polling.ts'
+import { isLoginOffered } from './ssh-login.ts'
 
 /**
  * Shown before the first reading: the host that is being connected or, after a failure, the reason and the next
@@ -57,7 +58,7 @@ function explainMaintenanceWait({ swarm: { maintenance } }: State): readonly Pas
 function listKeys(state: State): readonly KeyHint[] {
   const hint = (action: string, label: string): KeyHint => [keyHint(state, action, key => key), label]
   const init = canInit(state) ? [hint('init', 'create a swarm')] : []
-  return [...init, hint('read-now', isLoginAwaited(state) ? 'log in' : 'retry now'), hint('leave', 'quit')].filter(
+  return [...init, hint('read-now', isLoginOffered(state) ? 'log in' : 'retry now'), hint('leave', 'quit')].filter(
     ([key]) => key !== '',
   )
 }
@@ -71,7 +72,7 @@ const explainNoMoment = (state: State): string =>
     : `No data yet at this time${keyHint(state, 'step', key => `: ${key} steps forward`)}`
 
 function linkParagraphs(link: ConnectionStatus, state: State): readonly Passage[] {
-  const host = hostName(state, state.swarm.polling.host)
+  const host = hostUrl(state, state.swarm.polling.host)
   switch (link.kind) {
     case 'live':
     case 'connecting':

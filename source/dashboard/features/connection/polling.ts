@@ -1,15 +1,15 @@
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../../recording/entry.ts'
 import type { ClusterOptions } from '../../../swarm/cluster/build-cluster.ts'
-import { type EngineProblem, isEngineSilent, needsTerminalLogin } from '../../../swarm/connection/engine-problem.ts'
+import { type EngineProblem, isEngineSilent, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withPolling } from '../../state/change-state.ts'
 import { isReadFromSimulation } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
-import { chooseNextHost, isDiscoveredHost, listUsableHosts } from '../../state/hosts.ts'
+import { chooseNextHost, isDiscoveredHost, listUsableHosts, nameHost } from '../../state/hosts.ts'
 import { isResuming } from '../../state/last-known.ts'
 import { addLeaderlessSign, isEngineHanging, judgeLeaderlessPhase, MAX_ELECTION_MS } from '../../state/lost-quorum.ts'
-import type { ReadingInFlight } from '../../state/polling.ts'
+import type { Polling, ReadingInFlight } from '../../state/polling.ts'
 import type { State } from '../../state/state.ts'
 import { wantsEarlyReading, withoutEarlyReading } from './early-reading.ts'
 import { chooseScope, isFullReadingAwaited } from './reading-scope.ts'
@@ -55,19 +55,6 @@ export function readForDecision(state: State): Step {
   const requested = withPolling(state, { needsFullReading: true })
   return inFlight === null ? startReading(requested) : stay(withPolling(requested, { needsAnotherReading: true }))
 }
-
-/** Whether the screen reports a host whose ssh login waits for the terminal. */
-export const isLoginAwaited = ({
-  swarm: {
-    polling: { link, failedHost },
-  },
-}: State): boolean =>
-  link.kind === 'failed'
-    ? needsTerminalLogin(link.problem)
-    : link.kind === 'live' && failedHost !== null && needsTerminalLogin(failedHost.problem)
-
-/** Tries the host at once, also if another manager serves meanwhile. */
-export const onLoginEnded = (state: State): Step => readNow(withPolling(state, { nextProbeAt: state.now }))
 
 /** More data has arrived: the connection is slow or the swarm is large, but nothing hangs. */
 export function onReadingProgress(state: State, requestId: number): Step {
@@ -125,12 +112,13 @@ export function onPingFailed(state: State, requestId: number, problem: EnginePro
 
 /** Stores whether the engine of a host is up, locked or silent. A discovered host may never have had an engine. */
 export function noteHostProblem(state: State, host: number, problem: EngineProblem): State {
-  const { lockedHosts, hostConditions, nodeIdsByHost } = state.swarm.polling
+  const { lockedHosts, hostProblems, hostConditions, nodeIdsByHost } = state.swarm.polling
   const { [host]: name = state.settings.hosts[host] ?? '', ...others } = lockedHosts
   const { [host]: _, ...otherConditions } = hostConditions
   const isExpected = host in nodeIdsByHost || !isDiscoveredHost(state.settings, host)
   return withPolling(state, {
     lockedHosts: problem.kind === 'locked' ? { ...others, [host]: problem.node || name } : others,
+    hostProblems: { ...hostProblems, [host]: problem },
     hostConditions: {
       ...otherConditions,
       ...(problem.kind === 'no-leader' && { [host]: 'up' }),
@@ -180,6 +168,7 @@ export function finishReading(state: State): State {
     maybeSlowHosts: [],
     ...(Object.keys(polling.lockedHosts).length > 0 && { lockedHosts: {} }),
     ...(Object.keys(polling.hostConditions).length > 0 && { hostConditions: {} }),
+    ...(Object.keys(polling.hostProblems).length > 0 && { hostProblems: {} }),
     failedHost: polling.host === 0 ? null : polling.failedHost,
     probe: polling.host === 0 ? null : polling.probe,
   })
@@ -197,15 +186,16 @@ export function failOver(state: State, problem: EngineProblem): Step {
     host: nextHost,
     nextReadingAt: retryAt,
     link: { kind: 'failed', problem: problemToReport(state, problem), since: notLiveSince(state), retryAt },
-    failedHost: listUsableHosts(settings).length > 1 ? { host: polling.host, problem } : null,
+    failedHost: chooseFailedHost(state, problem),
     probe: null,
     nextProbeAt: state.now + PROBE_INTERVAL_MS,
   })
   const host = settings.hosts[polling.host] ?? ''
+  const node = isDiscoveredHost(settings, polling.host) && { node: nameHost(state, polling.host) }
   const isExpected = problem.kind === 'not-a-swarm' && state.swarm.operations.pendingMembership?.action === 'leave'
   const logged =
     (isAnswering(polling.link) || isResuming(state)) && !isExpected
-      ? addToJournal(failed, [{ kind: 'no-answer', host, problem, isSimulated: isReadFromSimulation(state) }])
+      ? addToJournal(failed, [{ kind: 'no-answer', host, ...node, problem, isSimulated: isReadFromSimulation(state) }])
       : failed
   return andThen(stopWatching(logged), readIfDue)
 }
@@ -346,7 +336,14 @@ function problemToReport({ settings, swarm: { polling } }: State, problem: Engin
   const { host, link, consecutiveFailures } = polling
   if (link.kind !== 'failed') return problem
   const isSameRound = consecutiveFailures % listUsableHosts(settings).length > 0
-  return isDiscoveredHost(settings, host) || (isSameRound && needsTerminalLogin(link.problem)) ? link.problem : problem
+  return isDiscoveredHost(settings, host) || (isSameRound && needsUserLogin(link.problem)) ? link.problem : problem
+}
+
+/** A discovered host that was only tried does not replace the host that it was tried for. */
+function chooseFailedHost({ settings, swarm: { polling } }: State, problem: EngineProblem): Polling['failedHost'] {
+  const { host, link, failedHost } = polling
+  if (listUsableHosts(settings).length === 1) return null
+  return link.kind === 'failed' && isDiscoveredHost(settings, host) ? failedHost : { host, problem }
 }
 
 function isAnswering(link: ConnectionStatus): boolean {
@@ -357,8 +354,12 @@ function backoffMs(round: number): number {
   return Math.min(MAX_BACKOFF_MS, SECOND_MS * 2 ** (round - 1))
 }
 
-function createNoAnswerProblem({ now, swarm: { polling }, settings }: State): EngineProblem {
-  const address = settings.hosts[polling.host] ?? ''
-  const seconds = Math.round((now - (polling.inFlight?.lastDataAt ?? now)) / SECOND_MS)
-  return { kind: 'unreachable', address, detail: `waited ${seconds} s` }
+/** A local socket has no link that could be lost. */
+function createNoAnswerProblem(state: State): EngineProblem {
+  const { host, inFlight, nodeIdsByHost } = state.swarm.polling
+  const address = state.settings.hosts[host] ?? ''
+  const detail = `waited ${Math.round((state.now - (inFlight?.lastDataAt ?? state.now)) / SECOND_MS)} s`
+  return host in nodeIdsByHost && !address.startsWith('unix:')
+    ? { kind: 'unreachable', address: nameHost(state, host), detail, isLost: true }
+    : { kind: 'unreachable', address, detail }
 }

@@ -6,7 +6,7 @@ import type { ApiMachine } from '../../../swarm/api/simulation.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { findMember } from '../../../swarm/cluster/quorum.ts'
 import { isPlainHostname } from '../../../swarm/nodes/node-problem.ts'
-import { hostName } from '../../state/explain-failure.ts'
+import { hostUrl } from '../../state/hosts.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { explainNoChangeNow, findLinkProblem, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
@@ -77,7 +77,7 @@ function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode, { quo
 
 /** The value of `docker -H`. A command for the only engine needs none. */
 export const formatHost = (state: State, host: number): string =>
-  state.settings.hosts.length === 1 && state.swarm.simulation === null ? '' : hostName(state, host)
+  state.settings.hosts.length === 1 && state.swarm.simulation === null ? '' : hostUrl(state, host)
 
 /** Unlike swarmtop, a printed command does not compare the node ID. `null` if it could lead to another node. */
 function checkRoute(docker: readonly string[], { node }: ClusterNode, { nodes }: Cluster): readonly string[] | null {

@@ -8,8 +8,7 @@ import { addToJournal } from '../../state/add-to-journal.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { displayNow } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
-import { hostName } from '../../state/explain-failure.ts'
-import { isOtherSwarm } from '../../state/hosts.ts'
+import { hostUrl, isOtherSwarm } from '../../state/hosts.ts'
 import { nameJoinedNodes } from '../../state/journal.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
@@ -42,7 +41,7 @@ export function onReadingReceived(
   const cluster = clusterFrom(received, state)
   const { snapshot } = cluster
   if (isOtherSwarm(state, received.host, snapshot.clusterId)) {
-    return failOver(state, { kind: 'other-swarm', address: hostName(state, received.host) })
+    return failOver(state, { kind: 'other-swarm', address: hostUrl(state, received.host) })
   }
   const reading: Reading = {
     cluster,
@@ -95,18 +94,15 @@ function addChangesToJournal(state: State, next: Reading, events: readonly Swarm
   const isMissed = (entry: RecordedEntry) => wasDisconnected && pause === null && entry.at < at
   return addToJournal(state, [
     ...entries.filter(isMissed),
-    ...(reading.host === next.host
-      ? []
-      : [
-          {
-            kind: 'host-changed' as const,
-            at,
-            from: hostName(state, reading.host),
-            to: hostName(state, next.host),
-          },
-        ]),
+    ...(reading.host === next.host ? [] : [createHostChange(state, reading, next, at)]),
     ...(wasDisconnected ? [{ kind: 'answers-again' as const, at, afterMs: now - link.since }] : []),
     ...entries.filter(entry => !isMissed(entry)),
     ...(pause === null ? [] : [{ kind: 'resumed' as const, at, pausedMs: pause.durationMs }]),
   ])
+}
+
+function createHostChange(state: State, previous: Reading, next: Reading, at: number): RecordedEntry {
+  const [from, to] = [previous, next].map(({ cluster }) => cluster.nodeById.get(cluster.snapshot.self.nodeId)?.name)
+  const nodes = from !== undefined && to !== undefined && from !== to && { nodes: { from, to } }
+  return { kind: 'host-changed', at, from: hostUrl(state, previous.host), to: hostUrl(state, next.host), ...nodes }
 }

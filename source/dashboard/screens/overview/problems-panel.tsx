@@ -14,6 +14,7 @@ import { Panel } from '../../components/panel.tsx'
 import { List, ListRow, ListRows } from '../../components/table/list.tsx'
 import { listWidth, visibleWindow } from '../../components/table/list-size.ts'
 import { Unfaded } from '../../components/unfaded.tsx'
+import { explainFailure, explainOtherManagers, formatLoginHint } from '../../state/explain-failure.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import { keyHint, listChangeBindings } from '../../state/key-hints.ts'
 import { isUnderWay } from '../../state/maintenance.ts'
@@ -132,12 +133,13 @@ function drawEmpty(state: State, hasBanner: boolean): readonly Row[] {
 
 /**
  * The most rows that the banner gets: one, if the problems leave it. With none, it is in the border. Without a leader,
- * it says what to do, which matters more than the problems in the old data.
+ * and if no other manager takes over, it says what to do, which matters more than the problems in the old data.
  */
 function measureBanner(state: State, area: Area, isFocused: boolean): number {
   const { kind } = state.swarm.polling.link
   if (kind === 'no-leader') return Math.max(0, area.height - 1)
   const problems = (isFocused ? listRows(state, PROBLEMS) : groupProblems(state)).slice(0, area.height)
+  if (problems.length > 0 && explainOtherManagers(state) !== null) return Math.max(0, area.height - 1)
   const spare = Math.max(0, area.height - sum(problems.map(problem => measureProblem(state, problem, area, false))))
   const isOnlyTrouble = kind !== 'live' && problems.length === 0
   return isOnlyTrouble ? spare : Math.min(1, spare)
@@ -171,16 +173,13 @@ function layOutProblems(state: State, area: Area, isFocused: boolean): ProblemLa
 }
 
 /**
- * The height that shows every cause, and the advice without a leader, within `limit`. One other problem asks for none,
+ * The height that shows every cause, and the advice of the banner, within `limit`. One other problem asks for none,
  * so that it moves no panel. A group names all its services only if the list of services, with `serviceRows` rows, is too
  * short for them.
  */
 export function measureProblems(state: State, limit: Area, serviceRows: number): number {
   const problems = listProblems(state)
-  const { link } = state.swarm.polling
-  // Without a quorum, the recovery card has the advice until the user closes it.
-  const hasAdvice = link.kind === 'no-leader' && (link.phase === 'election' || state.swarm.recovery.isCardClosed)
-  const advice = hasAdvice ? adviseWithoutLeader(state, link) : ''
+  const advice = findBannerAdvice(state)
   if (problems.length < 2 && advice === '') return 0
   const inner = { width: listWidth(limit), height: limit.height - BORDER_ROWS }
   const adviceRows = advice === '' ? 0 : typesetterOf(state).wrap([span(BEFORE_ADVICE + advice)], inner.width).length
@@ -188,6 +187,17 @@ export function measureProblems(state: State, limit: Area, serviceRows: number):
   const groups = groupProblems(state).slice(0, inner.height)
   const problemRows = sum(groups.map(group => measureProblem(state, group, inner, hasMembers)))
   return Math.min(limit.height, BORDER_ROWS + problemRows + adviceRows)
+}
+
+/** The text after the age in a banner that must be shown whole; `''` for other banners. Its retry has the widest form. */
+function findBannerAdvice(state: State): string {
+  const { link } = state.swarm.polling
+  const otherManagers = explainOtherManagers(state)
+  if (link.kind === 'failed' && otherManagers !== null)
+    return `retry in 10 s · ${formatLoginHint(state)} · ${explainFailure(state, link.problem)} · ${otherManagers}`
+  // Without a quorum, the recovery card has the advice until the user closes it.
+  const hasAdvice = link.kind === 'no-leader' && (link.phase === 'election' || state.swarm.recovery.isCardClosed)
+  return hasAdvice ? adviseWithoutLeader(state, link) : ''
 }
 
 /** As wide as the start of the banner at any age, so that the panel keeps its height. */

@@ -12,8 +12,8 @@ import { App } from '../../../helpers/dashboard/app.ts'
 const REFUSED = { kind: 'refused', address: 'm1' } as const
 
 /** Collects the reported changes with their time in seconds: `31 begin critical engine: …`. */
-function watch(hosts: readonly string[] = ['unix:///m1.sock']) {
-  const app = new App({ hosts, bindings: [] })
+function watch(hosts: readonly string[] = ['unix:///m1.sock'], namedHostCount = hosts.length) {
+  const app = new App({ hosts, namedHostCount, bindings: [] })
   app.logic = HEADLESS_LOGIC
   const changes: string[] = []
   const observe = findOpenProblems('here')
@@ -116,6 +116,44 @@ test('a failed engine is not reported while another manager answers', () => {
   read(60)
   assert.deepEqual(changes, [])
 })
+
+const LOST = { kind: 'ssh', target: 'ops@m1', stderr: '', exitCode: 255, isLost: true }
+
+/** Fails each reading for this time, with the problem of its host. */
+function failFor(app: App, seconds: number, ...problems): void {
+  for (let second = 0; second < seconds; second += 1) {
+    const { inFlight, host } = app.pass(1000).state.swarm.polling
+    if (inFlight !== null) app.fail(problems[host])
+  }
+}
+
+test('the alert says why no other manager takes over', () => {
+  const { app, changes } = watch(['ssh://ops@m1', 'ssh://ops@10.0.0.2', 'ssh://ops@10.0.0.3'], 1)
+  const unknown = { ...LOST, isLost: false, stderr: 'No ED25519 host key is known\nHost key verification failed.' }
+  failFor(app, 90, LOST, unknown, unknown)
+  assert.deepEqual(changes, [
+    "31 begin critical engine: The connection to ops@m1 was lost; can't use m2, m3 (unknown ssh host key); start swarmtop with one -H for each manager",
+  ])
+})
+
+for (const [title, problem, expected] of [
+  ['needs a passphrase', { ...LOST, needs: 'restart' }, /can't log in again.*ssh-add, or restart/],
+  ['is refused', { ...LOST, isLost: false, stderr: 'Permission denied (publickey).' }, /load your key with ssh-add/],
+]) {
+  test(`after the alert of a lost link, a login that ${title} has its own`, () => {
+    const { app, changes, read } = watch(['ssh://ops@m1'])
+    failFor(app, 40, LOST)
+    failFor(app, 120, problem)
+    assert.equal(changes.length, 2)
+    assert.match(changes[1], expected)
+    app.pass(20_000)
+    read(31)
+    assert.deepEqual(
+      changes.map(change => change.split(' ')[1]),
+      ['begin', 'begin', 'end', 'end'],
+    )
+  })
+}
 
 /** The keys of the problems that a program on `machine` finds, without those of nodes. */
 function keysOn(machine: string, host: string, lose: (app: App) => void): readonly string[] {
