@@ -568,7 +568,7 @@ describe('the maintenance of a scenario', () => {
   test('does not continue if another scenario answers on the same socket', () => {
     const session = begin()
     rename(session.swarm, 'other')
-    session.press('R').pass(60_000)
+    session.press('R').pass(60)
     assert.equal(session.app.state.swarm.maintenance.run, null)
     assert.equal(session.files.size, 1)
   })
