@@ -88,6 +88,9 @@ async function onTcp(context: TestContext): Promise<{ readonly world: ServedWorl
   const scenario = emptyScenario({ managers: 3, workers: 0 })
   const machines = scenario.machines.map((machine, index) => ({ ...machine, address: `127.0.0.${index + 1}` }))
   const swarm = driveSwarm(createSimulator(buildWorld({ ...scenario, machines }, 1, Date.now())))
+  // The engines must look real, because the addresses of a simulation are never tried.
+  for (const { engineLabels } of Object.values(swarm.simulator.world.machines))
+    delete engineLabels['swarmtop.simulation']
   const world = await servedWorld(context, swarm.simulator, SPEED)
   let port = 0
   for (const { name, address } of machines) port = await forward(context, world.pathOf(name), address, port)
