@@ -41,7 +41,7 @@ export type TerminalPort = {
   readonly edit: (file: OpenedFile) => Promise<SavedFile | string>
   /** Gives the terminal to the shell. Resolves with its exit code; `null` if the connection ended first. */
   readonly openShell: (shell: Shell) => Promise<number | null>
-  /** Gives the terminal to ssh. Resolves with false if all hosts have failed. Omitted if ssh must not ask. */
+  /** Gives the terminal to ssh. Resolves with whether a login has worked. Omitted if ssh must not ask. */
   readonly logIn?: (hosts: readonly HostLogin[]) => Promise<boolean>
   readonly close: () => void
 }
