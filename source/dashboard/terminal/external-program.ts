@@ -38,7 +38,10 @@ export type ExternalPrograms = {
 export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.env): ExternalPrograms {
   let suspendTerminal: SuspendTerminal | null = null
   let isOpen = false
-  /** Pending from the end of the other program until the terminal is restored. The next frame is drawn before that. */
+  /**
+   * Pending from the end of the other program until the terminal is restored. The dashboard draws and reads keys before
+   * that, so a request for the terminal waits for it.
+   */
   let terminalRestored: PromiseWithResolvers<void> | null = null
   let isSuspending = false
   let isInBackground = false
@@ -73,6 +76,7 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
     file: OpenedFile,
     read: (path: string, exitCode: number | null) => Promise<T>,
   ): Promise<T | string | null> {
+    await terminalRestored?.promise
     if (suspendTerminal === null || isOpen) return "Can't open another program now"
     const command = chooseCommand(program, environment)
     try {
@@ -105,12 +109,14 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
 
   async function openShell(shell: Shell): Promise<number | null> {
     const { runShell } = await import('./run-shell.ts')
+    await terminalRestored?.promise
     // The listeners of each shell go on a signal of its own, so that they do not pile up.
     return lendTerminal(() => runShell(shell, AbortSignal.any([closed.signal])))
   }
 
   async function logIn(hosts: readonly HostLogin[]): Promise<boolean> {
     if (hosts.length === 0) return false
+    await terminalRestored?.promise
     // A key that is held down asks several times.
     if (isOpen) return true
     const result = await lendTerminal(() => {

@@ -4,6 +4,7 @@ import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, test } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
 import { createExternalPrograms } from '../../../source/dashboard/terminal/external-program.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 
@@ -74,6 +75,31 @@ test('an external program counts as open until the dashboard has the terminal ba
   await programs.open('pager', file)
   assert.deepEqual([...isOpen, programs.isOpen()], [true, false])
 })
+
+for (const [name, request] of [
+  ['a pager', programs => programs.open('pager', file)],
+  ['an editor', programs => programs.edit(file)],
+  ['a shell', programs => programs.openShell({})],
+  ['a login', programs => programs.logIn([{}])],
+]) {
+  test(`${name} gets the terminal if it is requested while the dashboard is drawn again`, async t => {
+    const programs = createExternalPrograms({ ...process.env, PAGER: 'true' })
+    const suspendAgain = t.mock.fn(async () => {})
+    let second = null
+    programs.setSuspendTerminal(async borrow => {
+      await borrow()
+      programs.setSuspendTerminal(suspendAgain)
+      second = request(programs)
+      // A shell loads its code first.
+      await import('../../../source/dashboard/terminal/run-shell.ts')
+      await setImmediate()
+      assert.equal(suspendAgain.mock.callCount(), 0)
+    })
+    assert.equal(await programs.open('pager', file), null)
+    await second
+    assert.equal(suspendAgain.mock.callCount(), 1)
+  })
+}
 
 test('no program starts if the dashboard quits while it hands over the terminal', async () => {
   const opened = join(folder, 'opened')

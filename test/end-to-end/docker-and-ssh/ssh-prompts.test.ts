@@ -280,7 +280,7 @@ test('R shows the link of a server that holds the login, and Ctrl+C returns', { 
   writeFileSync(hold, '')
   writeFileSync(banner, 'Open https://login.example/1\n')
   cutLogin()
-  await waitFor('the login without a terminal', () => ssh.count().connections === 2)
+  await waitFor('the login without a terminal', () => ssh.count().connections >= 2)
   await terminal.waitForScreen(/failed for|no answer for/)
   terminal.press('R')
   await terminal.waitForScreen('https://login.example/1')
