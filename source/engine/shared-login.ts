@@ -5,10 +5,10 @@ import type { SshFailure } from '../swarm/connection/explain-ssh.ts'
 import { formatEndpointAddress, type SshEndpoint } from './endpoint.ts'
 import { completeFoundHost } from './found-host.ts'
 import { LoginGuard } from './login-guard.ts'
-import { createSshArguments, type SshCommand, withSshSettings } from './ssh-arguments.ts'
+import { createSshArguments, NO_OWN_LOGIN, type SshCommand, withSshSettings } from './ssh-arguments.ts'
 import { readSshConfiguration } from './ssh-configuration.ts'
 import { SshConnection, SshError } from './ssh-connection.ts'
-import { CLOSED, createControlPath, NO_OWN_LOGIN, SshMaster } from './ssh-master.ts'
+import { CLOSED, createControlPath, SshMaster } from './ssh-master.ts'
 import type { LoginTerminal } from './terminal-login.ts'
 
 /** The way to the manager. `master`: `null` if each connection has to log in. */

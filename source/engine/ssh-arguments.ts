@@ -61,6 +61,9 @@ const COMMON_SETTINGS = [
   'ControlMaster=no',
 ]
 
+/** Prevents the login that follows if the master gives no session. */
+export const NO_OWN_LOGIN = 'ProxyCommand=false'
+
 /** ssh accepts no new host key, and adds nothing to `known_hosts`. */
 const KNOWN_KEY_SETTINGS = ['StrictHostKeyChecking=yes', 'UpdateHostKeys=no', 'CheckHostIP=no']
 

@@ -4,6 +4,7 @@ import { Duplex, type Readable, type Writable } from 'node:stream'
 import { EXIT_SSH_FAILED, exitCodeOfSignal } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { hasLostMaster, type SshFailure } from '../swarm/connection/explain-ssh.ts'
+import { NO_OWN_LOGIN } from './ssh-arguments.ts'
 import { releaseProcess, stopProcess, TOOL_OPTIONS } from './stop-process.ts'
 import { killOnExit } from './watchdog.ts'
 
@@ -51,6 +52,7 @@ export class SshConnection extends Duplex {
   #stderr = ''
   #masterLog = ''
   #hasOutput = false
+  #mayLogIn = true
   readonly #lost: SshDetails
 
   /** `needs`: what the next login needs if this connection is lost. */
@@ -64,6 +66,7 @@ export class SshConnection extends Duplex {
     const ssh = spawn('ssh', words, { stdio: ['pipe', 'pipe', 'pipe'], detached: true })
     killOnExit(ssh)
     this.#ssh = ssh
+    this.#mayLogIn = !words.includes(NO_OWN_LOGIN)
     this.#input.resolve(ssh.stdin)
     ssh.stdout.on('data', chunk => {
       this.#hasOutput = true
@@ -96,7 +99,7 @@ export class SshConnection extends Duplex {
     const isRefusalCause = hasFailed && !this.#hasOutput
     const own = removeDebug(isRefusalCause ? this.#stderr : this.#stderr.replaceAll(REFUSED_SESSION, ''))
     // A session prints no reason if its master ends.
-    if (hasFailed && (own === '' || hasLostMaster(own)))
+    if (hasFailed && (own === '' || hasLostMaster(own, this.#mayLogIn)))
       return new SshError(removeDebug(this.#masterLog.replaceAll(REFUSED_CHANNEL, '')), exitCode, this.#lost)
     return new SshError(this.#addForwardingReason(own), exitCode, hasFailed && this.#hasOutput ? this.#lost : {})
   }

@@ -8,7 +8,13 @@ import { EXIT_SSH_FAILED } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { chooseSocketFolderPrefix } from '../basics/socket-paths.ts'
 import type { SshEndpoint } from './endpoint.ts'
-import { createSshArguments, formatControlPath, type SshCommand, withSshSettings } from './ssh-arguments.ts'
+import {
+  createSshArguments,
+  formatControlPath,
+  NO_OWN_LOGIN,
+  type SshCommand,
+  withSshSettings,
+} from './ssh-arguments.ts'
 import { runSshTool, type SshConnection, SshError, startSsh } from './ssh-connection.ts'
 import { startTerminalLogin, type TerminalLoginOptions } from './terminal-login.ts'
 import { killPidOnExit, removeSocketOnExit } from './watchdog.ts'
@@ -154,9 +160,6 @@ export function createControlPath(): string | null {
     return null
   }
 }
-
-/** Prevents the login that follows if the master gives no session. */
-export const NO_OWN_LOGIN = 'ProxyCommand=false'
 
 const LOGIN_POLL_MS = 20
 /** Shorter than the silence after which the dashboard sends a ping, so that a ping tests the master. */

@@ -46,9 +46,14 @@ export function explainSsh({ target, stderr, exitCode, isLost, needs }: SshFailu
   return `${failure}; check that ${exitCode === EXIT_SSH_FAILED ? 'ssh connects in a shell' : 'this user can run docker there'}`
 }
 
-/** Whether ssh has failed only because its master had ended, and it was not allowed to log in by itself. */
-export const hasLostMaster = (stderr: string): boolean =>
-  stderr.split('\n').some(isMultiplexingLine) && listMessageLines(stderr).every(line => NOISE.test(line))
+/**
+ * Whether ssh has failed only because its master had ended. ssh does not mention a master whose socket is already gone.
+ * `mayLogIn`: ssh was allowed to log in by itself, so the server may have closed the connection instead.
+ */
+export function hasLostMaster(stderr: string, mayLogIn: boolean): boolean {
+  const hasTriedMaster = !mayLogIn || stderr.split('\n').some(isMultiplexingLine)
+  return hasTriedMaster && listMessageLines(stderr).every(line => NOISE.test(line))
+}
 
 /** Whether a line is about the socket between ssh and its master, which means nothing to the user. */
 export const isMultiplexingLine = (line: string): boolean =>
@@ -149,4 +154,4 @@ const IGNORED = /^(?:debug\d:|\*\* )/
 
 /** Lines without a reason. Some only report that the connection was closed. */
 const NOISE =
-  /^(?:warning:|@|jumphost |(?:kex|ssh)_exchange_identification|connection (?:to .* )?closed|disconnected from|stdio forwarding failed)/i
+  /^(?:warning:|@|jumphost |(?:kex|ssh)_exchange_identification|banner exchange: .*broken pipe|connection (?:to .* )?closed|disconnected from|stdio forwarding failed)/i

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { LIMITS } from '../../../source/basics/limits.ts'
@@ -265,6 +265,22 @@ describe('a shared login that needed a passphrase', { skip: findSshServerObstacl
       await waitFor('the ping', () => ssh.started().some(line => line.endsWith('dial-stdio')))
       process.kill(pid, 'SIGKILL')
       assert.match(explainEngineProblem((await answer).problem), expected)
+    })
+
+    test(`is reported as lost to ${command} if it ends just before a session reaches it`, async t => {
+      const { ssh, engine, findSocket } = await logIn(t, [], options)
+      const pid = findMasterPid(findSocket())
+      const hold = join(temporaryFolder(t), 'hold')
+      writeFileSync(hold, '')
+      const lines = [`Match exec "sh -c 'while [ -e ${hold} ]; do sleep 0.05; done'"`]
+      ssh.configureClient({ isHostKnown: true, hasKey: true, lines })
+      const answer = engine.ping(t.signal)
+      await waitFor('the ping', () => ssh.started().some(line => line.endsWith('dial-stdio')))
+      process.kill(pid, 'SIGKILL')
+      await waitFor('the socket to be removed', () => !existsSync(findSocket()))
+      rmSync(hold)
+      assert.match(explainEngineProblem((await answer).problem), expected)
+      assert.equal(ssh.count().connections, 1)
     })
   }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type EngineProblem, explainEngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
+import { hasLostMaster } from '../../../source/swarm/connection/explain-ssh.ts'
 
 const sentences: readonly (readonly [EngineProblem, string])[] = [
   [
@@ -390,5 +391,20 @@ for (const [title, lines] of [
         explainEngineProblem({ kind: 'ssh', target: 'm1', exitCode: 255, ...more, stderr: all.join('\r\n') })
       assert.equal(explain([...stderr, ...lines]), explain(stderr))
     }
+  })
+}
+
+for (const closed of [
+  'kex_exchange_identification: Connection closed by remote host\r\nConnection closed by UNKNOWN port 65535',
+  'banner exchange: Connection to UNKNOWN port 65535: Broken pipe',
+]) {
+  test(`a lost master is recognised from ${closed.split(':')[0]}, unless ssh has another reason`, () => {
+    for (const [before, mayLogIn, expected] of [
+      ['', false, true],
+      ['', true, false],
+      ['muxclient: master hello exchange failed', true, true],
+      ['mux_client_request_session: session request failed: Session open refused by peer', false, false],
+    ])
+      assert.equal(hasLostMaster(`${before}\r\n${closed}`, mayLogIn), expected, before)
   })
 }
