@@ -51,6 +51,19 @@ async function answerPrompt(terminal: Terminal, number: number, keys = `${PASSPH
   terminal.type(keys)
 }
 
+/** OpenSSH misses a Ctrl+C between printing its prompt and reading the answer, so this waits until ssh is blocked. */
+async function cancelPrompt(terminal: Terminal, number: number, typed = ''): Promise<void> {
+  await terminal.waitForScreen(() => countPrompts(terminal) === number)
+  await waitFor('ssh to read the terminal', () => hasBlockedSsh(terminal.pid))
+  terminal.type(`${typed}\u0003`)
+}
+
+const hasBlockedSsh = (pid: number): boolean =>
+  readFileSync(`/proc/${pid}/stat`, 'utf8').includes('(ssh) S') || listChildren(pid).some(hasBlockedSsh)
+
+const listChildren = (pid: number): number[] =>
+  readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g)?.map(Number) ?? []
+
 async function openShell(t: TestContext): Promise<Terminal> {
   const env = { HOME: temporaryFolder(t), PS1: 'shell ', PAGER: 'echo in the pager; exec sleep 3000 #' }
   const terminal = openTerminal({ command: ['bash', '--norc', '--noprofile', '-i'], columns: 300, rows: 40, env })
@@ -111,7 +124,7 @@ describe('the first login', { skip }, () => {
     const { ssh, program, findControlPath, waitForLogout } = await start(t)
     const terminal = await openShell(t)
     terminal.type(`${program().commandLine}; echo "code $?"; stty -a\r`)
-    await answerPrompt(terminal, 1, 'half\u0003')
+    await cancelPrompt(terminal, 1, 'half')
     await terminal.waitForScreen(/code 130.* echo /s)
     await waitForLogout()
     assert.deepEqual([ssh.count().connections, existsSync(dirname(findControlPath()))], [1, false])
@@ -125,7 +138,7 @@ describe('the first login', { skip }, () => {
     // The shell keeps the terminal open.
     const terminal = program([], { wrapper: ['sh', '-c', '"$@"; sleep 3000', 'sh'] }).open(t)
     await terminal.waitForScreen(/Welcome.*Enter passphrase/s)
-    process.kill(Number(readFileSync(`/proc/${terminal.pid}/task/${terminal.pid}/children`, 'utf8')), 'SIGKILL')
+    process.kill(listChildren(terminal.pid)[0], 'SIGKILL')
     await waitForLogout()
     assert.equal(ssh.count().connections, 1)
   })
@@ -156,7 +169,7 @@ describe('a login that needed an answer', { skip }, () => {
     await terminal.waitForScreen(/press R to log in.*was lost/s)
     assert.equal(ssh.count().connections, 1)
     terminal.press('R')
-    await answerPrompt(terminal, 2, '\u0003')
+    await cancelPrompt(terminal, 2)
     await terminal.waitForScreen(/press R to log in.*cancelled/s)
     terminal.press('R')
     await answerPrompt(terminal, 3)
