@@ -196,7 +196,7 @@ function assertFault({ code, faults }, kind: string, node: string, cause: RegExp
 
 /** Three nodes, each with a task of `web` in the network `back`. */
 async function prepare(t: TestContext, hasIngress = false) {
-  const lab = await newSwarm({ nodes: 3, managers: 1, hasIngress })
+  const lab = await newSwarm({ nodes: 3, managers: 1, hasIngress, needsGossip: true })
   const docker = (words: string, ...more: string[]) => lab.docker('node1', ...words.split(' '), ...more)
   await docker('network create --driver overlay back')
   // An engine that leaves the swarm keeps the networks of its last tasks.

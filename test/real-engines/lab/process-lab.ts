@@ -3,6 +3,11 @@ import { join } from 'node:path'
 import { type Lab, startLab } from './lab.ts'
 import type { SwarmOptions } from './swarm.ts'
 
+type NewSwarmOptions = Partial<SwarmOptions> & {
+  /** Restarts the engines. One that has left a swarm can keep port 7946, and then has no gossip in the next swarm. */
+  readonly needsGossip?: boolean
+}
+
 let lab: Promise<Lab> | null = null
 
 /**
@@ -13,10 +18,12 @@ export async function newSwarm({
   nodes = 5,
   managers = 3,
   hasIngress = false,
-}: Partial<SwarmOptions> = {}): Promise<Lab> {
+  needsGossip = false,
+}: NewSwarmOptions = {}): Promise<Lab> {
   lab ??= startWithImages()
   const shared = await lab
   await Promise.all(shared.machines.map(machine => leaveSwarm(shared, machine)))
+  if (needsGossip) await Promise.all(shared.machines.slice(0, nodes).map(({ name }) => restartEngine(shared, name)))
   await shared.formSwarm({ nodes, managers, hasIngress })
   return shared
 }
@@ -37,4 +44,9 @@ async function leaveSwarm(shared: Lab, { name, directory }: Lab['machines'][numb
   await shared.heal(name)
   const state = await shared.docker(name, 'info', '--format', '{{.Swarm.LocalNodeState}}')
   if (state !== 'inactive') await shared.docker(name, 'swarm', 'leave', '--force')
+}
+
+async function restartEngine(shared: Lab, name: string): Promise<void> {
+  await shared.stop(name)
+  await shared.start(name)
 }
