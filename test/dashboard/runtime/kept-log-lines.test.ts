@@ -46,7 +46,7 @@ test('the log lines that explain a failure reach no recording, export, report, c
     export: readFileSync(copy, 'utf8'),
     report: report.markdown,
     cast: readFileSync(cast, 'utf8'),
-    alerts: everything(findOpenProblems('here')(shown, shown.now)),
+    alerts: everything(findOpenProblems('here', 30_000)(shown, shown.now)),
     journal: everything(shown.swarm.journal),
     history: everything(past.swarm) + program.screen(),
   }

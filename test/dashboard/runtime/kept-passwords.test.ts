@@ -331,7 +331,7 @@ test('alerts contain no passwords', () => {
         apiTask({ service: 'db', slot: 1, node: 'm1', state, error, createdAgoMs: age * 40_000 }),
       ),
     })
-    const { problems } = findOpenProblems('m1')(app.state, 0)
+    const { problems } = findOpenProblems('m1', 30_000)(app.state, 0)
     assert.equal(problems.length, 1)
     const change = { event: 'begin', problem: problems[0], since: 0, lastedMs: 0 } as const
     const alert = describeChange(change, { source: { kind: 'engine', name: 'm1' }, time: 0 })

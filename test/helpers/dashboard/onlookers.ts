@@ -23,7 +23,7 @@ export class Onlookers {
   seconds = 0
   readonly swarm: SimulatedSwarm
   readonly #context: TestContext
-  readonly #observe = findOpenProblems('here')
+  readonly #observe = findOpenProblems('here', 30_000)
   readonly #follow = followProblems(30_000)
 
   constructor(context: TestContext, swarm: SimulatedSwarm) {

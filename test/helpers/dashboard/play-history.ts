@@ -135,7 +135,7 @@ export function play({ seed, clockS, steps }: History, { historyLimit, restart }
       if (observation !== null) observations.push(observation)
     },
   })
-  const [findProblems, follow] = [findOpenProblems('here'), followProblems(30_000)]
+  const [findProblems, follow] = [findOpenProblems('here', 30_000), followProblems(30_000)]
   const alerts: string[] = []
   const store = () => Object.values(world.swarms)[0] ?? assert.fail('no swarm')
   const seconds = new Map<number, Second>()

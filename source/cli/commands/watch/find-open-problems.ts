@@ -1,52 +1,54 @@
-import { MINUTE_MS } from '../../../basics/time-units.ts'
+import { formatShortDuration } from '../../../basics/durations.ts'
 import { addressUseOf, knownNetworksOf } from '../../../dashboard/state/address-use.ts'
 import { observedContextOf } from '../../../dashboard/state/diagnosis-context.ts'
 import { explainFailure, explainOtherManagers } from '../../../dashboard/state/explain-failure.ts'
 import { haveAllHostsFailed } from '../../../dashboard/state/hosts.ts'
-import { isLeaderUncertain, MAX_ELECTION_MS, MAX_STEP_DOWN_MS } from '../../../dashboard/state/lost-quorum.ts'
+import { isLeaderUncertain, MAX_STEP_DOWN_MS } from '../../../dashboard/state/lost-quorum.ts'
 import type { Reading } from '../../../dashboard/state/observations.ts'
+import { findAwaitedManager } from '../../../dashboard/state/planned-outage.ts'
 import type { Settings, State } from '../../../dashboard/state/state.ts'
-import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
+import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
-import { isCountedLogin, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
+import { type EngineProblem, isCountedLogin, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
+import { findBlockers } from '../../../swarm/doctor/blockers.ts'
+import { findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
 import { diagnose, EMPTY_CONTEXT } from '../../../swarm/doctor/diagnose.ts'
 import { listSwarmProblems, type SwarmProblem, type SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
-import { createNoLeaderReport, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
+import { createNoLeaderProblem, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
 
 /**
  * The returned function finds the problems in each state of the program. It returns null for a state without new data.
- * `machine`: the name of the machine that this program runs on. `now`: milliseconds of a monotonic clock.
+ * `machine`: the name of the machine that this program runs on. `now`: milliseconds of a monotonic clock, which stands
+ * still while the program is paused.
  */
-export function findOpenProblems(machine: string): (state: State, now: number) => Observation | null {
+export function findOpenProblems(machine: string, forMs: number): (state: State, now: number) => Observation | null {
   let lastReading: Reading | null = null
-  let silentSince: number | null = null
+  let silentSince = Number.POSITIVE_INFINITY
   let pausedMs = 0
 
   return (state, now) => {
     const { reading, polling } = state.swarm
-    if (reading !== null && reading !== lastReading) {
-      const isResumed = silentSince !== null && now - silentSince + pausedMs >= QUIET_MS
-      pausedMs = 0
-      lastReading = reading
-      silentSince = null
-      return {
-        now,
-        time: state.now,
-        data: isResumed ? 'resumed' : 'current',
-        problems: problemsIn(state, reading.cluster, machine),
-      }
+    if (polling.link.kind !== 'live') silentSince = Math.min(silentSince, now)
+    const silentMs = now - silentSince
+    if (reading === null || reading === lastReading) {
+      pausedMs = polling.pause?.durationMs ?? 0
+      const problem = findMissingData(state, machine, silentMs)
+      return problem === null ? null : { now, time: state.now, data: 'missing', problems: [problem] }
     }
-    if (polling.link.kind === 'live' && silentSince === null) return null
-    silentSince ??= now
-    if (polling.pause !== null && polling.pause.durationMs > pausedMs) {
-      pausedMs = polling.pause.durationMs
-      silentSince = now
-    }
-    const problem = explainMissingData(state, machine, now - silentSince)
-    return problem === null ? null : { now, time: state.now, data: 'missing', problems: [problem] }
+    const data = pausedMs >= QUIET_MS || silentMs >= Math.max(forMs, MAX_SILENCE_MS) ? 'resumed' : 'current'
+    pausedMs = 0
+    lastReading = reading
+    silentSince = now + Math.max(0, state.settings.intervalMs - MAX_COUNTED_WAIT_MS)
+    return { now, time: state.now, data, problems: problemsIn(state, reading.cluster, machine) }
   }
 }
+
+/** Longer than a change to another manager over ssh, and than most elections. */
+const MAX_SILENCE_MS = 60_000
+/** Only this much of the wait for the next reading is time without data. Otherwise a long interval would raise alerts. */
+const MAX_COUNTED_WAIT_MS = 5000
 
 /** One problem for each object: the worst severity, and all texts. Disks are left out, as by `status`. */
 function problemsIn(state: State, cluster: Cluster, machine: string): readonly OpenProblem[] {
@@ -56,22 +58,22 @@ function problemsIn(state: State, cluster: Cluster, machine: string): readonly O
     addressUse: addressUseOf(state),
     networks: knownNetworksOf(state),
   })
-  const found = new Map<string, OpenProblem>()
-  for (const problem of listSwarmProblems(cluster, findings)) {
-    const { severity, object, text } = createProblemReport(problem)
-    if (severity === 'advice' || isPartOfUpdate(problem, cluster)) continue
-    const key = problem.object.kind === 'quorum' ? quorumKey(state, machine) : keyOf(problem.object, cluster)
-    const known = found.get(key)
+  const blockers = findBlockers(findBrokenObjects(cluster, findings), cluster)
+  const problems = listSwarmProblems(cluster, findings).filter(problem => !isPartOfUpdate(problem, cluster))
+  const byKey = Map.groupBy(problems, ({ object }) =>
+    object.kind === 'quorum' ? quorumKey(state, machine) : keyOf(object, cluster),
+  )
+  return [...byKey].flatMap(([key, all]) => {
+    const [worst] = all
+    if (worst === undefined || worst.severity === 'advice') return []
+    const { object } = createProblemReport(worst)
+    const id = 'id' in worst.object ? worst.object.id : ''
+    const node = object === 'quorum' ? findAwaitedManager(state) : (blockers.get(id)?.node ?? cluster.nodeById.get(id))
+    const texts = all.flatMap(problem => (problem.severity === 'advice' ? [] : createProblemReport(problem).text))
+    const text = joinClauses(...texts, explainMaintenance(node ?? null))
     const minDurationMs = object === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0
-    // The worst problem is the first.
-    found.set(
-      key,
-      known === undefined
-        ? { key, severity, object, text, minDurationMs }
-        : { ...known, text: `${known.text}; ${text}` },
-    )
-  }
-  return [...found.values()]
+    return { key, severity: worst.severity, object, text, minDurationMs }
+  })
 }
 
 /** Some tasks are always missing while an update replaces them. */
@@ -103,33 +105,45 @@ function nameEngine({ source, hosts }: Settings, machine: string): string {
 }
 
 /** Null while a failed connection or a missing leader can still be normal. */
-function explainMissingData(state: State, machine: string, silentMs: number): OpenProblem | null {
+function findMissingData(state: State, machine: string, silentMs: number): OpenProblem | null {
   const { link } = state.swarm.polling
-  if (link.kind === 'no-leader' && link.phase === 'no-quorum') {
-    const remoteManagers = link.problem?.managers?.length ?? null
-    const report = createNoLeaderReport({
-      source: state.settings.source,
-      time: '',
-      remoteManagers,
-      detail: explainNeededManagers(remoteManagers),
-    })
-    const text = report.problems.map(problem => problem.text).join('; ')
-    return { key: quorumKey(state, machine), severity: 'critical', object: 'quorum', text, lastedMs: silentMs }
-  }
+  const isCertain =
+    (link.kind === 'failed' && haveAllHostsFailed(state)) || (link.kind === 'no-leader' && link.phase === 'no-quorum')
+  if (!isCertain && silentMs < MAX_SILENCE_MS) return null
+  const problem = { severity: 'critical', text: explainMissingData(state, silentMs), lastedMs: silentMs } as const
+  if (isLeaderMissing(state)) return { ...problem, object: 'quorum', key: quorumKey(state, machine) }
   const key = `engine ${nameEngine(state.settings, machine)}`
-  const engine = { key, severity: 'critical', object: 'engine', lastedMs: silentMs } as const
-  if (link.kind === 'failed' && haveAllHostsFailed(state)) {
-    const text = [explainFailure(state, link.problem), explainOtherManagers(state) ?? []].flat().join('; ')
-    // A refused login is an alert of its own. It outlasts the lost link, whose alert may have been sent.
-    const isLoginStuck = needsUserLogin(link.problem) || (link.problem.kind === 'ssh' && isCountedLogin(link.problem))
-    return { ...engine, text, ...(isLoginStuck && { key: `login to ${key}` }) }
-  }
-  if (silentMs < MAX_SILENCE_MS) return null
-  return {
-    ...engine,
-    text: `No complete data for ${MAX_SILENCE_MS / MINUTE_MS} minutes; check the engine and the connection to it`,
-  }
+  // A stuck login outlasts the lost link, whose alert may have been sent.
+  const needsOwnAlert = link.kind === 'failed' && isLoginStuck(link.problem) && isCertain
+  return { ...problem, object: 'engine', key: needsOwnAlert ? `login to ${key}` : key, needsOwnAlert }
 }
 
-/** Longer than any election, also in a swarm whose leaders change repeatedly. */
-const MAX_SILENCE_MS = 2 * MAX_ELECTION_MS
+/** An engine that answers only pings may hang, so that alone does not show a missing leader. */
+function isLeaderMissing(state: State): boolean {
+  const { link, leaderless } = state.swarm.polling
+  return link.kind === 'no-leader' && (link.phase === 'no-quorum' || leaderless?.reportedAtMs != null)
+}
+
+const isLoginStuck = (problem: EngineProblem): boolean =>
+  needsUserLogin(problem) || (problem.kind === 'ssh' && isCountedLogin(problem))
+
+/** A maintenance replaces the advice, except for a locked manager, which does not return by itself. */
+function explainMissingData(state: State, silentMs: number): string {
+  const { link } = state.swarm.polling
+  const maintenance = explainMaintenance(findAwaitedManager(state))
+  if (link.kind === 'failed' && (maintenance === null || link.problem.kind === 'locked'))
+    return joinClauses(explainFailure(state, link.problem), maintenance ?? explainOtherManagers(state))
+  if (link.kind === 'no-leader' && link.phase === 'no-quorum')
+    return createNoLeaderProblem(maintenance ?? explainNeededManagers(link.problem?.managers?.length ?? null)).text
+  const [fact, advice] = isLeaderMissing(state)
+    ? ['The swarm has had no leader', 'check that more than half of its managers are up and connected']
+    : ['No data', 'check the engine and the connection to it']
+  return `${fact} for ${formatShortDuration(silentMs)}; ${maintenance ?? advice}`
+}
+
+function explainMaintenance(entry: ClusterNode | null): string | null {
+  const lock = entry && readLock(entry.node)
+  return lock && `${entry.name} is in maintenance ${formatLock(lock)}`
+}
+
+const joinClauses = (...clauses: readonly (string | null)[]): string => clauses.filter(Boolean).join('; ')

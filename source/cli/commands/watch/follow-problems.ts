@@ -14,6 +14,8 @@ export type OpenProblem = {
   readonly minDurationMs?: number
   /** How long it had lasted when it was found. Left out: 0. */
   readonly lastedMs?: number
+  /** For missing data: it is reported even if another cause of missing data has been. */
+  readonly needsOwnAlert?: boolean
 }
 
 /** The problems of the swarm at one time. */
@@ -24,8 +26,8 @@ export type Observation = {
   readonly time: number
   readonly problems: readonly OpenProblem[]
   /**
-   * `current`: problems that are not in the list have ended. `missing`: their state is unknown. `resumed`: data was
-   * missing for `QUIET_MS` or longer before this reading.
+   * `current`: problems that are not in the list have ended. `missing`: their state is unknown. `resumed`: like
+   * `current`, after so long without data that an unreported problem may be another one.
    */
   readonly data: 'current' | 'resumed' | 'missing'
 }
@@ -55,10 +57,18 @@ export const MAX_QUIET_MS = HOUR_MS
  */
 export function followProblems(forMs: number): (observation: Observation) => readonly ProblemChange[] {
   const followed = new Map<string, Followed>()
+  let missingDataKey = ''
+
+  /** Time without data is one incident: it keeps the key of its alert, however its causes alternate. */
+  function identifyMissingData({ key, needsOwnAlert }: OpenProblem): string {
+    if (needsOwnAlert || !followed.get(missingDataKey)?.reported) missingDataKey = key
+    return missingDataKey
+  }
 
   return observation => {
-    const open = new Map(observation.problems.map(problem => [problem.key, problem]))
-    const keys = new Set([...open.keys(), ...(observation.data === 'missing' ? [] : followed.keys())])
+    const isMissing = observation.data === 'missing'
+    const open = new Map(observation.problems.map(one => [isMissing ? identifyMissingData(one) : one.key, one]))
+    const keys = new Set([...open.keys(), ...(isMissing ? [] : followed.keys())])
     return [...keys].flatMap(key => {
       const before = followed.get(key) ?? UNKNOWN
       const { after, change } = follow(before, open.get(key) ?? null, { ...observation, forMs })

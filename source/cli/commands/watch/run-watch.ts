@@ -28,7 +28,7 @@ export function runWatch(
   })
   const print = (line: string) => write(`${visibleText(line, options.isAscii)}\n`)
   const send = command === null ? null : queueAlerts(alert => runAlertCommand(alert, command), reportSkippedAlert)
-  const observe = findOpenProblems(hostname())
+  const observe = findOpenProblems(hostname(), forMs)
   const follow = followProblems(forMs)
   let isFirst = true
 

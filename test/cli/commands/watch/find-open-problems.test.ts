@@ -12,12 +12,12 @@ import { App } from '../../../helpers/dashboard/app.ts'
 const REFUSED = { kind: 'refused', address: 'm1' } as const
 
 /** Collects the reported changes with their time in seconds: `31 begin critical engine: …`. */
-function watch(hosts: readonly string[] = ['unix:///m1.sock'], namedHostCount = hosts.length) {
-  const app = new App({ hosts, namedHostCount, bindings: [] })
+function watch(hosts: readonly string[] = ['unix:///m1.sock'], { forMs = 30_000, ...settings } = {}) {
+  const app = new App({ hosts, bindings: [], ...settings })
   app.logic = HEADLESS_LOGIC
   const changes: string[] = []
-  const observe = findOpenProblems('here')
-  const follow = followProblems(30_000)
+  const observe = findOpenProblems('here', forMs)
+  const follow = followProblems(forMs)
   let pausedMs = 0
   app.observe = (cause, _before, state) => {
     if (cause.kind === 'resumed') pausedMs += cause.pausedMs
@@ -80,19 +80,15 @@ test('tips are not reported', () => {
   assert.deepEqual(changes, [])
 })
 
-test('an election is not reported, but a swarm without a leader for 90 s is', () => {
+test('an election is reported only after 60 s, and once', () => {
   const { app, changes, read } = watch()
-  app.refuse(60)
-  read(60)
+  app.refuse(58)
+  read(42)
   assert.deepEqual(changes, [])
   app.refuse(100)
-  assert.equal(changes.length, 1)
-  assert.match(
-    changes[0] ?? '',
-    /^2(09|10|11) begin critical quorum: The swarm has no leader: .* must be up and connected/,
-  )
   read(31)
-  assert.match(changes[1] ?? '', /^2\d\d end critical quorum: /)
+  const text = 'The swarm has had no leader for 60 s; check that more than half of its managers are up and connected'
+  assert.deepEqual(changes, [`160 begin critical quorum: ${text}`, `231 end critical quorum: ${text}`])
 })
 
 test('an engine that refuses every connection is a problem until data arrives again', () => {
@@ -102,7 +98,7 @@ test('an engine that refuses every connection is a problem until data arrives ag
     if (app.state.swarm.polling.inFlight !== null) app.fail(REFUSED)
   }
   const text = 'Connection refused: m1; start the engine there, or choose another one with --host'
-  assert.deepEqual(changes, [`31 begin critical engine: ${text}`])
+  assert.deepEqual(changes, [`30 begin critical engine: ${text}`])
   app.pass(20_000)
   read(31)
   assert.equal(changes.length, 2)
@@ -128,11 +124,11 @@ function failFor(app: App, seconds: number, ...problems): void {
 }
 
 test('the alert says why no other manager takes over', () => {
-  const { app, changes } = watch(['ssh://ops@m1', 'ssh://ops@10.0.0.2', 'ssh://ops@10.0.0.3'], 1)
+  const { app, changes } = watch(['ssh://ops@m1', 'ssh://ops@10.0.0.2', 'ssh://ops@10.0.0.3'], { namedHostCount: 1 })
   const unknown = { ...LOST, isLost: false, stderr: 'No ED25519 host key is known\nHost key verification failed.' }
   failFor(app, 90, LOST, unknown, unknown)
   assert.deepEqual(changes, [
-    "31 begin critical engine: The connection to ops@m1 was lost; can't use m2, m3 (unknown ssh host key); start swarmtop with one -H for each manager",
+    "30 begin critical engine: The connection to ops@m1 was lost; can't use m2, m3 (unknown ssh host key); start swarmtop with one -H for each manager",
   ])
 })
 
@@ -158,7 +154,7 @@ for (const [title, problem, expected] of [
 /** The keys of the problems that a program on `machine` finds, without those of nodes. */
 function keysOn(machine: string, host: string, lose: (app: App) => void): readonly string[] {
   const app = new App({ source: { kind: 'engine', name: host }, hosts: [host] })
-  const observe = findOpenProblems(machine)
+  const observe = findOpenProblems(machine, 30_000)
   const keys = new Set<string>()
   app.observe = (_event, _before, state) => {
     for (const { key } of observe(state, state.now)?.problems ?? []) {
@@ -203,7 +199,7 @@ for (const [pauseMs, second] of [
 
 test('an engine that failed before a pause is asked again before it is reported', () => {
   const { app, changes, read } = watch()
-  app.pass(1000).fail(REFUSED).pass(29_000).pause(MINUTE_MS).pass(1500)
+  app.pass(1000).fail(REFUSED).pass(28_000).pause(MINUTE_MS).pass(1500)
   read(5)
   assert.deepEqual(changes, [])
 })
@@ -222,4 +218,95 @@ test('an event that only the dashboard handles does not end the watch', () => {
   app.happen({ kind: 'recording-started' })
   read(40, apiWith(2))
   assert.match(changes.join('\n'), /^31 begin degraded .*api/)
+})
+
+const SSH = { hostTimeouts: Array(2).fill({ pingAfterMs: 75_000, pingTimeoutMs: 15_000 }) }
+const listStarts = (changes: readonly string[]) => changes.map(change => change.split(':')[0])
+
+const PHASES = {
+  silent: (app: App) => app.pass(1000),
+  refused: (app: App) => app.pass(1000).fail(REFUSED),
+  leaderless: (app: App) => app.refuse(1),
+  hanging: (app: App) => app.pass(1000).answerPing(),
+  data: (app: App) => app.readNext(wellReading),
+}
+
+for (const [phases, forS, expected] of [
+  ['silent 42, leaderless 71', 30, '60 begin critical quorum'],
+  ['silent 70, leaderless 120', 30, '60 begin critical engine'],
+  ['refused 40, leaderless 120', 30, '30 begin critical engine'],
+  ['leaderless 70, refused 60', 30, '60 begin critical quorum'],
+  ['refused 20, leaderless 100, data 5, refused 40', 30, '60 begin critical quorum'],
+  ['refused 70, leaderless 70', 120, '120 begin critical quorum'],
+  ['leaderless 70', 5, '60 begin critical quorum'],
+  ['hanging 200', 30, '60 begin critical engine'],
+] as const) {
+  test(`time without data is one incident: ${phases}, with --for ${forS}s`, () => {
+    const { app, changes, read } = watch(['ssh://m1', 'ssh://m2'], { ...SSH, forMs: forS * 1000 })
+    for (const [name, seconds] of phases.split(', ').map(phase => phase.split(' ')))
+      for (let second = 0; second < Number(seconds); second += 1) PHASES[name](app)
+    read(45)
+    const [begin, end, ...others] = listStarts(changes)
+    assert.deepEqual([begin, end?.replace(/^\d+ end/, ''), others], [expected, expected.replace(/^\d+ begin/, ''), []])
+  })
+}
+
+test('a pause neither counts as time without data nor restarts it', () => {
+  const { app, changes } = watch()
+  app.refuse(40).pause(1_000_000).refuse(30)
+  assert.deepEqual(listStarts(changes), ['1060 begin critical quorum'])
+})
+
+test('the wait of a long interval is no time without data', () => {
+  const { app, changes } = watch(undefined, { intervalMs: 300_000 })
+  failFor(app, 340, REFUSED)
+  assert.deepEqual(listStarts(changes), ['325 begin critical engine'])
+})
+
+for (const [seconds, expected] of [
+  [45, ['66 begin degraded service api']],
+  [65, ['80 begin critical quorum']],
+] as const) {
+  test(`a problem before and after ${seconds} s without data is not met with silence`, () => {
+    const { app, changes, read } = watch()
+    read(20, apiWith(2))
+    app.refuse(seconds)
+    read(20, apiWith(2))
+    assert.deepEqual(listStarts(changes), expected)
+  })
+}
+
+const labels = { 'swarmtop.maintenance': 'ops@bastion 2026-11-21T11:58:00Z' }
+const BY = 'is in maintenance by ops@bastion since 2026-11-21 11:58 UTC'
+
+for (const [problem, expected] of [
+  [REFUSED, `No data for 30 s; m1 ${BY}`],
+  [{ kind: 'locked', node: 'm1' }, `The swarm on m1 is locked; run docker swarm unlock there; m1 ${BY}`],
+]) {
+  test(`the alert names the maintenance of the only manager: ${problem.kind}`, () => {
+    const { app, changes, read } = watch()
+    read(1, { nodes: [apiManager('m1', { isLeader: true, labels })] })
+    failFor(app, 40, problem)
+    assert.deepEqual(changes, [`31 begin critical engine: ${expected}`])
+  })
+}
+
+test('the alert names the maintenance of one of two managers', () => {
+  const { app, changes, read } = watch()
+  read(1, { nodes: [apiManager('m1', { isLeader: true }), apiManager('m2', { labels })] })
+  app.refuse(70)
+  assert.deepEqual(changes, [`61 begin critical quorum: The swarm has had no leader for 60 s; m2 ${BY}`])
+})
+
+test('the alerts of a node, and of a service that waits for it, name its maintenance', () => {
+  const { changes, read } = watch()
+  read(31, {
+    nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', state: 'down', labels })],
+    services: [apiService({ name: 'api' })],
+    tasks: apiTasks('api', ['w1']),
+  })
+  assert.deepEqual(
+    changes.map(change => change.split('; ').at(-1)),
+    [`w1 ${BY}`, `w1 ${BY}`],
+  )
 })
