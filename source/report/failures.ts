@@ -5,7 +5,13 @@ import { slotKeyOf } from '../dashboard/state/task-history.ts'
 import { diffTasks } from '../swarm/cluster/build-cluster.ts'
 import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
 import { dateFailure } from '../swarm/cluster/events.ts'
-import { type CauseGroup, type CauseSpan, groupByCause, toFailureFacts } from '../swarm/cluster/failure-series.ts'
+import {
+  belongsToRestart,
+  type CauseGroup,
+  type CauseSpan,
+  groupByCause,
+  toFailureFacts,
+} from '../swarm/cluster/failure-series.ts'
 import { createFailureKey, describeGroup, formatFailureTiming } from '../swarm/cluster/failures.ts'
 import { countsAsFailure } from '../swarm/cluster/service-kind.ts'
 import { findCurrentTask } from '../swarm/cluster/slot-task.ts'
@@ -45,6 +51,7 @@ export function trackFailures() {
       }
     },
     result(nodeNames: ReadonlyMap<string, string>): Pick<ReportFacts, 'failures' | 'failureEpisodes'> {
+      markRestarts(failures)
       const group = (all: readonly Failure[], span: CauseSpan) =>
         groupByCause(all, ({ task }) => toFailureFacts(task), span).map(members => sumUpFailures(members, nodeNames))
       return {
@@ -63,7 +70,7 @@ export function trackFailures() {
 
 type Failure = {
   /** Its `stateAt` is by the clock of the report. */
-  readonly task: Task
+  task: Task
   readonly serviceId: string
   readonly service: string
   readonly slotKey: string
@@ -75,6 +82,18 @@ type Failure = {
   ranAgainAt: number | null
   /** No other task will follow: the service or the slot was removed, or the job is complete. */
   isFinal: boolean
+}
+
+/** Marks the failures that a later one of their node has shown to be the restart of its engine. */
+function markRestarts(failures: readonly Failure[]): void {
+  const nextRestarts = new Map<string, Task>()
+  for (const failure of failures.toReversed()) {
+    const { task } = failure
+    const restart = nextRestarts.get(task.nodeId)
+    if (task.lostWith === 'engine') nextRestarts.set(task.nodeId, task)
+    else if (restart !== undefined && belongsToRestart(toFailureFacts(task), toFailureFacts(restart)))
+      failure.task = { ...task, lostWith: 'engine' }
+  }
 }
 
 function addOpenFailure(open: Map<string, Map<string, Failure[]>>, failure: Failure): void {

@@ -6,7 +6,13 @@ import { definitionOf } from '../../operations/operation.ts'
 import type { RecordedEntry } from '../../recording/entry.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { isNodeLoss, nameJoinedNode } from '../../swarm/cluster/events.ts'
-import { type FailureFacts, groupByCause, identifyCause } from '../../swarm/cluster/failure-series.ts'
+import {
+  belongsToRestart,
+  type FailureFacts,
+  groupByCause,
+  identifyCause,
+  mayBelongToRestart,
+} from '../../swarm/cluster/failure-series.ts'
 import { isUpdatingState } from '../../swarm/rules/update-states.ts'
 import { serviceOfTaskName } from './journal-text.ts'
 import type { JournalEntry, RepeatedFailure } from './observations.ts'
@@ -23,7 +29,7 @@ export function appendEntries(
   let kept = [...journal]
   let highest = newestEntryNumber(journal)
   const copies = new CopyOnWrite()
-  for (const entry of entries) {
+  const append = (entry: RecordedEntry): void => {
     const recent = kept.slice(-MERGED_WITHIN)
     const merge = mergeWithRecent(isLossEntry(entry) ? kept : recent, entry, copies)
     const replaced =
@@ -37,8 +43,36 @@ export function appendEntries(
     kept.splice(findPlace(kept, added), 0, added)
     if (kept.length > MAX_ENTRIES + MERGED_WITHIN) kept = dropOldEntries(kept)
   }
+  for (const entry of entries) {
+    for (const corrected of takeBackFailures(kept, entry)) append(corrected)
+    append(entry)
+  }
   return dropOldEntries(kept)
 }
+
+/** If the entry shows the restart of an engine, removes the entries with its other tasks, and returns them corrected. */
+function takeBackFailures(journal: JournalEntry[], entry: RecordedEntry): readonly RecordedEntry[] {
+  if (!isTaskEnd(entry) || entry.happening.lostWith !== 'engine') return []
+  const restart = toEventFacts(entry.happening)
+  const isOfRestart = (part: RecordedEntry): part is TaskEndEntry =>
+    isTaskEnd(part) && belongsToRestart(toEventFacts(part.happening), restart)
+  const wrong = journal.slice(-MERGED_WITHIN).filter(other => listParts(other).some(isOfRestart))
+  for (const other of wrong) journal.splice(journal.lastIndexOf(other), 1)
+  return wrong
+    .flatMap(listParts)
+    .map(part => (isOfRestart(part) ? { ...part, happening: { ...part.happening, lostWith: 'engine' } } : part))
+}
+
+type TaskEndEntry = RecordedEntry & { readonly kind: 'happening'; readonly happening: { readonly kind: 'task-ended' } }
+
+const isTaskEnd = (entry: RecordedEntry): entry is TaskEndEntry =>
+  entry.kind === 'happening' && entry.happening.kind === 'task-ended'
+
+const listParts = (entry: JournalEntry): readonly RecordedEntry[] =>
+  entry.repeated === undefined ? [entry] : (entry.repeated.parts ?? [])
+
+/** More equal failures are a crash loop. */
+const MAX_PARTS = 100
 
 /** A node reports its lost tasks when it returns, but their entry belongs before its absence. */
 function findPlace(journal: readonly JournalEntry[], entry: JournalEntry): number {
@@ -158,10 +192,12 @@ function mergeFailure(
   )
   if (existing === undefined) return null
   const before = existing.repeated ?? countOnce(existing.happening)
+  const keepsParts = before.times < MAX_PARTS && mayBelongToRestart(toEventFacts(happening))
   const repeated: RepeatedFailure = {
     times: before.times + 1,
     tasks: addName(before.tasks, happening.task, copies),
     nodes: addName(before.nodes, toEventFacts(happening).node, copies),
+    ...(keepsParts && { parts: [...listParts(existing), { kind: 'happening', at, happening }] }),
   }
   const merged = isLoss(happening) ? { ...existing, repeated } : { ...existing, at, happening, repeated }
   return { existing, merged }

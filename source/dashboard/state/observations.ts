@@ -131,6 +131,8 @@ export type RepeatedFailure = {
   readonly times: number
   readonly tasks: ReadonlySet<string>
   readonly nodes: ReadonlySet<string>
+  /** The single failures, while they may turn out to belong to restarts of different engines. */
+  readonly parts?: readonly RecordedEntry[]
 }
 
 /**

@@ -60,6 +60,21 @@ export const MAX_SERIES_BREAK_MS = 30 * MINUTE_MS
 /** Swarm gives up the tasks of a node one by one, and an update may have released one of them just before. */
 const MAX_LOSS_SPREAD_MS = 20_000
 
+/**
+ * Whether a failure that looked like a crash belongs to the restart of an engine. A node reports its dead tasks one by one,
+ * and only the last report shows that none has survived.
+ */
+export const belongsToRestart = (failure: FailureFacts, restart: FailureFacts): boolean =>
+  restart.lostWith === 'engine' &&
+  mayBelongToRestart(failure) &&
+  failure.node === restart.node &&
+  restart.at - failure.at < MAX_REPORT_SPREAD_MS
+
+export const mayBelongToRestart = (failure: FailureFacts): boolean =>
+  failure.lostWith === null && mayHaveEndedWithEngine(failure)
+
+const MAX_REPORT_SPREAD_MS = 10_000
+
 /** Equal for failures with one cause. */
 export const identifyCause = ({ service, node, state, error, exitCode, lostWith }: FailureFacts): string =>
   lostWith === null ? `${service} ${state} ${exitCode} ${normaliseError(error)}` : `${lostWith} ${node}`

@@ -157,5 +157,5 @@ const findOldestRunning = memoize((tasks: readonly Task[]): number =>
   ),
 )
 
-/** An overloaded engine needs about half of this to date all its dead tasks. */
-const MAX_END_GAP_MS = 100
+/** An overloaded engine needs up to half of this between two of its dead tasks. */
+const MAX_END_GAP_MS = 250

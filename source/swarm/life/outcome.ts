@@ -29,12 +29,12 @@ export const isMissingImage = (error: string): boolean => error.startsWith('No s
 export const isStartError = (error: string): boolean => /^starting container failed|^failed to create task/i.test(error)
 
 /** Whether an engine that started again found the container of the task gone. It removes them in an orderly stop. */
-export const hasLostContainer = ({ state, error }: Task): boolean =>
+export const hasLostContainer = ({ state, error }: Pick<Task, 'state' | 'error'>): boolean =>
   state === 'failed' && error.startsWith('No such container')
 
 /**
  * Whether the task may have ended with its engine. An engine gives the exit code 255 to containers that ended while it
  * did not run, but programs use that code too.
  */
-export const mayHaveEndedWithEngine = (task: Task): boolean =>
+export const mayHaveEndedWithEngine = (task: Pick<Task, 'state' | 'error' | 'exitCode'>): boolean =>
   hasLostContainer(task) || (task.state === 'failed' && task.exitCode === EXIT_UNKNOWN)

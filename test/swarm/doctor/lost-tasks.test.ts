@@ -83,6 +83,33 @@ test('an engine that keeps restarting stays a problem between its restarts', con
   assert.deepEqual(problemsOf(seen.pass(300, 60)), [])
 })
 
+test('two engines that report their dead tasks one by one have one event each', async context => {
+  const seen = watch(context, 2)
+  const { swarm } = seen
+  swarm.create(serviceSpec('agent', { image: 'app:1', replicas: 2, constraints }))
+  const unreported = [...seen.pass(60, 10).swarm.tasks()]
+  const listTasks = swarm.tasks
+  swarm.tasks = () => listTasks().map(task => unreported.find(({ ID }) => ID === task.ID) ?? task)
+  for (const action of ['kill', 'start'] as const) for (const node of ['node2', 'node3']) swarm.strike(node, action)
+  passUntil(seen, () => listTasks().filter(({ Status }) => Status?.State === 'failed').length === 6)
+  unreported.sort((one, other) => one.ServiceID.localeCompare(other.ServiceID))
+  while (unreported.shift() !== undefined) seen.pass(1)
+
+  const findEnds = (texts: readonly string[]) =>
+    texts.flatMap(text => /node\d restarted|failed/.exec(text) ?? []).sort()
+  const events = /```text(.*?)```/s.exec(await seen.report())?.[1].split('\n') ?? []
+  for (const texts of [textsOf(seen.app.state.swarm.journal), events])
+    assert.deepEqual(findEnds(texts), ['node2 restarted', 'node3 restarted'])
+})
+
+test('a crash with 255 long before a restart stays a crash', context => {
+  const seen = watch(context)
+  seen.swarm.simulator.inject({ kind: 'kill-container', taskId: seen.swarm.tasks('db')[0]?.ID ?? '', exitCode: 255 })
+  const [crash, restart] = textsOf(switchOff(seen.pass(60, 5), 'kill', 1).pass(20).app.state.swarm.journal)
+  assert.match(crash, /^db.1 failed/)
+  assert.equal(restart, 'the engine of node2 restarted, which ended 4 tasks')
+})
+
 test('services that exit with 255 together are no restart if another task runs on', context => {
   const seen = watch(context)
   for (const service of ['api', 'db'])
