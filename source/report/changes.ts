@@ -1,12 +1,12 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
-import type { VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import { explainUpdateChange } from '../swarm/cluster/update-progress.ts'
 import type { UpdateState } from '../swarm/rules/update-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
-import { type ReportFacts, type SwarmChange, totalDurationMs, type UpdateProgress } from './facts.ts'
+import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
+import type { ReportFacts, SwarmChange, UpdateProgress } from './facts.ts'
 import type { ClusterDiff } from './incremental-cluster.ts'
 import { codeSpan, type TimeFormat } from './markdown.ts'
 
@@ -85,9 +85,8 @@ export function formatChanges(facts: ReportFacts, time: TimeFormat): readonly st
     ...facts.updates.map(update => formatUpdate(update, time)),
   ].toSorted(compareTimes)
   const nodes = facts.changes.flatMap(change => createLine(change, formatNodeChange(change, facts.changes), time))
-  const leaders = facts.changes.flatMap(change =>
-    createLine(change, formatLeaderChange(change, facts.visibilityPeriods), time),
-  )
+  const gaps = listDataGaps(facts.visibilityPeriods)
+  const leaders = facts.changes.flatMap(change => createLine(change, formatLeaderChange(change, gaps), time))
   const sections = [
     ...formatSection('Services', services),
     ...formatSection('Nodes', nodes),
@@ -164,13 +163,11 @@ export const isNodeDownEvent = (event: SwarmEvent): event is SwarmEvent & { read
   event.kind === 'node-state-changed' && event.to === 'down'
 
 /** Adds how long the swarm did not answer before the new leader was seen. */
-function formatLeaderChange({ at, event }: SwarmChange, periods: readonly VisibilityPeriod[]): string | null {
+function formatLeaderChange({ at, event }: SwarmChange, gaps: readonly DataGap[]): string | null {
   if (event.kind !== 'leader-changed') return null
   const { from, to } = event
-  const previous = periods.findLast(({ to: end }) => end <= at)
-  const isOutage =
-    previous !== undefined && previous.to === at && previous.visibility !== 'seen' && previous.visibility !== 'unseen'
-  const outageMs = isOutage ? totalDurationMs(findOutage(periods, previous), 'election', 'no-quorum', 'no-answer') : 0
+  const gap = findDataGap(gaps, at)
+  const outageMs = gap === undefined ? 0 : gap.to - gap.from - gap.unrecordedMs
   const after = outageMs === 0 ? '' : `, after ${formatRoundedDuration(outageMs)} without an answer`
   if (to === null) return from === null ? 'no leader' : `${codeSpan(from)} is no longer the leader`
   return from === null
@@ -178,10 +175,12 @@ function formatLeaderChange({ at, event }: SwarmChange, periods: readonly Visibi
     : `the leader changed from ${codeSpan(from)} to ${codeSpan(to)}${after}`
 }
 
-/** Returns the adjacent periods up to `last` in which the swarm did not answer. */
-function findOutage(periods: readonly VisibilityPeriod[], last: VisibilityPeriod): readonly VisibilityPeriod[] {
-  const earlier = periods.slice(0, periods.indexOf(last) + 1)
-  return earlier.slice(earlier.findLastIndex(({ visibility }) => visibility === 'seen' || visibility === 'unseen') + 1)
+/** A reading in an election shows no leader. The same leader after that is no change. */
+export function countLeaderChanges(changes: readonly SwarmChange[]): number {
+  const leaders = changes
+    .flatMap(({ event }) => (event.kind === 'leader-changed' ? [event.from, event.to] : []))
+    .filter(name => name !== null)
+  return leaders.filter((name, index) => index > 0 && name !== leaders[index - 1]).length
 }
 
 function formatUpdate({ service, startedAt, steps, replaced }: UpdateProgress, time: TimeFormat): Line {

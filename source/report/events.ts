@@ -1,7 +1,6 @@
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatList } from '../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../basics/text.ts'
-import type { Visibility } from '../dashboard/features/history/replay/visibility.ts'
 import { toEventFacts } from '../dashboard/state/journal.ts'
 import type { EntryText } from '../dashboard/state/journal-text.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
@@ -9,6 +8,7 @@ import { groupByCause } from '../swarm/cluster/failure-series.ts'
 import { formatFailureReason, formatLoss } from '../swarm/cluster/task-end.ts'
 import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { describeMaskedEntry } from './commands.ts'
+import { formatDataGap, listDataGaps } from './data-gaps.ts'
 import type { FailureGroup, ReportFacts, SwarmChange } from './facts.ts'
 import { formatEndState } from './failures.ts'
 import { foldEqual, formatFencedLine, type TimeFormat } from './markdown.ts'
@@ -16,7 +16,7 @@ import { foldEqual, formatFencedLine, type TimeFormat } from './markdown.ts'
 /** Formats the most important events in order of time. Equal events are folded before any is left out. */
 export function formatEvents(facts: ReportFacts, time: TimeFormat): readonly string[] {
   const lines = [
-    ...createOutageLines(facts),
+    ...createGapLines(facts),
     ...createChangeLines(facts),
     ...createPendingLines(facts),
     ...createFailureLines(facts, time),
@@ -48,20 +48,12 @@ type Line = { readonly at: number; readonly weight: EntryText['weight']; readonl
 /** The most important lines have the lowest rank. */
 const rank = ({ weight }: Line): number => ({ danger: 0, warning: 1, good: 2, info: 3 })[weight]
 
-function createOutageLines({ visibilityPeriods }: ReportFacts): readonly Line[] {
-  return visibilityPeriods.flatMap(({ visibility, from, to }): readonly Line[] => {
-    if (visibility === 'seen') return []
-    const weight = visibility === 'unseen' ? 'warning' : 'danger'
-    return [{ at: from, weight, text: `${OUTAGES[visibility]} for ${formatRoundedDuration(to - from)}` }]
-  })
-}
-
-const OUTAGES: Readonly<Record<Exclude<Visibility, 'seen'>, string>> = {
-  election: 'no leader',
-  'no-quorum': 'no quorum',
-  'no-answer': 'no engine answered',
-  unseen: 'not recorded',
-}
+const createGapLines = ({ visibilityPeriods }: ReportFacts): readonly Line[] =>
+  listDataGaps(visibilityPeriods).map(gap => ({
+    at: gap.from,
+    weight: gap.cause === 'unseen' ? 'warning' : 'danger',
+    text: formatDataGap(gap),
+  }))
 
 /** Services that are created or removed one after the other, as by a stack, share a line. */
 function createChangeLines({ changes }: ReportFacts): readonly Line[] {

@@ -3,6 +3,7 @@ import type { TimeSpan, Visibility, VisibilityPeriod } from '../dashboard/featur
 import type { HeaderLine, RecordedEntry } from '../recording/line.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import type { EndedTaskGroup } from '../swarm/cluster/failures.ts'
+import type { Blocker } from '../swarm/doctor/blockers.ts'
 import type { SwarmProblem } from '../swarm/doctor/verdict.ts'
 import type { ObservedTask } from '../swarm/life/task-life.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
@@ -49,11 +50,17 @@ export type TrackedReading = {
 /** The worst problem of an object in one episode. */
 export type RecordedProblem = SwarmProblem & {
   readonly firstAt: number
+  readonly lastAt: number
   /** Without breaks. Only an outage includes time in which the swarm did not answer. */
   readonly totalMs: number
   /** The episode had not ended at the last reading. */
   readonly isOpen: boolean
   readonly isOutage?: true
+  /** It began or ended in a time without data, so it may have been longer. */
+  readonly isMinimum?: boolean
+  /** How long such an outage can have been. */
+  readonly maxMs?: number
+  readonly blocker?: Blocker
 }
 
 /** A period in which a server had no running task. It ends with the last time at which the swarm answered. */
@@ -61,7 +68,7 @@ export type ServiceOutage = TimeSpan & {
   /** The numbers and the cause. */
   readonly text: string
   readonly isOpen: boolean
-  /** How much earlier it may have begun: Swarm does not miss an engine that is back within three heartbeats. */
+  /** How much earlier it may have begun: in a time without data, or with an engine that was back before Swarm missed it. */
   readonly maxUnseenMs: number
 }
 

@@ -5,13 +5,14 @@ import type { TimeSpan, Visibility, VisibilityPeriod } from '../dashboard/featur
 import type { TimeZone } from '../dashboard/state/calendar.ts'
 import { formatFailureReason } from '../swarm/cluster/task-end.ts'
 import { formatMarkdownTable } from '../text/tables.ts'
-import { formatChanges, hasUpdateFailed, isNodeDownEvent } from './changes.ts'
+import { countLeaderChanges, formatChanges, hasUpdateFailed, isNodeDownEvent } from './changes.ts'
 import { formatSentCommands } from './commands.ts'
+import { formatDataGap, listDataGaps } from './data-gaps.ts'
 import { formatEvents } from './events.ts'
 import { type ReportFacts, type ServiceShortage, totalDurationMs } from './facts.ts'
 import { formatFailures } from './failures.ts'
+import { formatProblemObject, formatRecordedProblems } from './format-problems.ts'
 import { codeSpan, createTimeFormat, type TimeFormat } from './markdown.ts'
-import { formatRecordedProblems } from './problems.ts'
 import { formatShortages } from './shortages.ts'
 
 /**
@@ -70,14 +71,16 @@ function describeSwarm({ header, hosts, size, readingCount }: ReportFacts): stri
 /** The most serious problem comes first. Time without a recording is added even if there was no problem. */
 function formatVerdict(facts: ReportFacts): string {
   const { services, failureEpisodes, visibilityPeriods, changes, updates, commands } = facts
-  const noLeaderMs = totalDurationMs(visibilityPeriods, 'election', 'no-quorum')
-  const noAnswerMs = totalDurationMs(visibilityPeriods, 'no-answer')
-  const notRecordedMs = totalDurationMs(visibilityPeriods, 'unseen')
+  const gaps = listDataGaps(visibilityPeriods).toSorted((one, other) => other.to - other.from - (one.to - one.from))
+  const formatGaps = (isRecorded: boolean): readonly string[] => {
+    const texts = gaps.filter(({ cause }) => (cause !== 'unseen') === isRecorded).map(formatDataGap)
+    return texts.length === 0 ? [] : [listNames(texts, MAX_PERIODS)]
+  }
   const belowTarget = services.filter(({ belowTargetMs }) => belowTargetMs > 0)
   const crashes = failureEpisodes.filter(({ lostWith }) => lostWith === null)
   const failureCount = crashes.reduce((sum, { count }) => sum + count, 0)
   const causeCount = new Set(crashes.map(formatFailureReason)).size
-  const leaderChanges = changes.filter(({ event }) => event.kind === 'leader-changed').length
+  const leaderChanges = countLeaderChanges(changes)
   const downNodes = new Set(changes.flatMap(({ event }) => (isNodeDownEvent(event) ? [codeSpan(event.node)] : [])))
   const restarted = new Set(
     failureEpisodes.flatMap(({ lostWith, nodes }) => (lostWith === 'engine' ? nodes.map(codeSpan) : [])),
@@ -85,11 +88,9 @@ function formatVerdict(facts: ReportFacts): string {
   const notUpdated = new Set(updates.filter(hasUpdateFailed).map(({ service }) => codeSpan(service)))
   const failedCommands = commands.filter(({ outcome }) => outcome.kind === 'failed').length
   const named = new Set([...downNodes, ...restarted, ...notUpdated, ...belowTarget.map(({ name }) => codeSpan(name))])
-  const objects = facts.problems.map(({ object }) => ('name' in object ? codeSpan(object.name) : `the ${object.kind}`))
-  const others = [...new Set(objects)].filter(name => !named.has(name))
+  const others = [...new Set(facts.problems.map(formatProblemObject))].filter(name => !named.has(name))
   const problems = [
-    ...(noLeaderMs === 0 ? [] : [`the swarm had no leader for ${formatRoundedDuration(noLeaderMs)}`]),
-    ...(noAnswerMs === 0 ? [] : [`no engine answered for ${formatRoundedDuration(noAnswerMs)}`]),
+    ...formatGaps(true),
     ...(leaderChanges === 0 ? [] : [`the leader changed ${leaderChanges === 1 ? 'once' : `${leaderChanges} times`}`]),
     ...(downNodes.size === 0 ? [] : [`${formatList([...downNodes])} went down`]),
     ...(restarted.size === 0 ? [] : [`the engine of ${formatList([...restarted])} restarted`]),
@@ -104,7 +105,7 @@ function formatVerdict(facts: ReportFacts): string {
     ...(failedCommands === 0 ? [] : [`${formatCount(failedCommands, 'command')} failed`]),
   ]
   const verdict = problems.length === 0 ? 'no problems recorded' : problems.join('; ')
-  return `${verdict}${notRecordedMs === 0 ? '' : `; not recorded for ${formatRoundedDuration(notRecordedMs)}`}`
+  return [verdict, ...formatGaps(false)].join('; ')
 }
 
 const MAX_NAMED_OBJECTS = 5

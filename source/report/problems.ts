@@ -1,21 +1,20 @@
-import { sum } from '../basics/amounts.ts'
-import { formatRoundedDuration } from '../basics/durations.ts'
-import { formatCount } from '../basics/text.ts'
+import { lazy } from '../basics/memoize.ts'
 import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
+import { type Blocker, findBlockers } from '../swarm/doctor/blockers.ts'
+import { findBrokenObjects } from '../swarm/doctor/broken-objects.ts'
 import { JUST_FAILED_MS } from '../swarm/doctor/check-failures.ts'
 import { diagnoseTroubles } from '../swarm/doctor/diagnose.ts'
 import { type DiagnosisContext, type Finding, type FindingKind, isLastingProblem } from '../swarm/doctor/finding.ts'
 import { listSwarmProblems, type SwarmProblem } from '../swarm/doctor/verdict.ts'
+import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
 import {
   intersectPeriods,
   measureSpans,
   type RecordedProblem,
-  type ReportFacts,
   type ServiceOutage,
   type ServiceShortage,
 } from './facts.ts'
-import { codeSpan, foldEqual, type TimeFormat } from './markdown.ts'
 
 /**
  * Finds the episodes in which an object had a problem of one kind, as the dashboard shows them. A reading is valid until the next one.
@@ -46,17 +45,27 @@ export function trackProblems() {
         if (known === undefined) news.push(finding)
         else present.add(known)
       }
+      const getBlockers = lazy(() => findBlockers(findBrokenObjects(cluster, news), cluster))
       for (const problem of listSwarmProblems(cluster, news).filter(({ severity }) => severity !== 'advice')) {
         const id = 'id' in problem.object ? problem.object.id : problem.object.kind
         const key = keyOf(id, problem.kind)
-        const episode = findEpisode(key, at) ?? { id, firsts: [], periods: [{ from: at, to: NOT_ENDED }] }
+        const episode = findEpisode(key, at) ?? {
+          id,
+          blocker: getBlockers().get(id) ?? null,
+          firsts: [],
+          periods: [{ from: at, to: NOT_ENDED }],
+        }
         if (episode !== latest.get(key)) episodes.push(episode)
         latest.set(key, episode)
         if (episode.firsts.every(({ severity }) => severity !== problem.severity))
           episode.firsts.push({ ...problem, at })
         present.add(episode)
       }
-      for (const { periods } of present) if (periods.at(-1)?.to !== NOT_ENDED) periods.push({ from: at, to: NOT_ENDED })
+      for (const episode of present) {
+        const { id, periods, blocker } = episode
+        if (periods.at(-1)?.to !== NOT_ENDED) periods.push({ from: at, to: NOT_ENDED })
+        if (blocker !== null && blocker.key !== getBlockers().get(id)?.key) episode.blocker = null
+      }
       for (const episode of open) {
         const last = episode.periods.at(-1)
         if (last !== undefined && !present.has(episode)) last.to = at
@@ -67,21 +76,14 @@ export function trackProblems() {
     /** Each long outage of a service is an episode of its own, even if its tasks only started slowly. */
     result(periods: readonly VisibilityPeriod[], services: readonly ServiceShortage[]): readonly RecordedProblem[] {
       const seen = periods.filter(({ visibility }) => visibility === 'seen')
+      const gaps = listDataGaps(periods)
       const outagesById = new Map(services.map(({ id, outages }) => [id, outages.filter(isLong)]))
       const outageProblems = services.flatMap(({ id, name }) =>
-        (outagesById.get(id) ?? []).map(
-          (outage): RecordedProblem => ({
-            severity: 'critical',
-            object: { kind: 'service', id, name },
-            text: outage.text,
-            firstAt: outage.from,
-            totalMs: outage.to - outage.from,
-            isOpen: outage.isOpen,
-            isOutage: true,
-          }),
-        ),
+        (outagesById.get(id) ?? []).map(outage => sumUpOutage(outage, { kind: 'service', id, name }, gaps)),
       )
-      const others = episodes.flatMap(episode => sumUpEpisode(episode, outagesById.get(episode.id) ?? [], seen) ?? [])
+      const others = episodes.flatMap(
+        episode => sumUpEpisode(episode, outagesById.get(episode.id) ?? [], seen, gaps) ?? [],
+      )
       // With equal times, a node comes before the services that it has broken.
       const rank = ({ object }: RecordedProblem) => Number(object.kind === 'service')
       return [...others, ...outageProblems].sort((one, other) => one.firstAt - other.firstAt || rank(one) - rank(other))
@@ -95,6 +97,8 @@ const keyOf = (id: string, kind: FindingKind | undefined): string => `${id} ${ki
 /** `id`: the ID or the kind of the object. `firsts`: its first problem of each severity, in order of time. */
 type Episode = {
   readonly id: string
+  /** `null` unless the service has waited for this one cause all the time. */
+  blocker: Blocker | null
   readonly firsts: (SwarmProblem & { readonly at: number })[]
   readonly periods: { readonly from: number; to: number }[]
 }
@@ -105,11 +109,20 @@ const NOT_ENDED = Number.POSITIVE_INFINITY
 const MIN_OUTAGE_MS = 25_000
 const isLong = ({ from, to, maxUnseenMs }: ServiceOutage): boolean => to - from + maxUnseenMs >= MIN_OUTAGE_MS
 
+function sumUpOutage(outage: ServiceOutage, object: SwarmProblem['object'], gaps: readonly DataGap[]): RecordedProblem {
+  const { from, to, text, isOpen, maxUnseenMs } = outage
+  const [first, last] = [findDataGap(gaps, from, maxUnseenMs), findDataGap(gaps, to)]
+  const range = (first ?? last) && { isMinimum: true, ...(!isOpen && { maxMs: (last?.to ?? to) - from + maxUnseenMs }) }
+  const times = { firstAt: from, lastAt: to, totalMs: to - from, ...range }
+  return { severity: 'critical', object, text, ...times, isOpen, isOutage: true }
+}
+
 /** The part of an episode outside the outages of its service; `null` if that is only their beginning or their end. */
 function sumUpEpisode(
-  { firsts, periods }: Episode,
+  { firsts, periods, blocker }: Episode,
   outages: readonly TimeSpan[],
   seen: readonly VisibilityPeriod[],
+  gaps: readonly DataGap[],
 ): RecordedProblem | null {
   const whole = [...intersectPeriods(periods, seen)]
   const between = [...outages, null].map((outage, index) => ({
@@ -125,36 +138,7 @@ function sumUpEpisode(
   if (first === undefined || worst === undefined || (totalMs < measureSpans(whole) && totalMs < MIN_OUTAGE_MS))
     return null
   const isOpen = periods.at(-1)?.to === NOT_ENDED && parts.at(-1)?.to === whole.at(-1)?.to
-  return { ...worst, firstAt: first.from, totalMs, isOpen }
+  const [firstAt, lastAt] = [first.from, (parts.at(-1) ?? first).to]
+  const isMinimum = [firstAt, lastAt].some(at => findDataGap(gaps, at) !== undefined)
+  return { ...worst, firstAt, lastAt, totalMs, isOpen, isMinimum, ...(blocker && { blocker }) }
 }
-
-/** Lists the episodes in order of time. If there are too many, the critical and the long ones stay. */
-export function formatRecordedProblems({ problems }: ReportFacts, time: TimeFormat): readonly string[] {
-  if (problems.length === 0) return []
-  const all = foldEqual(problems, MAX_PROBLEMS).map(group => ({
-    ...group[0],
-    totalMs: sum(group.map(({ totalMs }) => totalMs)),
-    isOpen: group.some(({ isOpen }) => isOpen),
-    times:
-      group.length === 1 ? '' : ` in ${group.length} episodes, the last at ${time.format(group.at(-1)?.firstAt ?? 0)}`,
-  }))
-  const isCritical = ({ severity }: SwarmProblem) => Number(severity === 'critical')
-  const shown = new Set(
-    all.toSorted((a, b) => isCritical(b) - isCritical(a) || b.totalMs - a.totalMs).slice(0, MAX_PROBLEMS),
-  )
-  const lines = all
-    .filter(problem => shown.has(problem))
-    .map(({ firstAt, totalMs, times, isOpen, severity, text }) => {
-      const duration = `${formatRoundedDuration(totalMs)}${times}${isOpen ? ', not ended' : ''}`
-      return `- ${time.format(firstAt)}, ${severity}, ${duration}: ${codeSpan(text)}`
-    })
-  const hiddenCount = all.length - lines.length
-  return [
-    '## Problems',
-    '',
-    ...lines,
-    ...(hiddenCount > 0 ? [`- and ${formatCount(hiddenCount, 'smaller problem')}`] : []),
-  ]
-}
-
-const MAX_PROBLEMS = 100

@@ -9,12 +9,14 @@ import { hasServiceRun } from '../swarm/cluster/replacement.ts'
 import { formatShortage, formatShortageCause } from '../swarm/cluster/shortage.ts'
 import { isUpdateRunning } from '../swarm/cluster/update-progress.ts'
 import { rateShortage } from '../swarm/doctor/finding.ts'
+import { mayHaveEndedWithEngine } from '../swarm/life/outcome.ts'
 import { findLossTime } from '../swarm/life/task-life.ts'
 import { MISSED_HEARTBEATS_MS } from '../swarm/life/task-times.ts'
 import { isLive } from '../swarm/rules/task-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../swarm/snapshot/task.ts'
 import { formatMarkdownTable } from '../text/tables.ts'
+import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
 import {
   intersectPeriods,
   measureSpans,
@@ -53,7 +55,8 @@ export function trackShortages() {
     },
     result(span: TimeSpan, periods: readonly VisibilityPeriod[]): readonly ServiceShortage[] {
       const seen = periods.filter(({ visibility }) => visibility === 'seen')
-      return Array.from(histories, ([id, history]) => sumUpShortages(id, history, span, seen))
+      const gaps = listDataGaps(periods)
+      return Array.from(histories, ([id, history]) => sumUpShortages(id, history, span, seen, gaps))
     },
   }
 }
@@ -72,12 +75,16 @@ type Shortage = {
   readonly from: number
   /** The time of the first reading that showed it. */
   readonly seenAt: number
+  /** How long no task was known to run before that, because a node did not report. */
+  readonly unreportedMs: number
   to: number
   readonly hasNoneRunning: boolean
   /** When the most slots were missing. Unreported ones may have run, and do not count. */
   worst: Pick<ClusterService, 'running' | 'desired'> & { readonly at: number; readonly missing: number }
   /** The task whose end began the shortage; `undefined` if Swarm has deleted it. */
   readonly task: Task | undefined
+  /** The last change of that task, if its node was there to date it; otherwise 0. */
+  readonly notBefore: number
   /** Why that task ended, if it did not fail: `w1 is drained`. A node can show that later than its tasks. */
   origin: string
   /** The first error that kept a slot down; `''` without one. */
@@ -108,15 +115,18 @@ function continueShortage(
     const start = findLastEnd(entry, diff, reading)
     const last = history.all.at(-1)
     const from = Math.max(start.at, (last === history.current ? last?.from : last?.to) ?? 0)
+    const unreportedMs = history.current?.worst.running === 0 ? from - history.current.from : 0
     endShortage(history, from)
     const worst = { ...counts, at: from }
     history.current = {
       from,
       seenAt: reading.at,
+      unreportedMs,
       to: NOT_ENDED,
       hasNoneRunning,
       worst,
       task: start.task,
+      notBefore: start.task && isDatedInTime(start.task) ? start.task.stateAt + reading.clockOffsetMs : 0,
       origin: '',
       fault: '',
     }
@@ -128,15 +138,17 @@ function continueShortage(
   current.fault ||= formatShortageCause({ service, slots: slots.filter(hasFault) }, diff.after)
 }
 
+const isDatedInTime = (task: Task): boolean => task.lostWith === null && !mayHaveEndedWithEngine(task)
+
 const NOT_ENDED = Number.POSITIVE_INFINITY
 
 /**
  * The last task that has stopped running since the previous reading, and when it did. Swarm notices a lost node only after
- * three heartbeats, so that can be long before the reading. The tasks of the answering engine ended when it stopped answering.
+ * three heartbeats, so that can be long before the reading.
  */
 function findLastEnd(
   { service, slots }: ClusterService,
-  { before, after }: ClusterDiff,
+  { before }: ClusterDiff,
   { at, readAt, clockOffsetMs, observe }: TrackedReading,
 ): { readonly at: number; readonly task?: Task } {
   const previous = before.serviceById.get(service.id)
@@ -149,7 +161,6 @@ function findLastEnd(
   const ends = [...down.values()]
     .flatMap(tasks => tasks.filter(({ id }) => wasRunning.has(id)))
     .map(task => {
-      if (task.lostWith === 'engine' && after.nodeById.get(task.nodeId)?.isSelf) return { task, at: readAt ?? at }
       const lostAt = (findLossTime(observe(task), service) ?? NOT_ENDED) + clockOffsetMs
       return { task, at: Math.min(at, Math.max(earliest, lostAt)) }
     })
@@ -177,6 +188,7 @@ function sumUpShortages(
   { name, all }: ShortageHistory,
   span: TimeSpan,
   seen: readonly VisibilityPeriod[],
+  gaps: readonly DataGap[],
 ): ServiceShortage {
   const periods: TimeSpan[] = []
   let [belowTargetMs, noneRunningMs] = [0, 0]
@@ -209,13 +221,20 @@ function sumUpShortages(
           to: [...intersectPeriods([shortage], seen)].at(-1)?.to ?? from,
           text: formatShortage(name, { ...shortage.worst, kind: 'server', cause: shortage.fault || shortage.origin }),
           isOpen: shortage.to === NOT_ENDED,
-          maxUnseenMs: shortage.task?.lostWith === 'engine' && from === shortage.seenAt ? MISSED_HEARTBEATS_MS : 0,
+          maxUnseenMs: measureUnseenMs(shortage, gaps),
         }
       }),
     worst:
       belowTargetMs === 0 || worst === undefined ? null : { ...worst.worst, at: Math.max(worst.worst.at, span.from) },
     causes: [...new Set(all.map(({ fault, origin }) => fault || origin).filter(Boolean))],
   }
+}
+
+/** An engine that has restarted reports its dead tasks only some seconds after the swarm answers again. */
+function measureUnseenMs({ from, seenAt, unreportedMs, task, notBefore }: Shortage, gaps: readonly DataGap[]): number {
+  const delayMs = task?.lostWith === 'engine' && from === seenAt ? MISSED_HEARTBEATS_MS : 0
+  const gapStart = findDataGap(gaps, from, delayMs + unreportedMs)?.from ?? from
+  return Math.max(delayMs, from - Math.max(gapStart, notBefore))
 }
 
 /** Formats a table of the services below target, the longest time first, and the causes. */

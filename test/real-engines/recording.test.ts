@@ -62,7 +62,7 @@ test('the report tells the change of the leader, the time without one, and what 
   assert.ok(reported.ok)
   const { markdown } = reported
   // On a busy machine the verdict also has the time in which no engine answered.
-  assert.match(markdown, /\*\*Verdict:\*\* the swarm had no leader for [\d.]+ s; (.*; )?the leader changed once; /)
+  assert.match(markdown, /\*\*Verdict:\*\* .*no data for [\d.]+ s \(no leader\).*; the leader changed once; /)
   assert.match(markdown, /the leader changed from `node1` to `node[23]`, after [\d.]+ s without an answer/)
   assert.match(markdown, /### `fails`: \d+ failures?\n\n- failed: `task: non-zero exit \(1\)`/)
   assert.match(markdown, /manager `node1` became unreachable/)

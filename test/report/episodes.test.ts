@@ -69,13 +69,13 @@ test('another kind of problem of one service is another episode', async context 
   assert.match(problems, /`The update of api is paused/)
 })
 
-test('the outage of a single node begins when its engine stops answering', async context => {
+test('an outage that began in a time without data has its range', async context => {
   const seen = watch(context, 0)
   seen.swarm.create(serviceSpec('db', { image: 'app:1', ports: [5432] }))
   seen.pass(58, 2).swarm.strike('node1', 'stop')
   seen.pass(120, 2).swarm.strike('node1', 'start')
   assert.match(
     await seen.pass(60, 2).report(),
-    /- 12:01:00, critical, 2 min[ \ds]*: `db: 0 of 1 running; the engine of node1 restarted`/,
+    /- 12:03:0\d, critical, at least \d s, up to 2 min \d+ s: `db: 0 of 1 running; the engine of node1 restarted`/,
   )
 })

@@ -263,7 +263,7 @@ suite('a report', () => {
     read(0, { services: [apiService({ name: 'db' })], tasks: [] })
     const lost = { kind: 'no-leader', phase: 'no-quorum', since: NOW + 2 * SECOND_MS } as const
     for (const second of [4, 10, 20, 30]) link(second, lost)
-    assert.match(await reportOf(lines), /the swarm had no leader for 28 s/)
+    assert.match(await reportOf(lines), /28 s, not ended: no data \(no quorum\)/)
   })
 
   test('shows how long a node was down', async () => {

@@ -125,7 +125,7 @@ suite('a recording replays to the frames that were drawn', () => {
 
 /** The leader, the failures, the time without a leader, and what was done. */
 const TOLD = [
-  /\*\*Verdict:\*\* the swarm had no leader for (1\d|20) s; the leader changed once; /,
+  /\*\*Verdict:\*\* no data for (1\d|20) s \(no leader\); the leader changed once; /,
   /the leader changed from `node1` to `node[23]`, after (1\d|20) s without an answer/,
   /^### `loop`: 7 failures\n\n- failed: `task: non-zero exit \(3\)`\n {2}- 7 times/m,
   /^- \d\d:\d\d:\d\d `docker service scale web=5`: `5 of 5 running` after [\d.]+ s$/m,

@@ -250,7 +250,7 @@ describe('a service that is not meant to keep running', () => {
       ],
     )
     assert.deepEqual(seen.alerts, [])
-    assert.doesNotMatch(await seen.report(), /## (Problems|Failures)/)
+    assert.match(await seen.report(), /Verdict:\*\* no problems recorded/)
   })
 
   test('is no problem while its next run starts', context => {
@@ -412,7 +412,10 @@ test('a node that was down before the recording began is in its report', async c
   const seen = watch(context)
   seen.swarm.strike('node2', 'kill')
   seen.swarm.pass(30_000)
-  assert.match(await seen.pass(10).report(), /`node2` had a problem.*degraded, 9 s, not ended: `node2 is down/s)
+  assert.match(
+    await seen.pass(10).report(),
+    /`node2` had a problem.*degraded, at least 9 s, not ended: `node2 is down/s,
+  )
 })
 
 describe('a node that has rejected tasks on overlay networks', () => {

@@ -95,13 +95,16 @@ export function createVisibilityTracker() {
   }
 }
 
-/** Merges periods that are too short to count into the period before them. */
+/** Merges periods that are too short to count into an unrecorded time that follows, or else into the period before. */
 function mergeBriefPeriods(periods: readonly VisibilityPeriod[]): readonly VisibilityPeriod[] {
   const merged: VisibilityPeriod[] = []
-  for (const period of periods) {
-    const last = merged.at(-1)
+  for (const [index, period] of periods.entries()) {
+    const [last, next] = [merged.at(-1), periods[index + 1]]
+    const neighbour = next?.visibility === 'unseen' ? next : last
     const isIgnored = isTooShortToCount(period.visibility, period.to - period.from)
-    const { visibility, isBelowDesired } = isIgnored ? (last ?? { visibility: 'seen', isBelowDesired: false }) : period
+    const { visibility, isBelowDesired } = isIgnored
+      ? (neighbour ?? { visibility: 'seen', isBelowDesired: false })
+      : period
     if (last?.visibility === visibility && last.isBelowDesired === isBelowDesired)
       merged[merged.length - 1] = { ...last, to: period.to }
     else merged.push({ ...period, visibility, isBelowDesired })
