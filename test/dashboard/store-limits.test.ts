@@ -26,7 +26,7 @@ const range = (length: number) => Array.from({ length }, (_, index) => index)
 
 test('the last 100 times without an answer are kept', () => {
   const readAt = (minute: number) => ({ snapshot: { clusterId: 'c', takenAt: minute * MINUTE_MS } })
-  const failed = { link: { kind: 'failed' }, roundTripMs: 0 }
+  const failed = { link: { kind: 'failed' }, roundTripMs: 0, sinceLastMs: MINUTE_MS, intervalMs: 1000 }
   const { gaps } = range(101).reduce((all, at) => addGap(all, failed, readAt(at), readAt(at + 1)), NO_TASK_HISTORY)
   assert.deepEqual([gaps.length, gaps[0].from], [100, MINUTE_MS])
 })

@@ -1,7 +1,7 @@
 import type { CopyOnWrite } from '../../basics/copy-on-write.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { isAwaitingFirstReport } from '../../swarm/cluster/absent-node.ts'
-import { mayHaveEndedWithEngine } from '../../swarm/life/outcome.ts'
+import { hasEndedByItself, mayHaveEndedWithEngine } from '../../swarm/life/outcome.ts'
 import { MISSED_HEARTBEATS_MS } from '../../swarm/life/task-times.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
@@ -83,7 +83,9 @@ const FIRST_REPORT_MS = 30_000
 function addAbsence(known: readonly Absence[], kind: Absence['kind'], since: number): readonly Absence[] {
   const last = known.at(-1)
   if (last?.until !== null) return [...known, { kind, since, until: null }].slice(-MAX_ABSENCES_PER_NODE)
-  return last.kind === kind || last.kind === 'down' ? known : [...known.slice(0, -1), { ...last, kind }]
+  // Another election is no sign of life.
+  const isWorse = kind !== last.kind && kind !== 'doubted' && last.kind !== 'down'
+  return isWorse ? known.with(-1, { ...last, kind }) : known
 }
 
 /** The starts of the absences in which a node was down, for the nodes that have some. */
@@ -104,21 +106,37 @@ export function absentSince(absences: NodeAbsences, nodeId: string): number | nu
 }
 
 /**
- * When Swarm lost the node of a task; 0 if that was before the first reading. `null` if the task was not lost: it had
- * ended before, or was still there when the node returned.
+ * The start of the absence from which a task has not returned alive: the present one, or the one after which its node
+ * reported a crash. A new leader lists the task as running until then, even if the crash was minutes ago.
  */
-export function nodeLostAt(absences: NodeAbsences, task: Task): number | null {
+export function findSilence(absences: NodeAbsences, task: Task): number | null {
+  const { storedAt } = task.sighting
+  const endsWithReport = ({ since, until }: Absence): boolean =>
+    task.createdAt < since && since <= storedAt && until !== null && storedAt <= until + REPORT_MS
+  const last = hasEndedByItself(task) ? absences.get(task.nodeId)?.findLast(endsWithReport) : undefined
+  return last?.since ?? absentSince(absences, task.nodeId)
+}
+
+/**
+ * When Swarm lost the node of a task; 0 if that was before the first reading. `null` if the task was not lost: it had
+ * ended before, or was still there when the node returned. `removedAt`: when Swarm deleted the task.
+ */
+export function nodeLostAt(absences: NodeAbsences, task: Task, removedAt: number | null = null): number | null {
   if (task.nodeId === '' || absences.size === 0) return null
   const ofNode = absences.get(task.nodeId)
   if (ofNode === undefined) return isTerminal(task.state) ? null : 0
-  return ofNode.find(absence => wasLostIn(absence, task))?.since ?? null
+  return ofNode.find(absence => wasLostIn(absence, task) || wasDeletedIn(absence, task, removedAt))?.since ?? null
 }
 
 function wasLostIn({ kind, since, until }: Absence, task: Task): boolean {
   const { state, createdAt, sighting } = task
   if (!isTerminal(state) && until === null) return kind !== 'doubted'
   const isEndSeen = isTerminal(state) && state !== 'complete' && sighting.earlier !== null
-  if (createdAt >= since || (isTerminal(state) && (!isEndSeen || sighting.storedAt < since))) return false
+  // A node can be back, start a task and fail again in a time without readings.
+  const ranMeanwhile =
+    sighting.earlier?.state === 'running' && (sighting.releasedAt ?? Number.POSITIVE_INFINITY) < (until ?? 0)
+  if (createdAt >= since) return kind === 'down' && ranMeanwhile
+  if (isTerminal(state) && (!isEndSeen || sighting.storedAt < since)) return false
   // A node reports the ends of its tasks just after its return.
   const lastAt = until === null ? Number.POSITIVE_INFINITY : until + REPORT_MS
   const hasEnded = isEndSeen && sighting.storedAt <= lastAt
@@ -127,6 +145,12 @@ function wasLostIn({ kind, since, until }: Absence, task: Task): boolean {
   // A node can be marked as down, and be back, between two readings.
   const mayHaveBeenDown = kind === 'down' || (until !== null && until - since >= MISSED_HEARTBEATS_MS)
   return mayHaveBeenDown && sighting.releasedAt !== null && sighting.releasedAt <= (until ?? lastAt)
+}
+
+/** With a low history limit, Swarm deletes a task as soon as its returning node reports the end. No reading shows that end. */
+function wasDeletedIn({ since, until }: Absence, task: Task, removedAt: number | null): boolean {
+  const wasRunning = task.state === 'running' && task.desired === 'running' && task.createdAt < since
+  return wasRunning && removedAt !== null && (until === null || removedAt <= until + REPORT_MS)
 }
 
 const REPORT_MS = 3_000

@@ -8,7 +8,7 @@ import { mayHaveRun } from '../../swarm/life/task-times.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { findKnownUntil, isStale } from './last-known.ts'
-import { absentSince, type NodeAbsences } from './node-absences.ts'
+import { findSilence, type NodeAbsences } from './node-absences.ts'
 import type { State } from './state.ts'
 import { type TaskHistory, withObservedHistory } from './task-history.ts'
 
@@ -140,6 +140,6 @@ const findLivesOnce = memoizeLast(
       tasks,
       { service, tasksByNode, tasksOfService: tasksByService.get(service.id) ?? NO_TASKS },
       staleSince === null ? gaps : [...gaps, { from: staleSince, to: Number.POSITIVE_INFINITY }],
-      nodeId => absentSince(absences, nodeId),
+      task => findSilence(absences, task),
     ),
 )

@@ -31,7 +31,7 @@ export type TaskHistory = {
   readonly nodeAbsences: NodeAbsences
   /** The last known name of each node by its ID, also after its removal. */
   readonly nodeNames: ReadonlyMap<string, string>
-  /** The periods in which the managers did not answer, oldest first. */
+  /** The periods without readings, oldest first. */
   readonly gaps: readonly Period[]
 }
 
@@ -87,17 +87,28 @@ export function updateTaskHistory(
   return addNodeAbsences(updated, after.snapshot.nodes, after.snapshot.takenAt)
 }
 
-/** Adds the time between two readings as a gap, if the connection had this status meanwhile. */
+/** How a reading has followed the one before. Durations are by this machine's clock: a simulation may run faster. */
+type Arrival = {
+  /** The connection just before the reading. */
+  readonly link: ConnectionStatus
+  readonly roundTripMs: number
+  readonly sinceLastMs: number
+  readonly intervalMs: number
+}
+
+/** Adds the time between two readings as a gap, if readings failed meanwhile or it is much longer than the interval. */
 export function addGap(
   history: TaskHistory,
-  { link, roundTripMs }: { readonly link: ConnectionStatus; readonly roundTripMs: number },
+  { link, roundTripMs, sinceLastMs, intervalMs }: Arrival,
   before: ReadingContext | null,
   after: ReadingContext,
 ): TaskHistory {
   if (before?.snapshot.clusterId !== after.snapshot.clusterId) return history
-  // An engine tells its time at once, and the tasks only when it has a leader.
-  const [from, to] = [before.snapshot.takenAt, after.snapshot.takenAt + roundTripMs]
-  const isGap = (link.kind === 'no-leader' || link.kind === 'failed') && to - from >= MIN_GAP_MS
+  const [from, { takenAt }] = [before.snapshot.takenAt, after.snapshot]
+  // An engine reports its time at some moment of a reading: after a login, but before it waits for a leader.
+  const to = Math.min(Math.max(from + sinceLastMs, takenAt), takenAt + roundTripMs)
+  const isOverdue = sinceLastMs >= 2 * intervalMs + MIN_GAP_MS
+  const isGap = (isOverdue || (link.kind !== 'live' && link.kind !== 'late')) && to - from >= MIN_GAP_MS
   return isGap ? { ...history, gaps: [...history.gaps, { from, to }].slice(-MAX_GAPS) } : history
 }
 
@@ -168,10 +179,10 @@ function applyDifference(
   { before, after, limits, copies }: DifferenceInput,
 ): TaskHistory {
   if (removed.length + addedTasks.length + changed.length === 0) return history
-  const deleted = removed.map(task => ({
-    ...withObservedHistory(history, recallTask(history, task)),
-    removedAt: after.snapshot.takenAt,
-  }))
+  const removedAt = after.snapshot.takenAt
+  const deleted = removed
+    .map(task => recallTask(history, task))
+    .map(task => ({ task, removedAt, nodeLostAt: nodeLostAt(history.nodeAbsences, task, removedAt) }))
   const services = copies.mutableMap(history.services)
   let { taskCount } = history
   const replace = (id: string, known: ServiceHistory, next: ServiceHistory) => {

@@ -56,14 +56,14 @@ export type Period = { readonly from: number; readonly to: number }
 type Activity = Exclude<TaskActivity, 'ended'> | 'lost'
 
 /**
- * Decides the lives of all known tasks of a slot, oldest first. `gaps`: the periods in which the managers did not
- * answer, oldest first. `findSilence`: since when a node has not reported; `null` if it does.
+ * Decides the lives of all known tasks of a slot, oldest first. `gaps`: the periods without readings,
+ * oldest first. `findSilence`: since when the node of a task has not confirmed that it is alive; `null` if it has.
  */
 export function findLives(
   tasks: readonly ObservedTask[],
   surroundings: Surroundings,
   gaps: readonly Period[] = [],
-  findSilence: (nodeId: string) => number | null = () => null,
+  findSilence: (task: Task) => number | null = () => null,
 ): readonly TaskLife[] {
   const oldestFirst = tasks.toSorted((one, other) => one.task.createdAt - other.task.createdAt)
   const slot = oldestFirst.map(({ task }) => task)
@@ -73,9 +73,12 @@ export function findLives(
   return lives.map((life, index) => {
     const { start, ending, lostAt, states, endsAt } = life
     const { task, removedAt, nodeLostAt } = oldestFirst[index] as ObservedTask
+    const silentAt = findSilence(task) ?? NEVER
     // A task never starts twice, so a sign of life after a gap closes it.
-    const aliveAt = Math.min(lostAt ?? ending?.earliest ?? NEVER, endsAt, findSilence(task.nodeId) ?? NEVER)
-    const phases = gaps.filter(({ to }) => aliveAt <= to + SLACK_MS).reduce(hideGap, life.phases)
+    const aliveAt = Math.min(lostAt ?? ending?.earliest ?? NEVER, endsAt, silentAt)
+    const unknown = gaps.filter(({ to }) => aliveAt <= to + SLACK_MS)
+    if (ending !== null && silentAt < endsAt) unknown.push({ from: silentAt, to: endsAt })
+    const phases = unknown.reduce(hideGap, life.phases)
     const result = {
       task,
       removedAt,
@@ -125,10 +128,10 @@ function findLife(observed: ObservedTask, placed: PlacedTask): OwnLife {
   const steps: Step[] = [...listStartupSteps(placed)]
   if (start !== null) steps.push({ doing: 'unknown', at: start.earliest }, { doing: 'running', at: start.latest })
   const stoppedAt = start === null ? null : findStop(placed, ending)
-  if (stoppedAt !== null) steps.push({ doing: 'stopping', at: stoppedAt })
+  if (stoppedAt !== null) steps.push({ doing: 'stopping', at: Math.max(stoppedAt, start?.earliest ?? 0) })
   if (lostAt !== null) steps.push({ doing: 'lost', at: lostAt })
   else if (start !== null && ending !== null && ending.latest - ending.earliest > SLACK_MS)
-    steps.push({ doing: 'unknown', at: Math.max(start.earliest, ending.earliest) })
+    steps.push({ doing: 'unknown', at: Math.max(start.earliest, ending.earliest, task.sighting.unseenSince) })
   const states = listSightings(task.sighting).map(sighting => {
     const { state } = sighting
     const time = isTerminal(state) ? ending : state === 'running' ? start : dateState(placed, sighting)
@@ -179,7 +182,7 @@ function toPhases(steps: readonly Step[], createdAt: number, endsAt: number): re
 /** A node is lost before Swarm notices it, but not before its last report. */
 function findLoss({ nodeLostAt }: ObservedTask, placed: PlacedTask, ending: TaskEnding | null): number | null {
   const { task } = placed
-  const inferredAt = ending?.isLost ? ending.latest : findLossOfNeighbours(placed)
+  const inferredAt = findLossOfNeighbours(placed) ?? (ending?.isLost ? ending.latest : null)
   if (nodeLostAt === null && inferredAt === null) return null
   const last = isTerminal(task.state) ? task.sighting.earlier : task.sighting
   const reportedAt = last === null ? task.createdAt : dateState(placed, last).latest
@@ -189,8 +192,8 @@ function findLoss({ nodeLostAt }: ObservedTask, placed: PlacedTask, ending: Task
 }
 
 /**
- * Swarm does not replace the task of a global service while its node is down. The node reports it together with tasks
- * that Swarm has replaced, and their times show when the node was lost.
+ * Swarm does not replace the task of a global service while its node is down, nor one whose successor is starting. The
+ * node reports it together with tasks that Swarm has replaced, and their times show when the node was lost.
  */
 function findLossOfNeighbours({ task, tasksByNode }: PlacedTask): number | null {
   const { at, earlier } = task.sighting

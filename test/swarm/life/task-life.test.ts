@@ -262,6 +262,29 @@ describe('a time without answers from the managers', () => {
     assert.equal(drawApp(app.readNext(reading(2, running, unreported(3)))), '##############################')
   })
 
+  for (const cause of ['pause', 'pass'] as const) {
+    test(`can be a ${cause === 'pause' ? 'pause of swarmtop' : 'slow reading'}, in which Swarm deletes a task`, () => {
+      const wait = () => appWith(reading(100, running))[cause](50 * SECOND_MS)
+      assert.equal(drawApp(wait().answer(reading(50, running))), '##############################')
+      assert.match(drawApp(wait().answer(reading(50, [task({ created: 55, at: 50 })]))), /^#{10}~{10}#{10}$/)
+    })
+  }
+
+  test('does not revive the task of a dead node with the next election', () => {
+    const app = interrupt().readNext(reading(50, running, unreported(70)))
+    assert.match(drawApp(app.readNext(reading(2, running, unreported(3)))), /^#{10}~+\?+$/)
+  })
+
+  test('stays unknown for a crash that its node reports long after it, to the new leader', () => {
+    const app = appWith(reading(140, running))
+      .refuse(99)
+      .readNext(reading(40, running, unreported(40)))
+    app
+      .readNext(reading(35, running, unreported(40)))
+      .readNext(reading(34, [task({ ...old, ...crashed, at: 130, stored: 34 })]))
+    assert.match(drawApp(app), /^##~+x +$/)
+  })
+
   test('stays unknown for a task that ended meanwhile', () => {
     const app = interrupt().readNext(reading(50, [task({ ...old, ...crashed, at: 61 })]))
     assert.equal(drawApp(app), '##########~~~~~~~x            ')

@@ -67,9 +67,14 @@ export function onReadingReceived(
   return andThen(follow(finishReading(updated), state, cluster), findHostsIfManagersChanged)
 }
 
-function extendHistory({ swarm }: State, { cluster, roundTripMs }: Reading): TaskHistory {
+function extendHistory(
+  { swarm, settings: { intervalMs }, now }: State,
+  { cluster, roundTripMs }: Reading,
+): TaskHistory {
   const previous = swarm.reading?.cluster ?? null
-  const history = addGap(swarm.taskHistory, { link: swarm.polling.link, roundTripMs }, previous, cluster)
+  const sinceLastMs = now - (swarm.reading?.receivedAt ?? now)
+  const arrival = { link: swarm.polling.link, roundTripMs, sinceLastMs, intervalMs }
+  const history = addGap(swarm.taskHistory, arrival, previous, cluster)
   return updateTaskHistory(history, previous, cluster)
 }
 

@@ -61,6 +61,7 @@ export class ReplayState {
   setBackMs = 0
   readingCount = 0
   #runStartedAt: number | null = null
+  #intervalMs = 0
   #swarm: RecordedSwarm | null = null
   #facts: (ReadingFacts & { readonly receivedAt: number }) | null = null
   /** When each of the other resources was last read. */
@@ -82,6 +83,7 @@ export class ReplayState {
     copy.setBackMs = this.setBackMs
     copy.readingCount = this.readingCount
     copy.#runStartedAt = this.#runStartedAt
+    copy.#intervalMs = this.#intervalMs
     copy.#swarm = this.#swarm?.copy() ?? null
     copy.#facts = this.#facts
     copy.#resourceReadAt = this.#resourceReadAt
@@ -121,6 +123,7 @@ export class ReplayState {
       case 'header':
         if (this.#runStartedAt !== null && this.#runStartedAt !== line.begunAt) this.#reset()
         this.#runStartedAt = line.begunAt
+        this.#intervalMs = line.intervalMs
         return
       case 'full':
         this.#applyReading(() => this.#load(line.state), line.reading, isDerivedElsewhere)
@@ -210,10 +213,11 @@ export class ReplayState {
     const before = isDerivedElsewhere || this.#facts === null ? null : (this.#swarm?.context() ?? null)
     const changed = change()
     if (changed === null) return
+    const sinceLastMs = this.at - (this.#facts?.receivedAt ?? this.at)
     this.#facts = { ...facts, receivedAt: this.at }
     this.#reading = null
     this.readingCount += 1
-    if (!isDerivedElsewhere) this.#updateDerived(before, changed, facts)
+    if (!isDerivedElsewhere) this.#updateDerived(before, changed, facts, sinceLastMs)
   }
 
   #applyResource(patch: Patch): void {
@@ -237,6 +241,7 @@ export class ReplayState {
     before: ReadingContext | null,
     { tasks, haveNodesChanged }: SwarmDifference,
     facts: ReadingFacts,
+    sinceLastMs: number,
   ): void {
     const [derived, swarm] = [this.#derived, this.#swarm]
     if (swarm === null) return
@@ -244,15 +249,10 @@ export class ReplayState {
     const { takenAt, clusterId } = after.snapshot
     const at = after.isSimulated && takenAt !== 0 ? takenAt : this.at
     const { running, desired, roundTripMs } = facts
-    const history = addTaskDifference(
-      addGap(derived.taskHistory, { link: derived.link, roundTripMs }, before, after),
-      before,
-      after,
-      () => tasks,
-      {
-        copies: this.#ownCollections,
-      },
-    )
+    const arrival = { link: derived.link, roundTripMs, sinceLastMs, intervalMs: this.#intervalMs }
+    const history = addTaskDifference(addGap(derived.taskHistory, arrival, before, after), before, after, () => tasks, {
+      copies: this.#ownCollections,
+    })
     const nodes = haveNodesChanged || this.#mayAwaitNode ? swarm.nodes() : null
     this.#mayAwaitNode = nodes?.some(node => isAwaitingFirstReport(node, takenAt)) ?? false
     const taskHistory = nodes === null ? history : addNodeAbsences(history, nodes, takenAt, this.#ownCollections)

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
+import { type Alert, describeChange } from '../../../source/cli/commands/watch/alert.ts'
 import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { followProblems } from '../../../source/cli/commands/watch/follow-problems.ts'
 import { createLineBuilder } from '../../../source/dashboard/features/history/recorder/line-builder.ts'
 import { observeStep, type StepObservation } from '../../../source/dashboard/features/history/recorder/observe-step.ts'
+import { HEADLESS_LOGIC } from '../../../source/dashboard/headless.ts'
 import { drawNoProblems } from '../../../source/dashboard/screens/overview/problems-panel.tsx'
 import { listProblems } from '../../../source/dashboard/screens/problems/problem-list.ts'
 import type { RecordedLine } from '../../../source/recording/line.ts'
@@ -12,13 +14,14 @@ import { canCommit, findLeader } from '../../../source/simulator/raft.ts'
 import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'
 import type { StoredTask } from '../../../source/simulator/state/objects.ts'
+import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { hasFailed } from '../../../source/swarm/life/outcome.ts'
 import { textOfRow } from '../../../source/text/row.ts'
-import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec, setHistoryLimit } from '../simulated-swarm.ts'
-import { AppOnSwarm } from './app-on-swarm.ts'
+import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec, setHistoryLimit } from '../../helpers/simulated-swarm.ts'
+import { RemoteApp, type WatcherFault } from './remote-app.ts'
 
-/** Plays random histories in the simulator, and keeps what really happened beside what a dashboard saw. */
+/** Plays random histories in the simulator, and keeps what really happened beside what a dashboard and `watch` saw. */
 
 const IMAGES = {
   'good:1': {},
@@ -68,13 +71,24 @@ const changes = fc.oneof(
   },
 )
 
-/** Updates to images that work, some of them before the last one has ended. */
+/** A fault of the watcher that begins together with a change. */
+const hits = (...faults: readonly WatcherFault[]) =>
+  fc.oneof(
+    { weight: 2, arbitrary: fc.constant(undefined) },
+    fc.record({ fault: fc.constantFrom(...faults), seconds: fc.constantFrom(8, 25, 50, 100) }),
+  )
+
+/** Over ssh, a silent manager is given up after 17 s. So a change to another one takes up to 45 s. */
+const loginS = fc.constantFrom(null, null, 1, 10, 28)
+
+/** Updates to images that work, some of them before the last one has ended. The watcher may sleep. */
 export const healthyUpdates = fc.record({
   seed: fc.nat(1000),
   clockS: fc.constant(0),
   steps: fc.array(
     fc.record({
       change: fc.record({ kind: fc.constant('update' as const), service, image: fc.constantFrom('good:1', 'good:2') }),
+      hit: hits('sleep'),
       pauseS: fc.constantFrom(10, 45),
     }),
     { minLength: 3, maxLength: 5 },
@@ -84,7 +98,15 @@ export const healthyUpdates = fc.record({
 export const histories = fc.record({
   seed: fc.nat(1000),
   clockS: fc.constantFrom(0, 0, -420, -42, 30, 7200),
-  steps: fc.array(fc.record({ change: changes, pauseS: fc.constantFrom(10, 45, 70) }), { minLength: 3, maxLength: 6 }),
+  loginS,
+  steps: fc.array(
+    fc.record({
+      change: changes,
+      hit: hits('sleep', 'sleep', 'cut', 'offline', 'silence'),
+      pauseS: fc.constantFrom(10, 45, 70),
+    }),
+    { minLength: 3, maxLength: 6 },
+  ),
 })
 
 export type History = typeof histories extends fc.Arbitrary<infer Value> ? Value : never
@@ -103,6 +125,9 @@ export type Second = {
   readonly silent: ReadonlySet<string>
   readonly hasLeader: boolean
   readonly isAnswered: boolean
+  readonly isAsleep: boolean
+  /** The manager in use is cut off. As the leader, it answers from its own store until it steps down. */
+  readonly isManagerCut: boolean
   /** The dashboard shows that all is well. */
   readonly isAllClear: boolean
 }
@@ -117,7 +142,29 @@ export const briefTraces = fc.record({
 
 type Traces = Partial<typeof briefTraces extends fc.Arbitrary<infer Value> ? Value : never>
 
-export function play({ seed, clockS, steps }: History, { historyLimit, restart }: Traces = {}) {
+export const FOR_S = 30
+/** A node that keeps failing stays a problem for half an hour. */
+const MAX_SECONDS = 3000
+
+/** One second of `watch`. */
+type WatchedSecond = { at: number; isAsleep: boolean; reading: ApiReading | null; alerts: readonly Alert[] }
+
+/** Turns the program into `watch`. Its alerts are added to the returned list. */
+function collectAlerts({ app }: RemoteApp): Alert[] {
+  const [findProblems, follow] = [findOpenProblems('here', FOR_S * 1000), followProblems(FOR_S * 1000)]
+  const alerts: Alert[] = []
+  let pausedMs = 0
+  app.logic = HEADLESS_LOGIC
+  app.observe = (event, _before, state) => {
+    if (event.kind === 'resumed') pausedMs += event.pausedMs
+    const observation = findProblems(state, state.now - pausedMs)
+    for (const change of observation === null ? [] : follow(observation))
+      alerts.push(describeChange(change, { source: state.settings.source, time: state.now }))
+  }
+  return alerts
+}
+
+export function play({ seed, clockS, loginS = null, steps }: History, { historyLimit, restart }: Traces = {}) {
   const scenario = emptyScenario({ images: IMAGES })
   const machines = scenario.machines.map(one =>
     one.name === 'node4' ? { ...one, health: { clockOffsetMs: clockS * 1000 } } : one,
@@ -128,15 +175,15 @@ export function play({ seed, clockS, steps }: History, { historyLimit, restart }
   if (historyLimit !== undefined) setHistoryLimit(swarm, historyLimit)
   for (const spec of SERVICES) swarm.create({ ...spec, TaskTemplate: { RestartPolicy: restart, ...spec.TaskTemplate } })
   const observations: StepObservation[] = []
-  const watcher = new AppOnSwarm(swarm, {
-    machines: MANAGERS,
-    observe: (event, before, after) => {
-      const observation = observeStep(event, before, after)
-      if (observation !== null) observations.push(observation)
-    },
-  })
-  const [findProblems, follow] = [findOpenProblems('here', 30_000), followProblems(30_000)]
-  const alerts: string[] = []
+  const route = { machines: MANAGERS, loginS }
+  const watcher = new RemoteApp(swarm, route)
+  watcher.app.observe = (event, before, after) => {
+    const observation = observeStep(event, before, after)
+    if (observation !== null) observations.push(observation)
+  }
+  const watch = new RemoteApp(swarm, route, { intervalMs: 5000, hasHistory: false })
+  const newAlerts = collectAlerts(watch)
+  const watched: WatchedSecond[] = []
   const store = () => Object.values(world.swarms)[0] ?? assert.fail('no swarm')
   const seconds = new Map<number, Second>()
   /** The ID of the next task in the slot, by task ID. */
@@ -184,7 +231,10 @@ export function play({ seed, clockS, steps }: History, { historyLimit, restart }
           store().tasks[taskId]?.desiredState === 'running' && !silent.has(assigned.nodeId) ? assigned.serviceName : [],
         ),
       ),
-      isAllClear: listProblems(state).length === 0 && textOfRow(drawNoProblems(state)).includes('No problems'),
+      isAllClear:
+        !watcher.isAsleep &&
+        listProblems(state).length === 0 &&
+        textOfRow(drawNoProblems(state)).includes('No problems'),
       runningTasks: new Set(followed.map(({ taskId }) => taskId)),
       failedTasks: new Set(
         onMachines.flatMap(one =>
@@ -195,10 +245,10 @@ export function play({ seed, clockS, steps }: History, { historyLimit, restart }
       shownTasks: new Set(watcher.app.state.swarm.reading?.cluster.snapshot.tasks.map(({ id }) => id)),
       silent,
       hasLeader: findLeader(world, store()) !== undefined && canCommit(world, store()),
-      isAnswered: watcher.app.state.swarm.polling.link.kind === 'live',
+      isAnswered: watcher.reading !== null,
+      isAsleep: watcher.isAsleep,
+      isManagerCut: world.machines[MANAGERS[state.swarm.polling.host]].isNetworkCut,
     })
-    const observation = findProblems(watcher.app.state, watcher.app.now)
-    for (const { problem } of observation === null ? [] : follow(observation)) alerts.push(problem.text)
     for (const tasks of Map.groupBy(Object.values(store().tasks), slotOf).values()) {
       for (const [index, { id }] of tasks.slice(1).entries()) {
         const before = tasks[index]?.id ?? ''
@@ -239,23 +289,48 @@ export function play({ seed, clockS, steps }: History, { historyLimit, restart }
     }
   }
 
-  watcher.pass(60, look)
-  for (const { change, pauseS } of steps) {
+  function passForWatch() {
+    swarm.pass(1000)
+    const { isAsleep, reading } = watch.catchUp()
+    watched.push({ at: Math.round(world.now / 1000), isAsleep, reading, alerts: newAlerts.splice(0) })
+  }
+  function pass(count: number) {
+    for (let second = 0; second < count; second++) {
+      passForWatch()
+      watcher.catchUp()
+      look()
+    }
+  }
+
+  for (const one of [watcher, watch]) one.catchUp()
+  pass(60)
+  for (const { change, hit, pauseS } of steps) {
+    if (hit !== undefined) for (const one of [watcher, watch]) one.hit(hit.fault, hit.seconds)
     apply(change)
-    watcher.pass(pauseS, look)
+    pass(pauseS)
   }
   const isCalm = () =>
     [...seconds.values()].slice(-10).every(({ silent, isAnswered }) => silent.size === 0 && isAnswered)
-  watcher.passUntil('all machines are back', () => undo.size === 0 && isCalm(), look)
+  while (undo.size > 0 || watcher.hasFault || !isCalm()) {
+    assert.ok(seconds.size < MAX_SECONDS, 'all machines come back')
+    pass(1)
+  }
+  const [latecomer, now] = [new RemoteApp(swarm, route).catchUp(), Math.round(world.now / 1000)]
+
+  // Each alert has to end after a repair.
+  const count = (event: string) => watched.flatMap(({ alerts }) => alerts).filter(one => one.event === event).length
+  if (count('begin') > count('end'))
+    for (const { Name = '' } of SERVICES) apply({ kind: 'update', service: Name, image: 'good:1' })
+  while (count('begin') > count('end') && watched.length < MAX_SECONDS) passForWatch()
   return {
     seconds,
     successors,
-    alerts,
+    watched,
     observations,
     wrongClockId: clockS === 0 ? null : world.machines.node4?.membership?.nodeId,
     watcher,
-    latecomer: new AppOnSwarm(swarm, { machines: MANAGERS }),
-    now: Math.round(world.now / 1000),
+    latecomer,
+    now,
   }
 }
 

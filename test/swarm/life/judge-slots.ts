@@ -1,0 +1,167 @@
+import assert from 'node:assert/strict'
+import { drawTimeLine, type TimeLineMoment } from '../../../source/dashboard/components/slots/time-line.ts'
+import { findSlotLives, observedTasksBySlot } from '../../../source/dashboard/state/slot-tasks.ts'
+import type { TaskLife } from '../../../source/swarm/life/task-life.ts'
+import type { Task } from '../../../source/swarm/snapshot/task.ts'
+import { SIGNS } from '../../helpers/rendering/slot-pictures.ts'
+import { EPOCH_MS } from '../../helpers/simulated-swarm.ts'
+import type { Played, Second } from './play-history.ts'
+
+/** Compares the slots of a dashboard with the containers that really ran in the simulator, second by second. */
+
+/** Readings are a second apart, so are the cells, and a failure takes a cell of its own. */
+export const TOLERANCE_S = 3
+/** Swarm notices a lost node after up to three heartbeats and their jitter. A shorter outage leaves no trace. */
+export const HEARTBEATS_S = 20
+/** A leader that has lost its majority answers for this long, and can mark no node as down. */
+export const STALE_LEADER_S = 20
+/** A new leader waits this long for each node, and keeps no trace of the time before it led. */
+export const NEW_LEADER_S = 35
+/** A start whose time Swarm has overwritten is taken to be no later than this after Swarm let the task start. */
+const USUAL_START_S = 15
+
+/** A cell of one second, and what is needed to judge it. */
+type Cell = {
+  readonly at: number
+  readonly moment: TimeLineMoment
+  readonly life: TaskLife
+  readonly slot: string
+  readonly tasks: readonly Task[]
+}
+
+/** The judge of one dashboard. `isWrong` has the rules, and each exception is something that Swarm can't know. */
+function createJudge({ seconds, successors, wrongClockId }: Played, listed: readonly Task[], hasWatched: boolean) {
+  const between = (from: number, to: number) =>
+    Array.from({ length: to - from + 1 }, (_, index) => seconds.get(from + index) ?? []).flat()
+  const findFirst = (matches: (second: Second) => boolean) => [...seconds].find(([, second]) => matches(second))?.[0]
+  const isSilent =
+    ({ life }: Cell) =>
+    (second: Second) =>
+      second.silent.has(life.task.nodeId)
+  const near = ({ at }: Cell) => between(at - TOLERANCE_S, at + TOLERANCE_S)
+  const lacksLeader = (second: Second) => !second.hasLeader
+
+  function isWrong(cell: Cell): boolean {
+    const { at, moment, life, slot, tasks } = cell
+    const isUnseen = !hasWatched || !seconds.get(at)?.isAnswered
+    if (isUnseen && tasks.some(({ nodeId }) => hasUnprovenClock(nodeId))) return false
+    if (!hasWatched && isCrashDatedAgain(cell)) return false
+    if (moment === 'unknown' && isStoppedAtStart(cell)) return false
+    if (moment === 'unknown' || moment === 'lost') {
+      const around = between(at - TOLERANCE_S, at + (moment === 'lost' ? HEARTBEATS_S : TOLERANCE_S))
+      return hasWatched && !around.some(second => isSilent(cell)(second) || !second.isAnswered)
+    }
+    if (moment === 'failed') {
+      const failedAt = findFirst(second => second.failedTasks.has(life.task.id)) ?? at
+      return Math.abs(failedAt - at) > TOLERANCE_S && !between(failedAt - 1, failedAt + 1).some(isSilent(cell))
+    }
+    if (moment === 'running' || moment === 'stopping') {
+      if (near(cell).some(({ running }) => running.has(slot)) || isUnnoticedLoss(cell)) return false
+      if (isUnseen && isLongStart(cell)) return false
+      return hasWatched || !(isLossWithoutLeader(cell) || isUnboundedEnd(cell) || isHiddenByUpdate(cell))
+    }
+    // Less than a second passes between two tasks of an update, so one task has to run in both seconds.
+    const runsOn = (second: Second, index: number, all: readonly Second[]) =>
+      tasks.some(({ id }) => second.runningTasks.has(id) && all[index + 1]?.runningTasks.has(id) !== false)
+    const isUnreported = near(cell).some(second => isSilent(cell)(second) || second.isManagerCut)
+    return near(cell).every(runsOn) && !(hasWatched && isUnreported)
+  }
+
+  /** A task was started and released between two readings. The release overwrites the time of the start. */
+  function isStoppedAtStart({ at, life: { start, ending, task } }: Cell): boolean {
+    const times = [start?.earliest, task.sighting.releasedAt ?? ending?.latest]
+    return times.every(time => time != null && Math.abs((time - EPOCH_MS) / 1000 - at) <= 1)
+  }
+
+  function isUnnoticedLoss(cell: Cell): boolean {
+    const before = between(cell.at - HEARTBEATS_S - (near(cell).some(lacksLeader) ? STALE_LEADER_S : 0), cell.at)
+    return before.some(second => second.runningTasks.has(cell.life.task.id)) && before.some(isSilent(cell))
+  }
+
+  const isLossWithoutLeader = (cell: Cell) =>
+    near(cell).some(isSilent(cell)) && between(cell.at - NEW_LEADER_S - HEARTBEATS_S, cell.at).some(lacksLeader)
+
+  /** Swarm deletes the tasks of a slot in any order. Without the next task, nothing bounds an end that was reported late. */
+  function isUnboundedEnd(cell: Cell): boolean {
+    const { task, ending } = cell.life
+    const evidence = near(cell).some(isSilent(cell)) ? listed.filter(({ nodeId }) => nodeId === task.nodeId) : [task]
+    return ending !== null && evidence.some(({ id }) => !listed.some(next => next.id === (successors.get(id) ?? id)))
+  }
+
+  /** The task of a global service is reported as stopped when its node returns. If an update waited, it looks like its cause. */
+  const isHiddenByUpdate = (cell: Cell) => {
+    const { task } = cell.life
+    const next = listed.find(({ id }) => id === successors.get(task.id))
+    const isUpdated = next !== undefined && next.template.version !== task.template.version
+    return task.slot === 0 && task.state === 'shutdown' && isUpdated && near(cell).some(isSilent(cell))
+  }
+
+  /** An engine has dated an old crash again at its restart. With start-first, the successor then looks like that of an update. */
+  const isCrashDatedAgain = (cell: Cell) =>
+    cell.slot.startsWith('api ') &&
+    near(cell).some(isSilent(cell)) &&
+    (findFirst(second => second.failedTasks.has(cell.life.task.id)) ?? cell.at) < cell.at - HEARTBEATS_S
+
+  const isLongStart = ({ at, life: { start, task } }: Cell) =>
+    start !== null &&
+    start.latest - start.earliest >= USUAL_START_S * 1000 &&
+    at < (findFirst(second => second.runningTasks.has(task.id)) ?? Number.POSITIVE_INFINITY)
+
+  /** Each time of the node's tasks is possible, although its clock is wrong. */
+  const hasUnprovenClock = (nodeId: string) =>
+    nodeId === wrongClockId &&
+    listed.every(
+      ({ nodeId: id, createdAt, sighting }) =>
+        id !== nodeId || (sighting.at >= createdAt - 2000 && sighting.at <= sighting.storedAt + 2000),
+    )
+
+  return isWrong
+}
+
+/** Describes the first wrong second of each slot, and counts the cells by their moment. */
+export function compareSlots(
+  played: Played,
+  who: 'watcher' | 'latecomer',
+  counts: Record<string, number>,
+): readonly string[] {
+  const { seconds, now } = played
+  const { state } = played[who].app
+  const cluster = state.swarm.reading?.cluster ?? assert.fail(`the ${who} has no reading`)
+  const isWrong = createJudge(played, cluster.snapshot.tasks, who === 'watcher')
+  const scale = { cells: now, cellMs: 1000, endsAt: EPOCH_MS + now * 1000 }
+  return cluster.services.flatMap(entry =>
+    [...observedTasksBySlot(state.swarm.taskHistory, entry)].flatMap(([key, observed]) => {
+      const [slot, tasks] = [`${entry.service.name} ${key}`, observed.map(({ task }) => task)]
+      const cells = drawTimeLine(
+        findSlotLives(state, entry, observed, scale.endsAt - scale.cells * scale.cellMs),
+        scale,
+        entry.kind,
+      )
+      for (const { moment } of cells) counts[moment] = (counts[moment] ?? 0) + 1
+      const wrong = cells.findIndex(
+        ({ moment, life }, at) => life !== null && at >= TOLERANCE_S && isWrong({ at, moment, life, slot, tasks }),
+      )
+      if (wrong < 0) return []
+      const excerpt = (signs: readonly string[]) => signs.slice(Math.max(0, wrong - 60), wrong + 60).join('')
+      const drawn = excerpt(cells.map(({ moment }) => SIGNS[moment]))
+      const real = excerpt(cells.map((_, at) => (seconds.get(at)?.running.has(slot) ? '#' : ' ')))
+      return `${who}, ${slot}, second ${wrong}:\ndrawn |${drawn}|\nreal  |${real}|`
+    }),
+  )
+}
+
+/** The tasks that the engine listed for two intervals, and that the watcher did not show by then or has lost since. */
+export function findMissedTasks({ seconds, watcher }: Played): readonly string[] {
+  const { reading, taskHistory } = watcher.app.state.swarm
+  const slots = (reading?.cluster.services ?? []).flatMap(entry => [
+    ...observedTasksBySlot(taskHistory, entry).values(),
+  ])
+  const seen = new Set(slots.flat().map(({ task }) => task.id))
+  const isListed = (id: string, at: number) =>
+    seconds.get(at)?.isAnswered && !seconds.get(at)?.isManagerCut && seconds.get(at)?.listedTasks.has(id)
+  return [...seconds].flatMap(([at, { listedTasks }]) =>
+    [...listedTasks].filter(
+      id => isListed(id, at) && isListed(id, at + 1) && !(seen.has(id) && seconds.get(at + 1)?.shownTasks.has(id)),
+    ),
+  )
+}
