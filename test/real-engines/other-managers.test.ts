@@ -12,7 +12,7 @@ import { newSwarm } from './lab/process-lab.ts'
 import { startSshServers } from './lab/ssh-servers.ts'
 
 /** Three managers, whose host keys are known only by their names. The dashboard and `watch` are connected to node3. */
-async function start(t: TestContext, knownKeys = {}) {
+async function start(t: TestContext, knownKeys = {}, watchFlags = ['--for', '5s']) {
   const lab = await newSwarm({ nodes: 3 })
   const directory = temporaryFolder(t)
   const ssh = await startSshServers(lab.machines.slice(0, 3), directory, { isOnLan: true })
@@ -20,7 +20,7 @@ async function start(t: TestContext, knownKeys = {}) {
   for (const [name, key] of Object.entries(knownKeys)) ssh.setKnownKey(name, key)
   const open = (...words: readonly string[]) =>
     swarmtop([...words, '--host', 'ssh://root@node3'], { columns: 200, env: { PATH: ssh.path } }).open(t)
-  const [dashboard, watch] = [open(), open('watch', '--for', '5s')]
+  const [dashboard, watch] = [open(), open('watch', ...watchFlags)]
   await dashboard.waitForScreen(allShown('● live', '3 of 3 managers'))
   // Each program opens its event stream after its first reading.
   await waitFor('both event streams', () => ssh.listCommands().filter(line => line.endsWith('dial-stdio')).length >= 4)
@@ -57,4 +57,16 @@ test('a wrong or unknown key is refused, and the dashboard and watch say so', as
   dashboard.press('6')
   await Promise.all([dashboard, watch].map(terminal => terminal.waitForScreen(hasReasons)))
   assert.deepEqual([ssh.countLogins('node1'), ssh.countLogins('node2'), readKnownHosts()], [0, 0, known])
+})
+
+test('while two of three managers are off, watch sends one alert, and ends it when they are back', async t => {
+  const { lab, watch } = await start(t, {}, [])
+  const lost = ['node3', 'node1']
+  const offAt = Date.now()
+  await Promise.all(lost.map(name => lab.poweroff(name)))
+  const alert = /(\S+) begin critical: (.*)/
+  const [, time, text] = alert.exec(await watch.waitForScreen(alert))
+  t.diagnostic(`after ${(Date.parse(time) - offAt) / 1000} s: ${text}`)
+  await Promise.all(lost.map(name => lab.start(name)))
+  assert.equal((await watch.waitForScreen('end critical')).match(/begin critical/g).length, 1)
 })

@@ -1,4 +1,5 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { addressUseOf, knownNetworksOf } from '../../../dashboard/state/address-use.ts'
 import { observedContextOf } from '../../../dashboard/state/diagnosis-context.ts'
 import { explainFailure, explainOtherManagers } from '../../../dashboard/state/explain-failure.ts'
@@ -46,7 +47,7 @@ export function findOpenProblems(machine: string, forMs: number): (state: State,
 }
 
 /** Longer than a change to another manager over ssh, and than most elections. */
-const MAX_SILENCE_MS = 60_000
+const MAX_SILENCE_MS = MINUTE_MS
 /** Only this much of the wait for the next reading is time without data. Otherwise a long interval would raise alerts. */
 const MAX_COUNTED_WAIT_MS = 5000
 
