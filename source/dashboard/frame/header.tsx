@@ -80,7 +80,10 @@ function headerParts(state: State): readonly Part[] {
   ]
 }
 
-/** The clock of a simulation. A real swarm has a clock only to name UTC, without seconds: each would cost a frame. */
+/**
+ * The clock of a simulation, or the time of day, which reveals a screen that has frozen with its ssh link. That has no
+ * seconds: each would cost a frame.
+ */
 function clockParts(state: State): readonly Part[] {
   const { timeZone } = state.ui.preferences
   const zone = timeZone === 'utc' ? ' UTC' : ''
@@ -90,9 +93,11 @@ function clockParts(state: State): readonly Part[] {
     // The user steps through a paused simulation, and needs its clock.
     return [{ rank: isPaused ? NEEDED_RANK : 5, row: [span(`${formatClockTime(time, timeZone)}${zone}`, QUIET)] }]
   }
-  if (zone === '' || state.past !== null) return []
+  if (state.past !== null || (zone === '' && isSimulated(state))) return []
   const minute = formatClockTime(displayNow(state), timeZone).slice(0, 'hh:mm'.length)
-  return [{ rank: isSimulated(state) ? 5 : NEEDED_RANK, row: [span(`${minute}${zone}`, QUIET)] }]
+  const hasRoom = state.swarm.polling.link.kind === 'live' && state.ui.size.columns >= USUAL_COLUMNS
+  const isNeeded = !isSimulated(state) && (zone !== '' || hasRoom)
+  return [{ rank: isNeeded ? NEEDED_RANK : 5, row: [span(`${minute}${zone}`, QUIET)] }]
 }
 
 /** Shows that the session is being recorded, or that the recording has stopped. */

@@ -1,3 +1,4 @@
+import { sum } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { capitalise } from '../../basics/text.ts'
@@ -120,3 +121,9 @@ export const formatStuckTask = (
 
 const formatFailure = (end: TaskEnd): string =>
   end.error === '' && end.exitCode === null ? '' : formatFailureReason(end)
+
+/** `22/24`. Tasks on a node that does not report may still run, so the number is a range then: `14-24/24`. */
+export function formatTaskTotal({ running, desired, services }: Cluster): string {
+  const unreported = sum(services.map(entry => (isJob(entry.service) ? 0 : entry.unreported)))
+  return unreported === 0 ? `${running}/${desired}` : `${running}-${running + unreported}/${desired}`
+}

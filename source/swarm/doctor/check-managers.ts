@@ -145,7 +145,7 @@ export const checkRootRotation = (cluster: Cluster): readonly CheckResult[] =>
 export const MANAGER_EXPLANATIONS = {
   'quorum-lost': ({ reachable, members, majority, hasLeader }) => ({
     text: `The ${hasLeader ? 'leader reaches' : 'last leader reached'} ${reachable} of ${formatCount(members, 'manager')}, and ${majority} are needed`,
-    why: "If only the leader is cut off, another manager takes over soon. If the others are down, tasks keep running, but you can't change the swarm and failed tasks aren't replaced",
+    why: "If only the leader is cut off, another manager takes over soon. If the others are down, tasks on machines that are up keep running, but you can't change the swarm and failed tasks aren't replaced",
   }),
   'down-but-answers': ({ listed, own, subjects: [first] }) => ({
     text: `${first.name} answers, but the swarm lists it as Down`,

@@ -23,12 +23,12 @@ const CASES: readonly (readonly [link: ConnectionStatus, header: string, banner:
   [
     { kind: 'no-leader', phase: 'election', since },
     '○ electing a leader 14 s',
-    'Data is 16 s old · elections take up to 90 s; tasks keep running',
+    'Data is 16 s old · tasks on machines that are up keep running',
   ],
   [
     { kind: 'no-leader', phase: 'no-quorum', since },
     '○ no quorum 14 s',
-    "Data is 16 s old · you can't change the swarm; running tasks keep running",
+    'Data is 16 s old · changes fail; tasks on machines that are up keep running',
   ],
 ]
 
@@ -96,7 +96,10 @@ test('the banner names unreachable managers during an election, but not in a sim
   const reading = { ...wellReading, nodes: [apiManager('m1', { isLeader: true }), ...others] }
   assert.match(textOf(bannerRow(stateOf({ link, reading }))) ?? '', /m2, m3 didn't answer: check their engines/)
   const simulation = { ...createSimulationState('/sim/control.sock', NOW), status: apiSimulation() }
-  assert.match(textOf(bannerRow(stateOf({ link, reading, change: { simulation } }))) ?? '', /take up to 90 s/)
+  assert.match(
+    textOf(bannerRow(stateOf({ link, reading, change: { simulation } }))) ?? '',
+    /tasks on machines that are up keep running/,
+  )
 })
 
 test('the banner for a failed connection shows the sockets of other managers in a simulation', () => {

@@ -21,10 +21,10 @@ for (const [columns, keys, tabs] of [
   [60, '1', '[1 Overview] 2 Nodes 3 Services 4 5 6 7 8 9'],
   [60, '9', '1 Overview 2 Nodes 3 4 5 6 7 8 [9 Trends]'],
   [60, '3 enter l', '1 Overview 2 [3 › logs api.1] 4 5 6 7 8 9'],
-  [80, '1', '[1 Overview] 2 Nodes 3 Services 4 Tasks 5 Stacks 6 Swarm 7 8 9'],
-  [80, '!', '1 Overview 2 Nodes 3 Services 4 Tasks 5 Stacks 6 7 8 9 [! Checks]'],
-  [80, 'enter', '[1 Overview › api] 2 Nodes 3 Services 4 Tasks 5 Stacks 6 7 8 9'],
-  [100, '2', '1 Overview [2 Nodes] 3 Services 4 Tasks 5 Stacks 6 Swarm 7 Events 8 Matrix 9 Trends'],
+  [80, '1', '[1 Overview] 2 Nodes 3 Services 4 Tasks 5 Stacks 6 7 8 9'],
+  [80, '!', '1 Overview 2 Nodes 3 Services 4 Tasks 5 6 7 8 9 [! Checks]'],
+  [80, 'enter', '[1 Overview › api] 2 Nodes 3 Services 4 Tasks 5 6 7 8 9'],
+  [107, '2', '1 Overview [2 Nodes] 3 Services 4 Tasks 5 Stacks 6 Swarm 7 Events 8 Matrix 9 Trends'],
   [200, '2 enter', '1 Overview  [2 Nodes › m1]  3 Services  4 Tasks  5 Stacks  6 Swarm  7 Events  8 Matrix  9 Trends'],
 ] as const) {
   test(`the tabs at ${columns} columns after ${keys}`, () => {
@@ -37,7 +37,7 @@ test('the header has all digits, the name of the swarm and the connection at eve
   for (let columns = 60; columns <= 200; columns += 7) {
     assert.match(
       headerOf(resize(app, columns)),
-      /1 .*2 .*\[3 Services › api\] .*4 .*5 .*6 .*7 .*8 .*9 .* test {2}● live$/,
+      /1 .*2 .*\[3 Services › api\] .*4 .*5 .*6 .*7 .*8 .*9 .* test {2}(12:00 {2})?● live$/,
     )
   }
 })
@@ -59,7 +59,7 @@ for (const [text, screens] of [
   ['test', ['overview', 'services', 'service', 'logs']],
 ] as const) {
   test(`a click on "${text}" in the header leads to ${screens.at(-1)}`, () => {
-    const { state } = clickOn(resize(appWith(wellReading), 80).press('3', 'enter', 'l'), text)
+    const { state } = clickOn(resize(appWith(wellReading), 90).press('3', 'enter', 'l'), text)
     assert.deepEqual(
       state.ui.navigation.stack.map(({ screen }) => screen.kind),
       screens,

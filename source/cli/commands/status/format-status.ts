@@ -13,6 +13,7 @@ import {
   formatServiceMode,
   formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
+import { formatTaskTotal } from '../../../swarm/cluster/shortage.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import type { Severity } from '../../../swarm/doctor/finding.ts'
 import { determineVerdict, type SwarmProblem } from '../../../swarm/doctor/verdict.ts'
@@ -38,7 +39,7 @@ export function formatStatus(
   const size = `${formatCount(nodes.length, 'node')}, ${formatCount(services.length, 'service')}`
   const typesetter = createTypesetter(isAscii ? 'ascii' : 'unicode', nodeDomain(cluster))
   const engineState = explainEngineState(cluster)
-  const tasks = ageSeconds === undefined ? `${cluster.running}/${cluster.desired} tasks` : `data is ${ageSeconds} s old`
+  const tasks = ageSeconds === undefined ? `${formatTaskTotal(cluster)} tasks` : `data is ${ageSeconds} s old`
   const withAge = (title: string, table: readonly string[]) =>
     ageSeconds === undefined || table.length === 0 ? table : [`${title} ${ageSeconds} s ago:`, ...table]
   const sections = [

@@ -46,7 +46,7 @@ function explainSelectedProblem(state: State): State {
   return broken === undefined ? push(state, screenOf({ kind: 'service', id: problem.id })) : openInDoctor(state, broken)
 }
 
-const ELECTION_HINT = 'The managers are electing a leader. Running tasks keep running, and changes must wait.'
+const ELECTION_HINT = 'The managers are electing a leader, which takes up to 90 s. Changes must wait.'
 
 /** Lists the subjects of the selected finding below it, or hides them again. */
 function unfoldFinding(state: State): State {

@@ -6,6 +6,7 @@ import {
   formatRatio,
   formatShortImage,
 } from '../../../swarm/cluster/docker-format.ts'
+import { formatTaskTotal } from '../../../swarm/cluster/shortage.ts'
 import { isStoppedWithStack } from '../../../swarm/cluster/stacks.ts'
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
@@ -145,11 +146,11 @@ function noteChange(state: State, rows: readonly ClusterService[], width: number
 }
 
 function noteTasks(state: State): Row {
-  const { running = 0, desired = 0 } = state.swarm.reading?.cluster ?? {}
-  const isShort = running < desired && problemsOf(state).size > 0
-  return desired === 0
-    ? []
-    : [span(isStale(state) ? `was ${running}/${desired}` : `${running}/${desired} tasks`, isShort ? WARNING : QUIET)]
+  const cluster = state.swarm.reading?.cluster
+  if (cluster === undefined || cluster.desired === 0) return []
+  const isShort = cluster.running < cluster.desired && problemsOf(state).size > 0
+  const total = formatTaskTotal(cluster)
+  return [span(isStale(state) ? `was ${total}` : `${total} tasks`, isShort ? WARNING : QUIET)]
 }
 
 /** A column for updates would push the others aside when one begins. So a narrow table has them in place of the image. */

@@ -125,7 +125,7 @@ export function adviseWithoutLeader(
   if (phase === 'election') return explainElection(state)
   return state.swarm.recovery.isCardClosed
     ? 'changes fail; :recovery shows what to do'
-    : "you can't change the swarm; running tasks keep running"
+    : 'changes fail; tasks on machines that are up keep running'
 }
 
 /**
@@ -144,6 +144,6 @@ function explainElection(state: State): string {
   if (reading?.cluster.snapshot.swarm.isAutolocked && simulation?.status == null)
     return `run ${UNLOCK_COMMAND} on restarted managers`
   const silent = listKnownManagers(state).flatMap(({ name, condition }) => (condition === 'unreachable' ? name : []))
-  if (silent.length === 0 || !isMajorityMissing(state)) return 'elections take up to 90 s; tasks keep running'
+  if (silent.length === 0 || !isMajorityMissing(state)) return 'tasks on machines that are up keep running'
   return `${silent.join(', ')} didn't answer: check their engines and the network`
 }

@@ -262,7 +262,7 @@ describe('the problems', () => {
   test('Enter explains an election, and opens the card for a lost quorum again', () => {
     const app = focusProblems(appWith(wellReading).refuse(3))
     assert.equal(readSelected(app)[0], 'managers')
-    assert.match(frameOf(app.press('enter').state), /The managers are electing a leader\. Running tasks keep running/)
+    assert.match(frameOf(app.press('enter').state), /The managers are electing a leader, which takes up to 90 s/)
     const card = /force-new-cluster/
     assert.doesNotMatch(frameOf(app.refuse(120).press('esc').state), card)
     assert.match(frameOf(focusProblems(app).press('enter').state), card)
@@ -357,4 +357,13 @@ describe('other swarms', () => {
     assert.match(readRows(frame, 'Nodes')[1], /worker-0900 Down/)
     assert.match(readRows(frame, 'Services')[1], /api 800\/800 800●/)
   })
+})
+
+test('tasks on a node that does not report make the total a range', () => {
+  const nodes = [
+    apiManager('m1', { isLeader: true }),
+    apiNode({ name: 'w1', state: 'unknown' }),
+    apiNode({ name: 'w2' }),
+  ]
+  assert.match(frameOf(appWith({ ...wellReading, nodes }).state), / 2-3\/3 tasks /)
 })
