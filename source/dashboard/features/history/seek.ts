@@ -213,6 +213,7 @@ export function showMoment(state: State, moment: PastMoment, at: number): State 
       polling: {
         ...state.swarm.polling,
         host: reading?.host ?? 0,
+        nodeIdsByHost: reading === null ? {} : { [reading.host]: reading.cluster.snapshot.self.nodeId },
         inFlight: null,
         probe: null,
         failedHost: null,
