@@ -150,5 +150,5 @@ test('when all hosts are gone each is asked in turn, and the first that is back 
   assert.match(screen(), / node2 \(2 of 3\) /)
   await proxies[0]?.open()
   await waitFor(/● live .*\n$/, 11)
-  assert.match(screen(), / shop {2}● live/)
+  assert.match(screen(), / shop {2}\d\d:\d\d {2}● live/)
 })
