@@ -10,7 +10,7 @@ import { DEFAULT_STOP_GRACE_NS } from '../swarm/rules/service-defaults.ts'
 import { formatNodeName, formatTaskName, type Task } from '../swarm/snapshot/task.ts'
 import { acceptedOutcome, type Calls, refusedBy, refusedOutcome } from './changes/calls.ts'
 import type { OnService } from './changes/service-operation.ts'
-import { describeFailedTask, MONITOR_MS } from './commands/follow-services.ts'
+import { describeFailedTask } from './commands/follow-services.ts'
 import { type Consequence, guess, info, remark, toStepLine } from './consequences/consequence.ts'
 import { checkOtherNodes } from './consequences/open-nodes.ts'
 import { type DataEffect, findDataEffectOfUpdate } from './data/data-effect.ts'
@@ -20,6 +20,7 @@ import {
   AWAITING_READING,
   converged,
   failed,
+  monitorTasks,
   type Progress,
   running,
   type WatchedOperation,
@@ -142,7 +143,7 @@ const NOT_MODIFIED = 304
 
 /** A restart has converged when the successor has run for a while. */
 function followRestart({ serviceId, name, taskId }: RestartTask, watch: WatchedOperation): Progress {
-  const { before, after, previous, isReview } = watch
+  const { before, after, isReview } = watch
   const entry = after.serviceById.get(serviceId)
   if (entry === undefined) return failed({ kind: 'service-removed', service: name })
   const old = before.serviceById.get(serviceId)?.slots.find(({ tasks }) => tasks.some(({ id }) => id === taskId))
@@ -154,10 +155,9 @@ function followRestart({ serviceId, name, taskId }: RestartTask, watch: WatchedO
   if (crashed !== undefined && !isReview) return failed(describeFailedTask(slot, crashed, entry.service, after))
   const [successor] = slot.runningTasks
   if (successor === undefined) return followWaitingSlot(slot, after)
-  const { takenAt } = after.snapshot
-  const steadySince = (previous?.kind === 'running' ? previous.steadySince : undefined) ?? takenAt
+  const { steadySince, leftMs } = monitorTasks(watch)
   const node = formatNodeName(successor.nodeId, after)
-  if (isReview || takenAt - steadySince >= MONITOR_MS) return converged({ kind: 'task-restarted', node })
+  if (isReview || leftMs <= 0) return converged({ kind: 'task-restarted', node })
   return { kind: 'running', text: `monitoring the new task on ${node}`, done: 0, total: 1, steadySince }
 }
 

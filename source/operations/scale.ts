@@ -5,6 +5,7 @@ import { formatCount } from '../basics/text.ts'
 import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
+import type { SteadyTime } from '../swarm/cluster/stability.ts'
 import { formatTaskName } from '../swarm/snapshot/task.ts'
 import type { SpecChange } from './changes/calls.ts'
 import { formatServiceArgument } from './changes/docker-command.ts'
@@ -23,6 +24,7 @@ import {
   describeReplicas,
   failed,
   formatReplicaProgress,
+  monitorTasks,
   type Progress,
   running,
   type WatchedOperation,
@@ -170,7 +172,7 @@ function explainUnusedData(replicas: number, data: ServiceData): readonly Risk[]
  * Source: docker/cli cli/command/service/progress/progress.go (ServiceProgress)
  */
 function followScale({ replicas }: Scale, entry: ClusterService, watch: WatchedOperation): Progress {
-  const { after, previous, isReview } = watch
+  const { after, isReview } = watch
   const { mode, settings } = entry.service
   if (mode.kind === 'replicated-job') {
     return mode.totalCompletions === replicas ? followJob(entry, after) : changedByOthers(mode.totalCompletions)
@@ -191,7 +193,7 @@ function followScale({ replicas }: Scale, entry: ClusterService, watch: WatchedO
     return running(text, entry.running, entry.running + leaving.length)
   }
   if (entry.kind !== 'server' || isReview) return converged(describeReplicas(entry))
-  return monitor(replicas, after.snapshot.takenAt, settings.updateConfig.monitorMs, previous)
+  return reportMonitoring(replicas, monitorTasks(watch, settings.updateConfig.monitorMs))
 }
 
 const changedByOthers = (replicas: number): Progress => failed({ kind: 'replicas-changed', replicas })
@@ -202,12 +204,8 @@ function formatReason(waiting: readonly Slot[], after: Cluster): string {
   return state === null ? '' : `, ${formatSlotState(state)}`
 }
 
-/** If a task is lost during the monitor time, the time starts again. */
-function monitor(replicas: number, now: number, monitorMs: number, previous: Progress | undefined): Progress {
-  const before = previous?.kind === 'running' ? previous.steadySince : undefined
-  const since = before ?? now
-  const leftMs = since + monitorMs - now
+function reportMonitoring(replicas: number, { steadySince, leftMs }: SteadyTime): Progress {
   if (replicas === 0 || leftMs <= 0) return converged({ kind: 'running', running: replicas })
   const text = `${replicas} of ${replicas} running, ${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`
-  return { kind: 'running', text, done: replicas, total: replicas, steadySince: since }
+  return { kind: 'running', text, done: replicas, total: replicas, steadySince }
 }

@@ -1,6 +1,6 @@
 import { compareNaturally } from '../basics/text.ts'
 import { HOUR_MS } from '../basics/time-units.ts'
-import { OPERATION_FOR_AVAILABILITY, STEADY_MS } from '../operations/maintenance/maintenance.ts'
+import { OPERATION_FOR_AVAILABILITY } from '../operations/maintenance/maintenance.ts'
 import type {
   MaintenancePlan,
   MaintenancePlanRequest,
@@ -11,13 +11,14 @@ import { gracefulDrain } from '../operations/questions/graceful-drain.ts'
 import { isLiveTask, isReplicated } from '../simulator/state/objects.ts'
 import { tasksOfNode, tasksOfService } from '../simulator/state/store.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
+import { STEADY_MS } from '../swarm/cluster/stability.ts'
 import { performOnSimulator } from './apply-operation.ts'
 import { copySwarm, type SwarmCopy } from './copy-swarm.ts'
 import { readCluster } from './read-copy.ts'
 import { FIRST_SEED, limitRuns } from './sample-runs.ts'
 import { findKindInCopy } from './service-kinds.ts'
 import { keepsFailing, type ReplicaHistory } from './track-services.ts'
-import { STABLE_MS, startTrial } from './trial.ts'
+import { startTrial } from './trial.ts'
 
 /**
  * Drains and restores one node after the other in a copy. The machines stay on, because an empty node has no effect on
@@ -58,7 +59,7 @@ function simulateMaintenance(copy: SwarmCopy, { nodes, manner }: MaintenancePlan
   const perform = (operation: Operation): boolean => {
     const outcome = performOnSimulator(trial.simulator, copy, operation)
     const limits = { latestEndMs: world.now + HOUR_MS, steps: MAX_STEPS - trial.stepCount() }
-    return outcome !== null && outcome.kind !== 'refused' && trial.advanceUntilStable(STABLE_MS, limits)
+    return outcome !== null && outcome.kind !== 'refused' && trial.advanceUntilStable(STEADY_MS.tasks, limits)
   }
   const maxNodes = manner === 'graceful' ? MAX_READ_TASKS / Object.keys(swarm.tasks).length : nodes.length
   const absences: Absence[] = []
@@ -73,7 +74,7 @@ function simulateMaintenance(copy: SwarmCopy, { nodes, manner }: MaintenancePlan
     const drain: Operation = { kind: 'drain', ...node }
     if (!(manner === 'graceful' ? listGracefulOperations(copy, node.nodeId) : [drain]).every(perform)) break
     const at = world.now
-    trial.simulator.advance(at + STEADY_MS - STABLE_MS)
+    trial.simulator.advance(at + STEADY_MS.node - STEADY_MS.tasks)
     if (!perform({ kind: OPERATION_FOR_AVAILABILITY[before], ...node })) break
     absences.push({ name: node.name, at })
     endAt = world.now

@@ -6,11 +6,12 @@ import type { ResultDetail } from '../operations/progress/result-detail.ts'
 import type { InjectedFault } from '../simulator/machines.ts'
 import { isLiveTask } from '../simulator/state/objects.ts'
 import { tasksOfNode } from '../simulator/state/store.ts'
+import { STEADY_MS } from '../swarm/cluster/stability.ts'
 import { performOnSimulator } from './apply-operation.ts'
 import { currentTolerance, listVoterIds } from './copied-quorum.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 import { findUnplacedSlots } from './track-services.ts'
-import { STABLE_MS, startTrial, type TrialResult } from './trial.ts'
+import { startTrial, type TrialResult } from './trial.ts'
 
 export type SimulationLimits = {
   /** The longest simulated time for one operation. */
@@ -55,7 +56,7 @@ export function simulateOperations(
   let isAnswered = true
 
   for (const fault of faults) simulator.inject(fault)
-  let isStable = faults.length === 0 || advanceUntilStable(STABLE_MS, world.now + FAULT_DETECTION_MS)
+  let isStable = faults.length === 0 || advanceUntilStable(STEADY_MS.tasks, world.now + FAULT_DETECTION_MS)
   for (const requested of operations) {
     if (!isStable || refused.length > 0) break
     const isLast = requested === operations.at(-1)
@@ -65,7 +66,7 @@ export function simulateOperations(
     isAnswered = outcome !== null
     if (outcome === null) break
     if (outcome.kind === 'refused') refused.push({ operation: requested, detail: outcome.detail })
-    else isStable = advanceUntilStable(isLast ? STABLE_MS : NEXT_OPERATION_DELAY_MS)
+    else isStable = advanceUntilStable(isLast ? STEADY_MS.tasks : NEXT_OPERATION_DELAY_MS)
     if (unplacedBefore !== null) blocked ??= findBlock(operation, unplacedBefore, findUnplacedSlots(swarm))
     trial.recordTolerance(toleranceAfter(operation, copy))
   }

@@ -1,4 +1,3 @@
-import { MINUTE_MS } from '../basics/time-units.ts'
 import { explainMissingSubnet } from '../simulator/allocator/endpoints.ts'
 import {
   isLiveTask,
@@ -12,6 +11,7 @@ import {
 } from '../simulator/state/objects.ts'
 import { tasksOfNode, tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
 import type { StoreChange, Swarm } from '../simulator/state/swarm.ts'
+import { LOOP_IN_PLAN } from '../swarm/cluster/stability.ts'
 import { hasEndedByItself, isEvicted } from '../swarm/life/outcome.ts'
 import { decideActivity } from '../swarm/rules/task-activity.ts'
 import { avoidsCause, type FailureSeries } from './failure-causes.ts'
@@ -37,24 +37,19 @@ export function isCrashLooping(failures: SlotFailures, task: StoredTask): boolea
   return (
     entry !== undefined &&
     entry.specVersion === task.specVersion &&
-    entry.count >= MIN_LOOP_FAILURES &&
+    entry.count >= LOOP_IN_PLAN.failures &&
     !avoidsCause(entry, task)
   )
 }
 
-/** After this many failures in a slot, the next task is expected to fail too. */
-const MIN_LOOP_FAILURES = 2
-
-/** Includes failures before the simulation, unless the task had already run for a minute. */
+/** Includes failures before the simulation, unless the task had already run for a while. */
 export function keepsFailing(
   { failures, failuresBefore }: { readonly failures: SlotFailures; readonly failuresBefore: SlotFailures },
   task: StoredTask,
 ): boolean {
-  const hasRunLong = task.status.state === 'running' && task.status.at < -STABLE_AFTER_MS
+  const hasRunLong = task.status.state === 'running' && task.status.at < -LOOP_IN_PLAN.proofMs
   return isCrashLooping(failures, task) || (isCrashLooping(failuresBefore, task) && !hasRunLong)
 }
-
-const STABLE_AFTER_MS = MINUTE_MS
 
 /**
  * Returns whether a service has converged: no task is being started, stopped or replaced. Tasks that keep failing do

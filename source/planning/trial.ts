@@ -56,9 +56,6 @@ export type TrialResult = {
   readonly possibleNodeIds: ReadonlyMap<string, readonly string[]>
 }
 
-/** The swarm counts as converged after this time without a change, as in the docker CLI. */
-export const STABLE_MS = 5_000
-
 /** `isAwaited`: whether the trial waits for a service that was already changing when the swarm was read. */
 export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => boolean): Trial {
   const { world, swarm } = copy

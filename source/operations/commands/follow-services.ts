@@ -18,6 +18,7 @@ import {
   converged,
   failed,
   formatReplicaProgress,
+  monitorTasks,
   type Progress,
   running,
   type WatchedOperation,
@@ -40,7 +41,8 @@ export const RUNS_COMMAND = {
  * Follows the services of a command that has ended, until the first one fails, or until all of them have run for a while
  * or have completed.
  */
-function followServices(command: FollowedCommand, { before, after, previous, isReview }: WatchedOperation): Progress {
+function followServices(command: FollowedCommand, watch: WatchedOperation): Progress {
+  const { before, after, isReview } = watch
   const entries = findCommandServices(command, before, after)
   for (const entry of entries) {
     const failure =
@@ -55,9 +57,7 @@ function followServices(command: FollowedCommand, { before, after, previous, isR
   if (first !== undefined) return running(`${first.service.name}: ${formatServiceProgress(first, before)}`, done, total)
   if (isReview) return converged(describeServices(entries))
   // The first reading may have begun before the command ended, and a task may fail soon after its start.
-  const { takenAt } = after.snapshot
-  const steadySince = (previous?.kind === 'running' ? previous.steadySince : undefined) ?? takenAt
-  const leftMs = steadySince + MONITOR_MS - takenAt
+  const { steadySince, leftMs } = monitorTasks(watch)
   if (leftMs <= 0) return converged(describeServices(entries))
   return { kind: 'running', text: `${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`, done, total, steadySince }
 }
@@ -71,8 +71,6 @@ function describeServices(entries: readonly ClusterService[]): ResultDetail {
     : { kind: 'services-completed', running, completed }
 }
 
-/** As in the docker CLI. */
-export const MONITOR_MS = 5_000
 /** The scheduler needs a moment to notice room that has just become free. */
 const PLACEMENT_MS = 10_000
 

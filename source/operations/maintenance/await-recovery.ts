@@ -1,8 +1,8 @@
 import { formatDuration } from '../../basics/durations.ts'
 import { formatNames } from '../../basics/name-lists.ts'
-import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
-import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { hasFailed } from '../../swarm/life/outcome.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { countDownSteady, isLikelyToFailAgain, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
 import { formatBusyMachine, isMachineBusy } from './check-access.ts'
 import { mayAwaitStarts } from './check-node.ts'
@@ -14,20 +14,17 @@ import { AWAITED_READING, type WorkTurn } from './work-steps.ts'
 export function awaitRecovery(turn: WorkTurn): NextAction {
   const { maintenance, node, input } = turn
   const { cluster, readAt, session } = input
-  const { steadySince } = node
   const obstacle = session.isReadingFresh
     ? (explainLostCommand(turn) ?? explainUnrecovered(cluster, workProgressOf(node)))
     : AWAITED_READING
   if (obstacle !== null)
-    return steadySince === null ? keepWaiting(obstacle) : changeStep(maintenance, node, { steadySince: null })
-  if (steadySince === null || steadySince > readAt) return changeStep(maintenance, node, { steadySince: readAt })
-  return readAt - steadySince < RECOVERED_MS
+    return node.steadySince === null ? keepWaiting(obstacle) : changeStep(maintenance, node, { steadySince: null })
+  const { steadySince, leftMs } = countDownSteady(node.steadySince, readAt, STEADY_MS.tasks)
+  if (steadySince !== node.steadySince) return changeStep(maintenance, node, { steadySince })
+  return leftMs > 0
     ? keepWaiting('Checking that the services keep running')
     : changeStep(maintenance, node, { step: 'confirming', steadySince: null })
 }
-
-/** As long as the docker CLI watches a service that has converged. */
-const RECOVERED_MS = 5 * SECOND_MS
 
 /** The command of a skipped node may still restart its engine. */
 function explainLostCommand({ node, entry, input }: WorkTurn): string | null {
@@ -53,15 +50,11 @@ const countMissing = ({ kind, desired, running }: ClusterService): number => (ki
 
 /** A slot in a crash loop counts as missing, even if its task runs at this moment. */
 export function listMissingTasks({ services, snapshot }: Cluster): WorkProgress['missingBefore'] {
-  const isLooping = ({ isRunning, tasks }: Slot): boolean =>
-    isRunning && tasks.filter(task => hasFailed(task) && snapshot.takenAt - task.stateAt < CRASH_LOOP_MS).length > 1
   return services.flatMap(entry => {
-    const count = countMissing(entry) + entry.slots.filter(isLooping).length
+    const count = countMissing(entry) + entry.slots.filter(slot => isLikelyToFailAgain(slot, snapshot.takenAt)).length
     return count > 0 ? { serviceId: entry.service.id, count } : []
   })
 }
-
-const CRASH_LOOP_MS = 2 * MINUTE_MS
 
 /** The user may not be watching, so a long wait becomes a hold. Commands and reboots have their own limits. */
 export function limitWait(

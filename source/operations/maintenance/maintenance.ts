@@ -93,7 +93,7 @@ export const REJECTION_STATES = ['earlier', 'expected', 'open', 'accepted'] as c
  * - `draining`: its availability is set to drain.
  * - `emptying`: tasks of services are still stopping.
  * - `in-hand`: the operator works on the machine.
- * - `returning`: the node must be up, and stay up for `STEADY_MS`.
+ * - `returning`: the node must be up, and stay up for `STEADY_MS.node`.
  * - `activating`: its previous availability is restored.
  * - `spreading`: the user may rebalance services.
  * - `over`: done or skipped.
@@ -197,9 +197,6 @@ export const CHECK_KINDS = [
   'busy',
   'image',
 ] as const
-
-/** A node must stay up for this time before it gets tasks again. */
-export const STEADY_MS = 15_000
 
 export const OPERATION_FOR_AVAILABILITY = { active: 'activate', pause: 'pause', drain: 'drain' } as const
 

@@ -4,6 +4,7 @@ import { formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
 import { isTaskOver } from '../../swarm/cluster/find-activity.ts'
+import { countDownSteady, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findNextRuns, tasksOnNode } from '../consequences/tasks-on-node.ts'
@@ -34,7 +35,6 @@ import {
   type MaintainedNode,
   type Maintenance,
   OPERATION_FOR_AVAILABILITY,
-  STEADY_MS,
   workProgressOf,
 } from './maintenance.ts'
 import { MASKED_WORK } from './node-work.ts'
@@ -366,10 +366,9 @@ function waitUntilSteady(
   entry: ClusterNode,
   { readAt, isSwarmSilent }: MaintenanceInput,
 ): NextAction {
-  const { steadySince } = node
   // Time without readings is no monitoring.
   if (isSwarmSilent || !isNodeUp(entry)) {
-    if (steadySince !== null) return changeStep(maintenance, node, { steadySince: null })
+    if (node.steadySince !== null) return changeStep(maintenance, node, { steadySince: null })
     if (isSwarmSilent) return keepWaiting(AWAITED_READING)
     return keepWaiting(
       entry.node.state === 'ready'
@@ -377,9 +376,8 @@ function waitUntilSteady(
         : `${entry.name} is not Ready${entry.node.stateMessage === '' ? '' : ` (${entry.node.stateMessage})`}`,
     )
   }
-  // The stored time is in the future if the clock was set back.
-  if (steadySince === null || steadySince > readAt) return changeStep(maintenance, node, { steadySince: readAt })
-  const leftMs = STEADY_MS - (readAt - steadySince)
+  const { steadySince, leftMs } = countDownSteady(node.steadySince, readAt, STEADY_MS.node)
+  if (steadySince !== node.steadySince) return changeStep(maintenance, node, { steadySince })
   return leftMs <= 0
     ? changeStep(maintenance, node, { step: 'activating' })
     : keepWaiting(`${entry.name} is back, ${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`)

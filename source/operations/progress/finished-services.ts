@@ -1,14 +1,11 @@
-import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
+import { STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { judgePausedUpdate } from '../../swarm/cluster/versions.ts'
 import { hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
 import { describeFailedTask } from '../commands/follow-services.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { isUnlikelyToRun } from './slot-state.ts'
-
-/** A failure within this time after the end of a sequence counts against it. */
-export const WATCH_MS = 2 * MINUTE_MS
 
 /**
  * A service that a sequence has changed. `version`: of its spec then. `taskVersions`: of its live tasks, which differ from
@@ -62,5 +59,5 @@ export function isServiceFailing(entry: ClusterService, { snapshot: { takenAt } 
 function isBetweenCrashes({ tasks: [live, last] }: Slot, { kind }: ClusterService, now: number): boolean {
   if (last === undefined || !hasCrashed(last, kind) || last.template.version !== live?.template.version) return false
   const lifetimeMs = hasFailedToStart(last) ? 0 : last.stateAt - last.createdAt
-  return now - last.stateAt < WATCH_MS && (live.state !== 'running' || now - live.stateAt < 2 * lifetimeMs)
+  return now - last.stateAt < STEADY_MS.sequence && (live.state !== 'running' || now - live.stateAt < 2 * lifetimeMs)
 }

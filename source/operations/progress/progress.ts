@@ -1,6 +1,7 @@
 import type { Integer } from '../../basics/exact-json.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { countDownSteady, STEADY_MS, type SteadyTime } from '../../swarm/cluster/stability.ts'
 import { formatResultDetail, type ResultDetail } from './result-detail.ts'
 
 /**
@@ -51,4 +52,10 @@ export type WatchedOperation = {
   readonly previous?: Progress
   /** The operation was reported as failed. Only the present state counts, and the caller monitors it. */
   readonly isReview?: true
+}
+
+/** Counts down the monitor time while all tasks run. It starts again after a progress without `steadySince`. */
+export function monitorTasks({ previous, after }: WatchedOperation, monitorMs = STEADY_MS.tasks): SteadyTime {
+  const since = previous?.kind === 'running' ? (previous.steadySince ?? null) : null
+  return countDownSteady(since, after.snapshot.takenAt, monitorMs)
 }

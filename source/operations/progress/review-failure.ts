@@ -1,11 +1,11 @@
-import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
+import { countDownSteady, findProofMs, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import { findCommandServices, MONITOR_MS } from '../commands/follow-services.ts'
+import { findCommandServices } from '../commands/follow-services.ts'
 import { findCreatedService } from '../create-service.ts'
 import { followOperation, isCommandOperation, listTargetServices, type Operation } from '../operation.ts'
 import type { WatchedOperation } from './progress.ts'
@@ -60,11 +60,12 @@ export function reviewFailure(operation: Operation, review: FailureReview, watch
   const progress = followOperation(operation, { ...watch, isReview: true })
   if (progress.kind !== 'converged') return { kind: 'open', review: { ...review, specs, monitorMs, steadySince: null } }
   // A task may also have failed and been replaced between two readings.
-  const steadySince = findFailedTasks(entries, before).reduce(
-    (time, { stateAt }) => Math.max(time, Math.min(stateAt, now)),
+  const since = findFailedTasks(entries, before).reduce(
+    (time, { stateAt }) => Math.max(time, stateAt),
     review.steadySince ?? now,
   )
-  return now - steadySince >= monitorMs
+  const { steadySince, leftMs } = countDownSteady(since, now, monitorMs)
+  return leftMs <= 0
     ? { kind: 'withdrawn', detail: progress.detail }
     : { kind: 'open', review: { ...review, specs, monitorMs, steadySince } }
 }
@@ -96,16 +97,11 @@ function findSpec(entry: ClusterService | undefined): unknown {
   return entry?.kind === 'cron' ? asObject(asObject(spec as ApiServiceSpec).TaskTemplate).ContainerSpec : spec
 }
 
-/** Tasks in a crash loop run between their failures. A new task must therefore run much longer than the crashed ones. */
 function findMonitorMs(entries: readonly ClusterService[], before: Cluster): number {
   const servers = entries.filter(({ kind }) => kind === 'server')
   const crashed = findFailedTasks(servers, before).filter(({ state }) => state !== 'rejected')
-  if (crashed.length === 0) return MONITOR_MS
-  const longestMs = crashed.reduce((ms, { createdAt, stateAt }) => Math.max(ms, stateAt - createdAt), 0)
-  return Math.min(AFTER_CRASH.mostMs, Math.max(AFTER_CRASH.leastMs, 2 * longestMs))
+  return crashed.length === 0 ? STEADY_MS.tasks : findProofMs(crashed, 'operation')
 }
-
-const AFTER_CRASH = { leastMs: 30_000, mostMs: 10 * MINUTE_MS } as const
 
 /** The tasks that were created after the operation was sent, and ended although they should not have. */
 const findFailedTasks = (entries: readonly ClusterService[], { snapshot }: Cluster): readonly Task[] =>

@@ -1,11 +1,12 @@
 import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'
-import { isServiceFailing, WATCH_MS } from '../progress/finished-services.ts'
+import { isServiceFailing } from '../progress/finished-services.ts'
 import type { VersionChange } from '../progress/recorded-fields.ts'
 import type { WayBack } from '../sequence.ts'
 import { findOtherHalves } from './certificates.ts'
@@ -165,6 +166,6 @@ function isUntried(entry: ClusterService, { snapshot: { takenAt } }: Cluster): b
   if (resumesUpdate(entry)) return true
   const since = entry.service.update?.startedAt ?? 0
   const hasWorked = ({ state, createdAt, stateAt }: Task): boolean =>
-    createdAt >= since && (state === 'running' ? takenAt : stateAt) - createdAt > WATCH_MS
+    createdAt >= since && (state === 'running' ? takenAt : stateAt) - createdAt > STEADY_MS.sequence
   return takenAt - since < HOUR_MS && !entry.slots.some(({ tasks }) => tasks.some(hasWorked))
 }

@@ -6,6 +6,7 @@ import { isLiveTask, type LocalNetwork, type StoredService } from '../../simulat
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import { collectLocalNetworks, machineOfNode } from '../../simulator/state/world.ts'
+import { STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { nameAsHost } from '../copy-nodes.ts'
@@ -15,7 +16,7 @@ import { mayBeFix, presumeToStart } from '../estimate-behaviours.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
 import type { SimulationRun } from '../simulate-operations.ts'
 import { countReplicas } from '../track-services.ts'
-import { STABLE_MS, startTrial } from '../trial.ts'
+import { startTrial } from '../trial.ts'
 
 /** A request of a docker CLI. */
 export type CopyRequest = Omit<Request, 'machine'>
@@ -96,7 +97,7 @@ export function startCommandTrial(initial: InitialSwarm, seed: number): CommandT
   }
 
   function settle(): boolean {
-    let isStable = advanceUntilStable(STABLE_MS, world.now)
+    let isStable = advanceUntilStable(STEADY_MS.tasks, world.now)
     // Swarm monitors the last task of an update for a while, and only then reports the update as completed.
     while (isStable && [...sentServiceIds].some(id => swarm.leaderMemory.updates[id]?.isMonitoring === true)) {
       isStable = advanceUntilStable(0, nextAdvanceAt(world) ?? world.now)

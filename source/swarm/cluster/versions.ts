@@ -1,8 +1,8 @@
-import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
 import { hasEndedUnexpectedly } from './service-kind.ts'
+import { findProofMs, lifetimeOf, PROOF } from './stability.ts'
 import { haveSameTasks, readPreviousVersion } from './task-version.ts'
 import { findUpdateFailures, findUpdateSlots, hasUnfinishedUpdate } from './update-progress.ts'
 
@@ -56,7 +56,10 @@ export function findRollbackTarget(entry: ClusterService, now: number): Service 
 function hasWorked(entry: ClusterService): boolean {
   const { update, updatedAt } = entry.service
   const tasks = listTasksSince(entry, update?.startedAt ?? updatedAt)
-  return update?.state === 'completed' && tasks.some(task => task.state === 'running' || lifetimeOf(task) >= PROOF_MS)
+  return (
+    update?.state === 'completed' &&
+    tasks.some(task => task.state === 'running' || lifetimeOf(task) >= PROOF.version.minMs)
+  )
 }
 
 const listTasksSince = ({ slots }: ClusterService, since: number): readonly Task[] =>
@@ -64,13 +67,6 @@ const listTasksSince = ({ slots }: ClusterService, since: number): readonly Task
 
 /** Whether a task has run for a while, and clearly longer than the tasks that failed by their version. */
 function isProven(task: Task, failures: readonly Task[], now: number): boolean {
-  if (task.state !== 'running') return task.state !== 'pending' && lifetimeOf(task) >= LONG_RUN_MS
-  const longestMs = failures.reduce((ms, failed) => Math.max(ms, lifetimeOf(failed)), 0)
-  return now - task.stateAt >= Math.min(LONG_RUN_MS, Math.max(PROOF_MS, 2 * longestMs))
+  if (task.state !== 'running') return task.state !== 'pending' && lifetimeOf(task) >= PROOF.version.maxMs
+  return now - task.stateAt >= findProofMs(failures, 'version')
 }
-
-const lifetimeOf = ({ stateAt, createdAt }: Task): number => stateAt - createdAt
-
-const PROOF_MS = 5 * MINUTE_MS
-/** A task that fails after this time does not fail because of its update. */
-const LONG_RUN_MS = HOUR_MS

@@ -1,8 +1,8 @@
 import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { findBlockedSlots, findBrokenSlots } from '../cluster/shortage.ts'
+import { findJustFailedSlots } from '../cluster/stability.ts'
 import { findTroubledServices } from '../cluster/troubled.ts'
-import { findJustFailedSlots } from './check-failures.ts'
 import { type Finding, isLastingProblem } from './finding.ts'
 import type { Subject } from './subject.ts'
 

@@ -1,17 +1,14 @@
 import { formatShortDuration } from '../../basics/durations.ts'
-import { type IsBefore, memoize, memoizeByTime, memoizeLast } from '../../basics/memoize.ts'
+import { type IsBefore, memoizeByTime, memoizeLast } from '../../basics/memoize.ts'
 import { formatCount } from '../../basics/text.ts'
-import { MINUTE_MS } from '../../basics/time-units.ts'
-import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
-import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from '../cluster/failure-series.ts'
-import { hasEndedUnexpectedly, type ServiceKind } from '../cluster/service-kind.ts'
+import type { Cluster, ClusterService } from '../cluster/cluster.ts'
 import { findCurrentTask } from '../cluster/slot-task.ts'
+import { type FailingSlot, findCrashLoops, findRecoveredSlots, JUST_FAILED_MS } from '../cluster/stability.ts'
 import { describeTaskEnd, formatFailureReason, type TaskEnd } from '../cluster/task-end.ts'
-import { findTroubledSlots } from '../cluster/troubled.ts'
 import { explainError } from '../errors/explain-error.ts'
 import { hasFailedToStart } from '../life/outcome.ts'
 import { hidesCrashLoops } from '../rules/history-limit.ts'
-import { isJob, type Service } from '../snapshot/service.ts'
+import { isJob } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { type CheckResult, type Explanations, groupIntoFinding, rateShortage } from './finding.ts'
 import { formatSubjects, type Subject, SWARM_SUBJECT, slotSubject } from './subject.ts'
@@ -27,11 +24,9 @@ export const addLoopCause = (result: CheckResult, cluster: Cluster): CheckResult
 /** Old failures stay in the slots for days, and each reading checks them. */
 const failureCheckOf = memoizeLast((entry: ClusterService, historyLimit: number) =>
   memoizeByTime((isBefore): readonly CheckResult[] => {
-    const rules = { isBefore, minFailures: countLoopFailures(entry.service, historyLimit) }
-    const all = listFailingSlots(entry)
-    const looping = findLooping(all, rules)
+    const looping = findCrashLoops(entry, historyLimit, isBefore)
     if (looping.length > 0) return reportCrashLoop(entry, looping)
-    return entry.isBelowTarget ? [] : reportRecovery(entry, findRecentlyFailing(all, rules), rules)
+    return entry.isBelowTarget ? [] : reportRecovery(entry, findRecoveredSlots(entry, historyLimit, isBefore), isBefore)
   }),
 )
 
@@ -39,111 +34,6 @@ export function checkHistoryLimit({ snapshot }: Cluster): readonly CheckResult[]
   const limit = snapshot.swarm.historyLimit
   return hidesCrashLoops(limit) ? [{ kind: 'short-history', severity: 'advice', subjects: [SWARM_SUBJECT], limit }] : []
 }
-
-/** Whether the slot is in a crash loop, even if it runs at the moment. */
-export const isInCrashLoop = (entry: ClusterService, { key }: Slot, cluster: Cluster): boolean =>
-  checkFailures(entry, cluster).some(
-    ({ kind, subjects }) =>
-      kind === 'crash-loop' && subjects.some(subject => subject.kind === 'slot' && subject.slot === key),
-  )
-
-/** The slots that had a failure a moment ago, whether they run again or not. */
-export const findJustFailedSlots = (entry: ClusterService, now: number): readonly Slot[] =>
-  listFailingSlots(entry).flatMap(({ slot, failures }) => (now - failures[0].stateAt < JUST_FAILED_MS ? [slot] : []))
-
-/** The latest failure comes first. */
-type FailingSlot = { readonly slot: Slot; readonly failures: readonly [Task, ...Task[]] }
-/** `minFailures`: enough for a crash loop. */
-type Rules = { readonly isBefore: IsBefore; readonly minFailures: number }
-
-/** A slot is in a crash loop after this many failures in this time, if the latest one is recent. */
-const MIN_LOOP_FAILURES = 3
-export const LOOP_WITHIN_MS = 15 * MINUTE_MS
-export const LOOP_LATEST_MS = 5 * MINUTE_MS
-
-/** Does not depend on the clock, so it is cached. */
-const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[] =>
-  findTroubledSlots(entry)
-    .map(failureFinderOf(entry.service, entry.kind))
-    .filter(failing => failing !== null),
-)
-
-const failureFinderOf = memoizeLast((service: Service, kind: ServiceKind) =>
-  memoize((slot: Slot): FailingSlot | null => {
-    const { liveTask, tasks } = slot
-    if (liveTask === null || slot.idleReason !== null) return null
-    const series = findFailureSeries(tasks, { service, kind })
-    if (series[0] !== tasks.find(task => hasEndedUnexpectedly(task, kind))) return null
-    return toFailingSlot(slot, slot.isRunning ? series.filter(task => !hasRecycledItself(task, service)) : series)
-  }),
-)
-
-function toFailingSlot(slot: Slot, [latest, ...earlier]: readonly Task[]): FailingSlot | null {
-  return latest === undefined ? null : { slot, failures: [latest, ...earlier] }
-}
-
-function findLooping(all: readonly FailingSlot[], rules: Rules): readonly FailingSlot[] {
-  // A shortcut for the many slots with old failures, which `isLooping` would reject too.
-  const unproven = all.filter(
-    ({ slot, failures }) => !slot.isRunning || rules.isBefore(failures[0].stateAt + MAX_PROOF_MS),
-  )
-  return findRecentlyFailing(unproven, rules).filter(failing => isLooping(failing, rules))
-}
-
-const findRecentlyFailing = (all: readonly FailingSlot[], rules: Rules): readonly FailingSlot[] =>
-  all.map(failing => keepRecentFailures(failing, rules)).filter(failing => failing !== null)
-
-/** Two failures are enough if they fill the history beside the current task. */
-const countLoopFailures = (service: Service, historyLimit: number): number =>
-  countKeptTasks(service, historyLimit) > MIN_LOOP_FAILURES ? MIN_LOOP_FAILURES : 2
-
-/** Source: moby/swarmkit manager/orchestrator/taskreaper/task_reaper.go (tick) */
-function countKeptTasks(service: Service, historyLimit: number): number {
-  const { maxAttempts } = service.settings.restart
-  const limit = maxAttempts > 0 ? maxAttempts + 1 : historyLimit
-  return isJob(service) || limit < 0 ? Number.POSITIVE_INFINITY : limit
-}
-
-/** While a slot is not running, failures with one cause are a crash loop even if they are far apart. */
-function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rules): FailingSlot | null {
-  const { slot, failures } = failing
-  const { downReason } = slot
-  const [latest] = failures
-  // The last millisecond of the span counts.
-  const isWithin = (spanMs: number, since: number) => isBefore(since + spanMs + 1)
-  if (
-    downReason?.kind === 'failing' &&
-    downReason.times >= minFailures &&
-    isWithin(downReason.times * MAX_SERIES_BREAK_MS, downReason.since)
-  ) {
-    return toFailingSlot(slot, selectLatestCause(failures, 'whole history'))
-  }
-  if (!isWithin(LOOP_LATEST_MS, latest.stateAt)) return null
-  const isRecent = ({ stateAt }: Task) => isWithin(LOOP_WITHIN_MS, stateAt)
-  return failures.every(isRecent) ? failing : toFailingSlot(slot, failures.filter(isRecent))
-}
-
-/** Many workers exit with 0 after some minutes, to be restarted with fresh memory. */
-const hasRecycledItself = (task: Task, service: Service): boolean =>
-  task.state === 'complete' &&
-  task.stateAt - task.createdAt >= MIN_WORK_MS + service.settings.restart.delayMs &&
-  describeTaskEnd(task, service).isProbablyUnhealthy !== true
-
-const MIN_WORK_MS = MINUTE_MS
-
-/** A slot can run between two failures. Its loop is over when the task has clearly outlived the last ones. */
-function isLooping({ slot, failures }: FailingSlot, { isBefore, minFailures }: Rules): boolean {
-  if (failures.length < minFailures) return false
-  if (!slot.isRunning) return slot.downReason?.kind === 'failing'
-  const last = failures.slice(0, 2)
-  if (last.every(task => hasFailedToStart(task))) return false
-  const lifetimeMs = Math.max(...last.map(task => task.stateAt - task.createdAt))
-  return isBefore(failures[0].stateAt + Math.min(MAX_PROOF_MS, Math.max(JUST_FAILED_MS, 1.5 * lifetimeMs)))
-}
-
-const MAX_PROOF_MS = 2 * MINUTE_MS
-/** Without this, a crash loop would flicker on the screen until its third failure. */
-export const JUST_FAILED_MS = 30_000
 
 /** `addLoopCause` adds the cause. */
 function reportCrashLoop(entry: ClusterService, looping: readonly FailingSlot[]): readonly CheckResult[] {
@@ -165,17 +55,12 @@ function reportCrashLoop(entry: ClusterService, looping: readonly FailingSlot[])
   })
 }
 
-/** Failures that were no loop are worth a mention only for a moment. */
 function reportRecovery(
   entry: ClusterService,
-  failing: readonly FailingSlot[],
-  { isBefore, minFailures }: Rules,
+  recovered: readonly FailingSlot[],
+  isBefore: IsBefore,
 ): readonly CheckResult[] {
   const { service } = entry
-  const recovered = failing.filter(
-    ({ slot, failures }) =>
-      slot.isRunning && (failures.length >= minFailures || isBefore(failures[0].stateAt + JUST_FAILED_MS)),
-  )
   const all = listFailures(recovered)
   const [latest] = all
   if (latest === undefined) return []

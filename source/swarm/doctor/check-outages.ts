@@ -6,10 +6,10 @@ import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { isStartingNormally } from '../cluster/down-reason.ts'
 import { groupByCause, toFailureFacts } from '../cluster/failure-series.ts'
 import { endsByItself } from '../cluster/service-kind.ts'
+import { CRASH_LOOP, JUST_FAILED_MS } from '../cluster/stability.ts'
 import { findTroubledServices, findTroubledSlots } from '../cluster/troubled.ts'
 import { MAX_REPORT_DELAY_MS } from '../life/node-times.ts'
 import type { Task } from '../snapshot/task.ts'
-import { JUST_FAILED_MS, LOOP_LATEST_MS, LOOP_WITHIN_MS } from './check-failures.ts'
 import {
   type CheckResult,
   type DiagnosisContext,
@@ -47,7 +47,8 @@ export function checkEngineRestarts({ services, nodeById, snapshot }: Cluster): 
   return [...groupRestarts(services)].flatMap(([nodeId, restarts]): readonly CheckResult[] => {
     const [node, [latest = []]] = [nodeById.get(nodeId), restarts]
     const [since = 0, ...earlier] = restarts.map(([{ task }]) => task.stateAt)
-    const times = now - since < LOOP_LATEST_MS ? 1 + earlier.filter(at => now - at < LOOP_WITHIN_MS).length : 1
+    const times =
+      now - since < CRASH_LOOP.latestMs ? 1 + earlier.filter(at => now - at < CRASH_LOOP.withinMs).length : 1
     const slots = latest.filter(isJustReplaced).map(({ slot }) => slot)
     const starting = slots.filter(isStartingNormally).length
     const isLasting = starting > 0 || times >= MIN_OUTAGES

@@ -5,10 +5,10 @@ import {
   type MaintainedNode,
   type Maintenance,
   proposeMaintenance,
-  STEADY_MS,
 } from '../../../source/operations/maintenance/maintenance.ts'
 import { decideNextAction, holdAfterFailure } from '../../../source/operations/maintenance/next-action.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
+import { STEADY_MS } from '../../../source/swarm/cluster/stability.ts'
 import { apiManager, apiService, apiTask, apiTasks, NOW, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 import {
@@ -69,7 +69,7 @@ describe('the next action of a maintenance', () => {
     ],
     [
       'activates the node after that',
-      { step: 'returning', before: 'active', steadySince: NOW - STEADY_MS },
+      { step: 'returning', before: 'active', steadySince: NOW - STEADY_MS.node },
       withW1(drained, { tasks: moved }),
       'w1 activating',
     ],

@@ -1,13 +1,13 @@
 import { formatList } from '../../../basics/name-lists.ts'
 import { findCommandServices } from '../../../operations/commands/follow-services.ts'
 import type { Consequence } from '../../../operations/consequences/consequence.ts'
-import { WATCH_MS } from '../../../operations/progress/finished-services.ts'
 import { CATCH_UP_MS } from '../../../operations/progress/review-failure.ts'
 import { SWARM, warning } from '../../../operations/risks/risk.ts'
 import type { RollBack } from '../../../operations/roll-back.ts'
 import { type EndedRotation, type PreparedWayBack, prepareWayBack } from '../../../operations/secrets/way-back.ts'
 import { createSequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { STEADY_MS } from '../../../swarm/cluster/stability.ts'
 import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
 import type { Action } from '../../state/action.ts'
 import { type Step, stay } from '../../state/effect.ts'
@@ -74,7 +74,7 @@ function findRotationUndo(state: State): PreparedWayBack | null {
 /** The key still undoes such a rotation, but leaves the bar to other keys. */
 function isRotationSettled(state: State): boolean {
   const last = findLastRotation(state)
-  return last !== undefined && !last.isStopped && state.now - last.endedAt > WATCH_MS
+  return last !== undefined && !last.isStopped && state.now - last.endedAt > STEADY_MS.sequence
 }
 
 function explainNothingToRevert({ swarm: { operations, reading } }: State): string | null {

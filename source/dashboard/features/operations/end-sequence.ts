@@ -1,9 +1,10 @@
 import { textWidth } from '../../../basics/cells.ts'
-import { type FinishedService, findNewFailure, WATCH_MS } from '../../../operations/progress/finished-services.ts'
+import { type FinishedService, findNewFailure } from '../../../operations/progress/finished-services.ts'
 import { hasOldVersion } from '../../../operations/secrets/replace-versions.ts'
 import { prepareWayBack } from '../../../operations/secrets/way-back.ts'
 import type { Reminder, Sequence, SequenceStop, WayBack } from '../../../operations/sequence.ts'
 import type { SequenceResult } from '../../../recording/entry.ts'
+import { STEADY_MS } from '../../../swarm/cluster/stability.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, notifyNotDone } from '../../state/change-state.ts'
 import { keyHint } from '../../state/key-hints.ts'
@@ -57,7 +58,7 @@ function watchSequence(state: State, running: RunningSequence): State {
     wayBack,
     operations: { length: operationCount },
   } = running.sequence
-  const until = reading.cluster.snapshot.takenAt + WATCH_MS
+  const until = reading.cluster.snapshot.takenAt + STEADY_MS.sequence
   const watched = { title, operationCount, finished, until, ...(wayBack !== undefined && { wayBack }) }
   return withOperations(state, { watched: [...operations.watched, watched] })
 }

@@ -1,6 +1,6 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise } from '../../../basics/text.ts'
-import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { listDataRecoverySteps } from '../../../operations/remedies/remedies-for-service.ts'
@@ -14,8 +14,9 @@ import {
 } from '../../../swarm/cluster/down-reason.ts'
 import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { explainMissingData, findMissingData } from '../../../swarm/cluster/local-data.ts'
-import { hasCrashed, KEEPS_RUNNING_LABEL, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
+import { KEEPS_RUNNING_LABEL, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { findCurrentTask, findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
+import { isRecentCrash } from '../../../swarm/cluster/stability.ts'
 import { checkExtraTasks } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
@@ -201,11 +202,8 @@ function newTaskFacts(context: SlotContext): readonly Fact[] {
   ]
 }
 
-/** After a recent failure, a running task may be between two crashes of a crash loop. */
 const hasFailedRecently = ({ service, tasks, now }: SlotContext): boolean =>
-  tasks.some(({ task }) => hasCrashed(task, service.kind) && now - task.stateAt < RECENT_FAILURE_MS)
-
-const RECENT_FAILURE_MS = 5 * MINUTE_MS
+  tasks.some(({ task }) => isRecentCrash(task, service.kind, now))
 
 /** Short for failures: the facts below give the error, the count and the node. */
 function formatDownReason(reason: DownReason, nodeName: (id: string) => string, now: number): string {

@@ -1,0 +1,201 @@
+/*
+ * Decides whether tasks keep crashing, and when something counts as steady.
+ */
+import { type IsBefore, memoize, memoizeLast } from '../../basics/memoize.ts'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
+import { hasFailed, hasFailedToStart } from '../life/outcome.ts'
+import { isJob, type Service } from '../snapshot/service.ts'
+import type { Task } from '../snapshot/task.ts'
+import type { Cluster, ClusterService, Slot } from './cluster.ts'
+import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from './failure-series.ts'
+import { hasCrashed, hasEndedUnexpectedly, type ServiceKind } from './service-kind.ts'
+import { describeTaskEnd } from './task-end.ts'
+import { findTroubledSlots } from './troubled.ts'
+
+/** A crash loop raises an alert, so it needs the most evidence. */
+export const CRASH_LOOP = {
+  failures: 3,
+  withinMs: 15 * MINUTE_MS,
+  /** The greatest age of the latest failure. */
+  latestMs: 5 * MINUTE_MS,
+  /** A running slot has left its loop this long after the latest failure, or earlier. */
+  maxProofMs: 2 * MINUTE_MS,
+} as const
+
+/** A maintenance needs less, because it would wait in vain for a slot whose loop has only begun. */
+const LOOP_IN_MAINTENANCE = { failures: 2, withinMs: 2 * MINUTE_MS } as const
+
+/** A plan needs less, because a simulated failure repeats. A task that has run for `proofMs` has left an earlier loop. */
+export const LOOP_IN_PLAN = { failures: 2, proofMs: MINUTE_MS } as const
+
+/** A failure stays on the screen for this time. Without it, a crash loop would flicker until its third failure. */
+export const JUST_FAILED_MS = 30 * SECOND_MS
+
+/** How long a state must last before it counts as steady. */
+export const STEADY_MS = {
+  /** Running tasks, as in the docker CLI. */
+  tasks: 5 * SECOND_MS,
+  /** A node that has returned. It waits longer, because a second loss would move its tasks again. */
+  node: 15 * SECOND_MS,
+  /** The services of a finished sequence. Programs may fail late, and this time delays nothing. */
+  sequence: 2 * MINUTE_MS,
+} as const
+
+/** The limits for the run that proves a recovery from crashes. */
+export const PROOF = {
+  /** Withdraws the failure of an operation. It is short, because the user is waiting. */
+  operation: { minMs: 30 * SECOND_MS, maxMs: 10 * MINUTE_MS },
+  /** Ends the warnings that protect a rollback. A task that fails after `maxMs` does not fail because of its version. */
+  version: { minMs: 5 * MINUTE_MS, maxMs: HOUR_MS },
+} as const
+
+/** Counts down `neededMs` for a state that holds now. `since`: the earlier result, or `null` if the state is new. */
+export function countDownSteady(since: number | null, now: number, neededMs: number): SteadyTime {
+  // The earlier time is in the future if the clock was set back.
+  const steadySince = Math.min(since ?? now, now)
+  return { steadySince, leftMs: steadySince + neededMs - now }
+}
+
+/** The state is steady once `leftMs` is 0 or less. */
+export type SteadyTime = { readonly steadySince: number; readonly leftMs: number }
+
+/** How long a task must run after these crashes: much longer than they did, because a loop has runs too. */
+export function findProofMs(crashed: readonly Task[], purpose: keyof typeof PROOF): number {
+  const { minMs, maxMs } = PROOF[purpose]
+  const longestMs = crashed.reduce((ms, task) => Math.max(ms, lifetimeOf(task)), 0)
+  return Math.min(maxMs, Math.max(minMs, 2 * longestMs))
+}
+
+/** From the creation of an ended task to its end. */
+export const lifetimeOf = ({ stateAt, createdAt }: Task): number => stateAt - createdAt
+
+/** The latest failure comes first. */
+export type FailingSlot = { readonly slot: Slot; readonly failures: readonly [Task, ...Task[]] }
+
+/** The slots in a crash loop, including those that run at the moment. */
+export const findCrashLoops = (
+  entry: ClusterService,
+  historyLimit: number,
+  isBefore: IsBefore,
+): readonly FailingSlot[] => findLooping(listFailingSlots(entry), createRules(entry, historyLimit, isBefore))
+
+export function isInCrashLoop(entry: ClusterService, slot: Slot, { snapshot }: Cluster): boolean {
+  const failing = failureFinderOf(entry.service, entry.kind)(slot)
+  const rules = createRules(entry, snapshot.swarm.historyLimit, at => snapshot.takenAt < at)
+  return failing !== null && findLooping([failing], rules).length > 0
+}
+
+/** The slots that run after failures. Failures that were no loop count only for a moment. */
+export function findRecoveredSlots(
+  entry: ClusterService,
+  historyLimit: number,
+  isBefore: IsBefore,
+): readonly FailingSlot[] {
+  const rules = createRules(entry, historyLimit, isBefore)
+  return findRecentlyFailing(listFailingSlots(entry), rules).filter(
+    ({ slot, failures }) =>
+      slot.isRunning && (failures.length >= rules.minFailures || isBefore(failures[0].stateAt + JUST_FAILED_MS)),
+  )
+}
+
+/** The slots that had a failure a moment ago, whether they run again or not. */
+export const findJustFailedSlots = (entry: ClusterService, now: number): readonly Slot[] =>
+  listFailingSlots(entry).flatMap(({ slot, failures }) => (now - failures[0].stateAt < JUST_FAILED_MS ? [slot] : []))
+
+/** Whether the task has crashed so recently that a crash loop may have begun with it. */
+export const isRecentCrash = (task: Task, kind: ServiceKind, now: number): boolean =>
+  hasCrashed(task, kind) && now - task.stateAt < CRASH_LOOP.latestMs
+
+/** Whether a maintenance must expect that a running slot fails again. */
+export function isLikelyToFailAgain({ isRunning, tasks }: Slot, now: number): boolean {
+  const { failures, withinMs } = LOOP_IN_MAINTENANCE
+  return isRunning && tasks.filter(task => hasFailed(task) && now - task.stateAt < withinMs).length >= failures
+}
+
+/** `minFailures`: enough for a crash loop. */
+type Rules = { readonly isBefore: IsBefore; readonly minFailures: number }
+
+/** Does not depend on the clock, so it is cached. */
+const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[] =>
+  findTroubledSlots(entry)
+    .map(failureFinderOf(entry.service, entry.kind))
+    .filter(failing => failing !== null),
+)
+
+const failureFinderOf = memoizeLast((service: Service, kind: ServiceKind) =>
+  memoize((slot: Slot): FailingSlot | null => {
+    const { liveTask, tasks } = slot
+    if (liveTask === null || slot.idleReason !== null) return null
+    const series = findFailureSeries(tasks, { service, kind })
+    if (series[0] !== tasks.find(task => hasEndedUnexpectedly(task, kind))) return null
+    return toFailingSlot(slot, slot.isRunning ? series.filter(task => !hasRecycledItself(task, service)) : series)
+  }),
+)
+
+function toFailingSlot(slot: Slot, [latest, ...earlier]: readonly Task[]): FailingSlot | null {
+  return latest === undefined ? null : { slot, failures: [latest, ...earlier] }
+}
+
+function findLooping(all: readonly FailingSlot[], rules: Rules): readonly FailingSlot[] {
+  // A shortcut for the many slots with old failures, which `isLooping` would reject too.
+  const unproven = all.filter(
+    ({ slot, failures }) => !slot.isRunning || rules.isBefore(failures[0].stateAt + CRASH_LOOP.maxProofMs),
+  )
+  return findRecentlyFailing(unproven, rules).filter(failing => isLooping(failing, rules))
+}
+
+const findRecentlyFailing = (all: readonly FailingSlot[], rules: Rules): readonly FailingSlot[] =>
+  all.map(failing => keepRecentFailures(failing, rules)).filter(failing => failing !== null)
+
+const createRules = ({ service }: ClusterService, historyLimit: number, isBefore: IsBefore): Rules => ({
+  isBefore,
+  minFailures: countLoopFailures(service, historyLimit),
+})
+
+/** Two failures are enough if they fill the history beside the current task. */
+const countLoopFailures = (service: Service, historyLimit: number): number =>
+  countKeptTasks(service, historyLimit) > CRASH_LOOP.failures ? CRASH_LOOP.failures : 2
+
+/** Source: moby/swarmkit manager/orchestrator/taskreaper/task_reaper.go (tick) */
+function countKeptTasks(service: Service, historyLimit: number): number {
+  const { maxAttempts } = service.settings.restart
+  const limit = maxAttempts > 0 ? maxAttempts + 1 : historyLimit
+  return isJob(service) || limit < 0 ? Number.POSITIVE_INFINITY : limit
+}
+
+/** While a slot is not running, failures with one cause are a crash loop even if they are far apart. */
+function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rules): FailingSlot | null {
+  const { slot, failures } = failing
+  const { downReason } = slot
+  const [latest] = failures
+  // The last millisecond of the span counts.
+  const isWithin = (spanMs: number, since: number) => isBefore(since + spanMs + 1)
+  if (
+    downReason?.kind === 'failing' &&
+    downReason.times >= minFailures &&
+    isWithin(downReason.times * MAX_SERIES_BREAK_MS, downReason.since)
+  ) {
+    return toFailingSlot(slot, selectLatestCause(failures, 'whole history'))
+  }
+  if (!isWithin(CRASH_LOOP.latestMs, latest.stateAt)) return null
+  const isRecent = ({ stateAt }: Task) => isWithin(CRASH_LOOP.withinMs, stateAt)
+  return failures.every(isRecent) ? failing : toFailingSlot(slot, failures.filter(isRecent))
+}
+
+/** Many workers exit with 0 after some minutes, to be restarted with fresh memory. */
+const hasRecycledItself = (task: Task, service: Service): boolean =>
+  task.state === 'complete' &&
+  lifetimeOf(task) >= MIN_WORK_MS + service.settings.restart.delayMs &&
+  describeTaskEnd(task, service).isProbablyUnhealthy !== true
+
+const MIN_WORK_MS = MINUTE_MS
+
+/** A slot can run between two failures. Its loop is over when the task has clearly outlived the last ones. */
+function isLooping({ slot, failures }: FailingSlot, { isBefore, minFailures }: Rules): boolean {
+  if (failures.length < minFailures) return false
+  if (!slot.isRunning) return slot.downReason?.kind === 'failing'
+  const last = failures.slice(0, 2)
+  if (last.every(task => hasFailedToStart(task))) return false
+  const lifetimeMs = Math.max(...last.map(lifetimeOf))
+  return isBefore(failures[0].stateAt + Math.min(CRASH_LOOP.maxProofMs, Math.max(JUST_FAILED_MS, 1.5 * lifetimeMs)))
+}
