@@ -5,6 +5,7 @@ import { formatCount } from '../basics/text.ts'
 import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
+import { isUnlikelyToRun } from '../swarm/cluster/down-reason.ts'
 import type { SteadyTime } from '../swarm/cluster/stability.ts'
 import { formatTaskName } from '../swarm/snapshot/task.ts'
 import type { SpecChange } from './changes/calls.ts'
@@ -29,7 +30,7 @@ import {
   running,
   type WatchedOperation,
 } from './progress/progress.ts'
-import { describeSlot, formatSlotState, hasEnded, isUnlikelyToRun } from './progress/slot-state.ts'
+import { describeSlot, formatSlotState, hasEnded } from './progress/slot-state.ts'
 import { danger, note, type Risk, warning } from './risks/risk.ts'
 import { formatPresentValues, parseCount } from './values/typed-value.ts'
 

@@ -1,7 +1,16 @@
 import { formatList, formatNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
+import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import { isServiceBroken } from '../swarm/cluster/stability.ts'
 import type { SecretKind } from '../swarm/rules/secret-rules.ts'
-import { formatOperationKind, OPERATIONS, type Operation, type OperationKind, type OperationOf } from './operation.ts'
+import {
+  formatOperationKind,
+  OPERATIONS,
+  type Operation,
+  type OperationKind,
+  type OperationOf,
+  updatesService,
+} from './operation.ts'
 import { formatResultDetail, type ResultDetail } from './progress/result-detail.ts'
 
 /** Operations that are done one after another, each when the previous one has converged. */
@@ -13,7 +22,7 @@ export type Sequence = {
   readonly undo: readonly Operation[]
   /** Offered to the user when a rotation has ended. */
   readonly wayBack?: WayBack
-  /** The IDs of failing services that the sequence must repair. Other services that fail at its start do not stop it. */
+  /** The IDs of failing services that the sequence must repair. They stop it if they fail again. */
   readonly repairs?: readonly string[]
   /** The IDs of the services that an interrupted run has finished. They are watched like those of this run. */
   readonly finishedEarlier?: readonly string[]
@@ -88,6 +97,21 @@ export const createSequence = (operations: readonly [Operation, ...Operation[]])
   operations,
   undo: [],
 })
+
+/** The services that are broken before the sequence. They stop it only if they lose tasks. */
+export function listExcusedServices(
+  { operations, finishedEarlier = [], repairs = [] }: Sequence,
+  cluster: Cluster,
+): readonly ClusterService[] {
+  return [...finishedEarlier, ...operations.flatMap(operation => findUpdatedServiceId(operation) ?? [])]
+    .filter(id => !repairs.includes(id))
+    .flatMap(id => cluster.serviceById.get(id) ?? [])
+    .filter(entry => isServiceBroken(entry, cluster))
+}
+
+/** `null` unless the operation is an update of a single service. */
+export const findUpdatedServiceId = (operation: Operation | undefined): string | null =>
+  operation !== undefined && 'serviceId' in operation && updatesService(operation) ? operation.serviceId : null
 
 /** The reason why a sequence stopped before its end. `name`: the node or service of the last operation. */
 export type SequenceStop =

@@ -45,6 +45,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/features/nodes/read-nodes',
     'dashboard/features/nodes/usage',
     'dashboard/features/operations/finished-services',
+    'dashboard/features/operations/first-failure',
     'dashboard/features/operations/question-inventory',
     'dashboard/features/operations/services-that-end',
     'dashboard/features/operations/short-question',

@@ -197,11 +197,13 @@ export type RunningSequence = {
   readonly phase: 'going-on' | 'stopping'
   /** Why the next operation cannot be sent yet; `null` if it can. */
   readonly waitReason: string | null
-  /** The IDs of the services that failed at the start. Their failures do not stop the sequence. */
+  /** The cluster when the last operation was sent; `null` before the first one. */
+  readonly clusterBefore: Cluster | null
+  /** The IDs of the services that were broken at the start. They stop the sequence only if they lose tasks. */
   readonly failedBefore: readonly string[]
   /** The services of the operations that have ended. */
   readonly finished: readonly FinishedService[]
-  /** The IDs of the services among `failedBefore` whose operation has failed, in this run or in an interrupted one. */
+  /** The IDs of the finished services whose operation has failed, in this run or in an interrupted one. */
   readonly stillFailing: readonly string[]
 }
 

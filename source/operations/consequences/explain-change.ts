@@ -13,8 +13,8 @@ import {
 } from '../operation.ts'
 import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { explainGracefulSequence } from '../questions/graceful-drain.ts'
-import { danger, isRisk, listSubjects, type Risk } from '../risks/risk.ts'
-import { areCounted, type Sequence } from '../sequence.ts'
+import { danger, isRisk, listSubjects, type Risk, warning } from '../risks/risk.ts'
+import { areCounted, listExcusedServices, type Sequence } from '../sequence.ts'
 import { explainJobRestart, explainLostRollback } from './any-update.ts'
 import { type Consequence, describe, remark, toStepLine } from './consequence.ts'
 import { type EngineRestart, explainEngineRestart } from './engine-restart.ts'
@@ -32,7 +32,9 @@ export const explainChange = memoizePair((change: Change, cluster: Cluster): rea
   return [
     ...explainDataEffects(operations, cluster),
     ...explainNewerManager(operations, cluster),
-    ...(change.kind === 'sequence' ? consequencesOfSequence(change, cluster) : consequencesOf(change, cluster)),
+    ...(change.kind === 'sequence'
+      ? [...explainExcused(change, cluster), ...consequencesOfSequence(change, cluster)]
+      : consequencesOf(change, cluster)),
   ]
 })
 
@@ -79,6 +81,17 @@ function consequencesOfSequence({ operations, title }: Sequence, cluster: Cluste
       ? [(isTitleCounted ? toStepLine : remark)(max => `In this order: ${formatList(names, max)}`)]
       : []),
   ]
+}
+
+function explainExcused(sequence: Sequence, cluster: Cluster): readonly Risk[] {
+  const entries = listExcusedServices(sequence, cluster)
+  if (entries.length === 0) return []
+  const names = entries.map(({ service }) => service.name)
+  const clause =
+    names.length === 1
+      ? 'fails: it stops the rest only if it loses tasks'
+      : 'fail: they stop the rest only if they lose tasks'
+  return [warning('failed-before', entries, max => `${formatList(names, max)} already ${clause}`)]
 }
 
 /** A stack stands for several services, so its lines of the short question stay. Equal ones come first, and only once. */

@@ -1,13 +1,14 @@
 import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
+import { isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
 import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import type { ResultDetail } from './result-detail.ts'
-import { describeSlot, formatSlotState, hasEnded, isUnlikelyToRun } from './slot-state.ts'
+import { describeSlot, formatSlotState, hasEnded } from './slot-state.ts'
 
 /**
  * A drain has converged when only tasks of jobs and next runs of timers are left on the node, and every slot that ran

@@ -1,5 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
+import { isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
 import { findPendingCause } from '../../swarm/cluster/pending-tasks.ts'
 import { isAlwaysServer } from '../../swarm/cluster/service-kind.ts'
@@ -12,7 +13,7 @@ import type { Task } from '../../swarm/snapshot/task.ts'
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import { formatReplaced } from './result-detail.ts'
-import { describeSlot, formatSlotState, isUnlikelyToRun } from './slot-state.ts'
+import { describeSlot, formatSlotState } from './slot-state.ts'
 
 /** The update to follow. */
 type RequestedUpdate = {

@@ -96,6 +96,11 @@ export const RESULT_DETAILS = {
     ({ slot, ...progress }) => `the swarm did not resume it (${formatReplaced(progress, slot)}): use a force update`,
   ),
   'task-failed': detail({ slot: 'slot-state' }, ({ slot }) => formatSlotState(slot)),
+  'fewer-tasks': detail(
+    { running: 'count', before: 'count' },
+    ({ running, before }) =>
+      `${formatCount(running, 'task')} ${running === 1 ? 'keeps' : 'keep'} running, ${before} did before`,
+  ),
   'update-stopped': detail(
     { service: 'service', stop: 'update-stop' },
     ({ service, stop }) => `Swarm stopped the update of ${service}: ${formatUpdateStop(stop)}`,

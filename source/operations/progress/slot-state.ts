@@ -21,11 +21,5 @@ export function formatSlotState({ slot, reason, node, at, cause }: SlotState): s
   return `${slot} ${line.charAt(0).toLowerCase()}${line.slice(1)}`
 }
 
-/** Whether the slot will probably not run by itself. */
-export function isUnlikelyToRun({ downReason }: Slot): boolean {
-  if (downReason?.kind === 'pending') return downReason.error !== ''
-  return downReason?.kind === 'failing' || downReason?.kind === 'ended' || downReason?.kind === 'no-task'
-}
-
 /** Whether Swarm does not restart the task. */
 export const hasEnded = ({ downReason }: Slot): boolean => downReason?.kind === 'ended'

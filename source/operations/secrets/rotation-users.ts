@@ -1,12 +1,10 @@
-import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { isServiceBroken } from '../../swarm/cluster/stability.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
+import { isServiceFailing, isUntried } from '../../swarm/cluster/versions.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
-import type { Task } from '../../swarm/snapshot/task.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'
-import { isServiceFailing } from '../progress/finished-services.ts'
 import type { VersionChange } from '../progress/recorded-fields.ts'
 import type { WayBack } from '../sequence.ts'
 import { findOtherHalves } from './certificates.ts'
@@ -118,7 +116,7 @@ function describeUser(entry: ClusterService, rotation: Rotation, context: UserCo
   const undo = earlier?.wayBack.operations.find(({ serviceId }) => serviceId === service.id)
   const inherited = undo === undefined ? [] : listOpenChanges(undo, entry).filter(({ to }) => to !== '')
   const previous = listPreviousVersions(service, uses)
-  const isSuspect = undo !== undefined || (previous.length > 0 && isUntried(entry, cluster))
+  const isSuspect = undo !== undefined || (previous.length > 0 && (resumesUpdate(entry) || isUntried(entry, cluster)))
   const failsSince = findStartOfFailure(entry, isSuspect, context)
   const origins = inherited.length === 0 && (hasAll || failsSince === 'rotation') ? previous : inherited
   const findOrigin = (name: string): string | undefined => origins.find(({ from }) => from === name)?.to
@@ -157,15 +155,6 @@ function findStartOfFailure(
   isSuspect: boolean,
   { cluster, failedBefore }: UserContext,
 ): User['failsSince'] {
-  if (!isServiceFailing(entry, cluster)) return null
-  return isSuspect && !failedBefore.has(entry.service.id) ? 'rotation' : 'before'
-}
-
-/** Whether no task of the last update has run for long. After an hour, Swarm may have deleted the tasks that have. */
-function isUntried(entry: ClusterService, { snapshot: { takenAt } }: Cluster): boolean {
-  if (resumesUpdate(entry)) return true
-  const since = entry.service.update?.startedAt ?? 0
-  const hasWorked = ({ state, createdAt, stateAt }: Task): boolean =>
-    createdAt >= since && (state === 'running' ? takenAt : stateAt) - createdAt > STEADY_MS.sequence
-  return takenAt - since < HOUR_MS && !entry.slots.some(({ tasks }) => tasks.some(hasWorked))
+  if (isSuspect && !failedBefore.has(entry.service.id) && isServiceFailing(entry, cluster)) return 'rotation'
+  return isServiceBroken(entry, cluster) ? 'before' : null
 }

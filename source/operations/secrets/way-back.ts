@@ -1,7 +1,7 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { isServiceFailing } from '../../swarm/cluster/versions.ts'
 import { type Consequence, effect, toStepLine } from '../consequences/consequence.ts'
-import { isServiceFailing } from '../progress/finished-services.ts'
 import type { VersionChange } from '../progress/recorded-fields.ts'
 import { warning } from '../risks/risk.ts'
 import type { Sequence, WayBack } from '../sequence.ts'

@@ -83,6 +83,12 @@ export function isStartingNormally({ downReason }: Slot): boolean {
   return downReason?.kind === 'under-way' || downReason?.kind === 'waiting-to-start' || downReason?.kind === 'stopping'
 }
 
+/** Whether the slot will probably not run by itself. */
+export function isUnlikelyToRun({ downReason }: Slot): boolean {
+  if (downReason?.kind === 'pending') return downReason.error !== ''
+  return downReason?.kind === 'failing' || downReason?.kind === 'ended' || downReason?.kind === 'no-task'
+}
+
 /** A task that stays in one startup state for longer is slow. */
 export const SLOW_STARTUP_MS = 30_000
 

@@ -4,9 +4,12 @@
 import { type IsBefore, memoize, memoizeLast } from '../../basics/memoize.ts'
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import { hasFailed, hasFailedToStart } from '../life/outcome.ts'
+import { measureSeenRuntime } from '../life/task-life.ts'
+import { isTerminal } from '../rules/task-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, Slot } from './cluster.ts'
+import { isUnlikelyToRun, SLOW_STARTUP_MS } from './down-reason.ts'
 import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from './failure-series.ts'
 import { hasCrashed, hasEndedUnexpectedly, type ServiceKind } from './service-kind.ts'
 import { describeTaskEnd } from './task-end.ts'
@@ -110,6 +113,50 @@ export const isRecentCrash = (task: Task, kind: ServiceKind, now: number): boole
 export function isLikelyToFailAgain({ isRunning, tasks }: Slot, now: number): boolean {
   const { failures, withinMs } = LOOP_IN_MAINTENANCE
   return isRunning && tasks.filter(task => hasFailed(task) && now - task.stateAt < withinMs).length >= failures
+}
+
+/** Whether the service is in a crash loop, or below its target for more than one restart of a task that has worked. */
+export function isServiceBroken(entry: ClusterService, cluster: Cluster): boolean {
+  const isRestarting = (slot: Slot): boolean =>
+    slot.downReason?.kind === 'failing' && slot.downReason.times === 1 && isWorking(slot, entry, cluster)
+  return entry.slots.some(slot => isInCrashLoop(entry, slot, cluster) || (isUnlikelyToRun(slot) && !isRestarting(slot)))
+}
+
+/** The slots that run, without the chance of the moment: a restart counts, and a run of a second does not. */
+export const listWorkingSlots = (entry: ClusterService, cluster: Cluster): readonly Slot[] =>
+  entry.kind === 'server' ? entry.slots.filter(slot => isWorking(slot, entry, cluster)) : []
+
+/** Whether a slot runs or starts without a recent crash before it, as after a drain or with a slow pull. */
+export function isLikelyToWork(slot: Slot, { kind }: ClusterService, now: number): boolean {
+  const last = slot.tasks.find(({ state }) => isTerminal(state))
+  const followsCrash = last !== undefined && isRecentCrash(last, kind, now)
+  return slot.liveTask !== null && !isUnlikelyToRun(slot) && !followsCrash
+}
+
+/** The longest usual time from the end of a task until its successor is steady. */
+export function estimateRestartMs({ settings: { restart, healthCheck } }: Service): number {
+  const firstCheckMs = healthCheck === null ? 0 : healthCheck.startPeriodMs + healthCheck.intervalMs
+  return restart.delayMs + SLOW_STARTUP_MS + firstCheckMs + STEADY_MS.tasks
+}
+
+/** Whether the slot has a steady task, or has just lost one and restarts the same version. */
+function isWorking(
+  { runningTasks, liveTask, tasks }: Slot,
+  { service }: ClusterService,
+  { snapshot: { takenAt } }: Cluster,
+): boolean {
+  if (runningTasks.some(({ stateAt }) => takenAt - stateAt >= STEADY_MS.tasks)) return true
+  const last = tasks.find(({ state }) => isTerminal(state))
+  if (last === undefined || last.template.version !== liveTask?.template.version) return false
+  return takenAt - last.stateAt < estimateRestartMs(service) && hasRunSteadily(last, service)
+}
+
+/** For a task that was never seen alive, the lifetime must leave time for the restart delay and the start. */
+function hasRunSteadily(task: Task, { settings }: Service): boolean {
+  const { earlier } = task.sighting
+  if (earlier !== null)
+    return earlier.state === 'running' && (measureSeenRuntime(task) ?? lifetimeOf(task)) >= STEADY_MS.tasks
+  return !hasFailedToStart(task) && lifetimeOf(task) >= settings.restart.delayMs + 2 * STEADY_MS.tasks
 }
 
 /** `minFailures`: enough for a crash loop. */

@@ -1,8 +1,9 @@
+import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { ClusterService } from './cluster.ts'
+import type { Cluster, ClusterService } from './cluster.ts'
 import { hasEndedUnexpectedly } from './service-kind.ts'
-import { findProofMs, lifetimeOf, PROOF } from './stability.ts'
+import { findProofMs, isServiceBroken, lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
 import { haveSameTasks, readPreviousVersion } from './task-version.ts'
 import { findUpdateFailures, findUpdateSlots, hasUnfinishedUpdate } from './update-progress.ts'
 
@@ -39,6 +40,22 @@ export function isUpdateFailing(entry: ClusterService, now: number): boolean {
   const failures = tasks.filter(task => hasEndedUnexpectedly(task, entry.kind))
   const hasCompleted = entry.kind !== 'server' && tasks.some(({ state }) => state === 'complete')
   return failures.length > 0 && !hasCompleted && !tasks.some(task => isProven(task, failures, now))
+}
+
+/** Whether the service is broken, or has a version that is in doubt: its update is paused, or is new and has had a crash. */
+export function isServiceFailing(entry: ClusterService, cluster: Cluster): boolean {
+  const { takenAt } = cluster.snapshot
+  const paused = judgePausedUpdate(entry, takenAt)
+  if (paused !== null && paused !== 'done') return true
+  return isServiceBroken(entry, cluster) || (isUpdateFailing(entry, takenAt) && isUntried(entry, cluster))
+}
+
+/** Whether no task of the last update has run for long. After an hour, Swarm may have deleted the tasks that have. */
+export function isUntried(entry: ClusterService, { snapshot: { takenAt } }: Cluster): boolean {
+  const since = entry.service.update?.startedAt ?? 0
+  const hasRunLong = ({ state, createdAt, stateAt }: Task): boolean =>
+    createdAt >= since && (state === 'running' ? takenAt : stateAt) - createdAt > STEADY_MS.sequence
+  return takenAt - since < HOUR_MS && !entry.slots.some(({ tasks }) => tasks.some(hasRunLong))
 }
 
 /**

@@ -1,5 +1,9 @@
 import { textWidth } from '../../../basics/cells.ts'
-import { type FinishedService, findNewFailure } from '../../../operations/progress/finished-services.ts'
+import {
+  type FinishedService,
+  findNewFailure,
+  findStepFailure,
+} from '../../../operations/progress/finished-services.ts'
 import { hasOldVersion } from '../../../operations/secrets/replace-versions.ts'
 import { prepareWayBack } from '../../../operations/secrets/way-back.ts'
 import type { Reminder, Sequence, SequenceStop, WayBack } from '../../../operations/sequence.ts'
@@ -17,8 +21,12 @@ export function reportDone(state: State, running: RunningSequence): State {
   const { sequence, finished, stillFailing } = running
   const { title, wayBack, reminder } = sequence
   const leftOut = wayBack === undefined ? [] : listLeftOut(state, running)
+  const cluster = state.swarm.reading?.cluster
   const failing = finished
-    .filter(service => stillFailing.includes(service.id) || findLateFailure(state, [service]) !== null)
+    .filter(
+      service =>
+        stillFailing.includes(service.id) || (cluster !== undefined && findNewFailure(service, cluster) !== null),
+    )
     .map(({ name }) => name)
   const result: SequenceResult = {
     kind: 'converged',
@@ -50,7 +58,7 @@ function listLeftOut({ swarm: { reading } }: State, { sequence, stillFailing }: 
 
 function watchSequence(state: State, running: RunningSequence): State {
   const { reading, operations } = state.swarm
-  const finished = listWatchedServices(running)
+  const { finished } = running
   if (reading === null || finished.length === 0) return state
   // The operations are not kept: they have the content of new secrets.
   const {
@@ -63,18 +71,14 @@ function watchSequence(state: State, running: RunningSequence): State {
   return withOperations(state, { watched: [...operations.watched, watched] })
 }
 
-export const listWatchedServices = ({ finished, failedBefore }: RunningSequence): readonly FinishedService[] =>
-  finished.filter(({ id }) => !failedBefore.includes(id))
-
-/** The first of these services with a task that has failed since its operation ended. `until`: by the swarm's clock. */
+/** The first of these services that fails since its step. `until`: by the swarm's clock. */
 export function findLateFailure(
-  state: State,
+  { swarm: { reading } }: State,
   finished: readonly FinishedService[],
   until?: number,
 ): SequenceStop | null {
-  const cluster = state.swarm.reading?.cluster
   for (const service of finished) {
-    const detail = cluster === undefined ? null : findNewFailure(service, cluster, until)
+    const detail = reading === null ? null : findStepFailure(service, reading.cluster, until)
     if (detail !== null) return { kind: 'failed', name: service.name, detail }
   }
   return null

@@ -11,10 +11,12 @@ import {
   targetKeyOf,
   withoutSecrets,
 } from '../../../operations/operation.ts'
-import type { WatchedOperation } from '../../../operations/progress/progress.ts'
+import { findUnplacedTask } from '../../../operations/progress/finished-services.ts'
+import type { Progress, WatchedOperation } from '../../../operations/progress/progress.ts'
 import type { ResultDetail } from '../../../operations/progress/result-detail.ts'
 import { startReview } from '../../../operations/progress/review-failure.ts'
 import { findRunningTask } from '../../../operations/restart-task.ts'
+import { findUpdatedServiceId } from '../../../operations/sequence.ts'
 import type { OperationResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
@@ -156,7 +158,7 @@ export function followOperations(state: State): State {
 function followRunning(state: State, running: RunningOperation): State {
   if (state.swarm.reading === null) return state
   const watch = watchOperation(running, state.swarm.reading.cluster, state.now)
-  const progress = followOperation(running.operation, watch)
+  const progress = findBlockedStep(state, running, watch) ?? followOperation(running.operation, watch)
   if (progress.kind === 'running') return replaceRunning(state, { ...running, progress })
   const { detail } = progress
   if (progress.kind === 'converged')
@@ -166,6 +168,19 @@ function followRunning(state: State, running: RunningOperation): State {
   if (review === null) return ended
   const reviewed = [...ended.swarm.operations.reviewed, { failed: running, review }]
   return withOperations(ended, { reviewed: reviewed.slice(-MAX_REVIEWED) })
+}
+
+/** Ends the step of a service that was broken before if its update waits for a node. Its sequence would never go on. */
+function findBlockedStep(
+  state: State,
+  { operation, sequenceId }: RunningOperation,
+  { after, version }: WatchedOperation,
+): Progress | null {
+  const sequence = state.swarm.operations.sequences.find(({ id }) => id === sequenceId)
+  const entry = after.serviceById.get(findUpdatedServiceId(operation) ?? '')
+  if (entry === undefined || !sequence?.failedBefore.includes(entry.service.id)) return null
+  const detail = entry.service.version > version ? findUnplacedTask(entry, after) : null
+  return detail === null ? null : { kind: 'failed', detail }
 }
 
 /** Each reviewed operation keeps an old reading in memory. */

@@ -1,18 +1,24 @@
 import { guardOperation } from '../../../operations/guard-operation.ts'
-import { isAlreadyDone, type Operation, updatesService, withoutSecrets } from '../../../operations/operation.ts'
-import { isServiceFailing, toFinishedService } from '../../../operations/progress/finished-services.ts'
+import { isAlreadyDone, type Operation, withoutSecrets } from '../../../operations/operation.ts'
+import { checkKeptTasks, toFinishedService } from '../../../operations/progress/finished-services.ts'
 import { isFailureOfTasks } from '../../../operations/progress/review-failure.ts'
 import { explainNewerManager } from '../../../operations/questions/api-version-consequences.ts'
-import type { Sequence, SequenceStop } from '../../../operations/sequence.ts'
+import {
+  findUpdatedServiceId,
+  listExcusedServices,
+  type Sequence,
+  type SequenceStop,
+} from '../../../operations/sequence.ts'
 import type { OperationResult } from '../../../recording/entry.ts'
-import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { compareEngineVersions } from '../../../swarm/cluster/engine-versions.ts'
+import { isServiceFailing } from '../../../swarm/cluster/versions.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { RunningSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { readForDecision } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
-import { dropWayBack, findLateFailure, listWatchedServices, reportDone, reportStop } from './end-sequence.ts'
+import { dropWayBack, findLateFailure, reportDone, reportStop } from './end-sequence.ts'
 import { findReasonToWait, sendOperation, withOperations } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
@@ -40,16 +46,17 @@ export function advanceSequences(state: State): Step {
 function advanceSequence(state: State, id: number): Step {
   const running = state.swarm.operations.sequences.find(candidate => candidate.id === id)
   if (running === undefined) return stay(state)
-  const { operationResult } = running
+  const { operationResult, clusterBefore } = running
   if (operationResult === null) return running.operationId === null ? startNextOperation(state, running) : stay(state)
-  const entry = findUpdatedService(state, running.sequence.operations[running.operationIndex])
-  const failsAsBefore =
-    operationResult.kind === 'failed' &&
-    isFailureOfTasks(operationResult.detail) &&
-    running.failedBefore.includes(entry?.service.id ?? '')
+  const serviceId = findUpdatedServiceId(running.sequence.operations[running.operationIndex]) ?? ''
+  const wasBroken = running.failedBefore.includes(serviceId)
+  const failsAsBefore = wasBroken && operationResult.kind === 'failed' && isFailureOfTasks(operationResult.detail)
   if (operationResult.kind !== 'converged' && !failsAsBefore)
     return abortSequence(state, running, findStopReason(running, operationResult))
-  const finished = entry === undefined ? [] : [toFinishedService(entry)]
+  const after = state.swarm.reading?.cluster
+  const entry = after?.serviceById.get(serviceId)
+  const finished =
+    after && entry ? [toFinishedService(entry, { before: clusterBefore ?? after, after, wasBroken })] : []
   return startNextOperation(state, {
     ...running,
     operationIndex: running.operationIndex + 1,
@@ -60,27 +67,22 @@ function advanceSequence(state: State, id: number): Step {
   })
 }
 
-function findUpdatedService(
-  { swarm: { reading } }: State,
-  operation: Operation | undefined,
-): ClusterService | undefined {
-  if (operation === undefined || !('serviceId' in operation) || !updatesService(operation)) return undefined
-  return reading?.cluster.serviceById.get(operation.serviceId)
-}
-
 /**
  * Checks the finished services and the guards on a full reading before each operation, because the swarm may have
  * changed since the sequence started.
  */
 function startNextOperation(state: State, running: RunningSequence): Step {
   const { sequence, operationIndex } = running
-  const failure = findLateFailure(state, listWatchedServices(running))
+  const failure = findLateFailure(state, running.finished)
   if (failure !== null) return abortSequence(state, running, failure)
   const operation = sequence.operations[operationIndex]
   const readFirst = (): Step => readForDecision(updateSequence(state, running))
+  const awaitedTasks = explainAwaitedTasks(state, running)
+  if (running.phase === 'stopping' && (operation !== undefined || awaitedTasks !== null))
+    return abortSequence(state, running, { kind: 'requested' })
+  if (awaitedTasks !== null) return stay(updateSequence(state, { ...running, waitReason: awaitedTasks }))
   if (operation === undefined)
     return isFullReadingAwaited(state) ? readFirst() : stay(reportDone(removeSequence(state, running), running))
-  if (running.phase === 'stopping') return abortSequence(state, running, { kind: 'requested' })
   const waitReason = findReasonToWait(state, operation)
   if (waitReason !== null || state.swarm.reading === null)
     return stay(updateSequence(state, { ...running, waitReason }))
@@ -92,8 +94,13 @@ function startNextOperation(state: State, running: RunningSequence): Step {
     guardOperation(operation, cluster, { isReadOnly: state.settings.isReadOnly }) ??
     explainOlderManager(running, operation, cluster)
   return reason === null
-    ? sendNextOperation(state, running, operation)
+    ? sendNextOperation(state, { ...running, clusterBefore: cluster }, operation)
     : abortSequence(state, running, { kind: 'impossible', operation: withoutSecrets(operation), text: reason })
+}
+
+function explainAwaitedTasks({ swarm: { reading } }: State, { finished }: RunningSequence): string | null {
+  const open = finished.find(service => reading !== null && checkKeptTasks(service, reading.cluster).kind === 'open')
+  return open === undefined ? null : `checking that ${open.name} keeps its tasks`
 }
 
 /** The user confirmed the sequence on a newer manager, so the question did not warn of lost settings. */
@@ -136,9 +143,6 @@ const removeSequence = (state: State, { id }: RunningSequence): State =>
 
 function addSequence(state: State, sequence: Sequence): State {
   const id = state.swarm.operations.lastId + 1
-  const earlier =
-    sequence.finishedEarlier?.flatMap(one => state.swarm.reading?.cluster.serviceById.get(one) ?? []) ?? []
-  const updated = sequence.operations.flatMap(operation => findUpdatedService(state, operation) ?? [])
   const running: RunningSequence = {
     id,
     sequence,
@@ -149,17 +153,26 @@ function addSequence(state: State, sequence: Sequence): State {
     operationResult: null,
     phase: 'going-on',
     waitReason: null,
-    failedBefore: listFailing(state, [...earlier, ...updated]).filter(failing => !sequence.repairs?.includes(failing)),
-    finished: earlier.map(toFinishedService),
-    stillFailing: listFailing(state, earlier),
+    clusterBefore: null,
+    ...sortServices(sequence, state.swarm.reading?.cluster),
   }
   return withOperations(state, { lastId: id, sequences: [...state.swarm.operations.sequences, running] })
 }
 
-function listFailing({ swarm: { reading } }: State, entries: readonly ClusterService[]): readonly string[] {
-  return entries.flatMap(entry =>
-    reading !== null && isServiceFailing(entry, reading.cluster) ? entry.service.id : [],
-  )
+function sortServices(
+  sequence: Sequence,
+  cluster: Cluster | undefined,
+): Pick<RunningSequence, 'failedBefore' | 'finished' | 'stillFailing'> {
+  if (cluster === undefined) return { failedBefore: [], finished: [], stillFailing: [] }
+  const excused = listExcusedServices(sequence, cluster)
+  const earlier = sequence.finishedEarlier?.flatMap(id => cluster.serviceById.get(id) ?? []) ?? []
+  return {
+    failedBefore: excused.map(({ service }) => service.id),
+    finished: earlier.map(entry =>
+      toFinishedService(entry, { before: cluster, after: cluster, wasBroken: excused.includes(entry) }),
+    ),
+    stillFailing: earlier.filter(entry => isServiceFailing(entry, cluster)).map(({ service }) => service.id),
+  }
 }
 
 function updateSequence(state: State, running: RunningSequence): State {

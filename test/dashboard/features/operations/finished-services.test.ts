@@ -95,3 +95,31 @@ test('a service that has recovered from a crash stops the sequence if it fails a
   assert.ok(session.sent.length < 3)
   assert.match(results(), /stopped after/)
 })
+
+describe('a service that lacked room before', () => {
+  const run = () =>
+    runSequence('force-update', swarm => {
+      swarm.changeNode('node5', { Availability: 'drain' })
+      swarm.changeService('api', () =>
+        serviceSpec('api', { image: 'api:1', replicas: 6, maxReplicasPerNode: 1, update: { Parallelism: 0 } }),
+      )
+      swarm.pass(60_000)
+    })
+
+  test('turns the result into a failure if it loses tasks soon afterwards', () => {
+    const { swarm, session, results } = run()
+    session.pass(30)
+    swarm.changeNode('node4', { Availability: 'drain' })
+    session.pass(60)
+    assert.match(results(), /failed after its last step: api: 3 tasks keep running, 4 did before$/)
+  })
+
+  test('leaves the result if one of its tasks only moves', () => {
+    const { swarm, session, results } = run()
+    session.pass(30)
+    swarm.changeNode('node5', { Availability: 'active' })
+    swarm.changeNode('node4', { Availability: 'drain' })
+    session.pass(60)
+    assert.match(results(), /^[^\n]*: done in .*; api still fails$/)
+  })
+})
