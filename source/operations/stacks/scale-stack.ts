@@ -31,15 +31,20 @@ export const SCALES_STACK = {
     }
   },
   command: ({ scaled }: StackScale, cluster: Cluster): readonly string[] =>
-    scaled.map(({ serviceId, replicas, labels }) =>
-      formatServiceCommand(
-        ['update', '--detach', '--replicas', String(replicas), ...formatLabelOptions(labels)],
-        serviceId,
+    scaled.map(one => {
+      const scale = changesReplicas(one, cluster) ? ['--replicas', String(one.replicas)] : []
+      return formatServiceCommand(
+        ['update', '--detach', ...scale, ...formatLabelOptions(one.labels)],
+        one.serviceId,
         cluster,
-      ),
-    ),
+      )
+    }),
   replaces: 'service',
 } as const
+
+/** A start changes only the labels of a service that already runs. */
+export const changesReplicas = ({ serviceId, replicas }: ScaledService, cluster: Cluster): boolean =>
+  cluster.serviceById.get(serviceId)?.desired !== replicas
 
 export const listScaledEntries = ({ scaled }: StackScale, cluster: Cluster): readonly ClusterService[] =>
   scaled.flatMap(({ serviceId }) => cluster.serviceById.get(serviceId) ?? [])

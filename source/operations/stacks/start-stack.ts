@@ -13,12 +13,15 @@ import {
 } from '../../swarm/cluster/stacks.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import type { SpecChange } from '../changes/calls.ts'
+import { areLabelsSet, changeLabels } from '../changes/labels.ts'
 import { RUNS_COMMAND } from '../commands/follow-services.ts'
+import { explainLostRollback, resumesUpdate } from '../consequences/any-update.ts'
 import { type Consequence, info, remark, toStepLine } from '../consequences/consequence.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
-import type { ScaledService } from '../progress/recorded-fields.ts'
+import type { LabelChange, ScaledService } from '../progress/recorded-fields.ts'
 import {
+  changesReplicas,
   explainLeftAlone,
   followUnscaled,
   listScaledEntries,
@@ -28,14 +31,15 @@ import {
   updateScaledServices,
 } from './scale-stack.ts'
 
-/** Restores the replicas of the stopped services that are still at 0, and removes the labels of the stop. */
+/** Restores the replicas of the stopped services that are still at 0, and removes the labels of the stop from all that then run. */
 export type StartStack = { readonly kind: 'start-stack' } & StackScale
 
 export function createStackStart(stack: string, cluster: Cluster): StartStack {
-  const scaled = listStackServices(stack, cluster).flatMap(({ service }): readonly ScaledService[] => {
-    const replicas = readKeptReplicas(service.labels)
-    if (replicas === null || !isScaledToZero(service)) return []
-    const unset = [REPLICAS_LABEL, DATA_NODES_LABEL].filter(label => Object.hasOwn(service.labels, label))
+  const scaled = listStackServices(stack, cluster).flatMap((entry): readonly ScaledService[] => {
+    const { service, desired } = entry
+    const replicas = isScaledToZero(service) ? readKeptReplicas(service.labels) : desired
+    const unset = listStopLabels(entry)
+    if (replicas === null || unset.length === 0 || findReasonToKeepLabels(entry) !== null) return []
     return [{ serviceId: service.id, name: service.name, replicas, labels: { set: {}, unset } }]
   })
   return { kind: 'start-stack', stack, name: stack, scaled }
@@ -52,7 +56,22 @@ export const startStack: OperationDefinition<StartStack> = {
 }
 
 const startService = ({ replicas, labels }: ScaledService, spec: ApiServiceSpec): SpecChange =>
-  spec.Mode?.Replicated?.Replicas === 0 ? scaleWithLabels(spec, replicas, labels) : { isUnchanged: true }
+  spec.Mode?.Replicated?.Replicas === 0 ? scaleWithLabels(spec, replicas, labels) : removeLabels(spec, labels)
+
+/** An update without a change would overwrite the previous spec. */
+const removeLabels = (spec: ApiServiceSpec, labels: LabelChange): SpecChange =>
+  areLabelsSet(labels, spec.Labels ?? {})
+    ? { isUnchanged: true }
+    : { body: { ...spec, Labels: changeLabels(labels, spec.Labels) } }
+
+const listStopLabels = ({ service }: ClusterService): readonly string[] =>
+  [REPLICAS_LABEL, DATA_NODES_LABEL].filter(label => Object.hasOwn(service.labels, label))
+
+/** Any update replaces tasks of these services, even if it only removes a label. */
+function findReasonToKeepLabels(entry: ClusterService): string | null {
+  if (entry.kind === 'job') return 'job'
+  return resumesUpdate(entry) && !isScaledToZero(entry.service) ? 'paused update' : null
+}
 
 const lacksNumber = ({ service, kind }: ClusterService): boolean =>
   kind !== 'cron' && isScaledToZero(service) && readKeptReplicas(service.labels) === null
@@ -64,28 +83,42 @@ function explainNothingToStart({ stack, name }: StartStack, cluster: Cluster): s
     : `${service.name} has no number in the label ${REPLICAS_LABEL}: use :scale`
 }
 
+const listStarted = ({ scaled }: StartStack, cluster: Cluster): readonly ScaledService[] =>
+  scaled.filter(one => changesReplicas(one, cluster))
+
 function explainStart(operation: StartStack, cluster: Cluster): readonly Consequence[] {
-  const { stack, scaled } = operation
-  const numbers = scaled.map(({ name, replicas }) => `${dropStackName(name, stack)} ${replicas}`)
+  const shorten = (name: string): string => dropStackName(name, operation.stack)
+  const numbers = listStarted(operation, cluster).map(({ name, replicas }) => `${shorten(name)} ${replicas}`)
+  const running = listScaledEntries(operation, cluster).filter(({ service }) => !isScaledToZero(service))
+  const names = running.map(({ service }) => shorten(service.name))
+  const others = [
+    ...explainLeftAlone(operation, cluster, findReasonToLeave),
+    ...(names.length === 0
+      ? []
+      : [toStepLine(max => `Only removes the labels of the stop from ${formatList(names, max)}`)]),
+    ...running.flatMap(entry => explainLostRollback(entry, cluster)),
+  ]
+  if (numbers.length === 0) return others
   return [
     toStepLine(max => `Replicas: ${formatList(numbers, max)}`),
-    ...explainLeftAlone(operation, cluster, findReasonToLeave),
-    info(`Scales up ${formatCount(scaled.length, 'service')}`),
+    ...others,
+    info(`Scales up ${formatCount(numbers.length, 'service')}`),
     remark('Afterwards, the rollback of a service stops it again'),
   ]
 }
 
 function findReasonToLeave(entry: ClusterService): string {
   if (lacksNumber(entry)) return 'no stored number'
-  const { service, desired } = entry
-  return readKeptReplicas(service.labels) === null || isScaledToZero(service) ? '' : `already at ${desired}`
+  if (listStopLabels(entry).length === 0 || isScaledToZero(entry.service)) return ''
+  const reason = findReasonToKeepLabels(entry)
+  return reason === null ? `already at ${entry.desired}` : `${reason}, so it keeps the labels of the stop`
 }
 
 function followStart(operation: StartStack, watch: WatchedOperation): Progress {
   const entries = listScaledEntries(operation, watch.after)
   const unscaled = entries.filter(({ service }) => isScaledToZero(service))
   const [withoutData] = entries.flatMap(entry => findStartWithoutData(entry, watch) ?? [])
-  const services = operation.scaled.map(({ name }) => name)
+  const services = listStarted(operation, watch.before).map(({ name }) => name)
   return followUnscaled(unscaled, watch) ?? withoutData ?? RUNS_COMMAND.follow({ services }, watch)
 }
 

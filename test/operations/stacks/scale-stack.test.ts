@@ -7,8 +7,10 @@ import { createStackStart } from '../../../source/operations/stacks/start-stack.
 import { createStackStop } from '../../../source/operations/stacks/stop-stack.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { carryOut, findService } from '../../helpers/operations/carry-out.ts'
+import { withContainer } from '../../helpers/operations/command-plans.ts'
 import { readQuestion } from '../../helpers/operations/read-question.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { setImageBehaviour } from '../../helpers/simulator/ending-services.ts'
 import { readInFull } from '../../helpers/simulator/simulated-reader.ts'
 
 function createShop() {
@@ -84,14 +86,50 @@ test('a stop stores the number that the engine has at that moment', () => {
   assert.deepEqual(read('shop_api'), [0, '7'])
 })
 
-test('a start changes only services that are still at 0', () => {
+test('a start scales only services that are still at 0', () => {
   const { swarm, stop, start, read, scale, ask } = createShop()
   carryOut(swarm, stop())
   const earlier = start()
   scale('shop_api', 1)
   assert.match(ask(start()), /Replicas: web 2\nLeft alone: api \(already at 1\) and off \(no stored number\)/)
   carryOut(swarm, earlier)
-  assert.deepEqual([...read('shop_api'), ...read('shop_web')], [1, '3', 2, undefined])
+  assert.deepEqual([...read('shop_api'), ...read('shop_web')], [1, undefined, 2, undefined])
+})
+
+for (const scaled of [['shop_api'], ['shop_api', 'shop_web']])
+  test(`a start removes the labels of ${scaled} after a scale, and restarts no task`, () => {
+    const { swarm, stop, start, read, scale, guard, cluster } = createShop()
+    carryOut(swarm, stop())
+    for (const name of scaled) scale(name, 1)
+    swarm.changeService('shop_api', spec => ({ ...spec, Labels: { ...spec.Labels, 'swarmtop.data-nodes': 'node1' } }))
+    swarm.pass(30_000)
+    const tasks = swarm.tasks('shop_api')
+    assert.equal(guard(start()), null)
+    assert.equal(
+      listDockerCommands(start(), cluster())[0],
+      'docker service update --detach --label-rm swarmtop.replicas --label-rm swarmtop.data-nodes shop_api',
+    )
+    carryOut(swarm, start())
+    swarm.pass(30_000)
+    assert.deepEqual(swarm.tasks('shop_api'), tasks)
+    assert.doesNotMatch(JSON.stringify(swarm.services().map(({ Spec }) => Spec)), /swarmtop\.(replicas|data-nodes)/)
+    for (const create of [stop, start]) carryOut(swarm, create())
+    assert.deepEqual(read('shop_api'), [1, undefined])
+  })
+
+test('a start does not resume a paused update to remove a label, and says so', () => {
+  const { swarm, stop, start, scale, ask } = createShop()
+  carryOut(swarm, stop())
+  scale('shop_api', 2)
+  swarm.pass(30_000)
+  setImageBehaviour(swarm, 'bad:1', { isMissing: true })
+  swarm.changeService('shop_api', withContainer({ Image: 'bad:1' }))
+  swarm.pass(30_000)
+  assert.match(ask(start()), /api \(paused update, so it keeps the labels of the stop\)/)
+  assert.deepEqual(
+    carryOut(swarm, start()).bodies.map(({ Name }) => Name),
+    ['shop_web'],
+  )
 })
 
 test('a label that is no number starts nothing', () => {
