@@ -7,7 +7,7 @@ const WORST_KINDS = [
   /** The machine does not have the address that its manager advertises. */
   'lost-address',
   'removal',
-  /** A private key matches none of the certificates that go with it. */
+  /** A private key matches the first certificate of no file that goes with it. */
   'wrong-key',
   /** No task of the service runs afterwards. */
   'stays-down',
@@ -37,6 +37,8 @@ const WORST_KINDS = [
   'failing',
   /** A task uses more than its new memory limit. */
   'out-of-memory',
+  /** A file is not the certificate or the key that the name of its secret promises. */
+  'wrong-file',
   /** A certificate or its key is replaced alone. */
   'half-a-pair',
   /** A database keeps its old password. */

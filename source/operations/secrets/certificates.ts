@@ -1,11 +1,11 @@
-import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
-import { memoize } from '../../basics/memoize.ts'
+import type { X509Certificate } from 'node:crypto'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import type { FileReference } from '../../swarm/snapshot/service.ts'
 import { type Consequence, toStepLine } from '../consequences/consequence.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
+import { identifyDer, readPem } from './certificate-formats.ts'
 import type { SecretContent } from './create-secret.ts'
 import { findVersionIn, type NewVersion, type Rotation, splitVersionName } from './secret-versions.ts'
 
@@ -19,19 +19,16 @@ export function explainCertificate(content: SecretContent): readonly Consequence
   return [{ ...toStepLine(format), recorded: `  ${NOT_RECORDED}` }]
 }
 
-/** Keys that match no certificate, certificates that have expired, and halves of a pair that go alone. */
+/** Files of the wrong kind, keys that match no certificate, expired certificates, and halves of a pair that go alone. */
 export function findCertificateRisks(rotation: Rotation, cluster: Cluster): readonly Risk[] {
-  const withCertificates = rotation.filter(({ content }) => readPem(content).certificates.length > 0)
-  const certificates = withCertificates.flatMap(({ content }) => readPem(content).certificates)
-  const names = formatList(withCertificates.map(({ versions }) => versions.named.name))
-  const risks = rotation.flatMap(({ content, versions: { named } }) => {
-    const { key, certificates: own } = readPem(content)
-    const isWrongKey = key !== null && certificates.length > 0 && !certificates.some(one => one.checkPrivateKey(key))
-    const hasExpired = own[0] !== undefined && Date.parse(own[0].validTo) < cluster.snapshot.takenAt
+  const risks = rotation.flatMap(part => {
+    const { named } = part.versions
+    const [first] = readPem(part.content).certificates
+    const hasExpired = first !== undefined && Date.parse(first.validTo) < cluster.snapshot.takenAt
+    const wrongFile = describeWrongFile(part, rotation)
     return [
-      ...(isWrongKey
-        ? [danger('wrong-key', named, `The key in ${named.name} doesn't match the certificate in ${names}`)]
-        : []),
+      ...explainWrongKey(part, rotation),
+      ...(wrongFile === null ? [] : [warning('wrong-file', named, `${named.name} gets ${wrongFile}`)]),
       ...(hasExpired ? [warning('expired', named, `The certificate for ${named.name} has expired`)] : []),
     ]
   })
@@ -47,6 +44,39 @@ export function findCertificateRisks(rotation: Rotation, cluster: Cluster): read
     ),
   ]
 }
+
+/** A server takes the first certificate of a file as its own, and the others as its chain. */
+function explainWrongKey({ content, versions: { named } }: NewVersion, rotation: Rotation): readonly Risk[] {
+  const { key } = readPem(content)
+  const chains = rotation
+    .map(part => ({ name: part.versions.named.name, chain: readPem(part.content).certificates }))
+    .filter(({ chain }) => chain.length > 0)
+  if (key === null || chains.length === 0 || chains.some(({ chain }) => chain[0]?.checkPrivateKey(key))) return []
+  const unordered = chains.find(({ chain }) => chain.some(one => one.checkPrivateKey(key)))
+  const text =
+    unordered === undefined
+      ? `The key in ${named.name} doesn't match the certificate in ${formatList(chains.map(({ name }) => name))}`
+      : `The chain in ${unordered.name} must begin with the certificate for the key in ${named.name}`
+  return [danger('wrong-key', named, text)]
+}
+
+/** The kind of the file, if the name of its secret promises another one. Otherwise `null`. */
+function describeWrongFile({ content, versions: { named } }: NewVersion, rotation: Rotation): string | null {
+  const isPair =
+    rotation.filter(({ versions }) => findPairName(versions.named.name) === findPairName(named.name)).length > 1
+  const half = guessHalf(named.name, isPair)
+  const { certificates, hasKey, isKeyEncrypted, hasRequest } = readPem(content)
+  if (half === null || OTHER_FORMAT.test(named.name)) return null
+  if (certificates.length > 0) return half === 'key' && !hasKey ? 'a certificate, not a key' : null
+  if (hasKey && half === 'certificate') return 'a private key, not a certificate'
+  if (hasKey) return isKeyEncrypted ? 'an encrypted key: the program needs its passphrase' : null
+  if (hasRequest) return `a signing request, not a ${half}`
+  const der = identifyDer(content)
+  return der === null ? null : `a ${der} in DER format: most programs need PEM`
+}
+
+/** The name says that the file is no usual half in PEM. */
+const OTHER_FORMAT = /(?<![a-z])(?:der|csr|request|pub|public)(?![a-z])|pub(?:lic)?key|key[._-]?store/i
 
 /** `name`: a secret of the service that is not rotated, and looks like the key or the certificate for `rotated`. */
 type OtherHalf = {
@@ -72,7 +102,7 @@ export function findOtherHalves(rotation: Rotation, { services }: Cluster): read
     if (half === null || rotated === undefined) return []
     const others = [...service.secrets, ...(half === 'certificate' ? service.configs : [])].filter(
       other =>
-        guessHalf(other, rotated) === half &&
+        guessOtherHalf(other, rotated) === half &&
         !parts.some(({ versions }) => versions.all.some(({ id }) => id === other.id)),
     )
     const other = others.find(({ name }) => findPairName(name) === findPairName(rotated)) ?? others[0]
@@ -87,50 +117,24 @@ function findMissingHalf(parts: readonly NewVersion[]): Half | null {
   return hasCertificate ? 'key' : 'certificate'
 }
 
-function guessHalf({ name, target }: FileReference, rotated: string): Half | null {
-  const names = `${name} ${target.replace(/.*\//, '')}`
-  const isPair = findPairName(name) === findPairName(rotated)
-  if (/key/i.test(names)) return isPair || !OTHER_KEY.test(names) ? 'key' : null
+const guessOtherHalf = ({ name, target }: FileReference, rotated: string): Half | null =>
+  guessHalf(`${name} ${target.replace(/.*\//, '')}`, findPairName(name) === findPairName(rotated))
+
+/** `isPair`: the other half has a matching name, as `api.crt` has for `api.key`. */
+function guessHalf(names: string, isPair: boolean): Half | null {
+  if (/key/i.test(names.replace(PRODUCTS_WITH_KEY, '')))
+    return isPair || TLS_KEY.test(names) || !OTHER_KEY.test(names) ? 'key' : null
   return /crt|cert|fullchain/i.test(names) && (isPair || !AUTHORITY.test(names)) ? 'certificate' : null
 }
 
-const OTHER_KEY =
-  /(?:api|app|access|secret|jwt|ssh|licen[cs]e|encryption|signing|session|master|stripe)\w*?[._-]?key|keycloak/i
+const PRODUCTS_WITH_KEY = /keycloak|keydb|valkey/gi
+const TLS_KEY = /(?:tls|ssl|cert)[._-]?key/i
+const OTHER_KEY = /(?:api|app|access|secret|jwt|ssh|licen[cs]e|encryption|signing|session|master|stripe)\w*?[._-]?key/i
 const AUTHORITY = /(?<![a-z])(?:root)?ca(?![a-z])|cacert/i
 
 /** `site` for `site_crt_v2` and `site.key`. */
 const findPairName = (name: string): string =>
   splitVersionName(name).stem.replace(/certificate|cert|crt|fullchain|priv(?:ate)?|key|pem|[._-]/gi, '')
-
-/** `key`: `null` if there is none, or if it is encrypted or damaged. */
-type Pem = {
-  readonly certificates: readonly X509Certificate[]
-  readonly hasKey: boolean
-  readonly key: KeyObject | null
-}
-
-const readPem = memoize(({ base64 }: SecretContent): Pem => {
-  const blocks = Buffer.from(base64, 'base64').toString('latin1').match(PEM_BLOCK) ?? []
-  const key = blocks.find(block => block.endsWith('PRIVATE KEY-----'))
-  return {
-    certificates: blocks.flatMap(
-      block => (block.endsWith(' CERTIFICATE-----') && tryTo(() => new X509Certificate(block))) || [],
-    ),
-    hasKey: key !== undefined,
-    // Without a passphrase, OpenSSL would ask for one on the terminal.
-    key: key === undefined ? null : tryTo(() => createPrivateKey({ key, passphrase: '' })),
-  }
-})
-
-const PEM_BLOCK = /-----BEGIN [A-Z ]+-----(?:(?!-----).)+-----END [A-Z ]+-----/gs
-
-function tryTo<Value>(parse: () => Value): Value | null {
-  try {
-    return parse()
-  } catch {
-    return null
-  }
-}
 
 /** Clients ignore the common name if there are alternative ones. */
 function listNames({ subjectAltName, subject }: X509Certificate): readonly string[] {

@@ -34,6 +34,16 @@ function sign(ca: Certificate, names: readonly string[]): Certificate {
   })
 }
 
+/** A signing request, and a key store in PKCS #12. */
+export function createOtherFiles({ cert, key }: Certificate): { readonly request: Buffer; readonly store: Buffer } {
+  return inDirectory(directory => {
+    writeFileSync(join(directory, 'both'), cert + key)
+    openssl(directory, 'req', '-new', '-key', 'both', '-out', 'request', '-subj', '/CN=somebody')
+    openssl(directory, 'pkcs12', '-export', '-in', 'both', '-out', 'store', '-passout', 'pass:')
+    return { request: readFileSync(join(directory, 'request')), store: readFileSync(join(directory, 'store')) }
+  })
+}
+
 function openssl(cwd: string, ...args: readonly string[]): void {
   execFileSync('openssl', args, { cwd, stdio: 'pipe' })
 }

@@ -34,6 +34,7 @@ describe('a certificate', () => {
       mixed: site.cert + other.key,
       wrong: other.key,
       encrypted,
+      reversed: authority.cert + site.cert,
     }
     for (const [name, content] of Object.entries(files)) started.write(name, content)
     return started
@@ -66,6 +67,11 @@ describe('a certificate', () => {
     ['cert ~/crt site_key ~/encrypted', []],
     ['cert ~/both', []],
     ['cert ~/crt site_key ~/wrong', ["danger The key in site_key doesn't match the certificate in cert"], 'site_key'],
+    [
+      'cert ~/reversed site_key ~/key',
+      ['danger The chain in cert must begin with the certificate for the key in site_key'],
+      'site_key',
+    ],
     ['cert ~/mixed', ["danger The key in cert doesn't match the certificate in cert"], 'cert'],
     ['cert ~/crt', ['warning site_key looks like the key for cert']],
     ['site_key ~/key', ['warning cert looks like the certificate for site_key']],
@@ -94,6 +100,12 @@ describe('a certificate', () => {
       await run('rotate cert ~/crt')
       assert.equal(readQuestion(app).includes('looks like the key'), isKey)
     })
+
+  test('that is swapped with its key has two warnings in the short confirmation', async t => {
+    const { run, screen } = start(t)
+    await run('rotate cert ~/key site_key ~/crt')
+    assert.match(screen(), /cert gets a private key, not a certificate.*site_key gets a certificate, not a key/s)
+  })
 
   test('is undone together with a key that has followed it alone', async t => {
     const { run, confirm, press, screen } = start(t)

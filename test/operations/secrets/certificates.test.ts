@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict'
+import { createPrivateKey, X509Certificate } from 'node:crypto'
+import { test } from 'node:test'
+import { findCertificateRisks } from '../../../source/operations/secrets/certificates.ts'
+import { toSecretContent } from '../../../source/operations/secrets/create-secret.ts'
+import { createAuthority, createOtherFiles } from '../../helpers/servers/certificates.ts'
+
+const authority = createAuthority()
+const { cert, key } = authority.sign('DNS:shop.example')
+const encrypt = type => createPrivateKey(key).export({ type, format: 'pem', cipher: 'aes-128-cbc', passphrase: 'x' })
+const FILES = {
+  cert,
+  key,
+  ...createOtherFiles({ cert, key }),
+  both: key + cert,
+  bundle: authority.cert + cert,
+  locked: encrypt('pkcs8'),
+  lockedOld: encrypt('sec1'),
+  lockedWindows: `\ufeff${encrypt('sec1').replaceAll('\n', '\r\n')}`,
+  derCert: new X509Certificate(cert).raw,
+  derKey: createPrivateKey(key).export({ type: 'pkcs8', format: 'der' }),
+  derKeyOld: createPrivateKey(key).export({ type: 'sec1', format: 'der' }),
+  token: '0123456789abcdef',
+}
+
+for (const [files, ...expected] of [
+  ['cert=cert key=key'],
+  ['cert=key key=cert', 'cert gets a private key, not a certificate', 'key gets a certificate, not a key'],
+  ['cert=bundle key=key', 'The chain in cert must begin with the certificate for the key in key'],
+  ['site.crt_v2=request', 'site.crt_v2 gets a signing request, not a certificate'],
+  ['privkey.pem=request', 'privkey.pem gets a signing request, not a key'],
+  ...['locked', 'lockedOld', 'lockedWindows'].map(file => [
+    `key=${file}`,
+    'key gets an encrypted key: the program needs its passphrase',
+  ]),
+  ['api.crt=cert api.key=locked', 'api.key gets an encrypted key: the program needs its passphrase'],
+  ['api_tls_key=cert', 'api_tls_key gets a certificate, not a key'],
+  ['keycloak_cert=key', 'keycloak_cert gets a private key, not a certificate'],
+  ['cert=derCert', 'cert gets a certificate in DER format: most programs need PEM'],
+  ['key=derKey', 'key gets a private key in DER format: most programs need PEM'],
+  ['key=derKeyOld', 'key gets a private key in DER format: most programs need PEM'],
+  ['ca_cert=bundle cert=cert key=key'],
+  ['trusted_certs=bundle root_ca.crt=derCert'],
+  ['cert=both key=both'],
+  ['keystore=store key=store cert=store key_store=cert'],
+  ['api_key=token key=token ssh_key=locked jwt_key=derKey public_key=cert'],
+  ['cert_key=key valkey_cert=cert valkey_tls=cert'],
+  ['cert.der=derCert cert_request=request'],
+])
+  test(`${files}: ${expected[0] ?? 'no warning'}`, () => {
+    const rotation = files.split(' ').map(pair => {
+      const [name, file] = pair.split('=')
+      return { content: toSecretContent(FILES[file]), versions: { named: { id: name, name } } }
+    })
+    const risks = findCertificateRisks(rotation, { services: [], snapshot: { takenAt: 0 } })
+    assert.deepEqual(
+      risks.map(({ text }) => text),
+      expected,
+    )
+  })
