@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { acceptRisks } from '../../../source/operations/maintenance/accepted-risks.ts'
 import { applyMaintenanceCommand } from '../../../source/operations/maintenance/apply-command.ts'
+import { checkQuorumWithoutNode } from '../../../source/operations/maintenance/check-node.ts'
 import { changeMaintainedNode, proposeMaintenance } from '../../../source/operations/maintenance/maintenance.ts'
 import { decideNextAction } from '../../../source/operations/maintenance/next-action.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
@@ -54,6 +56,16 @@ describe('the checks', () => {
       formatNextAction(changeMaintainedNode(maintenance, nodeIdOf('m1'), { step: 'checks' }), cluster),
       'held m1 is the only node, so it is not drained. While it is off, all services are down [quorum]',
     )
+  })
+
+  test('ask again if the only manager becomes the only node that is up', () => {
+    const withWorker = state =>
+      clusterOf({ nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', state })] })
+    const cluster = withWorker('ready')
+    const { risks } = checkQuorumWithoutNode(cluster.nodeById.get(nodeIdOf('m1')), cluster)
+    const accepted = acceptRisks(createMaintenance(['m1'], { step: 'checks' }), risks)
+    assert.equal(formatNextAction(accepted, cluster), 'm1 draining')
+    assert.match(formatNextAction(accepted, withWorker('down')), /^held m1 is the only node that is up/)
   })
 
   test('ask about the connected node if there is no other host', () => {

@@ -67,6 +67,16 @@ describe('the image of a task that leaves its node', () => {
     assert.deepEqual(judge(drainMoves(past), past, { registry, nodes: new Map() }), ['warning local-image'])
   })
 
+  for (const [node, expected] of [
+    ['w1', /^app probably stays down/],
+    ['w2', /^app probably stays below target/],
+  ])
+    test(`a drain of w1 leaves ${node === 'w1' ? 'no' : 'a'} task if the second replica is on ${node}`, () => {
+      const two = swarmWith([{ ...app, replicas: 2 }], [apiTask({ service: 'app', slot: 2, node, image: 'app:0' })])
+      const [risk] = findInventoryRisks(drainMoves(two), two, { registry, nodes: nodesWith({ m1: [], w2: [] }) })
+      assert.match(risk.text, expected)
+    })
+
   test('one line names all suspected services', () => {
     const two = swarmWith([app, { name: 'blog', image: 'blog:1' }])
     const inventory = { registry: registryWith('unpullable', 'app:1', 'blog:1'), nodes: new Map() }

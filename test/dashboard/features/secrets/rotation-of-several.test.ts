@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { carryOut } from '../../../helpers/operations/carry-out.ts'
 import { setImageBehaviour } from '../../../helpers/simulator/ending-services.ts'
 import { addSecret, startSecretSession, swarmWithSecrets } from './secret-session.ts'
 
@@ -101,6 +102,35 @@ test('a service gets nothing if someone replaces one of its files first', async 
   assert.deepEqual(files(), [NEW, 'cert site.conf', OLD])
   await run('operations')
   assert.match(screen(), /web no longer uses key/)
+})
+
+test('a service gets nothing if someone replaces one of its files after the last reading', async t => {
+  const { run, app, swarm, files } = start(t)
+  await run(ROTATE)
+  const { operations } = app.state.swarm.operations.question.question.action
+  for (const creation of operations.slice(0, 3)) carryOut(swarm, creation)
+  swarm.changeService('api', spec => {
+    spec.TaskTemplate.ContainerSpec.Secrets.pop()
+    return spec
+  })
+  assert.match(carryOut(swarm, operations[3]).refusal, /someone else has just changed/)
+  assert.deepEqual(files(), ['cert site.conf', OLD, OLD])
+})
+
+test('Z also returns a service that only the earlier rotation has reached', async t => {
+  const { run, confirm, press, files, swarm, session } = start(t, addSecret(swarmWithSecrets(), 'key', ['web']))
+  const before = files()
+  setImageBehaviour(swarm, 'web:1', CRASH)
+  await run('rotate cert ~/new.pem')
+  confirm()
+  session.pass(3)
+  setImageBehaviour(swarm, 'web:1', {})
+  await run('rotate key ~/new.key')
+  confirm()
+  assert.equal(files()[0], 'cert_v2 site.conf')
+  await press('Z')
+  confirm()
+  assert.deepEqual(files(), before)
 })
 
 test('a file with the same content stays, also on the way back', async t => {
