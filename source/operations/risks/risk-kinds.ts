@@ -7,7 +7,7 @@ const WORST_KINDS = [
   /** The machine does not have the address that its manager advertises. */
   'lost-address',
   'removal',
-  /** A private key matches the first certificate of no file that goes with it. */
+  /** A private key does not match the server's certificate. */
   'wrong-key',
   /** No task of the service runs afterwards. */
   'stays-down',

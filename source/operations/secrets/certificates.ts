@@ -75,8 +75,8 @@ function describeWrongFile({ content, versions: { named } }: NewVersion, rotatio
   return der === null ? null : `a ${der} in DER format: most programs need PEM`
 }
 
-/** The name says that the file is no usual half in PEM. */
-const OTHER_FORMAT = /(?<![a-z])(?:der|csr|request|pub|public)(?![a-z])|pub(?:lic)?key|key[._-]?store/i
+/** Names that ask for another format, or for a public key. */
+const OTHER_FORMAT = /(?<![a-z])(?:der|csr|request)(?![a-z])|pub(?:lic)?[._-]?key|key[._-]?(?:store|pub)/i
 
 /** `name`: a secret of the service that is not rotated, and looks like the key or the certificate for `rotated`. */
 type OtherHalf = {
@@ -120,15 +120,17 @@ function findMissingHalf(parts: readonly NewVersion[]): Half | null {
 const guessOtherHalf = ({ name, target }: FileReference, rotated: string): Half | null =>
   guessHalf(`${name} ${target.replace(/.*\//, '')}`, findPairName(name) === findPairName(rotated))
 
-/** `isPair`: the other half has a matching name, as `api.crt` has for `api.key`. */
+/** The last word for a half decides. `isPair`: the other half has a matching name, as `api.crt` has for `api.key`. */
 function guessHalf(names: string, isPair: boolean): Half | null {
-  if (/key/i.test(names.replace(PRODUCTS_WITH_KEY, '')))
-    return isPair || TLS_KEY.test(names) || !OTHER_KEY.test(names) ? 'key' : null
-  return /crt|cert|fullchain/i.test(names) && (isPair || !AUTHORITY.test(names)) ? 'certificate' : null
+  const word = names.match(HALF_WORDS)?.at(-1)
+  if (word === undefined) return null
+  if (/key/i.test(word)) return isPair || TLS_KEY.test(names) || !OTHER_KEY.test(names) ? 'key' : null
+  return isPair || !AUTHORITY.test(names) ? 'certificate' : null
 }
 
-const PRODUCTS_WITH_KEY = /keycloak|keydb|valkey/gi
-const TLS_KEY = /(?:tls|ssl|cert)[._-]?key/i
+/** They must end a word, as in `privkey`, and unlike in `keycloak` or `certbot`. */
+const HALF_WORDS = /(?:(?<!val|mon|turn|pass)key|crt|(?<!con)cert(?:ificate)?|fullchain)(?:s|file|pem)?(?![a-z])/gi
+const TLS_KEY = /(?:tls|ssl|cert|server)[._-]?key|privkey/i
 const OTHER_KEY = /(?:api|app|access|secret|jwt|ssh|licen[cs]e|encryption|signing|session|master|stripe)\w*?[._-]?key/i
 const AUTHORITY = /(?<![a-z])(?:root)?ca(?![a-z])|cacert/i
 

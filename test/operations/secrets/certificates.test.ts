@@ -45,6 +45,9 @@ for (const [files, ...expected] of [
   ['keystore=store key=store cert=store key_store=cert'],
   ['api_key=token key=token ssh_key=locked jwt_key=derKey public_key=cert'],
   ['cert_key=key valkey_cert=cert valkey_tls=cert'],
+  ['keystone_cert=cert monkey_tls.crt=cert certbot_account=key concert_private=key'],
+  ['public.crt=key', 'public.crt gets a private key, not a certificate'],
+  ['myapp_server_key=cert', 'myapp_server_key gets a certificate, not a key'],
   ['cert.der=derCert cert_request=request'],
 ])
   test(`${files}: ${expected[0] ?? 'no warning'}`, () => {
