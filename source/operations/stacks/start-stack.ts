@@ -31,7 +31,7 @@ import {
   updateScaledServices,
 } from './scale-stack.ts'
 
-/** Restores the replicas of the stopped services that are still at 0, and removes the labels of the stop from all that then run. */
+/** Restores the replicas of the stopped services that are still at 0, and removes the labels of the stop also from those that run. */
 export type StartStack = { readonly kind: 'start-stack' } & StackScale
 
 export function createStackStart(stack: string, cluster: Cluster): StartStack {
@@ -91,17 +91,15 @@ function explainStart(operation: StartStack, cluster: Cluster): readonly Consequ
   const numbers = listStarted(operation, cluster).map(({ name, replicas }) => `${shorten(name)} ${replicas}`)
   const running = listScaledEntries(operation, cluster).filter(({ service }) => !isScaledToZero(service))
   const names = running.map(({ service }) => shorten(service.name))
-  const others = [
-    ...explainLeftAlone(operation, cluster, findReasonToLeave),
-    ...(names.length === 0
-      ? []
-      : [toStepLine(max => `Only removes the labels of the stop from ${formatList(names, max)}`)]),
-    ...running.flatMap(entry => explainLostRollback(entry, cluster)),
-  ]
-  if (numbers.length === 0) return others
+  const formatRemoval = (max: number): string =>
+    `Removes the labels of the stop from ${formatList(names, max)}, without a restart`
+  const risks = running.flatMap(entry => explainLostRollback(entry, cluster))
+  if (numbers.length === 0) return [...risks, toStepLine(formatRemoval)]
   return [
+    ...risks,
     toStepLine(max => `Replicas: ${formatList(numbers, max)}`),
-    ...others,
+    ...explainLeftAlone(operation, cluster, findReasonToLeave),
+    ...(names.length === 0 ? [] : [remark(formatRemoval)]),
     info(`Scales up ${formatCount(numbers.length, 'service')}`),
     remark('Afterwards, the rollback of a service stops it again'),
   ]
@@ -115,10 +113,11 @@ function findReasonToLeave(entry: ClusterService): string {
 }
 
 function followStart(operation: StartStack, watch: WatchedOperation): Progress {
-  const entries = listScaledEntries(operation, watch.after)
+  const scaled = listStarted(operation, watch.before)
+  const entries = listScaledEntries({ ...operation, scaled }, watch.after)
   const unscaled = entries.filter(({ service }) => isScaledToZero(service))
   const [withoutData] = entries.flatMap(entry => findStartWithoutData(entry, watch) ?? [])
-  const services = listStarted(operation, watch.before).map(({ name }) => name)
+  const services = scaled.map(({ name }) => name)
   return followUnscaled(unscaled, watch) ?? withoutData ?? RUNS_COMMAND.follow({ services }, watch)
 }
 
