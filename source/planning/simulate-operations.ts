@@ -109,10 +109,11 @@ function isAffected({ swarm }: SwarmCopy, operation: Operation, serviceId: strin
 
 /**
  * Returns what keeps the next operation waiting. The dashboard sees a drain or a change of a service finish only when
- * the tasks run.
+ * the tasks run. It does not wait for the update of a service that already lacks a node.
  */
 function findBlock(operation: Operation, before: UnplacedSlots, after: UnplacedSlots): PlannedBlock | null {
   if (operation.kind !== 'drain' && !('serviceId' in operation)) return null
+  if ('serviceId' in operation && [...before.values()].includes(operation.name)) return null
   const services = [...after].flatMap(([slot, service]) => (before.has(slot) ? [] : [service]))
   return services.length === 0 ? null : { operation, services: [...new Set(services)] }
 }

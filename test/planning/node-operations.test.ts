@@ -73,6 +73,19 @@ test('a task without another suitable node is pending, with the message of the s
   assert.deepEqual(formatGaps(plan), ['db 0 of 1 for good'])
 })
 
+test('the update of a service that already lacks a node does not keep the next one waiting', () => {
+  const swarm = swarmWith(
+    { managers: 1, workers: 0 },
+    { api: { replicas: 3, maxReplicasPerNode: 2 }, web: { replicas: 1 } },
+  )
+  const serviceOf = name => ({ name, serviceId: swarm.call('GET', `/services/${name}`).value.ID })
+  const plan = rehearseOn(
+    swarm,
+    ['api', 'web'].map(name => ({ kind: 'scale', replicas: 4, ...serviceOf(name) })),
+  )
+  assert.equal(plan.blocked, undefined)
+})
+
 test('a drain that leaves a task without a node keeps the next drain waiting', () => {
   const swarm = swarmWith({ managers: 1, workers: 2 }, { db: { replicas: 1, constraints: ['node.hostname==node2'] } })
   const explainDrains = (...nodes: readonly string[]) =>

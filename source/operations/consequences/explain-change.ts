@@ -13,7 +13,7 @@ import {
 } from '../operation.ts'
 import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { explainGracefulSequence } from '../questions/graceful-drain.ts'
-import { danger, isRisk, listSubjects, type Risk, warning } from '../risks/risk.ts'
+import { danger, isRisk, listSubjects, type Risk } from '../risks/risk.ts'
 import { areCounted, listExcusedServices, type Sequence } from '../sequence.ts'
 import { explainJobRestart, explainLostRollback } from './any-update.ts'
 import { type Consequence, describe, remark, toStepLine } from './consequence.ts'
@@ -83,15 +83,13 @@ function consequencesOfSequence({ operations, title }: Sequence, cluster: Cluste
   ]
 }
 
-function explainExcused(sequence: Sequence, cluster: Cluster): readonly Risk[] {
-  const entries = listExcusedServices(sequence, cluster)
-  if (entries.length === 0) return []
-  const names = entries.map(({ service }) => service.name)
+/** A step line, because warnings about the same services may fill the short question. */
+function explainExcused(sequence: Sequence, cluster: Cluster): readonly Consequence[] {
+  const names = listExcusedServices(sequence, cluster).map(({ service }) => service.name)
+  if (names.length === 0) return []
   const clause =
-    names.length === 1
-      ? 'fails: it stops the rest only if it loses tasks'
-      : 'fail: they stop the rest only if they lose tasks'
-  return [warning('failed-before', entries, max => `${formatList(names, max)} already ${clause}`)]
+    names.length === 1 ? 'fails: this goes on unless it loses tasks' : 'fail: this goes on unless they lose tasks'
+  return [toStepLine(max => `${formatList(names, max)} already ${clause}`)]
 }
 
 /** A stack stands for several services, so its lines of the short question stay. Equal ones come first, and only once. */

@@ -1,10 +1,18 @@
-import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
-import { estimateRestartMs, isLikelyToWork, listWorkingSlots } from '../../swarm/cluster/stability.ts'
+import {
+  estimateRestartMs,
+  isCrashFree,
+  isLikelyToWork,
+  listCrashingSlots,
+  listWorkingSlots,
+  STEADY_MS,
+} from '../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { describeFailedTask } from '../commands/follow-services.ts'
+import { isReadingFinal } from './follow-update.ts'
 import type { ResultDetail } from './result-detail.ts'
 
 /** A service that a sequence has changed. */
@@ -19,14 +27,17 @@ export type FinishedService = {
   readonly oldTaskIds: ReadonlySet<string>
   /** The end of the step, by the swarm's clock. */
   readonly finishedAt: number
-  /** The tasks that a service must keep if it was broken before. `null` for other services: no task may fail. */
-  readonly minTasks: number | null
+  /** Set for an excused service, which must only keep its tasks. Otherwise `null`: no task may fail. */
+  readonly tasksBefore: TaskCounts | null
 }
 
-/** `before` and `after`: the readings at both ends of the step. */
-type FinishedStep = { readonly before: Cluster; readonly after: Cluster; readonly wasBroken: boolean }
+/** `crashFree`: those of the working slots that have had no recent crash. */
+type TaskCounts = { readonly working: number; readonly crashFree: number }
 
-export function toFinishedService(entry: ClusterService, { before, after, wasBroken }: FinishedStep): FinishedService {
+/** `before` and `after`: the readings at both ends of the step. */
+type FinishedStep = { readonly before: Cluster; readonly after: Cluster; readonly isExcused: boolean }
+
+export function toFinishedService(entry: ClusterService, { before, after, isExcused }: FinishedStep): FinishedService {
   const { service, slots } = entry
   const old = before.serviceById.get(service.id) ?? entry
   const knownIds = new Set(old.slots.flatMap(({ tasks }) => tasks.map(({ id }) => id)))
@@ -38,8 +49,14 @@ export function toFinishedService(entry: ClusterService, { before, after, wasBro
     taskVersions: new Set(slots.flatMap(({ liveTask }) => liveTask?.template.version ?? [])),
     oldTaskIds: new Set(replaced.filter(task => knownIds.has(task.id) || hasFailedToStart(task)).map(({ id }) => id)),
     finishedAt: after.snapshot.takenAt,
-    minTasks: wasBroken ? listWorkingSlots(old, before).length : null,
+    tasksBefore: isExcused ? countTasks(old, before) : null,
   }
+}
+
+function countTasks(entry: ClusterService, cluster: Cluster): TaskCounts {
+  const working = listWorkingSlots(entry, cluster)
+  const crashFree = working.filter(slot => isCrashFree(slot, entry, cluster.snapshot.takenAt))
+  return { working: working.length, crashFree: crashFree.length }
 }
 
 /** The failure of a finished service that stops its sequence, or `null`. Times after `until` do not count. */
@@ -48,7 +65,7 @@ export function findStepFailure(
   cluster: Cluster,
   until = Number.POSITIVE_INFINITY,
 ): ResultDetail | null {
-  if (finished.minTasks === null) return findNewFailure(finished, cluster, until)
+  if (finished.tasksBefore === null) return findNewFailure(finished, cluster, until)
   const tasks = checkKeptTasks(finished, cluster)
   return tasks.kind === 'fewer-tasks' && cluster.snapshot.takenAt <= until ? tasks : null
 }
@@ -75,32 +92,46 @@ export function findNewFailure(
 /** `open`: the update still runs, or the missing tasks may still start. */
 type KeptTasks = { readonly kind: 'kept' | 'open' } | (ResultDetail & { readonly kind: 'fewer-tasks' })
 
-/** Compares the tasks of a service that was broken with those before its step. A later update by others does not count. */
-export function checkKeptTasks({ id, version, minTasks, finishedAt }: FinishedService, cluster: Cluster): KeptTasks {
+/** Compares the tasks of an excused service with those before its step. */
+export function checkKeptTasks(finished: FinishedService, cluster: Cluster): KeptTasks {
+  const { id, version, tasksBefore, finishedAt } = finished
   const entry = cluster.serviceById.get(id)
-  if (entry === undefined || minTasks === null || minTasks === 0) return { kind: 'kept' }
-  const { service, slots, desired } = entry
-  if (service.template.version !== version && !service.update?.state.startsWith('rollback')) return { kind: 'kept' }
+  if (entry === undefined || tasksBefore === null || tasksBefore.working === 0) return { kind: 'kept' }
+  const { service } = entry
+  const isRolledBack = service.update?.state.startsWith('rollback') === true
+  const isChangedByOthers = service.template.version !== version && !isRolledBack
+  if (isChangedByOthers) return { kind: 'kept' }
   if (isUpdateRunning(service) && findUnplacedTask(entry, cluster) === null) return { kind: 'open' }
-  const working = listWorkingSlots(entry, cluster)
-  const needed = Math.min(minTasks, desired)
-  const now = cluster.snapshot.takenAt
-  const isEarly = now - Math.max(finishedAt, service.updatedAt) <= estimateRestartMs(service)
-  // In a paused update, old tasks may run only until their next crash.
-  if (working.length >= needed) return { kind: isEarly && service.update?.state === 'paused' ? 'open' : 'kept' }
-  const possible = new Set([...working, ...slots.filter(slot => isLikelyToWork(slot, entry, now))])
-  return isEarly || possible.size >= needed
-    ? { kind: 'open' }
-    : { kind: 'fewer-tasks', running: working.length, before: minTasks }
+  const verdict = compareTasks(tasksBefore, entry, cluster)
+  const waitedMs = cluster.snapshot.takenAt - Math.max(finishedAt, service.updatedAt)
+  if (waitedMs > estimateRestartMs(service)) return verdict
+  // After a failure of the new version, the tasks that run may be the next to fail.
+  const isInDoubt =
+    waitedMs < STEADY_MS.sequence &&
+    (isRolledBack || service.update?.state === 'paused' || findNewFailure(finished, cluster) !== null)
+  return { kind: verdict.kind === 'kept' && !isInDoubt ? 'kept' : 'open' }
 }
 
-/** A new task that has had no node for longer than a restart takes. Its update waits for it without a limit. */
+/** A slot is lost if it is down, or if it had no crash before and is in a loop now. */
+function compareTasks(before: TaskCounts, entry: ClusterService, cluster: Cluster): KeptTasks {
+  const now = cluster.snapshot.takenAt
+  const isShort = ({ length }: readonly Slot[], count: number): boolean => length < Math.min(count, entry.desired)
+  const working = new Set(listWorkingSlots(entry, cluster))
+  const expected = entry.slots.filter(slot => working.has(slot) || isLikelyToWork(slot, entry, now))
+  if (isShort(expected, before.working)) return { kind: 'fewer-tasks', running: working.size, before: before.working }
+  const crashing = new Set(listCrashingSlots(entry, now))
+  const lasting = expected.filter(slot => !crashing.has(slot))
+  if (isShort(lasting, before.crashFree))
+    return { kind: 'fewer-tasks', running: lasting.length, before: before.crashFree }
+  return { kind: isShort([...working], before.working) ? 'open' : 'kept' }
+}
+
+/** A task that has had no node for longer than a restart takes. A running update waits only for its own tasks. */
 export function findUnplacedTask({ service, slots, stopping }: ClusterService, cluster: Cluster): ResultDetail | null {
-  if (!isUpdateRunning(service) || stopping > 0) return null
+  if (stopping > 0 || !isReadingFinal(service, cluster)) return null
+  const since = isUpdateRunning(service) ? (service.update?.startedAt ?? 0) : 0
   const isUnplaced = ({ state, createdAt }: Task): boolean =>
-    state === 'pending' &&
-    createdAt >= (service.update?.startedAt ?? 0) &&
-    cluster.snapshot.takenAt - createdAt > estimateRestartMs(service)
+    state === 'pending' && createdAt >= since && cluster.snapshot.takenAt - createdAt > estimateRestartMs(service)
   const slot = slots.find(({ liveTask }) => liveTask !== null && isUnplaced(liveTask))
   return slot?.liveTask ? describeFailedTask(slot, slot.liveTask, service, cluster) : null
 }

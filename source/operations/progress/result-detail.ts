@@ -98,8 +98,7 @@ export const RESULT_DETAILS = {
   'task-failed': detail({ slot: 'slot-state' }, ({ slot }) => formatSlotState(slot)),
   'fewer-tasks': detail(
     { running: 'count', before: 'count' },
-    ({ running, before }) =>
-      `${formatCount(running, 'task')} ${running === 1 ? 'keeps' : 'keep'} running, ${before} did before`,
+    ({ running, before }) => `its working tasks fell from ${before} to ${running}`,
   ),
   'update-stopped': detail(
     { service: 'service', stop: 'update-stop' },

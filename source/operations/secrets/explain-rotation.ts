@@ -4,7 +4,7 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { asTexts } from '../../swarm/snapshot/read-field.ts'
 import { readStackLabel, type Service, stackOf } from '../../swarm/snapshot/service.ts'
-import { type Consequence, effect, info, remark, toStepLine } from '../consequences/consequence.ts'
+import { type Consequence, effect, remark, toStepLine } from '../consequences/consequence.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 import type { Reminder } from '../sequence.ts'
 import { specOf } from '../service-edit/merge-specs.ts'
@@ -36,9 +36,10 @@ export function explainRotation(rotation: Rotation, users: readonly User[], clus
   ]
 }
 
-function explainFailure({ entry, stage, failsSince, changes }: User): readonly Consequence[] {
+function explainFailure({ entry, stage, failsSince, changes }: User): readonly Risk[] {
   const { name } = entry.service
-  if (failsSince === 'before' && stage === 'old') return [info(`${name} failed before this rotation, so it comes last`)]
+  if (failsSince === 'before' && stage === 'old')
+    return [warning('failed-before', entry, `${name} failed before this rotation, so it comes last`)]
   const versions = formatList(changes.map(({ to }) => to))
   return failsSince === 'rotation' && stage === 'done'
     ? [danger('failing', entry, `${name} fails with ${versions}, so the others may fail too`)]

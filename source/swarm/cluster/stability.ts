@@ -25,10 +25,10 @@ export const CRASH_LOOP = {
   maxProofMs: 2 * MINUTE_MS,
 } as const
 
-/** A maintenance needs less, because it would wait in vain for a slot whose loop has only begun. */
-const LOOP_IN_MAINTENANCE = { failures: 2, withinMs: 2 * MINUTE_MS } as const
+/** Maintenances and sequences need fewer failures, because they must decide while a loop has only begun. */
+const EARLY_LOOP = { failures: 2, withinMs: 2 * MINUTE_MS } as const
 
-/** A plan needs less, because a simulated failure repeats. A task that has run for `proofMs` has left an earlier loop. */
+/** A plan needs fewer too, because a simulated failure repeats. A run of `proofMs` ends an earlier loop. */
 export const LOOP_IN_PLAN = { failures: 2, proofMs: MINUTE_MS } as const
 
 /** A failure stays on the screen for this time. Without it, a crash loop would flicker until its third failure. */
@@ -62,7 +62,7 @@ export function countDownSteady(since: number | null, now: number, neededMs: num
 /** The state is steady once `leftMs` is 0 or less. */
 export type SteadyTime = { readonly steadySince: number; readonly leftMs: number }
 
-/** How long a task must run after these crashes: much longer than they did, because a loop has runs too. */
+/** How long a task must run after these crashes: much longer than the crashed tasks, or it may be the next one. */
 export function findProofMs(crashed: readonly Task[], purpose: keyof typeof PROOF): number {
   const { minMs, maxMs } = PROOF[purpose]
   const longestMs = crashed.reduce((ms, task) => Math.max(ms, lifetimeOf(task)), 0)
@@ -111,18 +111,35 @@ export const isRecentCrash = (task: Task, kind: ServiceKind, now: number): boole
 
 /** Whether a maintenance must expect that a running slot fails again. */
 export function isLikelyToFailAgain({ isRunning, tasks }: Slot, now: number): boolean {
-  const { failures, withinMs } = LOOP_IN_MAINTENANCE
+  const { failures, withinMs } = EARLY_LOOP
   return isRunning && tasks.filter(task => hasFailed(task) && now - task.stateAt < withinMs).length >= failures
 }
 
-/** Whether the service is in a crash loop, or below its target for more than one restart of a task that has worked. */
+/** Whether the service is in a crash loop, or below its target. The restart of a task that has worked does not count. */
 export function isServiceBroken(entry: ClusterService, cluster: Cluster): boolean {
   const isRestarting = (slot: Slot): boolean =>
-    slot.downReason?.kind === 'failing' && slot.downReason.times === 1 && isWorking(slot, entry, cluster)
+    slot.downReason?.kind === 'failing' && slot.tasks.some(task => hasJustWorked(task, slot, entry, cluster))
   return entry.slots.some(slot => isInCrashLoop(entry, slot, cluster) || (isUnlikelyToRun(slot) && !isRestarting(slot)))
 }
 
-/** The slots that run, without the chance of the moment: a restart counts, and a run of a second does not. */
+/** Whether the slot has had no recent crash. */
+export const isCrashFree = ({ tasks }: Slot, { kind }: ClusterService, now: number): boolean =>
+  !tasks.some(task => isRecentCrash(task, kind, now))
+
+/**
+ * The slots with recent crashes of their present version, once one of them has had several: slots that lack room take
+ * turns. A slot whose old task still runs is left out.
+ */
+export function listCrashingSlots(entry: ClusterService, now: number): readonly Slot[] {
+  const countCrashes = ({ tasks }: Slot): number =>
+    findFailureSeries(tasks, entry).filter(task => isRecentCrash(task, entry.kind, now)).length
+  const hasOldTask = ({ runningTasks, liveTask }: Slot): boolean =>
+    runningTasks.some(({ template }) => template.version !== liveTask?.template.version)
+  const crashed = entry.slots.filter(slot => countCrashes(slot) > 0 && !hasOldTask(slot))
+  return crashed.some(slot => countCrashes(slot) >= EARLY_LOOP.failures) ? crashed : []
+}
+
+/** The slots that have a steady task, or restart after one. In a crash loop, their number varies less than `running`. */
 export const listWorkingSlots = (entry: ClusterService, cluster: Cluster): readonly Slot[] =>
   entry.kind === 'server' ? entry.slots.filter(slot => isWorking(slot, entry, cluster)) : []
 
@@ -139,17 +156,18 @@ export function estimateRestartMs({ settings: { restart, healthCheck } }: Servic
   return restart.delayMs + SLOW_STARTUP_MS + firstCheckMs + STEADY_MS.tasks
 }
 
-/** Whether the slot has a steady task, or has just lost one and restarts the same version. */
-function isWorking(
-  { runningTasks, liveTask, tasks }: Slot,
-  { service }: ClusterService,
-  { snapshot: { takenAt } }: Cluster,
-): boolean {
-  if (runningTasks.some(({ stateAt }) => takenAt - stateAt >= STEADY_MS.tasks)) return true
-  const last = tasks.find(({ state }) => isTerminal(state))
-  if (last === undefined || last.template.version !== liveTask?.template.version) return false
-  return takenAt - last.stateAt < estimateRestartMs(service) && hasRunSteadily(last, service)
+function isWorking(slot: Slot, entry: ClusterService, cluster: Cluster): boolean {
+  if (slot.runningTasks.some(({ stateAt }) => cluster.snapshot.takenAt - stateAt >= STEADY_MS.tasks)) return true
+  const last = slot.tasks.find(({ state }) => isTerminal(state))
+  return last !== undefined && hasJustWorked(last, slot, entry, cluster)
 }
+
+/** Whether the task has just ended after a steady run, and its slot restarts the same version. */
+const hasJustWorked = (task: Task, { liveTask }: Slot, { service }: ClusterService, { snapshot }: Cluster): boolean =>
+  isTerminal(task.state) &&
+  task.template.version === liveTask?.template.version &&
+  snapshot.takenAt - task.stateAt < estimateRestartMs(service) &&
+  hasRunSteadily(task, service)
 
 /** For a task that was never seen alive, the lifetime must leave time for the restart delay and the start. */
 function hasRunSteadily(task: Task, { settings }: Service): boolean {

@@ -178,7 +178,7 @@ function findBlockedStep(
 ): Progress | null {
   const sequence = state.swarm.operations.sequences.find(({ id }) => id === sequenceId)
   const entry = after.serviceById.get(findUpdatedServiceId(operation) ?? '')
-  if (entry === undefined || !sequence?.failedBefore.includes(entry.service.id)) return null
+  if (entry === undefined || !sequence?.excused.includes(entry.service.id)) return null
   const detail = entry.service.version > version ? findUnplacedTask(entry, after) : null
   return detail === null ? null : { kind: 'failed', detail }
 }

@@ -49,14 +49,14 @@ function advanceSequence(state: State, id: number): Step {
   const { operationResult, clusterBefore } = running
   if (operationResult === null) return running.operationId === null ? startNextOperation(state, running) : stay(state)
   const serviceId = findUpdatedServiceId(running.sequence.operations[running.operationIndex]) ?? ''
-  const wasBroken = running.failedBefore.includes(serviceId)
-  const failsAsBefore = wasBroken && operationResult.kind === 'failed' && isFailureOfTasks(operationResult.detail)
+  const isExcused = running.excused.includes(serviceId)
+  const failsAsBefore = isExcused && operationResult.kind === 'failed' && isFailureOfTasks(operationResult.detail)
   if (operationResult.kind !== 'converged' && !failsAsBefore)
     return abortSequence(state, running, findStopReason(running, operationResult))
   const after = state.swarm.reading?.cluster
   const entry = after?.serviceById.get(serviceId)
   const finished =
-    after && entry ? [toFinishedService(entry, { before: clusterBefore ?? after, after, wasBroken })] : []
+    after && entry ? [toFinishedService(entry, { before: clusterBefore ?? after, after, isExcused })] : []
   return startNextOperation(state, {
     ...running,
     operationIndex: running.operationIndex + 1,
@@ -154,22 +154,22 @@ function addSequence(state: State, sequence: Sequence): State {
     phase: 'going-on',
     waitReason: null,
     clusterBefore: null,
-    ...sortServices(sequence, state.swarm.reading?.cluster),
+    ...classifyServices(sequence, state.swarm.reading?.cluster),
   }
   return withOperations(state, { lastId: id, sequences: [...state.swarm.operations.sequences, running] })
 }
 
-function sortServices(
+function classifyServices(
   sequence: Sequence,
   cluster: Cluster | undefined,
-): Pick<RunningSequence, 'failedBefore' | 'finished' | 'stillFailing'> {
-  if (cluster === undefined) return { failedBefore: [], finished: [], stillFailing: [] }
+): Pick<RunningSequence, 'excused' | 'finished' | 'stillFailing'> {
+  if (cluster === undefined) return { excused: [], finished: [], stillFailing: [] }
   const excused = listExcusedServices(sequence, cluster)
   const earlier = sequence.finishedEarlier?.flatMap(id => cluster.serviceById.get(id) ?? []) ?? []
   return {
-    failedBefore: excused.map(({ service }) => service.id),
+    excused: excused.map(({ service }) => service.id),
     finished: earlier.map(entry =>
-      toFinishedService(entry, { before: cluster, after: cluster, wasBroken: excused.includes(entry) }),
+      toFinishedService(entry, { before: cluster, after: cluster, isExcused: excused.includes(entry) }),
     ),
     stillFailing: earlier.filter(entry => isServiceFailing(entry, cluster)).map(({ service }) => service.id),
   }

@@ -111,7 +111,19 @@ describe('a service that lacked room before', () => {
     session.pass(30)
     swarm.changeNode('node4', { Availability: 'drain' })
     session.pass(60)
-    assert.match(results(), /failed after its last step: api: 3 tasks keep running, 4 did before$/)
+    assert.match(results(), /failed after its last step: api: its working tasks fell from 4 to 3$/)
+  })
+
+  test('leaves the result if one of its tasks crashes once', () => {
+    const { swarm, session, results } = run()
+    const { NodeID, Status } = swarm.tasks('api').find(task => task.Status.State === 'running')
+    const { Hostname } = swarm.call('GET', `/nodes/${NodeID}`).value.Description
+    assert.equal(
+      swarm.call('POST', `/containers/${Status.ContainerStatus.ContainerID}/kill`, undefined, Hostname).status,
+      204,
+    )
+    session.pass(90)
+    assert.match(results(), /^[^\n]*: done in .*; api still fails$/)
   })
 
   test('leaves the result if one of its tasks only moves', () => {

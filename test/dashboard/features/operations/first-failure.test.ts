@@ -30,15 +30,15 @@ for (const action of ['rotate', 'force']) {
     ['fast loop', 'as before', /: done in .*; api and web still fail$/],
     ['no room', 'as before', /: done in .*; api and web still fail$/],
     ['rejected', 'exit', /: done in .*; api and web still fail$/],
-    ['slow loop', 'rejected', /stopped after \d of \d: api: 0 tasks keep running, 2 did before$/],
-    ['slow loop', 'exit', /stopped after \d of \d: api: 0 tasks keep running, 2 did before$/],
-    ['no room', 'exit', /stopped after \d of \d: api: 0 tasks keep running, 2 did before$/],
+    ['slow loop', 'rejected', /stopped after \d of \d: api: its working tasks fell from 2 to 0$/],
+    ['slow loop', 'exit', /stopped after \d of \d: api: its working tasks fell from 2 to 0$/],
+    ['no room', 'exit', /stopped after \d of \d: api: its working tasks fell from 2 to 0$/],
   ])
     test(`:${action} names services with the problem "${past}". New tasks: ${newTasks}`, async t => {
       const services = Array(2).fill(service(past, newTasks, { update: { Parallelism: 0 } }))
       const { named, result, screen } = await playSequence(t, { seed: 1, action, secondsAgo: 60, services })
       assert.deepEqual(named, ['api', 'web'])
-      assert.match(screen, /api and web already fail: they stop the rest only if they lose tasks/)
+      assert.match(screen, /api and web already fail: this goes on unless they lose tasks/)
       assert.match(result, expected)
     })
 }
@@ -52,5 +52,23 @@ test('a crash stops a force update even if Swarm completes the update and the ta
 test('a crash loop whose old tasks outlive a paused start-first update stops the sequence', async t => {
   const first = service('slow loop', 'exit', { hasHealthCheck: true, update: { Order: 'start-first', Parallelism: 0 } })
   const { result } = await playSequence(t, { seed: 1, action: 'force', secondsAgo: 15, services: [first, first] })
-  assert.match(result, /stopped after 1 of 2: api: 0 tasks keep running/)
+  assert.match(result, /stopped after 1 of 2: api: its working tasks fell from 2 to 0/)
+})
+
+for (const [past, more] of [
+  ['no room', { monitorSeconds: 30, failsAt: 0.4 }],
+  ['two crashes', { replicas: 1 }],
+])
+  test(`a new crash loop stops a rotation after "${past}"`, async t => {
+    const first = service(past, 'exit', { ...more, update: { Parallelism: 0 } })
+    const { result } = await playSequence(t, { seed: 1, action: 'rotate', secondsAgo: 2, services: [first, first] })
+    assert.match(result, /stopped after \d of 3: api: /)
+  })
+
+test('Z does not wait for a task that had no node before the rotation', async t => {
+  const services = Array(3).fill(service('no room', 'as before', { update: { Order: 'start-first', Parallelism: 1 } }))
+  const { started } = await playSequence(t, { seed: 1, action: 'rotate', secondsAgo: 2, services })
+  await started.press('Z')
+  started.confirm()
+  assert.equal(started.versions(), 'cert cert cert')
 })

@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { describeEntry } from '../../../../source/dashboard/state/journal-text.ts'
 import { simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 import { setImageBehaviour } from '../../../helpers/simulator/ending-services.ts'
-import { startSecretSession, TLS_FILE } from '../secrets/secret-session.ts'
+import { readQuestion, startSecretSession, TLS_FILE } from '../secrets/secret-session.ts'
 
 const NAMES = ['api', 'web', 'worker']
 const HEALTHY_PASTS = ['nothing', 'one crash', 'two crashes', 'repaired loop', 'update', 'crash in an update']
@@ -55,7 +55,8 @@ export async function playSequence(t, { seed, action, secondsAgo, services: give
   const swarm = createSwarm(seed, services)
   playPast(swarm, services, secondsAgo)
   if (isRebalance) for (const node of IDLE_NODES) swarm.changeNode(node, { Availability: 'active' })
-  const { session, app, run, press, screen } = startSecretSession(t, { swarm })
+  const started = startSecretSession(t, { swarm })
+  const { session, app, run, press, screen } = started
   if (isRebalance) await press('B', 'enter')
   else await run(action === 'rotate' ? 'rotate cert ~/new.pem' : 'force shop')
   const { question } = app.state.swarm.operations.question ?? {}
@@ -63,9 +64,7 @@ export async function playSequence(t, { seed, action, secondsAgo, services: give
   fc.pre(!isRebalance || question !== undefined)
   const asked = {
     screen: screen(),
-    named: question.risks.flatMap(({ kind, subjects }) =>
-      kind === 'failed-before' ? subjects.map(({ name }) => name) : [],
-    ),
+    named: NAMES.filter(name => new RegExp(`${name}.* already fail`).test(readQuestion(app))),
     planned: services.filter(({ name }) => question.commands.some(command => command.endsWith(` ${name}`))),
   }
   const updated = []
@@ -87,13 +86,13 @@ export async function playSequence(t, { seed, action, secondsAgo, services: give
     swarm.pass(1000)
     return countRunning(swarm, services)
   })
-  return { ...asked, updated, later, result: describeEntry(entry).text, culprit: entry.result.stop?.name }
+  return { ...asked, started, updated, later, result: describeEntry(entry).text, culprit: entry.result.stop?.name }
 }
 
 export function judgeSequence({ planned, named, updated, later, result, culprit }) {
   const isBroken = ({ past }) => BROKEN_PASTS.includes(past)
   assert.deepEqual(
-    named.toSorted(),
+    named,
     planned.filter(isBroken).map(({ name }) => name),
   )
   for (const service of updated) {
@@ -101,7 +100,9 @@ export function judgeSequence({ planned, named, updated, later, result, culprit 
     const counts = later.map(all => all[name])
     // A task that exits within seconds serves nobody, so these services have nothing to lose.
     const wasDown = past === 'fast loop' || past === 'rejected'
-    const mustStop = isBroken(service) ? !wasDown && Math.max(...counts) < runningBefore : newTasks !== 'as before'
+    // Without crashes in its past, the service must run its tasks all the time.
+    const reached = past === 'no room' ? Math.min(...counts) : Math.max(...counts)
+    const mustStop = newTasks !== 'as before' && (!isBroken(service) || (!wasDown && reached < runningBefore))
     const mayStop =
       isBroken(service) &&
       !wasDown &&
@@ -160,11 +161,10 @@ function playPast(swarm, services, secondsAgo) {
   }
   swarm.pass(60_000)
   for (const { name } of having('repaired loop')) setImageBehaviour(swarm, `${name}:1`, {})
+  swarm.pass(60_000)
   having('two crashes').forEach(crashOne)
-  swarm.pass(40_000)
-  having('two crashes').forEach(crashOne)
-  swarm.pass(30_000)
-  having('one crash').forEach(crashOne)
+  swarm.pass(9000)
+  having('one crash', 'two crashes').forEach(crashOne)
   swarm.pass(secondsAgo * 1000)
 }
 
