@@ -88,7 +88,9 @@ function explainExcused(sequence: Sequence, cluster: Cluster): readonly Conseque
   const names = listExcusedServices(sequence, cluster).map(({ service }) => service.name)
   if (names.length === 0) return []
   const clause =
-    names.length === 1 ? 'fails: this goes on unless it loses tasks' : 'fail: this goes on unless they lose tasks'
+    names.length === 1
+      ? 'fails: the steps continue unless it loses tasks'
+      : 'fail: the steps continue unless they lose tasks'
   return [toStepLine(max => `${formatList(names, max)} already ${clause}`)]
 }
 

@@ -38,7 +38,7 @@ for (const action of ['rotate', 'force']) {
       const services = Array(2).fill(service(past, newTasks, { update: { Parallelism: 0 } }))
       const { named, result, screen } = await playSequence(t, { seed: 1, action, secondsAgo: 60, services })
       assert.deepEqual(named, ['api', 'web'])
-      assert.match(screen, /api and web already fail: this goes on unless they lose tasks/)
+      assert.match(screen, /api and web already fail: the steps continue unless they lose tasks/)
       assert.match(result, expected)
     })
 }
