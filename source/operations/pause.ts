@@ -71,5 +71,5 @@ function explainData(
   const names = services.map(({ name }) => name)
   const explain = (max: number): string =>
     `If a task of ${formatNames(names, max)} stops while ${entry.name} is paused, the next one starts elsewhere without its data`
-  return { otherRisks: [warning('data-left', services, explain)] }
+  return { otherRisks: [warning('data-exposed', services, explain)] }
 }

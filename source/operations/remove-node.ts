@@ -100,7 +100,7 @@ function explainLostData({ node, name }: ClusterNode, cluster: Cluster): readonl
   const names = services.map(data => data.name)
   const where = (max: number): string => `The data of ${formatNames(names, max)} stays on ${name}`
   return successor === null
-    ? [danger('data-unused', services, max => `${where(max)}: outside the swarm, no task can use it`)]
+    ? [danger('data-abandoned', services, max => `${where(max)}: outside the swarm, no task can use it`)]
     : [warning('data-unused', services, max => `${where(max)}: check that ${successor.name} has its volumes`)]
 }
 

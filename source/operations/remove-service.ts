@@ -58,7 +58,7 @@ export function explainRemovedTasks(services: readonly ClusterService[]): readon
     guess(
       running === 0
         ? info('No tasks are running')
-        : { ...danger('stops-tasks', services, `Stops ${formatCount(running, 'running task')}`), size: running },
+        : { ...danger('requested-stop', services, `Stops ${formatCount(running, 'running task')}`), size: running },
     ),
     ...(numbers.length === 0 ? [] : [info(max => `${words[0]} ${formatList(numbers, max)} ${words[1]} answering`)]),
   ]

@@ -93,7 +93,7 @@ function explainDoubtfulTarget(entry: ClusterService, old: Service, cluster: Clu
     image === old.image && isSameSpec(limit, old.settings.limits) && isSameSpec(reservation, old.reservation)
   return survivors.length === 0 || survivors.some(hasVersion)
     ? []
-    : [warning('failing', entry, `The previous version may fail too: the tasks of ${name} that run are older than it`)]
+    : [warning('may-fail', entry, `The previous version may fail too: the tasks of ${name} that run are older than it`)]
 }
 
 /** After any update of a paused one, the previous spec is the one that fails. */

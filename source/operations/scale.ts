@@ -110,7 +110,7 @@ export function explainFewReplicas(replicas: number, entry: ClusterService): rea
   const { name } = entry.service
   return [
     ...(replicas === 0 && entry.idle < entry.desired
-      ? [danger('stops-tasks', entry, `Stops all tasks of ${name}`)]
+      ? [danger('requested-stop', entry, `Stops all tasks of ${name}`)]
       : []),
     ...(replicas === 0 && entry.kind === 'timer'
       ? [warning('misses-run', entry, `${name} does not run again until you scale it up`)]

@@ -10,6 +10,7 @@ import type { Progress } from '../../operations/progress/progress.ts'
 import type { FailureReview } from '../../operations/progress/review-failure.ts'
 import type { ImageChange } from '../../operations/questions/image-question.ts'
 import type { Fault, NewCluster, Question, SendProbes } from '../../operations/questions/question.ts'
+import type { Risk } from '../../operations/risks/risk.ts'
 import type { EndedRotation } from '../../operations/secrets/way-back.ts'
 import type { Sequence } from '../../operations/sequence.ts'
 import type { OperationResult } from '../../recording/entry.ts'
@@ -123,8 +124,9 @@ export type RejectedKey = {
 /** `isHighlighted`: the user had read the question before, so the card highlights the new risks. */
 type NewRisks = {
   readonly at: number
+  readonly risks: readonly Risk[]
+  /** The news apart from the risks, as clauses. */
   readonly texts: readonly string[]
-  readonly weight: 'warning' | 'danger'
   readonly isHighlighted: boolean
 }
 

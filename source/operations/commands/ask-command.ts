@@ -73,6 +73,7 @@ const NO_PLAN = 'Nothing runs without a complete plan'
 
 const explainTrouble = (trouble: PlanTrouble): Consequence => ({
   weight: trouble.isNote ? 'info' : trouble.weight,
+  ...(trouble.kind && { kind: trouble.kind }),
   ...describe(max => formatTrouble(trouble, max)),
   ...(trouble.isOutput && { recorded: NOT_RECORDED }),
 })

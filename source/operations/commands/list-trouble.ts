@@ -4,6 +4,8 @@ import { LIMITS } from '../../basics/limits.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { shortenText } from '../../basics/text.ts'
 import { DAEMON_ERROR, findLastError, isIgnoredKeyNotice, listMessages } from '../../swarm/masking/docker-output.ts'
+import { rankColour } from '../consequences/consequence.ts'
+import type { RiskKind } from '../risks/risk-kinds.ts'
 import {
   type CommandPlan,
   judgePlan,
@@ -16,7 +18,10 @@ import { formatObjectName } from './explain-planned-object.ts'
 
 /** An error or a warning of a plan. `names`: the objects that have it; empty if it concerns the whole command. */
 export type PlanTrouble = {
+  /** A danger is an error, and decides the exit code. */
   readonly weight: 'danger' | 'warning'
+  /** Decides the colour. */
+  readonly kind?: RiskKind
   readonly names: readonly string[]
   readonly text: string
   /** The text is from the command's output, which files must not contain. */
@@ -25,7 +30,10 @@ export type PlanTrouble = {
   readonly isNote?: true
 }
 
-/** The cause of a failure, then the errors, the warnings and the advice. Objects with the same text share an entry. Texts are untrusted. */
+/**
+ * Red entries come first. Within a colour: the cause of a failure, the errors, the warnings and the advice. Objects with
+ * the same text share an entry. Texts are untrusted.
+ */
 export function listTrouble(plan: CommandPlan): readonly PlanTrouble[] {
   const problems = plan.objects.flatMap(object =>
     object.problems
@@ -33,9 +41,12 @@ export function listTrouble(plan: CommandPlan): readonly PlanTrouble[] {
       .map(problem => ({ ...problem, names: [formatObjectName(object)] })),
   )
   const select = (isMeant: (problem: PlannedProblem) => boolean): readonly PlanTrouble[] =>
-    problems
-      .filter(isMeant)
-      .map(({ severity, names, text }) => ({ weight: severity === 'error' ? 'danger' : 'warning', names, text }))
+    problems.filter(isMeant).map(({ severity, risk, names, text }) => ({
+      weight: severity === 'error' ? 'danger' : 'warning',
+      ...(risk && { kind: risk.kind }),
+      names,
+      text,
+    }))
   const all = [
     ...select(isFatalRefusal),
     ...(judgePlan(plan) === 'failed' ? explainCause(plan) : []),
@@ -44,7 +55,7 @@ export function listTrouble(plan: CommandPlan): readonly PlanTrouble[] {
     ...select(({ severity, kind }) => severity === 'warning' && kind === 'data'),
     ...select(({ severity, kind }) => severity === 'warning' && kind !== 'data'),
     ...explainAdvice(plan),
-  ]
+  ].toSorted((one, other) => rankColour(other) - rankColour(one))
   return [...Map.groupBy(all, ({ weight, text }) => `${weight} ${text}`).values()].flatMap(([first, ...others]) =>
     first === undefined
       ? []

@@ -34,11 +34,18 @@ export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
     ...(removed.length === 0 ? [] : [danger('removal', removed.map(toSubject), `${removal} ${listNames(removed)}`)]),
     ...plan.objects.flatMap(object =>
       object.problems.map(problem => ({
-        ...createClauseRisk(weigh(problem), 'command', toSubject(object), addCause(problem, object)),
+        ...createClauseRisk(
+          weigh(problem),
+          problem.severity === 'error' ? 'command' : 'advice',
+          toSubject(object),
+          addCause(problem, object),
+        ),
         ...problem.risk,
       })),
     ),
-    ...listDoubts(plan).map(({ weight, text }) => (weight === 'danger' ? danger : warning)('unsettled', SWARM, text)),
+    ...listDoubts(plan).map(({ weight, text }) =>
+      weight === 'danger' ? danger('command', SWARM, text) : warning('unsettled', SWARM, text),
+    ),
     // The dashboard itself shows the problems of other services. The details of the question have them too.
     ...plan.advice.flatMap(advice =>
       plan.objects

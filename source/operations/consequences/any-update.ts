@@ -38,7 +38,7 @@ export function explainRunningUpdate(
     case 'rollback_paused': {
       const isFailing = effect === 'Resumes' && judgePausedUpdate(entry, snapshot.takenAt) === 'failing'
       const text = `${effect} the paused ${noun} of ${name}${isFailing ? ': failing tasks may replace those that run' : ''}`
-      const risk = (isFailing ? danger : warning)('resumes-update', entry, text)
+      const risk = isFailing ? danger('resumes-failure', entry, text) : warning('resumes-update', entry, text)
       return [{ ...risk, fullText: `${text} (${explainStoppedUpdate(entry)})` }]
     }
     case 'completed':

@@ -1,18 +1,21 @@
 import { ALL_NAMES, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
-import { type RiskKind, rankKind } from '../risks/risk-kinds.ts'
+import { RISK_COLOURS, type RiskColour, type RiskKind, rankKind } from '../risks/risk-kinds.ts'
 
 /**
  * One effect of an operation, as a question lists it. A `Risk` is a consequence with data. `isGuess`: derived from the
  * last reading; a computed plan replaces it. `isRemark`: shown only in the details, and listed last.
  */
 export type Consequence = {
+  /** The caution that it needs: Enter does not confirm a danger. `colourOf` has its colour. */
   readonly weight: 'info' | 'warning' | 'danger'
   readonly text: string
   /** The text for the details, if `text` leaves something out. */
   readonly fullText?: string
   /** The worst risk that the text describes. */
   readonly kind?: RiskKind
-  /** Stands before the text instead of the sign of its weight, in a column of this width. One cell for each character. */
+  /** The objects of the risks that the text describes. */
+  readonly subjects?: readonly RiskSubject[]
+  /** Stands before the text instead of the symbol of its colour, in a column of this width. One cell for each character. */
   readonly label?: string
   /** The text for files; left out if `text` has no secret. */
   readonly recorded?: string
@@ -30,11 +33,16 @@ export type Consequence = {
   readonly needsObjects?: boolean
   /** A state that continues as before, such as a failure. It is never a new risk. */
   readonly isOngoing?: boolean
+  /** It has appeared while the user was reading. */
+  readonly isNew?: boolean
   /** Tasks may start or stop, although the plan shows none. */
   readonly hasUnplannedTasks?: boolean
   /** How to prevent it. */
   readonly remedy?: CommandRemedy
 }
+
+/** A service, a node or the swarm. `name` is untrusted text. */
+export type RiskSubject = { readonly id: string; readonly name: string }
 
 /** `text` ends with a colon, and a shell command follows it. */
 export type CommandRemedy = { readonly text: string; readonly command: string }
@@ -54,16 +62,40 @@ export const effect = (wording: Wording): Consequence => ({ ...info(wording), is
 export const toStepLine = (wording: Wording): Consequence => ({ ...info(wording), isSetting: true })
 export const guess = <C extends Consequence>(consequence: C): C => ({ ...consequence, isGuess: true })
 
-/** Dangers, warnings, effects, notes, remarks. */
+/** A note has no colour, whatever its kind. A line without a kind, such as an error message, follows its weight. */
+export function colourOf({ kind, weight }: Pick<Consequence, 'kind' | 'weight'>): RiskColour {
+  if (weight === 'info') return 'plain'
+  if (kind !== undefined) return RISK_COLOURS[kind]
+  return weight === 'danger' ? 'red' : 'yellow'
+}
+
+export const isRed = (consequence: Pick<Consequence, 'kind' | 'weight'>): boolean => colourOf(consequence) === 'red'
+
+/** Red risks, yellow risks, effects, notes, remarks. */
 export const compareBySeverity = (one: Consequence, other: Consequence): number =>
-  severityOf(other) - severityOf(one) || rankKind(one.kind) - rankKind(other.kind)
+  severityOf(other) - severityOf(one) ||
+  rankWeight(other) - rankWeight(one) ||
+  rankKind(one.kind) - rankKind(other.kind)
 
 function severityOf(consequence: Consequence): number {
   if (consequence.isRemark === true) return -2
-  return isNote(consequence) ? -1 : rankWeight(consequence)
+  return consequence.weight === 'info' && isNote(consequence) ? -1 : rankColour(consequence)
 }
+
+export const rankColour = (consequence: Consequence): number =>
+  ['plain', 'yellow', 'red'].indexOf(colourOf(consequence))
 
 export const rankWeight = ({ weight }: Pick<Consequence, 'weight'>): number =>
   ['info', 'warning', 'danger'].indexOf(weight)
 
 export const isNote = ({ weight, kind }: Consequence): boolean => weight === 'info' && kind !== undefined
+
+/** `api: `, `api, db and 2 more: ` or `5 services (…): `. */
+const NAMES_BEFORE_EFFECT = /^(?:\S+(?:, \S+)*(?: and \S+(?: more)?)?|\d+ services \(.*?\)): /
+
+/** Cuts a text before the colon of its cause, which has no colour. The first part has the name and the effect. */
+export function splitOffCause(text: string, name = ''): readonly [effect: string, cause: string] {
+  const effectAt = Math.max(NAMES_BEFORE_EFFECT.exec(text)?.[0].length ?? 0, text.indexOf(name))
+  const causeAt = text.indexOf(': ', effectAt)
+  return causeAt < 0 ? [text, ''] : [text.slice(0, causeAt), text.slice(causeAt)]
+}

@@ -109,7 +109,7 @@ export function explainDataOfRemovedService(data: ServiceData | null): readonly 
       ? []
       : [
           danger(
-            'data-unused',
+            'data-abandoned',
             data,
             max =>
               `The data of ${name} stays on ${formatList(names, max)} (${formatMounts(persistentMounts, max)}): a new service finds it only there`,

@@ -137,7 +137,7 @@ export const explainAnonymousVolumes = (services: readonly ServiceData[]): reado
 /** The data stays behind because the service no longer mounts it. A removed service keeps no mounts. */
 export function explainDroppedMounts(data: ServiceData, kept: readonly Mount[]): readonly Risk[] {
   const dropped = data.persistentMounts.filter(({ source }) => !kept.some(mount => mount.source === source))
-  return explainStay(data, dropped, () => true)
+  return explainStay(data, dropped, () => true).map(risk => ({ ...risk, kind: 'data-abandoned' }))
 }
 
 /** `isLeft`: whether no task uses these mounts on the node afterwards. */

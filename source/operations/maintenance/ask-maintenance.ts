@@ -7,7 +7,7 @@ import { findNewRisks } from '../risks/find-new-risks.ts'
 import { danger, type Risk } from '../risks/risk.ts'
 import { summariseRisks } from '../risks/summarise-risks.ts'
 import type { MaintainedNode, Maintenance, NodeCheck } from './maintenance.ts'
-import { formatMaintenanceShortage, type MaintenanceShortage } from './maintenance-plan.ts'
+import { formatMaintenanceShortage, type MaintenanceShortage, rateMaintenanceShortage } from './maintenance-plan.ts'
 
 /** A check that has not passed. */
 export type OpenCheck = { readonly node: MaintainedNode; readonly check: NodeCheck }
@@ -65,7 +65,7 @@ function findLastingShortages(shortages: readonly MaintenanceShortage[], { servi
     const { service: name, desired, lowestRunning, awaitedNodes, isPermanent } = shortage
     const entry = services.find(({ service }) => service.name === name)
     if (entry === undefined || (awaitedNodes.length === 0 && !isPermanent)) return []
-    const kind = lowestRunning === 0 ? 'stays-down' : 'stays-short'
+    const kind = rateMaintenanceShortage(shortage)
     return { ...danger(kind, entry, formatMaintenanceShortage(shortage)), size: desired - lowestRunning }
   })
 }

@@ -1,5 +1,7 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import { formatNames } from '../../basics/name-lists.ts'
+import type { RiskKind } from '../risks/risk-kinds.ts'
+import { rateOutage } from '../risks/service-risks.ts'
 import type { Maintenance } from './maintenance.ts'
 
 /** `nodes`: in their order. */
@@ -40,4 +42,15 @@ export function formatMaintenanceShortage(shortage: MaintenanceShortage): string
   const times = isDown && shortTime !== downTime ? `${downTime} and short for ${shortTime}` : shortTime
   const work = awaitedNodes.length === 0 ? '' : `, plus the work on ${formatNames(awaitedNodes)}`
   return `${service} will be ${state} for ${times}${work}`
+}
+
+export function rateMaintenanceShortage({
+  lowestRunning,
+  downMs,
+  awaitedNodes,
+  isPermanent,
+}: MaintenanceShortage): RiskKind {
+  const isLasting = isPermanent || awaitedNodes.length > 0
+  if (lowestRunning > 0) return isLasting ? 'stays-short' : 'shortage'
+  return isLasting ? 'stays-down' : rateOutage(downMs)
 }

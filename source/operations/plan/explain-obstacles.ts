@@ -77,7 +77,7 @@ function toleranceDuring({ operations, quorum }: Plan): Tolerance {
 function explainAssumption({ serviceId, service, image, failingServices }: PlannedAssumption): Consequence {
   if (failingServices.length > 0)
     return warning(
-      'failing',
+      'may-fail',
       { id: serviceId, name: service },
       max =>
         `${formatPinnedImage(image)} keeps failing in ${formatList(failingServices, max)}. This plan assumes that it works in ${service}.`,

@@ -81,7 +81,7 @@ const outweighsImprovement = ({ kind, weight }: Risk): boolean =>
 
 const DISTURBING_KINDS: readonly RiskKind[] = [
   'rejected',
-  'failing',
+  'may-fail',
   'resumes-update',
   'loses-rollback',
   'image-volume',

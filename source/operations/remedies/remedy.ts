@@ -153,8 +153,8 @@ export function mergeRemedies(
 }
 
 /** The risks of a remedy as sentences without a full stop, the worst first. Untrusted text. */
-export function listWarnings({ risks }: Pick<Remedy, 'risks'>): readonly Pick<Consequence, 'text' | 'weight'>[] {
-  const all = summariseRisks(risks).map(({ text, weight }) => ({ text: text.replace(/\.$/, ''), weight }))
+export function listWarnings({ risks }: Pick<Remedy, 'risks'>): readonly Consequence[] {
+  const all = summariseRisks(risks).map(line => ({ ...line, text: line.text.replace(/\.$/, '') }))
   const hidden = all.length - MAX_WARNINGS
   return hidden > 1 ? [...all.slice(0, MAX_WARNINGS), { text: `${hidden} more warnings`, weight: 'warning' }] : all
 }

@@ -1,128 +1,158 @@
-/** The harm of a risk. The kinds in `WORST_KINDS` come first in a question, in that order. */
-export type RiskKind = (typeof WORST_KINDS)[number] | TaskRisk | UpdateRisk | DataRisk | NodeRisk | PlanRisk
+/**
+ * Says how bad a harm is. The words of a risk say how sure it is.
+ * - `red`: the harm lasts, or can't be undone.
+ * - `yellow`: it ends by itself, leaves the service running, needs a later change, or is a guess from a name.
+ * - `plain`: the user has asked for it, or it is only a fact.
+ */
+export type RiskColour = 'red' | 'yellow' | 'plain'
 
-const WORST_KINDS = [
-  'refused',
-  'quorum-lost',
+/** The harm of a risk. */
+export type RiskKind = keyof typeof RISK_COLOURS
+
+/** The scale of confirmations, plans, maintenances and what-if. The kinds up to `outage` are ranked, the worst first. */
+export const RISK_COLOURS = {
+  refused: 'red',
+  'quorum-lost': 'red',
   /** The machine does not have the address that its manager advertises. */
-  'lost-address',
-  'removal',
+  'lost-address': 'yellow',
+  removal: 'red',
   /** A private key does not match the server's certificate. */
-  'wrong-key',
+  'wrong-key': 'red',
   /** No task of the service runs afterwards. */
-  'stays-down',
+  'stays-down': 'red',
   /** The nodes that remain have rejected this version of the service, or don't have its image. */
-  'may-stay-down',
+  'may-stay-down': 'red',
   /** An anonymous volume is deleted with its task. */
-  'data-deleted',
-  'shared-writes',
+  'data-deleted': 'red',
+  'shared-writes': 'red',
   /** A task starts on a node without its data. */
-  'data-left',
-  'stays-short',
+  'data-left': 'red',
+  'stays-short': 'yellow',
   /** No task of the service runs while the node is off. */
-  'down-with-node',
-  'resumes-update',
+  'down-with-node': 'red',
+  /** A paused update continues, although its tasks fail. */
+  'resumes-failure': 'red',
+  'resumes-update': 'yellow',
   /** The previous spec may be the last one that works, and the update overwrites it. */
-  'loses-rollback',
+  'loses-rollback': 'yellow',
   /** The quorum is lost, or has no spare manager, while the node is switched off. */
-  'quorum-if-off',
-  'missing-object',
+  'quorum-if-off': 'yellow',
+  'missing-object': 'red',
   /** The registry does not have the new image, or refuses it. */
-  'cannot-pull',
+  'cannot-pull': 'red',
   /** The manager can't pull the present image, and it is unknown whether the other nodes have it. */
-  'local-image',
+  'local-image': 'yellow',
   /** The name of the image suggests that it keeps its data in an anonymous volume. */
-  'image-volume',
+  'image-volume': 'yellow',
   /** Working tasks are replaced by tasks that fail. */
-  'failing',
+  failing: 'red',
+  /** Other services or an earlier version suggest that the new tasks fail. */
+  'may-fail': 'yellow',
   /** A task uses more than its new memory limit. */
-  'out-of-memory',
+  'out-of-memory': 'red',
   /** A file is not the certificate or the key that the name of its secret promises. */
-  'wrong-file',
+  'wrong-file': 'yellow',
   /** A certificate or its key is replaced alone. */
-  'half-a-pair',
+  'half-a-pair': 'yellow',
   /** A database keeps its old password. */
-  'read-once',
-  'no-open-node',
-  'long-outage',
-  'outage',
-] as const
+  'read-once': 'yellow',
+  'no-open-node': 'yellow',
+  'long-outage': 'red',
+  outage: 'yellow',
 
-type TaskRisk =
+  // Tasks
   /** Too few tasks for a while. */
-  | 'shortage'
-  | 'below-target'
-  | 'pending'
-  | 'not-replaced'
-  | 'stops-tasks'
-  | 'still-failing'
+  shortage: 'yellow',
+  'below-target': 'yellow',
+  pending: 'yellow',
+  'not-replaced': 'yellow',
+  'stops-tasks': 'yellow',
+  'requested-stop': 'plain',
+  'still-failing': 'yellow',
   /** Some nodes have rejected this version of the service, or don't have its image. */
-  | 'rejected'
-  | 'one-replica'
-  | 'runs-again'
-  | 'stops-run'
-  | 'misses-run'
-  | 'uses-attempt'
-  | 'earlier-stop'
+  rejected: 'yellow',
+  'one-replica': 'plain',
+  'runs-again': 'yellow',
+  'stops-run': 'yellow',
+  'misses-run': 'yellow',
+  'uses-attempt': 'plain',
+  'earlier-stop': 'yellow',
 
-type UpdateRisk =
-  | 'cancels-update'
-  | 'loses-settings'
-  | 'paused-update'
-  | 'update-fails'
-  | 'update-waits'
-  | 'undone-by-swarm'
-  | 'undone-by-deploy'
+  // Updates
+  'cancels-update': 'yellow',
+  'loses-settings': 'yellow',
+  'paused-update': 'yellow',
+  'update-fails': 'red',
+  'update-waits': 'yellow',
+  'undone-by-swarm': 'yellow',
+  'undone-by-deploy': 'plain',
   /** A lower memory limit for tasks whose use is unknown. */
-  | 'unmeasured'
-  | 'unchangeable'
-  | 'other-image'
-  | 'replaces-login'
-  | 'unconfirmed-image'
-  | 'not-graceful'
-  | 'not-reverted'
+  unmeasured: 'yellow',
+  unchangeable: 'red',
+  'other-image': 'yellow',
+  'replaces-login': 'yellow',
+  'unconfirmed-image': 'yellow',
+  'not-graceful': 'yellow',
+  'not-reverted': 'yellow',
   /** Swarm stops all old tasks before it can see that the new ones fail. */
-  | 'no-delay'
-  | 'adds-delay'
-  | 'failed-before'
-  | 'expired'
-  | 'encoding'
-  | 'odd-variable'
+  'no-delay': 'yellow',
+  'adds-delay': 'plain',
+  'failed-before': 'yellow',
+  expired: 'yellow',
+  encoding: 'yellow',
+  'odd-variable': 'yellow',
 
-type DataRisk =
-  | 'data-unused'
-  | 'missing-files'
-  | 'history-deleted'
-  | 'hides-failures'
-  | 'labels-deleted'
-  | 'images-deleted'
+  // Data
+  /** No task can use the data again: its node or its mount is removed. */
+  'data-abandoned': 'red',
+  /** No task uses the data for now. */
+  'data-unused': 'yellow',
+  /** The next restart of a task leaves its data behind. */
+  'data-exposed': 'yellow',
+  'missing-files': 'yellow',
+  'history-deleted': 'red',
+  'hides-failures': 'yellow',
+  'labels-deleted': 'plain',
+  'images-deleted': 'yellow',
 
-type NodeRisk =
-  | 'no-spare-manager'
+  // Nodes
+  'no-spare-manager': 'red',
   /** The managers could not lose one before, either. */
-  | 'still-no-spare-manager'
-  | 'manager-count'
+  'still-no-spare-manager': 'yellow',
+  'manager-count': 'yellow',
   /** A drained manager keeps its vote, and the quorum survives its reboot. */
-  | 'stays-manager'
-  | 'leader-change'
-  | 'blocked-promotion'
-  | 'missing-vote'
-  | 'old-entry'
-  | 'no-manager'
-  | 'node-down'
-  | 'forced-removal'
-  | 'in-maintenance'
-  | 'connected'
-  | 'wrong-machine'
-  | 'low-disk'
-  | 'wrong-clock'
+  'stays-manager': 'plain',
+  'leader-change': 'yellow',
+  'blocked-promotion': 'yellow',
+  'missing-vote': 'yellow',
+  'old-entry': 'red',
+  'no-manager': 'red',
+  'node-down': 'yellow',
+  'forced-removal': 'red',
+  'in-maintenance': 'yellow',
+  connected: 'yellow',
+  'wrong-machine': 'yellow',
+  'low-disk': 'yellow',
+  'wrong-clock': 'yellow',
 
-/** Reasons why a change does not go as requested, or why its plan may be wrong. */
-type PlanRisk = 'skipped' | 'blocked' | 'needless' | 'old-api' | 'estimate' | 'unsettled' | 'command' | 'advice'
+  // Reasons why a change does not go as requested, or why its plan may be wrong
+  skipped: 'yellow',
+  blocked: 'yellow',
+  needless: 'yellow',
+  'old-api': 'yellow',
+  estimate: 'yellow',
+  unsettled: 'yellow',
+  /** An error of a planned command that has no kind of its own. */
+  command: 'red',
+  advice: 'yellow',
+} as const satisfies Record<string, RiskColour>
+
+const KINDS = Object.keys(RISK_COLOURS)
+const WORST_KINDS = KINDS.slice(0, KINDS.indexOf('outage') + 1)
 
 /** The position of a kind among risks of the same weight. The worst is 0. */
 export function rankKind(kind: RiskKind | undefined): number {
-  const rank = (WORST_KINDS as readonly unknown[]).indexOf(kind)
+  const rank = WORST_KINDS.indexOf(kind ?? '')
   return rank < 0 ? WORST_KINDS.length : rank
 }
 
@@ -139,5 +169,6 @@ const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = 
   'stays-short': MISSING_TASKS,
   'long-outage': ['outage', 'shortage'],
   outage: ['shortage'],
+  'resumes-failure': ['resumes-update'],
   'no-spare-manager': ['still-no-spare-manager'],
 }

@@ -1,10 +1,10 @@
 import type { ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { type Consequence, describe, type Wording } from '../consequences/consequence.ts'
+import { type Consequence, describe, type RiskSubject, type Wording } from '../consequences/consequence.ts'
 import type { RiskKind } from './risk-kinds.ts'
 
 /**
  * A harm that a change may do. Decisions use its kind, subjects, weight and size. The texts are for people only. A danger
- * is harm that the change does, and a warning is harm that it probably does. All other risks are notes, without a colour.
+ * is harm that the change does, and a warning is harm that it probably does. Both have the colour of their kind.
  */
 export type Risk = Consequence & {
   readonly kind: RiskKind
@@ -27,9 +27,6 @@ export type Risk = Consequence & {
 
 /** The data by which a later risk is compared with one that the user has read. */
 export type KnownRisk = Pick<Risk, 'kind' | 'subjects' | 'weight' | 'size' | 'isCertain' | 'isGuess'>
-
-/** A service, a node or the swarm. `name` is untrusted text. */
-export type RiskSubject = { readonly id: string; readonly name: string }
 
 export type RiskCause = { readonly one: string; readonly many: string }
 

@@ -7,7 +7,8 @@ import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
 import { MAX_STOP_WAIT_MS } from '../../swarm/life/task-times.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
-import { danger, type Risk, type RiskCause, type RiskSubject, warning } from './risk.ts'
+import type { RiskSubject } from '../consequences/consequence.ts'
+import { danger, type Risk, type RiskCause, warning } from './risk.ts'
 
 /** The tasks that run afterwards. `mostRunning`: if chance decides. */
 type RemainingTasks = { readonly running: number; readonly mostRunning?: number; readonly desired: number }

@@ -1,24 +1,32 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import { formatList, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { capitaliseFirstLetter } from '../../basics/text.ts'
-import { type Consequence, compareBySeverity, describe, rankWeight } from '../consequences/consequence.ts'
+import {
+  type Consequence,
+  compareBySeverity,
+  describe,
+  type RiskSubject,
+  rankColour,
+  rankWeight,
+} from '../consequences/consequence.ts'
 import { dropImpliedRisks } from './find-new-risks.ts'
-import { listSubjects, type Risk, type RiskSubject } from './risk.ts'
+import { listSubjects, type Risk } from './risk.ts'
 import type { RiskKind } from './risk-kinds.ts'
 
 /**
  * The risks in few lines, the worst first. Services with the same harm share a line that begins with their number.
- * Within a weight, the first line of each kind comes before the second of any: many services that lose their data then
+ * Within a colour and a weight, the first line of each kind comes before the second of any: many services that lose their data then
  * do not push the quorum off a short card.
  */
 export function summariseRisks(risks: readonly Risk[]): readonly Consequence[] {
-  const kinds = Map.groupBy(dropImpliedRisks(risks), ({ kind, weight }) => `${weight} ${headlineKindOf(kind)}`)
+  const kinds = Map.groupBy(dropImpliedRisks(risks), ({ kind, weight }) => `${weight} ${kind}`)
   const lines = [...kinds.values()].flatMap(alike =>
     (mergeIntoHeadline(alike) ?? mergeEqualTexts(alike)).map((line, position) => ({ line, position })),
   )
   return lines
     .toSorted(
       (one, other) =>
+        rankColour(other.line) - rankColour(one.line) ||
         rankWeight(other.line) - rankWeight(one.line) ||
         one.position - other.position ||
         compareBySeverity(one.line, other.line),
@@ -31,14 +39,10 @@ export function countWorstRisks(risks: readonly Risk[]): readonly Consequence[] 
   const sorted = dropImpliedRisks(risks).toSorted(compareBySeverity)
   const [worst] = sorted
   if (worst === undefined) return []
-  const alike = sorted.filter(
-    ({ kind, weight }) => weight === worst.weight && headlineKindOf(kind) === headlineKindOf(worst.kind),
-  )
+  const alike = sorted.filter(({ kind, weight }) => weight === worst.weight && kind === worst.kind)
   const text = formatHeadline(alike)
   return text === null ? [] : [{ weight: worst.weight, kind: worst.kind, text }]
 }
-
-const headlineKindOf = (kind: RiskKind): RiskKind => (kind === 'long-outage' ? 'outage' : kind)
 
 /** `least`: fewer services keep their own sentences, which say more. */
 type Headline = { readonly least: number; readonly format: (risks: readonly Risk[]) => string }
@@ -48,6 +52,7 @@ const HEADLINES: Readonly<Partial<Record<RiskKind, Headline>>> = {
   'may-stay-down': { least: 3, format: () => 'may stay down' },
   'stays-short': { least: 2, format: () => 'stay below target' },
   'down-with-node': { least: 2, format: () => 'are down until their node is back' },
+  'long-outage': { least: 2, format: formatOutages },
   outage: { least: 2, format: formatOutages },
   'data-left': {
     least: 3,
@@ -70,7 +75,7 @@ const listNames = (risks: readonly Risk[]): readonly string[] => subjectsOf(risk
 
 /** All `risks` have the same kind. `null` if it has no headline, or too few services have it. */
 function formatHeadline(risks: readonly Risk[]): string | null {
-  const headline = risks[0] && HEADLINES[headlineKindOf(risks[0].kind)]
+  const headline = risks[0] && HEADLINES[risks[0].kind]
   const count = subjectsOf(risks).length
   return headline === undefined || count < headline.least ? null : `${count} services ${headline.format(risks)}`
 }
@@ -83,7 +88,12 @@ function mergeIntoHeadline(risks: readonly Risk[]): readonly Consequence[] | nul
   const cause = isSameCause && first.cause !== undefined ? `. ${capitaliseFirstLetter(first.cause.many)}` : ''
   const names = listNames(risks)
   return [
-    { weight: first.weight, kind: first.kind, ...describe(max => `${headline}: ${formatList(names, max)}${cause}`) },
+    {
+      weight: first.weight,
+      kind: first.kind,
+      subjects: subjectsOf(risks),
+      ...describe(max => `${headline}: ${formatList(names, max)}${cause}`),
+    },
   ]
 }
 
@@ -96,6 +106,6 @@ function mergeEqualTexts(risks: readonly Risk[]): readonly Consequence[] {
     const format = (list: string): string =>
       names.length > MAX_SHOWN_NAMES ? `${names.length} services (${list})` : list
     const wording = (max: number): string => `${format(formatList(names, max))}: ${first.clause}`
-    return { weight: first.weight, kind: first.kind, ...describe(wording) }
+    return { weight: first.weight, kind: first.kind, subjects: subjectsOf(alike), ...describe(wording) }
   })
 }

@@ -94,7 +94,7 @@ function explainStop(operation: StopStack, cluster: Cluster): readonly Consequen
   const entries = listScaledEntries(operation, cluster)
   const services = `${formatCount(entries.length, 'service')} ${entries.length === 1 ? 'is' : 'are'}`
   return [
-    danger('stops-tasks', entries, `${services} down until :start ${operation.name}`),
+    danger('requested-stop', entries, `${services} down until :start ${operation.name}`),
     ...entries.flatMap(entry => [
       ...explainUnfinishedUpdate(entry),
       ...explainLostRollback(entry, cluster),

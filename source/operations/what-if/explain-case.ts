@@ -5,12 +5,13 @@ import { memoize } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
+import { RISK_COLOURS, type RiskColour, type RiskKind } from '../risks/risk-kinds.ts'
+import { rateOutage } from '../risks/service-risks.ts'
 import {
   ACCEPT_RISK_LABEL,
   CASE_RESULTS,
   type CaseWarning,
   type CauseAndRemedy,
-  isHarmful,
   isUneventful,
   listFullNodes,
   type MemoryImpact,
@@ -30,7 +31,7 @@ export type CaseLine = CauseAndRemedy & {
   readonly effect: string
   /** For several services: `3 services stay down`. */
   readonly countedText?: string
-  readonly isHarmful: boolean
+  readonly colour: RiskColour
   readonly isAccepted: boolean
   readonly isObvious: boolean
 }
@@ -90,6 +91,18 @@ const hasSurprise = memoize((one: WhatIfCase): boolean =>
   explainGroups(one, identifyKind).some(({ isObvious, isAccepted }) => !isObvious && !isAccepted),
 )
 
+/** A long outage is red, although it does not make the result harmful. */
+export const isCaseRed = ({ result, services }: WhatIfCase): boolean =>
+  result === 'harmful' || services.some(service => colourOfImpact(service) === 'red')
+
+export function colourOfImpact({ effect, downMs, isAccepted }: ServiceImpact): RiskColour {
+  if (effect === 'without-data') return colourOfLoss('data-left', isAccepted)
+  const hasOutage = effect === 'interrupted' || (effect === 'stays-short' && downMs !== 0)
+  return colourOfLoss(hasOutage ? rateOutage(downMs ?? 0) : effect, isAccepted)
+}
+
+const colourOfLoss = (kind: RiskKind, isAccepted: boolean): RiskColour => (isAccepted ? 'yellow' : RISK_COLOURS[kind])
+
 export const ACCEPTANCE_HINT = `To accept a known risk, label the service or the node ${ACCEPT_RISK_LABEL}=true`
 
 /** Services with the same key share a line. */
@@ -109,7 +122,16 @@ function explainOnlyNode({ lost, result }: WhatIfCase): CaseLine {
   const isAccepted = result !== 'harmful'
   const text = markAccepted('it is the only node, so all services stay down until it is back', isAccepted)
   const effect = markAccepted('all services stay down', isAccepted)
-  return { subjects: lost, text, effect, cause: '', remedy: '', isHarmful: !isAccepted, isAccepted, isObvious: true }
+  return {
+    subjects: lost,
+    text,
+    effect,
+    cause: '',
+    remedy: '',
+    colour: colourOfLoss('stays-down', isAccepted),
+    isAccepted,
+    isObvious: true,
+  }
 }
 
 function explainLostQuorum(quorum: QuorumImpact): CaseLine {
@@ -122,7 +144,7 @@ function explainLostQuorum(quorum: QuorumImpact): CaseLine {
     effect,
     cause,
     remedy,
-    isHarmful: !isAccepted,
+    colour: colourOfLoss('quorum-lost', isAccepted),
     isAccepted,
     isObvious: members === 1,
   }
@@ -140,7 +162,7 @@ function explainServices(group: readonly ServiceImpact[]): readonly CaseLine[] {
     effect: markAccepted(formatEffect(first), isAccepted),
     cause: first.cause,
     remedy: first.remedy,
-    isHarmful: isHarmful(first),
+    colour: colourOfImpact(first),
     isAccepted,
     isObvious: obviousCause !== null,
     ...(obviousCause === 'no-quorum' && SHOWN_WITH_QUORUM),
@@ -200,7 +222,7 @@ const explainWarning = ({ services, text, remedy }: CaseWarning): CaseLine => ({
   effect: 'at risk',
   cause: '',
   remedy,
-  isHarmful: false,
+  colour: 'yellow',
   isAccepted: false,
   isObvious: false,
 })
@@ -211,7 +233,7 @@ const explainFullNode = (memory: MemoryImpact): CaseLine => ({
   effect: formatMemoryEffect(memory),
   cause: `it receives ${formatMemory(memory.addedBytes)}`,
   remedy: 'Reserve the memory that the services use, or add a node: Swarm counts only reservations',
-  isHarmful: false,
+  colour: 'yellow',
   isAccepted: false,
   isObvious: false,
 })

@@ -255,5 +255,6 @@ function findWrongDemotions(nodes: readonly Node[], { copy }: CommandRun): reado
       severity: 'warning',
       kind: 'quorum',
       text: `loses a working manager and keeps its old entry: demote ${id} instead`,
+      risk: { kind: 'old-entry' },
     }))
 }

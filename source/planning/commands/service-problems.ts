@@ -101,7 +101,7 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
         `new tasks can't start without ${formatList(missingObjects.map(({ kind, name }) => `the ${kind} ${name}`))}`,
       )
     case 'failing': {
-      const reason = risk.weight === 'danger' ? explainLastFailure(id, context.run) : null
+      const reason = explainLastFailure(id, context.run)
       return reason === null ? null : error('failing', `new tasks keep failing: ${reason}`)
     }
     case 'update-fails': {
@@ -129,6 +129,7 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
       // New replicas beside running ones have no data to lose.
       return risk.isCertain === undefined ? null : (risk.isCertain ? error : warning)('data', clause)
     case 'data-deleted':
+    case 'data-abandoned':
     case 'data-unused':
     case 'shared-writes':
       return warning('data', clause)

@@ -1,5 +1,5 @@
 import { isFullReadingAwaited } from '../../../source/dashboard/features/connection/reading-scope.ts'
-import { questionRemarks } from '../../../source/dashboard/features/operations/question-remarks.ts'
+import { markNewRisks, questionRemarks } from '../../../source/dashboard/features/operations/question-remarks.ts'
 import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import type { Observe } from '../../../source/dashboard/runtime/program.ts'
 import { firstView } from '../../../source/dashboard/screens/registry.ts'
@@ -218,6 +218,12 @@ export class App {
       : questionRemarks(question)
           .map(({ text }) => text)
           .join('\n')
+  }
+
+  /** The notes that the question marks as new. */
+  get newNotes(): string {
+    const lines = markNewRisks(this.state.swarm.operations.question).summary?.risks ?? []
+    return lines.flatMap(({ text, isNew }) => (isNew ? text : [])).join('\n')
   }
 
   get view() {

@@ -9,7 +9,7 @@ const OPEN = new RegExp(`${HINT.source}|read first|Yes, once the`)
 /** An open question that accepts keys and shows its plan. */
 export const QUESTION_WITH_PLAN: readonly Shown[] = [HINT, screen => !PLANNING.test(screen)]
 
-const WITHDRAWN = 'Not done yet, this is new'
+const WITHDRAWN = 'Not done yet,'
 
 /** A question accepts no yes for this long after it has shown a new risk. */
 const READING_MS = 1000

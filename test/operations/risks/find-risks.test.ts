@@ -236,7 +236,7 @@ test('more tasks that leave their data, or that a removal stops, are a new risk'
   const removal = { ...forceUpdate('db'), kind: 'remove-service' }
   for (const [operation, kind] of [
     [onNode('drain', 'w1'), 'data-left'],
-    [removal, 'stops-tasks'],
+    [removal, 'requested-stop'],
   ]) {
     const [one, three] = [1, 3].map(replicas => askQuestion(operation, clusterWith(replicas)).risks)
     assert.deepEqual(

@@ -68,13 +68,13 @@ describe('the plan of a command', () => {
       'a removed service',
       ({ call }) => call('DELETE', '/services/db'),
       'changes',
-      /^! db: its volume data stays on node4\s+- db +removed, 1 task stops$/m,
+      /^✗ db: its volume data stays on node4\s+- db +removed, 1 task stops$/m,
     ],
     [
       'a reservation without room',
       ({ changeService }) => changeService('db', reserve(9 * GIB)),
       'harmful',
-      /^✗ db: 1 task can't be scheduled: no node has room, 9 GiB asked, 8 GiB free on node4$/m,
+      /^✗ db: 0 of 1 task running afterwards\n! db: 1 task can't be scheduled: no node has room, 9 GiB asked, 8 GiB free on node4$/m,
       /its volume data stays on node4/,
     ],
     [
@@ -174,7 +174,9 @@ describe('data that stays behind is a risk of its service', () => {
   }
   for (const [name, command] of Object.entries(table)) {
     test(name, () => {
-      const risks = listCommandRisks(planRequests(createShop(), command)).filter(({ kind }) => kind === 'data-unused')
+      const risks = listCommandRisks(planRequests(createShop(), command)).filter(
+        ({ kind }) => kind === (name === 'no replicas' ? 'data-unused' : 'data-abandoned'),
+      )
       assert.deepEqual(
         risks.map(({ weight, text }) => [weight, text]),
         [['danger', 'db: its volume data stays on node4']],

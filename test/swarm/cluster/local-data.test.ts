@@ -64,7 +64,7 @@ describe('a service that runs on another node than its data', () => {
       'data: db runs on node4, its volume dbdata stayed on node5',
       'fix: Start node5',
       ': Then limit db to node5',
-      ': ✗ db is down for a moment: its only running task stops first',
+      ': ▲ db is down for a moment: its only running task stops first',
       `: ${LIMIT_TO_NODE5}`,
     ])
   })

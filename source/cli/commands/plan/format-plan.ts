@@ -5,7 +5,8 @@ import { visibleText } from '../../../basics/visible-text.ts'
 import { type CommandPlan, hasError, judgePlan, type PlanResult } from '../../../operations/commands/command-plan.ts'
 import { explainCommandPlan, UNKNOWNS_TITLE } from '../../../operations/commands/explain-command-plan.ts'
 import { formatObjectName, type PlanEntry } from '../../../operations/commands/explain-planned-object.ts'
-import { formatTrouble, listUnplannedOutput } from '../../../operations/commands/list-trouble.ts'
+import { formatTrouble, listUnplannedOutput, type PlanTrouble } from '../../../operations/commands/list-trouble.ts'
+import { isRed, splitOffCause } from '../../../operations/consequences/consequence.ts'
 import { listOutputLines } from '../../../swarm/masking/docker-output.ts'
 import { toCodeBlock, toMarkdown } from '../../../text/markdown.ts'
 import { formatMarkdownTable } from '../../../text/tables.ts'
@@ -19,7 +20,7 @@ const RESULT_COLOURS: Readonly<Record<PlanResult, TextColour>> = {
   harmful: 'red',
   failed: 'red',
 }
-const TROUBLE_SIGNS = { danger: '✗', warning: '!' } as const
+const signOf = (trouble: PlanTrouble): string => (isRed(trouble) ? '✗' : '!')
 
 /** A longer name gets a row of its own. */
 const MAX_NAME_COLUMNS = 32
@@ -33,11 +34,7 @@ export function formatPlanAsText(plan: CommandPlan, options: TextOptions): strin
   const printer = createPrinter(options)
   const { paint, layOut } = printer
   const body = [
-    trouble.flatMap(one =>
-      layOut(`${TROUBLE_SIGNS[one.weight]} `, formatTrouble(one, MAX_NAMES)).map(row =>
-        paint(one.weight === 'danger' ? 'red' : 'yellow', row),
-      ),
-    ),
+    trouble.flatMap(one => paintTrouble(one, printer)),
     [...formatEntries(entries, printer), ...(unchanged === '' ? [] : layOut('= ', unchanged))],
     (plan.unknowns.length === 0
       ? []
@@ -45,8 +42,9 @@ export function formatPlanAsText(plan: CommandPlan, options: TextOptions): strin
     ).map(row => paint('dim', row)),
     ...(plan.whatIf === undefined ? [] : formatComparisonAsText(plan.whatIf, printer)),
   ]
-  const failing =
-    body.flat().length + notes.length < SCREEN_ROWS ? [] : plan.objects.filter(hasError).map(formatObjectName)
+  const areErrorsEvident =
+    body.flat().length + notes.length < SCREEN_ROWS && trouble.every(one => one.weight !== 'danger' || isRed(one))
+  const failing = areErrorsEvident ? [] : plan.objects.filter(hasError).map(formatObjectName)
   return joinParagraphs([
     listUnplannedOutput(plan).map(line => paint('dim', visibleText(line, options.isAscii))),
     ...body,
@@ -58,6 +56,17 @@ export function formatPlanAsText(plan: CommandPlan, options: TextOptions): strin
       ),
     ],
   ])
+}
+
+/** Only the symbol, the name and the effect have the colour. */
+function paintTrouble(trouble: PlanTrouble, { layOut, paint }: Printer): readonly string[] {
+  const text = formatTrouble(trouble, MAX_NAMES)
+  const label = `${signOf(trouble)} `
+  const effectRows = layOut(label, splitOffCause(text)[0])
+  return layOut(label, text).map((row, index) => {
+    const { length } = effectRows[index] ?? ''
+    return length === 0 ? row : paint(isRed(trouble) ? 'red' : 'yellow', row.slice(0, length)) + row.slice(length)
+  })
 }
 
 /** A table if every change fits beside the names. Otherwise the changes stand below their name, and have the whole width. */
@@ -92,7 +101,7 @@ export function formatPlanAsMarkdown(plan: CommandPlan): string {
     [`### Plan: ${verdict}${counts && ` (${counts})`}`],
     trouble.map(one => {
       const text = toMarkdown(formatTrouble(one, MAX_NAMES))
-      return `- \`${TROUBLE_SIGNS[one.weight]}\` ${one.weight === 'danger' ? `**${text}**` : text}`
+      return `- \`${signOf(one)}\` ${one.weight === 'danger' ? `**${text}**` : text}`
     }),
     formatMarkdownTable(['', 'object', 'change'], rows),
     unchanged === '' && notes.length === 0 ? [] : [`${[unchanged, ...notes].filter(Boolean).join('. ')}.`],

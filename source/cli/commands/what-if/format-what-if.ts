@@ -9,6 +9,7 @@ import {
   formatCaseCounts,
   formatCaseLine,
   formatQuorumImpact,
+  isCaseRed,
 } from '../../../operations/what-if/explain-case.ts'
 import {
   type CaseResult,
@@ -80,7 +81,7 @@ function layOutText({ cases, presumptions }: WhatIfReport, { show, paint, layOut
   const indent = ' '.repeat(isTable ? longest + 4 : 4)
   const rows = eventful.flatMap(one => {
     const label = show(`${signOf(one)} ${one.name}`)
-    const painted = paint(one.result === 'harmful' ? 'red' : 'yellow', label)
+    const painted = paint(isCaseRed(one) ? 'red' : 'yellow', label)
     const [first = '', ...others] = listLines(one, cases).flatMap(text => layOut(indent, text, `${indent}  `))
     return [...(isTable ? [painted + first.slice(textWidth(label))] : [painted, first]), ...others]
   })
@@ -122,7 +123,7 @@ function takeFitting(rows: readonly PrintedCells[], maxLength: number): readonly
   })
 }
 
-const signOf = ({ result }: WhatIfCase): string => (result === 'harmful' ? '✗' : '!')
+const signOf = (one: WhatIfCase): string => (isCaseRed(one) ? '✗' : '!')
 
 /** A single case is never cut. A quorum that is kept has a line if a manager is missing. */
 function listLines(one: WhatIfCase | WorsenedCase, cases: readonly WhatIfCase[]): readonly string[] {

@@ -85,9 +85,7 @@ export function onCommandPlanned(state: State, requestId: number, result: Comman
     const { question } = next.swarm.operations
     if (question === null || request.changedNames.length === 0) return stay(next)
     const texts = [`${formatList(request.changedNames)} changed, so this is a new plan`]
-    return stay(
-      withQuestion(next, { ...question, newRisks: { at: next.now, texts, weight: 'warning', isHighlighted: true } }),
-    )
+    return stay(withQuestion(next, { ...question, newRisks: { at: next.now, risks: [], texts, isHighlighted: true } }))
   })
   return andThen(asked, planAgainIfOutdated)
 }

@@ -7,7 +7,6 @@ import { stricterConfirmation } from '../../../operations/questions/confirmation
 import { askAboutImage } from '../../../operations/questions/image-question.ts'
 import type { Fault, NewCluster, Question, RequestedAction } from '../../../operations/questions/question.ts'
 import { findNewRisks } from '../../../operations/risks/find-new-risks.ts'
-import type { Risk } from '../../../operations/risks/risk.ts'
 import { summariseRisks } from '../../../operations/risks/summarise-risks.ts'
 import type { Sequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -292,20 +291,18 @@ type News = { readonly changes: readonly string[]; readonly isRead: boolean }
 function updateQuestion(state: State, updated: OpenQuestion, cluster: Cluster, { changes, isRead }: News): State {
   const question = addPlanResult(state, updated, cluster)
   const added = findNewRisks(updated.question.risks, question.risks)
-  const lines = summariseRisks(added)
-  // Another sentence may follow.
-  const newRisks = [...changes, ...lines.map(({ text }) => text.replace(/\.$/, ''))]
+  const newsCount = changes.length + summariseRisks(added).length
   const { confirmation } = question
   const before = updated.question.confirmation
   const isSameName = confirmation.kind === 'type' && before.kind === 'type' && before.name === confirmation.name
   const isStricter = confirmation.kind !== before.kind
   const next = { ...updated, question, typedName: isSameName ? updated.typedName : '' }
-  if (newRisks.length === 0 && !isStricter) return withQuestion(state, next)
-  const texts = newRisks.length === 0 ? ['running tasks may be stopped or moved'] : newRisks
+  if (newsCount === 0 && !isStricter) return withQuestion(state, next)
+  const texts = newsCount === 0 ? ['running tasks may be stopped or moved'] : changes
   const { isConfirmed, rejectedKey } = updated
   // The first measurement takes the place of its warning, and needs no second line.
   const isMeasurement =
-    newRisks.length === 1 &&
+    newsCount === 1 &&
     added[0]?.kind === 'out-of-memory' &&
     updated.question.risks.some(({ kind }) => kind === 'unmeasured')
   const isHighlighted = (isRead && !isMeasurement) || isConfirmed
@@ -314,13 +311,9 @@ function updateQuestion(state: State, updated: OpenQuestion, cluster: Cluster, {
     selectedAnswer: isHighlighted || isStricter ? 'no' : updated.selectedAnswer,
     isConfirmed: false,
     rejectedKey: isConfirmed && !isTypedInto(updated) ? { kind: 'overtaken', key: 'y' } : rejectedKey,
-    newRisks: { at: state.now, texts, weight: weighNews(added), isHighlighted },
+    newRisks: { at: state.now, risks: added, texts, isHighlighted },
   })
 }
-
-/** Even a new note withdraws a yes, so the user has to notice it. */
-const weighNews = (added: readonly Risk[]): 'warning' | 'danger' =>
-  added.some(({ weight }) => weight === 'danger') ? 'danger' : 'warning'
 
 /** The question with its plan and the inventory. The confirmation never gets easier. */
 function addPlanResult(state: State, open: OpenQuestion, cluster: Cluster): Question {

@@ -1,18 +1,18 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
-import { type Consequence, isNote } from '../../../operations/consequences/consequence.ts'
+import { type Consequence, isNote, isRed } from '../../../operations/consequences/consequence.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import { summariseQuestion } from '../../../operations/questions/summary.ts'
 import { isConfirmedByNodes } from '../../../operations/risks/inventory-risks.ts'
 import { BLANK_LINE, type Passage } from '../../../text/passage.ts'
 import { span } from '../../../text/row.ts'
-import { KEY, PLAIN, QUIET, STRONG, weightLook } from '../../../text/theme/theme.ts'
+import { KEY, PLAIN, QUIET, STRONG } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
 import { cardTextWidth } from '../../components/card-size.ts'
 import { useDashboardState, useGlyphs, useWidth } from '../../components/contexts.ts'
-import { levelSign } from '../../components/level.ts'
+import { drawRisk } from '../../components/level.ts'
 import { Line } from '../../components/line.tsx'
 import { Passages, ScrolledPassages, useCountRows } from '../../components/passages.tsx'
 import { formatKey } from '../../state/key-groups.ts'
@@ -22,7 +22,7 @@ import { revealQuestion } from './answer-question.ts'
 import { isLookupAwaited, isPlanAwaited } from './plan-question.ts'
 import { Answers, countAnswerRows } from './question-answers.tsx'
 import { explainUnreadNodes } from './question-inventory.ts'
-import { questionRemarks } from './question-remarks.ts'
+import { markNewRisks, questionRemarks } from './question-remarks.ts'
 import { countRiskRows, fitEffects, fitNotes, fitRisks, fitSettings } from './question-summary.ts'
 import { fitCommands, NO_PLAN_PREFIX } from './scroll-question.ts'
 
@@ -31,7 +31,8 @@ type Props = { readonly body: Area; readonly openQuestion: OpenQuestion }
 /** Shows the risks of an operation, its effect and its docker command before it runs, or all its consequences. */
 export function QuestionCard({ body, openQuestion }: Props): ReactNode {
   const state = useDashboardState()
-  const { question, hasDetails, scrollOffset } = revealQuestion(openQuestion)
+  const { hasDetails, scrollOffset } = openQuestion
+  const question = markNewRisks(revealQuestion(openQuestion))
   const { switches = [] } = question
   const width = cardTextWidth(body)
   const count = useCountRows(width)
@@ -63,7 +64,7 @@ function Summary({ question, planning, height }: TextProps): ReactNode {
   const { cut } = useGlyphs()
   const state = useDashboardState()
   const { effects, risks: all } = summariseQuestion(question)
-  const risks = all.filter(risk => !isNote(risk))
+  const risks = all.filter(risk => !isNote(risk) || risk.isNew)
   const effect = fitEffects(effects, count, cut)
   const riskRows = Math.max(2, Math.min(countRiskRows(risks, count), height - count(...effect, ...planning) - 2))
   const warnings = fitRisks(risks, riskRows, count)
@@ -159,11 +160,9 @@ function explainInventory(state: State, { question, hasDetails, mayLogIn }: Open
 const PLANNING = 'Still calculating the effects…'
 const PLANNING_TAKES_LONG = 'Calculating the effects is slow. You can answer without them.'
 
-function toPassages({ weight, text: shortText, fullText, label, remedy }: Consequence): readonly Passage[] {
-  const text = fullText ?? shortText
-  const look = weightLook(weight)
-  if (label !== undefined) return [{ text, look, sign: label, signLook: weight === 'danger' ? look : STRONG }]
-  const consequence = { text, look, sign: weight === 'info' ? INDENT : `${levelSign(look)} ` }
-  if (remedy === undefined) return [consequence]
-  return [consequence, { text: remedy.text, sign: INDENT }, { command: remedy.command }]
+function toPassages(consequence: Consequence): readonly Passage[] {
+  const { text, fullText = text, label, remedy } = consequence
+  const passage = drawRisk(consequence, fullText)
+  if (label !== undefined) return [{ ...passage, sign: label, ...(!isRed(consequence) && { signLook: STRONG }) }]
+  return remedy === undefined ? [passage] : [passage, { text: remedy.text, sign: INDENT }, { command: remedy.command }]
 }

@@ -1,21 +1,59 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import type { Consequence } from '../../../operations/consequences/consequence.ts'
+import type { Question } from '../../../operations/questions/question.ts'
+import { summariseQuestion } from '../../../operations/questions/summary.ts'
+import type { Risk } from '../../../operations/risks/risk.ts'
+import { summariseRisks } from '../../../operations/risks/summarise-risks.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import { isNonLatinKey, LAYOUT_NOTICE } from '../../state/keyboard-layout.ts'
 import type { OpenQuestion, RejectedKey } from '../../state/operations.ts'
 
-/** Sentences above the answers: the new risks, and why the last key was not an answer. */
-export function questionRemarks({ rejectedKey, newRisks, question }: OpenQuestion): readonly Consequence[] {
+/** Puts the lines with new risks first, and marks them. */
+export function markNewRisks(open: OpenQuestion): Question {
+  const { question } = open
+  const risks = listHighlightedRisks(open)
+  if (risks.length === 0) return question
+  const mark = (lines: readonly Consequence[]): readonly Consequence[] => {
+    const marked = lines.filter(line => risks.some(risk => describesRisk(line, risk)))
+    return [...marked.map(line => ({ ...line, isNew: true })), ...lines.filter(line => !marked.includes(line))]
+  }
+  const summary = summariseQuestion(question)
+  return { ...question, consequences: mark(question.consequences), summary: { ...summary, risks: mark(summary.risks) } }
+}
+
+const listHighlightedRisks = ({ newRisks, rejectedKey }: OpenQuestion): readonly Risk[] =>
+  newRisks?.isHighlighted || rejectedKey?.kind === 'overtaken' ? (newRisks?.risks ?? []) : []
+
+const describesRisk = ({ kind, subjects = [] }: Consequence, risk: Risk): boolean =>
+  kind === risk.kind && subjects.some(({ id }) => risk.subjects.some(subject => subject.id === id))
+
+/** Sentences above the answers: the news without a marked line, and why the last key was not an answer. */
+export function questionRemarks(open: OpenQuestion): readonly Consequence[] {
+  const { rejectedKey, newRisks, question } = open
   const isName = question.confirmation.kind === 'type'
-  const isRefused = rejectedKey?.kind === 'overtaken'
-  const [first = '', ...more] = newRisks?.texts ?? []
-  const text = more.length === 0 ? first : `${first}, and ${more.length} more`
-  const news = (sentence: string): Consequence => ({ weight: newRisks?.weight ?? 'warning', text: sentence })
+  const news = formatUnmarkedNews(open)
+  if (rejectedKey?.kind === 'overtaken') {
+    const reason = news === '' ? 'the first note is new' : `this is new: ${news}`
+    return [warning(`Not done yet, ${reason}${isName ? '' : '. Press y again to confirm'}`)]
+  }
   return [
-    ...(isRefused ? [news(`Not done yet, this is new: ${text}${isName ? '' : '. Press y again to confirm'}`)] : []),
-    ...(newRisks?.isHighlighted && !isRefused ? [news(`New while you were reading: ${text}`)] : []),
-    ...(rejectedKey === null || isRefused ? [] : [warning(explainRejectedKey(rejectedKey, isName))]),
+    ...(newRisks?.isHighlighted && news !== '' ? [warning(`New while you were reading: ${news}`)] : []),
+    ...(rejectedKey === null ? [] : [warning(explainRejectedKey(rejectedKey, isName))]),
   ]
+}
+
+/** The details may have scrolled past their marked lines. */
+function formatUnmarkedNews({ newRisks, question, hasDetails, scrollOffset }: OpenQuestion): string {
+  if (newRisks === null) return ''
+  const details = scrollOffset === 0 ? question.consequences : []
+  const lines = hasDetails ? details : summariseQuestion(question).risks
+  const unmarked = newRisks.risks.filter(risk => !lines.some(line => describesRisk(line, risk)))
+  // Another sentence may follow.
+  const [first = '', ...more] = [
+    ...newRisks.texts,
+    ...summariseRisks(unmarked).map(({ text }) => text.replace(/\.$/, '')),
+  ]
+  return more.length === 0 ? first : `${first}, and ${more.length} more`
 }
 
 const warning = (text: string): Consequence => ({ weight: 'warning', text })

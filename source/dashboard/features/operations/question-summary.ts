@@ -1,9 +1,8 @@
 import { formatCount } from '../../../basics/text.ts'
-import { type Consequence, isNote } from '../../../operations/consequences/consequence.ts'
+import { type Consequence, colourOf, isNote, isRed } from '../../../operations/consequences/consequence.ts'
 import { isRisk } from '../../../operations/risks/risk.ts'
-import type { Passage, Prose } from '../../../text/passage.ts'
-import { weightLook } from '../../../text/theme/theme.ts'
-import { levelSign } from '../../components/level.ts'
+import type { Passage } from '../../../text/passage.ts'
+import { drawRisk } from '../../components/level.ts'
 import type { CountRows } from '../../components/passages.tsx'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
@@ -12,10 +11,10 @@ import type { State } from '../../state/state.ts'
 const INDENT = '  '
 const MAX_EFFECT_ROWS = 2
 
-/** The most rows for the risks. Dangers are shown in full, with a row that counts the warnings. */
+/** The most rows for the risks. Dangers, red risks and new ones are shown in full, with a row that counts the others. */
 export function countRiskRows(risks: readonly Consequence[], countRows: CountRows): number {
-  const dangers = risks.filter(({ weight }) => weight === 'danger').slice(0, MAX_RISK_ROWS)
-  const needed = countRows(...dangers.map(({ text }) => ({ text, sign: INDENT }))) + 1
+  const dangers = risks.filter(risk => risk.weight === 'danger' || isRed(risk) || risk.isNew).slice(0, MAX_RISK_ROWS)
+  const needed = countRows(...dangers.map(risk => drawRisk(risk))) + 1
   return Math.min(MAX_RISK_ROWS, Math.max(USUAL_RISK_ROWS, needed))
 }
 
@@ -49,7 +48,7 @@ export function fitNotes(
   countRows: CountRows,
 ): readonly Passage[] {
   const notes = risks
-    .filter(risk => isNote(risk) && risk.isRemark !== true)
+    .filter(risk => isNote(risk) && !risk.isRemark && !risk.isNew)
     .slice(0, MAX_NOTES)
     .map(note => ({ text: note.text + formatRebootHint(state, note), sign: INDENT }))
   return notes.filter((_, index) => countRows(...notes.slice(0, index + 1)) <= height)
@@ -76,23 +75,19 @@ export function fitSettings(consequences: readonly Consequence[], height: number
 }
 
 /**
- * The dangers and warnings, the most serious first, in at most `height` rows. Warnings give way to dangers. Many
- * dangers are cut to one row each before any is left out. The last row counts the risks that are left out.
+ * The risks in at most `height` rows. Yellow ones give way to red ones. Many red ones
+ * are cut to one row each before any is left out. The last row counts the risks that are left out.
  */
 export function fitRisks(risks: readonly Consequence[], height: number, countRows: CountRows): readonly Passage[] {
-  const limit = ({ text, weight }: Consequence, maxRows: number): Passage => ({
-    text,
-    ...markRisk(weight),
-    maxRows,
-  })
+  const limit = (risk: Consequence, maxRows: number): Passage => ({ ...drawRisk(risk), maxRows })
   const whole = risks.slice(0, height + 1).map(risk => limit(risk, height))
   if (countRows(...whole) <= height) return whole
-  const dangerCount = risks.filter(({ weight }) => weight === 'danger').length
+  const dangerCount = risks.filter(isRed).length
   let free = dangerCount === risks.length && dangerCount <= height ? height : height - 1
   const shown: Passage[] = []
   for (const [index, risk] of risks.entries()) {
-    const laterDangers = Math.max(0, dangerCount - index - 1)
-    const passage = limit(risk, risk.weight === 'danger' || index === 0 ? Math.max(1, free - laterDangers) : height)
+    const laterDangers = risks.slice(index + 1).filter(isRed).length
+    const passage = limit(risk, isRed(risk) || index === 0 ? Math.max(1, free - laterDangers) : height)
     free -= countRows(passage)
     if (free < 0) break
     shown.push(passage)
@@ -103,13 +98,10 @@ export function fitRisks(risks: readonly Consequence[], height: number, countRow
 function countRisks(hidden: readonly Consequence[]): readonly Passage[] {
   const [worst] = hidden
   if (worst === undefined) return []
-  const counts = [...Map.groupBy(hidden, ({ weight }) => weight)].map(([weight, alike]) =>
-    formatCount(alike.length, `more ${weight}`),
+  const counts = [...Map.groupBy(hidden, colourOf)].map(([colour, { length }]) =>
+    formatCount(length, `more ${RISK_NOUNS[colour]}`),
   )
-  return [{ text: `${counts.join(', ')}: press ?`, ...markRisk(worst.weight) }]
+  return [drawRisk(worst, `${counts.join(', ')}: press ?`)]
 }
 
-const markRisk = (weight: Consequence['weight']): Pick<Prose, 'look' | 'sign'> => ({
-  look: weightLook(weight),
-  sign: `${levelSign(weightLook(weight))} `,
-})
+const RISK_NOUNS = { red: 'danger', yellow: 'warning', plain: 'note' } as const

@@ -8,7 +8,7 @@ import type { State } from '../../state/state.ts'
 import { bodySize, type TerminalSize } from '../../state/terminal-size.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import { pageStep } from '../navigation/page-step.ts'
-import { questionRemarks } from './question-remarks.ts'
+import { markNewRisks, questionRemarks } from './question-remarks.ts'
 
 /**
  * The scroll position after a key. Null if the key does not scroll, or if the whole question is visible. `isTyped`: the
@@ -74,18 +74,26 @@ export function fitCommands(commands: readonly string[], columns: number, rows: 
 
 const textColumns = ({ columns }: TerminalSize): number => Math.max(1, cardColumns(columns) - FIXED_COLUMNS)
 
-function countTextRows(state: State, { question, planRequest }: OpenQuestion): number {
+function countTextRows(state: State, openQuestion: OpenQuestion): number {
+  const { planRequest } = openQuestion
   const columns = textColumns(state.ui.size)
   const unplanned =
     planRequest?.result?.kind === 'failed'
       ? countLines(state, `${NO_PLAN_PREFIX}${planRequest.result.text}`, columns)
       : 0
   const planned = planRequest !== null && planRequest.result === null ? 1 : unplanned
-  return question.consequences.reduce((sum, { text, fullText = text, label = SIGN, remedy }) => {
-    const below =
-      remedy === undefined ? 0 : countLines(state, remedy.text, columns) + countCommandLines(remedy.command, columns)
-    return sum + countLines(state, fullText, Math.max(1, columns + SIGN.length - label.length)) + below
-  }, planned)
+  return markNewRisks(openQuestion).consequences.reduce(
+    (sum, { text, fullText = text, label = SIGN, remedy, isNew }) => {
+      const below =
+        remedy === undefined ? 0 : countLines(state, remedy.text, columns) + countCommandLines(remedy.command, columns)
+      return (
+        sum +
+        countLines(state, isNew ? `NEW ${fullText}` : fullText, Math.max(1, columns + SIGN.length - label.length)) +
+        below
+      )
+    },
+    planned,
+  )
 }
 
 /** Stands before the reason. */

@@ -1,5 +1,7 @@
+import type { RiskColour } from '../../../operations/risks/risk-kinds.ts'
 import type { Passage } from '../../../text/passage.ts'
 import { DANGER, GOOD, KEY, type Look, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
+import { drawEffectAndCause, levelSign } from '../../components/level.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
 
@@ -9,6 +11,8 @@ export type MaintenanceLine = {
   readonly text: string
   /** A label before the text. */
   readonly sign?: string
+  /** The line has a symbol, and its cause has no colour. */
+  readonly isRisk?: true
 }
 
 /** `Enter start  x skip`: the keys for these actions, without those that the user has unbound. */
@@ -22,6 +26,12 @@ export function keyLine(
 
 export const weightedLine = (weight: MaintenanceLine['weight'], text: string): MaintenanceLine => ({ weight, text })
 
+export const riskLine = (colour: RiskColour, text: string): MaintenanceLine => ({
+  weight: colour === 'red' ? 'danger' : 'warning',
+  text,
+  isRisk: true,
+})
+
 export const LINE_LOOKS: Readonly<Record<MaintenanceLine['weight'], Look>> = {
   plain: PLAIN,
   quiet: QUIET,
@@ -31,8 +41,8 @@ export const LINE_LOOKS: Readonly<Record<MaintenanceLine['weight'], Look>> = {
   key: KEY,
 }
 
-export const toMaintenancePassage = ({ weight, text, sign }: MaintenanceLine): Passage => ({
-  text,
-  look: LINE_LOOKS[weight],
-  ...(sign !== undefined && { sign, signLook: QUIET }),
-})
+export function toMaintenancePassage({ weight, text, sign, isRisk }: MaintenanceLine): Passage {
+  const look = LINE_LOOKS[weight]
+  if (isRisk) return { text: drawEffectAndCause(text, look), look, sign: `${levelSign(look)} ` }
+  return { text, look, ...(sign !== undefined && { sign, signLook: QUIET }) }
+}

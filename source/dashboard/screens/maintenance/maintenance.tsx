@@ -1,6 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { capitalise } from '../../../basics/text.ts'
+import { isRed } from '../../../operations/consequences/consequence.ts'
 import { type CheckKind, isNodeUp, type NodeCheck } from '../../../operations/maintenance/maintenance.ts'
 import { formatAvailability } from '../../../swarm/cluster/docker-format.ts'
 import { BLANK_LINE, type Passage } from '../../../text/passage.ts'
@@ -20,7 +21,7 @@ import {
 } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
-import { levelSign } from '../../components/level.ts'
+import { drawEffectAndCause, levelSign } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Passages } from '../../components/passages.tsx'
 import { Table } from '../../components/table/table.tsx'
@@ -198,7 +199,7 @@ function drawChecks(row: MaintenanceRow, { state }: CellContext): Span {
   if (open.length === 0) return span(checks.length === 0 || !isOnline ? '' : 'all good', GOOD)
   return span(
     [...new Set(open.map(formatOpenCheck))].join(', '),
-    open.some(({ verdict }) => verdict === 'refused') ? DANGER : WARNING,
+    open.map(checkLook).includes(DANGER) ? DANGER : WARNING,
   )
 }
 
@@ -211,6 +212,12 @@ function formatOpenCheck({ kind, verdict }: NodeCheck): string {
   if (verdict === 'good') return `${kind}?`
   if (kind !== 'room' && kind !== 'disk') return formatCheckName(kind)
   return kind === 'room' ? 'no room' : 'low disk'
+}
+
+function checkLook(check: NodeCheck): Look {
+  if (check.verdict === 'refused' || check.risks?.some(isRed)) return DANGER
+  if (check.verdict !== 'good' || isSuspicion(check)) return WARNING
+  return check.isUnchecked ? QUIET : PLAIN
 }
 
 /** It passes, but is no good news. */
@@ -281,14 +288,16 @@ function describeSteps(state: State, { node, name }: MaintenanceRow): readonly P
   return [{ line: [span(`${name}: `, STRONG), ...parts] }]
 }
 
-function describeCheck(
-  { kind, verdict, text, isUnchecked, remedies = [] }: NodeCheck,
-  { done, waiting }: Glyphs,
-): readonly Passage[] {
-  const look = { good: isUnchecked ? QUIET : PLAIN, waits: WARNING, bad: WARNING, refused: DANGER }[verdict]
+function describeCheck(check: NodeCheck, { done, waiting }: Glyphs): readonly Passage[] {
+  const { kind, verdict, text, isUnchecked, remedies = [] } = check
+  const look = checkLook(check)
   const sign = isUnchecked ? '?' : verdict === 'good' ? done : verdict === 'waits' ? waiting : levelSign(look)
   return [
-    { text, look, sign: `${sign} ${formatCheckName(kind).padEnd(9)} ` },
+    {
+      text: look === QUIET ? text : drawEffectAndCause(text, look),
+      look,
+      sign: `${sign} ${formatCheckName(kind).padEnd(9)} `,
+    },
     ...remedies.flatMap(remedy => [
       ...(remedy.text === '' ? [] : [{ text: remedy.text, sign: '  fix       ' }]),
       { command: remedy.command },

@@ -1,6 +1,7 @@
 import { formatDuration, formatShortDuration } from '../../../basics/durations.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
+import { colourOf } from '../../../operations/consequences/consequence.ts'
 import { type CommandSystem, expandCommand, UPGRADE } from '../../../operations/maintenance/built-in-commands.ts'
 import {
   formatBusyMachine,
@@ -9,18 +10,19 @@ import {
   type OpenAccessCheck,
 } from '../../../operations/maintenance/check-access.ts'
 import { isLocalNode, type MaintainedNode, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
-import { formatMaintenanceShortage } from '../../../operations/maintenance/maintenance-plan.ts'
+import { formatMaintenanceShortage, rateMaintenanceShortage } from '../../../operations/maintenance/maintenance-plan.ts'
 import { chooseRebootCommand, MASKED_WORK } from '../../../operations/maintenance/node-work.ts'
 import { listWorkWarnings, mayReboot } from '../../../operations/maintenance/work-warnings.ts'
 import { findInventoryRisks, isAboutData } from '../../../operations/risks/inventory-risks.ts'
 import type { Risk } from '../../../operations/risks/risk.ts'
+import { RISK_COLOURS } from '../../../operations/risks/risk-kinds.ts'
 import { summariseRisks } from '../../../operations/risks/summarise-risks.ts'
 import { findMachineStatus, isCommandRunning, type MaintenanceRun } from '../../state/maintenance.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
 import { findRestartNotes } from './maintenance-checks.ts'
 import { listNextMoves } from './maintenance-inputs.ts'
-import { keyLine, type MaintenanceLine, weightedLine } from './maintenance-line.ts'
+import { keyLine, type MaintenanceLine, riskLine, weightedLine } from './maintenance-line.ts'
 
 /** The commands and their effects, for the decision to start or to continue. */
 export function listWorkPlanLines(state: State, run: MaintenanceRun): readonly MaintenanceLine[] {
@@ -95,12 +97,10 @@ function listShortageLines(
             `The copy did not get to ${formatCount(untriedCount, 'node')}: their effects are unknown`,
           ),
         ]),
-    ...summariseRisks(imageRisks).map(({ weight, text }) =>
-      weightedLine(weight === 'danger' ? weight : 'warning', text),
-    ),
+    ...summariseRisks(imageRisks).map(risk => riskLine(colourOf(risk), risk.text)),
     ...shortages
       .filter(({ service }) => !downNames.includes(service))
-      .map(one => weightedLine(one.lowestRunning === 0 ? 'danger' : 'warning', formatMaintenanceShortage(one))),
+      .map(one => riskLine(RISK_COLOURS[rateMaintenanceShortage(one)], formatMaintenanceShortage(one))),
     ...(failing.length === 0
       ? []
       : [weightedLine('warning', `Not predicted, because tasks keep failing: ${formatNames(failing)}`)]),

@@ -1,9 +1,9 @@
 import { findRemedyAction, listWarnings, type Remedy } from '../../../operations/remedies/remedy.ts'
 import type { FaultLine } from '../../../swarm/network/explain-fault.ts'
 import { type Row, span } from '../../../text/row.ts'
-import { type Look, QUIET, STRONG, weightLook } from '../../../text/theme/theme.ts'
+import { type Look, QUIET, STRONG } from '../../../text/theme/theme.ts'
 import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
-import { drawLevel } from '../../components/level.ts'
+import { drawLevel, drawRiskRow } from '../../components/level.ts'
 
 /** The first line of a finding, a network fault or an effect of an outage. */
 export const troubleHeading = (id: string, look: Look, text: string): Fact => ({
@@ -49,5 +49,4 @@ export function listRemedyLines(remedy: Remedy, maxInlineLength = Number.POSITIV
 }
 
 /** A row for each warning of a remedy. They stand above its command, so a panel that is cut never shows it without them. */
-export const drawWarnings = (remedy: Remedy): readonly Row[] =>
-  listWarnings(remedy).map(({ text, weight }) => [drawLevel(weightLook(weight), text)])
+export const drawWarnings = (remedy: Remedy): readonly Row[] => listWarnings(remedy).map(drawRiskRow)

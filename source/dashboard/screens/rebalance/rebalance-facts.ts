@@ -9,9 +9,9 @@ import {
 } from '../../../operations/rebalance/suggest-rebalance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { span } from '../../../text/row.ts'
-import { GOOD, PLAIN, STRONG, weightLook } from '../../../text/theme/theme.ts'
+import { GOOD, PLAIN, STRONG } from '../../../text/theme/theme.ts'
 import { commandLine, type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
-import { drawLevel } from '../../components/level.ts'
+import { drawRiskRow } from '../../components/level.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { factsPanel } from '../panels/facts-panel.tsx'
@@ -69,9 +69,9 @@ function updateFacts({ entry }: RebalanceRow, cluster: Cluster): readonly Fact[]
   return [
     ...factList(
       'update',
-      explainForceUpdate(entry, cluster).map(({ weight, text }) => ({
-        name: text,
-        parts: [weight === 'info' ? span(text) : drawLevel(weightLook(weight), text)],
+      explainForceUpdate(entry, cluster).map(line => ({
+        name: line.text,
+        parts: line.weight === 'info' ? [span(line.text)] : drawRiskRow(line),
       })),
     ),
     { id: 'command', label: 'command', ...commandLine('', command) },

@@ -5,10 +5,10 @@ import { formatCount } from '../../../basics/text.ts'
 import { type CaseLine, explainCase, formatQuorumImpact } from '../../../operations/what-if/explain-case.ts'
 import { ACCEPT_RISK_LABEL, type WhatIfCase } from '../../../operations/what-if/what-if-case.ts'
 import { span } from '../../../text/row.ts'
-import { DANGER, KEY, type Look, QUIET, WARNING } from '../../../text/theme/theme.ts'
+import { KEY, type Look, QUIET } from '../../../text/theme/theme.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { type Fact, factList } from '../../components/facts/fact.ts'
-import { drawLevel } from '../../components/level.ts'
+import { drawLevel, RISK_LOOKS } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { findKeyName } from '../../state/key-hints.ts'
@@ -95,15 +95,15 @@ const listEffectRows = memoizeLast((one: WhatIfCase, presumptions: readonly stri
   summarise(one, presumptions ?? []),
 ])
 
-function toRow({ subjects, effect, isHarmful, ...line }: CaseLine, { quorum, isOnlyNode }: WhatIfCase): EffectRow {
+function toRow({ subjects, effect, colour, ...line }: CaseLine, { quorum, isOnlyNode }: WhatIfCase): EffectRow {
   const needsQuorum = line.isObvious && line.cause === '' && !isOnlyNode
   const cause = needsQuorum ? 'without a quorum, Swarm replaces no tasks' : line.cause || line.text
   const facts = troubleFacts('effect', [
     { label: 'cause', text: cause },
     { label: 'fix', text: needsQuorum ? quorum.remedy : line.remedy },
-    { label: 'accept', text: isHarmful ? `Label the service or the node ${ACCEPT_RISK_LABEL}=true` : '' },
+    { label: 'accept', text: colour === 'red' ? `Label the service or the node ${ACCEPT_RISK_LABEL}=true` : '' },
   ])
-  return { name: formatList(subjects), look: isHarmful ? DANGER : WARNING, effect, cause, facts }
+  return { name: formatList(subjects), look: RISK_LOOKS[colour], effect, cause, facts }
 }
 
 /** The last row has the facts about the whole case. */

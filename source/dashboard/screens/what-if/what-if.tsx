@@ -5,16 +5,17 @@ import { formatCount } from '../../../basics/text.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { addInventoryToCases } from '../../../operations/what-if/add-inventory.ts'
 import {
+  colourOfImpact,
   compareBySurprise,
   compareCases,
   formatCaseCounts,
   formatDowntime,
+  isCaseRed,
 } from '../../../operations/what-if/explain-case.ts'
 import type { Outage } from '../../../operations/what-if/outage.ts'
 import {
   CASE_RESULTS,
   identifyOutage,
-  isHarmful,
   isUneventful,
   listFullNodes,
   type ServiceImpact,
@@ -127,7 +128,7 @@ function drawAge(state: State): Row {
 function drawSign({ found }: CaseRow, { state }: CellContext): Span {
   if (found === null) return span(' ')
   if (isUneventful(found)) return span(typesetterOf(state).glyphs.done, GOOD)
-  return drawLevel(found.result === 'harmful' ? DANGER : WARNING)
+  return drawLevel(isCaseRed(found) ? DANGER : WARNING)
 }
 
 function drawQuorum({ found }: CaseRow): Span {
@@ -139,7 +140,7 @@ function drawQuorum({ found }: CaseRow): Span {
 function countColumn(effect: ServiceImpact['effect'], title: string, narrowTitle: string): Column<CaseRow> {
   const cell = (row: CaseRow): Span => {
     const services = listAffected(row, effect)
-    return span(String(services.length || ''), services.some(isHarmful) ? DANGER : WARNING)
+    return span(String(services.length || ''), services.map(colourOfImpact).includes('red') ? DANGER : WARNING)
   }
   return { name: effect, title, narrowTitle, rank: 3, isRight: true, cell }
 }

@@ -71,8 +71,8 @@ describe('a plan of 18 services', () => {
   const counts = '1 error, 2 warnings; 1 new, 6 changed, 1 removed'
 
   test('begins with the trouble and ends with the verdict in a terminal', () => {
-    assert.equal(text.match(/^[✗!~+=-]/gm).join(''), '✗!!-+~~~~~~=', text)
-    assert.match(text, /^✗ shop_order-confirmation-16: 1 task can't be scheduled/)
+    assert.equal(text.match(/^[✗!~+=-]/gm).join(''), '!!!-+~~~~~~=', text)
+    assert.match(text, /^! shop_order-confirmation-16: 1 task can't be scheduled/)
     assert.ok(text.endsWith(`Errors above: shop_order-confirmation-16\nSomething would end badly: ${counts}\n`), text)
     assert.doesNotMatch(text, /.{81}|Updating/)
   })
@@ -88,7 +88,7 @@ describe('a plan of 18 services', () => {
 
   test('begins with the verdict and the trouble in Markdown', () => {
     assert.ok(
-      formatPlanAsMarkdown(plan).startsWith(`### Plan: something would end badly (${counts})\n\n- \`✗\` **shop`),
+      formatPlanAsMarkdown(plan).startsWith(`### Plan: something would end badly (${counts})\n\n- \`!\` **shop`),
     )
   })
 

@@ -171,7 +171,7 @@ describe('an open question about nodes', () => {
     const app = appWith(wellReading).press('2', 'G', 'up', 'space', 'space', 'd').consider()
     app.readNext(changeNodes({ w1: null }))
     assert.equal(question(app)?.title, 'Drain w2?')
-    assert.match(app.remarks, /^New while you were reading: skipped: Node w1 is no longer in the swarm/)
+    assert.match(app.newNotes, /^skipped: Node w1 is no longer in the swarm/)
     assert.deepEqual(takeSent(app.press('y')), [])
     assert.deepEqual(takeSent(app.consider().press('y')), ['drain w2'])
   })

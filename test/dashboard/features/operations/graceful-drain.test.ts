@@ -44,7 +44,7 @@ describe('the question about a drain', () => {
   test('updates the plan of a graceful drain when tasks have moved', () => {
     const app = askToDrain().press('g').consider()
     app.readNext({ ...reading, tasks: [...apiTasks('api', ['m1', 'w1', 'm2']), ...apiTasks('redis', ['w2'])] })
-    assert.match(app.remarks, /^New while you were reading: redis is down for a moment, and 2 more/)
+    assert.match(app.newNotes, /^redis is down for a moment/)
     assert.deepEqual(commands(app), ['docker node update --availability drain w2'])
   })
 

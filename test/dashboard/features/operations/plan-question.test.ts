@@ -59,7 +59,7 @@ describe('a plan', () => {
     app.now += 400
     app.press('y').plan(outage)
     assert.deepEqual(app.asked(), [])
-    assert.match(app.remarks, /^Not done yet, this is new: api is down for 6 s. Press y again to confirm$/)
+    assert.match(app.remarks, /^Not done yet, the first note is new. Press y again to confirm$/)
     app.now += 1200
     assert.deepEqual(app.keepFresh().press('y').asked(), ['operate 0'])
   })
@@ -121,18 +121,18 @@ describe('a plan', () => {
   test('that shows a new risk selects No as soon as the risk is reported', () => {
     const pause = () => appWith(wellReading).press('2', 'G', 'b')
     const late = pause().pass(2500).plan(outage)
-    assert.match(late.remarks, /^New while you were reading: api is down for 6 s/)
+    assert.match(late.newNotes, /^api is down for 6 s/)
     assert.equal(late.state.swarm.operations.question?.selectedAnswer, 'no')
     const overtaken = pause().plan(outage)
     overtaken.now += 400
-    assert.match(overtaken.press('y').remarks, /^Not done yet, this is new: api is down for 6 s/)
+    assert.match(overtaken.press('y').remarks, /^Not done yet, the first note is new/)
     assert.equal(overtaken.state.swarm.operations.question?.selectedAnswer, 'no')
   })
 
   test('that arrives late with a new risk reports it and needs a new answer', () => {
     const app = askToDrain().pass(2500)
     app.effects = []
-    assert.match(app.plan(outage).remarks, /^New while you were reading: api is down for 6 s/)
+    assert.match(app.plan(outage).newNotes, /^api is down for 6 s/)
     assert.deepEqual(app.press('y').asked(), [])
     assert.notEqual(app.state.swarm.operations.question, null)
   })
@@ -192,7 +192,7 @@ describe('the plan on the screen', () => {
 
   test('needs a new answer and selects No if it shows a new risk', () => {
     const app = askToDrain().consider(harmless).pass(2000).answer(changedReading).plan(outage)
-    assert.match(app.remarks, /^New while you were reading: api is down for 6 s/)
+    assert.match(app.newNotes, /^api is down for 6 s/)
     app.effects = []
     assert.deepEqual(app.press('y', 'enter').asked(), [])
     assert.equal(app.state.swarm.operations.question, null)
@@ -255,13 +255,13 @@ describe('a question about a service whose tasks keep failing', () => {
     const app = appWith(healthy).type(':force bad').press('enter').consider()
     const [, ...others] = healthy.tasks
     app.pass(2000).answer({ ...healthy, tasks: [failed(1, 1), ...others] })
-    assert.match(app.remarks, /^New while you were reading: Already below target: 2 of 3 running, missing bad\.1/)
+    assert.match(app.newNotes, /^Already below target: 2 of 3 running, missing bad\.1/)
     const lasting = appWith(running()).type(':force bad').press('enter').consider(planOf({ moves }))
     lasting
       .pass(2000)
       .answer(running(1))
       .plan(planOf({ moves, shortages: [gap('bad', 0, 3, null)] }))
-    assert.match(lasting.remarks, /^New while you were reading: bad stays down/)
+    assert.match(lasting.newNotes, /^bad stays down/)
   })
 })
 

@@ -179,8 +179,8 @@ testFrame('worse', dangerous, {
   rejectedKey: { kind: 'overtaken', key: 'y' },
   newRisks: {
     at: NOW - 500,
-    texts: ['web.1 stays pending: no suitable node', 'db is down for 14 s'],
-    weight: 'danger',
+    risks: dangerous.risks.filter(({ kind }) => kind === 'outage'),
+    texts: [],
     isHighlighted: true,
   },
 })

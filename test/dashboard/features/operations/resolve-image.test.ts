@@ -89,7 +89,7 @@ describe('a new image', () => {
     const { app, plan, screen } = ask('image api :1.6.0')
     app.lookUp({ ...FOUND, platforms: [{ Architecture: 's390x', OS: 'linux' }] })
     plan()
-    assert.match(screen(), /✗ .*the image is for linux\/s390x/)
+    assert.match(screen(), /▲ .*the image is for linux\/s390x/)
   })
 
   for (const [line, answer, login, expected] of [
@@ -109,7 +109,7 @@ describe('a new image', () => {
       const { app, plan, screen, sent } = ask(line)
       app.pass(300).press('y').lookUp(answer, login)
       plan()
-      assert.match(screen(), expected)
+      assert.match(screen().replace('NEW ', ''), expected)
       assert.deepEqual(sent(), [])
       app.press('y')
       assert.equal(sent().length, 1)

@@ -218,7 +218,7 @@ describe('an operation that reduces redundancy', () => {
     app.consider().readNext(reading)
     app.effects = []
     assert.equal(app.state.swarm.operations.question?.selectedAnswer, 'no')
-    assert.match(app.remarks, /^New while you were reading: 2 managers are no safer than 1\. Use an odd number$/)
+    assert.match(app.newNotes, /^2 managers are no safer than 1\. Use an odd number\.$/)
     assert.deepEqual(app.press('y').consider().press('enter').asked(), [])
   })
 })

@@ -27,7 +27,7 @@ test('the log driver none is named, with the command that changes it', () => {
   assert.deepEqual(showLog({ services: [silentApi], tasks: [silenced(task())] }), [
     '▲ No lines from api: the log driver is none',
     'Replace its tasks with ones that keep a log:',
-    '✗ api is down for a moment: its only running task stops first',
+    '▲ api is down for a moment: its only running task stops first',
     '$ docker service update --log-driver local api',
   ])
 })
