@@ -19,7 +19,7 @@ import type { SwarmCopy } from './copy-swarm.ts'
 import { avoidsCause } from './failure-causes.ts'
 import { findKindInCopy, hasFailedInCopy } from './service-kinds.ts'
 import type { SimulationRun } from './simulate-operations.ts'
-import { isCrashLooping, type SlotFailures } from './track-services.ts'
+import { isCrashLooping, isServiceSettled, type SlotFailures } from './track-services.ts'
 
 /**
  * The live tasks of one slot before the operations, after them, and at the same time without them (`baseline`). A run
@@ -111,6 +111,8 @@ export function findEffect(
   if (previousTask === undefined) return newTask === undefined ? null : 'starts'
   if (slot.after.some(task => isSameTask(task, previousTask))) return null
   if (newTask !== undefined) return 'moves'
+  // During a start-first update, the successor exists already.
+  if (slot.after.some(isAssigned)) return 'ends'
   return needsTask(slot, run.copy.initial.services, run.copy.swarm) ? 'lost' : 'ends'
 }
 
@@ -135,12 +137,18 @@ function isCausedByOperations(slot: ComparedSlot, run: SimulationRun, baseline: 
   if (before.some(task => canStayOnNode(task, run.copy.initial) && !canStayOnNode(task, run.copy.swarm))) return true
   if (run.copy.swarm.services[serviceId] === undefined) return true
   if ([before, slot.baseline].every(tasks => tasks.every(isPending)) && !after.every(isPending)) return true
+  if (hasSameTasks(before, slot.baseline) && isUpdateStuck(serviceId, baseline) && !isUpdateStuck(serviceId, run))
+    return true
   if (!run.changedServiceIds.has(serviceId)) return false
   if (run.stoppedSlots.has(slotKey(sample)) && !baseline.stoppedSlots.has(slotKey(sample))) return true
   const [lastTask, lastBaselineTask] = [after.at(-1), slot.baseline.at(-1)]
   if (lastTask === undefined || lastBaselineTask === undefined) return lastTask !== lastBaselineTask
   return !isSameSpec(lastTask.spec, lastBaselineTask.spec)
 }
+
+/** Whether the run ends with an update that waits for a node. */
+const isUpdateStuck = (serviceId: string, { copy: { swarm }, failures }: SimulationRun): boolean =>
+  serviceId in swarm.leaderMemory.updates && isServiceSettled(swarm, serviceId, failures)
 
 /** Returns whether a task may stay on its node. */
 function canStayOnNode({ nodeId, spec }: StoredTask, { nodes }: Pick<Swarm, 'nodes'>): boolean {

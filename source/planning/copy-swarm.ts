@@ -8,6 +8,7 @@ import {
   DEFAULT_BEHAVIOUR,
   findBehaviour,
   type ImageBehaviour,
+  versionBehaviourKey,
   withTag,
 } from '../simulator/state/images.ts'
 import { DEFAULT_CLUSTER_SPEC, newSwarm } from '../simulator/state/new-swarm.ts'
@@ -178,16 +179,20 @@ const isAssigned = ({ status }: StoredTask): boolean => status.state !== 'new' &
 
 /** Returns a check for running tasks: does the task stay as it is until its desired state changes? */
 function createIdleCheck({ estimatedBehaviours = {} }: World): (task: StoredTask) => boolean {
-  const canIdleByKey = new Map<string, boolean>()
+  const canIdleBySpec = new Map<StoredTask['spec'], boolean>()
   return task => {
-    const key = behaviourKey(task)
     const { Labels } = task.spec.ContainerSpec ?? {}
     const canIdle =
-      canIdleByKey.get(key) ??
+      canIdleBySpec.get(task.spec) ??
       hasNoEvents(
-        applyBehaviourLabels(estimatedBehaviours[key] ?? DEFAULT_BEHAVIOUR, { ...task.serviceLabels, ...Labels }),
+        applyBehaviourLabels(
+          estimatedBehaviours[versionBehaviourKey(task)] ??
+            estimatedBehaviours[behaviourKey(task)] ??
+            DEFAULT_BEHAVIOUR,
+          { ...task.serviceLabels, ...Labels },
+        ),
       )
-    canIdleByKey.set(key, canIdle)
+    canIdleBySpec.set(task.spec, canIdle)
     return canIdle
   }
 }

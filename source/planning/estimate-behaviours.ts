@@ -1,25 +1,26 @@
 import { newRecord } from '../basics/objects.ts'
-import { MINUTE_MS } from '../basics/time-units.ts'
 import { behaviourOfCommand } from '../simulator/agent/behaviour.ts'
-import { restartDelayMs } from '../simulator/orchestrator/restart.ts'
 import {
   behaviourKey,
   findBehaviour,
   type ImageBehaviour,
   nodeBehaviourKey,
   type Range,
+  versionBehaviourKey,
 } from '../simulator/state/images.ts'
 import type { StoredService, StoredTask } from '../simulator/state/objects.ts'
 import { tasksOfService } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import type { World } from '../simulator/state/world.ts'
 import { endsByItself, hasEndedUnexpectedly, type ServiceKind } from '../swarm/cluster/service-kind.ts'
+import { LOOP_IN_PLAN } from '../swarm/cluster/stability.ts'
 import { hasEndedByItself, isEvicted, isMissingImage } from '../swarm/life/outcome.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { findMissingObjectId } from './copy-resources.ts'
 import { isCausedByNode, removesCause } from './failure-causes.ts'
+import { dropOutlivedFailures, FAILURE_MEMORY_MS, hasRunFor, lifetimeMs } from './past-failures.ts'
 import { decideKind } from './service-kinds.ts'
-import { measureTaskTimes, PREPARE_DELAY_MS, type TaskTimes } from './task-times.ts'
+import { measureTaskTimes, type TaskTimes } from './task-times.ts'
 
 type EstimateInput = {
   readonly services: Readonly<Record<string, StoredService>>
@@ -28,7 +29,8 @@ type EstimateInput = {
 
 /**
  * Estimates how the containers of each service and image behave, by `behaviourKey`: how long they take to start and to
- * stop, and how they fail if none of them stays up. Where the tasks do not show it, the behaviour of the image is used.
+ * stop, and how each version fails if none of its tasks stays up. Where the tasks do not show it, the behaviour of the
+ * image is used.
  */
 export function estimateBehaviours(
   tasks: readonly StoredTask[],
@@ -37,33 +39,37 @@ export function estimateBehaviours(
   const times = measureTaskTimes(tasks)
   const tasksByService = Map.groupBy(tasks, ({ serviceId }) => serviceId)
   return newRecord(
-    [...groupByBehaviour(tasks)].flatMap(([key, group]): readonly (readonly [string, ImageBehaviour])[] => {
+    [...groupByKey(tasks, behaviourKey)].flatMap(([key, group]): readonly (readonly [string, ImageBehaviour])[] => {
       const serviceId = group[0]?.serviceId ?? ''
       const ofService = tasksByService.get(serviceId) ?? []
       // Containers that have never run take as long to start as others of their service.
       const startMs = times.startMs(group) ?? times.startMs(ofService)
       const kind = decideKind(input.services[serviceId], () => ofService)
-      const failed = listRepeatedFailures(group, kind)
-      const estimate = (failures: readonly StoredTask[]) =>
-        estimateBehaviour({ tasks: group, failed: failures, kind }, input, times, startMs)
-      const last = failed.at(-1)
-      const isOnOneNode = failed.every(({ nodeId }) => nodeId === last?.nodeId)
-      if (last === undefined || !isCausedByNode({ last, isOnOneNode })) return [[key, estimate(failed)]]
-      return [
-        [key, estimate([])],
-        [nodeBehaviourKey(last), estimate(failed)],
-      ]
+      const estimate = (tasks: readonly StoredTask[], failed: readonly StoredTask[]) =>
+        estimateBehaviour({ tasks, failed, kind }, input, times, startMs)
+      const failures = [...groupByKey(group, versionBehaviourKey)].flatMap(([versionKey, version]) => {
+        const failed = listRepeatedFailures(version, kind, input.services[serviceId])
+        const last = failed.at(-1)
+        if (last === undefined) return []
+        const isOnOneNode = failed.every(({ nodeId }) => nodeId === last.nodeId)
+        const failureKey = isCausedByNode({ last, isOnOneNode }) ? nodeBehaviourKey(last) : versionKey
+        return [[failureKey, estimate(version, failed)] as const]
+      })
+      return [[key, estimate(group, [])], ...failures]
     }),
   )
 }
 
 /** Most tasks of a service share one spec object. Grouping by it first saves computing the key for each task. */
-function groupByBehaviour(tasks: readonly StoredTask[]): ReadonlyMap<string, readonly StoredTask[]> {
+function groupByKey(
+  tasks: readonly StoredTask[],
+  keyOf: (task: StoredTask) => string,
+): ReadonlyMap<string, readonly StoredTask[]> {
   const groups = new Map<string, StoredTask[]>()
   for (const tasksWithSpec of Map.groupBy(tasks, ({ spec }) => spec).values()) {
     const [first] = tasksWithSpec
     if (first === undefined) continue
-    const key = behaviourKey(first)
+    const key = keyOf(first)
     groups.set(key, [...(groups.get(key) ?? []), ...tasksWithSpec])
   }
   return groups
@@ -83,7 +89,9 @@ function estimateBehaviour(
   startMs: number | null,
 ): ImageBehaviour {
   const { serviceId, spec } = tasks.reduce((latest, task) => (task.createdAt > latest.createdAt ? task : latest))
-  const container = spec.ContainerSpec ?? {}
+  // The latest task may have had a wrong command, which is corrected.
+  const present = failed.length === 0 ? services[serviceId]?.spec.TaskTemplate?.ContainerSpec : undefined
+  const container = (present?.Image === spec.ContainerSpec?.Image ? present : spec.ContainerSpec) ?? {}
   const image = behaviourOfCommand(findBehaviour(images, container.Image ?? ''), container).behaviour
   const isStartFirst = services[serviceId]?.spec.UpdateConfig?.Order === 'start-first'
   const behaviour = {
@@ -118,18 +126,18 @@ function estimateCompletion(
   return { exit: { chance: 1, afterMs: exactRange(Math.max(0, lifetimeMs(last) - startMs)), code: 0 }, exitPattern: [] }
 }
 
-/**
- * If several tasks failed recently and none has stayed up, the next ones fail like the last one. A task that has run
- * for longer than the failed ones shows that they did not fail by themselves: their machine was switched off.
- */
-function listRepeatedFailures(tasks: readonly StoredTask[], kind: ServiceKind): readonly StoredTask[] {
+/** If several tasks of a version failed recently and none has stayed up, the next ones fail like the last one. */
+function listRepeatedFailures(
+  tasks: readonly StoredTask[],
+  kind: ServiceKind,
+  service: StoredService | undefined,
+): readonly StoredTask[] {
   if (kind === 'job') return []
-  const failed = tasks.filter(
-    ({ status }) => hasEndedUnexpectedly(status, kind) && status.at > -RECENT_MS && !isOneOff(status),
+  const recent = tasks.filter(
+    ({ status }) => hasEndedUnexpectedly(status, kind) && status.at > -FAILURE_MEMORY_MS && !isOneOff(status),
   )
-  const longestMs = Math.max(...failed.map(lifetimeMs)) + LIFETIME_TOLERANCE_MS
-  if (failed.length < 2 || tasks.some(task => hasRunFor(task, Math.min(longestMs, STABLE_AFTER_MS)))) return []
-  return failed.toSorted((one, other) => one.status.at - other.status.at)
+  const failed = dropOutlivedFailures(recent, tasks, service)
+  return failed.length < LOOP_IN_PLAN.failures ? [] : failed.toSorted((one, other) => one.status.at - other.status.at)
 }
 
 /** `failed`: oldest first. */
@@ -151,12 +159,6 @@ function estimateFailure(failed: readonly StoredTask[], startMs: number): Partia
   }
 }
 
-/** A task that has run for this long will not fail like the others of its service. */
-const STABLE_AFTER_MS = MINUTE_MS
-const RECENT_MS = 10 * MINUTE_MS
-/** Containers that exit by themselves differ less than this in their lifetime. */
-const LIFETIME_TOLERANCE_MS = 2_000
-
 /**
  * These failures do not predict the next one. Another spec may not need the object, another node may have an address,
  * and the managers reject a running task only when its node or volume changes.
@@ -166,19 +168,10 @@ const isOneOff = ({ state, error }: StoredTask['status']): boolean =>
   error.startsWith('node is missing network attachments') ||
   isEvicted({ state, error })
 
-const hasRunFor = ({ status }: StoredTask, ms: number): boolean => status.state === 'running' && -status.at > ms
-
-/** The time from the start to the end, without the restart delay before the start. */
-function lifetimeMs(task: StoredTask): number {
-  const delayMs = restartDelayMs(task)
-  const taskMs = task.status.at - task.createdAt - PREPARE_DELAY_MS
-  return Math.max(0, taskMs > delayMs ? taskMs - delayMs : taskMs)
-}
-
 /** A task that has run for longer than its command should take shows that the command does not end. */
 function hasOutlivedCommand(tasks: readonly StoredTask[], { exit }: ImageBehaviour): boolean {
   const longest = exit?.afterMs[1] ?? 0
-  return exit !== null && tasks.some(task => hasRunFor(task, longest + STABLE_AFTER_MS))
+  return exit !== null && tasks.some(task => hasRunFor(task, longest + LOOP_IN_PLAN.proofMs))
 }
 
 /**
@@ -197,6 +190,7 @@ export function presumeToStart(
   const { estimatedBehaviours = {} } = world
   const estimated = estimatedBehaviours[key]
   if (estimated === undefined || !mayBeFix(swarm, old, service)) return
+  delete estimatedBehaviours[versionBehaviourKey({ serviceId: id, spec: template })]
   for (const nodeId of Object.keys(swarm.nodes))
     delete estimatedBehaviours[nodeBehaviourKey({ serviceId: id, spec: template, nodeId })]
   const { createMs, startMs, healthyAfterMs, stopMs } = estimated

@@ -20,13 +20,14 @@ import { findKindInCopy, hasFailedInCopy } from './service-kinds.ts'
 /** The number of failures of tasks with the same spec version, by `slotKey`. */
 export type SlotFailures = Map<string, FailureSeries & { readonly specVersion: number; readonly count: number }>
 
-export function countFailure(failures: SlotFailures, task: StoredTask): void {
-  const key = slotKey(task)
+/** An eviction says nothing about the next task, so it does not count. */
+export function countFailure(failures: SlotFailures, last: StoredTask): void {
+  if (isEvicted(last.status)) return
+  const key = slotKey(last)
   const previous = failures.get(key)
-  const { specVersion } = task
-  if (previous?.specVersion !== specVersion) failures.set(key, { specVersion, count: 1, last: task, isOnOneNode: true })
+  const { specVersion } = last
+  if (previous?.specVersion !== specVersion) failures.set(key, { specVersion, count: 1, last, isOnOneNode: true })
   else {
-    const last = isEvicted(task.status) ? previous.last : task
     const isOnOneNode = previous.isOnOneNode && previous.last.nodeId === last.nodeId
     failures.set(key, { specVersion, count: previous.count + 1, last, isOnOneNode })
   }
@@ -59,6 +60,8 @@ export function keepsFailing(
 export function isServiceSettled(swarm: Swarm, serviceId: string, failures: SlotFailures): boolean {
   const update = swarm.leaderMemory.updates[serviceId]
   const tasks = tasksOfService(swarm, serviceId)
+  // A pending task may need the port, the memory or the place of a task that is still stopping.
+  if (tasks.some(task => isStopping(swarm, task))) return false
   if (update !== undefined) {
     const awaited = Object.keys(update.awaitedTasks).map(id => swarm.tasks[id])
     return (
@@ -79,13 +82,15 @@ function isLaterRun(swarm: Swarm, task: StoredTask): boolean {
 }
 
 function isTaskSettled(swarm: Swarm, task: StoredTask, failures: SlotFailures): boolean {
-  if (!isLiveTask(task)) return isTerminalTask(task) || isTaskBefore(task, 'assigned') || isNodeUnavailable(swarm, task)
-  if (isCrashLooping(failures, task)) return true
+  if (!isLiveTask(task) || isCrashLooping(failures, task)) return true
   return task.status.state === 'running' || task.status.state === 'complete' || lacksNodeOrNetwork(swarm, task)
 }
 
-const isNodeUnavailable = (swarm: Swarm, task: StoredTask): boolean =>
-  swarm.nodes[task.nodeId]?.status.state !== 'ready'
+const isStopping = (swarm: Swarm, task: StoredTask): boolean =>
+  !isLiveTask(task) &&
+  !isTerminalTask(task) &&
+  !isTaskBefore(task, 'assigned') &&
+  swarm.nodes[task.nodeId]?.status.state === 'ready'
 
 function lacksNodeOrNetwork(swarm: Swarm, task: StoredTask): boolean {
   const { status, spec } = task

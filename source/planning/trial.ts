@@ -2,10 +2,13 @@ import { MINUTE_MS } from '../basics/time-units.ts'
 import type { Tolerance } from '../operations/consequences/tolerance.ts'
 import { createSimulator, nextAdvanceAt, type OnChanges, type Simulator, settle } from '../simulator/simulator.ts'
 import { isLiveTask, isTerminalTask, type StoredNode, type StoredTask, slotKey } from '../simulator/state/objects.ts'
+import { tasksOfSlot } from '../simulator/state/store.ts'
 import type { StoreChange, Swarm } from '../simulator/state/swarm.ts'
+import { isEvicted } from '../swarm/life/outcome.ts'
 import { currentTolerance } from './copied-quorum.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 import { createRetryCheck } from './failure-causes.ts'
+import { dropOutlivedFailures } from './past-failures.ts'
 import { hasFailedInCopy } from './service-kinds.ts'
 import {
   countFailure,
@@ -202,10 +205,16 @@ export function countRecentFailures(swarm: Swarm): SlotFailures {
   const failures: SlotFailures = new Map()
   for (const task of Object.values(swarm.tasks)) {
     if (task.status.at <= -RECENT_MS) continue
-    if (hasFailedInCopy(swarm, task)) countFailure(failures, task)
+    if (hasFailedInCopy(swarm, task) && !isOutlived(swarm, task)) countFailure(failures, task)
     else if (task.status.state === 'complete') failures.delete(slotKey(task))
   }
   return failures
+}
+
+function isOutlived(swarm: Swarm, task: StoredTask): boolean {
+  const alike = tasksOfSlot(swarm, slotKey(task)).filter(({ specVersion }) => specVersion === task.specVersion)
+  const failed = alike.filter(other => hasFailedInCopy(swarm, other) && !isEvicted(other.status))
+  return !dropOutlivedFailures(failed, alike, swarm.services[task.serviceId]).includes(task)
 }
 
 const RECENT_MS = 5 * MINUTE_MS

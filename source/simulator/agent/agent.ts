@@ -7,7 +7,7 @@ import { emitContainerEvent, emitNetworkEvent } from '../events/local-events.ts'
 import { updateAllLoads } from '../load.ts'
 import { predictProbe } from '../overlay.ts'
 import { applyBehaviourLabels } from '../state/behaviour-fields.ts'
-import { behaviourKey, findBehaviour, nodeBehaviourKey } from '../state/images.ts'
+import { behaviourKey, findBehaviour, nodeBehaviourKey, versionBehaviourKey } from '../state/images.ts'
 import type { AgentTask, Machine, MissingObject } from '../state/machine.ts'
 import { type StoredNode, type StoredTask, usesIngress } from '../state/objects.ts'
 import { tasksOfNode } from '../state/store.ts'
@@ -200,7 +200,9 @@ function createAgentTask(world: World, machine: Machine, task: StoredTask): Agen
   const missingObject = swarm === undefined ? null : findMissingObject(swarm, task)
   const { Image = '', StopGracePeriod, Labels } = task.spec.ContainerSpec ?? {}
   const estimated =
-    world.estimatedBehaviours?.[nodeBehaviourKey(task)] ?? world.estimatedBehaviours?.[behaviourKey(task)]
+    world.estimatedBehaviours?.[nodeBehaviourKey(task)] ??
+    world.estimatedBehaviours?.[versionBehaviourKey(task)] ??
+    world.estimatedBehaviours?.[behaviourKey(task)]
   const probe = predictProbe(world, machine, task)
   const spec = probe === null ? (task.spec.ContainerSpec ?? {}) : { Command: ['sleep', probe.seconds] }
   const { behaviour, output } =

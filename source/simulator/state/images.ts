@@ -1,6 +1,8 @@
+import { memoize } from '../../basics/memoize.ts'
 import { getField } from '../../basics/objects.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { repositoryOf } from '../../swarm/rules/images.ts'
+import { identifySpec } from '../../swarm/rules/same-spec.ts'
 import type { ContainerSpec, StoredTask } from './objects.ts'
 
 /** The behaviour of an image's containers. Each container gets random times within the ranges. */
@@ -109,9 +111,17 @@ export function behaviourKey({ serviceId, spec }: Pick<StoredTask, 'serviceId' |
   return `${serviceId} ${withTag(spec.ContainerSpec?.Image ?? '')}`
 }
 
-/** The key for a behaviour that a service and image show on one node only. */
+/** The key for a behaviour that a service shows only with these settings. A force update keeps the key. */
+export const versionBehaviourKey = ({ serviceId, spec }: Pick<StoredTask, 'serviceId' | 'spec'>): string =>
+  `${serviceId} ${identifyVersion(spec)}`
+
+const identifyVersion = memoize(({ ContainerSpec, Resources, Networks, LogDriver }: StoredTask['spec']): string =>
+  identifySpec({ ContainerSpec, Resources, Networks, LogDriver }),
+)
+
+/** The same on one node only. */
 export const nodeBehaviourKey = (task: Pick<StoredTask, 'serviceId' | 'spec' | 'nodeId'>): string =>
-  `${behaviourKey(task)} ${task.nodeId}`
+  `${versionBehaviourKey(task)} ${task.nodeId}`
 
 function withoutDigest(image: string): string {
   const digestAt = image.indexOf('@')

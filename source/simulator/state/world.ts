@@ -39,7 +39,7 @@ export type World = {
   readonly isCopy?: true
   /** The number of started containers by `behaviourKey`, for images with an `exitPattern`. */
   containerStarts: Record<string, number>
-  /** In copied swarms: estimated behaviour, by `nodeBehaviourKey` or `behaviourKey`. It overrides `images`. */
+  /** In copied swarms: estimated behaviour, by the keys in `images.ts`. It overrides `images`. */
   readonly estimatedBehaviours?: Record<string, ImageBehaviour>
   /** In copied swarms: the errors of `checkContainer` that the real nodes do not report, by service ID. */
   ignoredErrors?: Readonly<Record<string, readonly string[]>>

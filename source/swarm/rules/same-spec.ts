@@ -18,5 +18,13 @@ export function isSameSpec(one: unknown, other: unknown): boolean {
   )
 }
 
+/** A key for maps. Parts of specs have the same one if `isSameSpec` is true for them. */
+export function identifySpec(part: unknown): string {
+  if (Array.isArray(part)) return `[${part.map(identifySpec)}]`
+  if (!isJsonObject(part)) return JSON.stringify(part)
+  const keys = Object.keys(part).filter(key => !isMissing(part[key]))
+  return `{${keys.toSorted().map(key => `${key}:${identifySpec(part[key])}`)}}`
+}
+
 const isMissing = (value: unknown): boolean =>
   value === undefined || value === null || (Array.isArray(value) && value.length === 0)
