@@ -1,6 +1,7 @@
 import { formatNames } from '../basics/name-lists.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
-import type { Cluster, ClusterNode } from '../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
+import { hasOnlyVisited } from '../swarm/cluster/local-data.ts'
 import { findRejoinedNode } from '../swarm/doctor/check-nodes.ts'
 import { asObject, asText } from '../swarm/snapshot/read-field.ts'
 import { acceptedOutcome, type Calls, readObject, readRefusal, refusedBy, refusedOutcome } from './changes/calls.ts'
@@ -90,18 +91,27 @@ function explainRemoval({ isForced }: RemoveNode, entry: ClusterNode, cluster: C
 
 /** The data of services that run on the node, or ran there before they moved. */
 function explainLostData({ node, name }: ClusterNode, cluster: Cluster): readonly Risk[] {
-  const services = cluster.services
-    .flatMap(entry => findDataOfService(entry, cluster) ?? [])
-    .filter(
-      ({ persistentMounts, nodes }) => persistentMounts.length > 0 && nodes.some(({ nodeId }) => nodeId === node.id),
-    )
-  if (services.length === 0) return []
+  const hasDataThere = (entry: ClusterService): boolean => {
+    const { persistentMounts = [], nodes = [] } = findDataOfService(entry, cluster) ?? {}
+    return persistentMounts.length > 0 && nodes.some(({ nodeId }) => nodeId === node.id)
+  }
+  const groups = Map.groupBy(cluster.services.filter(hasDataThere), entry =>
+    hasOnlyVisited(entry, node.id, cluster.snapshot.takenAt),
+  )
   const successor = findRejoinedNode(node.id, cluster)
-  const names = services.map(data => data.name)
-  const where = (max: number): string => `The data of ${formatNames(names, max)} stays on ${name}`
-  return successor === null
-    ? [danger('data-abandoned', services, max => `${where(max)}: outside the swarm, no task can use it`)]
-    : [warning('data-unused', services, max => `${where(max)}: check that ${successor.name} has its volumes`)]
+  return [...groups].map(([isVisit, services]) => {
+    const names = services.map(({ service }) => service.name)
+    if (isVisit)
+      return warning(
+        'data-unused',
+        services,
+        max => `${formatNames(names, max)} ran on ${name} for a while: only the data of that time stays there`,
+      )
+    const where = (max: number): string => `The data of ${formatNames(names, max)} stays on ${name}`
+    return successor === null
+      ? danger('data-abandoned', services, max => `${where(max)}: outside the swarm, no task can use it`)
+      : warning('data-unused', services, max => `${where(max)}: check that ${successor.name} has its volumes`)
+  })
 }
 
 function formatCommand({ nodeId, isForced }: RemoveNode, cluster: Cluster): string {

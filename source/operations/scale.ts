@@ -14,7 +14,7 @@ import { followService, type OnService, updateService } from './changes/service-
 import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { checkOtherNodes } from './consequences/open-nodes.ts'
-import { mayReplaceTasks } from './consequences/renewal.ts'
+import { findRejectionAnywhere, mayReplaceTasks } from './consequences/renewal.ts'
 import type { DataEffect } from './data/data-effect.ts'
 import { formatMounts, startWithDataRemedy } from './data/explain-data-loss.ts'
 import { findDataOfService, type ServiceData } from './data/service-data.ts'
@@ -99,9 +99,11 @@ function explainScale({ replicas }: Scale, entry: ClusterService, cluster: Clust
   if (mode.kind === 'replicated-job') {
     return [info(`Completions: ${mode.totalCompletions} → ${replicas}`)]
   }
+  const addsToWorking = replicas > entry.desired && entry.running > 0 && !entry.isBelowTarget
   return [
     info(`Replicas: ${mode.kind === 'replicated' ? mode.replicas : entry.desired} → ${replicas}`),
     ...explainFewReplicas(replicas, entry),
+    ...(addsToWorking ? findRejectionAnywhere(entry, entry.service, true, cluster) : []),
     ...explainRunningUpdate(entry, cluster),
   ]
 }

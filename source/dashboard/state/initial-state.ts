@@ -48,6 +48,7 @@ export function createInitialState(options: {
       contextChange: null,
       nodeCall: null,
       preferences,
+      stacksWithLogin: [],
       lastBellAt: 0,
       isProgramReplaced: false,
       isQuitting: false,

@@ -90,6 +90,8 @@ export type UiState = {
   /** While a shell starts or runs, or while the images of a node are listed. */
   readonly nodeCall: NodeCall | null
   readonly preferences: Preferences
+  /** The stacks whose last deploy has sent a registry login, each with the ID of its swarm. Never stored. */
+  readonly stacksWithLogin: readonly string[]
   readonly lastBellAt: number
   /** Whether swarmtop was upgraded or removed since it started. */
   readonly isProgramReplaced: boolean

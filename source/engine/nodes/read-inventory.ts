@@ -1,10 +1,11 @@
 import type { NodeInventory, ServiceContainer } from '../../swarm/cluster/inventory.ts'
-import { readImage } from '../../swarm/nodes/unused-images.ts'
+import { createImageMatcher, readImage } from '../../swarm/nodes/unused-images.ts'
 import { DATA_FOLDERS } from '../../swarm/rules/data-folders.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import type { EngineClient } from '../client.ts'
 import { type EngineResult, okResult } from '../engine.ts'
 import { A_LIST, requestTyped } from '../request.ts'
+import { markPulledImages } from './read-health.ts'
 
 type MountedContainer = {
   readonly Id?: string
@@ -32,8 +33,11 @@ export async function readInventory(
   })
   if (!mounted.ok) return mounted
   const foldersById = new Map(mounted.value.map(asObject).map(({ Id, Mounts }) => [Id, listDataFolders(Mounts)]))
+  const listed = images.value.map(image => readImage(asObject(image)))
+  const isUnpinned = createImageMatcher(containers.map(({ image }) => image).filter(image => !image.includes('@')))
+  const marked = await markPulledImages(client, listed.filter(isUnpinned), signal)
   return okResult({
-    images: images.value.map(image => readImage(asObject(image))),
+    images: [...marked, ...listed.filter(image => !isUnpinned(image))],
     volumes: new Map(containers.map(({ serviceId, containerId }) => [serviceId, foldersById.get(containerId) ?? []])),
   })
 }

@@ -37,6 +37,7 @@ export async function askRegistries(
 /** Other failures, such as a rate limit or a proxy in front of the engine, say nothing about a pull. */
 function toPullStatus(answer: RegistryAnswer): PullStatus {
   if (answer.kind === 'found') return 'pullable'
-  if (answer.kind === 'missing' || answer.kind === 'refused') return 'unpullable'
+  if (answer.kind === 'refused') return 'refused'
+  if (answer.kind === 'missing') return 'unpullable'
   return answer.kind === 'failed' && answer.isOffline ? 'unpullable' : 'unknown'
 }

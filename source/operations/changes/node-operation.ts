@@ -1,5 +1,6 @@
 import type { ApiNodeSpec } from '../../swarm/api/node.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
+import { followExpelled } from '../progress/follow-drain.ts'
 import { AWAITING_READING, failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
 import { type Calls, updateSpec } from './calls.ts'
 
@@ -12,13 +13,15 @@ export const nodePath = ({ nodeId }: OnNode): string => `/nodes/${encodeURICompo
 export const updateNode = (operation: OnNode, change: (spec: ApiNodeSpec) => ApiNodeSpec): Calls =>
   updateSpec(nodePath(operation), spec => ({ body: change(spec as ApiNodeSpec) }))
 
-/** `follow` gets the node as soon as a reading shows the change. */
+/** `follow` gets the node as soon as a reading shows the change. Its success waits for the tasks that the change moves. */
 export function followNode(
   { nodeId, name }: OnNode,
-  { after, version }: WatchedOperation,
+  watch: WatchedOperation,
   follow: (node: ClusterNode) => Progress,
 ): Progress {
-  const node = after.nodeById.get(nodeId)
+  const node = watch.after.nodeById.get(nodeId)
   if (node === undefined) return failed({ kind: 'node-removed', node: name })
-  return node.node.version <= version ? AWAITING_READING : follow(node)
+  if (node.node.version <= watch.version) return AWAITING_READING
+  const progress = follow(node)
+  return progress.kind === 'converged' ? (followExpelled(node, watch) ?? progress) : progress
 }

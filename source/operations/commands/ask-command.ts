@@ -1,11 +1,11 @@
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { LOGIN_SWITCH, LOGIN_SWITCH_KEY } from '../changes/image-resolution.ts'
-import { type Consequence, describe, info } from '../consequences/consequence.ts'
+import { type Consequence, compareBySeverity, describe, info } from '../consequences/consequence.ts'
 import { definitionOf } from '../operation.ts'
 import { listConsequences } from '../questions/ask-question.ts'
 import type { Confirmation, Question } from '../questions/question.ts'
-import { danger, SWARM } from '../risks/risk.ts'
+import { danger, type Risk, SWARM } from '../risks/risk.ts'
 import { countWorstRisks, summariseRisks } from '../risks/summarise-risks.ts'
 import { type CommandPlan, judgePlan } from './command-plan.ts'
 import { explainCommandPlan, UNKNOWNS_TITLE } from './explain-command-plan.ts'
@@ -64,9 +64,25 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
     ...question,
     risks,
     consequences: [...countWorstRisks(risks), ...lines, ...(command.typedVariables ?? [])],
-    summary: { effects: summariseCommandEffects(shown), risks: summariseRisks(risks) },
+    summary: {
+      effects: summariseCommandEffects(shown),
+      risks: command.kind === 'deploy' ? summariseDeployRisks(risks, shown) : summariseRisks(risks),
+    },
     confirmation: chooseConfirmation(command, shown),
   }
+}
+
+/** A missing login comes first. It removes the digests of private images, so it also causes the restarts of their services. */
+function summariseDeployRisks(risks: readonly Risk[], { objects }: CommandPlan): readonly Consequence[] {
+  const names = objects.filter(({ problems }) => problems.some(({ lacksLogin }) => lacksLogin)).map(({ name }) => name)
+  const isRefusal = ({ kind, subjects }: Risk): boolean =>
+    (kind === 'cannot-pull' || kind === 'unconfirmed-image') && subjects.some(({ name }) => names.includes(name))
+  const [worst] = risks.filter(isRefusal).toSorted(compareBySeverity)
+  if (worst === undefined) return summariseRisks(risks)
+  const images = names.length === 1 ? `image of ${names[0]}` : `images of ${names.length} services`
+  const otherCause = worst.kind === 'cannot-pull' ? ', or check the name' : ''
+  const text = `Without a login, the registry refuses the ${images}: press Ctrl+R for ${LOGIN_SWITCH}${otherCause}`
+  return [{ ...worst, text }, ...summariseRisks(risks.filter(risk => !isRefusal(risk)))]
 }
 
 const NO_PLAN = 'Nothing runs without a complete plan'

@@ -132,6 +132,8 @@ export type PlannedProblem = {
   readonly risk?: Pick<Risk, 'kind' | 'durationMs' | 'isCertain'>
   /** The service had this problem before, so the advice has it too. `toPlanJson` leaves it out. */
   readonly isExisting?: true
+  /** The registry has refused the image, and the command has sent no login. `toPlanJson` leaves it out. */
+  readonly lacksLogin?: true
 }
 
 /** `failed`: the plan does not show all that the command would do. `harmful`: something would end badly. */
@@ -147,7 +149,7 @@ export const toPlanJson = ({
   ...plan,
   objects: plan.objects.map(({ outline, keepsNoTask, ...object }) => ({
     ...object,
-    problems: object.problems.map(({ risk, isExisting, ...problem }) => problem),
+    problems: object.problems.map(({ risk, isExisting, lacksLogin, ...problem }) => problem),
   })),
 })
 

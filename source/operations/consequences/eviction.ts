@@ -1,6 +1,8 @@
 import { formatNames, formatRepeatedNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { formatNamedObstacles } from '../../swarm/cluster/pending-tasks.ts'
+import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { findRejectingNodes, hasUsedAllRestarts } from '../../swarm/cluster/replacement.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
@@ -156,7 +158,14 @@ function findRejectionElsewhere(
   return findRejection(entry, open, keepsTask, cluster)
 }
 
-function explainLackOfRoom({ service }: ClusterService, { closed, cluster }: Eviction): RiskCause {
+/** `null` if some of the tasks fit. Only a plan shows the obstacle of the others. */
+function explainLackOfRoom({ service }: ClusterService, { closed, cluster }: Eviction): RiskCause | null {
   if (checkOtherNodes(service, closed, cluster) === 'none') return explainTie(closed.size)
-  return { one: "other nodes don't have room for it", many: "other nodes don't have room for them" }
+  const { nodes, room } = findRoomElsewhere(service, closed, 'stop-first', cluster)
+  const eligible = new Set(findEligibleNodes(service, cluster.nodes))
+  const obstacles = nodes.flatMap(({ node, obstacle }) =>
+    obstacle && eligible.has(node) ? { name: node.name, obstacle } : [],
+  )
+  const cause = room > 0 ? null : formatNamedObstacles(obstacles)
+  return cause === null ? null : { one: cause, many: cause }
 }

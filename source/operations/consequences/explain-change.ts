@@ -1,6 +1,7 @@
 import { memoizePair } from '../../basics/memoize.ts'
 import { formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { isUpdateFailing } from '../../swarm/cluster/versions.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
 import { explainLock } from '../maintenance/lock.ts'
 import {
@@ -29,14 +30,26 @@ export const explainChange = memoizePair((change: Change, cluster: Cluster): rea
   if (change.kind === 'update-service')
     return [...explainServiceUpdate(change, cluster), ...explainNewerManager([change], cluster)]
   const operations = change.kind === 'sequence' ? change.operations : [change]
-  return [
+  const consequences = [
     ...explainDataEffects(operations, cluster),
     ...explainNewerManager(operations, cluster),
     ...(change.kind === 'sequence'
       ? [...explainExcused(change, cluster), ...consequencesOfSequence(change, cluster)]
       : consequencesOf(change, cluster)),
   ]
+  return isRepair(change, cluster) ? consequences.map(quietenFault) : consequences
 })
+
+/** Whether the change returns to an earlier version, or replaces an image whose update fails. */
+function isRepair(change: Operation | Sequence, { serviceById, snapshot }: Cluster): boolean {
+  if (change.kind === 'sequence') return change.title.isUndo === true
+  const entry = change.kind === 'change-image' ? serviceById.get(change.serviceId) : undefined
+  return entry !== undefined && isUpdateFailing(entry, snapshot.takenAt)
+}
+
+/** The fault that a change repairs is no risk of that change. Only the details mention it. */
+const quietenFault = (line: Consequence): Consequence =>
+  line.kind === 'below-target' || line.kind === 'resumes-update' ? remark(line.fullText ?? line.text) : line
 
 function consequencesOf(operation: Operation, cluster: Cluster): readonly Consequence[] {
   const subject = findSubject(operation, cluster)
@@ -91,7 +104,8 @@ function explainExcused(sequence: Sequence, cluster: Cluster): readonly Conseque
     names.length === 1
       ? 'fails: the steps continue unless it loses tasks'
       : 'fail: the steps continue unless they lose tasks'
-  return [toStepLine(max => `${formatList(names, max)} already ${clause}`)]
+  const create = isRepair(sequence, cluster) ? remark : toStepLine
+  return [create(max => `${formatList(names, max)} already ${clause}`)]
 }
 
 /** A stack stands for several services, so its lines of the short question stay. Equal ones come first, and only once. */

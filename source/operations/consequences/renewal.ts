@@ -41,21 +41,27 @@ export function explainRenewal(entry: ClusterService, cluster: Cluster, image?: 
 export function explainReplacement(entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] {
   if (entry.kind === 'job') return []
   const isWorking = next.image === entry.service.image && entry.running > 0 && !entry.isBelowTarget
-  const nodes = isWorking && findRejectingNodes(entry).size > 0 ? findEligibleNodes(next, cluster.nodes) : []
   // If the new tasks fail, an outage lasts longer than a moment. `explainRunningUpdate` warns of that.
   const isFailing =
     next.image === entry.service.image && judgePausedUpdate(entry, cluster.snapshot.takenAt) === 'failing'
   return [
     ...(!isFailing && pausedNodes(entry, cluster).length === 0 ? explainInterruption(entry, next) : []),
     ...explainSharedWrites(entry, next, cluster),
-    ...findRejection(
-      entry,
-      nodes.map(({ node }) => node.id),
-      entry.running > 1,
-      cluster,
-    ),
+    ...(isWorking ? findRejectionAnywhere(entry, next, entry.running > 1, cluster) : []),
     ...explainUpdatedRun(entry, next),
   ]
+}
+
+/** For new tasks that may get any node that `next` allows. */
+export function findRejectionAnywhere(
+  entry: ClusterService,
+  next: Service,
+  keepsTask: boolean,
+  cluster: Cluster,
+): readonly Risk[] {
+  if (findRejectingNodes(entry).size === 0) return []
+  const nodeIds = findEligibleNodes(next, cluster.nodes).map(({ node }) => node.id)
+  return findRejection(entry, nodeIds, keepsTask, cluster)
 }
 
 /** Source: moby/swarmkit manager/orchestrator/global/global.go, which neither adds to nor updates a paused node. */

@@ -10,7 +10,7 @@ import { isLive } from '../../swarm/rules/task-states.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { warning } from '../risks/risk.ts'
-import { describeFailingSuccessor } from '../risks/service-risks.ts'
+import { describeFailingSuccessor, describeLastingShortage, explainTie } from '../risks/service-risks.ts'
 import { type Consequence, guess } from './consequence.ts'
 
 /** The running and starting tasks of a node, grouped by the effect of a drain. `findNextRuns` has those that wait. */
@@ -96,16 +96,24 @@ export const hasExpelled = (changed: Node, entry: ClusterNode, cluster: Cluster)
 
 /** The tasks that a change of a node stops. The plan shows where they start instead. */
 export function explainExpelled(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
-  const services = listAllTasks(findExpelled(changed, entry, cluster)).map(({ service }) => service)
+  const expelled = findExpelled(changed, entry, cluster)
+  const services = listAllTasks(expelled).map(({ service }) => service)
   const names = services.map(({ service }) => service.name)
   const explain = (max: number): string =>
     `Stops tasks of ${formatNames(names, max)} on ${entry.name}: it no longer meets their constraints`
-  return [
+  const guesses = [
     ...(services.length === 0 ? [] : [warning('stops-tasks', services, explain)]),
     ...findRenewedByChange(changed, entry, cluster).map(({ service }) =>
       describeFailingSuccessor(service, [entry.name]),
     ),
   ].map(guess)
+  // In a plan, the last task of a global service ends as intended.
+  const outages = expelled.global
+    .filter(one => mayBeRunning(one) && one.service.kind === 'server' && one.service.running <= 1)
+    .map(({ service: { service, desired } }) =>
+      describeLastingShortage(service, { running: 0, desired }, desired > 1 ? null : explainTie(1)),
+    )
+  return [...outages, ...guesses]
 }
 
 /**

@@ -48,8 +48,10 @@ function findTasksLeavingData(
   moves: readonly PlannedMove[],
   { operations }: Plan,
 ): readonly TasksLeavingData[] {
-  const leaving = moves.flatMap(({ from, to }) =>
-    from !== null && to?.some(({ nodeId }) => from.some(node => node.nodeId !== nodeId)) ? [{ from, to }] : [],
+  const leaving = moves.flatMap(({ from, to, ...move }) =>
+    from !== null && to?.some(({ nodeId }) => from.some(node => node.nodeId !== nodeId))
+      ? [{ from, to, isSure: surelyStarts(move) }]
+      : [],
   )
   const dataIds = new Set(data.nodes.flatMap(({ nodeId, tasks }) => (tasks > 0 ? nodeId : [])))
   const isElsewhere = ({ nodeId }: NodeIdentity): boolean => !dataIds.has(nodeId)
@@ -62,13 +64,20 @@ function findTasksLeavingData(
       tasks: group.length,
       from: [...from.values()],
       to: [...to.values()].filter(({ nodeId }) => group.length > 1 || !from.has(nodeId)),
-      isCertain: group.every(task => task.to.every(({ nodeId }) => task.from.every(node => node.nodeId !== nodeId))),
+      isCertain: group.every(
+        task => task.isSure && task.to.every(({ nodeId }) => task.from.every(node => node.nodeId !== nodeId)),
+      ),
       isAbandoned:
-        group.some(task => task.to.every(isElsewhere)) && [...from.keys()].some(id => isEmptied(id, data, moves)),
+        group.some(task => task.isSure && task.to.every(isElsewhere)) &&
+        [...from.keys()].some(id => isEmptied(id, data, moves)),
       whenTied: findResultWhenTied([...from.keys()], operations),
     }
   })
 }
+
+/** A task that keeps failing may never reach its data, and another service may get the room first. */
+const surelyStarts = ({ fails, count }: Pick<PlannedMove, 'fails' | 'count'>): boolean =>
+  (fails === 'never' || fails === 'before') && count?.least !== 0
 
 /** Whether no task of the service runs on the node after its moves. */
 function isEmptied(nodeId: string, { nodes }: ServiceData, moves: readonly PlannedMove[]): boolean {
@@ -83,28 +92,30 @@ function findResultWhenTied(nodeIds: readonly string[], operations: Plan['operat
   return ofNodes.some(({ kind }) => kind === 'drain') ? 'waits' : 'lost'
 }
 
-/** Covers new replicas and services that were not running. */
+/** Covers new replicas and services that were not running. A global service has its own data on each node. */
 function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
   const { name, persistentMounts, nodes } = data
-  if (persistentMounts.length === 0 || nodes.length === 0) return []
-  const starts = moves.flatMap(({ change, to, task }) => (change === 'starts' && to !== null ? [{ task, to }] : []))
+  const isDown = nodes.every(({ tasks }) => tasks === 0)
+  if (persistentMounts.length === 0 || nodes.length === 0 || (!data.isReplicated && !isDown)) return []
+  const starts = moves.flatMap(({ change, to, task, ...move }) =>
+    change === 'starts' && to !== null ? [{ task, to, isSure: surelyStarts(move) }] : [],
+  )
   const tasksAt = new Map(nodes.map(({ nodeId, tasks }) => [nodeId, tasks]))
   const isNew = ({ nodeId }: NodeIdentity) => !tasksAt.has(nodeId)
   const empty = starts.filter(({ to }) => to.some(isNew))
-  const sharing = starts.filter(({ to }) => to.every(({ nodeId }) => (tasksAt.get(nodeId) ?? 0) > 0))
+  const sharing = starts.filter(({ to, isSure }) => isSure && to.every(({ nodeId }) => (tasksAt.get(nodeId) ?? 0) > 0))
   const consequences: Risk[] = []
   if (empty.length > 0) {
-    const isCertain = empty.every(({ to }) => to.every(isNew))
+    const isCertain = empty.every(({ to, isSure }) => isSure && to.every(isNew))
     const verb = isCertain ? (empty.length === 1 ? 'starts' : 'start') : 'may start'
     const where = formatAlternatives([...new Set(empty.flatMap(({ to }) => to.filter(isNew)).map(node => node.name))])
     const risk = explainEmptyStart(max => `${formatList(listTasks(empty), max)} ${verb}`, where, data)
-    // New replicas beside running ones have no data to lose.
-    const isDown = nodes.every(({ tasks }) => tasks === 0)
     const stay = formatStay(
       persistentMounts,
       nodes.map(node => node.name),
     )
     const clause = `${isCertain ? 'starts' : 'may start'} without its data: ${stay}`
+    // New replicas beside running ones have no data to lose.
     consequences.push(isDown ? { ...risk, isCertain, clause } : risk)
   }
   if (sharing.length > 0) {

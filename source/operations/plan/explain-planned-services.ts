@@ -281,10 +281,7 @@ function formatShortage(shortage: PlannedShortage | undefined): readonly Part[] 
   const span = formatRoughDuration(durationMs)
   if (isPermanent) {
     const lowestText = durationMs > 0 && lowestRunning < leastRunningAfter ? `, ${lowestRunning} for ${span}` : ''
-    const figure =
-      leastRunningAfter < mostRunningAfter
-        ? `${leastRunningAfter} to ${mostRunningAfter} of ${desired} running`
-        : formatRunning(leastRunningAfter, desired)
+    const figure = `${leastRunningAfter < mostRunningAfter ? 'perhaps ' : ''}${formatRunning(leastRunningAfter, desired)}`
     return [{ kind, format: () => `${figure} afterwards${lowestText}` }]
   }
   const text = `${formatRunning(lowestRunning, desired)} for ${span}${leastRunningAfter < desired ? `, then ${leastRunningAfter} as now` : ''}`

@@ -1,10 +1,11 @@
 import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
-import { isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
+import { isStartingNormally, isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
 import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
+import { hasEndedByItself } from '../../swarm/life/outcome.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
-import { findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
+import { findExpelled, findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import type { ResultDetail } from './result-detail.ts'
@@ -33,6 +34,29 @@ export function followDrain(
   const done = total - waits.length
   const others = waits.length > 1 ? ` and ${waits.length - 1} more` : ''
   return running(`${done} of ${formatCount(total, 'task')} ${formatMoved(tasks)}, ${first.text}${others}`, done, total)
+}
+
+/**
+ * Waits for the tasks that move because the changed node no longer meets their constraints. Returns `null` if none is on
+ * its way. The change itself is complete even if a task finds no node.
+ */
+export function followExpelled({ node }: ClusterNode, { before, after }: WatchedOperation): Progress | null {
+  const earlier = before.nodeById.get(node.id)
+  const tasks = earlier === undefined ? [] : findExpelled(node, earlier, before).moving.map(({ task }) => task)
+  const waiting = tasks.filter(task => awaitsSuccessor(task, after))
+  if (waiting[0] === undefined) return null
+  const done = tasks.length - waiting.length
+  const text = `${done} of ${formatCount(tasks.length, 'task')} moved, waiting for ${formatTaskName(waiting[0], after)}`
+  return running(text, done, tasks.length)
+}
+
+/** Swarm rejects an expelled task, so its slot counts as failing. Only a failure of a later task ends the wait. */
+function awaitsSuccessor(task: Task, after: Cluster): boolean {
+  const slot = slotOf(task, after)
+  if (slot === undefined || task.state !== 'running') return false
+  if (slot.liveTask?.id === task.id) return true
+  if (slot.downReason?.kind !== 'failing') return isStartingNormally(slot)
+  return !slot.tasks.some(other => other.createdAt > task.createdAt && hasEndedByItself(other))
 }
 
 const NO_TASKS: TasksOnNode = { moving: [], lost: [], global: [], jobs: [] }

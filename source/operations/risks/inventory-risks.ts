@@ -1,6 +1,13 @@
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findImageVolumes, hasImage, type Inventory, runsImage } from '../../swarm/cluster/inventory.ts'
+import {
+  findImageVolumes,
+  hasImage,
+  type Inventory,
+  isPrivateImage,
+  isPullFailing,
+  runsImage,
+} from '../../swarm/cluster/inventory.ts'
 import { danger, listSubjects, type Risk, warning } from './risk.ts'
 import type { RiskKind } from './risk-kinds.ts'
 import { hasDigest, type ServiceMove } from './service-moves.ts'
@@ -24,12 +31,19 @@ export function findInventoryRisks(
 /** A suspicion neither holds a maintenance nor changes an exit code. */
 export const isConfirmedByNodes = ({ kind }: Pick<Risk, 'kind'>): boolean => !Object.hasOwn(SUSPICIONS, kind)
 
+/** Whether reading the nodes would confirm the risk, or rule it out. */
+export const canNodesSettle = (risk: Pick<Risk, 'kind'>): boolean =>
+  !isConfirmedByNodes(risk) && risk.kind !== 'needs-login'
+
 /** Whether a risk of the inventory is about data. All its other risks are about images. */
 export const isAboutData = ({ kind }: Pick<Risk, 'kind'>): boolean => kind === 'data-deleted' || kind === 'image-volume'
+
+const HIDDEN_LOGIN = "the API doesn't show logins"
 
 /** The text about several services, after their names. */
 const SUSPICIONS = {
   'local-image': "may not start on other nodes: the manager can't pull their images",
+  'needs-login': `need their stored registry login to move: ${HIDDEN_LOGIN}`,
   'image-volume': 'probably lose their data: their images declare anonymous volumes',
 } as const
 
@@ -57,10 +71,14 @@ const linkMoves = (moves: readonly ServiceMove[], { serviceById, nodeById }: Clu
 
 function checkImage({ entry, to, fallback, keepsTask }: LinkedMove, inventory: Inventory): readonly Risk[] {
   const { name, image } = entry.service
-  if (inventory.registry.get(image)?.status !== 'unpullable') return []
+  if (!isPullFailing(image, inventory)) return []
   const has = (node: ClusterNode): boolean | null => hasImage(node, image, inventory)
   const others = to.filter(node => has(node) !== true)
   if (others.length === 0) return []
+  if (isPrivateImage(image, inventory)) {
+    const clause = `needs its stored registry login to move: ${HIDDEN_LOGIN}`
+    return [{ ...warning('needs-login', entry, `${name} ${clause}`), clause }]
+  }
   const isOnSomeNode = [...to, ...fallback].some(has)
   if ((isOnSomeNode ? others : [...others, ...fallback]).some(node => has(node) === null)) {
     const clause = `may not start on another node: the manager can't pull its image ${image}`

@@ -42,6 +42,8 @@ export const RISK_COLOURS = {
   'cannot-pull': 'red',
   /** The manager can't pull the present image, and it is unknown whether the other nodes have it. */
   'local-image': 'yellow',
+  /** The image is private, and the API does not show whether the service has a login. */
+  'needs-login': 'yellow',
   /** The name of the image suggests that it keeps its data in an anonymous volume. */
   'image-volume': 'yellow',
   /** Working tasks are replaced by tasks that fail. */
@@ -162,9 +164,18 @@ export const impliesKind = (kind: RiskKind, other: RiskKind): boolean => IMPLIED
 const MISSING_TASKS: readonly RiskKind[] = ['pending', 'not-replaced', 'shortage']
 
 const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = {
-  'stays-down': ['may-stay-down', 'local-image', 'stays-short', 'long-outage', 'outage', ...MISSING_TASKS],
-  'may-stay-down': ['rejected', 'local-image', 'long-outage', 'outage', 'shortage'],
-  rejected: ['local-image'],
+  'stays-down': [
+    'may-stay-down',
+    'local-image',
+    'needs-login',
+    'stays-short',
+    'long-outage',
+    'outage',
+    ...MISSING_TASKS,
+  ],
+  'may-stay-down': ['rejected', 'local-image', 'needs-login', 'long-outage', 'outage', 'shortage'],
+  rejected: ['local-image', 'needs-login'],
+  'local-image': ['needs-login'],
   'data-deleted': ['image-volume'],
   'stays-short': MISSING_TASKS,
   'long-outage': ['outage', 'shortage'],

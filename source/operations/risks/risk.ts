@@ -15,7 +15,7 @@ export type Risk = Consequence & {
   readonly durationMs?: number
   /** For an outage that is longer if the old tasks use their stop grace period. */
   readonly maxDurationMs?: number
-  /** The harm happens whichever nodes Swarm chooses. Set only for data. */
+  /** The harm happens whichever nodes Swarm chooses. Left out for a certain shortage, and for most other kinds. */
   readonly isCertain?: boolean
   /** The harm needs a second step: the user switches the drained node off. */
   readonly assumesShutdown?: true

@@ -20,8 +20,8 @@ export function describeLastingShortage(
   cause: RiskCause | null,
 ): Risk {
   const isDown = running === 0
-  const count = mostRunning > running ? `${running} to ${mostRunning}` : running
-  const result = mostRunning === 0 ? 'stays down' : `stays at ${count} of ${formatCount(desired, 'task')}`
+  const isCertain = mostRunning === running
+  const result = `${isCertain ? 'stays' : 'may stay'} ${isDown ? 'down' : `at ${running} of ${formatCount(desired, 'task')}`}`
   return {
     ...danger(
       isDown ? 'stays-down' : 'stays-short',
@@ -29,6 +29,7 @@ export function describeLastingShortage(
       `${subject.name} ${result}${cause ? `: ${cause.one}` : ''}`,
     ),
     size: desired - running,
+    ...(!isCertain && { isCertain }),
     ...(cause !== null && { cause }),
   }
 }

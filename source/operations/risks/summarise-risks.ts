@@ -48,9 +48,9 @@ export function countWorstRisks(risks: readonly Risk[]): readonly Consequence[] 
 type Headline = { readonly least: number; readonly format: (risks: readonly Risk[]) => string }
 
 const HEADLINES: Readonly<Partial<Record<RiskKind, Headline>>> = {
-  'stays-down': { least: 2, format: () => 'stay down' },
+  'stays-down': { least: 2, format: risks => `${formatChance(risks)}stay down` },
   'may-stay-down': { least: 3, format: () => 'may stay down' },
-  'stays-short': { least: 2, format: () => 'stay below target' },
+  'stays-short': { least: 2, format: risks => `${formatChance(risks)}stay below target` },
   'down-with-node': { least: 2, format: () => 'are down until their node is back' },
   'long-outage': { least: 2, format: formatOutages },
   outage: { least: 2, format: formatOutages },
@@ -61,6 +61,9 @@ const HEADLINES: Readonly<Partial<Record<RiskKind, Headline>>> = {
   'data-deleted': { least: 3, format: () => 'lose the data in their anonymous volumes' },
   'shared-writes': { least: 3, format: () => 'have several tasks that write to the same data at once' },
 }
+
+const formatChance = (risks: readonly Risk[]): string =>
+  risks.some(({ isCertain }) => isCertain === false) ? 'may ' : ''
 
 function formatOutages(risks: readonly Risk[]): string {
   const longest = risks.reduce((ms, { durationMs = 0, maxDurationMs = durationMs }) => Math.max(ms, maxDurationMs), 0)

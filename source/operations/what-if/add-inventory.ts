@@ -1,7 +1,8 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findImageVolumes, type Inventory } from '../../swarm/cluster/inventory.ts'
+import { findImageVolumes, type Inventory, isPullFailing } from '../../swarm/cluster/inventory.ts'
+import { LOGIN_SWITCH } from '../changes/image-resolution.ts'
 import { findInventoryRisks, isConfirmedByNodes } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
 import { listEvictionMoves, predictRenewal, type ServiceMove } from '../risks/service-moves.ts'
@@ -43,9 +44,7 @@ export function addInventoryToCases(
 /** Most swarms have none, and a large one has a thousand cases. */
 const hasAnyRisk = ({ services }: Cluster, inventory: Inventory): boolean =>
   services.some(
-    ({ service }) =>
-      inventory.registry.get(service.image)?.status === 'unpullable' ||
-      findImageVolumes(service, inventory).folders.length > 0,
+    ({ service }) => isPullFailing(service.image, inventory) || findImageVolumes(service, inventory).folders.length > 0,
   )
 
 const correctCase = memoizeLast(
@@ -105,5 +104,10 @@ const describeNoEffect = ({ service, running }: ClusterService) => ({
 const toWarning = (risk: Risk): CaseWarning => ({
   services: risk.subjects.map(({ name }) => name),
   text: risk.fullText ?? risk.text,
-  remedy: isConfirmedByNodes(risk) ? SHARE_IMAGE : 'Check the nodes with swarmtop what-if --measure',
+  remedy: chooseRemedy(risk),
 })
+
+function chooseRemedy(risk: Risk): string {
+  if (risk.kind === 'needs-login') return `Deploy and update private images with ${LOGIN_SWITCH}`
+  return isConfirmedByNodes(risk) ? SHARE_IMAGE : 'Check the nodes with swarmtop what-if --measure'
+}

@@ -205,9 +205,18 @@ function findImageProblems(
   const sendsLogin = lookup.login.kind !== 'unused'
   const risk = findImageRisk({ image, lookup, sendsLogin, entry }, cluster)
   const isInUse = image === imageOf(before) && entry?.isBelowTarget === false
+  const lacksLogin = !sendsLogin && lookup.answer.kind === 'refused'
   return risk === null || isInUse
     ? []
-    : [{ severity: 'warning', kind: 'image', text: risk.clause, risk: { kind: risk.kind } }]
+    : [
+        {
+          severity: 'warning',
+          kind: 'image',
+          text: risk.clause,
+          risk: { kind: risk.kind },
+          ...(lacksLogin && { lacksLogin }),
+        },
+      ]
 }
 
 /** The accepted updates of services that exist before and after the command. */

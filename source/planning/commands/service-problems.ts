@@ -80,9 +80,9 @@ const existing = (kind: PlannedProblem['kind'], text: string): PlannedProblem =>
 })
 
 function describeRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext): PlannedProblem | null {
-  const { kind, durationMs = 0, isCertain = false } = risk
+  const { kind, durationMs = 0, isCertain } = risk
   const problem = formatRisk(risk, effects, context)
-  return problem && { ...problem, risk: { kind, durationMs, isCertain } }
+  return problem && { ...problem, risk: { kind, durationMs, ...(isCertain !== undefined && { isCertain }) } }
 }
 
 /** A problem stands beside the name of its service, and has the facts that only the copy shows. */
@@ -111,7 +111,8 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
     case 'stays-down':
     case 'stays-short': {
       const { leastRunningAfter = 0, desired = 0 } = shortages[0] ?? {}
-      return error('downtime', `${leastRunningAfter} of ${formatCount(desired, 'task')} running afterwards`)
+      const chance = risk.isCertain === false ? 'may have ' : ''
+      return error('downtime', `${chance}${leastRunningAfter} of ${formatCount(desired, 'task')} running afterwards`)
     }
     case 'outage':
     case 'long-outage': {

@@ -1,12 +1,12 @@
 import { memoize, memoizeText } from '../../basics/memoize.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
-import { createImageMatcher, type NodeImage } from '../nodes/unused-images.ts'
+import { createImageMatcher, mayBeLocal, type NodeImage } from '../nodes/unused-images.ts'
 import { guessDataFolder } from '../rules/data-folders.ts'
-import { normaliseImage } from '../rules/images.ts'
+import { normaliseImage, registryOf } from '../rules/images.ts'
 import { isWithinPath } from '../snapshot/mount.ts'
 import { asTexts } from '../snapshot/read-field.ts'
 import type { Service } from '../snapshot/service.ts'
-import { hasContainer } from '../snapshot/task.ts'
+import { hasContainer, type Task } from '../snapshot/task.ts'
 import type { ClusterNode } from './cluster.ts'
 
 /** The facts about images and data that no spec has. It has only the images and nodes that were asked for. */
@@ -17,8 +17,11 @@ export type Inventory = {
   readonly nodes: ReadonlyMap<string, NodeInventory>
 }
 
-/** Whether the manager can pull an image without a login. `asked`: the answer has not arrived. */
-export type PullStatus = 'asked' | 'pullable' | 'unpullable' | 'unknown'
+/**
+ * Whether the manager can pull an image without a login. `asked`: the answer has not arrived. `refused`: the registry
+ * asks for a login. Docker Hub does that for an unknown name too.
+ */
+export type PullStatus = 'asked' | 'pullable' | 'refused' | 'unpullable' | 'unknown'
 
 export type NodeInventory = {
   readonly images: readonly NodeImage[]
@@ -26,7 +29,7 @@ export type NodeInventory = {
   readonly volumes: ReadonlyMap<string, readonly string[]>
 }
 
-export type ServiceContainer = { readonly serviceId: string; readonly containerId: string }
+export type ServiceContainer = Pick<Task, 'serviceId' | 'containerId' | 'image'>
 
 export const NO_INVENTORY = { registry: new Map<string, never>(), nodes: new Map<string, never>() } satisfies Inventory
 
@@ -35,6 +38,17 @@ export function hasImage(entry: ClusterNode, image: string, { nodes }: Inventory
   if (runsImage(entry, image)) return true
   const listed = nodes.get(entry.node.id)
   return listed === undefined ? null : createImageSearch(listed)(image)
+}
+
+export const isPullFailing = (image: string, { registry }: Inventory): boolean =>
+  ['refused', 'unpullable'].includes(registry.get(image)?.status ?? '')
+
+/** Whether a refused image came from its registry: its name has the registry's host, or a node has pulled it. */
+export function isPrivateImage(image: string, { registry, nodes }: Inventory): boolean {
+  if (registry.get(image)?.status !== 'refused') return false
+  if (image.startsWith(`${registryOf(image)}/`)) return true
+  const isMeant = createImageMatcher([image])
+  return [...nodes.values()].some(({ images }) => images.some(one => isMeant(one) && !mayBeLocal(one)))
 }
 
 /** Ended tasks don't count, because their image may have been pruned since. */
@@ -85,4 +99,4 @@ export const listTaskContainers = ({
   tasks.filter(hasContainer).map(({ id, containerId }) => ({ taskId: id, containerId }))
 
 export const listServiceContainers = ({ tasks }: ClusterNode): readonly ServiceContainer[] =>
-  tasks.filter(hasContainer).map(({ serviceId, containerId }) => ({ serviceId, containerId }))
+  tasks.filter(hasContainer).map(({ serviceId, containerId, image }) => ({ serviceId, containerId, image }))

@@ -63,6 +63,18 @@ export const hasMovedWithData = memoize(
     findPersistentMounts(entry).length > 0 && entry.slots.some(({ tasks }) => findStays(tasks).length > 1),
 )
 
+/** Whether each slot that ran on the node has returned from there to the node with its data. */
+export function hasOnlyVisited({ slots }: ClusterService, nodeId: string, now: number): boolean {
+  const visitors = slots.filter(({ tasks }) => tasks.some(task => hasRunOn(nodeId, task)))
+  const isBack = ({ tasks }: Slot): boolean => {
+    const stays = findStays(tasks)
+    const leftAt = stays.findLastIndex(stay => stay.nodeId === nodeId) + 1
+    const homeId = findDataNode(stays.slice(0, leftAt), stays[leftAt]?.since ?? now)
+    return homeId !== nodeId && homeId === stays.at(-1)?.nodeId
+  }
+  return visitors.length > 0 && visitors.every(isBack)
+}
+
 const hasRunOn = (nodeId: string, task: Task): boolean => task.nodeId === nodeId && hasRun(task)
 
 /** A period in which all tasks of a slot ran on the same node. `since`: when the first of them was created. */

@@ -1,6 +1,6 @@
 import { memoize } from '../../basics/memoize.ts'
 import { SLACK_MS } from '../life/node-times.ts'
-import { hasFailedToStart, isEvicted } from '../life/outcome.ts'
+import { hasFailedToStart, isEvicted, isMissingImage } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
 import { hasRun } from './local-data.ts'
@@ -40,8 +40,13 @@ export const findRejectingNodes = memoize(({ service, slots }: ClusterService): 
   if (!tasks.some(hasFailedToStart)) return new Map()
   const newest = tasks.reduce((latest, task) => (task.createdAt > latest.createdAt ? task : latest))
   const isWanted = createWantedFilter({ service, slots })
+  // A node lacks or has an image whatever the other settings are, so a rollback does not change that.
+  const lacksImage = (task: Task): boolean => task.image === service.image && isMissingImage(task.error)
+  const lackingIds = new Set(tasks.filter(lacksImage).map(({ nodeId }) => nodeId))
+  const hasGotImage = (task: Task): boolean =>
+    task.image === service.image && lackingIds.has(task.nodeId) && !hasFailedToStart(task)
   const attempts = tasks
-    .filter(task => isWanted(task) && isSameVersion(task, newest, service))
+    .filter(task => lacksImage(task) || hasGotImage(task) || (isWanted(task) && isSameVersion(task, newest, service)))
     .filter(task => hasFailedToStart(task) || hasRun(task))
     .toSorted((one, other) => one.createdAt - other.createdAt)
   const lastOnNode = new Map(attempts.map(task => [task.nodeId, task]))

@@ -95,10 +95,7 @@ describe('the checks', () => {
         tasks: apiTasks('api', places),
       })
     assert.equal(checks(['w1'], withTasksOn('w1', 'w1')), 'w1 draining')
-    assert.equal(
-      checks(['w1'], withTasksOn('w1', 'w1', 'm1')),
-      "held api stays at 2 of 3 tasks: other nodes don't have room for it [room]",
-    )
+    assert.equal(checks(['w1'], withTasksOn('w1', 'w1', 'm1')), 'held api stays at 2 of 3 tasks [room]')
   })
 
   test('ask if a service is below target or its update is paused', () => {

@@ -142,7 +142,17 @@ const COMMANDS = [
   'service update --force',
 ]
 
-const LOST_TASKS = ['stays-down', 'may-stay-down', 'stays-short', 'stops-tasks', 'resumes-update', 'failing']
+const LOST_TASKS = [
+  'stays-down',
+  'may-stay-down',
+  'stays-short',
+  'stops-tasks',
+  'requested-stop',
+  'resumes-update',
+  'resumes-failure',
+  'failing',
+  'may-fail',
+]
 
 test('the first advised change keeps the quorum, the steady tasks and the last working spec, or warns of the loss', () => {
   const seen = new Set<string>()

@@ -57,6 +57,30 @@ describe('the image of a task that leaves its node', () => {
     })
   }
 
+  for (const [what, image, origin, expected] of [
+    ['with the host of a registry', 'registry.example.com/app:1', {}, 'warning needs-login'],
+    ['that its node has pulled', 'team/app:1', { digests: [`team/app${DIGEST}`] }, 'warning needs-login'],
+    [
+      'that containerd has pulled',
+      'team/app:1',
+      { digests: ['team/app@sha256:1'], isPulled: true },
+      'warning needs-login',
+    ],
+    ['that was built in containerd', 'team/app:1', { digests: ['team/app@sha256:1'] }, 'danger may-stay-down'],
+    ['that was built on its node', 'team/app:1', {}, 'danger may-stay-down'],
+  ]) {
+    test(`a refused image ${what}: ${expected}`, () => {
+      const swarm = swarmWith([
+        { name: 'app', image },
+        { name: 'web', image },
+      ])
+      const nodes = nodesWith({ m1: [], w1: [image], w2: [] })
+      Object.assign(nodes.get(nodeIdOf('w1')).images[0], origin)
+      const risks = judge(drainMoves(swarm), swarm, { registry: registryWith('refused', image), nodes })
+      assert.deepEqual(risks, expected.includes('login') ? [expected] : [expected, expected])
+    })
+  }
+
   test('a node has the image that it runs for any service, but not one that it ran', () => {
     const other = node => ({ name: `on-${node}`, image: 'app:1', node })
     const running = swarmWith([app, other('m1'), other('w2')])

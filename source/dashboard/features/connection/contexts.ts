@@ -114,7 +114,7 @@ function hasBeenWarned({ ui: { contextChange }, now }: State, name: string): boo
 export function onContextChanged(state: State, requestId: number, connection: Required<ConnectionSettings>): Step {
   if (!isCurrentChange(state, requestId)) return stay(state)
   const { now } = state
-  const { size, terminal, preferences, navigation } = state.ui
+  const { size, terminal, preferences, navigation, stacksWithLogin } = state.ui
   const { polling, operations } = state.swarm
   const fresh = createInitialState({ settings: { ...state.settings, ...connection }, preferences, now, ...size })
   const entered: State = {
@@ -124,7 +124,12 @@ export function onContextChanged(state: State, requestId: number, connection: Re
       polling: { ...fresh.swarm.polling, lastRequestId: polling.lastRequestId + 1 },
       operations: { ...fresh.swarm.operations, lastId: operations.lastId + 1 },
     },
-    ui: { ...fresh.ui, terminal, navigation: { ...fresh.ui.navigation, commandHistory: navigation.commandHistory } },
+    ui: {
+      ...fresh.ui,
+      terminal,
+      stacksWithLogin,
+      navigation: { ...fresh.ui.navigation, commandHistory: navigation.commandHistory },
+    },
   }
   return stay(notify(entered, 'info', `Now in the context "${connection.source.context}"`))
 }

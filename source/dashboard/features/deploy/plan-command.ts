@@ -14,6 +14,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { notify, withNavigation } from '../../state/change-state.ts'
+import { restoreLoginSwitch } from '../../state/deploy-logins.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { CommandRequest } from '../../state/operations.ts'
 import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
@@ -29,7 +30,9 @@ export const PLAN_COMMANDS: readonly PromptCommand[] = [
     description: `plan and deploy a stack: ${DEPLOY_USAGE}`,
     runWith: (state, text) => {
       const command = parseDeploy(text, state.settings.homeFolder)
-      return typeof command === 'string' ? stay(notify(state, 'warning', command)) : startPlan(state, command)
+      return typeof command === 'string'
+        ? stay(notify(state, 'warning', command))
+        : startPlan(state, restoreLoginSwitch(state, command))
     },
     whyNot: explainNoChangeNow,
   },

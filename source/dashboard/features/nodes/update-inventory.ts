@@ -8,6 +8,7 @@ import type { State } from '../../state/state.ts'
 /** Docker Hub counts the request for an existing image as a pull. A missing image may be pushed at any time. */
 const IMAGE_INTERVALS_MS: Readonly<Record<PullStatus, number>> = {
   pullable: HOUR_MS,
+  refused: MINUTE_MS,
   unpullable: MINUTE_MS,
   unknown: 10 * MINUTE_MS,
   asked: MINUTE_MS,

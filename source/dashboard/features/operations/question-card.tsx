@@ -4,7 +4,7 @@ import { formatCount } from '../../../basics/text.ts'
 import { type Consequence, isNote, isRed } from '../../../operations/consequences/consequence.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import { summariseQuestion } from '../../../operations/questions/summary.ts'
-import { isConfirmedByNodes } from '../../../operations/risks/inventory-risks.ts'
+import { canNodesSettle } from '../../../operations/risks/inventory-risks.ts'
 import { BLANK_LINE, type Passage } from '../../../text/passage.ts'
 import { span } from '../../../text/row.ts'
 import { KEY, PLAIN, QUIET, STRONG } from '../../../text/theme/theme.ts'
@@ -152,7 +152,7 @@ function explainPlanning(openQuestion: OpenQuestion, isAwaited: boolean): readon
 
 /** The summary stays short unless the nodes can settle one of its risks. */
 function explainInventory(state: State, { question, hasDetails, mayLogIn }: OpenQuestion): readonly Passage[] {
-  const isShown = hasDetails || mayLogIn || !question.risks.every(isConfirmedByNodes)
+  const isShown = hasDetails || mayLogIn || question.risks.some(canNodesSettle)
   const text = isShown ? explainUnreadNodes(state) : ''
   return text === '' ? [] : [{ text, look: QUIET, sign: INDENT }]
 }

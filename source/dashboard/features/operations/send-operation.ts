@@ -22,6 +22,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withSwarm } from '../../state/change-state.ts'
+import { keepLoginSwitch } from '../../state/deploy-logins.ts'
 import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import type { MaintenanceState } from '../../state/maintenance.ts'
@@ -67,7 +68,7 @@ export function sendCommand(state: State, { command, result }: CommandRequest): 
   const { plan, filesDigest } = result
   const operation = toOperation(command, plan)
   return startTracking(
-    state,
+    keepLoginSwitch(state, command),
     operation,
     null,
     sent => ({ kind: 'run-command', ...sent, command, filesDigest }),

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { listNodesOfEdit } from '../../../../source/dashboard/features/operations/review-edit.ts'
+import { restoreLoginSwitch } from '../../../../source/dashboard/state/deploy-logins.ts'
 import type { Effect } from '../../../../source/dashboard/state/effect.ts'
 import type { Settings } from '../../../../source/dashboard/state/state.ts'
 import { acceptedOutcome, type Outcome, refusedOutcome } from '../../../../source/operations/changes/calls.ts'
@@ -141,6 +142,35 @@ describe(':deploy', () => {
       ['', '--prune', '--prune --with-registry-auth', '--with-registry-auth'],
     )
     assert.match(session.screen, /\[ \] --prune Ctrl\+P +\[x\] --with-registry-auth Ctrl\+R/)
+  })
+
+  test('begins with a missing login and its key', () => {
+    const refused = { answer: { kind: 'refused' }, login: { kind: 'unused' } }
+    const imageLookups = new Map(['api:2', 'web:2'].map(image => [image, refused]))
+    const { screen } = new Session().enter('deploy shop stack.yml').plan(GOOD, { imageLookups })
+    assert.match(screen, /Deploy[^▲✗]*▲ Without a login, the registry refuses the images of 2 services: press/)
+    assert.doesNotMatch(screen, /isn't checked/)
+  })
+
+  test('keeps the login switch of the last deploy of that stack on that swarm', () => {
+    const session = new Session()
+    const opensWithLogin = stack => {
+      session.enter(`deploy ${stack} stack.yml`).on.press('esc')
+      return session.commands('plan-command').at(-1).includes('--with-registry-auth')
+    }
+    const deployWithToggle = requests => {
+      session.enter('deploy shop stack.yml').on.press('ctrl+r')
+      session.plan(requests).on.press('y')
+      session.run(requests).on.pass(40)
+    }
+    session.enter('deploy shop stack.yml').on.press('ctrl+r', 'esc')
+    assert.equal(opensWithLogin('shop'), false)
+    deployWithToggle(GOOD)
+    assert.deepEqual(['shop', 'blog'].map(opensWithLogin), [true, false])
+    const elsewhere = { ...session.on.app.state, swarm: { reading: { cluster: { snapshot: { clusterId: 'other' } } } } }
+    assert.deepEqual(restoreLoginSwitch(elsewhere, { kind: 'deploy', stack: 'shop', switches: [] }).switches, [])
+    deployWithToggle(setImages({ shop_api: 'api:3' }))
+    assert.equal(opensWithLogin('shop'), false)
   })
 
   const changes: readonly [string, (swarm: SimulatedSwarm) => unknown, number][] = [

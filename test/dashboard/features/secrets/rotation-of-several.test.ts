@@ -247,3 +247,14 @@ describe('after a failure at the first service', () => {
     assert.equal(listFiles(service('api').Spec.TaskTemplate), OLD)
   })
 })
+
+test('Z does not warn of the failure that it repairs', async t => {
+  const { run, confirm, press, swarm, session, screen } = start(t)
+  setImageBehaviour(swarm, 'api:1', CRASH)
+  await run(ROTATE)
+  confirm()
+  session.pass(30)
+  await press('Z')
+  assert.match(screen(), /Return api to cert/)
+  assert.doesNotMatch(screen(), /Already below target|Replaces the paused|already fails/)
+})
