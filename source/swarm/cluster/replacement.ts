@@ -47,8 +47,11 @@ export const findRejectingNodes = memoize(({ service, slots }: ClusterService): 
     task.image === service.image && lackingIds.has(task.nodeId) && !hasFailedToStart(task)
   const attempts = tasks
     .filter(task => lacksImage(task) || hasGotImage(task) || (isWanted(task) && isSameVersion(task, newest, service)))
-    .filter(task => hasFailedToStart(task) || hasRun(task))
+    .filter(task => hasFailedToStart(task) || (hasRun(task) && !wasCancelled(task)))
     .toSorted((one, other) => one.createdAt - other.createdAt)
   const lastOnNode = new Map(attempts.map(task => [task.nodeId, task]))
   return new Map([...lastOnNode].filter(([, task]) => hasFailedToStart(task)))
 })
+
+/** Swarm has stopped the task before it had a container. */
+const wasCancelled = ({ state, containerId }: Task): boolean => state === 'shutdown' && containerId === ''
