@@ -1,7 +1,7 @@
 import { memoizePair } from '../../basics/memoize.ts'
 import { formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { isUpdateFailing } from '../../swarm/cluster/versions.ts'
+import { isServiceFailing, isUpdateFailing } from '../../swarm/cluster/versions.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
 import { explainLock } from '../maintenance/lock.ts'
 import {
@@ -16,7 +16,7 @@ import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { explainGracefulSequence } from '../questions/graceful-drain.ts'
 import { danger, isRisk, listSubjects, type Risk } from '../risks/risk.ts'
 import { areCounted, listExcusedServices, type Sequence } from '../sequence.ts'
-import { explainJobRestart, explainLostRollback } from './any-update.ts'
+import { explainJobRestart, explainLostRollback, resumesUpdate } from './any-update.ts'
 import { type Consequence, describe, remark, toStepLine } from './consequence.ts'
 import { type EngineRestart, explainEngineRestart } from './engine-restart.ts'
 import { explainServiceUpdate, type ServiceUpdate } from './service-update.ts'
@@ -37,7 +37,7 @@ export const explainChange = memoizePair((change: Change, cluster: Cluster): rea
       ? [...explainExcused(change, cluster), ...consequencesOfSequence(change, cluster)]
       : consequencesOf(change, cluster)),
   ]
-  return isRepair(change, cluster) ? consequences.map(quietenFault) : consequences
+  return isRepair(change, cluster) ? consequences.map(line => quietenFault(line, cluster)) : consequences
 })
 
 /** Whether the change returns to an earlier version, or replaces an image whose update fails. */
@@ -48,8 +48,14 @@ function isRepair(change: Operation | Sequence, { serviceById, snapshot }: Clust
 }
 
 /** The fault that a change repairs is no risk of that change. Only the details mention it. */
-const quietenFault = (line: Consequence): Consequence =>
-  line.kind === 'below-target' || line.kind === 'resumes-update' ? remark(line.fullText ?? line.text) : line
+function quietenFault(line: Consequence, cluster: Cluster): Consequence {
+  const services = (line.subjects ?? []).flatMap(({ id }) => cluster.serviceById.get(id) ?? [])
+  const isFault =
+    line.kind === 'below-target' ||
+    (line.kind === 'resumes-update' &&
+      services.every(entry => resumesUpdate(entry) || isServiceFailing(entry, cluster)))
+  return isFault ? remark(line.fullText ?? line.text) : line
+}
 
 function consequencesOf(operation: Operation, cluster: Cluster): readonly Consequence[] {
   const subject = findSubject(operation, cluster)

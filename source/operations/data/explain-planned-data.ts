@@ -68,8 +68,7 @@ function findTasksLeavingData(
         task => task.isSure && task.to.every(({ nodeId }) => task.from.every(node => node.nodeId !== nodeId)),
       ),
       isAbandoned:
-        group.some(task => task.isSure && task.to.every(isElsewhere)) &&
-        [...from.keys()].some(id => isEmptied(id, data, moves)),
+        group.some(task => task.to.every(isElsewhere)) && [...from.keys()].some(id => isEmptied(id, data, moves)),
       whenTied: findResultWhenTied([...from.keys()], operations),
     }
   })

@@ -46,7 +46,8 @@ export function followExpelled({ node }: ClusterNode, { before, after }: Watched
   const waiting = tasks.filter(task => awaitsSuccessor(task, after))
   if (waiting[0] === undefined) return null
   const done = tasks.length - waiting.length
-  const text = `${done} of ${formatCount(tasks.length, 'task')} moved, waiting for ${formatTaskName(waiting[0], after)}`
+  const { state } = slotOf(waiting[0], after)?.liveTask ?? waiting[0]
+  const text = `${done} of ${formatCount(tasks.length, 'task')} moved, waiting for ${formatTaskName(waiting[0], after)} (${state})`
   return running(text, done, tasks.length)
 }
 

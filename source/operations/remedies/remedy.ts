@@ -8,7 +8,7 @@ import type { Change } from '../consequences/explain-change.ts'
 import type { ServiceUpdate } from '../consequences/service-update.ts'
 import { formatDockerCommand, type Operation, type OperationKind } from '../operation.ts'
 import type { Risk } from '../risks/risk.ts'
-import { summariseRisks } from '../risks/summarise-risks.ts'
+import { summariseByWeight } from '../risks/summarise-risks.ts'
 
 /** A remedy that has not passed `guardRemedies` yet. It must not be shown. */
 export type Proposal = {
@@ -154,7 +154,7 @@ export function mergeRemedies(
 
 /** The risks of a remedy as sentences without a full stop, the worst first. Untrusted text. */
 export function listWarnings({ risks }: Pick<Remedy, 'risks'>): readonly Consequence[] {
-  const all = summariseRisks(risks).map(line => ({ ...line, text: line.text.replace(/\.$/, '') }))
+  const all = summariseByWeight(risks).map(line => ({ ...line, text: line.text.replace(/\.$/, '') }))
   const hidden = all.length - MAX_WARNINGS
   return hidden > 1 ? [...all.slice(0, MAX_WARNINGS), { text: `${hidden} more warnings`, weight: 'warning' }] : all
 }

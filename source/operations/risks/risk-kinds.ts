@@ -115,7 +115,7 @@ export const RISK_COLOURS = {
   'history-deleted': 'red',
   'hides-failures': 'yellow',
   'labels-deleted': 'plain',
-  'images-deleted': 'yellow',
+  'images-deleted': 'red',
 
   // Nodes
   'no-spare-manager': 'red',

@@ -11,25 +11,29 @@ import {
 } from '../consequences/consequence.ts'
 import { dropImpliedRisks } from './find-new-risks.ts'
 import { listSubjects, type Risk } from './risk.ts'
-import type { RiskKind } from './risk-kinds.ts'
+import { type RiskKind, rankKind } from './risk-kinds.ts'
+
+/** The risks in few lines, the red ones first. */
+export const summariseRisks = (risks: readonly Risk[]): readonly Consequence[] =>
+  summariseByWeight(risks).toSorted((one, other) => rankColour(other) - rankColour(one))
 
 /**
- * The risks in few lines, the worst first. Services with the same harm share a line that begins with their number.
- * Within a colour and a weight, the first line of each kind comes before the second of any: many services that lose their data then
+ * The same with the dangers first. Services with the same harm share a line that begins with their number.
+ * Within a weight, the first line of each kind comes before the second of any: many services that lose their data then
  * do not push the quorum off a short card.
  */
-export function summariseRisks(risks: readonly Risk[]): readonly Consequence[] {
-  const kinds = Map.groupBy(dropImpliedRisks(risks), ({ kind, weight }) => `${weight} ${kind}`)
+export function summariseByWeight(risks: readonly Risk[]): readonly Consequence[] {
+  const kinds = Map.groupBy(dropImpliedRisks(risks), identifyHarm)
   const lines = [...kinds.values()].flatMap(alike =>
     (mergeIntoHeadline(alike) ?? mergeEqualTexts(alike)).map((line, position) => ({ line, position })),
   )
   return lines
     .toSorted(
       (one, other) =>
-        rankColour(other.line) - rankColour(one.line) ||
         rankWeight(other.line) - rankWeight(one.line) ||
         one.position - other.position ||
-        compareBySeverity(one.line, other.line),
+        Number(one.line.isRemark === true) - Number(other.line.isRemark === true) ||
+        rankKind(one.line.kind) - rankKind(other.line.kind),
     )
     .map(({ line }) => line)
 }
@@ -39,10 +43,14 @@ export function countWorstRisks(risks: readonly Risk[]): readonly Consequence[] 
   const sorted = dropImpliedRisks(risks).toSorted(compareBySeverity)
   const [worst] = sorted
   if (worst === undefined) return []
-  const alike = sorted.filter(({ kind, weight }) => weight === worst.weight && kind === worst.kind)
+  const alike = sorted.filter(risk => identifyHarm(risk) === identifyHarm(worst))
   const text = formatHeadline(alike)
   return text === null ? [] : [{ weight: worst.weight, kind: worst.kind, text }]
 }
+
+/** A service that surely stays down does not share its line with one that may. */
+const identifyHarm = ({ kind, weight, isCertain }: Risk): string =>
+  `${weight} ${kind} ${kind === 'stays-down' && isCertain}`
 
 /** `least`: fewer services keep their own sentences, which say more. */
 type Headline = { readonly least: number; readonly format: (risks: readonly Risk[]) => string }

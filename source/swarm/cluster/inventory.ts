@@ -46,10 +46,14 @@ export const isPullFailing = (image: string, { registry }: Inventory): boolean =
 /** Whether a refused image came from its registry: its name has the registry's host, or a node has pulled it. */
 export function isPrivateImage(image: string, { registry, nodes }: Inventory): boolean {
   if (registry.get(image)?.status !== 'refused') return false
-  if (image.startsWith(`${registryOf(image)}/`)) return true
-  const isMeant = createImageMatcher([image])
-  return [...nodes.values()].some(({ images }) => images.some(one => isMeant(one) && !mayBeLocal(one)))
+  return image.startsWith(`${registryOf(image)}/`) || createPullSearch(nodes)(image)
 }
+
+const createPullSearch = memoize((nodes: Inventory['nodes']) => {
+  const pulled = [...nodes.values()].flatMap(({ images }) => images.filter(image => !mayBeLocal(image)))
+  const distinct = [...new Map(pulled.map(image => [`${image.id} ${image.tags}`, image])).values()]
+  return memoizeText(image => distinct.some(createImageMatcher([image])))
+})
 
 /** Ended tasks don't count, because their image may have been pruned since. */
 export const runsImage = (entry: ClusterNode, image: string): boolean =>

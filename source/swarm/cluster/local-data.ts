@@ -1,5 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
-import { DAY_MS } from '../../basics/time-units.ts'
+import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
 import { parseConstraints } from '../rules/constraints.ts'
 import { stateRank } from '../rules/task-states.ts'
 import type { Mount } from '../snapshot/mount.ts'
@@ -63,17 +63,23 @@ export const hasMovedWithData = memoize(
     findPersistentMounts(entry).length > 0 && entry.slots.some(({ tasks }) => findStays(tasks).length > 1),
 )
 
-/** Whether each slot that ran on the node has returned from there to the node with its data. */
-export function hasOnlyVisited({ slots }: ClusterService, nodeId: string, now: number): boolean {
-  const visitors = slots.filter(({ tasks }) => tasks.some(task => hasRunOn(nodeId, task)))
-  const isBack = ({ tasks }: Slot): boolean => {
-    const stays = findStays(tasks)
-    const leftAt = stays.findLastIndex(stay => stay.nodeId === nodeId) + 1
-    const homeId = findDataNode(stays.slice(0, leftAt), stays[leftAt]?.since ?? now)
-    return homeId !== nodeId && homeId === stays.at(-1)?.nodeId
-  }
-  return visitors.length > 0 && visitors.every(isBack)
+/** Whether each slot that ran on the node has left it soon, and is back where it ran before. */
+export function hasOnlyVisited({ slots }: ClusterService, nodeId: string): boolean {
+  const histories = slots.map(({ tasks }) => findStays(tasks))
+  const visits = histories.flatMap(stays =>
+    stays.flatMap((stay, index) => (stay.nodeId === nodeId ? isVisit(stays, index) : [])),
+  )
+  return visits.length > 0 && visits.every(Boolean)
 }
+
+function isVisit(stays: readonly Stay[], index: number): boolean {
+  const [stay, next] = stays.slice(index)
+  const isBack = stays.slice(0, index).some(({ nodeId }) => nodeId === stays.at(-1)?.nodeId)
+  return isBack && stay !== undefined && next !== undefined && next.since - stay.since < MAX_VISIT_MS
+}
+
+/** Enough for the maintenance of another node. */
+const MAX_VISIT_MS = HOUR_MS
 
 const hasRunOn = (nodeId: string, task: Task): boolean => task.nodeId === nodeId && hasRun(task)
 

@@ -114,7 +114,7 @@ for (const [what, paused, running] of [
 
 for (const [what, stayMs, expected] of [
   ['a visit', 50_000, /^yellow: api ran on node\d for a while/m],
-  ['two days', 172_800_000, /^red: The data of api stays on node\d/m],
+  ['two hours', 7_200_000, /^red: The data of api stays on node\d/m],
 ])
   test(`the removal of a node from which a service has returned after ${what}`, () => {
     const { swarm } = playPast({ services: [{ constraint: 'node.role==worker', hasVolume: true }] })

@@ -32,6 +32,11 @@ test('a harm that depends on chance is red, and says "may"', () => {
   const [api, db] = [API, DB].map(one => describeLastingShortage(one, { running: 0, mostRunning: 1, desired: 1 }, null))
   assert.deepEqual([colourOf(api), api.text], ['red', 'api may stay down'])
   assert.equal(summariseRisks([api, db])[0].text, '2 services may stay down: api and db')
+  const certain = describeLastingShortage(DB, { running: 0, desired: 1 }, null)
+  assert.deepEqual(
+    summariseRisks([certain, api]).map(({ text }) => text),
+    ['db stays down', 'api may stay down'],
+  )
 })
 
 for (const [effect, cause] of [

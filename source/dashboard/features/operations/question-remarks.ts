@@ -1,5 +1,6 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import type { Consequence } from '../../../operations/consequences/consequence.ts'
+import { isRed } from '../../../operations/consequences/consequence.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import { summariseQuestion } from '../../../operations/questions/summary.ts'
 import type { Risk } from '../../../operations/risks/risk.ts'
@@ -8,14 +9,16 @@ import { formatKey } from '../../state/key-groups.ts'
 import { isNonLatinKey, LAYOUT_NOTICE } from '../../state/keyboard-layout.ts'
 import type { OpenQuestion, RejectedKey } from '../../state/operations.ts'
 
-/** Puts the lines with new risks first, and marks them. */
+/** Marks the lines with new risks. One of them comes first, and the others follow the red lines. */
 export function markNewRisks(open: OpenQuestion): Question {
   const { question } = open
   const risks = listHighlightedRisks(open)
   if (risks.length === 0) return question
   const mark = (lines: readonly Consequence[]): readonly Consequence[] => {
-    const marked = lines.filter(line => risks.some(risk => describesRisk(line, risk)))
-    return [...marked.map(line => ({ ...line, isNew: true })), ...lines.filter(line => !marked.includes(line))]
+    const marked = lines.map(line => ({ ...line, isNew: risks.some(risk => describesRisk(line, risk)) }))
+    const first = marked.find(({ isNew }) => isNew)
+    if (first === undefined) return lines
+    return [...new Set([first, ...marked.filter(isRed), ...marked.filter(({ isNew }) => isNew), ...marked])]
   }
   const summary = summariseQuestion(question)
   return { ...question, consequences: mark(question.consequences), summary: { ...summary, risks: mark(summary.risks) } }
