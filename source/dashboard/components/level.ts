@@ -1,4 +1,5 @@
 import { type Consequence, colourOf, splitOffCause } from '../../operations/consequences/consequence.ts'
+import { SWARM } from '../../operations/risks/risk.ts'
 import type { RiskColour } from '../../operations/risks/risk-kinds.ts'
 import type { Severity } from '../../swarm/doctor/finding.ts'
 import type { Prose } from '../../text/passage.ts'
@@ -24,7 +25,8 @@ export function drawEffectAndCause(text: string, look: Look, name?: string): Row
 /** A consequence with the symbol and the colour of its risk. */
 export function drawRisk(risk: Consequence, text = risk.text): Prose & { readonly text: Row } {
   const look = RISK_LOOKS[colourOf(risk)]
-  const name = risk.subjects?.length === 1 ? risk.subjects[0]?.name : undefined
+  const [subject, ...others] = risk.subjects ?? []
+  const name = others.length === 0 && subject?.id !== SWARM.id ? subject?.name : undefined
   const mark = risk.isNew ? [span('NEW', { ...look, inverse: true }), span(' ')] : []
   return {
     text: [...mark, ...drawEffectAndCause(text, look, name)],
