@@ -76,10 +76,10 @@ export function startUpdate(
   startNextSlots(world, swarm, service.id, update)
 }
 
-/** Gives a worker to each slot whose old task is already shut down, and whose new task is still starting. */
+/** Gives a worker to each slot whose old task is already shut down, and whose new task is still starting or pending. */
 function awaitBegunSlots(swarm: Swarm, service: StoredService, slots: readonly TaskSlot[], update: Update): void {
   for (const task of slots.filter(slot => !isSlotDirty(swarm, service, slot)).flatMap(({ tasks }) => tasks)) {
-    if (!isLiveTask(task) || !isTaskBefore(task, 'running') || task.status.error !== '') continue
+    if (!isLiveTask(task) || !isTaskBefore(task, 'running')) continue
     const previous = tasksOfSlot(swarm, slotKey(task)).findLast(({ id }) => id !== task.id)
     if (previous === undefined || !isTaskDirty(service, previous, swarm.nodes[previous.nodeId])) continue
     update.awaitedTasks[task.id] = 'running'

@@ -149,3 +149,43 @@ for (const limit of ['host port', 'memory', 'one per node'])
     assert.match(notes, /^yellow: api stays at 1 of 2 tasks: .*node5/)
     assert.equal(readNotes(askQuestion(drain, readCluster(swarm))), notes)
   })
+
+test('an update that waits for a node does not hide the loss of the last task', () => {
+  const { question } = playConfirmation({
+    seed: 913085,
+    action: 'promote',
+    choice: 2,
+    deadNode: 'node5',
+    secondsAgo: 400,
+    services: [
+      {
+        past: 'force update',
+        replicas: 3,
+        constraint: 'node.role==worker',
+        limit: 'one per node',
+        order: 'stop-first',
+        stopsSlowly: true,
+        hasVolume: false,
+      },
+      {
+        past: 'rejected',
+        replicas: 1,
+        constraint: '',
+        limit: '',
+        order: 'stop-first',
+        stopsSlowly: true,
+        hasVolume: false,
+      },
+      {
+        past: 'loop',
+        replicas: 1,
+        constraint: 'node.role==manager',
+        limit: '',
+        order: 'start-first',
+        stopsSlowly: true,
+        hasVolume: false,
+      },
+    ],
+  })
+  assert.match(readNotes(question), /^red: api stays down/)
+})

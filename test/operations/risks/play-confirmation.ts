@@ -158,6 +158,7 @@ export function judgeConfirmation(played) {
     subjects.map(({ name }) => {
       const facts = observe(played, name)
       if (COMES_TRUE[kind](facts)) return kind
+      if (kind === 'data-left' && hidesDataNode(facts)) return `${kind}, first node not in the reading`
       assert.ok(['stays-down', 'failing'].includes(kind) && hidesRepair(facts), `False alarm: ${text}`)
       return `${kind}, repair not in the reading`
     }),
@@ -174,6 +175,10 @@ export function judgeConfirmation(played) {
   )
   return [...notes, ...harms]
 }
+
+/** A loop has pushed the first task out of the history, so a stop stores the node of a later one. */
+const hidesDataNode = ({ past, action, before, listed }) =>
+  past === 'repaired loop' && action === 'start' && before[0].some(({ id }) => listed.every(({ ID }) => ID !== id))
 
 /** Failed tasks don't show how long they waited for a node. They seem to have lived as long as the one that worked. */
 const hidesRepair = ({ past, action, limit, replicas, before }) =>
