@@ -63,6 +63,7 @@ export function findMoves(
             reason: pendingTask.status.error,
             cause: findCause(pendingTask),
             wasPending: false,
+            ...(!(slot.serviceId in runs[0].copy.initial.services) && { isServiceNew: true as const }),
             possibleTasks: findAlternatives(slot, 'waits').possibleTasks,
           },
         ]

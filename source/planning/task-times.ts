@@ -38,7 +38,8 @@ export function measureTaskTimes(tasks: readonly StoredTask[]): TaskTimes {
     startMs: group => {
       const own = findShortest(group.flatMap(({ id }) => starts.get(id)?.ms ?? []))
       const others = group.some(hasNetwork) ? shortestOfAll.withNetwork : shortestOfAll.without
-      return own !== null && own > UNUSUALLY_SLOW.times * others + UNUSUALLY_SLOW.moreThanMs ? others : own
+      const ms = own !== null && own > UNUSUALLY_SLOW.times * others + UNUSUALLY_SLOW.moreThanMs ? others : own
+      return ms !== null && ms > MAX_START_MS ? null : ms
     },
     healthyMs: group => findShortest(group.flatMap(({ id }) => starts.get(id)?.healthyMs ?? [])) ?? 0,
     stopMs: (group, isStartFirst) =>
@@ -48,6 +49,9 @@ export function measureTaskTimes(tasks: readonly StoredTask[]): TaskTimes {
 
 /** If all tasks of a service took so much longer than others, they waited for something else. */
 const UNUSUALLY_SLOW = { times: 3, moreThanMs: 1_000 } as const
+
+/** An image's own health check usually passes after 30 s. A longer time includes the wait for a node. */
+const MAX_START_MS = 35_000
 
 const isRunning = ({ status }: StoredTask): boolean => status.state === 'running'
 

@@ -99,7 +99,7 @@ describe('an image in a private registry', { skip: registryObstacle() ?? false }
     await shows(/change image late: 1 task replaced/)
 
     enter(`:deploy shop ${file}`)
-    await asks(/✗ shop_web: \S+ refuses the image .* use --with-registry-auth/)
+    await asks(/✗ Without a login, the registry refuses the image of shop_web.*--with-registry-auth/)
     terminal.press('ctrl+r')
     assert.doesNotMatch(await asks(/\[x\] --with-registry-auth.* y deploy/), /refuses/)
     await quitWithout(lab.registry.password)

@@ -25,7 +25,7 @@ export function listHarms(service: PlannedService): readonly Harm[] {
   const parts = [
     ...formatUpdate(service),
     ...formatMoves(listPlacedMoves(service), false),
-    ...formatPendingTasks(service.pending, false),
+    ...formatPendingTasks(service, false),
   ]
   return parts.flatMap(({ kind, format }) =>
     kind === null ? [] : { kind, weight: weigh(kind), clause: format('', false) },
@@ -66,7 +66,7 @@ function explainService(service: PlannedService): Line | null {
   const isOnlyTask = placed.length + pending.length === 1 && placed.every(({ count }) => count === null)
   const parts: readonly Part[] = [
     ...formatMoves(placed, isOnlyTask),
-    ...formatPendingTasks(pending, isOnlyTask),
+    ...formatPendingTasks(service, isOnlyTask),
     ...formatUpdate(service),
     ...formatShortage(shortage),
   ]
@@ -228,7 +228,7 @@ const uniqueNames = (nodes: readonly (NodeIdentity | null)[]): readonly string[]
   ...new Set(nodes.flatMap(node => node?.name ?? [])),
 ]
 
-function formatPendingTasks(pending: readonly PlannedPendingTask[], isOnlyTask: boolean): readonly Part[] {
+function formatPendingTasks({ pending, moves }: PlannedService, isOnlyTask: boolean): readonly Part[] {
   return [
     ...Map.groupBy(
       pending,
@@ -242,7 +242,8 @@ function formatPendingTasks(pending: readonly PlannedPendingTask[], isOnlyTask: 
       return `${subject} ${verb} pending: ${first.cause ?? first.reason}`
     }
     const text = format(formatCount(group.length, 'task'), group.length > 1)
-    return [{ kind: 'pending', format: isOnlyTask ? format : () => text }]
+    const kind = first.isServiceNew && moves.length === 0 ? 'never-starts' : 'pending'
+    return [{ kind, format: isOnlyTask ? format : () => text }]
   })
 }
 

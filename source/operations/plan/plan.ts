@@ -84,6 +84,8 @@ export type PlannedPendingTask = {
   readonly cause: string | null
   /** Whether the task was pending before the operations. */
   readonly wasPending: boolean
+  /** The operations create its service. */
+  readonly isServiceNew?: true
   /** All tasks that may be the pending one, since Swarm chooses between equal tasks. */
   readonly possibleTasks: readonly [string, ...string[]]
 }

@@ -20,6 +20,8 @@ export const RISK_COLOURS = {
   'wrong-key': 'red',
   /** No task of the service runs afterwards. */
   'stays-down': 'red',
+  /** All tasks of a new service stay pending. */
+  'never-starts': 'red',
   /** The nodes that remain have rejected this version of the service, or don't have its image. */
   'may-stay-down': 'red',
   /** An anonymous volume is deleted with its task. */

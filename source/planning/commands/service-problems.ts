@@ -48,7 +48,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     kinds.flatMap(kind =>
       effects.risks.flatMap(risk => (risk.kind === kind ? (describeRisk(risk, effects, context) ?? []) : [])),
     )
-  const [unplaced] = [...describe('pending'), ...findTasksWithoutAddress(effects, context.run)]
+  const [unplaced] = [...describe('never-starts', 'pending'), ...findTasksWithoutAddress(effects, context.run)]
   const [failing] = [...describe('missing-object', 'failing'), ...findOngoingFailure(effects, context.run)]
   const causes = [unplaced, failing, ...describe('update-fails')].filter(problem => problem !== undefined)
   const data = listDataRisks(effects, context.cluster).flatMap(risk => describeRisk(risk, effects, context) ?? [])
@@ -90,6 +90,7 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
   const { id, pendingTasks, shortages, updates, missingObjects } = effects
   const { clause = risk.text } = risk
   switch (risk.kind) {
+    case 'never-starts':
     case 'pending': {
       const reason = context.explainUnplaced(id) ?? pendingTasks[0]?.reason
       const text = `${formatCount(pendingTasks.length, 'task')} can't be scheduled: ${reason}`

@@ -7,7 +7,7 @@ import { askQuestion } from '../../../source/operations/questions/ask-question.t
 import { summariseQuestion } from '../../../source/operations/questions/summary.ts'
 import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
 import { carryOut, nodeOn } from '../../helpers/operations/carry-out.ts'
-import { planRequests, withTaskSettings } from '../../helpers/operations/command-plans.ts'
+import { planRequests, printPlan, withTaskSettings } from '../../helpers/operations/command-plans.ts'
 import { forceUpdate, onNode, scale } from '../../helpers/planning-builders.ts'
 import { seeded } from '../../helpers/properties.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
@@ -188,4 +188,17 @@ test('an update that waits for a node does not hide the loss of the last task', 
     ],
   })
   assert.match(readNotes(question), /^red: api stays down/)
+})
+
+test('an earlier wait for a node does not count as the time of a start', () => {
+  const { swarm } = playPast({ action: 'activate', choice: 0, secondsAgo: 600, services: [TIED] })
+  swarm.changeNode('node4', { Availability: 'active' })
+  swarm.pass(30_000)
+  assert.match(readNotes(askWithPlan(swarm, forceUpdate(swarm, 'api'))), /^yellow: api is down for \d s$/)
+})
+
+test('a new service that finds no node is red in a plan', () => {
+  const spec = serviceSpec('search', { constraints: ['node.labels.disk==ssd'] })
+  const plan = planRequests(simulatedSwarm(), ({ call }) => call('POST', '/services/create', spec))
+  assert.match(printPlan(plan), /^✗ search: /)
 })

@@ -215,7 +215,10 @@ describe('the login', () => {
     const imageLookups = new Map([[`${API}:2`, { answer: REFUSED, login: UNUSED }]])
     const plan = planRequests(createSwarm(), create, { imageLookups })
     const [risk] = askAboutCommand(parseDeploy('shop stack.yml'), { kind: 'plan', plan }).summary.risks
-    assert.match(`${risk.weight} ${risk.text}`, /^danger a and b: \S+ refuses the image .* --with-registry-auth$/)
+    assert.match(
+      `${risk.weight} ${risk.text}`,
+      /^danger Without a login, .* 2 services: press Ctrl\+R for --with-registry-auth, or check the name$/,
+    )
     assert.equal(judgePlan(plan), 'changes')
   })
 })

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import type { OpenQuestion } from '../../../../source/dashboard/state/operations.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
+import { colourOf } from '../../../../source/operations/consequences/consequence.ts'
 import { questionLines } from '../../../helpers/rendering/question-card.ts'
 import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
@@ -57,11 +58,11 @@ for (const [scenario, afterMs, commands] of [
       const { consequences, commands: dockerCommands } = open.question
       const card = program.card()
       const text = card.join('\n')
-      const hasWeight = (...weights: readonly string[]) => consequences.some(({ weight }) => weights.includes(weight))
-      const isHarmless = !hasWeight('danger', 'warning') && dockerCommands.length === 1
+      const hasColour = (...colours) => consequences.some(line => colours.includes(colourOf(line)))
+      const isHarmless = !hasColour('red', 'yellow') && dockerCommands.length === 1
       assert.ok(card.length <= (isHarmless ? MAX_HARMLESS_LINES : MAX_LINES), text)
-      assert.match(card[1] ?? '', hasWeight('danger') ? /^✗/ : hasWeight('warning') ? /^▲/ : /^\w/, text)
-      assert.equal(/[▲✗]/.test(text), hasWeight('danger', 'warning'), text)
+      assert.match(card[1] ?? '', hasColour('red') ? /^✗/ : hasColour('yellow') ? /^▲/ : /^\w/, text)
+      assert.equal(/[▲✗]/.test(text), hasColour('red', 'yellow'), text)
       assert.doesNotMatch(text, /more danger/)
       assert.ok(text.includes(`$ ${dockerCommands[0]?.slice(0, 40)}`), text)
       assert.match(card.at(-1) ?? '', /Esc cancel.* \? details$/, text)
