@@ -27,7 +27,7 @@ for (const [what, answer, status] of [
     'pullable',
   ],
   ['a missing tag', error(404, 'manifest unknown'), 'unpullable'],
-  ['a refusal', error(403, 'denied: requested access to the resource is denied'), 'unpullable'],
+  ['a refusal', error(403, 'denied: requested access to the resource is denied'), 'refused'],
   ['no connection to the registry', OFFLINE, 'unpullable'],
   ['a rate limit', error(500, 'toomanyrequests: You have reached your pull rate limit'), 'unknown'],
   ['a proxy in front of the engine', { status: 403, body: '<html>403 Forbidden</html>' }, 'unknown'],
