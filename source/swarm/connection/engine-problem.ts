@@ -240,11 +240,19 @@ function explainNoLeader({ how, detail }: ProblemOf<'no-leader'>): string {
  * Docker restarts the swarm component after up to 30 s. That solves none of these causes, so the advice is not to wait.
  */
 function explainSwarmFailure({ node, detail }: ProblemOf<'swarm-failed'>): string {
+  if (DAMAGED_RAFT_LOG.test(detail)) return explainDamagedRaftLog(formatEngineInSentence({ node }))
   const failure = `Swarm keeps failing on ${formatEngineInSentence({ node })}${formatDetail(detail)}`
   return /not valid before/.test(detail)
     ? `${failure}; correct the clock of that machine`
     : `${failure}; fix the cause and restart that engine, or use another manager with --host`
 }
+
+/** Source: moby/swarmkit manager/state/raft/storage/walwrap.go (ReadRepairWAL) */
+const DAMAGED_RAFT_LOG = /irreparable WAL error|WAL error cannot be repaired/
+
+/** The machine may have the only copy of the swarm's state, and `docker swarm leave` deletes it. */
+const explainDamagedRaftLog = (here: string): string =>
+  `The raft log of ${here} is damaged, usually by a full disk; if docker node ls works on another manager, demote ${here} there and join again; if not, don't leave: copy /var/lib/docker/swarm, and see swarmtop manual troubleshooting`
 
 /**
  * `docker swarm leave` on the last manager deletes the swarm. With an expired certificate, Docker does not ask for

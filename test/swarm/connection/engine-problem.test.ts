@@ -109,6 +109,14 @@ const sentences: readonly (readonly [EngineProblem, string])[] = [
     'Swarm keeps failing on m1 (certificate not valid before Sat, 01 Jan 2028); correct the clock of that machine',
   ],
   [
+    {
+      kind: 'swarm-failed',
+      node: 'm1',
+      detail: "can't initialize raft node: irreparable WAL error: walpb: crc mismatch",
+    },
+    "The raft log of m1 is damaged, usually by a full disk; if docker node ls works on another manager, demote m1 there and join again; if not, don't leave: copy /var/lib/docker/swarm, and see swarmtop manual troubleshooting",
+  ],
+  [
     { kind: 'certificate-expired', node: 'nas', detail: 'x509: certificate has expired or is not yet valid' },
     "The swarm certificate of nas has expired and is not renewed automatically; if another manager answers, run docker swarm leave on nas and join again; if none does, don't leave: see swarmtop manual troubleshooting",
   ],
