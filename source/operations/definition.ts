@@ -1,4 +1,5 @@
 import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
+import type { Node } from '../swarm/snapshot/node.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import type { Calls } from './changes/calls.ts'
 import type { OnNode } from './changes/node-operation.ts'
@@ -32,6 +33,8 @@ export type OperationDefinition<Operation, Subject = SubjectOf<Operation>> = {
   readonly keepsWayBack?: (operation: Operation, subject: Subject) => boolean
   /** The service afterwards if all its tasks get a version that may fail, otherwise `null`. The operation has `addsDelay`. */
   readonly findUntriedSpec?: (operation: Operation, subject: Subject, cluster: Cluster) => Service | null
+  /** Returns the node afterwards. Left out if the operation changes nothing that a constraint reads. */
+  readonly predictNode?: (operation: Operation, node: Node) => Node
   /** The data that tasks leave behind. Left out: none. `closed`: the IDs of nodes that take no new tasks afterwards. */
   readonly data?: (
     operation: Operation,

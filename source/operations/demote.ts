@@ -30,6 +30,7 @@ export const demote: OperationDefinition<Demote> = {
   isDone: (_, { node }) => node.role === 'worker',
   consequences: (_, node, cluster) => explainDemotion(node, cluster),
   consequencesTogether: explainDemotions,
+  predictNode: (_, node) => demoted(node),
   data: (_, node, context) => findDataEffectOfNodeChange(demoted(node.node), node, context),
   mayStopTasks: (_, node, cluster) => hasExpelled(demoted(node.node), node, cluster),
   command: ({ nodeId }, cluster) => formatNodeCommand(['demote'], [nodeId], cluster),

@@ -17,6 +17,7 @@ import { explainPace, explainReplacement, mayReplaceTasks } from './consequences
 import { explainTypedChange, listSettingChanges } from './consequences/setting-changes.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { explainDroppedMounts } from './data/explain-data-loss.ts'
+import { explainNewPlacement } from './data/new-placement.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
 import { pairOptions } from './new-service/service-options.ts'
@@ -175,6 +176,7 @@ function explainEdit(operation: EditService, entry: ClusterService, cluster: Clu
     ...(entry.kind === 'job'
       ? []
       : explainPace({ ...entry, service: next }, replaced, { keepsSome: false }).map(guess)),
+    ...explainNewPlacement(entry, next, cluster.nodes, cluster),
     ...explainOtherImage(entry, next.image),
     ...(replaced === 0 ? [] : [...explainReplacement(entry, next, cluster), ...explainFailureAction(entry, next)]),
     ...(replicas === entry.desired ? [] : explainFewReplicas(replicas, entry)),

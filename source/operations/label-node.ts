@@ -25,6 +25,7 @@ export const labelNode: ValueOperationDefinition<LabelNode> = {
   guard: (operation, { node, name }) => guardLabels(operation, name, node.labels),
   isDone: (operation, { node }) => areLabelsSet(operation, node.labels),
   consequences: explainLabels,
+  predictNode: (operation, node) => labelled(node, operation),
   data: (operation, node, context) => findDataEffectOfNodeChange(labelled(node.node, operation), node, context),
   mayStopTasks: (operation, node, cluster) => hasExpelled(labelled(node.node, operation), node, cluster),
   command: (operation, cluster) =>

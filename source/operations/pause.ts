@@ -1,11 +1,13 @@
 import { formatNames, formatRepeatedNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode } from '../swarm/cluster/cluster.ts'
+import { listSolePorts } from '../swarm/cluster/node-bindings.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
 import { checkOtherNodes, findOtherOpenNodes } from './consequences/open-nodes.ts'
 import { listAllTasks, tasksOnNode } from './consequences/tasks-on-node.ts'
 import { type DataEffect, findTasksLeavingData } from './data/data-effect.ts'
+import type { ServiceData } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged } from './progress/progress.ts'
 import { danger, note, type Risk, SWARM, warning } from './risks/risk.ts'
@@ -66,10 +68,14 @@ function explainData(
   context: { readonly cluster: Cluster; readonly closed: ReadonlySet<string> },
 ): DataEffect {
   const tasksLeaving = findTasksLeavingData(tasksOnNode(entry, context.cluster).moving, entry, context)
-  const services = tasksLeaving.flatMap(({ data }) => (data.persistentMounts.length > 0 ? data : []))
+  const hasPort = ({ id }: ServiceData): boolean => {
+    const service = context.cluster.serviceById.get(id)
+    return service !== undefined && listSolePorts(service, context.cluster).length > 0
+  }
+  const services = tasksLeaving.flatMap(({ data }) => (data.persistentMounts.length > 0 || hasPort(data) ? data : []))
   if (services.length === 0) return {}
   const names = services.map(({ name }) => name)
   const explain = (max: number): string =>
-    `If a task of ${formatNames(names, max)} stops while ${entry.name} is paused, the next one starts elsewhere without its data`
+    `If a task of ${formatNames(names, max)} stops while ${entry.name} is paused, the next one starts elsewhere without its ${services.some(hasPort) ? 'data or address' : 'data'}`
   return { otherRisks: [warning('data-exposed', services, explain)] }
 }

@@ -31,6 +31,7 @@ export const promote: OperationDefinition<Promote> = {
   isDone: (_, { node }) => node.role === 'manager',
   consequences: (_, node, cluster) => explainPromotion(node, cluster),
   consequencesTogether: explainPromotions,
+  predictNode: (_, node) => promoted(node),
   data: (_, node, context) => findDataEffectOfNodeChange(promoted(node.node), node, context),
   mayStopTasks: (_, node, cluster) => hasExpelled(promoted(node.node), node, cluster),
   command: ({ nodeId }, cluster) => formatNodeCommand(['promote'], [nodeId], cluster),

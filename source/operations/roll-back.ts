@@ -15,6 +15,7 @@ import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainNewRun, mayReplaceTasks } from './consequences/renewal.ts'
 import { explainSettingChange, listSettingChanges } from './consequences/setting-changes.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
+import { explainNewPlacement } from './data/new-placement.ts'
 import { findDataOfService } from './data/service-data.ts'
 import { explainSharedWrites } from './data/shared-writes.ts'
 import type { OperationDefinition } from './definition.ts'
@@ -29,7 +30,10 @@ export const rollBack: OperationDefinition<RollBack> = {
   guard: (_, { service }, cluster) =>
     explainUnsupportedRollback(cluster) ??
     (service.hasPreviousSpec ? null : `${service.name} has no previous version to roll back to`),
-  consequences: (_, service, cluster) => explainRollback(service, cluster),
+  consequences: (_, entry, cluster) => [
+    ...explainRollback(entry, cluster),
+    ...explainNewPlacement(entry, readPreviousVersion(entry.service), cluster.nodes, cluster),
+  ],
   keepsWayBack: () => true,
   data: (_, entry, { cluster }) => {
     const data = findDataOfService(entry, cluster)

@@ -6,6 +6,7 @@ import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
 import { isUnlikelyToRun } from '../swarm/cluster/down-reason.ts'
+import { findBindings } from '../swarm/cluster/node-bindings.ts'
 import type { SteadyTime } from '../swarm/cluster/stability.ts'
 import { formatTaskName } from '../swarm/snapshot/task.ts'
 import type { SpecChange } from './changes/calls.ts'
@@ -17,6 +18,7 @@ import { checkOtherNodes } from './consequences/open-nodes.ts'
 import { findRejectionAnywhere, mayReplaceTasks } from './consequences/renewal.ts'
 import type { DataEffect } from './data/data-effect.ts'
 import { formatMounts, startWithDataRemedy } from './data/explain-data-loss.ts'
+import { describeClosedPorts, guessMovedBindings } from './data/moved-bindings.ts'
 import { findDataOfService, type ServiceData } from './data/service-data.ts'
 import type { ValueOperationDefinition } from './definition.ts'
 import { followJob, isReadingFinal } from './progress/follow-update.ts'
@@ -124,6 +126,22 @@ export function explainFewReplicas(replicas: number, entry: ClusterService): rea
 }
 
 export function explainDataOfScaled(replicas: number, entry: ClusterService, cluster: Cluster): DataEffect {
+  const effect = findDataEffectOfScale(replicas, entry, cluster)
+  return { ...effect, otherRisks: [...(effect.otherRisks ?? []), ...explainPortsOfScaled(replicas, entry, cluster)] }
+}
+
+function explainPortsOfScaled(replicas: number, entry: ClusterService, cluster: Cluster): readonly Risk[] {
+  const data = findDataOfService(entry, cluster)
+  const { ports } = findBindings(entry, cluster)
+  if (data === null || ports.length === 0 || replicas === 0) return []
+  const present = data.nodes.flatMap(({ name, tasks }) => (tasks > 0 ? name : []))
+  if (replicas < present.length) return [describeClosedPorts(data, ports, present, false)]
+  const from = data.nodes.slice(0, 1).map(({ name }) => name)
+  const start = { data, tasks: 1, from, to: [], isCertain: false, whenTied: 'stays' } as const
+  return entry.desired === 0 && replicas === 1 ? guessMovedBindings([start], cluster) : []
+}
+
+function findDataEffectOfScale(replicas: number, entry: ClusterService, cluster: Cluster): DataEffect {
   const { service } = entry
   const data = findDataOfService(entry, cluster)
   if (data === null || !data.isReplicated) return {}

@@ -6,11 +6,13 @@ import { isLiveTask, isTaskBefore, type StoredTask, slotKey, type UpdateStatus }
 import { tasksOfService } from '../simulator/state/store.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
+import type { BindingSettings } from '../swarm/cluster/node-bindings.ts'
 import { readKeptReplicas } from '../swarm/cluster/stacks.ts'
 import { createNodeNames, readNode } from '../swarm/snapshot/node.ts'
 import { listVoterIds } from './copied-quorum.ts'
 import { findMoves, type NodeNames, type SimulationRuns, toPlannedNode } from './find-moves.ts'
 import { readUpdateState } from './read-copy.ts'
+import { readSpec } from './service-kinds.ts'
 import type { SimulationRun } from './simulate-operations.ts'
 import {
   findLastTasks,
@@ -46,6 +48,7 @@ export function buildPlan(
     stillFailing: findStillFailing(run, effects.moves),
     assumptions: findUntriedImages(run, effects.moves),
     missingObjects: findMissingObjects(run),
+    newSettings: readNewSettings(run),
     updates: findUpdateResults(runs, baseline),
     quorum: run.quorum,
     leaderChange: findNewLeader(run, nodeNames),
@@ -54,6 +57,11 @@ export function buildPlan(
     end: run.end,
     estimateReason: run.isAnswered ? null : 'the latest data shows no reachable manager',
   }
+}
+
+function readNewSettings({ copy, changedServiceIds }: SimulationRun): ReadonlyMap<string, BindingSettings> {
+  const services = [...changedServiceIds].flatMap(id => copy.swarm.services[id] ?? [])
+  return new Map(services.map(({ id, spec }) => [id, { ports: readSpec(spec).ports, mounts: readSpec(spec).mounts }]))
 }
 
 /** Returns the changed services that keep their tasks, although one of them keeps failing. */

@@ -6,6 +6,7 @@ import type {
   MaintenancePlanRequest,
   MaintenanceShortage,
 } from '../operations/maintenance/maintenance-plan.ts'
+import { stopsAllReplicas } from '../operations/maintenance/maintenance-plan.ts'
 import type { Operation } from '../operations/operation.ts'
 import { gracefulDrain } from '../operations/questions/graceful-drain.ts'
 import { isLiveTask, isReplicated } from '../simulator/state/objects.ts'
@@ -20,11 +21,22 @@ import { findKindInCopy } from './service-kinds.ts'
 import { keepsFailing, type ReplicaHistory } from './track-services.ts'
 import { startTrial } from './trial.ts'
 
+/** If all replicas of a service stop, the plan also shows whether a graceful drain avoids that. */
+export function planMaintenance(reading: ApiReading, request: MaintenancePlanRequest): MaintenancePlan {
+  const plan = sampleMaintenance(reading, request)
+  if (request.manner === 'graceful' || !plan.shortages.some(stopsAllReplicas)) return plan
+  const { shortages, failing, untriedCount } = sampleMaintenance(reading, { ...request, manner: 'graceful' })
+  const down = [...failing, ...shortages.flatMap(({ service, lowestRunning }) => (lowestRunning === 0 ? service : []))]
+  const isAvoidable = (one: MaintenanceShortage): boolean =>
+    stopsAllReplicas(one) && untriedCount <= plan.untriedCount && !down.includes(one.service)
+  return { ...plan, shortages: plan.shortages.map(one => (isAvoidable(one) ? { ...one, isAvoidable: true } : one)) }
+}
+
 /**
  * Drains and restores one node after the other in a copy. The machines stay on, because an empty node has no effect on
  * services. Where chance decides, each service gets its worst run.
  */
-export function planMaintenance(reading: ApiReading, request: MaintenancePlanRequest): MaintenancePlan {
+function sampleMaintenance(reading: ApiReading, request: MaintenancePlanRequest): MaintenancePlan {
   const runs = Array.from({ length: Math.min(MAX_RUNS, 1 + limitRuns(reading).maxRuns) }, (_, index) =>
     simulateMaintenance(copySwarm(reading, {}, FIRST_SEED + index), request),
   )

@@ -1,6 +1,7 @@
 import type { HoldCause } from '../operations/maintenance/maintenance.ts'
 import type { MembershipChange } from '../operations/membership/membership-change.ts'
 import type { Operation } from '../operations/operation.ts'
+import type { PortPlace } from '../operations/progress/port-places.ts'
 import type { ResultDetail } from '../operations/progress/result-detail.ts'
 import type { Fault } from '../operations/questions/question.ts'
 import type { Reminder, SequenceStop, SequenceTitle } from '../operations/sequence.ts'
@@ -18,6 +19,7 @@ export type OperationResult =
       readonly detail: ResultDetail
       readonly afterMs: number
       readonly isAfterFailure?: true
+      readonly portPlaces?: readonly PortPlace[]
     }
   | { readonly kind: 'failed'; readonly detail: ResultDetail }
   | { readonly kind: 'left' }

@@ -348,7 +348,14 @@ const currentEntry = unionOf<RecordedEntry>({
     operation,
     result: unionOf<OperationResult>({
       asked: {},
-      converged: { detail, afterMs: span, isAfterFailure: z.literal(true).exactOptional() },
+      converged: {
+        detail,
+        afterMs: span,
+        isAfterFailure: z.literal(true).exactOptional(),
+        portPlaces: z
+          .array(z.object({ service: text, ports: z.array(count), node: text, hasMoved: z.boolean() }))
+          .exactOptional(),
+      },
       failed: { detail },
       left: {},
     }),

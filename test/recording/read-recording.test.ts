@@ -44,7 +44,12 @@ const LINES: readonly RecordedLine[] = [
         at: NOW,
         kind: 'operation',
         operation: { kind: 'label-node', nodeId: w1.ID, name: 'w1', set: { a: 'b' }, unset: ['c'] },
-        result: { kind: 'converged', detail: { kind: 'labels-changed' }, afterMs: 1200 },
+        result: {
+          kind: 'converged',
+          detail: { kind: 'labels-changed' },
+          afterMs: 1200,
+          portPlaces: [{ service: 'agent', ports: [443], node: 'w1', hasMoved: true }],
+        },
         command: 'docker node update --label-add a=b w1',
       },
       { at: NOW, kind: 'no-answer', host: 'm1', problem: { kind: 'refused', address: 'm1:2375' }, isSimulated: false },

@@ -78,6 +78,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'engine/changes/swarm-tracker',
     'engine/request',
     'operations/remedies/no-harm',
+    'operations/remedies/no-trap',
     'operations/risks/comes-true',
     'patches/ink',
     'planning/against-simulator',

@@ -61,8 +61,8 @@ function completeArgument(state: State, command: PromptCommand, text: string, st
   if (value !== null) return { ...value, start: start + value.start }
   const subcommands = command.subcommands?.map(({ name }) => name) ?? []
   const shown = listArguments(state, findShownSecretCommand(state, command)?.argument)
-  // Another name can follow a file.
-  const nameAt = command.isFileNext === undefined ? 0 : argument.search(/\S*$/)
+  // Another name can follow a file or a name.
+  const nameAt = (command.isFileNext ?? command.runOnAll) === undefined ? 0 : argument.search(/\S*$/)
   const candidates = [...subcommands, ...shown, ...listArguments(state, command.argument)].filter(name =>
     name.startsWith(argument.slice(nameAt)),
   )

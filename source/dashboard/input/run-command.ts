@@ -132,9 +132,29 @@ function runOnNamed(state: State, command: PromptCommand, kinds: readonly Comman
   const exact = findByKinds(state, kinds, argument)
   const found = exact.length > 0 ? exact : findByKinds(state, kinds, argument.trimEnd())
   const [named] = found
+  if (named === undefined && command.runOnAll !== undefined && state.swarm.reading !== null) {
+    const ids = findAllNamed(state, kinds, argument.trim().split(/\s+/))
+    return typeof ids === 'string' ? warn(state, ids) : command.runOnAll(state, ids)
+  }
   if (named === undefined) return runOnUnknown(state, command, kinds, argument.trim())
   const problem = explainAmbiguity(found, argument)
   return problem === null ? (command.runOn?.(state, named) ?? stay(state)) : warn(state, problem)
+}
+
+/** Returns the IDs, each once, or the first mistake as a sentence. */
+function findAllNamed(
+  state: State,
+  kinds: readonly CommandObjectKind[],
+  names: readonly string[],
+): readonly string[] | string {
+  const ids = new Set<string>()
+  for (const name of names) {
+    const found = findByKinds(state, kinds, name)
+    const problem = explainAmbiguity(found, name)
+    if (found[0] === undefined || problem !== null) return problem ?? explainUnknownName(state, kinds, name)
+    ids.add(found[0].id)
+  }
+  return [...ids]
 }
 
 /**

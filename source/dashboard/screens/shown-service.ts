@@ -1,9 +1,10 @@
+import { listChangeOperations } from '../../operations/remedies/remedy.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import { currentView, type ScreenRef, serviceIdOfScreen } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { DOCTOR_TAB, findChecksTab } from './checks/checks.ts'
-import { DOCTOR } from './doctor/doctor.tsx'
+import { DOCTOR, findRowRemedies } from './doctor/doctor.tsx'
 import { MAINTENANCE } from './maintenance/maintenance.tsx'
 import { MATRIX } from './matrix/matrix-panel.tsx'
 import { NODES } from './nodes/nodes.tsx'
@@ -40,6 +41,15 @@ export function findShownNodeId(state: State): string | null {
 export function findShownSubject(state: State): Subject | null {
   if (findChecksTab(state) !== DOCTOR_TAB) return null
   return findSelectedRow(state, DOCTOR)?.subject ?? null
+}
+
+/** The nodes for this key in the selected tip about the managers. `null` without such a tip. */
+export function findAdvisedNodeIds(state: State, keyAction: string): readonly string[] | null {
+  const row = findShownSubject(state)?.kind === 'managers' ? findSelectedRow(state, DOCTOR) : null
+  const { reading } = state.swarm
+  const remedies = row === null || reading === null ? [] : findRowRemedies(row, reading.cluster)
+  const changes = remedies.flatMap(remedy => (remedy.keyAction === keyAction ? remedy.changes : []))
+  return changes.length === 0 ? null : listChangeOperations(changes).flatMap(one => ('nodeId' in one ? one.nodeId : []))
 }
 
 /** The subjects of the marked findings. Empty on all other screens. */

@@ -45,6 +45,8 @@ export type PromptCommand = {
   readonly run?: (state: State) => Step
   /** With an argument that names an object. */
   readonly runOn?: (state: State, named: NamedRef) => Step
+  /** With several names, separated by spaces. Omitted: the command takes only one. */
+  readonly runOnAll?: (state: State, ids: readonly string[]) => Step
   /** With any other argument. */
   readonly runWith?: (state: State, argument: string) => Step
   /** With the name of an object that is not known. Omitted: an error. */

@@ -4,6 +4,7 @@ import { formatList, formatNames, listNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { formatOperation } from '../../operations/operation.ts'
+import { formatPortPlace } from '../../operations/progress/port-places.ts'
 import { formatResultDetail } from '../../operations/progress/result-detail.ts'
 import type { Fault } from '../../operations/questions/question.ts'
 import { formatSequence, formatSequenceStop } from '../../operations/sequence.ts'
@@ -92,10 +93,10 @@ function describeOperation(entry: RecordedEntry & { kind: 'operation' }): EntryT
   switch (result.kind) {
     case 'asked':
       return info(entry.command)
-    case 'converged':
-      return good(
-        `${formatOperation(entry.operation)}${result.isAfterFailure ? ` ${AFTER_ALL}` : ''}: ${formatResultDetail(result.detail)}`,
-      )
+    case 'converged': {
+      const text = `${formatOperation(entry.operation)}${result.isAfterFailure ? ' ' : ': '}${formatOperationResult(result)}`
+      return result.portPlaces?.some(({ hasMoved }) => hasMoved) ? warning(text) : good(text)
+    }
     case 'failed':
       return danger(`${formatOperation(entry.operation)} failed: ${formatResultDetail(result.detail)}`)
     case 'left':
@@ -109,8 +110,10 @@ const AFTER_ALL = 'succeeded after all'
 
 /** The result of an operation, without its name. */
 export function formatOperationResult(result: OperationResult & { readonly kind: 'converged' | 'failed' }): string {
-  const text = formatResultDetail(result.detail)
-  return result.kind === 'converged' && result.isAfterFailure ? `${AFTER_ALL}: ${text}` : text
+  if (result.kind === 'failed') return formatResultDetail(result.detail)
+  // The ports come first, because a narrow terminal cuts the end.
+  const text = [...(result.portPlaces ?? []).map(formatPortPlace), formatResultDetail(result.detail)].join('; ')
+  return result.isAfterFailure ? `${AFTER_ALL}: ${text}` : text
 }
 
 function describeSequence({ title, result }: RecordedEntry & { kind: 'sequence' }): EntryText {

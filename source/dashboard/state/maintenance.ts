@@ -1,5 +1,6 @@
 import { isMachineBusy, type MachineStatus } from '../../operations/maintenance/check-access.ts'
 import type { Maintenance, SwarmBaseline } from '../../operations/maintenance/maintenance.ts'
+import type { MaintenanceShortage } from '../../operations/maintenance/maintenance-plan.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { OperationResult } from '../../recording/entry.ts'
@@ -105,3 +106,7 @@ export function explainUnfinishedWork({ run }: MaintenanceState): readonly strin
   if (run?.phase !== 'going' || run.maintenance.work === undefined) return []
   return [`the maintenance would stop${run.session.command?.requestId == null ? '' : ', but not its command'}`]
 }
+
+/** Empty until the plan of the whole maintenance is ready. */
+export const listPlannedShortages = ({ session: { plan } }: MaintenanceRun): readonly MaintenanceShortage[] =>
+  typeof plan?.result === 'string' ? [] : (plan?.result?.shortages ?? [])

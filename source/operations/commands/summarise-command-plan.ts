@@ -3,6 +3,7 @@ import { formatCount } from '../../basics/text.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
 import { formatTolerance } from '../consequences/tolerance.ts'
+import { isConfirmedByNodes } from '../risks/inventory-risks.ts'
 import { createClauseRisk, danger, type Risk, SWARM, warning } from '../risks/risk.ts'
 import { impliesKind } from '../risks/risk-kinds.ts'
 import { type CommandPlan, isAffected, judgePlan, type PlannedObject, type PlannedProblem } from './command-plan.ts'
@@ -84,8 +85,9 @@ function explainRestarts(objects: readonly PlannedObject[]): readonly Consequenc
 
 /** Lost data or settings, downtime, a job that runs again and a refused image are dangers, even if the command succeeds. */
 function weigh({ severity, kind, risk }: PlannedProblem): Risk['weight'] {
-  if (risk?.kind === 'image-volume') return 'warning'
-  const isHarm = ['data', 'downtime', 'job', 'engine'].includes(kind) || risk?.kind === 'cannot-pull'
+  if (risk !== undefined && !isConfirmedByNodes(risk)) return 'warning'
+  const isHarm =
+    ['data', 'downtime', 'job', 'engine'].includes(kind) || risk?.kind === 'cannot-pull' || risk?.kind === 'port-moves'
   return severity === 'error' || isHarm ? 'danger' : 'warning'
 }
 

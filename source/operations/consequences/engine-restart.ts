@@ -24,7 +24,7 @@ export function explainEngineRestart({ nodeId }: EngineRestart, cluster: Cluster
     ...explainMissingVote(entry, cluster),
     ...explainRepeatedJobs(nodeId, cluster),
     ...explainEviction([entry], cluster, 'restart').filter(isRisk),
-    ...explainDataEffect([findDataEffectOfRestart(entry, cluster)]),
+    ...explainDataEffect([findDataEffectOfRestart(entry, cluster)], cluster),
     ...(jobs.length === 0 ? [] : [warning('stops-run', jobs, max => `Stops the jobs ${formatNames(names, max)}`)]),
   ]
 }

@@ -1,11 +1,13 @@
 import { formatNames, formatRepeatedNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import { formatNamedObstacles } from '../../swarm/cluster/pending-tasks.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { findRejectingNodes, hasUsedAllRestarts } from '../../swarm/cluster/replacement.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
+import { describeClosedPorts } from '../data/moved-bindings.ts'
 import { dropImpliedRisks } from '../risks/find-new-risks.ts'
 import { type Risk, type RiskCause, warning } from '../risks/risk.ts'
 import {
@@ -85,11 +87,15 @@ export function explainEviction(
 const listNames = (services: readonly ClusterService[]): readonly string[] =>
   services.map(({ service }) => service.name)
 
-/** Covers global services that run only on these nodes. In a plan, their tasks end as intended. */
+/** Covers global services that run only on these nodes, or have a host port. In a plan, their tasks end as intended. */
 function explainGlobalOutages(nodes: readonly ClusterNode[], cluster: Cluster, reason: Reason): readonly Risk[] {
   const running = nodes.flatMap(node => tasksOnNode(node, cluster).global).filter(mayBeRunning)
   return [...Map.groupBy(running, ({ service }) => service)].flatMap(([entry, tasks]) => {
-    if (entry.kind !== 'server' || tasks.length < entry.running) return []
+    if (entry.kind !== 'server') return []
+    if (tasks.length < entry.running) {
+      const { ports } = findBindings(entry, cluster)
+      return ports.length === 0 ? [] : describeClosedPorts(entry.service, ports, listNodeNames(tasks, cluster), true)
+    }
     if (reason === 'restart') return describeOutageWithNodes(entry, listNodeNames(tasks, cluster))
     const cause = tasks.length < entry.desired ? null : explainTie(nodes.length)
     return describeLastingShortage(entry.service, { running: 0, desired: entry.desired }, cause)

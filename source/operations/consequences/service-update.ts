@@ -32,6 +32,6 @@ export function explainServiceUpdate(update: ServiceUpdate, cluster: Cluster): r
   return [
     ...(isRollback ? explainJobRestart(entry) : explainAnyUpdate(entry, cluster)),
     ...(isReplacing ? explainReplacement(entry, next, cluster) : []),
-    ...(isReplacing && tasks !== 'moved-to-data' ? explainDataEffect([data]) : []),
+    ...(isReplacing && tasks !== 'moved-to-data' ? explainDataEffect([data], cluster) : []),
   ]
 }

@@ -86,7 +86,7 @@ export function findDataEffectOfUpdate(service: Service, data: ServiceData | nul
   const isTied = !data.isReplicated || checkOtherNodes(service, ids, cluster) !== 'open'
   const tasksLeaving = { data, tasks: data.desiredTasks, from: nodes.map(({ name }) => name), to: [] }
   return {
-    tasksLeaving: isTied ? [] : [{ ...tasksLeaving, isCertain: false, whenTied: 'stays' }],
+    tasksLeaving: isTied ? [] : [{ ...tasksLeaving, isCertain: false, whenTied: 'stays', next: service }],
     updatedServices: [data],
   }
 }

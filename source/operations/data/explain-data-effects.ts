@@ -4,6 +4,8 @@ import { definitionOf, findSubject, type Operation } from '../operation.ts'
 import type { Risk } from '../risks/risk.ts'
 import type { DataEffect } from './data-effect.ts'
 import { explainAnonymousVolumes, explainTasksLeavingData } from './explain-data-loss.ts'
+import { guessMovedBindings } from './moved-bindings.ts'
+import { explainNewPlacement } from './new-placement.ts'
 
 /** Explains which tasks lose access to their data, by the last reading. `explainPlannedData` replaces the guesses. */
 export function explainDataEffects(operations: readonly Operation[], cluster: Cluster): readonly Risk[] {
@@ -16,14 +18,28 @@ export function explainDataEffects(operations: readonly Operation[], cluster: Cl
     const subject = findSubject(operation, cluster)
     return subject === undefined ? {} : (definitionOf(operation).data?.(operation, subject, { closed, cluster }) ?? {})
   })
-  return explainDataEffect(effects)
+  return [...explainDataEffect(effects, cluster), ...explainChangedNodes(operations, cluster)]
 }
 
-export function explainDataEffect(effects: readonly DataEffect[]): readonly Risk[] {
+/** Takes all operations together, so that a service gets one warning for several nodes. */
+function explainChangedNodes(operations: readonly Operation[], cluster: Cluster): readonly Risk[] {
+  const changes = operations.filter(operation => definitionOf(operation).predictNode !== undefined)
+  if (changes.length === 0) return []
+  const nodes = cluster.nodes.map(({ name, node }) => ({
+    name,
+    node: changes
+      .filter(change => 'nodeId' in change && change.nodeId === node.id)
+      .reduce((changed, change) => definitionOf(change).predictNode?.(change, changed) ?? changed, node),
+  }))
+  return cluster.services.flatMap(entry => explainNewPlacement(entry, entry.service, nodes, cluster))
+}
+
+export function explainDataEffect(effects: readonly DataEffect[], cluster: Cluster): readonly Risk[] {
   const tasksLeaving = effects.flatMap(effect => effect.tasksLeaving ?? [])
   const updatedServices = new Set(effects.flatMap(effect => effect.updatedServices ?? []))
   return [
     ...explainTasksLeavingData(tasksLeaving).map(guess),
+    ...guessMovedBindings(tasksLeaving, cluster),
     ...explainAnonymousVolumes([...updatedServices]).map(guess),
     ...effects.flatMap(effect => effect.otherRisks ?? []),
   ]

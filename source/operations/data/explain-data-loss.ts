@@ -3,6 +3,7 @@ import { formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { formatMountName, formatSharingCaveat, isPath } from '../../swarm/cluster/local-data.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import { createClauseRisk, danger, type Risk, warning } from '../risks/risk.ts'
 import type { ServiceData } from './service-data.ts'
@@ -19,6 +20,8 @@ export type TasksLeavingData = {
   /** A node with data certainly has no task afterwards. Tasks that swap their nodes do not cause that. */
   readonly isAbandoned?: boolean
   readonly whenTied: ResultWhenTied
+  /** The service after an update. Left out if it stays the same. */
+  readonly next?: Service
 }
 
 /**
@@ -43,7 +46,7 @@ export const startWithDataRemedy = (data: ServiceData): Pick<Consequence, 'remed
 function offerTie(data: ServiceData, text: string): Pick<Consequence, 'remedy'> {
   const { name, home, tieCommand, tieEffect, tieWithPreviousImage, isRolledBack } = data
   if (isRolledBack) {
-    const instead = `To return ${name} to its previous image on the node with its data, run this instead:`
+    const instead = `To return ${name} to its previous image on ${data.persistentMounts.length > 0 ? 'the node with its data' : 'its node'}, run this instead:`
     return tieWithPreviousImage === null ? {} : { remedy: { text: instead, command: tieWithPreviousImage } }
   }
   const purpose = home === null ? text : `To return ${name} to its data on ${home}, run this first`
@@ -118,10 +121,15 @@ function formatPathNote(mounts: readonly Mount[]): string {
   return `, unless the nodes share ${formatMounts(paths)}; no task starts where the path is missing`
 }
 
-function remedyToTie({ data, from, whenTied }: TasksLeavingData): Pick<Consequence, 'remedy'> {
+export function remedyToTie({
+  data,
+  from,
+  whenTied,
+}: Pick<TasksLeavingData, 'data' | 'from' | 'whenTied'>): Pick<Consequence, 'remedy'> {
   if (whenTied === 'lost') return {}
   const wait = whenTied === 'waits' ? `. It is then down until ${formatList(from)} is active again` : ''
-  return offerTie(data, `To keep ${data.name} with its data, run this first${wait}`)
+  const place = data.persistentMounts.length > 0 ? 'with its data' : `on ${formatList(from)}`
+  return offerTie(data, `To keep ${data.name} ${place}, run this first${wait}`)
 }
 
 /** Anonymous volumes are deleted with their task, even if the next task starts on the same node. */

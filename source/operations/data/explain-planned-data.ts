@@ -1,6 +1,7 @@
+import { sum } from '../../basics/amounts.ts'
 import { ALL_NAMES, formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
-import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
 import { danger, type Risk } from '../risks/risk.ts'
 import {
@@ -13,13 +14,15 @@ import {
   type ResultWhenTied,
   type TasksLeavingData,
 } from './explain-data-loss.ts'
+import { explainMovedBindings } from './moved-bindings.ts'
 import type { ServiceData } from './service-data.ts'
+import { findDataOfAllServices } from './service-data.ts'
 
-/** Explains which tasks lose access to their data. Tasks that stay on their node or stay pending are left out. */
-export function explainPlannedData(plan: Plan, services: readonly ServiceData[]): readonly Risk[] {
+/** Explains which tasks leave their data, ports or socket. Tasks that stay on their node or stay pending are left out. */
+export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[] {
   const movesOf = Map.groupBy(plan.moves, ({ serviceId }) => serviceId)
   const rolledBack = plan.operations.flatMap(operation => (operation.kind === 'roll-back' ? operation.serviceId : []))
-  const planned = services.map(data => ({
+  const planned = findDataOfAllServices(cluster).map(data => ({
     data: rolledBack.includes(data.id) ? { ...data, isRolledBack: true as const } : data,
     moves: movesOf.get(data.id) ?? [],
   }))
@@ -31,6 +34,7 @@ export function explainPlannedData(plan: Plan, services: readonly ServiceData[])
   return [
     ...explainTasksLeavingData(planned.flatMap(({ data, moves }) => findTasksLeavingData(data, moves, plan))),
     ...planned.flatMap(({ data, moves }) => explainNewTasks(data, moves)),
+    ...planned.flatMap(({ data, moves }) => explainPlannedBindings(data, moves, plan, cluster)),
     ...scaledDown.flatMap(({ data, moves }) => explainRemovedReplicas(data, moves)),
     ...explainAnonymousVolumes(
       planned.flatMap(({ data, moves }) => (moves.some(({ from }) => from !== null) ? [data] : [])),
@@ -41,6 +45,35 @@ export function explainPlannedData(plan: Plan, services: readonly ServiceData[])
 /** The data stays behind on nodes that have no task of the service after its moves. */
 export const explainEmptiedNodes = (data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] =>
   explainStay(data, data.persistentMounts, nodeId => isEmptied(nodeId, data, moves))
+
+/** A service without a running task leaves the node of its last one. */
+function explainPlannedBindings(
+  data: ServiceData,
+  moves: readonly PlannedMove[],
+  { operations, newSettings }: Plan,
+  cluster: Cluster,
+): readonly Risk[] {
+  const starts = moves.filter(({ to }) => to !== null)
+  if (!data.isReplicated || starts.length === 0) return []
+  const isDown = data.nodes.every(({ tasks }) => tasks === 0)
+  const from = isDown ? data.nodes.slice(0, 1) : starts.flatMap(move => move.from ?? [])
+  const fromIds = new Set(from.map(({ nodeId }) => nodeId))
+  const toIds = new Set(starts.flatMap(({ to }) => to?.map(({ nodeId }) => nodeId) ?? []))
+  const otherIds = [...toIds].filter(id => !fromIds.has(id))
+  const move = {
+    data,
+    from: [...new Set(from.map(({ name }) => name))],
+    to: otherIds.flatMap(id => cluster.nodeById.get(id) ?? []),
+    isCertain: starts.every(surelyStarts) && otherIds.length === toIds.size,
+    isOnlyTask: starts.length === 1 && countKeptTasks(data, moves) === 0,
+    whenTied: findResultWhenTied([...fromIds], operations),
+    next: newSettings?.get(data.id),
+  }
+  return explainMovedBindings(move, cluster)
+}
+
+const countKeptTasks = ({ nodes }: ServiceData, moves: readonly PlannedMove[]): number =>
+  Math.max(0, sum(nodes.map(({ tasks }) => tasks)) - moves.filter(({ from }) => from !== null).length)
 
 /** Groups tasks that may start on the same nodes. */
 function findTasksLeavingData(

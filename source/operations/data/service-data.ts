@@ -1,6 +1,7 @@
 import { memoize, memoizePair } from '../../basics/memoize.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findMissingData, findNodeLocalMounts, hasRun } from '../../swarm/cluster/local-data.ts'
+import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import { listKeptDataNodes } from '../../swarm/cluster/stacks.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
@@ -9,7 +10,7 @@ import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatKeepOnNodeCommand } from '../changes/docker-command.ts'
 import { formatUpdateSideEffects } from '../consequences/any-update.ts'
 
-/** A service that uses data on its nodes, such as volumes. */
+/** A service that uses its nodes: their data, their ports or their Docker socket. */
 export type ServiceData = {
   readonly id: string
   readonly name: string
@@ -42,12 +43,13 @@ export const findDataOfAllServices = memoize((cluster: Cluster): readonly Servic
   cluster.services.flatMap(entry => findDataOfService(entry, cluster) ?? []),
 )
 
-/** Returns `null` for a service without data. Cached, because a question about several nodes needs it many times. */
+/** Returns `null` for a service that uses none of these. Cached, because a question about several nodes needs it many times. */
 export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cluster): ServiceData | null => {
   const { service, slots } = entry
   const mounts = findNodeLocalMounts(service)
   const readOnlyPaths = service.mounts.filter(({ dataAfterMove }) => dataAfterMove === 'files')
-  if (mounts.length + readOnlyPaths.length === 0) return null
+  const { data, ports, needsManager } = findBindings(entry, cluster)
+  if (mounts.length + readOnlyPaths.length + ports.length === 0 && !needsManager) return null
   const tasks = slots.flatMap(slot => slot.tasks)
   const present = Map.groupBy(tasks.filter(isPresent), ({ nodeId }) => nodeId)
   const kept = listKeptDataNodes(service, cluster)
@@ -64,7 +66,7 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
   return {
     id: service.id,
     name: service.name,
-    persistentMounts: mounts.filter(({ dataAfterMove }) => dataAfterMove !== 'task-volume'),
+    persistentMounts: data,
     anonymousVolumes: mounts.filter(({ dataAfterMove }) => dataAfterMove === 'task-volume'),
     readOnlyPaths,
     isReplicated,

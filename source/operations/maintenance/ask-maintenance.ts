@@ -17,20 +17,22 @@ type MaintenanceFacts = {
   readonly checks: readonly OpenCheck[]
   readonly shortages: readonly MaintenanceShortage[]
   readonly notes: readonly string[]
+  /** Shown among the risks, but no reason to ask. */
+  readonly warnings: readonly Consequence[]
   readonly isStarted: boolean
 }
 
 /** One question about the risks of all remaining nodes, the worst first. `null` if there are none. */
 export function askBeforeMaintenance(
   { acceptedRisks = [] }: Maintenance,
-  { checks, shortages, notes, isStarted }: MaintenanceFacts,
+  { checks, shortages, notes, warnings, isStarted }: MaintenanceFacts,
   cluster: Cluster,
 ): Question | null {
   const ofChecks = checks.flatMap(({ check }) => check.risks ?? [])
   const ofPlan = findNewRisks([...acceptedRisks, ...ofChecks], findLastingShortages(shortages, cluster))
   const risks = [...ofChecks, ...ofPlan]
   if (risks.length === 0) return null
-  const lines = [...explainChecks(checks), ...ofPlan].toSorted(compareBySeverity)
+  const lines = [...warnings, ...explainChecks(checks), ...ofPlan].toSorted(compareBySeverity)
   const effects = [info('The maintenance will not hold for these risks, unless they grow'), ...notes.map(info)]
   const manager = checks.find(({ check }) => check.kind === 'quorum' && check.verdict === 'bad')?.node
   return {

@@ -14,6 +14,7 @@ import { gracefulDrain } from '../questions/graceful-drain.ts'
 import { findRisks } from '../risks/find-risks.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
+import { summariseRisks } from '../risks/summarise-risks.ts'
 import { failCheck, listOpenChecks } from './accepted-risks.ts'
 import { checkBusyManagers, type FindMachineStatus } from './check-access.ts'
 import { type CheckedHealth, checkNodeHealth } from './check-health.ts'
@@ -143,7 +144,7 @@ export const findQuorumObstacle = (
   cluster: Cluster,
 ): NodeCheck | null => listOpenChecks([checkQuorumWithoutNode(entry, cluster)], maintenance, node)[0] ?? null
 
-/** The checks `room`, `rejected` and `data`. A graceful drain ends with the same tasks on the same nodes as a plain one. */
+/** The checks of `CHECKED_RISKS`, and `socket`. A graceful drain ends with the same tasks on the same nodes as a plain one. */
 function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']): readonly NodeCheck[] {
   const isDrained = !isOnlyNode(entry, cluster)
   if (plan === 'awaited' && isDrained)
@@ -162,13 +163,24 @@ function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']
   }
   const room = fail('room')
   const good = { kind: 'room', verdict: 'good', text: formatRoom(entry, cluster, drainPlan) } as const
-  return [...(room.length === 0 && isDrained ? [good] : room), ...fail('rejected'), ...fail('data')]
+  // A guess is shown, and passes.
+  const socket = summariseRisks(risks.filter(({ kind }) => kind === 'worker-socket')).map(
+    ({ text }): NodeCheck => ({ kind: 'socket', verdict: 'good', text, isUnchecked: true }),
+  )
+  return [
+    ...(room.length === 0 && isDrained ? [good] : room),
+    ...fail('rejected'),
+    ...fail('data'),
+    ...fail('port'),
+    ...socket,
+  ]
 }
 
-const CHECKED_RISKS: Readonly<Record<'room' | 'rejected' | 'data', readonly RiskKind[]>> = {
+const CHECKED_RISKS: Readonly<Record<'room' | 'rejected' | 'data' | 'port', readonly RiskKind[]>> = {
   room: ['stays-down', 'may-stay-down', 'stays-short', 'pending', 'failing', 'missing-object'],
   rejected: ['rejected'],
   data: ['data-left', 'data-deleted', 'data-unused', 'shared-writes', 'missing-files'],
+  port: ['port-moves'],
 }
 
 function formatRoom(entry: ClusterNode, cluster: Cluster, plan: Plan | null): string {

@@ -1,5 +1,7 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
-import { formatNames } from '../../basics/name-lists.ts'
+import { formatList, formatNames } from '../../basics/name-lists.ts'
+import type { Consequence } from '../consequences/consequence.ts'
+import { describe } from '../consequences/consequence.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import { rateOutage } from '../risks/service-risks.ts'
 import type { Maintenance } from './maintenance.ts'
@@ -31,6 +33,34 @@ export type MaintenanceShortage = {
   readonly awaitedNodes: readonly string[]
   /** The service does not recover when they return. */
   readonly isPermanent: boolean
+  /** A graceful drain keeps a task running. Tried only if `stopsAllReplicas`. */
+  readonly isAvoidable?: true
+}
+
+/** Whether a service with several replicas is down for a while. Its operator expects that one of them keeps running. */
+export const stopsAllReplicas = ({ desired, lowestRunning, awaitedNodes, isPermanent }: MaintenanceShortage): boolean =>
+  desired > 1 && lowestRunning === 0 && awaitedNodes.length === 0 && !isPermanent
+
+/** One line for all such services. `keys`: those that turn on the graceful drain. */
+export function explainStoppedReplicas(
+  shortages: readonly MaintenanceShortage[],
+  keys: string,
+): readonly Consequence[] {
+  const stopped = shortages.filter(stopsAllReplicas)
+  if (stopped.length === 0) return []
+  const avoidable = stopped.filter(({ isAvoidable }) => isAvoidable)
+  const downMs = Math.max(...stopped.map(one => one.downMs))
+  const explain = (max: number): string => {
+    const list = (some: typeof stopped): string =>
+      formatList(
+        some.map(({ service }) => service),
+        max,
+      )
+    const effect = `All replicas of ${list(stopped)} may be down for ${formatRoughDuration(downMs)}`
+    const only = avoidable.length < stopped.length ? ` for ${list(avoidable)}` : ''
+    return avoidable.length === 0 ? effect : `${effect}: a graceful drain${keys && ` (${keys})`} avoids that${only}`
+  }
+  return [{ weight: 'danger', kind: rateOutage(downMs), ...describe(explain) }]
 }
 
 export function formatMaintenanceShortage(shortage: MaintenanceShortage): string {

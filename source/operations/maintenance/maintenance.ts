@@ -196,6 +196,8 @@ export const CHECK_KINDS = [
   'rejected',
   'busy',
   'image',
+  'port',
+  'socket',
 ] as const
 
 export const OPERATION_FOR_AVAILABILITY = { active: 'activate', pause: 'pause', drain: 'drain' } as const

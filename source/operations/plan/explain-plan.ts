@@ -1,7 +1,6 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { type Consequence, compareBySeverity, info } from '../consequences/consequence.ts'
 import { explainPlannedData } from '../data/explain-planned-data.ts'
-import { findDataOfAllServices } from '../data/service-data.ts'
 import { isCommandOperation, type Operation } from '../operation.ts'
 import { confirmByTypedName } from '../questions/confirmation.ts'
 import type { Confirmation, Question, RequestedAction } from '../questions/question.ts'
@@ -28,7 +27,7 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
   const credible = withoutDurations(plan, [...rejections, ...extraConsequences.filter(isRisk)])
   const mayAffectTasks = kept.some(({ hasUnplannedTasks }) => hasUnplannedTasks)
   const isShown = (consequence: Consequence): boolean => !mayAffectTasks || consequence !== NO_TASKS_AFFECTED
-  const data = explainPlannedData(plan, findDataOfAllServices(cluster))
+  const data = explainPlannedData(plan, cluster)
   const consequences = [...countWorstRisks(risks), ...data, ...rejections, ...kept, ...explainPlan(credible)]
   return {
     ...question,

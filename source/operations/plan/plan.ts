@@ -1,4 +1,5 @@
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import type { BindingSettings } from '../../swarm/cluster/node-bindings.ts'
 import type { Tolerance } from '../consequences/tolerance.ts'
 import type { Operation } from '../operation.ts'
 import type { ResultDetail } from '../progress/result-detail.ts'
@@ -22,6 +23,8 @@ export type Plan = {
   readonly assumptions: readonly PlannedAssumption[]
   /** Removed objects that new tasks need to start. */
   readonly missingObjects: readonly PlannedMissingObject[]
+  /** The ports and mounts of the changed services afterwards, by ID. */
+  readonly newSettings?: ReadonlyMap<string, BindingSettings>
   /** Results of the updates that the operations start. */
   readonly updates: readonly PlannedUpdate[]
   readonly quorum: { readonly before: Tolerance; readonly during: Tolerance; readonly after: Tolerance }

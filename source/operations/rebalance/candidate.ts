@@ -1,7 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { mayKeepDataInImageVolume } from '../../swarm/cluster/inventory.ts'
+import { mayKeepDataInTasks } from '../../swarm/cluster/inventory.ts'
 import { findNodeLocalMounts, formatMountName } from '../../swarm/cluster/local-data.ts'
 import { hasClusterMounts, type Service, type ServiceUpdateStatus } from '../../swarm/snapshot/service.ts'
 import { simulateForceUpdate } from './simulate-force-update.ts'
@@ -129,7 +129,7 @@ function explainNever(
   if (kind !== 'server') return 'not meant to keep running: an update would run it again'
   const data = findNodeLocalMounts(service)
   if (data.length > 0) return `its data would stay behind: ${formatNames(data.map(formatMountName))}`
-  if (mayKeepDataInImageVolume(service)) return 'its image probably keeps data in an anonymous volume'
+  if (mayKeepDataInTasks(service)) return 'it probably keeps data without a named volume'
   const busy = explainUpdate(service.update)
   if (busy !== null) return busy
   if (isBelowTarget) return `below target: ${running} of ${desired} running`

@@ -1,10 +1,13 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { NO_INVENTORY } from '../../swarm/cluster/inventory.ts'
+import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { findRemovedReference } from '../../swarm/cluster/removed-references.ts'
 import { findRollbackTarget, isUpdateFailing } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
+import { formatNodeConstraint } from '../changes/docker-command.ts'
 import type { Change } from '../consequences/explain-change.ts'
+import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
 import { explainLostQuorum, guardOperations } from '../guard-operation.ts'
 import { formatLock, readLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
@@ -15,11 +18,13 @@ import type { RiskKind } from '../risks/risk-kinds.ts'
 import { listExpectedMoves } from '../risks/service-moves.ts'
 import {
   listChangeOperations,
+  listingRemedy,
   listWarnings,
   manualRemedy,
   operationRemedy,
   type Proposal,
   type Remedy,
+  updateRemedy,
 } from './remedy.ts'
 
 /**
@@ -38,9 +43,24 @@ export function guardRemedies(
   const hasChange = results.some(result => typeof result !== 'string' && result.changes.length > 0)
   const explained = hasChange ? -1 : results.findIndex(result => typeof result === 'string')
   return results.flatMap((result, index) => {
-    if (typeof result !== 'string') return result
+    if (typeof result !== 'string') return [...guardRemedies(listTies(result, cluster), cluster), result]
     return index === explained ? { ...manualRemedy(result), risks: [] } : []
   })
+}
+
+/** The steps that keep the services on their nodes which this remedy would untie. */
+function listTies({ risks }: Remedy, cluster: Cluster): readonly Proposal[] {
+  const subjects = risks.flatMap(({ kind, subjects }) => (kind === 'untied' ? subjects : []))
+  return subjects
+    .flatMap(({ id }) => cluster.serviceById.get(id)?.service ?? [])
+    .flatMap(service =>
+      findAllowedNodes(service, cluster.nodes).map(({ node, name }) => {
+        const update = { flags: ['--constraint-add', formatNodeConstraint(node.id, cluster)], tasks: 'kept' } as const
+        return listingRemedy([service.name], names =>
+          updateRemedy(`First limit ${names} to ${name}, ${ALSO_AT_SOURCE}`, service, update, cluster),
+        )
+      }),
+    )
 }
 
 /** Any other update resumes a paused one, and overwrites the spec to which a rollback returns. */
@@ -85,6 +105,8 @@ const DISTURBING_KINDS: readonly RiskKind[] = [
   'resumes-update',
   'loses-rollback',
   'image-volume',
+  'no-volume',
+  'worker-socket',
 ]
 
 function findWarnings(changes: readonly Change[], cluster: Cluster): readonly Risk[] {

@@ -4,6 +4,7 @@ import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { FindingOf } from '../../swarm/doctor/finding.ts'
 import { formatNodeCommand } from '../changes/docker-command.ts'
+import { adviseTiesBeforeNewManager } from '../data/new-placement.ts'
 import { createSequence } from '../sequence.ts'
 import { manualRemedy, operationRemedy, type Pronouns, type Proposal } from './remedy.ts'
 
@@ -107,23 +108,23 @@ export function remediesForManagers(cluster: Cluster): readonly Proposal[] {
     case 'restore':
       return recommendedChange.nodes.flatMap(node => remediesForMissingVote(node, cluster))
     case 'join':
-      // Two managers lose the quorum if either one fails. So a single manager gets two more at the same time.
-      if (members.length === 1 && recommendedChange.count === 1) {
-        return [
-          manualRemedy('Add another machine as a worker, then promote two workers', 'docker swarm join-token worker'),
-        ]
-      }
-      return [
-        manualRemedy(
-          recommendedChange.count === 1
-            ? 'Add another machine as a manager'
-            : `Add ${recommendedChange.count} more machines as managers`,
-          'docker swarm join-token manager',
-        ),
-      ]
+      return [...listTiesBeforeJoin(cluster), joinRemedy(recommendedChange.count, members.length)]
     default:
       return assertNever(recommendedChange)
   }
+}
+
+function listTiesBeforeJoin(cluster: Cluster): readonly Proposal[] {
+  const advice = adviseTiesBeforeNewManager(cluster)
+  return advice === null ? [] : [manualRemedy(advice)]
+}
+
+/** Two managers lose the quorum if either one fails. So a single manager gets two more at the same time. */
+function joinRemedy(count: number, managers: number): Proposal {
+  if (managers === 1 && count === 1)
+    return manualRemedy('Add another machine as a worker, then promote two workers', 'docker swarm join-token worker')
+  const instruction = count === 1 ? 'Add another machine as a manager' : `Add ${count} more machines as managers`
+  return manualRemedy(instruction, 'docker swarm join-token manager')
 }
 
 /** Promotes a node in another zone first, so that the number of managers never drops. */

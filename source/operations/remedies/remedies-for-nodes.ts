@@ -4,8 +4,8 @@ import { compareNaturally } from '../../basics/text.ts'
 import { findEngineAddresses } from '../../swarm/cluster/absent-node.ts'
 import { listMaybeLocked, locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
+import { isBoundToNode } from '../../swarm/cluster/node-bindings.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { canBePromoted } from '../../swarm/cluster/quorum.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
@@ -204,8 +204,7 @@ function canBeDrained(entry: ClusterNode, cluster: Cluster): boolean {
     lost.length === 0 &&
     jobs.length === 0 &&
     moving.every(
-      ({ service: { service } }) =>
-        findNodeLocalMounts(service).length === 0 && findEligibleNodes(service, workers).length > 1,
+      ({ service }) => !isBoundToNode(service, cluster) && findEligibleNodes(service.service, workers).length > 1,
     )
   )
 }

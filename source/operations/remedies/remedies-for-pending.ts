@@ -7,6 +7,7 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../swarm/cluster/format-obstacle.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import {
   findUnusedNode,
   listRejectedNodes,
@@ -331,7 +332,8 @@ function proposeForConstraint({ constraint }: ObstacleOf<'constraint'>, pending:
     : `Add a node that meets ${constraint}`
   return [
     manualRemedy(label === undefined ? other : `Give a node the label ${label}=${first?.value}`),
-    ...(findNodeLocalMounts(pending.entry.service).length > 0
+    ...(findNodeLocalMounts(pending.entry.service).length > 0 ||
+    findBindings(pending.entry, pending.cluster).needsManager
       ? []
       : [proposeUpdate('Remove the constraint, if it is wrong', ['--constraint-rm', constraint], pending)]),
   ]

@@ -2,8 +2,9 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { lazy } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { mayKeepDataInImageVolume } from '../../swarm/cluster/inventory.ts'
+import { mayKeepDataInTasks } from '../../swarm/cluster/inventory.ts'
 import { findNodeLocalMounts, formatMountName, type MissingData } from '../../swarm/cluster/local-data.ts'
+import { findBindings, listSolePorts } from '../../swarm/cluster/node-bindings.ts'
 import { findEligibleNodes, findPlacementObstacle } from '../../swarm/cluster/placement.ts'
 import {
   canBeMissingNetwork,
@@ -17,6 +18,7 @@ import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeConstraint, formatServiceCommand } from '../changes/docker-command.ts'
+import { FOLLOW_HOST_PORT } from '../data/moved-bindings.ts'
 import { formatDockerCommand } from '../operation.ts'
 import {
   describeUpdateOf,
@@ -90,7 +92,7 @@ export function remediesForService(
       return [...waysAround(), why, ...rollBack()]
     }
     case 'no-spare-node':
-      return [optional(remedyForSpareNode(finding.because, service, data, cluster))]
+      return [optional(remedyForSpareNode(finding.because, entry, data, cluster))]
     case 'all-on-one-node':
       return [
         data === ''
@@ -213,10 +215,8 @@ function remedyForSecondReplica(service: Service, data: string, cluster: Cluster
     return listingRemedy([data], names =>
       manualRemedy(`Keep a backup of ${names}: a second replica would start without it`),
     )
-  if (mayKeepDataInImageVolume(service))
-    return manualRemedy(
-      'Give it a named volume: its image probably keeps data in an anonymous one, which each new task loses',
-    )
+  if (mayKeepDataInTasks(service))
+    return manualRemedy('Give it a named volume: it probably keeps data that each new task loses')
   const shared = service.mounts.filter(
     ({ type, isReadOnly, dataAfterMove }) =>
       !isReadOnly && (type === 'volume' || type === 'cluster' || dataAfterMove === 'shared'),
@@ -234,15 +234,19 @@ const ON_MANAGERS = /^\s*node\.role\s*(?:==\s*manager|!=\s*worker)\s*$/i
 
 function remedyForSpareNode(
   because: 'placement' | 'host-port' | 'max-replicas',
-  service: Service,
+  entry: ClusterService,
   data: string,
   cluster: Cluster,
 ): Proposal {
+  const { service } = entry
   const { id: serviceId, name, mode, maxReplicasPerNode } = service
   switch (because) {
     case 'placement':
+      if (data === '' && listSolePorts(entry, cluster).length > 0) return manualRemedy(FOLLOW_HOST_PORT)
       if (data === '' && cluster.quorum.members.length === 1 && service.constraints.some(one => ON_MANAGERS.test(one)))
         return manualRemedy('It must run on a manager: add two more managers, or accept the risk')
+      if (data === '' && findBindings(entry, cluster).needsManager)
+        return manualRemedy('Let a second manager run it: it uses the Docker socket')
       return data === ''
         ? manualRemedy('Give a second node the label that the service needs, or relax its constraints')
         : listingRemedy([data], names =>
@@ -250,7 +254,8 @@ function remedyForSpareNode(
           )
     case 'host-port': {
       const replicas = mode.kind === 'replicated' ? mode.replicas - 1 : 0
-      if (replicas < 1 || data !== '') return manualRemedy('Add a node')
+      // The port of a single replica would move with each update.
+      if (replicas < 2 || data !== '') return manualRemedy('Add a node')
       return operationRemedy(
         'Run one replica less, or add a node',
         { kind: 'scale', serviceId, name, replicas },

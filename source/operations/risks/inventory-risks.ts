@@ -2,6 +2,7 @@ import { formatList, formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import {
   findImageVolumes,
+  guessContainerData,
   hasImage,
   type Inventory,
   isPrivateImage,
@@ -33,10 +34,11 @@ export const isConfirmedByNodes = ({ kind }: Pick<Risk, 'kind'>): boolean => !Ob
 
 /** Whether reading the nodes would confirm the risk, or rule it out. */
 export const canNodesSettle = (risk: Pick<Risk, 'kind'>): boolean =>
-  !isConfirmedByNodes(risk) && risk.kind !== 'needs-login'
+  !isConfirmedByNodes(risk) && risk.kind !== 'needs-login' && risk.kind !== 'no-volume'
 
 /** Whether a risk of the inventory is about data. All its other risks are about images. */
-export const isAboutData = ({ kind }: Pick<Risk, 'kind'>): boolean => kind === 'data-deleted' || kind === 'image-volume'
+export const isAboutData = ({ kind }: Pick<Risk, 'kind'>): boolean =>
+  ['data-deleted', 'image-volume', 'no-volume'].includes(kind)
 
 const HIDDEN_LOGIN = "the API doesn't show logins"
 
@@ -45,6 +47,7 @@ const SUSPICIONS = {
   'local-image': "may not start on other nodes: the manager can't pull their images",
   'needs-login': `need their stored registry login to move: ${HIDDEN_LOGIN}`,
   'image-volume': 'probably lose their data: their images declare anonymous volumes',
+  'no-volume': 'probably lose their data: they have no volume for it',
 } as const
 
 function mergeSuspicions(risks: readonly Risk[]): readonly Risk[] {
@@ -103,11 +106,18 @@ function checkImage({ entry, to, fallback, keepsTask }: LinkedMove, inventory: I
 function checkData({ entry, from }: LinkedMove, inventory: Inventory): readonly Risk[] {
   if (!stopsServer({ entry, from })) return []
   const { folders, isSeen } = findImageVolumes(entry.service, inventory)
-  if (folders.length === 0) return []
+  if (folders.length === 0) return checkContainerData(entry)
   const [where, probably] = [formatNames(folders), isSeen ? '' : 'probably ']
   const text = `${entry.service.name} ${probably}loses its data at ${where}: its image declares an anonymous volume there`
   const clause = `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`
   return [{ ...(isSeen ? danger('data-deleted', entry, text) : warning('image-volume', entry, text)), clause }]
+}
+
+function checkContainerData(entry: ClusterService): readonly Risk[] {
+  const folder = guessContainerData(entry.service)
+  if (folder === null) return []
+  const clause = `probably loses its data at ${folder}: it has no volume there`
+  return [{ ...warning('no-volume', entry, `${entry.service.name} ${clause}`), clause }]
 }
 
 /** A task that is meant to end leaves no data that the next one needs. */

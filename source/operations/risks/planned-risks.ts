@@ -3,7 +3,6 @@ import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
 import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import { explainPlannedData } from '../data/explain-planned-data.ts'
-import { findDataOfAllServices } from '../data/service-data.ts'
 import { explainLimits, explainObstacles } from '../plan/explain-obstacles.ts'
 import { listHarms } from '../plan/explain-planned-services.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -22,7 +21,7 @@ import {
 export function findPlannedRisks(plan: Plan, cluster: Cluster): readonly Risk[] {
   const drained = new Set(plan.operations.flatMap(operation => (operation.kind === 'drain' ? operation.nodeId : [])))
   return [
-    ...explainPlannedData(plan, findDataOfAllServices(cluster)),
+    ...explainPlannedData(plan, cluster),
     ...explainObstacles(plan).filter(isRisk),
     ...groupByService(plan).flatMap(service => [
       ...findShortage(service, drained, cluster),

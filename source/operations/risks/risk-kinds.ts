@@ -29,6 +29,8 @@ export const RISK_COLOURS = {
   'shared-writes': 'red',
   /** A task starts on a node without its data. */
   'data-left': 'red',
+  /** The only task with a host port starts on another node. */
+  'port-moves': 'red',
   'stays-short': 'yellow',
   /** No task of the service runs while the node is off. */
   'down-with-node': 'red',
@@ -48,6 +50,12 @@ export const RISK_COLOURS = {
   'needs-login': 'yellow',
   /** The name of the image suggests that it keeps its data in an anonymous volume. */
   'image-volume': 'yellow',
+  /** The name of the image suggests that it keeps its data in the container. */
+  'no-volume': 'yellow',
+  /** Constraints that kept a service with its data or its host port allow more nodes afterwards. */
+  untied: 'yellow',
+  /** A service gets the Docker socket of a worker instead of a manager's. */
+  'worker-socket': 'yellow',
   /** Working tasks are replaced by tasks that fail. */
   failing: 'red',
   /** Other services or an earlier version suggest that the new tasks fail. */
@@ -76,6 +84,8 @@ export const RISK_COLOURS = {
   /** Some nodes have rejected this version of the service, or don't have its image. */
   rejected: 'yellow',
   'one-replica': 'plain',
+  /** A node no longer serves a host port, but other nodes do. */
+  'port-closes': 'plain',
   'runs-again': 'yellow',
   'stops-run': 'yellow',
   'misses-run': 'yellow',
@@ -111,7 +121,7 @@ export const RISK_COLOURS = {
   'data-abandoned': 'red',
   /** No task uses the data for now. */
   'data-unused': 'yellow',
-  /** The next restart of a task leaves its data behind. */
+  /** The next restart of a task leaves its data behind, or moves its only host port. */
   'data-exposed': 'yellow',
   'missing-files': 'yellow',
   'history-deleted': 'red',
@@ -163,7 +173,7 @@ export function rankKind(kind: RiskKind | undefined): number {
 /** Whether a user who has read about `kind` is prepared for `other`, with the same subject. */
 export const impliesKind = (kind: RiskKind, other: RiskKind): boolean => IMPLIED_KINDS[kind]?.includes(other) === true
 
-const MISSING_TASKS: readonly RiskKind[] = ['pending', 'not-replaced', 'shortage']
+const MISSING_TASKS: readonly RiskKind[] = ['pending', 'not-replaced', 'shortage', 'port-closes']
 
 const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = {
   'stays-down': [

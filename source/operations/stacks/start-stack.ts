@@ -1,4 +1,4 @@
-import { formatList } from '../../basics/name-lists.ts'
+import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
@@ -13,10 +13,12 @@ import {
 } from '../../swarm/cluster/stacks.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import type { SpecChange } from '../changes/calls.ts'
+import { formatNodeConstraint } from '../changes/docker-command.ts'
 import { areLabelsSet, changeLabels } from '../changes/labels.ts'
 import { RUNS_COMMAND } from '../commands/follow-services.ts'
 import { explainLostRollback, resumesUpdate } from '../consequences/any-update.ts'
 import { type Consequence, info, remark, toStepLine } from '../consequences/consequence.ts'
+import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { failed, type Progress, type WatchedOperation } from '../progress/progress.ts'
 import type { LabelChange, ScaledService } from '../progress/recorded-fields.ts'
@@ -98,11 +100,25 @@ function explainStart(operation: StartStack, cluster: Cluster): readonly Consequ
   return [
     ...risks,
     toStepLine(max => `Replicas: ${formatList(numbers, max)}`),
+    ...explainTies(operation, cluster),
     ...explainLeftAlone(operation, cluster, findReasonToLeave),
     ...(names.length === 0 ? [] : [remark(formatRemoval)]),
     info(`Scales up ${formatCount(numbers.length, 'service')}`),
     remark('Afterwards, the rollback of a service stops it again'),
   ]
+}
+
+/** The details have a command for each service. The start can't be undone, so the short question has the constraints too. */
+function explainTies(operation: StartStack, cluster: Cluster): readonly Consequence[] {
+  const ties = listScaledEntries(operation, cluster).flatMap(({ service }) => {
+    const [nodeId, other] = listKeptDataNodes(service, cluster)
+    if (nodeId === undefined || other !== undefined || checkOtherNodes(service, new Set([nodeId]), cluster) === 'none')
+      return []
+    return `${formatNodeConstraint(nodeId, cluster)} to ${dropStackName(service.name, operation.stack)}`
+  })
+  return ties.length === 0
+    ? []
+    : [toStepLine(max => `To avoid a move, first add the constraint ${formatNames(ties, max)}`)]
 }
 
 function findReasonToLeave(entry: ClusterService): string {

@@ -1,6 +1,7 @@
 import { formatCount } from '../../basics/text.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { listSolePorts } from '../../swarm/cluster/node-bindings.ts'
 import {
   DATA_NODES_LABEL,
   isScaledToZero,
@@ -73,7 +74,8 @@ function keepDataNodes(entry: ClusterService, cluster: Cluster): Labels {
   const present = nodes.filter(({ name, tasks }) => (home === null ? tasks > 0 : name === home))
   const used = present.length > 0 ? present : nodes
   const hostnames = used.flatMap(({ nodeId }) => cluster.nodeById.get(nodeId)?.node.hostname ?? [])
-  return persistentMounts.length > 0 && hostnames.length > 0 ? { [DATA_NODES_LABEL]: hostnames.toSorted().join() } : {}
+  const isBound = persistentMounts.length > 0 || listSolePorts(entry, cluster).length > 0
+  return isBound && hostnames.length > 0 ? { [DATA_NODES_LABEL]: hostnames.toSorted().join() } : {}
 }
 
 function stopService({ labels }: ScaledService, spec: ApiServiceSpec): SpecChange {

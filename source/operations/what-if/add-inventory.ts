@@ -1,7 +1,8 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
+import { isLossAccepted } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findImageVolumes, type Inventory, isPullFailing } from '../../swarm/cluster/inventory.ts'
+import { findImageVolumes, guessContainerData, type Inventory, isPullFailing } from '../../swarm/cluster/inventory.ts'
 import { LOGIN_SWITCH } from '../changes/image-resolution.ts'
 import { findInventoryRisks, isConfirmedByNodes } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
@@ -11,7 +12,6 @@ import {
   type CaseWarning,
   compareImpacts,
   identifyOutage,
-  isLossAccepted,
   judgeCase,
   type ServiceImpact,
   type WhatIfCase,
@@ -44,7 +44,10 @@ export function addInventoryToCases(
 /** Most swarms have none, and a large one has a thousand cases. */
 const hasAnyRisk = ({ services }: Cluster, inventory: Inventory): boolean =>
   services.some(
-    ({ service }) => isPullFailing(service.image, inventory) || findImageVolumes(service, inventory).folders.length > 0,
+    ({ service }) =>
+      isPullFailing(service.image, inventory) ||
+      findImageVolumes(service, inventory).folders.length > 0 ||
+      guessContainerData(service) !== null,
   )
 
 const correctCase = memoizeLast(
@@ -71,7 +74,7 @@ const correctCase = memoizeLast(
       else if (!isAccepted) doubtful.push(move)
     }
     const services = [...impacts.values()].toSorted(compareImpacts)
-    const warnings = findInventoryRisks(doubtful, cluster, inventory).map(toWarning)
+    const warnings = [...found.warnings, ...findInventoryRisks(doubtful, cluster, inventory).map(toWarning)]
     return { ...found, services, result: judgeCase({ ...found, services }), warnings }
   },
 )
@@ -87,10 +90,11 @@ function describeHarm(risks: readonly Risk[], { service }: ClusterService, inven
   return {
     effect: 'without-data',
     cause: `its image keeps ${formatNames(findImageVolumes(service, inventory).folders)} in an anonymous volume`,
-    remedy: 'Mount a volume there, on shared storage or with a constraint for its node',
+    remedy: MOUNT_VOLUME,
   }
 }
 
+const MOUNT_VOLUME = 'Mount a volume there, on shared storage or with a constraint for its node'
 const SHARE_IMAGE = 'Push the image to a registry, or load it on the other nodes'
 
 const describeNoEffect = ({ service, running }: ClusterService) => ({
@@ -109,5 +113,6 @@ const toWarning = (risk: Risk): CaseWarning => ({
 
 function chooseRemedy(risk: Risk): string {
   if (risk.kind === 'needs-login') return `Deploy and update private images with ${LOGIN_SWITCH}`
+  if (risk.kind === 'no-volume') return MOUNT_VOLUME
   return isConfirmedByNodes(risk) ? SHARE_IMAGE : 'Check the nodes with swarmtop what-if --measure'
 }

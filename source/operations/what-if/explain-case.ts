@@ -5,10 +5,10 @@ import { memoize } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
+import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import { RISK_COLOURS, type RiskColour, type RiskKind } from '../risks/risk-kinds.ts'
 import { rateOutage } from '../risks/service-risks.ts'
 import {
-  ACCEPT_RISK_LABEL,
   CASE_RESULTS,
   type CaseWarning,
   type CauseAndRemedy,
@@ -91,9 +91,14 @@ const hasSurprise = memoize((one: WhatIfCase): boolean =>
   explainGroups(one, identifyKind).some(({ isObvious, isAccepted }) => !isObvious && !isAccepted),
 )
 
-/** A long outage is red, although it does not make the result harmful. */
-export const isCaseRed = ({ result, services }: WhatIfCase): boolean =>
-  result === 'harmful' || services.some(service => colourOfImpact(service) === 'red')
+/** A long outage and a moved port are red, although they do not make the result harmful. */
+export const isCaseRed = ({ result, services, warnings }: WhatIfCase): boolean =>
+  result === 'harmful' ||
+  services.some(service => colourOfImpact(service) === 'red') ||
+  warnings.map(colourOfWarning).includes('red')
+
+export const colourOfWarning = ({ kind }: CaseWarning): RiskColour =>
+  kind === undefined ? 'yellow' : RISK_COLOURS[kind]
 
 export function colourOfImpact({ effect, downMs, isAccepted }: ServiceImpact): RiskColour {
   if (effect === 'without-data') return colourOfLoss('data-left', isAccepted)
@@ -216,13 +221,13 @@ function formatEffect({ effect, before, after, downMs, isCertain }: ServiceImpac
 }
 
 /** Its text names the services. */
-const explainWarning = ({ services, text, remedy }: CaseWarning): CaseLine => ({
-  subjects: [formatList(services)],
-  text,
-  effect: 'at risk',
+const explainWarning = (warning: CaseWarning): CaseLine => ({
+  subjects: [formatList(warning.services)],
+  text: warning.text,
+  effect: warning.kind === 'port-moves' ? 'its port moves' : 'at risk',
   cause: '',
-  remedy,
-  colour: 'yellow',
+  remedy: warning.remedy,
+  colour: colourOfWarning(warning),
   isAccepted: false,
   isObvious: false,
 })

@@ -1,6 +1,4 @@
-import { getField } from '../../basics/objects.ts'
 import { compareNaturally } from '../../basics/text.ts'
-import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { Outage } from './outage.ts'
 
 /** `memoryByTask`: the measured bytes, by task ID. */
@@ -33,11 +31,17 @@ export type WhatIfCase = {
   readonly memory: readonly MemoryImpact[]
   /** The nodes that were simulated in place of this one; empty if it was simulated itself. */
   readonly sampledFrom: readonly string[]
-  /** Risks of images and volumes that don't change the result. */
+  /** Risks of images, volumes, host ports and sockets that don't change the result. */
   readonly warnings: readonly CaseWarning[]
 }
 
-export type CaseWarning = { readonly services: readonly string[]; readonly text: string; readonly remedy: string }
+export type CaseWarning = {
+  readonly services: readonly string[]
+  readonly text: string
+  readonly remedy: string
+  /** Only for a moved port and a worker's socket. */
+  readonly kind?: 'port-moves' | 'worker-socket'
+}
 
 /** The worst first. */
 export const CASE_RESULTS = ['harmful', 'degraded', 'survives'] as const
@@ -95,19 +99,6 @@ export type WorsenedCase = WhatIfCase & {
 }
 
 export type WhatIfComparison = { readonly cases: readonly WorsenedCase[]; readonly presumptions: readonly string[] }
-
-/** `true` on a service or a node. */
-export const ACCEPT_RISK_LABEL = 'swarmtop.accept-risk'
-
-export const readAcceptance = (labels: Readonly<Record<string, string>>): string =>
-  getField(labels, ACCEPT_RISK_LABEL)?.toLowerCase() ?? 'false'
-
-export const isNodeAccepted = (nodeId: string, { nodeById }: Cluster): boolean =>
-  readAcceptance(nodeById.get(nodeId)?.node.labels ?? {}) === 'true'
-
-/** Whether a label accepts that the service loses its tasks on these nodes. */
-export const isLossAccepted = ({ service }: ClusterService, nodeIds: readonly string[], cluster: Cluster): boolean =>
-  readAcceptance(service.labels) === 'true' || nodeIds.every(nodeId => isNodeAccepted(nodeId, cluster))
 
 /** The worst first. */
 export const compareEffects = (one: ServiceImpact, other: ServiceImpact): number =>

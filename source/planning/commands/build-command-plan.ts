@@ -2,6 +2,7 @@ import { formatList, formatOneOf } from '../../basics/name-lists.ts'
 import type { CommandPlan, PlannedObject, PlannedProblem } from '../../operations/commands/command-plan.ts'
 import type { ServiceUpdate } from '../../operations/consequences/service-update.ts'
 import { explainNextLoss } from '../../operations/consequences/tolerance.ts'
+import { explainNewPlacement } from '../../operations/data/new-placement.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import { findRisks } from '../../operations/risks/find-risks.ts'
 import { findImageRisk } from '../../operations/risks/image-risks.ts'
@@ -19,6 +20,7 @@ import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { type Node, readNode } from '../../swarm/snapshot/node.ts'
 import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
 import { buildPlan } from '../build-plan.ts'
+import { readCluster } from '../read-copy.ts'
 import { readSpec } from '../service-kinds.ts'
 import type { CommandRun } from './command-trial.ts'
 import { type ComparedObject, compareObjects } from './compare-objects.ts'
@@ -78,7 +80,12 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   const affectedIds = new Set([...movesById.keys(), ...plan.pendingTasks.map(({ serviceId }) => serviceId)])
   const nodes = reading.nodes.map(readNode)
   const cluster = buildCluster(readSnapshot(reading))
-  const risks = findRisks(listServiceUpdates(writes, run), cluster, withoutRequestedRollbacks(plan, run))
+  const laterRisks = findLaterRisks(writes, run, cluster)
+  for (const { id } of laterRisks.flatMap(({ subjects }) => subjects)) affectedIds.add(id)
+  const risks = [
+    ...findRisks(listServiceUpdates(writes, run), cluster, withoutRequestedRollbacks(plan, run)),
+    ...laterRisks,
+  ]
   const risksById = Map.groupBy(
     risks.flatMap(risk => risk.subjects.map(({ id }) => ({ id, risk }))),
     ({ id }) => id,
@@ -140,6 +147,21 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
       services.flatMap(({ id, before, after }) => (imageOf(before) === imageOf(after) ? [] : id)),
     ),
   }
+}
+
+/** Compares the swarm before and after the whole command, because a script may add the constraints first. */
+function findLaterRisks(
+  writes: readonly Write[],
+  { copy, changedServiceIds }: CommandRun,
+  cluster: Cluster,
+): readonly Risk[] {
+  const { nodes } = writes.some(({ kind }) => kind === 'node') ? readCluster(copy) : cluster
+  return cluster.services.flatMap(entry => {
+    const { id } = entry.service
+    const after = copy.swarm.services[id]
+    if (after === undefined) return []
+    return explainNewPlacement(entry, changedServiceIds.has(id) ? readSpec(after.spec) : entry.service, nodes, cluster)
+  })
 }
 
 const imageOf = (service: ServiceEffects['before']): string => service?.spec.TaskTemplate?.ContainerSpec?.Image ?? ''

@@ -64,6 +64,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ...findRepeatedFailure(effects, context.run),
     ...describe('loses-rollback', 'data-deleted', 'shared-writes'),
     ...data.slice(0, 1),
+    ...describe('port-moves', 'untied', 'worker-socket'),
     ...findUndoneRotations(effects),
     ...findSystemPorts(effects),
     ...describe('runs-again'),
@@ -123,6 +124,7 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
       return warning('downtime', `no task runs for ${formatRoughDuration(durationMs)}${slow}`)
     }
     case 'may-stay-down':
+    case 'worker-socket':
     case 'rejected':
       return warning('failing', clause)
     case 'loses-rollback':
@@ -135,6 +137,10 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
     case 'data-unused':
     case 'shared-writes':
       return warning('data', clause)
+    case 'port-moves':
+      return risk.weight === 'info' ? null : warning('port', clause)
+    case 'untied':
+      return warning('update', clause)
     case 'runs-again':
       return effects.after?.job == null ? null : warning('job', 'the job will run again from the start')
     case 'loses-settings':

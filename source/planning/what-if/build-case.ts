@@ -1,13 +1,12 @@
 import { sum } from '../../basics/amounts.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { toleranceWithoutHosts } from '../../operations/consequences/tolerance.ts'
+import { adviseTiesBeforeNewManager } from '../../operations/data/new-placement.ts'
 import type { Outage } from '../../operations/what-if/outage.ts'
 import {
   type CauseAndRemedy,
   compareEffects,
   compareImpacts,
-  isLossAccepted,
-  isNodeAccepted,
   judgeCase,
   type MemoryImpact,
   measureMemoryShare,
@@ -18,12 +17,13 @@ import {
 } from '../../operations/what-if/what-if-case.ts'
 import type { StoredTask } from '../../simulator/state/objects.ts'
 import { tasksOfNode } from '../../simulator/state/store.ts'
-import type { Cluster, ClusterService, Quorum } from '../../swarm/cluster/cluster.ts'
+import { isLossAccepted, isNodeAccepted } from '../../swarm/cluster/accepted-risk.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
-import { evaluatePlacement } from '../../swarm/cluster/placement.ts'
+import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import type { Baseline } from './baseline.ts'
-import { explainFate, explainLeftData, type FateContext } from './explain-fate.ts'
+import { explainFate, explainLeftData, explainLostBindings, type FateContext } from './explain-fate.ts'
 import { countOpenNodes } from './limit-work.ts'
 import { listLostTasks, type OutageRun, type SlotFate, simulateOutage } from './simulate-outage.ts'
 
@@ -51,7 +51,7 @@ export function buildCase(baselines: Baselines, outage: Outage, seeds: readonly 
     services,
     memory: keepFullestOfNodes(impacts.map(({ memory }) => memory)),
     sampledFrom: [],
-    warnings: [],
+    warnings: explainLostBindings(services, outage, baselines[0].cluster),
   }
 }
 
@@ -75,14 +75,15 @@ function findQuorumImpact(cluster: Cluster, nodeIds: readonly string[]): QuorumI
     cause: hasQuorum
       ? ''
       : `${counts.reachable === 0 ? 'no manager is left' : `Swarm needs ${counts.majority}`} to replace tasks`,
-    remedy: hasQuorum ? '' : suggestManagers(cluster.quorum),
+    remedy: hasQuorum ? '' : suggestManagers(cluster),
   }
 }
 
-function suggestManagers({ members, reachable }: Quorum): string {
+function suggestManagers(cluster: Cluster): string {
+  const { members, reachable } = cluster.quorum
   if (reachable < members.length) return 'Bring back the managers that are unreachable now, or replace them'
   return members.length < 3
-    ? 'Run three managers'
+    ? ['Run three managers', adviseTiesBeforeNewManager(cluster)].filter(Boolean).join('. ')
     : 'Spread the managers so that fewer than half can fail together, for example over three zones'
 }
 
@@ -127,8 +128,7 @@ function findObviousCause(
 ): ObviousCause | null {
   if (effect === 'interrupted') return desired === 1 && (downMs ?? 0) <= MAX_USUAL_DOWN_MS ? 'one-replica' : null
   if (effect !== 'stays-down') return null
-  const { availableNodes, unavailableNodes } = evaluatePlacement(service, nodes)
-  const allowed = [...availableNodes, ...unavailableNodes]
+  const allowed = findAllowedNodes(service, nodes)
   return allowed.length === 1 && allowed.every(({ node }) => lostIds.includes(node.id)) ? 'tied' : null
 }
 

@@ -3,15 +3,19 @@ import { formatRoundedDuration } from '../../basics/durations.ts'
 import { memoizePair } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { formatMounts } from '../../operations/data/explain-data-loss.ts'
+import { FOLLOW_HOST_PORT, formatPortsWithVerb, WORKER_SOCKET } from '../../operations/data/moved-bindings.ts'
 import { createCandidate } from '../../operations/rebalance/candidate.ts'
 import { measureOccupancy } from '../../operations/rebalance/spread.ts'
-import type { CauseAndRemedy } from '../../operations/what-if/what-if-case.ts'
+import type { Outage } from '../../operations/what-if/outage.ts'
+import type { CaseWarning, CauseAndRemedy, ServiceImpact } from '../../operations/what-if/what-if-case.ts'
 import { restartDelayMs } from '../../simulator/orchestrator/restart.ts'
 import type { StoredTask } from '../../simulator/state/objects.ts'
 import { listObjects } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { mayKeepDataInTasks } from '../../swarm/cluster/inventory.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { listSolePorts, mayLoseManager } from '../../swarm/cluster/node-bindings.ts'
 import { formatNamedObstacles } from '../../swarm/cluster/pending-tasks.ts'
 import { maskMessage } from '../../swarm/masking/mask-message.ts'
 import type { PlacementObstacle } from '../../swarm/rules/scheduler-filters.ts'
@@ -66,13 +70,43 @@ export function explainLeftData({ entry: { service }, lostOn }: FateContext): Ca
   }
 }
 
+/** Warns of the services that run again, but not at their address or not on a manager. */
+export function explainLostBindings(
+  impacts: readonly ServiceImpact[],
+  { nodes }: Outage,
+  cluster: Cluster,
+): readonly CaseWarning[] {
+  const moved = new Set(
+    impacts.flatMap(({ name, after, downMs, isAccepted }) => (after > 0 && downMs !== 0 && !isAccepted ? name : [])),
+  )
+  const from = nodes.length === 1 ? nodes[0]?.name : 'a lost node'
+  return cluster.services
+    .filter(({ service }) => moved.has(service.name))
+    .flatMap(entry => {
+      const { name } = entry.service
+      const ports = listSolePorts(entry, cluster)
+      const port = `${name}: ${formatPortsWithVerb(ports, 'move', true)} from ${from} to another node`
+      const socket = `${name} may stop working: ${WORKER_SOCKET}`
+      return [
+        ...(ports.length > 0 ? [{ kind: 'port-moves' as const, text: port, remedy: FOLLOW_HOST_PORT }] : []),
+        ...(mayLoseManager(entry, cluster)
+          ? [{ kind: 'worker-socket' as const, text: socket, remedy: STAY_ON_MANAGERS }]
+          : []),
+      ].map(warning => ({ services: [name], ...warning }))
+    })
+}
+
+const STAY_ON_MANAGERS = 'If it reads the swarm, add the constraint node.role==manager'
 const PLAY_CASE = 'Play the case in the dashboard with :what-if, and look at the task'
 const SHARE_DATA = 'Keep the data on shared storage or replicate it'
 
 function explainInterruption({ entry, cluster, lostIds, lostOn }: FateContext): CauseAndRemedy {
   const { mode } = entry.service
   if (mode.kind === 'replicated' && mode.replicas === 1)
-    return { cause: 'it has one replica', remedy: 'Run a second replica, if the program allows that' }
+    return {
+      cause: 'it has one replica',
+      remedy: mayKeepDataInTasks(entry.service) ? SHARE_DATA : 'Run a second replica, if the program allows that',
+    }
   if (entry.slots.filter(({ liveTask }) => lostIds.includes(liveTask?.nodeId ?? '')).length < entry.desired)
     return { cause: 'its other tasks do not run now', remedy: 'Wait until they run, or find out why they do not' }
   return {
@@ -102,8 +136,11 @@ function explainNoRestart({ spec }: StoredTask): CauseAndRemedy {
 /** Another node would not have the data, so a service with data gets no advice to allow one. */
 function explainNoNode(task: StoredTask, context: FateContext): CauseAndRemedy {
   const { cause, kind } = findObstacles(task, context)
-  const hasData = findNodeLocalMounts(context.entry.service).length > 0
-  return { cause, remedy: hasData ? `${SHARE_DATA}, before you let another node run the service` : REMEDIES[kind] }
+  const { entry, cluster } = context
+  if (findNodeLocalMounts(entry.service).length > 0)
+    return { cause, remedy: `${SHARE_DATA}, before you let another node run the service` }
+  const hasPort = kind === 'constraint' && listSolePorts(entry, cluster).length > 0
+  return { cause, remedy: hasPort ? `${REMEDIES[kind]}. ${FOLLOW_HOST_PORT}` : REMEDIES[kind] }
 }
 
 function findObstacles(

@@ -1,12 +1,8 @@
 import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { listWorkingNodes } from '../../operations/what-if/outage.ts'
-import {
-  ACCEPT_RISK_LABEL,
-  readAcceptance,
-  type WhatIfCase,
-  type WhatIfRequest,
-} from '../../operations/what-if/what-if-case.ts'
+import type { WhatIfCase, WhatIfRequest } from '../../operations/what-if/what-if-case.ts'
+import { ACCEPT_RISK_LABEL, readAcceptance } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasUnfinishedUpdate } from '../../swarm/cluster/update-progress.ts'
 import type { Baseline } from './baseline.ts'

@@ -1,7 +1,7 @@
 import { parseTime } from '../../basics/durations.ts'
 import { LOCK_LABEL } from '../../operations/maintenance/lock.ts'
-import { ACCEPT_RISK_LABEL } from '../../operations/what-if/what-if-case.ts'
 import { COPY_LABEL } from '../../swarm/api/simulation.ts'
+import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import { ZONE_LABELS } from '../../swarm/cluster/quorum.ts'
 import { CRON_LABEL, KEEPS_RUNNING_LABEL, PROXY_LABEL } from '../../swarm/cluster/service-kind.ts'
 import { REPLICAS_LABEL, readKeptReplicas } from '../../swarm/cluster/stacks.ts'

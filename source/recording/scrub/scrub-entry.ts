@@ -6,7 +6,7 @@ import type { CallRefusal, LabelChange, RecordedTypes, SlotState } from '../../o
 import { RESULT_DETAILS, type ResultDetail } from '../../operations/progress/result-detail.ts'
 import type { SequenceStop, SequenceTitle } from '../../operations/sequence.ts'
 import type { Cluster, SwarmEvent } from '../../swarm/cluster/cluster.ts'
-import type { ConnectionStatus, SequenceResult } from '../entry.ts'
+import type { ConnectionStatus, OperationResult, SequenceResult } from '../entry.ts'
 import type { RecordedEntry } from '../line.ts'
 import { replaceLabelName, replaceLabelValue } from './labels.ts'
 import type { Replacers } from './rules.ts'
@@ -104,9 +104,12 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
         return { ...entry, happening: replaceHappening(entry.happening) }
       case 'operation': {
         const operation = replaceOperation(entry.operation)
-        const { result } = entry
-        const replaced = 'detail' in result ? { ...result, detail: replaceDetail(result.detail) } : result
-        return { ...entry, operation, result: replaced, command: formatDockerCommand(operation, cluster()) }
+        return {
+          ...entry,
+          operation,
+          result: replaceResult(entry.result),
+          command: formatDockerCommand(operation, cluster()),
+        }
       }
       case 'sequence': {
         const { title, result } = entry
@@ -199,6 +202,17 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
       default:
         return replaceByType[OPERATIONS[action].fields.name]
     }
+  }
+
+  function replaceResult(result: OperationResult): OperationResult {
+    if (!('detail' in result)) return result
+    const places = result.kind === 'converged' ? result.portPlaces : undefined
+    const portPlaces = places?.map(one => ({
+      ...one,
+      service: replaceService(one.service),
+      node: replaceNode(one.node),
+    }))
+    return { ...result, detail: replaceDetail(result.detail), ...(portPlaces && { portPlaces }) }
   }
 
   /** The reminder is a sentence with names, and is left out. */

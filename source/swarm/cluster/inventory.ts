@@ -1,8 +1,9 @@
 import { memoize, memoizeText } from '../../basics/memoize.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
 import { createImageMatcher, mayBeLocal, type NodeImage } from '../nodes/unused-images.ts'
-import { guessDataFolder } from '../rules/data-folders.ts'
+import { guessDataFolder, guessUndeclaredFolder } from '../rules/data-folders.ts'
 import { normaliseImage, registryOf } from '../rules/images.ts'
+import type { Mount } from '../snapshot/mount.ts'
 import { isWithinPath } from '../snapshot/mount.ts'
 import { asTexts } from '../snapshot/read-field.ts'
 import type { Service } from '../snapshot/service.ts'
@@ -93,9 +94,21 @@ const findPostgresPath = ({ specs }: Service): string | undefined =>
     .findLast(variable => variable.startsWith('PGDATA=/'))
     ?.slice('PGDATA='.length)
 
+/** The folder in which a well-known store probably writes to its container. No node shows that. */
+export function guessContainerData({ image, mounts, specs }: Service): string | null {
+  const folder = guessUndeclaredFolder(image)
+  if (folder === null) return null
+  const { Env, Command, Args } = (specs.present as ApiServiceSpec | undefined)?.TaskTemplate?.ContainerSpec ?? {}
+  const settings = [Env, Command, Args].flatMap(asTexts)
+  // A setting that names a mount probably moves the data there.
+  const hasData = ({ target }: Mount): boolean =>
+    isWithinPath(folder, target) || isWithinPath(target, folder) || settings.some(text => text.includes(target))
+  return mounts.some(mount => !mount.isReadOnly && hasData(mount)) ? null : folder
+}
+
 /** Whether the name of its image suggests that a service has data which each of its tasks deletes. */
-export const mayKeepDataInImageVolume = (service: Service): boolean =>
-  findImageVolumes(service, NO_INVENTORY).folders.length > 0
+export const mayKeepDataInTasks = (service: Service): boolean =>
+  findImageVolumes(service, NO_INVENTORY).folders.length > 0 || guessContainerData(service) !== null
 
 export const listTaskContainers = ({
   tasks,

@@ -1,12 +1,14 @@
 import { memoize } from '../../basics/memoize.ts'
 import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
 import { parseConstraints } from '../rules/constraints.ts'
-import { stateRank } from '../rules/task-states.ts'
+import { isTerminal, stateRank } from '../rules/task-states.ts'
 import type { Mount } from '../snapshot/mount.ts'
 import type { Service } from '../snapshot/service.ts'
 import { formatNodeName, formatTaskName, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterNode, ClusterService, ComparableCluster, Slot, SwarmEvent } from './cluster.ts'
 import { nodeMeetsConstraints } from './placement.ts'
+import { isStoppedWithStack, listKeptDataNodes } from './stacks.ts'
+import { readPreviousVersion } from './task-version.ts'
 
 /** A slot that runs on one node while its data is on another. */
 export type MissingData = {
@@ -19,9 +21,11 @@ export type MissingData = {
   readonly currentNodeName: string
   /** When the first task on the current node was created. */
   readonly movedAt: number
+  /** False if a deleted task may have run on the current node long before. */
+  readonly isMoveSeen: boolean
 }
 
-type ClusterParts = Pick<Cluster, 'snapshot' | 'nodeById' | 'serviceById'>
+type ClusterParts = Pick<Cluster, 'snapshot' | 'nodes' | 'nodeById' | 'serviceById'>
 
 /**
  * Finds the data that a running slot left on another node, judging by its old tasks. Returns `null` if the constraints
@@ -33,7 +37,8 @@ export function findMissingData(slot: Slot, cluster: ClusterParts): MissingData 
   if (liveTask === null || entry?.service.mode.kind !== 'replicated') return null
   const mounts = findPersistentMounts(entry)
   if (mounts.length === 0) return null
-  const stays = findStays(slot.tasks)
+  const sinceStop = findStaysSinceStop(slot, entry, cluster)
+  const stays = sinceStop ?? findStays(slot.tasks)
   const last = stays.at(-1)
   const home = cluster.nodeById.get(findDataNode(stays, cluster.snapshot.takenAt))
   if (last === undefined || home === undefined || home.node.id === liveTask.nodeId || last.nodeId !== liveTask.nodeId)
@@ -54,13 +59,15 @@ export function findMissingData(slot: Slot, cluster: ClusterParts): MissingData 
     dataNodeName: home.name,
     currentNodeName: formatNodeName(last.nodeId, cluster),
     movedAt: last.since,
+    isMoveSeen: sinceStop !== null || !hasGapBefore(last.since, slot),
   }
 }
 
-/** Whether a service with local data has a slot that ran on several nodes. Only then can its data be missing. */
-export const hasMovedWithData = memoize(
+/** Whether a service with local data was stopped, or has a slot that ran on several nodes. Only then can its data be missing. */
+export const mayHaveLeftData = memoize(
   (entry: ClusterService): boolean =>
-    findPersistentMounts(entry).length > 0 && entry.slots.some(({ tasks }) => findStays(tasks).length > 1),
+    findPersistentMounts(entry).length > 0 &&
+    (wasStopped(entry) || entry.slots.some(({ tasks }) => findStays(tasks).length > 1)),
 )
 
 /** Whether each slot that ran on the node has left it soon, and is back where it ran before. */
@@ -93,6 +100,30 @@ function findStays(tasks: readonly Task[]): readonly Stay[] {
     .filter(({ nodeId }, index) => nodeId !== ran[index - 1]?.nodeId)
     .map(({ nodeId, createdAt }) => ({ nodeId, since: createdAt }))
 }
+
+const wasStopped = ({ service, desired }: ClusterService): boolean =>
+  desired === 1 && service.hasPreviousSpec && isStoppedWithStack(readPreviousVersion(service))
+
+/**
+ * A stop deletes the running task, and may leave older ones. Until the next update, the previous spec has the label with
+ * the node of that task. `null` without that label.
+ */
+function findStaysSinceStop(
+  { tasks, liveTask }: Slot,
+  entry: ClusterService,
+  cluster: ClusterParts,
+): readonly Stay[] | null {
+  const { service } = entry
+  const [nodeId, other] = wasStopped(entry) ? listKeptDataNodes(readPreviousVersion(service), cluster) : []
+  const [first, ...later] = findStays(tasks.filter(task => task === liveTask || task.createdAt >= service.updatedAt))
+  if (first === undefined || nodeId === undefined || other !== undefined) return null
+  // Swarm may have deleted the first tasks after the start, too.
+  return [{ nodeId, since: 0 }, { ...first, since: Math.min(first.since, service.updatedAt) }, ...later]
+}
+
+/** Whether the slot seems to have had no task for a long time before this one. Scaling to 0 deletes the running task. */
+const hasGapBefore = (time: number, { tasks }: Slot): boolean =>
+  tasks.every(({ createdAt, state, stateAt }) => createdAt >= time || (isTerminal(state) && time - stateAt > HOUR_MS))
 
 /** The last node where the slot stayed for `SETTLED_MS`, or else its first node. */
 function findDataNode(stays: readonly Stay[], now: number): string {
@@ -143,6 +174,8 @@ export function findDataLeftEvents(
     .filter(other => other.createdAt < createdAt)
     .toSorted((one, other) => other.createdAt - one.createdAt)
   if (previous === undefined || previous.nodeId === nodeId) return []
+  // The stop has deleted the real predecessor.
+  if (wasStopped(entry) && previous.createdAt < entry.service.updatedAt) return []
   return [
     {
       at: stateAt,
@@ -170,7 +203,7 @@ export const hasRun = ({ nodeId, state }: Task): boolean =>
   nodeId !== '' && state !== 'rejected' && stateRank(state) >= stateRank('running')
 
 /** Local data that outlives the task. */
-const findPersistentMounts = memoize(({ service }: ClusterService) =>
+export const findPersistentMounts = memoize(({ service }: ClusterService) =>
   findNodeLocalMounts(service).filter(({ dataAfterMove }) => dataAfterMove !== 'task-volume'),
 )
 

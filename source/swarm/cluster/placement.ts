@@ -14,10 +14,13 @@ type NodeEntry = { readonly node: Node }
  * Source: moby/swarmkit manager/orchestrator/global/global.go (reconcileServices), which leaves paused nodes alone.
  */
 export function findEligibleNodes<N extends NodeEntry>(service: Service, nodes: readonly N[]): readonly N[] {
+  return findAllowedNodes(service, nodes).filter(({ node }) => canTakeTasks(node))
+}
+
+/** Finds the nodes that meet the constraints of a service, whatever their state. */
+export function findAllowedNodes<N extends NodeEntry>(service: Service, nodes: readonly N[]): readonly N[] {
   const parsed = parseConstraints(service.constraints)
-  return parsed.ok
-    ? nodes.filter(({ node }) => canTakeTasks(node) && nodeMeetsConstraints(node, parsed.constraints))
-    : []
+  return parsed.ok ? nodes.filter(({ node }) => nodeMeetsConstraints(node, parsed.constraints)) : []
 }
 
 /** The nodes on which the constraints of a service allow its tasks. */

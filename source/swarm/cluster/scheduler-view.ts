@@ -85,7 +85,7 @@ export const toPlacementNode = (node: Node): PlacementNode => ({
   engineLabels: node.engineLabels,
 })
 
-export const listHostPorts = memoize(({ ports }: Service): readonly string[] =>
+export const listHostPorts = memoize(({ ports }: Pick<Service, 'ports'>): readonly string[] =>
   ports.flatMap(({ mode, published, protocol }) => nameHostPort(mode, published, protocol) ?? []),
 )
 

@@ -21,7 +21,7 @@ export const dropStackName = (name: string, stack: string): string =>
 
 /** The replicas that a service had before its stack was stopped. */
 export const REPLICAS_LABEL = 'swarmtop.replicas'
-/** The hostnames of the nodes with its local data, separated by commas. Swarm deletes the tasks that would show them. */
+/** The hostnames of the nodes with its local data or only host port, separated by commas. Swarm deletes the tasks that would show them. */
 export const DATA_NODES_LABEL = 'swarmtop.data-nodes'
 
 /** `null` if the label is missing, or is no number above 0. */
@@ -37,7 +37,7 @@ export const isStoppedWithStack = (service: Service): boolean =>
   isScaledToZero(service) && readKeptReplicas(service.labels) !== null
 
 /** The IDs of the nodes on which a stopped service has left its data. */
-export function listKeptDataNodes(service: Service, { nodes }: Cluster): readonly string[] {
+export function listKeptDataNodes(service: Service, { nodes }: Pick<Cluster, 'nodes'>): readonly string[] {
   if (!isScaledToZero(service)) return []
   const hostnames = getField(service.labels, DATA_NODES_LABEL)?.split(',') ?? []
   return nodes.flatMap(({ node }) => (hostnames.includes(node.hostname) ? node.id : []))

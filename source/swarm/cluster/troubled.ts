@@ -3,7 +3,7 @@ import { hasFailedOrWasLost } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterNode, ClusterService, JoinedParts, Slot } from './cluster.ts'
 import { findReplacementBlocker } from './down-reason.ts'
-import { hasMovedWithData } from './local-data.ts'
+import { mayHaveLeftData } from './local-data.ts'
 import { countsAsFailure } from './service-kind.ts'
 import { isAgentProbablyStopped } from './stopped-agent.ts'
 
@@ -17,7 +17,7 @@ export const findTroubledServices = memoize((services: readonly ClusterService[]
 
 export const isTroubled = memoize(
   (entry: ClusterService): boolean =>
-    isIrregular(entry) || findTroubledSlots(entry).length > 0 || hasMovedWithData(entry),
+    isIrregular(entry) || findTroubledSlots(entry).length > 0 || mayHaveLeftData(entry),
 )
 
 /** Whether the trouble is in the present. Most troubled services only have failures in their history. */

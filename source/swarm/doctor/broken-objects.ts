@@ -78,11 +78,11 @@ function findOwnerId(subject: Subject): string {
   return 'id' in subject ? subject.id : ''
 }
 
-/** The slots of these findings work: they only have a task too many. */
-const isAboutExtraTask = (kind: Finding['kind']): boolean => kind === 'stop-overdue' || kind === 'duplicate-task'
+/** The slots of these findings run: they have a task too many, or lack their data. */
+const RUNNING_KINDS: ReadonlySet<Finding['kind']> = new Set(['stop-overdue', 'duplicate-task', 'data-left'])
 
 function collectSlots(entry: ClusterService, findings: readonly Finding[], cluster: Cluster): readonly Slot[] {
-  const subjects = findings.flatMap(({ kind, subjects }) => (isAboutExtraTask(kind) ? [] : subjects))
+  const subjects = findings.flatMap(({ kind, subjects }) => (RUNNING_KINDS.has(kind) ? [] : subjects))
   const now = cluster.snapshot.takenAt
   const others = [...findBrokenSlots(entry, now), ...findJustFailedSlots(entry, now), ...findBlockedSlots(entry)]
   const keys = new Set([

@@ -1,8 +1,11 @@
 import { memoize } from '../../basics/memoize.ts'
 import { getField } from '../../basics/objects.ts'
 import { formatCount } from '../../basics/text.ts'
+import { HOUR_MS } from '../../basics/time-units.ts'
+import { readAcceptance } from '../cluster/accepted-risk.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts'
-import { explainMissingData, findMissingData, hasMovedWithData } from '../cluster/local-data.ts'
+import type { MissingData } from '../cluster/local-data.ts'
+import { explainMissingData, findMissingData, isPath, mayHaveLeftData } from '../cluster/local-data.ts'
 import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
 import { findTroubledServices } from '../cluster/troubled.ts'
 import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
@@ -79,7 +82,7 @@ export const checkLabels = ({ services }: JoinedParts): readonly CheckResult[] =
 /** Finds services that do not run on the nodes with their data. */
 export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
   findTroubledServices(cluster.services).flatMap(entry => {
-    if (!hasMovedWithData(entry)) return []
+    if (!mayHaveLeftData(entry)) return []
     const [first, ...others] = entry.slots.flatMap(slot => findMissingData(slot, cluster) ?? [])
     if (first === undefined) return []
     return groupIntoFinding(
@@ -89,12 +92,18 @@ export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
       {
         id: `data-left ${entry.service.id}`,
         kind: 'data-left',
-        severity: 'advice',
+        severity: isFreshLoss(first, cluster) ? 'degraded' : 'advice',
         service: entry.service.name,
         missing: [first, ...others],
       },
     )
   })
+
+/** A path may be on shared storage, and several replicas may copy their data. Those cases stay tips. */
+function isFreshLoss({ entry, mounts, movedAt, isMoveSeen }: MissingData, { snapshot }: Cluster): boolean {
+  const isLoss = isMoveSeen && entry.kind === 'server' && entry.desired === 1 && !mounts.every(isPath)
+  return isLoss && snapshot.takenAt - movedAt < HOUR_MS && readAcceptance(entry.service.labels) !== 'true'
+}
 
 export const SERVICE_EXPLANATIONS = {
   'moved-tag': ({ image, subjects }) => ({

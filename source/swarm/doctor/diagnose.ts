@@ -106,6 +106,7 @@ const TROUBLE_CHECKS: readonly Check[] = [
   checkSlots,
   checkExtraTasks,
   checkUpdateStates,
+  checkLocalData,
 ]
 
 /** These checks need only the cluster, so their results are memoized. */
@@ -113,7 +114,7 @@ const CLUSTER_CHECKS: readonly Check[] = [
   ...TROUBLE_CHECKS.map(check =>
     memoize((cluster: Cluster) => check(cluster).map(result => addLoopCause(result, cluster))),
   ),
-  ...[checkLocalData, checkRootRotation, checkHistoryLimit].map(check => memoize(check)),
+  ...[checkRootRotation, checkHistoryLimit].map(check => memoize(check)),
   ...[checkRedundancy, checkImages, checkLabels, checkNodeSetup].map(check => memoizeUntilChanged(check)),
 ]
 

@@ -1,6 +1,9 @@
 import { formatNames } from '../../basics/name-lists.ts'
+import { findAllowedNodes } from '../cluster/placement.ts'
 import { repositoryOf } from '../rules/images.ts'
+import type { Task } from '../snapshot/task.ts'
 import { formatNodeName } from '../snapshot/task.ts'
+import type { KnownError } from './known-error.ts'
 import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, runOnNode } from './known-error.ts'
 
 /**
@@ -21,14 +24,14 @@ export const PULL: ErrorStep = {
       cause: ({ node }) => `The service names an image by its ID, which can't be pulled, and ${node} does not have it`,
       fixes: () => [advise('Push the image, and give the service its name and tag')],
     },
-    {
+    addLocalBuild({
       sentence: /^No such image/,
       cause: failure => `${failure.node} could not pull the image. ${guessPullFailure(failure)}`,
       fixes: failure => [
         pullByHand(failure),
         ...(isOnlyTagNew(failure) ? [advise('Correct the tag of the image, or push it')] : sendLogin(failure)),
       ],
-    },
+    }),
     {
       sentence: /toomanyrequests: |pull rate limit|429 Too Many Requests|from registry: too many requests/i,
       cause: ({ node }) => `The registry limits how many images ${node} may pull`,
@@ -39,12 +42,12 @@ export const PULL: ErrorStep = {
       cause: ({ node }) => `The registry needs a login, and ${node} got none with the service`,
       fixes: sendLogin,
     },
-    {
+    addLocalBuild({
       sentence:
         /pull access denied|^denied: |requested access to the resource is denied|from registry: (?:denied|access forbidden)/,
       cause: explainRefusal,
       fixes: sendLogin,
-    },
+    }),
     {
       sentence: /no matching manifest for |was found but (?:its platform \S+ )?does not match the specified platform/,
       cause: ({ node }) => `The image has no version for the platform of ${node}`,
@@ -116,6 +119,44 @@ export const PULL: ErrorStep = {
       fixes: failure => [advise(`Check the registry, and the firewall of ${failure.node}`), pullByHand(failure)],
     },
   ],
+}
+
+/** An image without a digest may have been built on its node. After a prune, no pull brings it back. */
+function addLocalBuild({ sentence, cause, fixes }: KnownError): KnownError {
+  return {
+    sentence,
+    cause: failure => {
+      if (hasLostImage(failure))
+        return `${failure.node} no longer has the image, and could not pull it. If it was built there, a prune has probably deleted it`
+      return mayBeLocalBuild(failure)
+        ? `${cause(failure)}. An image that was built there may have been pruned`
+        : cause(failure)
+    },
+    fixes: failure => {
+      const build = advise(`If the image was built on ${failure.node}, build or deploy it again`)
+      if (hasLostImage(failure)) return [build, ...fixes(failure)]
+      return mayBeLocalBuild(failure) ? [...fixes(failure), build] : fixes(failure)
+    },
+  }
+}
+
+const mayBeLocalBuild = ({ task, running }: Failure): boolean =>
+  !task.image.includes('@') && !running.some(({ image, nodeId }) => image === task.image && nodeId === task.nodeId)
+
+/** Whether the image has run on the node. Rejected tasks soon replace the history, but a completed update stays. */
+function hasLostImage(failure: Failure): boolean {
+  const { task, cluster } = failure
+  const entry = cluster.serviceById.get(task.serviceId)
+  if (entry === undefined || !mayBeLocalBuild(failure)) return false
+  const { service, slots } = entry
+  const hasRunThere = (other: Task): boolean =>
+    other.nodeId === task.nodeId && other.image === task.image && other.containerId !== ''
+  // With `continue`, an update also completes if its tasks fail.
+  const hasWorked = service.update?.state === 'completed' && service.settings.updateConfig.failureAction !== 'continue'
+  return (
+    slots.some(({ tasks }) => tasks.some(hasRunThere)) ||
+    (hasWorked && service.image === task.image && findAllowedNodes(service, cluster.nodes).length === 1)
+  )
 }
 
 /** A digest or a running task shows that the name and the tag are right. */

@@ -227,6 +227,10 @@ const COMES_TRUE = {
       const earlier = before.flat().filter(task => task.slot === slot)
       return earlier.at(0)?.nodeId !== nodeId || earlier.at(-1)?.nodeId !== nodeId
     }),
+  'port-moves': ({ before, after }) => {
+    const [old, now] = [before, after].map(moments => moments.findLast(tasks => tasks.length > 0) ?? [])
+    return old.some(({ nodeId }) => now.some(task => task.nodeId !== nodeId))
+  },
   'shared-writes': ({ after }) => after.some(tasks => listNodeIds([tasks]).size < tasks.length),
   'no-spare-manager': ({ store }) => countSpareManagers(store) === 0,
   'quorum-lost': ({ store }) => countSpareManagers(store) < 0,
@@ -243,6 +247,20 @@ const HARMS = {
     // A stop deletes the failed tasks, and an update without room has never tried its version.
     isVisible: ({ past, listed }) =>
       !BROKEN_PASTS.includes(past) || listed.filter(({ Status }) => /failed|rejected/.test(Status.State)).length > 1,
+  },
+  'moves its only host port': {
+    kinds: ['port-moves'],
+    happens: ({ limit, replicas, service, before, after, anyway }) => {
+      const known = listNodeIds([...before, ...anyway])
+      const hasOneTask = replicas === 1 && service.spec.Mode.Replicated.Replicas === 1
+      return (
+        limit === 'host port' &&
+        hasOneTask &&
+        known.size > 0 &&
+        listWorking(after).some(({ nodeId }) => !known.has(nodeId))
+      )
+    },
+    isVisible: () => true,
   },
   'starts without its data': {
     kinds: ['data-left'],

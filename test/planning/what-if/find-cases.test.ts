@@ -20,9 +20,15 @@ for (const [what, options, expected, remedy] of [
   ['replicas on all nodes', { replicas: 5 }, /^survives$/],
   ['a task on each node', { replicas: 'global', container: { Mounts: VOLUME } }, /^survives$/],
   ['a job', { ...PINNED, spec: { Mode: { ReplicatedJob: {} } } }, /^survives$/],
-  ['one replica', { on }, /^degraded \| db is down for 2\d s: it has one replica$/, /second replica/],
+  ['one replica', { on, image: 'app:1' }, /^degraded \| db is down for 2\d s: it has one replica$/, /second replica/],
+  ['data in its container', { on, image: 'elasticsearch:8' }, /^degraded \| db is down for/, /^Keep the data/],
   ['a shared volume', { on, container: { Mounts: NFS } }, /^degraded \| db is down for/, /second replica/],
-  ['a long restart delay', { on, restart: { Delay: 600e9 } }, /^degraded \| db is down for 10 min/, /second replica/],
+  [
+    'a long restart delay',
+    { on, image: 'app:1', restart: { Delay: 600e9 } },
+    /^degraded \| db is down for 10 min/,
+    /second replica/,
+  ],
   [
     'all replicas there',
     { on, replicas: 3 },

@@ -219,7 +219,12 @@ const ENTRIES: readonly RecordedEntry[] = [
     kind: 'operation',
     at: 1,
     operation: { kind: 'change-image', serviceId: 'x', name: 'agent', image: 'registry/x:1' },
-    result: { kind: 'converged', detail: { kind: 'text', text: '3 tasks replaced' }, afterMs: 3 },
+    result: {
+      kind: 'converged',
+      detail: { kind: 'text', text: '3 tasks replaced' },
+      afterMs: 3,
+      portPlaces: [{ service: 'agent', ports: [443], node: 'w1', hasMoved: true }],
+    },
     command: 'docker service update --image registry/x:1 agent',
   },
   {

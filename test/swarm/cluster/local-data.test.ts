@@ -35,7 +35,7 @@ describe('a service that runs on another node than its data', () => {
   test('the node with the data is down', () => {
     const advice = findDataAdvice({ node5: down, tasks: [left, moved] })
     assert.equal(advice?.text, 'db runs on node4, its volume dbdata stayed on node5')
-    assert.equal(advice.severity, 'advice')
+    assert.equal(advice.severity, 'degraded')
     assert.deepEqual(advice.helps, [
       'Start node5',
       `Then limit db to node5: ${LIMIT_TO_NODE5}. Warning: db is down for a moment: its only running task stops first`,
@@ -128,3 +128,21 @@ describe('no advice about data', () => {
   for (const [name, situation] of Object.entries(cases))
     test(name, () => assert.equal(findDataAdvice(situation), undefined))
 })
+
+const movedAgo = minutes => [
+  { ...ended, stateAgoMs: minutes * MINUTE_MS },
+  { ...moved, createdAgoMs: minutes * MINUTE_MS },
+]
+
+for (const [what, situation, severity] of [
+  ['in the first hour', { tasks: movedAgo(59) }, 'degraded'],
+  ['after an hour', { tasks: movedAgo(60) }, 'advice'],
+  ['with an accepted risk', { service: { labels: { 'swarmtop.accept-risk': 'true' } } }, 'advice'],
+  ['in a path, which may be shared', { service: { mounts: [bind('/srv/db')] } }, 'advice'],
+  ['of several replicas', { service: { replicas: 2 } }, 'advice'],
+  ['after a gap in the history', { tasks: [{ ...ended, stateAgoMs: 90 * MINUTE_MS }, moved] }, 'advice'],
+]) {
+  test(`left data ${what} has the severity ${severity}`, () => {
+    assert.equal(findDataAdvice({ tasks: movedAgo(5), ...situation }).severity, severity)
+  })
+}

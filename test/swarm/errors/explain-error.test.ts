@@ -4,7 +4,7 @@ import { describe, test } from 'node:test'
 import { explainError, STEPS } from '../../../source/swarm/errors/explain-error.ts'
 import { hasFailedToStart } from '../../../source/swarm/life/outcome.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
-import { apiInfo } from '../../helpers/builders/api.ts'
+import { apiInfo, apiTask } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { type FailureFields, readingWithFailure } from './failed-task.ts'
 
@@ -260,4 +260,32 @@ describe('an unhealthy container', () => {
       assert.match(fixes, /docker inspect/)
     })
   }
+})
+
+describe('an image that may have been built on its node', () => {
+  const BUILD = 'If the image was built on w1, build or deploy it again: '
+  const updated = { constraints: ['node.role==worker'], update: { State: 'completed' } }
+  for (const error of ['No such image: blog:3', 'pull access denied for blog']) {
+    test(`${error}: the build comes first only if the image has run there`, () => {
+      const listFixes = fields => explain({ error, image: 'blog:3', ...fields }).fixes.split('\n')
+      assert.equal(listFixes({}).at(-1), BUILD)
+      assert.equal(listFixes({ service: updated })[0], BUILD)
+      assert.equal(listFixes({ service: { ...updated, constraints: [] } }).at(-1), BUILD)
+      assert.ok(!listFixes({ image: 'blog:3@sha256:12', service: updated }).includes(BUILD))
+    })
+  }
+
+  test('an earlier task shows that the node had it', () => {
+    const reading = readingWithFailure({ error: 'No such image: blog:3' })
+    const causeAfter = image => {
+      const old = apiTask({ service: 'api', slot: 1, node: 'w1', image, state: 'shutdown', createdAgoMs: 3_600_000 })
+      const cluster = clusterOf({ ...reading, tasks: [...reading.tasks, old] })
+      return explainError(
+        cluster.snapshot.tasks.find(({ error }) => error !== ''),
+        cluster,
+      ).cause
+    }
+    assert.match(causeAfter('blog:3'), /^w1 no longer has the image/)
+    assert.match(causeAfter('blog:2'), /^w1 could not pull the image/)
+  })
 })

@@ -15,6 +15,7 @@ import { type EngineProblem, isCountedLogin, needsUserLogin } from '../../../swa
 import { findBlockers } from '../../../swarm/doctor/blockers.ts'
 import { findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
 import { diagnose, EMPTY_CONTEXT } from '../../../swarm/doctor/diagnose.ts'
+import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { listSwarmProblems, type SwarmProblem, type SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
 import { createNoLeaderProblem, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
@@ -42,7 +43,15 @@ export function findOpenProblems(machine: string, forMs: number): (state: State,
     pausedMs = 0
     lastReading = reading
     silentSince = now + Math.max(0, state.settings.intervalMs - MAX_COUNTED_WAIT_MS)
-    return { now, time: state.now, data, problems: problemsIn(state, reading.cluster, machine) }
+    const { cluster } = reading
+    const findings = diagnose(cluster, {
+      ...EMPTY_CONTEXT,
+      ...observedContextOf(state),
+      addressUse: addressUseOf(state),
+      networks: knownNetworksOf(state),
+    })
+    const problems = problemsIn(state, cluster, findings, machine)
+    return { now, time: state.now, data, problems, endTexts: explainRemainingData(findings, cluster) }
   }
 }
 
@@ -52,18 +61,18 @@ const MAX_SILENCE_MS = MINUTE_MS
 const MAX_COUNTED_WAIT_MS = 5000
 
 /** One problem for each object: the worst severity, and all texts. Disks are left out, as by `status`. */
-function problemsIn(state: State, cluster: Cluster, machine: string): readonly OpenProblem[] {
-  const findings = diagnose(cluster, {
-    ...EMPTY_CONTEXT,
-    ...observedContextOf(state),
-    addressUse: addressUseOf(state),
-    networks: knownNetworksOf(state),
-  })
+function problemsIn(
+  state: State,
+  cluster: Cluster,
+  findings: readonly Finding[],
+  machine: string,
+): readonly OpenProblem[] {
   const blockers = findBlockers(findBrokenObjects(cluster, findings), cluster)
   const problems = listSwarmProblems(cluster, findings).filter(problem => !isPartOfUpdate(problem, cluster))
-  const byKey = Map.groupBy(problems, ({ object }) =>
-    object.kind === 'quorum' ? quorumKey(state, machine) : keyOf(object, cluster),
-  )
+  const byKey = Map.groupBy(problems, ({ object, kind }) => {
+    if (object.kind === 'quorum') return quorumKey(state, machine)
+    return kind === 'data-left' && 'name' in object ? dataKey(object.name, cluster) : keyOf(object, cluster)
+  })
   return [...byKey].flatMap(([key, all]) => {
     const [worst] = all
     if (worst === undefined || worst.severity === 'advice') return []
@@ -75,6 +84,20 @@ function problemsIn(state: State, cluster: Cluster, machine: string): readonly O
     const minDurationMs = object === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0
     return { key, severity: worst.severity, object, text, minDurationMs }
   })
+}
+
+/** Left data has its own alert. It usually follows an outage of the service, whose alert would hide it. */
+const dataKey = (service: string, { snapshot }: Cluster): string => `data ${snapshot.clusterId} ${service}`
+
+/** The alert about left data ends after an hour, also if the service has not returned. */
+function explainRemainingData(findings: readonly Finding[], cluster: Cluster): ReadonlyMap<string, string> {
+  const left = findings.filter(finding => finding.kind === 'data-left')
+  return new Map(
+    left.map(({ service, missing: [missing] }) => [
+      dataKey(service, cluster),
+      `${service} still runs on ${missing.currentNodeName}, and its data is still on ${missing.dataNodeName}`,
+    ]),
+  )
 }
 
 /** Some tasks are always missing while an update replaces them. */

@@ -25,6 +25,8 @@ export type Observation = {
   /** Milliseconds since 1970. */
   readonly time: number
   readonly problems: readonly OpenProblem[]
+  /** By key: the text for the end of a problem that no longer counts, although it is not solved. */
+  readonly endTexts?: ReadonlyMap<string, string>
   /**
    * `current`: problems that are not in the list have ended. `missing`: their state is unknown. `resumed`: like
    * `current`, after so long without data that an unreported problem may be another one.
@@ -35,7 +37,7 @@ export type Observation = {
 /** Something to report. `worse`: a degraded object has become critical. */
 export type ProblemChange = {
   readonly event: 'begin' | 'worse' | 'end'
-  /** For `end`: as it was reported before. */
+  /** For `end`: as it was reported before, unless it has an end text. */
   readonly problem: OpenProblem
   /** Milliseconds since 1970. */
   readonly since: number
@@ -74,7 +76,8 @@ export function followProblems(forMs: number): (observation: Observation) => rea
       const { after, change } = follow(before, open.get(key) ?? null, { ...observation, forMs })
       if (after.any === null) followed.delete(key)
       else followed.set(key, after)
-      return change ?? []
+      const text = change?.event === 'end' ? observation.endTexts?.get(key) : undefined
+      return change === null ? [] : { ...change, problem: { ...change.problem, ...(text && { text }) } }
     })
   }
 }

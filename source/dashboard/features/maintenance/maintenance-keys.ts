@@ -153,7 +153,7 @@ function pressProposed(state: State, run: MaintenanceRun, action: MaintenanceAct
   const { maintenance } = run
   switch (action) {
     case 'go-on':
-      return run.session.plan?.result === null
+      return maintenance.work !== undefined && run.session.plan?.result === null
         ? stay(notify(state, 'info', 'The plan is not ready yet: read it, then press the key again'))
         : requestChange(state, { kind: 'maintenance' })
     case 'skip': {

@@ -93,11 +93,11 @@ export function onNodePlanned(state: State, requestId: number, plan: Plan | null
   return setMaintenanceRun(state, { ...run, planRequest: { ...run.planRequest, requestId: null, plan } })
 }
 
-/** Requests the plan of a whole maintenance with commands, while the user decides whether to start it. */
+/** Requests the plan of a whole maintenance, while the user decides whether to start it. */
 export function planWorkIfDue(before: State): Step {
   const { maintenance, reading } = before.swarm
   const { run } = maintenance
-  if (run?.phase !== 'proposed' || run.maintenance.work === undefined || reading === null) return stay(before)
+  if (run?.phase !== 'proposed' || reading === null) return stay(before)
   // The plan is about drains.
   if (reading.cluster.nodes.some(entry => isOnlyNode(entry, reading.cluster))) return stay(before)
   const { manner } = run.maintenance

@@ -1,5 +1,6 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { findScreen, focusedPanel } from '../../screens/registry.ts'
+import { findAdvisedNodeIds } from '../../screens/shown-service.ts'
 import { findKeyBinding, type KeyBinding } from '../../state/key-bindings.ts'
 import type { KeyGroup } from '../../state/key-groups.ts'
 import { isUnderWay } from '../../state/maintenance.ts'
@@ -30,6 +31,7 @@ function panelKeyGroups(state: State): readonly KeyGroup[] {
 export function findActiveBinding(state: State, key: string): KeyBinding | null {
   const { kind } = currentView(state).screen
   const canReturn = kind !== 'maintenance' && isUnderWay(state.swarm.maintenance.run)
-  const isWidened = ({ name }: KeyBinding) => kind === 'overview' || (canReturn && name === 'maintenance')
+  const isWidened = ({ name }: KeyBinding) =>
+    kind === 'overview' || (canReturn && name === 'maintenance') || findAdvisedNodeIds(state, name) !== null
   return findKeyBinding(state.settings.bindings, key, activeKeyGroups(state), isWidened)
 }

@@ -4,7 +4,7 @@ import type { Operation } from '../../../operations/operation.ts'
 import { targetKindOf, type ValueOperationKind } from '../../../operations/values/value-request.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findWaysToFinish } from '../../screens/service/finish-update.ts'
-import { findShownNodeId } from '../../screens/shown-service.ts'
+import { findAdvisedNodeIds, findShownNodeId } from '../../screens/shown-service.ts'
 import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { Action, CommandObjectKind, PromptCommand } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
@@ -63,25 +63,23 @@ export const NODE_STATE_KEYS: readonly Action[] = [
   }),
 ]
 
-export const PROMOTE_NODE: Action = nodeKey(target => ({ kind: 'promote', ...target }), {
-  name: 'promote',
+export const PROMOTE_NODE: Action = roleKey('promote', {
   keys: ['p'],
   overviewKeys: ['p'],
   isPinned: () => true,
   description: 'promote to manager',
   barLabel: 'promote',
   effect: 'promotes a node',
-  command: { aliases: ['pr'], description: 'promote a node to a manager' },
+  command: { aliases: ['pr'], description: 'promote nodes to managers' },
 })
 
-export const DEMOTE_NODE: Action = nodeKey(target => ({ kind: 'demote', ...target }), {
-  name: 'demote',
+export const DEMOTE_NODE: Action = roleKey('demote', {
   keys: ['m'],
   overviewKeys: ['m'],
   description: 'demote to worker',
   barLabel: 'demote',
   effect: 'demotes a manager',
-  command: { description: 'demote a node to a worker' },
+  command: { description: 'demote nodes to workers' },
 })
 
 export const NODE_EDIT_KEYS: readonly Action[] = [
@@ -234,6 +232,20 @@ export const OPERATION_COMMANDS: readonly PromptCommand[] = [
 
 function nodeKey(create: (target: OnNode, state: State) => Operation, key: OperationKey): Action {
   return operationKey('node', 'node', targetNodes, (state, id) => create(nodeTarget(state, id), state), key)
+}
+
+/** On a tip about the managers, the key acts on the nodes that the tip names. */
+function roleKey(
+  kind: 'promote' | 'demote',
+  key: Omit<OperationKey, 'name'> & Required<Pick<OperationKey, 'command'>>,
+): Action {
+  const create = (state: State, id: string): Operation => ({ kind, ...nodeTarget(state, id) })
+  const findTargets = (state: State): readonly string[] => findAdvisedNodeIds(state, kind) ?? targetNodes(state)
+  return operationKey('node', 'node', findTargets, create, {
+    ...key,
+    name: kind,
+    command: { ...key.command, runOnAll: (state, ids) => askForAll(state, ids, id => create(state, id)) },
+  })
 }
 
 function serviceKey(create: (target: OnService) => Operation, key: OperationKey): Action {

@@ -12,6 +12,7 @@ import {
   withoutSecrets,
 } from '../../../operations/operation.ts'
 import { findUnplacedTask } from '../../../operations/progress/finished-services.ts'
+import { findPortPlaces } from '../../../operations/progress/port-places.ts'
 import type { Progress, WatchedOperation } from '../../../operations/progress/progress.ts'
 import type { ResultDetail } from '../../../operations/progress/result-detail.ts'
 import { startReview } from '../../../operations/progress/review-failure.ts'
@@ -162,8 +163,15 @@ function followRunning(state: State, running: RunningOperation): State {
   const progress = findBlockedStep(state, running, watch) ?? followOperation(running.operation, watch)
   if (progress.kind === 'running') return replaceRunning(state, { ...running, progress })
   const { detail } = progress
-  if (progress.kind === 'converged')
-    return finish(state, running, { kind: 'converged', detail, afterMs: watch.elapsedMs })
+  if (progress.kind === 'converged') {
+    const portPlaces = findPortPlaces(running.operation, watch.before, watch.after)
+    return finish(state, running, {
+      kind: 'converged',
+      detail,
+      afterMs: watch.elapsedMs,
+      ...(portPlaces.length > 0 && { portPlaces }),
+    })
+  }
   const ended = finish(state, running, { kind: 'failed', detail })
   const review = startReview(running.operation, detail, watch)
   if (review === null) return ended

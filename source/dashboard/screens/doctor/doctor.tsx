@@ -221,8 +221,7 @@ function drawKey(row: DoctorRow, { state }: CellContext): Span {
   const { subject } = row
   if (subject === null || state.swarm.reading === null) return draw('open', 'list', QUIET)
   const [first, ...others] = findRowRemedies(row, state.swarm.reading.cluster)
-  if (first?.keyAction && subject.kind !== 'managers')
-    return draw(first.keyAction, first.keyAction.replaceAll('-', ' '))
+  if (first?.keyAction) return draw(first.keyAction, first.keyAction.replaceAll('-', ' '))
   if (first && findRemedyAction(first) && listChangeBindings(state).length > 0) return draw('next-panel', 'choose')
   if (subject.kind === 'managers' || subject.kind === 'network')
     return draw('open', findSubjectScreen(subject).kind, QUIET)

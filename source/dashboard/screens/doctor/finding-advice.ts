@@ -74,7 +74,7 @@ function listRemedies(row: DoctorRow, cluster: Cluster, keys: readonly KeyBindin
       ({ instruction, risks }) => ({ ...manualRemedy(instruction), risks }),
     )
   return findRowRemedies(row, cluster).map(remedy => {
-    const key = subject.kind === 'managers' ? '' : findKeyName(keys, remedy.keyAction ?? '')
+    const key = findKeyName(keys, remedy.keyAction ?? '')
     return key === '' ? remedy : { ...remedy, instruction: `${remedy.instruction} (${key})` }
   })
 }

@@ -3,6 +3,7 @@ import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
+import { colourOf } from '../../../operations/consequences/consequence.ts'
 import { UPGRADE_ALL_NODES } from '../../../operations/maintenance/built-in-commands.ts'
 import { checkBusyManagers } from '../../../operations/maintenance/check-access.ts'
 import { findQuorumObstacle } from '../../../operations/maintenance/check-node.ts'
@@ -16,18 +17,19 @@ import {
   type MaintainedNode,
   type Maintenance,
 } from '../../../operations/maintenance/maintenance.ts'
+import { explainStoppedReplicas } from '../../../operations/maintenance/maintenance-plan.ts'
 import { decideNextAction } from '../../../operations/maintenance/next-action.ts'
 import { findUnevenServices } from '../../../operations/rebalance/suggest-rebalance.ts'
 import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import { keyHint } from '../../state/key-hints.ts'
-import { findMachineStatus, type MaintenanceRun } from '../../state/maintenance.ts'
+import { findMachineStatus, listPlannedShortages, type MaintenanceRun } from '../../state/maintenance.ts'
 import { findAwaitedManager } from '../../state/planned-outage.ts'
 import { currentView } from '../../state/screen.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
 import { findOpenChecks } from './maintenance-checks.ts'
 import { MAX_CHECKED_NODES, maintenanceInputOf } from './maintenance-inputs.ts'
-import { keyLine, type MaintenanceLine, weightedLine } from './maintenance-line.ts'
+import { keyLine, type MaintenanceLine, riskLine, weightedLine } from './maintenance-line.ts'
 import { formatMaintenanceStep } from './maintenance-steps.ts'
 import { canSkipCheck, describeWait } from './maintenance-wait.ts'
 import { summariseResult } from './result-text.ts'
@@ -98,6 +100,10 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
     case 'proposed':
       return [
         ...proposalLines(state, run),
+        ...explainStoppedReplicas(
+          listPlannedShortages(run),
+          keyHint(state, 'change-manner', key => key),
+        ).map(line => riskLine(colourOf(line), line.text)),
         ...listWorkNotes(state, run),
         ...unlockKeyLines(state, maintenance.nodes),
         keyLine(

@@ -17,7 +17,12 @@ import { findInventoryRisks, isAboutData } from '../../../operations/risks/inven
 import type { Risk } from '../../../operations/risks/risk.ts'
 import { RISK_COLOURS } from '../../../operations/risks/risk-kinds.ts'
 import { summariseRisks } from '../../../operations/risks/summarise-risks.ts'
-import { findMachineStatus, isCommandRunning, type MaintenanceRun } from '../../state/maintenance.ts'
+import {
+  findMachineStatus,
+  isCommandRunning,
+  listPlannedShortages,
+  type MaintenanceRun,
+} from '../../state/maintenance.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
 import { findRestartNotes } from './maintenance-checks.ts'
@@ -109,9 +114,8 @@ function listShortageLines(
 }
 
 /** `2 services down, 5 services short`, for a plan that does not fit on the screen. */
-export function summariseWorkPlan({ session: { plan } }: MaintenanceRun): string {
-  const shortages = typeof plan?.result === 'string' ? [] : (plan?.result?.shortages ?? [])
-  const groups = Map.groupBy(shortages, ({ lowestRunning }) => (lowestRunning === 0 ? 'down' : 'short'))
+export function summariseWorkPlan(run: MaintenanceRun): string {
+  const groups = Map.groupBy(listPlannedShortages(run), ({ lowestRunning }) => (lowestRunning === 0 ? 'down' : 'short'))
   return Array.from(groups, ([word, { length }]) => `${formatCount(length, 'service')} ${word}`).join(', ')
 }
 

@@ -65,6 +65,13 @@ function explainOther(state: State, finding: Finding, entry: ClusterService, nee
     case 'stop-overdue':
     case 'duplicate-task':
       return { text: explainFinding(finding, swarmNow(state)).text, age: since(finding.subjects[0].since ?? 0) }
+    case 'data-left': {
+      const [missing] = finding.missing
+      return {
+        text: `runs on ${missing.currentNodeName}, its data is on ${missing.dataNodeName}`,
+        age: since(missing.movedAt),
+      }
+    }
     case 'no-node':
       return { text: finding.cause, age: null }
     case 'run-overdue':

@@ -6,6 +6,7 @@ import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { addInventoryToCases } from '../../../operations/what-if/add-inventory.ts'
 import {
   colourOfImpact,
+  colourOfWarning,
   compareBySurprise,
   compareCases,
   formatCaseCounts,
@@ -157,6 +158,6 @@ function drawNote({ found }: CaseRow): Span {
   if (found === null) return span('')
   const count = found.warnings.length + listFullNodes(found).length
   return count > 0
-    ? span(formatCount(count, 'warning'), WARNING)
+    ? span(formatCount(count, 'warning'), found.warnings.map(colourOfWarning).includes('red') ? DANGER : WARNING)
     : span(found.sampledFrom.length > 0 ? 'sampled' : '', QUIET)
 }

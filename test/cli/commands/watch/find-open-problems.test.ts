@@ -7,6 +7,7 @@ import { HEADLESS_LOGIC } from '../../../../source/dashboard/headless.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks, NOW, timeAgo } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { volume } from '../../../helpers/builders/mounts.ts'
 import { App } from '../../../helpers/dashboard/app.ts'
 
 const REFUSED = { kind: 'refused', address: 'm1' } as const
@@ -308,5 +309,33 @@ test('the alerts of a node, and of a service that waits for it, name its mainten
   assert.deepEqual(
     changes.map(change => change.split('; ').at(-1)),
     [`w1 ${BY}`, `w1 ${BY}`],
+  )
+})
+
+test('left data has its own alert after an outage, and its end says where the data is', () => {
+  const { changes, read } = watch()
+  const slot = { service: 'db', slot: 1 }
+  const old = apiTask({
+    ...slot,
+    node: 'w1',
+    state: 'shutdown',
+    createdAgoMs: 90 * MINUTE_MS,
+    stateAgoMs: 58 * MINUTE_MS,
+  })
+  const dbWith = task => ({
+    ...wellReading,
+    services: [apiService({ name: 'db', mounts: [volume('dbdata')] })],
+    tasks: [old, apiTask({ ...slot, createdAgoMs: 58 * MINUTE_MS, ...task })],
+  })
+  read(40, dbWith({ state: 'pending' }))
+  read(60, dbWith({ node: 'w2' }))
+  read(60, dbWith({ node: 'w2', createdAgoMs: 60 * MINUTE_MS }))
+  assert.equal(changes.filter(change => change.includes('critical')).length, 2)
+  assert.deepEqual(
+    changes.filter(change => change.includes('degraded')),
+    [
+      '71 begin degraded service db: db runs on w2, its volume dbdata stayed on w1',
+      '131 end degraded service db: db still runs on w2, and its data is still on w1',
+    ],
   )
 })

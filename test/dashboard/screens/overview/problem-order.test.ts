@@ -20,13 +20,13 @@ const SIZES = [
 
 const draw = (state: State, size: State['ui']['size'] = SIZES[0]) => frameOf(withUi(state, { size }))
 
-test('real-stacks: a dead node stands above the one service that it broke', async t => {
+test('real-stacks: a dead node stands above the services that it broke', async t => {
   const program = await startDashboard(t, 'real-stacks')
   program.simulator?.inject({ kind: 'machine', machine: 'prod-app-fsn1-01', action: 'kill' })
   await program.pass(25 * SECOND_MS)
   for (const size of SIZES) {
     const names = readRows(draw(program.state(), size), 'Problems').map(row => row.split(' ')[1])
-    assert.deepEqual(names, ['prod-app-fsn1-01', 'shop_elasticsearch'])
+    assert.deepEqual(names, ['prod-app-fsn1-01', 'invoiceninja_app', 'shop_elasticsearch'])
   }
 })
 

@@ -1,0 +1,113 @@
+import { memoize } from '../../basics/memoize.ts'
+import { formatList } from '../../basics/name-lists.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { NodeBindings } from '../../swarm/cluster/node-bindings.ts'
+import { findBindings, formatHostPorts, isWorkerEntry } from '../../swarm/cluster/node-bindings.ts'
+import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
+import type { Node } from '../../swarm/snapshot/node.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
+import { formatKeepOnNodeCommand, formatNodeConstraint } from '../changes/docker-command.ts'
+import { formatUpdateSideEffects } from '../consequences/any-update.ts'
+import { type Risk, warning } from '../risks/risk.ts'
+import { explainWorkerSocket } from './moved-bindings.ts'
+
+/** A node as it is after a change of its role or labels. */
+export type ChangedNode = { readonly name: string; readonly node: Node }
+
+/**
+ * Explains the harm that a change allows later, because other nodes meet the constraints afterwards. Pipelines and crashes
+ * move tasks without a confirmation. `nodes`: all nodes afterwards. `next`: the service afterwards.
+ */
+export function explainNewPlacement(
+  entry: ClusterService,
+  next: Service,
+  nodes: readonly ChangedNode[],
+  cluster: Cluster,
+): readonly Risk[] {
+  const untied = findUntied(entry, next, nodes, cluster)
+  return [
+    ...(untied === null ? [] : [explainUntied(untied, cluster)]),
+    ...explainNewWorkers(entry, next, nodes, cluster),
+  ]
+}
+
+/** A service with local data or a host port. Its constraints allowed only `home`, and also allow `others` afterwards. */
+type UntiedService = Pick<NodeBindings, 'data' | 'ports'> & {
+  readonly entry: ClusterService
+  readonly home: ClusterNode
+  readonly others: readonly string[]
+}
+
+function findUntied(
+  entry: ClusterService,
+  next: Service,
+  nodes: readonly ChangedNode[],
+  cluster: Cluster,
+): UntiedService | null {
+  const { data, ports } = findBindings(entry, cluster, next)
+  // A global service keeps its task, and so its port.
+  const isBound = data.length > 0 || (ports.length > 0 && next.mode.kind === 'replicated')
+  if (!isBound || entry.kind === 'job') return null
+  const [home, second] = findAllowedNodes(entry.service, cluster.nodes)
+  if (home === undefined || second !== undefined) return null
+  // Only the change of the nodes counts: a user who removes a constraint asks for more nodes.
+  const allowed = findAllowedNodes(next, findAllowedNodes(entry.service, nodes))
+  const others = allowed.filter(({ node }) => node.id !== home.node.id).map(({ name }) => name)
+  return others.length > 0 && others.length < allowed.length ? { entry, home, others, data, ports } : null
+}
+
+function explainUntied(untied: UntiedService, cluster: Cluster): Risk {
+  const { entry, home, others } = untied
+  const { id, name } = entry.service
+  const allow = `constraints then also allow ${formatList(others)}`
+  const effects = formatUpdateSideEffects(entry, cluster)
+  return {
+    ...warning('untied', entry, `${name} ${formatLaterHarm(untied)}: its ${allow}`),
+    clause: `${formatLaterHarm(untied)}: first add the constraint ${formatNodeConstraint(home.node.id, cluster)}, ${ALSO_AT_SOURCE}`,
+    cause: { one: `its ${allow}`, many: `their ${allow}` },
+    remedy: {
+      text: `To keep ${name} on ${home.name}, first add this constraint, ${ALSO_AT_SOURCE}${effects && `. ${effects}`}:`,
+      command: formatKeepOnNodeCommand(id, home.node.id, cluster),
+    },
+  }
+}
+
+/** The next deploy sends the whole spec, and so removes a constraint that only Swarm has. */
+export const ALSO_AT_SOURCE = 'also in the stack file or panel'
+
+function formatLaterHarm({ entry, home, data, ports }: UntiedService): string {
+  if (entry.service.mode.kind === 'global') return `also starts without the data that it has on ${home.name}`
+  if (data.length === 0) return `may later take ${formatHostPorts(ports)} away from ${home.name}`
+  return `may later leave its data on ${home.name}${ports.length > 0 ? `, and take ${formatHostPorts(ports)} away` : ''}`
+}
+
+/** The first step of advice that adds managers without naming them. `null` if no service needs that. */
+export const adviseTiesBeforeNewManager = memoize((cluster: Cluster): string | null => {
+  const { node } = cluster.nodes.find(entry => !isWorkerEntry(entry)) ?? {}
+  if (node === undefined) return null
+  const added = { name: '', node: { ...node, id: 'new', hostname: '', address: '', labels: {}, engineLabels: {} } }
+  const nodes = [...cluster.nodes, added]
+  const untied = cluster.services.flatMap(entry => findUntied(entry, entry.service, nodes, cluster) ?? [])
+  const ties = [...Map.groupBy(untied, ({ home }) => home.node.id)].map(
+    ([id, group]) =>
+      `${formatNodeConstraint(id, cluster)} to ${formatList(group.map(({ entry }) => entry.service.name))}`,
+  )
+  return ties.length === 0
+    ? null
+    : `First add the constraint ${ties.join(', and ')}, ${ALSO_AT_SOURCE}: on a new manager, a task has neither its data nor its address`
+})
+
+/** Covers a task whose node is demoted, and a service that no worker could run before. */
+function explainNewWorkers(
+  entry: ClusterService,
+  next: Service,
+  nodes: readonly ChangedNode[],
+  cluster: Cluster,
+): readonly Risk[] {
+  if (!findBindings(entry, cluster, next).needsManager) return []
+  const workers = findAllowedNodes(next, nodes).filter(isWorkerEntry)
+  const hasTask = ({ node }: ChangedNode): boolean => entry.slots.some(({ liveTask }) => liveTask?.nodeId === node.id)
+  const wasOnlyOnManagers = !findAllowedNodes(entry.service, cluster.nodes).some(isWorkerEntry)
+  const isDemoted = ({ node }: ChangedNode): boolean => cluster.nodeById.get(node.id)?.node.manager !== null
+  return explainWorkerSocket(entry, wasOnlyOnManagers ? workers : workers.filter(isDemoted).filter(hasTask))
+}
