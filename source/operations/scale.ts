@@ -136,7 +136,7 @@ function explainPortsOfScaled(replicas: number, entry: ClusterService, cluster: 
   if (data === null || ports.length === 0 || replicas === 0) return []
   const present = data.nodes.flatMap(({ name, tasks }) => (tasks > 0 ? name : []))
   if (replicas < present.length) return [describeClosedPorts(data, ports, present, false)]
-  const from = data.nodes.slice(0, 1).map(({ name }) => name)
+  const from = data.lastNodes.map(({ name }) => name)
   const start = { data, tasks: 1, from, to: [], isCertain: false, whenTied: 'stays' } as const
   return entry.desired === 0 && replicas === 1 ? guessMovedBindings([start], cluster) : []
 }

@@ -61,7 +61,12 @@ export function buildPlan(
 
 function readNewSettings({ copy, changedServiceIds }: SimulationRun): ReadonlyMap<string, BindingSettings> {
   const services = [...changedServiceIds].flatMap(id => copy.swarm.services[id] ?? [])
-  return new Map(services.map(({ id, spec }) => [id, { ports: readSpec(spec).ports, mounts: readSpec(spec).mounts }]))
+  return new Map(
+    services.map(({ id, spec }) => {
+      const { ports, mounts, constraints } = readSpec(spec)
+      return [id, { ports, mounts, constraints }]
+    }),
+  )
 }
 
 /** Returns the changed services that keep their tasks, although one of them keeps failing. */

@@ -56,7 +56,7 @@ function explainPlannedBindings(
   const starts = moves.filter(({ to }) => to !== null)
   if (!data.isReplicated || starts.length === 0) return []
   const isDown = data.nodes.every(({ tasks }) => tasks === 0)
-  const from = isDown ? data.nodes.slice(0, 1) : starts.flatMap(move => move.from ?? [])
+  const from = isDown ? data.lastNodes : starts.flatMap(move => move.from ?? [])
   const fromIds = new Set(from.map(({ nodeId }) => nodeId))
   const toIds = new Set(starts.flatMap(({ to }) => to?.map(({ nodeId }) => nodeId) ?? []))
   const otherIds = [...toIds].filter(id => !fromIds.has(id))

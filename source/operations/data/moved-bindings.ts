@@ -25,7 +25,12 @@ export function explainMovedBindings(move: BindingMove, cluster: Cluster): reado
   const { ports, needsManager } = findBindings(entry, cluster, move.next)
   // `explainNewPlacement` covers a service that no worker could run before.
   const workers = needsManager && mayLoseManager(entry, cluster) ? move.to.filter(isWorkerEntry) : []
-  return [...explainPorts(move, ports), ...explainWorkerSocket(entry, workers)]
+  // A tie to the old node may contradict the new constraints.
+  const hasNewConstraint = move.next?.constraints.some(one => !entry.service.constraints.includes(one))
+  return [
+    ...explainPorts(hasNewConstraint ? { ...move, whenTied: 'lost' } : move, ports),
+    ...explainWorkerSocket(entry, workers),
+  ]
 }
 
 /** The same by the last reading. */

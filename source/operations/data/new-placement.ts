@@ -2,7 +2,7 @@ import { memoize } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { NodeBindings } from '../../swarm/cluster/node-bindings.ts'
-import { findBindings, formatHostPorts, isWorkerEntry } from '../../swarm/cluster/node-bindings.ts'
+import { findBindings, formatHostPorts, isWorkerEntry, listSolePorts } from '../../swarm/cluster/node-bindings.ts'
 import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -45,8 +45,10 @@ function findUntied(
   cluster: Cluster,
 ): UntiedService | null {
   const { data, ports } = findBindings(entry, cluster, next)
-  // A global service keeps its task, and so its port.
-  const isBound = data.length > 0 || (ports.length > 0 && next.mode.kind === 'replicated')
+  // With several tasks, a service needs more nodes for its port, or for the replicas that wait.
+  const hasSolePort = ports.length > 0 && listSolePorts(entry, cluster).length > 0
+  const needsNodes = entry.desired > 1 && entry.isBelowTarget
+  const isBound = (data.length > 0 || hasSolePort) && !needsNodes
   if (!isBound || entry.kind === 'job') return null
   const [home, second] = findAllowedNodes(entry.service, cluster.nodes)
   if (home === undefined || second !== undefined) return null
@@ -76,7 +78,7 @@ function explainUntied(untied: UntiedService, cluster: Cluster): Risk {
 export const ALSO_AT_SOURCE = 'also in the stack file or panel'
 
 function formatLaterHarm({ entry, home, data, ports }: UntiedService): string {
-  if (entry.service.mode.kind === 'global') return `also starts without the data that it has on ${home.name}`
+  if (entry.service.mode.kind === 'global') return `gets more tasks, without its data on ${home.name}`
   if (data.length === 0) return `may later take ${formatHostPorts(ports)} away from ${home.name}`
   return `may later leave its data on ${home.name}${ports.length > 0 ? `, and take ${formatHostPorts(ports)} away` : ''}`
 }

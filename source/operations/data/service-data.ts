@@ -25,6 +25,8 @@ export type ServiceData = {
   readonly desiredTasks: number
   /** The nodes with tasks of the service, then those with earlier tasks that Swarm still lists or that a stop has stored. */
   readonly nodes: readonly DataNode[]
+  /** The node of its last task. Empty if that is unknown: scaling to 0 deletes that task, and only a stop stores its node. */
+  readonly lastNodes: readonly DataNode[]
   /** The name of the node with its data, if its only task runs elsewhere. */
   readonly home: string | null
   /** Ties the service to the node with its data. `null` if that is several nodes, or if the service is already tied. */
@@ -62,6 +64,11 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
     isReplicated
       ? findKeepCommand(entry, home ? [home.node.id] : present.size > 0 ? [...present.keys()] : ids, flags, cluster)
       : null
+  const nodes = ids.map(nodeId => ({
+    nodeId,
+    name: formatNodeName(nodeId, cluster),
+    tasks: present.get(nodeId)?.length ?? 0,
+  }))
   const previousImage = service.hasPreviousSpec ? readPreviousVersion(service).image : service.image
   return {
     id: service.id,
@@ -71,11 +78,8 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
     readOnlyPaths,
     isReplicated,
     desiredTasks: entry.desired,
-    nodes: ids.map(nodeId => ({
-      nodeId,
-      name: formatNodeName(nodeId, cluster),
-      tasks: present.get(nodeId)?.length ?? 0,
-    })),
+    nodes,
+    lastNodes: entry.desired > 0 || kept.length === 1 ? nodes.slice(0, 1) : [],
     home: home?.name ?? null,
     tieCommand: tie([]),
     tieWithPreviousImage: previousImage === service.image ? null : tie(['--image', previousImage]),

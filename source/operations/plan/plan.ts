@@ -23,7 +23,7 @@ export type Plan = {
   readonly assumptions: readonly PlannedAssumption[]
   /** Removed objects that new tasks need to start. */
   readonly missingObjects: readonly PlannedMissingObject[]
-  /** The ports and mounts of the changed services afterwards, by ID. */
+  /** The ports, mounts and constraints of the changed services afterwards, by ID. */
   readonly newSettings?: ReadonlyMap<string, BindingSettings>
   /** Results of the updates that the operations start. */
   readonly updates: readonly PlannedUpdate[]

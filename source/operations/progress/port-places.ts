@@ -24,7 +24,7 @@ export function findPortPlaces(operation: Operation, before: Cluster, after: Clu
       return []
     const [task, oldTask] = [findServingTask(entry), findServingTask(earlier)]
     if (task === undefined || task.id === oldTask?.id) return []
-    const oldNodeId = oldTask?.nodeId ?? findDataOfService(earlier, before)?.nodes[0]?.nodeId
+    const oldNodeId = oldTask?.nodeId ?? findDataOfService(earlier, before)?.lastNodes[0]?.nodeId
     const hasMoved = earlier.running <= 1 && oldNodeId !== undefined && oldNodeId !== task.nodeId
     const isTied = findAllowedNodes(entry.service, after.nodes).length === 1
     return isTied && !hasMoved ? [] : { service: name, ports, node: formatNodeName(task.nodeId, after), hasMoved }

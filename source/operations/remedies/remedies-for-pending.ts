@@ -333,7 +333,7 @@ function proposeForConstraint({ constraint }: ObstacleOf<'constraint'>, pending:
   return [
     manualRemedy(label === undefined ? other : `Give a node the label ${label}=${first?.value}`),
     ...(findNodeLocalMounts(pending.entry.service).length > 0 ||
-    findBindings(pending.entry, pending.cluster).needsManager
+    (first?.key === 'node.role' && findBindings(pending.entry, pending.cluster).needsManager)
       ? []
       : [proposeUpdate('Remove the constraint, if it is wrong', ['--constraint-rm', constraint], pending)]),
   ]

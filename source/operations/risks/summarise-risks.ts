@@ -68,7 +68,7 @@ const HEADLINES: Readonly<Partial<Record<RiskKind, Headline>>> = {
   },
   'port-moves': { least: 3, format: risks => `${formatChance(risks)}take their host ports to another node` },
   'port-closes': { least: 2, format: () => 'close their host ports on the nodes that they leave' },
-  untied: { least: 2, format: () => 'may later move away from their data or address' },
+  untied: { least: 2, format: () => 'may later run without their data or address' },
   'worker-socket': { least: 2, format: () => 'may stop working' },
   'data-deleted': { least: 3, format: () => 'lose the data in their anonymous volumes' },
   'shared-writes': { least: 3, format: () => 'have several tasks that write to the same data at once' },

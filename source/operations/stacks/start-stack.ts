@@ -2,6 +2,7 @@ import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { canTakeTasks, formatUnavailability } from '../../swarm/cluster/placement.ts'
 import {
   DATA_NODES_LABEL,
   dropStackName,
@@ -114,7 +115,10 @@ function explainTies(operation: StartStack, cluster: Cluster): readonly Conseque
     const [nodeId, other] = listKeptDataNodes(service, cluster)
     if (nodeId === undefined || other !== undefined || checkOtherNodes(service, new Set([nodeId]), cluster) === 'none')
       return []
-    return `${formatNodeConstraint(nodeId, cluster)} to ${dropStackName(service.name, operation.stack)}`
+    const { node } = cluster.nodeById.get(nodeId) ?? {}
+    const wait =
+      node === undefined || canTakeTasks(node) ? '' : ` (it waits while that node is ${formatUnavailability(node)})`
+    return `${formatNodeConstraint(nodeId, cluster)} to ${dropStackName(service.name, operation.stack)}${wait}`
   })
   return ties.length === 0
     ? []

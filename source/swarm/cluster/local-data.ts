@@ -1,5 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
-import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { parseConstraints } from '../rules/constraints.ts'
 import { isTerminal, stateRank } from '../rules/task-states.ts'
 import type { Mount } from '../snapshot/mount.ts'
@@ -21,7 +21,7 @@ export type MissingData = {
   readonly currentNodeName: string
   /** When the first task on the current node was created. */
   readonly movedAt: number
-  /** False if a deleted task may have run on the current node long before. */
+  /** False if a deleted task may have run on the current node before. */
   readonly isMoveSeen: boolean
 }
 
@@ -38,7 +38,7 @@ export function findMissingData(slot: Slot, cluster: ClusterParts): MissingData 
   const mounts = findPersistentMounts(entry)
   if (mounts.length === 0) return null
   const sinceStop = findStaysSinceStop(slot, entry, cluster)
-  const stays = sinceStop ?? findStays(slot.tasks)
+  const stays = sinceStop ?? findStays(slot.tasks.filter(task => !predatesMounts(task, liveTask, mounts)))
   const last = stays.at(-1)
   const home = cluster.nodeById.get(findDataNode(stays, cluster.snapshot.takenAt))
   if (last === undefined || home === undefined || home.node.id === liveTask.nodeId || last.nodeId !== liveTask.nodeId)
@@ -59,7 +59,7 @@ export function findMissingData(slot: Slot, cluster: ClusterParts): MissingData 
     dataNodeName: home.name,
     currentNodeName: formatNodeName(last.nodeId, cluster),
     movedAt: last.since,
-    isMoveSeen: sinceStop !== null || !hasGapBefore(last.since, slot),
+    isMoveSeen: sinceStop !== null || !(hasGapBefore(last.since, slot) || mayHaveReturned(stays, slot, entry, cluster)),
   }
 }
 
@@ -125,6 +125,25 @@ function findStaysSinceStop(
 const hasGapBefore = (time: number, { tasks }: Slot): boolean =>
   tasks.every(({ createdAt, state, stateAt }) => createdAt >= time || (isTerminal(state) && time - stateAt > HOUR_MS))
 
+/** Whether the history begins with a short stay after a stop. The slot may be back where its deleted task ran. */
+function mayHaveReturned(
+  [first, next]: readonly Stay[],
+  { tasks }: Slot,
+  { service }: ClusterService,
+  { snapshot }: ClusterParts,
+): boolean {
+  const isCutByStop =
+    tasks.length < snapshot.swarm.historyLimit &&
+    tasks.every(({ createdAt }) => createdAt - service.createdAt > MINUTE_MS)
+  return isCutByStop && first !== undefined && next !== undefined && next.since - first.since < MAX_VISIT_MS
+}
+
+/** Whether an update between the two tasks has added all these mounts. The old task has then written nothing to them. */
+const predatesMounts = (old: Task, task: Task, mounts: readonly Mount[]): boolean =>
+  mounts.every(
+    ({ source }) => task.template.mountSources.includes(source) && !old.template.mountSources.includes(source),
+  )
+
 /** The last node where the slot stayed for `SETTLED_MS`, or else its first node. */
 function findDataNode(stays: readonly Stay[], now: number): string {
   const settled = stays.findLast(({ since }, index) => (stays[index + 1]?.since ?? now) - since >= SETTLED_MS)
@@ -173,7 +192,7 @@ export function findDataLeftEvents(
     .flatMap(({ tasksInSlot }) => tasksInSlot.get(slot) ?? [])
     .filter(other => other.createdAt < createdAt)
     .toSorted((one, other) => other.createdAt - one.createdAt)
-  if (previous === undefined || previous.nodeId === nodeId) return []
+  if (previous === undefined || previous.nodeId === nodeId || predatesMounts(previous, task, mounts)) return []
   // The stop has deleted the real predecessor.
   if (wasStopped(entry) && previous.createdAt < entry.service.updatedAt) return []
   return [

@@ -22,7 +22,7 @@ export type NodeBindings = {
 }
 
 /** The settings of a service that can bind it to a node. */
-export type BindingSettings = Pick<Service, 'mounts' | 'ports'>
+export type BindingSettings = Pick<Service, 'mounts' | 'ports' | 'constraints'>
 
 /** `next`: the settings after a change. Bindings that it removes are left out. */
 export function findBindings(

@@ -21,6 +21,8 @@ export type TaskTemplate = {
   readonly healthCheck: HealthCheck | null
   /** The IDs of its secrets and configs. */
   readonly secretIds: readonly string[]
+  /** The volumes and paths that it mounts. */
+  readonly mountSources: readonly string[]
 }
 
 /** Tasks with equal specs share the result. */
@@ -51,7 +53,7 @@ function createTemplate(spec: ApiTaskSpec): TaskTemplate {
   // Only the template of a service names its runtime.
   const { Placement, Runtime: _, ...rest } = spec
   const { restart, stopGraceMs, healthCheck } = readServiceSettings({ TaskTemplate: spec })
-  const { Secrets, Configs } = asObject(spec.ContainerSpec)
+  const { Secrets, Configs, Mounts } = asObject(spec.ContainerSpec)
   return {
     version: hashSettings(rest),
     placement: hashSettings(Placement),
@@ -62,6 +64,7 @@ function createTemplate(spec: ApiTaskSpec): TaskTemplate {
       ...asList(Secrets).map(secret => asText(asObject(secret).SecretID)),
       ...asList(Configs).map(config => asText(asObject(config).ConfigID)),
     ],
+    mountSources: asList(Mounts).map(mount => asText(asObject(mount).Source)),
   }
 }
 

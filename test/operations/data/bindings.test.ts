@@ -12,7 +12,7 @@ import { createStackStop } from '../../../source/operations/stacks/stop-stack.ts
 import { isCaseRed } from '../../../source/operations/what-if/explain-case.ts'
 import { reportAdvice } from '../../helpers/builders/cluster.ts'
 import { carryOut } from '../../helpers/operations/carry-out.ts'
-import { planRequests, printPlan, withTaskSettings } from '../../helpers/operations/command-plans.ts'
+import { planRequests, printPlan, withContainer, withTaskSettings } from '../../helpers/operations/command-plans.ts'
 import { ON_MANAGER, panelSwarm } from '../../helpers/operations/panel-swarm.ts'
 import { forceUpdate, onNode, scale } from '../../helpers/planning-builders.ts'
 import { whatIf } from '../../helpers/what-if.ts'
@@ -37,13 +37,10 @@ describe('constraints that allow more nodes afterwards', () => {
     ['a volume', { hasVolume: true }, 'may later leave its data on node1'],
     ['a path', { path: '/srv/app' }, 'may later leave its data on node1'],
     ['a host port', { port: 443 }, 'may later take port 443 away from node1'],
-    [
-      'a volume on each node',
-      { hasVolume: true, replicas: 'global' },
-      'also starts without the data that it has on node1',
-    ],
+    ['a volume on each node', { hasVolume: true, replicas: 'global' }, 'gets more tasks, without its data on node1'],
     ['a host port on each node', { port: 443, replicas: 'global' }],
     ['a port in the routing mesh', { ports: [443] }],
+    ['replicas that wait for more nodes', { port: 443, replicas: 3 }],
     ['only the socket', { hasSocket: true }],
     ['a constraint to its node', { hasVolume: true, constraints: [...ON_MANAGER, ...TIED] }],
     ['no constraint', { hasVolume: true, constraints: [] }],
@@ -87,7 +84,7 @@ describe('constraints that allow more nodes afterwards', () => {
   test('advice for more managers names the constraint first', () => {
     const [first, second] = findAdvice(panelSwarm(), 'single-manager').helps
     assert.equal(first, 'First limit db, panel, proxy to node1, also in the stack file or panel')
-    assert.match(second, /^Promote node2 and node3. Warning: 3 services may later move away/)
+    assert.match(second, /^Promote node2 and node3. Warning: 3 services may later run without/)
     const small = panelSwarm(undefined, { workers: 1 })
     const step = /First add the constraint node.hostname==node1 to db, panel and proxy/
     assert.match(findAdvice(small, 'single-manager').helps[0], step)
@@ -133,6 +130,21 @@ describe('host ports', () => {
       [found.result, isCaseRed(found), found.warnings[0].text],
       ['degraded', true, 'proxy: port 443 moves from node1 to another node'],
     )
+  })
+
+  test('get no tie that contradicts a new constraint, or that only an old task suggests', () => {
+    const swarm = withProxy()
+    const findRemedy = action => askWithPlan(swarm, action).risks.find(({ kind }) => kind === 'port-moves').remedy
+    assert.match(findRemedy(forceUpdate(swarm, 'proxy')).command, /node.hostname==node1/)
+    assert.equal(
+      findRemedy(edit(swarm, withTaskSettings({ Placement: { Constraints: ['node.role==worker'] } }))),
+      undefined,
+    )
+    for (const operation of [forceUpdate(swarm, 'proxy'), scale(swarm, 'proxy', 0)]) {
+      carryOut(swarm, operation)
+      swarm.pass(60_000)
+    }
+    assert.deepEqual(ask(swarm, scale(swarm, 'proxy', 1)), [])
   })
 
   test('get no tip that makes them move', () => {
@@ -191,6 +203,18 @@ test('a start on another node shows the constraint first, and is a problem until
   assert.equal(`${severity}: ${text}`, 'degraded: broker runs on node2, its volume broker-data stayed on node1')
   perform(onNode(swarm, 'activate', 'node1'))
   perform(onNode(swarm, 'drain', 'node2'))
+  assert.equal(findAdvice(swarm, 'data-left'), undefined)
+  // An update drops the last record of the first node.
+  perform(forceUpdate(swarm, 'broker'))
+  assert.notEqual(findAdvice(swarm, 'data-left')?.severity, 'degraded')
+})
+
+test('a task that moves as it gets its first volume leaves no data', () => {
+  const swarm = panelSwarm({ db: {} }, { workers: 1 })
+  swarm.changeNode('node1', { Availability: 'pause' })
+  swarm.changeService('db', withContainer({ Mounts: [{ Type: 'volume', Source: 'new', Target: '/data' }] }))
+  swarm.pass(60_000)
+  assert.equal(new Set(swarm.tasks().map(({ NodeID }) => NodeID)).size, 2)
   assert.equal(findAdvice(swarm, 'data-left'), undefined)
 })
 

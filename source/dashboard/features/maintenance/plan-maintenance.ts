@@ -5,6 +5,7 @@ import type { Operation } from '../../../operations/operation.ts'
 import type { Plan } from '../../../operations/plan/plan.ts'
 import { gracefulDrain } from '../../../operations/questions/graceful-drain.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { MAX_CHECKED_NODES } from '../../screens/maintenance/maintenance-inputs.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { MaintenanceRun, NodePlanRequest } from '../../state/maintenance.ts'
 import { currentView } from '../../state/screen.ts'
@@ -98,6 +99,8 @@ export function planWorkIfDue(before: State): Step {
   const { maintenance, reading } = before.swarm
   const { run } = maintenance
   if (run?.phase !== 'proposed' || reading === null) return stay(before)
+  // Without commands, it only finds replicas that gather on one node. That is not worth its cost in a large swarm.
+  if (run.maintenance.work === undefined && reading.cluster.nodes.length > MAX_CHECKED_NODES) return stay(before)
   // The plan is about drains.
   if (reading.cluster.nodes.some(entry => isOnlyNode(entry, reading.cluster))) return stay(before)
   const { manner } = run.maintenance

@@ -319,7 +319,7 @@ test('left data has its own alert after an outage, and its end says where the da
     ...slot,
     node: 'w1',
     state: 'shutdown',
-    createdAgoMs: 90 * MINUTE_MS,
+    createdAgoMs: 300 * MINUTE_MS,
     stateAgoMs: 58 * MINUTE_MS,
   })
   const dbWith = task => ({
