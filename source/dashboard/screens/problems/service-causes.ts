@@ -68,7 +68,7 @@ function explainOther(state: State, finding: Finding, entry: ClusterService, nee
     case 'data-left': {
       const [missing] = finding.missing
       return {
-        text: `runs on ${missing.currentNodeName}, its data is on ${missing.dataNodeName}`,
+        text: `left its data on ${missing.dataNodeName}`,
         age: since(missing.movedAt),
       }
     }

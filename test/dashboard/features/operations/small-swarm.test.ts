@@ -43,7 +43,7 @@ test('the key of the tip promotes both workers, and a later move is named before
   await dashboard.press('y')
   await dashboard.pass(30_000)
   assert.match(dashboard.screen(), /force update proxy: port 443 of proxy is now on w\d/)
-  assert.match(dashboard.screen(), /▲ proxy .* runs on w\d, its data is on vps/)
+  assert.match(dashboard.screen(), /▲ proxy .* left its data on vps/)
 })
 
 for (const command of [':maintenance all', ':maintenance all --reboot -- @upgrade']) {

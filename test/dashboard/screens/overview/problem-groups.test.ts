@@ -24,6 +24,9 @@ test('after a drain, one look tells what is down, why, and which key undoes it',
   const program = await startDashboard(t, 'real-stacks', { columns: 80, rows: 24 })
   const drawLarge = () => frameOf(withUi(program.state(), { size: { columns: 120, rows: 36 } }))
   const { place } = readPanel(drawLarge(), 'Services')
+  // Its volume stays on the drained node, which would be a second problem.
+  await program.enter(':label traefik_crowdsec swarmtop.accept-risk=true')
+  await program.press('y')
   await program.enter(':drain prod-db-fsn1-01')
   await program.press('y')
   await program.pass(15 * SECOND_MS)

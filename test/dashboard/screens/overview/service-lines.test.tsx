@@ -99,6 +99,9 @@ test('the first screen has the health of all stacks, and a broken service stays 
 test('the border names or counts the trouble that is out of sight', async t => {
   const program = await startDashboard(t, 'real-stacks', { columns: 80, rows: 24 })
   assert.doesNotMatch(program.screen(), /above|below/)
+  // Its volume stays on the drained node, which would be a second problem.
+  await program.enter(':label traefik_crowdsec swarmtop.accept-risk=true')
+  await program.press('y')
   await drainDatabases(program)
   assert.match(program.screen(), /┗━ ✗ below: nextcloud, shop ━/)
   await program.press('end pageup')
