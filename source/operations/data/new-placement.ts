@@ -12,7 +12,7 @@ import { type Risk, warning } from '../risks/risk.ts'
 import { explainWorkerSocket } from './moved-bindings.ts'
 
 /** A node as it is after a change of its role or labels. */
-export type ChangedNode = { readonly name: string; readonly node: Node }
+type ChangedNode = { readonly name: string; readonly node: Node }
 
 /**
  * Explains the harm that a change allows later, because other nodes meet the constraints afterwards. Pipelines and crashes

@@ -60,7 +60,7 @@ const MAX_SILENCE_MS = MINUTE_MS
 /** Only this much of the wait for the next reading is time without data. Otherwise a long interval would raise alerts. */
 const MAX_COUNTED_WAIT_MS = 5000
 
-/** One problem for each object: the worst severity, and all texts. Disks are left out, as by `status`. */
+/** One problem for each object, with its worst severity and all texts, and one for left data. Disks are left out, as by `status`. */
 function problemsIn(
   state: State,
   cluster: Cluster,
