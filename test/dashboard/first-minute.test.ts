@@ -81,7 +81,7 @@ test('M leads from the drain of a manager to its maintenance, unless it is part 
   await dashboard.press('esc')
   await dashboard.enter(':drain node2')
   await dashboard.press('M')
-  assert.match(dashboard.screen(), /Maintenance 1.*› node2 .*Enter start/s)
+  assert.match(dashboard.screen(), /Maintenance 1.*› node2 .*y start/s)
   assert.doesNotMatch(events(dashboard), /drain/)
 })
 

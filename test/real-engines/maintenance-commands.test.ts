@@ -79,7 +79,7 @@ test('one manager and two workers restart after one confirmation, and kill -9 in
   writeFileSync(join(folder, 'release'), '')
   const first = await open(':maintenance all --reboot -- upgrade')
   await first.waitForScreen(allShown('proxy will be down', 'node2 stops containers outside the swarm: books-db'))
-  await pressUntilShown(first, 'enter', 'node1 is the only manager', 'proxy stays down', 'Enter start')
+  await pressUntilShown(first, 'enter', 'node1 is the only manager', 'proxy stays down', 'y start')
   await first.waitForScreen('? summary')
   first.type('node1\r')
   await reboot('node2')

@@ -34,9 +34,9 @@ test('no task is missed, and the quorum is never lost, while each node is draine
   dashboard.press('2')
   await shows(dashboard, 'Nodes 5', 'node5')
   dashboard.press('home space space space space space M')
-  await shows(dashboard, '5 nodes', 'Enter start', 'g graceful')
+  await shows(dashboard, '5 nodes', 'y start', 'g graceful')
   await pressUntilShown(dashboard, 'g', 'Replaced before the drain: web')
-  await pressUntilShown(dashboard, 'enter', screen => !screen.includes('Enter start'))
+  await pressUntilShown(dashboard, 'enter', screen => !screen.includes('y start'))
 
   const leader = (await nodeStates(lab, 'node1')).find(({ manager }) => manager === 'Leader')?.name ?? ''
   const order = ['node4', 'node5', ...MANAGERS.filter(name => name !== leader), leader]

@@ -40,6 +40,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/features/maintenance/maintenance',
     'dashboard/features/maintenance/scenarios',
     'dashboard/features/maintenance/small-swarms',
+    'dashboard/features/maintenance/start-and-return',
     'dashboard/features/maintenance/work-on-nodes',
     'dashboard/features/network/network-check',
     'dashboard/features/nodes/read-nodes',

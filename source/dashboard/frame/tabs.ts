@@ -2,10 +2,12 @@ import { sum } from '../../basics/amounts.ts'
 import { capitalise } from '../../basics/text.ts'
 import { type Row, span, textOfRow } from '../../text/row.ts'
 import { KEY, QUIET, selectedLook } from '../../text/theme/theme.ts'
+import { findActiveKey } from '../features/navigation/active-keys.ts'
 import { listCrumbs } from '../features/navigation/crumbs.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { MouseTarget } from '../state/event.ts'
-import { findKeyName } from '../state/key-hints.ts'
+import { formatKey } from '../state/key-groups.ts'
+import { TAB_SCREENS } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { typesetterOf } from '../state/typesetting.ts'
 
@@ -46,9 +48,7 @@ const formatTab = ({ key, title }: Tab, isNamed: boolean): string => (isNamed ? 
 /** The path is more important than the keys of other screens. */
 const MIN_PATH_WIDTH = 28
 
-const TAB_SCREENS = ['overview', 'nodes', 'services', 'tasks', 'stacks', 'swarm', 'events', 'matrix', 'trends']
-
-/** `key`: `''` if the screen has none. */
+/** `key`: `''` if no key leads to the screen from here. */
 type Tab = { readonly name: string; readonly key: string; readonly title: string; readonly isCurrent: boolean }
 
 /** A screen without a digit has a tab while it is open. */
@@ -56,7 +56,7 @@ function listTabs(state: State): readonly Tab[] {
   const current = state.ui.navigation.stack[findTabDepth(state)]?.screen.kind
   return [...new Set([...TAB_SCREENS, ...FIRST_SCREENS.filter(name => name === current)])].map(name => ({
     name,
-    key: findKeyName(state.settings.bindings, name),
+    key: formatKey(findActiveKey(state, name) ?? ''),
     title: state.settings.bindings.some(binding => binding.name === name) ? capitalise(name) : `:${name}`,
     isCurrent: name === current,
   }))

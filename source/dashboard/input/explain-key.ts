@@ -1,5 +1,5 @@
 import { formatList } from '../../basics/name-lists.ts'
-import { findActiveBinding } from '../features/navigation/active-keys.ts'
+import { findActiveKey } from '../features/navigation/active-keys.ts'
 import { panelNames } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
@@ -36,6 +36,8 @@ export function formatNoEffect(
 /** Names the right key for users of other tools, or else says where this key works. */
 export function explainUnboundKey(state: State, key: string): string {
   const hint = explainForeignKey(state, key)
+  // Confirmations take y without a binding, so a list of its places would be wrong.
+  if (key === 'y') return formatNoEffect(state, key, hint === null ? undefined : `${hint}.`)
   if (hint === null)
     return explainMisplacedKey(state, key) ?? explainForeignRefusal(state, key) ?? formatNoEffect(state, key)
   const [place, other] = listPlaces(state, key)
@@ -85,7 +87,6 @@ function formatOpeningKey(state: State, where: KeyGroup): string {
 
 /** The key of an action, unless the action has no effect here or this screen gives the key another meaning. */
 function findWorkingKey(state: State, name: string): string | null {
-  const binding = state.settings.bindings.find(other => other.name === name)
-  const key = binding?.keys.find(own => findActiveBinding(state, own) === binding)
-  return binding !== undefined && key !== undefined && isUseful(state, binding) ? formatKey(key) : null
+  const key = findActiveKey(state, name)
+  return key !== undefined && isUseful(state, { name }) ? formatKey(key) : null
 }

@@ -1,7 +1,6 @@
-import { findActiveBinding } from '../features/navigation/active-keys.ts'
+import { findActiveKey } from '../features/navigation/active-keys.ts'
 import { selectedId } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
-import type { KeyBinding } from '../state/key-bindings.ts'
 import { formatKey } from '../state/key-groups.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
@@ -97,14 +96,13 @@ export function findForeignAction(state: State, key: string): Action | null {
 export function explainForeignKey(state: State, key: string): string | null {
   const hints = listHints(state, key)
   const hasItem = selectedId(state, currentView(state).focus) !== null
-  const isOfItem = ({ binding }: Hint) =>
-    hasItem && binding.group !== 'everywhere' && !actionOf(binding).whyNot?.(state)
-  return formatHints(hints.filter(({ binding }) => isUseful(state, binding))) ?? formatHints(hints.filter(isOfItem))
+  const isOfItem = ({ action }: Hint) => hasItem && action.group !== 'everywhere' && !action.whyNot?.(state)
+  return formatHints(hints.filter(({ action }) => isUseful(state, action))) ?? formatHints(hints.filter(isOfItem))
 }
 
 /** Why the meaning that a key has in other tools is impossible here. */
 export function explainForeignRefusal(state: State, key: string): string | null {
-  const reasons = listHints(state, key).map(({ binding }) => actionOf(binding).whyNot?.(state))
+  const reasons = listHints(state, key).map(({ action }) => action.whyNot?.(state))
   return reasons.find(Boolean) ?? null
 }
 
@@ -112,20 +110,17 @@ export function explainForeignRefusal(state: State, key: string): string | null 
 export function explainTakenKey(state: State, key: string, action: Action): string | null {
   const foreign = findForeignKey(key)
   const isTaken = foreign !== undefined && 'isTaken' in foreign && action.keys.includes(key)
-  return isTaken ? formatHints(listHints(state, key).filter(({ binding }) => isUseful(state, binding))) : null
+  return isTaken ? formatHints(listHints(state, key).filter(({ action }) => isUseful(state, action))) : null
 }
 
-type Hint = { readonly binding: KeyBinding; readonly text: string }
+type Hint = { readonly action: Action; readonly text: string }
 
 /** Leaves out actions that have no key on this screen. */
 function listHints(state: State, key: string): readonly Hint[] {
   const foreign = findForeignKey(key)
-  const { bindings } = state.settings
   return (foreign !== undefined && 'names' in foreign ? foreign.names : []).flatMap(name => {
-    const binding = bindings.find(other => other.name === name)
-    const own = binding?.keys.find(other => findActiveBinding(state, other) === binding)
-    if (binding === undefined || own === undefined) return []
-    return { binding, text: `${formatKey(own)} ${PHRASES[name]}` }
+    const own = findActiveKey(state, name)
+    return own === undefined ? [] : { action: actionOf({ name }), text: `${formatKey(own)} ${PHRASES[name]}` }
   })
 }
 

@@ -13,6 +13,7 @@ import { isHealthyTaskSelected, openWhy, openWhyOf, openWhyOrWorst } from '../fe
 import { leaveDetail, listScrollableDetails } from '../features/navigation/scroll-details.ts'
 import { flipSort, markSelected, sortByNext } from '../features/navigation/sorting.ts'
 import {
+  clearView,
   goBack,
   goTo,
   goToPreviousScreen,
@@ -149,7 +150,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('back', ['esc'], 'clear marks or filter, then go back', {
     barLabel: 'back',
     run: state => (isHome(state) ? leaveHome(state) : stay(goBack(state))),
-    formatBarLabel: state => (hasSomethingToClear(state) ? 'clear' : 'back'),
+    formatBarLabel: state => (clearView(state) === null ? 'back' : 'clear'),
     isUseful: state => !isHome(state) || leaveCopy(state) !== null,
   }),
   key('leave', ['q'], 'go back; on the first screen, quit', {
@@ -240,11 +241,6 @@ function screenKey(screen: string, digit: string, description: string): Action {
 const hasData = (state: State): boolean => state.swarm.reading !== null
 
 const countRows = (state: State): number => rowIds(state, currentView(state).focus).length
-
-function hasSomethingToClear(state: State): boolean {
-  const { focus, filter, marks, logOptions } = currentView(state)
-  return filter.text !== '' || (marks[focus] ?? []).length > 0 || (logOptions?.search ?? '') !== ''
-}
 
 const isOnService = (state: State): boolean =>
   activeKeyGroups(state).some(group => group === 'service' || group === 'task') && targetServices(state).length > 0

@@ -1,7 +1,7 @@
 import { UPGRADE_ALL_NODES } from '../../operations/maintenance/built-in-commands.ts'
 import { type Row, span } from '../../text/row.ts'
 import { STRONG } from '../../text/theme/theme.ts'
-import { findActiveBinding } from '../features/navigation/active-keys.ts'
+import { findActiveKey } from '../features/navigation/active-keys.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { PromptCommand } from '../state/action.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
@@ -69,7 +69,7 @@ export function keyEntry(state: State, binding: KeyBinding): HelpEntry {
 
 /** A key that has another meaning here, or none, is replaced by its command. */
 function chooseForKey(state: State, binding: KeyBinding): HelpChoice {
-  const key = findActiveKey(state, binding)
+  const key = findActiveKey(state, binding.name)
   if (key !== undefined) return { key }
   const name = actionOf(binding).command?.name ?? binding.name
   const command = PROMPT_COMMANDS.find(other => other.name === name)
@@ -77,9 +77,6 @@ function chooseForKey(state: State, binding: KeyBinding): HelpChoice {
   const place = binding.group === 'everywhere' ? 'on other screens' : formatKeyGroup(binding.group)
   return { refusal: `${formatKey(binding.keys[0] ?? '')} only does this ${place}` }
 }
-
-export const findActiveKey = (state: State, binding: KeyBinding): string | undefined =>
-  binding.keys.find(key => findActiveBinding(state, key) === binding)
 
 export function commandEntry(command: PromptCommand): HelpEntry {
   const { name, aliases = [], description } = command

@@ -1,7 +1,7 @@
 import { sum } from '../../basics/amounts.ts'
 import { capitalise, formatCount } from '../../basics/text.ts'
 import type { Area } from '../components/area.ts'
-import { activeKeyGroups } from '../features/navigation/active-keys.ts'
+import { activeKeyGroups, findActiveKey } from '../features/navigation/active-keys.ts'
 import { formatRef } from '../features/navigation/crumbs.ts'
 import { listShownStacks } from '../features/operations/stack-commands.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../features/operations/targets.ts'
@@ -19,7 +19,6 @@ import { findCommands, PROMPT_COMMANDS } from './commands.ts'
 import {
   BLANK_HELP_LINE,
   commandEntry,
-  findActiveKey,
   type HelpCell,
   type HelpEntry,
   type HelpLine,
@@ -137,7 +136,7 @@ function listOwnSections(state: State): readonly Section[] {
   const ordered = state.settings.bindings.toSorted((one, other) => rankInMenu(one) - rankInMenu(other))
   const titled = ordered.flatMap(binding => {
     const title = findSectionTitle(state, binding, selected)
-    const key = title === null ? undefined : findActiveKey(state, binding)
+    const key = title === null ? undefined : findActiveKey(state, binding.name)
     return title === null || key === undefined || !isOffered(state, binding)
       ? []
       : { title, cell: keyCell(state, binding, key) }

@@ -68,14 +68,14 @@ export const KEY_ACTIONS: readonly Action[] = [
 const ACTION_BY_NAME: ReadonlyMap<string, Action> = new Map(KEY_ACTIONS.map(action => [action.name, action]))
 
 /** The action of a binding, whose keys the user may have changed. */
-export function actionOf({ name }: KeyBinding): Action {
+export function actionOf({ name }: Pick<KeyBinding, 'name'>): Action {
   const action = ACTION_BY_NAME.get(name)
   if (action === undefined) throw new Error(`There is no action ${name}`)
   return action
 }
 
 /** Whether the key does something here, so that the key bar shows it. */
-export function isUseful(state: State, binding: KeyBinding): boolean {
+export function isUseful(state: State, binding: Pick<KeyBinding, 'name'>): boolean {
   const { whyNot, isUseful = () => true } = actionOf(binding)
   return (whyNot?.(state) ?? null) === null && isUseful(state)
 }

@@ -5,7 +5,6 @@ import {
   goBack,
   goTo,
   goToDepth,
-  isHome,
   moveSelectionByRows,
   selectRow,
   storeSelections,
@@ -33,7 +32,7 @@ export function onClicked(before: State, target: MouseTarget | null, button: 'le
   const state = withNavigation(storeSelections(before), { notice: null })
   const isCovered = isScreenCovered(state)
   if (isCovered) return button === 'right' ? pressKey(state, 'esc') : stay(state)
-  if (button === 'right') return stay(isHome(state) ? state : goBack(state))
+  if (button === 'right') return stay(goBack(state))
   return stay(target === null ? state : openTarget(state, target))
 }
 

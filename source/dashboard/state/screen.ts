@@ -127,3 +127,6 @@ export function currentView({ ui: { navigation } }: StateWithViews): View {
   if (view === undefined) throw new Error('The stack of views is never empty')
   return view
 }
+
+/** The screens that the header always lists. */
+export const TAB_SCREENS = ['overview', 'nodes', 'services', 'tasks', 'stacks', 'swarm', 'events', 'matrix', 'trends']

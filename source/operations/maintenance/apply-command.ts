@@ -85,7 +85,7 @@ function continueMaintenance(maintenance: Maintenance, cluster: Cluster): Mainte
     case 'confirming':
       return work === undefined ? maintenance : { ...maintenance, work: { ...work, isConfirmed: true } }
     case 'in-hand':
-      return changeMaintainedNode(maintenance, node.nodeId, { step: 'returning', steadySince: null })
+      return changeMaintainedNode(maintenance, node.nodeId, { step: 'returning' })
     case 'spreading':
       return changeMaintainedNode(maintenance, node.nodeId, { step: 'over' })
     case 'returning':

@@ -2,6 +2,7 @@ import { formatRoughDuration } from '../../basics/durations.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import { describe } from '../consequences/consequence.ts'
+import type { Risk } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import { rateOutage } from '../risks/service-risks.ts'
 import type { Maintenance } from './maintenance.ts'
@@ -63,15 +64,33 @@ export function explainStoppedReplicas(
   return [{ weight: 'danger', kind: rateOutage(downMs), ...describe(explain) }]
 }
 
+/** A line for each service. Many services with the same harm share one. */
+export function explainShortages(shortages: readonly MaintenanceShortage[]): readonly Pick<Risk, 'kind' | 'text'>[] {
+  const groups = Map.groupBy(shortages, one => [rateMaintenanceShortage(one), one.isPermanent, one.awaitedNodes].join())
+  return [...groups.values()].flatMap(group => {
+    const [first] = group
+    if (first === undefined || first.isPermanent || group.length <= MAX_LINES_OF_ONE_HARM)
+      return group.map(one => ({ kind: rateMaintenanceShortage(one), text: formatMaintenanceShortage(one) }))
+    const state = first.lowestRunning === 0 ? 'down' : 'short'
+    const time = formatRoughDuration(Math.max(...group.map(one => (state === 'down' ? one.downMs : one.shortMs))))
+    const effect = `${group.length} services will be ${state} for up to ${time}${formatAwaitedWork(first)}`
+    return { kind: rateMaintenanceShortage(first), text: `${effect}: ${group.map(one => one.service).join(', ')}` }
+  })
+}
+
+const MAX_LINES_OF_ONE_HARM = 3
+
+const formatAwaitedWork = ({ awaitedNodes }: MaintenanceShortage): string =>
+  awaitedNodes.length === 0 ? '' : `, plus the work on ${formatNames(awaitedNodes)}`
+
 export function formatMaintenanceShortage(shortage: MaintenanceShortage): string {
-  const { service, desired, lowestRunning, shortMs, downMs, awaitedNodes, isPermanent } = shortage
+  const { service, desired, lowestRunning, shortMs, downMs, isPermanent } = shortage
   const isDown = lowestRunning === 0
   const state = isDown ? 'down' : `short (${lowestRunning}/${desired})`
   if (isPermanent) return `${service} will be ${state}, and will not recover`
   const [shortTime, downTime] = [shortMs, downMs].map(formatRoughDuration)
   const times = isDown && shortTime !== downTime ? `${downTime} and short for ${shortTime}` : shortTime
-  const work = awaitedNodes.length === 0 ? '' : `, plus the work on ${formatNames(awaitedNodes)}`
-  return `${service} will be ${state} for ${times}${work}`
+  return `${service} will be ${state} for ${times}${formatAwaitedWork(shortage)}`
 }
 
 export function rateMaintenanceShortage({

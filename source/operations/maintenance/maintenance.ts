@@ -58,7 +58,7 @@ export type MaintainedNode = {
   /** The service that is force updated now to move its tasks, with its `ForceUpdate` counter before the update. */
   readonly renewing: { readonly serviceId: string; readonly name: string; readonly forceUpdate: Integer } | null
   readonly handedOver: Handover | null
-  /** In `returning` and `recovering`: since when the node or the services have been up; `null` while they are not. */
+  /** Since when the node has been back, or in `recovering` the services; `null` while they are not. */
   readonly steadySince: number | null
   /** The result that the node has when it is over. */
   readonly outcome: 'done' | 'skipped'
@@ -121,8 +121,8 @@ export const MAINTENANCE_STEPS = [
 ] as const
 
 /**
- * The time at which the operator could start to work on the machine, and the node's version then. `sawDownAt`,
- * `sawBackAt`: the last time the node went down and came back since then.
+ * The time at which the operator could start to work on the machine, and the node's version then or since its return.
+ * `sawDownAt`, `sawBackAt`: the last time the node went down and came back since then.
  */
 export type Handover = {
   readonly at: number

@@ -313,7 +313,7 @@ function waitUntilEmpty(
   if (starting.length > 0) return keepWaiting(`Waiting until these tasks run: ${formatNames(starting)}`)
   if (findNodeWork(maintenance, node) !== null) return changeStep(maintenance, node, { step: 'working' })
   const handedOver = { at: readAt, version: entry.node.version, sawDownAt: null, sawBackAt: null }
-  return changeStep(maintenance, node, { step: 'in-hand', handedOver })
+  return changeStep(maintenance, node, { step: 'in-hand', handedOver, steadySince: null })
 }
 
 /** Without a quorum, a task that waits for its restart delay or for a node would not start. */
@@ -328,7 +328,10 @@ const isStarting = (slot: Slot): boolean =>
 const findUnfinishedTasks = ({ tasks }: ClusterNode, cluster: Cluster): readonly Task[] =>
   tasks.filter(task => task.serviceId !== '' && !isTaskOver(task, cluster))
 
-/** Records when the node goes down and comes back. No step depends on it, because a quick restart may go unnoticed. */
+/**
+ * Records when the node goes down and comes back. Its monitoring begins with the return, and again with each later change
+ * of the node, which may be a quick restart. If no outage was seen, it begins when the user continues.
+ */
 function recordRestart(
   maintenance: Maintenance,
   node: MaintainedNode,
@@ -336,15 +339,17 @@ function recordRestart(
   input: MaintenanceInput,
 ): NextAction {
   const { readAt } = input
-  const handedOver = node.handedOver ?? { at: readAt, version: entry.node.version, sawDownAt: null, sawBackAt: null }
+  const { version } = entry.node
+  const handedOver = node.handedOver ?? { at: readAt, version, sawDownAt: null, sawBackAt: null }
+  const { sawDownAt, sawBackAt } = handedOver
   const isDown = !isNodeUp(entry) || input.awaitedManagerId === node.nodeId
-  if (isDown && (handedOver.sawDownAt === null || handedOver.sawBackAt !== null)) {
-    return changeStep(maintenance, node, {
-      handedOver: { ...handedOver, sawDownAt: findDownSince(entry, input, handedOver), sawBackAt: null },
-    })
+  if (isDown && (sawDownAt === null || sawBackAt !== null)) {
+    const down = { ...handedOver, sawDownAt: findDownSince(entry, input, handedOver), sawBackAt: null }
+    return changeStep(maintenance, node, { handedOver: down, steadySince: null })
   }
-  if (!isDown && handedOver.sawDownAt !== null && handedOver.sawBackAt === null) {
-    return changeStep(maintenance, node, { handedOver: { ...handedOver, sawBackAt: readAt } })
+  if (!isDown && sawDownAt !== null && (sawBackAt === null || version !== handedOver.version)) {
+    const back = { ...handedOver, version, sawBackAt: sawBackAt ?? readAt }
+    return changeStep(maintenance, node, { handedOver: back, steadySince: readAt })
   }
   return keepWaiting('')
 }

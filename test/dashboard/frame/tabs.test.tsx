@@ -20,7 +20,7 @@ function clickOn(app: App, text: string): App {
 for (const [columns, keys, tabs] of [
   [60, '1', '[1 Overview] 2 Nodes 3 Services 4 5 6 7 8 9'],
   [60, '9', '1 Overview 2 Nodes 3 4 5 6 7 8 [9 Trends]'],
-  [60, '3 enter l', '1 Overview 2 [3 › logs api.1] 4 5 6 7 8 9'],
+  [60, '3 enter l', '[Services › … › logs api.1] 7 8 9'],
   [80, '1', '[1 Overview] 2 Nodes 3 Services 4 Tasks 5 Stacks 6 7 8 9'],
   [80, '!', '1 Overview 2 Nodes 3 Services 4 Tasks 5 6 7 8 9 [! Checks]'],
   [80, 'enter', '[1 Overview › api] 2 Nodes 3 Services 4 Tasks 5 6 7 8 9'],
@@ -50,7 +50,7 @@ test('a tab shows the key from the configuration, or only its name if it has no 
 })
 
 for (const [text, screens] of [
-  ['1 Overview', ['overview']],
+  ['Overview', ['overview']],
   ['Nodes', ['overview', 'nodes']],
   ['9', ['overview', 'trends']],
   ['Services', ['overview', 'services']],

@@ -33,7 +33,7 @@ describe('a key of k9s, lazygit or htop', () => {
     for (const [place, key, notice] of [
       ['3', 'delete', 'Delete does nothing here. Ctrl+D removes the service.'],
       ['3', 'd', 'd only works on a node. Here, Ctrl+D removes the service, i shows the YAML.'],
-      ['3', 'y', 'y only works in YAML. Here, i shows the YAML, c copies.'],
+      ['3', 'y', 'y does nothing here. i shows the YAML, c copies.'],
       ['3', 'ctrl+k', 'Ctrl+K does nothing here. f force-updates, Ctrl+D removes the service.'],
       ['3', 'a', 'a only works on a node. Here, x opens a shell.'],
       ['3', 'S', 'S only works on a simulated node. Here, o sorts.'],

@@ -56,7 +56,7 @@ async function maintainNode5(terminal: Terminal, manner: 'plain' | 'graceful' = 
   await pressUntilShown(terminal, 'enter', screen => !screen.includes(NOT_STARTED))
 }
 
-const NOT_STARTED = 'Enter start'
+const NOT_STARTED = 'y start'
 
 describe('the next session continues a maintenance', () => {
   const moments = [

@@ -30,8 +30,21 @@ import { openUnlockForm } from './unlock-manager.ts'
 /** An action on the maintenance screen. Its effect depends on the phase of the maintenance. */
 type MaintenanceAction = 'go-on' | 'skip-check' | 'change-manner' | 'hold' | 'skip' | 'take-over' | 'give-up' | 'leave'
 
+const isProposed = ({ swarm }: State): boolean => swarm.maintenance.run?.phase === 'proposed'
+
 /** The panel "Now" shows the keys of each step in its own words, so the key bar leaves them out. */
 export const MAINTENANCE_KEYS: readonly Action[] = [
+  {
+    name: 'start-maintenance',
+    keys: ['y'],
+    group: 'maintenance',
+    yieldsKeys: true,
+    description: 'start',
+    // A repeated yes must not end the user's turn on a node.
+    run: state => (isProposed(state) ? pressMaintenanceKey(state, 'go-on') : stay(withdrawAbort(state))),
+    whyNot: explainNoChangeNow,
+    isUseful: isProposed,
+  },
   maintenanceKey('go-on', {
     name: 'go-on',
     keys: ['enter'],

@@ -35,3 +35,9 @@ export function findActiveBinding(state: State, key: string): KeyBinding | null 
     kind === 'overview' || (canReturn && name === 'maintenance') || findAdvisedNodeIds(state, name) !== null
   return findKeyBinding(state.settings.bindings, key, activeKeyGroups(state), isWidened)
 }
+
+/** The first key of an action to which this screen gives no other meaning. */
+export function findActiveKey(state: State, name: string): string | undefined {
+  const binding = state.settings.bindings.find(other => other.name === name)
+  return binding?.keys.find(key => findActiveBinding(state, key) === binding)
+}

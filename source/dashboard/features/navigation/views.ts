@@ -12,7 +12,7 @@ import { isSortedByUsage } from '../../screens/usage/usage-table.ts'
 import { withNavigation, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { NO_FILTER } from '../../state/filter.ts'
-import { currentView, OVERVIEW, type ScreenRef, screenKey, type View } from '../../state/screen.ts'
+import { currentView, OVERVIEW, type ScreenRef, screenKey, TAB_SCREENS, type View } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { leaveDetail, moveDetailFocus } from './scroll-details.ts'
 
@@ -90,18 +90,16 @@ export function selectProblemObject(state: State): State {
   return selection[list] === problem.id ? state : withView(state, { selection: { ...selection, [list]: problem.id } })
 }
 
-/**
- * Clears the log search, the marks or the filter. If there are none, returns to the previous screen. Does nothing on
- * the first screen.
- */
-export function goBack(state: State): State {
-  const { focus, marks, filter, logOptions } = currentView(state)
-  if (logOptions !== undefined && logOptions.search !== '')
-    return withView(state, { logOptions: { ...logOptions, search: '', showsOnlyHits: false } })
+/** Clears the search, the marks or the filter. If there are none, returns to the previous screen, if there is one. */
+export const goBack = (state: State): State => clearView(state) ?? leaveScreen(state)?.state ?? state
+
+/** Clears the search, or else the marks, or else the filter. `null` if there are none. */
+export function clearView(state: State): State | null {
+  const { focus, marks, filter, logOptions, documentOptions } = currentView(state)
+  if (logOptions?.search) return withView(state, { logOptions: { ...logOptions, search: '', showsOnlyHits: false } })
+  if (documentOptions?.search) return withView(state, { documentOptions: { ...documentOptions, search: '' } })
   if ((marks[focus] ?? []).length > 0) return withView(state, { marks: { ...marks, [focus]: [] } })
-  if (filter.text !== '') return withView(storeFocusedSelection(state), { filter: NO_FILTER })
-  const { stack } = state.ui.navigation
-  return stack.length > 1 ? withStack(state, stack.slice(0, -1)) : state
+  return filter.text === '' ? null : withView(storeFocusedSelection(state), { filter: NO_FILTER })
 }
 
 /** Stores the selected row of the panel in focus, so that it stays selected when the filter is cleared. */
@@ -112,10 +110,7 @@ function storeFocusedSelection(state: State): State {
 }
 
 /** Whether there is nothing to clear and no previous screen. */
-export function isHome(state: State): boolean {
-  const { focus, filter, marks } = currentView(state)
-  return state.ui.navigation.stack.length < 2 && filter.text === '' && (marks[focus] ?? []).length === 0
-}
+export const isHome = (state: State): boolean => state.ui.navigation.stack.length < 2 && clearView(state) === null
 
 /** Returns to an earlier screen. `depth`: its index in the stack. */
 export function goToDepth(state: State, depth: number): State {
@@ -129,11 +124,12 @@ export function leaveScreen(state: State): Step | null {
   return stack.length < 2 ? null : stay(withStack(state, stack.slice(0, -1)))
 }
 
-/** Goes to a screen by name. Esc then leads to the overview. */
+/** Goes to a screen by name. Esc leads from a tab to the overview, and from any other screen to the current one. */
 export function goTo(state: State, screen: ScreenRef): State {
   if (isSameScreen(currentView(state).screen, screen)) return state
-  const overview = state.ui.navigation.stack[0] ?? OVERVIEW
-  return withStack(state, screen.kind === 'overview' ? [overview] : [overview, restoreView(state, screen)])
+  const [overview = OVERVIEW, ...opened] = state.ui.navigation.stack
+  const kept = TAB_SCREENS.includes(screen.kind) ? [] : opened.filter(view => !isSameScreen(view.screen, screen))
+  return withStack(state, screen.kind === 'overview' ? [overview] : [overview, ...kept, restoreView(state, screen)])
 }
 
 /** Goes to the screen of an object. Esc then leads to the list that contains the object, where it is selected. */

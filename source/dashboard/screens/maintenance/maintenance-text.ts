@@ -21,7 +21,7 @@ import { explainStoppedReplicas } from '../../../operations/maintenance/maintena
 import { decideNextAction } from '../../../operations/maintenance/next-action.ts'
 import { findUnevenServices } from '../../../operations/rebalance/suggest-rebalance.ts'
 import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
-import { keyHint } from '../../state/key-hints.ts'
+import { findKeyName, keyHint } from '../../state/key-hints.ts'
 import { findMachineStatus, listPlannedShortages, type MaintenanceRun } from '../../state/maintenance.ts'
 import { findAwaitedManager } from '../../state/planned-outage.ts'
 import { currentView } from '../../state/screen.ts'
@@ -108,7 +108,7 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
         ...unlockKeyLines(state, maintenance.nodes),
         keyLine(
           state,
-          ['go-on', 'start'],
+          [findKeyName(state.settings.bindings, 'start-maintenance') === '' ? 'go-on' : 'start-maintenance', 'start'],
           ['change-manner', maintenance.manner === 'plain' ? 'graceful' : 'plain'],
           ['skip', 'skip'],
           ['back', 'cancel'],

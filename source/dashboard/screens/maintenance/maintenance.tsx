@@ -5,7 +5,7 @@ import { isRed } from '../../../operations/consequences/consequence.ts'
 import { type CheckKind, isNodeUp, type NodeCheck } from '../../../operations/maintenance/maintenance.ts'
 import { formatAvailability } from '../../../swarm/cluster/docker-format.ts'
 import { BLANK_LINE, type Passage } from '../../../text/passage.ts'
-import { type Row, type Span, span } from '../../../text/row.ts'
+import { joinRows, type Row, type Span, span } from '../../../text/row.ts'
 import type { Glyphs } from '../../../text/theme/glyphs.ts'
 import {
   availabilityLook,
@@ -141,7 +141,8 @@ function Maintenance(pane: PaneProps): ReactNode {
   const table = useTable(MAINTENANCE, pane, { below: lowerHeight })
   const workHeight = run?.maintenance.work === undefined ? 0 : measureWork(state, pane)
   const manner = run?.maintenance.manner === 'graceful' ? 'graceful' : 'plain'
-  const note = run === null ? '' : `${manner} drain, by ${run.maintenance.by}`
+  const reboot = run?.maintenance.work?.reboot ? ' and reboot' : ''
+  const note = run === null ? '' : `${manner} drain${reboot}, by ${run.maintenance.by}`
   return (
     <Box flexDirection="column">
       <Panel {...pane} height={pane.height - lowerHeight} note={note} position={table.position}>
@@ -192,15 +193,15 @@ function stepLook(state: State, { node }: MaintenanceRow): Look {
 }
 
 /** The names of the checks that are not good. If a node is off, only the other nodes are checked. */
-function drawChecks(row: MaintenanceRow, { state }: CellContext): Span {
+function drawChecks(row: MaintenanceRow, { state }: CellContext): Span | Row {
   const checks = findRowChecks(state, row)
   const isOnline = row.entry !== null && isNodeUp(row.entry)
   const open = checks.filter(check => check.verdict !== 'good' || isSuspicion(check))
   if (open.length === 0) return span(checks.length === 0 || !isOnline ? '' : 'all good', GOOD)
-  return span(
-    [...new Set(open.map(formatOpenCheck))].join(', '),
-    open.map(checkLook).includes(DANGER) ? DANGER : WARNING,
-  )
+  const names = Array.from(Map.groupBy(open, formatOpenCheck), ([name, same]) => [
+    span(name, same.map(checkLook).includes(DANGER) ? DANGER : WARNING),
+  ])
+  return joinRows(names, span(', ', QUIET))
 }
 
 const findRowChecks = (state: State, row: MaintenanceRow | null): readonly NodeCheck[] =>
@@ -231,16 +232,15 @@ function describeNow(state: State): readonly Passage[] {
   const { glyphs } = typesetterOf(state)
   const row = findSelectedRow(state, MAINTENANCE)
   const instructions = maintenanceLines(state).map(({ text }) => text)
-  const checks = findRowChecks(state, row).map(check =>
-    check.verdict !== 'waits' && instructions.some(text => text.includes(check.text))
-      ? { ...check, text: 'as above' }
-      : check,
-  )
+  const isInReason = state.swarm.maintenance.run?.maintenance.held?.by === 'check' && row?.node?.step === 'checks'
+  const isAbove = ({ verdict, text }: NodeCheck): boolean =>
+    (isInReason && hasWork(state)) || (verdict !== 'waits' && instructions.some(line => line.includes(text)))
+  const checks = findRowChecks(state, row).flatMap(check => {
+    if (!isAbove(check)) return check
+    return check.remedies?.length ? { ...check, text: 'as above' } : []
+  })
   if (row !== null && hasWork(state)) {
-    const isInReason = state.swarm.maintenance.run?.maintenance.held?.by === 'check' && row.node?.step === 'checks'
-    const failed = isInReason
-      ? checks.flatMap(check => (check.remedies?.length ? { ...check, text: 'as above' } : []))
-      : checks.filter(({ verdict }) => verdict === 'bad' || verdict === 'refused')
+    const failed = checks.filter(({ verdict }) => verdict === 'bad' || verdict === 'refused')
     return [
       ...listInstructions(state),
       ...failed.flatMap(check => describeCheck(check, glyphs)),

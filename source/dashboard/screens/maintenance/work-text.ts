@@ -2,7 +2,12 @@ import { formatDuration, formatShortDuration } from '../../../basics/durations.t
 import { formatNames } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
 import { colourOf } from '../../../operations/consequences/consequence.ts'
-import { type CommandSystem, expandCommand, UPGRADE } from '../../../operations/maintenance/built-in-commands.ts'
+import {
+  BUILT_IN_NAMES,
+  type CommandSystem,
+  expandCommand,
+  UPGRADE,
+} from '../../../operations/maintenance/built-in-commands.ts'
 import {
   formatBusyMachine,
   isMachineBusy,
@@ -10,7 +15,7 @@ import {
   type OpenAccessCheck,
 } from '../../../operations/maintenance/check-access.ts'
 import { isLocalNode, type MaintainedNode, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
-import { formatMaintenanceShortage, rateMaintenanceShortage } from '../../../operations/maintenance/maintenance-plan.ts'
+import { explainShortages } from '../../../operations/maintenance/maintenance-plan.ts'
 import { chooseRebootCommand, MASKED_WORK } from '../../../operations/maintenance/node-work.ts'
 import { listWorkWarnings, mayReboot } from '../../../operations/maintenance/work-warnings.ts'
 import { findInventoryRisks, isAboutData } from '../../../operations/risks/inventory-risks.ts'
@@ -29,25 +34,35 @@ import { findRestartNotes } from './maintenance-checks.ts'
 import { listNextMoves } from './maintenance-inputs.ts'
 import { keyLine, type MaintenanceLine, riskLine, weightedLine } from './maintenance-line.ts'
 
-/** The commands and their effects, for the decision to start or to continue. */
+/** The effects and the commands, for the decision to start or to continue. The texts of named commands come last. */
 export function listWorkPlanLines(state: State, run: MaintenanceRun): readonly MaintenanceLine[] {
   const { work, nodes } = run.maintenance
   if (work === undefined) return []
   const { condition, limitMs } = work
+  const commands = listCommands(run).map(command => ({ ...command, name: findCommandName(state, command.source) }))
   return [
-    ...listCommandLines(run),
     ...listShortageLines(run, findImageRisks(state, run)),
+    ...commands.flatMap(({ label, name, text }) => splitCommand('plain', label, name ?? text)),
     ...findRestartNotes(state, nodes).map(text => weightedLine('plain', text)),
     weightedLine(
       'quiet',
       condition !== '' && run.session.plan !== null ? 'The plan assumes that --if skips no node' : '',
     ),
     weightedLine('quiet', `Each command may take ${formatDuration(limitMs)}`),
+    ...commands.flatMap(({ name, text }) => (name === undefined ? [] : splitCommand('quiet', `${name}  `, text))),
   ].filter(({ text }) => text !== '')
 }
 
+const findCommandName = ({ settings }: State, source: string): string | undefined =>
+  BUILT_IN_NAMES.includes(source)
+    ? source
+    : Object.entries(settings.work?.commands ?? {}).find(([, text]) => text === source)?.[0]
+
+export const listCommandLines = (run: MaintenanceRun): readonly MaintenanceLine[] =>
+  listCommands(run).flatMap(({ label, text }) => splitCommand('plain', label, text))
+
 /** Built-in names and the reboot appear as the nodes get them. Texts that differ have a comment with their nodes. */
-export function listCommandLines(run: MaintenanceRun): readonly MaintenanceLine[] {
+function listCommands(run: MaintenanceRun): readonly Readonly<Record<'label' | 'source' | 'text', string>>[] {
   const { work, nodes } = run.maintenance
   if (work === undefined) return []
   const { condition, command, reboot } = work
@@ -61,12 +76,12 @@ export function listCommandLines(run: MaintenanceRun): readonly MaintenanceLine[
       ? groups.map(([text, group]) => `# ${formatNames(group.map(({ name }) => name))}\n${text}`).join('\n')
       : choose(machines[0] ?? { isRoot: false, packageManager: null })
   }
-  const commands = {
-    if: format(system => expandCommand(condition, system)),
-    run: format(system => expandCommand(command, system)),
-    reboot: reboot === null ? '' : format(({ isRoot }) => chooseRebootCommand(reboot, isRoot)),
-  }
-  return Object.entries(commands).flatMap(([label, text]) => splitCommand('plain', label.padEnd(8), text))
+  const rebootText = reboot === null ? '' : format(({ isRoot }) => chooseRebootCommand(reboot, isRoot))
+  return [
+    { label: 'if      ', source: condition, text: format(system => expandCommand(condition, system)) },
+    { label: 'run     ', source: command, text: format(system => expandCommand(command, system)) },
+    { label: 'reboot  ', source: '', text: rebootText },
+  ]
 }
 
 /** A command from the configuration can have several lines. */
@@ -93,19 +108,13 @@ function listShortageLines(
   const downNames = imageRisks.flatMap(({ kind, subjects }) =>
     kind === 'may-stay-down' ? subjects.map(({ name }) => name) : [],
   )
+  const untried = `The copy did not get to ${formatCount(untriedCount, 'node')}: their effects are unknown`
   const lines = [
-    ...(untriedCount === 0
-      ? []
-      : [
-          weightedLine(
-            'warning',
-            `The copy did not get to ${formatCount(untriedCount, 'node')}: their effects are unknown`,
-          ),
-        ]),
+    ...(untriedCount === 0 ? [] : [weightedLine('warning', untried)]),
     ...summariseRisks(imageRisks).map(risk => riskLine(colourOf(risk), risk.text)),
-    ...shortages
-      .filter(({ service }) => !downNames.includes(service))
-      .map(one => riskLine(RISK_COLOURS[rateMaintenanceShortage(one)], formatMaintenanceShortage(one))),
+    ...explainShortages(shortages.filter(({ service }) => !downNames.includes(service))).map(({ kind, text }) =>
+      riskLine(RISK_COLOURS[kind], text),
+    ),
     ...(failing.length === 0
       ? []
       : [weightedLine('warning', `Not predicted, because tasks keep failing: ${formatNames(failing)}`)]),

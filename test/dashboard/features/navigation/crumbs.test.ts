@@ -55,10 +55,10 @@ test('breadcrumbs are named after their screens and objects', () => {
 
 const DRAWN: readonly (readonly [screens: readonly ScreenRef[], width: number, text: string])[] = [
   [[], 120, '[1 Overview]'],
-  [[{ kind: 'services' }, service('api'), logs('api')], 120, '[3 Services › api › logs]'],
-  [[{ kind: 'services' }, service('api'), logs('api')], 24, '[3 Services › … › logs]'],
-  [[{ kind: 'services' }, service('api'), logs('api')], 14, '[3 › logs]'],
-  [[{ kind: 'services' }, service(long), logs(long)], 120, '[3 Services › … › logs]'],
+  [[{ kind: 'services' }, service('api'), logs('api')], 120, '[Services › api › logs]'],
+  [[{ kind: 'services' }, service('api'), logs('api')], 22, '[Services › … › logs]'],
+  [[{ kind: 'services' }, service('api'), logs('api')], 14, '[… › logs]'],
+  [[{ kind: 'services' }, service(long), logs(long)], 120, '[Services › … › logs]'],
   [[service(long)], 54, '[1 › very-long-long-…long-long-name]'],
   [[service('日本語')], 60, '[1 Overview › 日本語]'],
   [[service(nameWithEscape)], 60, '[1 Overview › a␛[31mred]'],

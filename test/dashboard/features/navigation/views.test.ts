@@ -146,3 +146,17 @@ test('a list without columns shows its sort order in a notice', () => {
   assert.equal(app.press('o').notice, 'Back to the default sort')
   assert.equal(app.press('3', 'o').notice, '')
 })
+
+for (const [keys, screens] of [
+  ['2 ! esc', 'overview nodes'],
+  ['3 enter : t o p enter esc', 'overview services service'],
+  ['2 ! : t o p enter !', 'overview nodes top checks'],
+  ['2 ! 3 esc', 'overview'],
+  ['3 i / a enter esc', 'overview services inspect'],
+  ['3 i / a enter esc esc', 'overview services'],
+]) {
+  test(`the keys ${keys} leave these screens open: ${screens}`, () => {
+    const { stack } = appWith(reading).press(...keys.split(' ')).state.ui.navigation
+    assert.equal(stack.map(({ screen }) => screen.kind).join(' '), screens)
+  })
+}
