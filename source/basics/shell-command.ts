@@ -43,8 +43,9 @@ const TAKES_NO_SEMICOLON = /(?:[&|;{]|(?:^|; )(?:then|else|do)|^case .* in|^[^(]
  */
 export const MASKED_VALUE = `"\${MASKED:?}"`
 
-/** Shown on the screen next to a command with a masked value. */
-export const MASKED_NOTE = `The value is masked: put it in place of ${MASKED_VALUE}`
+/** A command for readers. A shell takes `<•••>` for a missing input file, so a copy from the screen fails too. */
+export const showMaskedValues = (command: string, isAscii = false): string =>
+  command.replaceAll(MASKED_VALUE, isAscii ? '<masked>' : '<•••>')
 
 function quoteWord(word: ShellWord): string {
   if (typeof word === 'string') return quoteForShell(word)

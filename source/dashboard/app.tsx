@@ -2,7 +2,6 @@ import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
 import { STRONG } from '../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from './components/area.ts'
-import { cardWidth } from './components/card-size.ts'
 import {
   PaletteContext,
   StateContext,
@@ -91,7 +90,7 @@ function Frame(): ReactNode {
 function BodyWithHelp({ body }: { readonly body: Area }): ReactNode {
   const state = useDashboardState()
   const { isMenu, lines } = findHelpPage(state)
-  const hasRoom = cardWidth(body) < body.width || body.height - BORDER_ROWS - lines.length > BORDER_ROWS
+  const hasRoom = body.height - BORDER_ROWS - lines.length > BORDER_ROWS
   return (
     <>
       {isMenu && hasRoom && state.swarm.reading !== null && <Screen body={body} />}

@@ -3,6 +3,7 @@ import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement.ts'
 import { haveSameTasks } from '../swarm/cluster/task-version.ts'
 import { looksLikePassword } from '../swarm/masking/find-passwords.ts'
+import { MASK } from '../swarm/masking/masking.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { explainFailureAction, explainOtherImage } from './change-image.ts'
@@ -42,7 +43,7 @@ export type EditService = {
   readonly options: readonly string[]
   /** False if the flags can't describe the edit. */
   readonly hasCommand: boolean
-  /** Flags that can contain secrets were removed. */
+  /** In older recordings: the flags of variables were removed with their values. */
   readonly isPartial: boolean
 } & WithImage &
   WithDelay &
@@ -97,10 +98,11 @@ export const editService: OperationDefinition<EditService> = {
   replaces: 'service',
   follow: (operation, watch) => followService(operation, watch, entry => followEdit(entry, watch)),
   removeSecrets: ({ edit: _, revealed: __, ...operation }) => {
-    const options = pairOptions(operation.options)
-      .filter(([name]) => !VARIABLES.flags.includes(name))
-      .flat()
-    return { ...operation, options, isPartial: options.length < operation.options.length }
+    const options = pairOptions(operation.options).flatMap(([name, value]) => [
+      name,
+      VARIABLES.flags.includes(name) ? MASK : value,
+    ])
+    return { ...operation, options }
   },
 }
 

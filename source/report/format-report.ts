@@ -1,5 +1,6 @@
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatList, listNames } from '../basics/name-lists.ts'
+import { showMaskedValues } from '../basics/shell-command.ts'
 import { formatCount } from '../basics/text.ts'
 import type { TimeSpan, Visibility, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { TimeZone } from '../dashboard/state/calendar.ts'
@@ -33,7 +34,7 @@ export function formatReport(facts: ReportFacts, zone: TimeZone, recorderSpan: T
     formatSentCommands(facts, time),
   ]
   const texts = sections.filter(lines => lines.length > 0).map(lines => lines.join('\n').trimEnd())
-  return `${texts.join('\n\n')}\n`
+  return showMaskedValues(`${texts.join('\n\n')}\n`)
 }
 
 function formatSummary(facts: ReportFacts, time: TimeFormat, recorderSpan: TimeSpan | null): readonly string[] {

@@ -1,22 +1,14 @@
 import { textWidth } from '../basics/cells.ts'
-import { convertCommandToAscii, MASKED_NOTE, MASKED_VALUE, wrapCommand } from '../basics/shell-command.ts'
+import { convertCommandToAscii, showMaskedValues, wrapCommand } from '../basics/shell-command.ts'
 import { visibleText } from '../basics/visible-text.ts'
 import { type Row, span } from './row.ts'
 import { KEY, type Look, QUIET } from './theme/theme.ts'
-import { wrapRow } from './wrap.ts'
 
-/**
- * A printable command after a prompt sign, in rows that can be selected as a block and pasted. A note below it explains
- * how to replace a masked value.
- */
+/** A printable command after a prompt sign, in rows that can be selected as a block and pasted. */
 export function commandRows(command: string, width: number, look: Look = KEY): readonly Row[] {
   const room = width - PROMPT.length
   const lines = wrapCommand(command, { width: room, cellsOf: textWidth, breaksWords: true })
-  const note = command.includes(MASKED_VALUE) ? wrapRow([span(MASKED_NOTE, QUIET)], room) : []
-  return [
-    ...lines.map((line, index) => [span((index === 0 ? PROMPT : INDENT) + line, look)]),
-    ...note.map(row => [span(INDENT), ...row]),
-  ]
+  return lines.map((line, index) => [span((index === 0 ? PROMPT : INDENT) + line, look)])
 }
 
 const PROMPT = '$ '
@@ -37,7 +29,7 @@ const TOO_LONG = 'make the window taller to see the command'
 
 /** The command in characters that the terminal shows unchanged. Others would be pasted in their visible form. */
 export const toPrintableCommand = (command: string, isAscii: boolean): string =>
-  visibleText(command, isAscii) === command ? command : convertCommandToAscii(command)
+  showMaskedValues(visibleText(command, isAscii) === command ? command : convertCommandToAscii(command), isAscii)
 
 /** `docker service update --force …`: has no target, so pasting it changes nothing. */
 export function commandStart(command: string, cutSign: string): string {

@@ -68,12 +68,15 @@ export const listSharedStarts = memoize((names: readonly string[]): readonly str
 /** Cuts a visible image: its registry and path first, then the end of its name. A text with blanks loses its middle. */
 export function cutImage(image: string, width: number, cutSign: string): string {
   if (image.includes(' ') || textWidth(image) <= width) return cutMiddle(image, width, cutSign)
-  const name = image.slice(image.lastIndexOf('/') + 1)
+  const name = image.replace(REGISTRY_AND_PATH, '')
   if (textWidth(name) <= width) return textWidth(name) < width - 1 ? `${cutSign}/${name}` : name
   const tag = findTag(name)
   const room = width - tag.length
   return room < 1 ? cutMiddle(name, width, cutSign) : cutEnd(name, room, cutSign) + tag
 }
+
+/** The registry and the path before the name. A text with blanks is no image. */
+export const REGISTRY_AND_PATH = /^(?=\S+$).*\//
 
 /** `:latest`, or `''`. */
 export const findTag = (image: string): string => /:[\w.-]+$/.exec(image)?.[0] ?? ''

@@ -32,8 +32,6 @@ export type Typesetter = {
   readonly keepEnd: (text: string, width: number) => string
   /** Both ends of a text, for texts that can differ at either end. */
   readonly keepEnds: (text: string, width: number) => string
-  /** A single name, shortened as in a list. */
-  readonly keepName: (name: string, width: number) => string
   /** An image with its whole tag. */
   readonly keepTag: (image: string, width: number) => string
   /** The row without its first cells. */
@@ -141,7 +139,6 @@ export function createTypesetter(charset: Charset, domain = ''): Typesetter {
     isCoarse: charset !== 'unicode',
     keepEnd: (text, width) => cutStart(toVisible(text), width, glyphs.cut),
     keepEnds: (text, width) => cutMiddle(toVisible(text), width, glyphs.cut),
-    keepName: (name, width) => shortenNames([name], width, spelling)(name),
     keepTag: (image, width) => cutImage(toVisible(image), width, glyphs.cut),
     shorten: (names, width) => shortenNames(names, width, spelling),
     takeFitting: (rows, between, width) => joinRows(rows.slice(0, countFitting(rows, between, width)), between),

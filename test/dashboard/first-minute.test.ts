@@ -144,7 +144,7 @@ describe('the key bar', () => {
     const dashboard = await startDashboard(t, 'real-stacks')
     for (const keys of ['down down down down', '\\ up']) {
       await dashboard.press(keys)
-      assert.match(lastLine(dashboard), /^ prod\S*…\S*01: d drain .* e edit .*\/ filter/)
+      assert.match(lastLine(dashboard), /^ (…app-fsn1-01|app-…1-01): d drain .* e edit .*\/ filter/)
     }
   })
 })

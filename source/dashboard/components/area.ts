@@ -10,3 +10,6 @@ export const TITLE_COLUMN = 3
 
 /** The columns that a title can have. */
 export const titleWidth = (area: Area): number => area.width - BORDER_COLUMNS - 2
+
+/** The border and the heading of a table. */
+export const TABLE_ROWS = BORDER_ROWS + 1

@@ -1,9 +1,7 @@
 import { type Area, BORDER_COLUMNS } from './area.ts'
 
 /** The width of the text of a card. */
-export const cardTextWidth = (body: Area): number => cardWidth(body) - BORDER_COLUMNS
-
-export const cardWidth = (body: Area): number => cardColumns(body.width)
+export const cardTextWidth = (body: Area): number => cardColumns(body.width) - BORDER_COLUMNS
 
 /** The width of a card on a terminal with this many columns. A single free column beside it would look like a fault. */
 export const cardColumns = (columns: number): number => (columns < MAX_CARD_COLUMNS + 2 ? columns : MAX_CARD_COLUMNS)

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import type { Row } from '../../text/row.ts'
 import type { Area } from './area.ts'
-import { cardWidth } from './card-size.ts'
+import { cardColumns } from './card-size.ts'
 import { Panel } from './panel.tsx'
 
 type CardProps = {
@@ -14,14 +14,14 @@ type CardProps = {
   readonly children: ReactNode
 }
 
-/** A panel that lies over the screen, as high as its children. A later card covers an earlier one. */
+/** A panel that lies over the screen, as high as its children. Its rows are blank beside it, because it would cut words. */
 export function Card({ body, children, ...border }: CardProps): ReactNode {
-  const width = cardWidth(body)
+  const width = cardColumns(body.width)
   const left = Math.floor((body.width - width) / 2)
   return (
-    <Box position="absolute" left={left} height={body.height} alignItems="center">
-      <Box top={ROUND_UPWARDS}>
-        <Panel width={width} maxHeight={body.height} {...border} isFocused isOpaque>
+    <Box position="absolute" height={body.height} alignItems="center">
+      <Box top={ROUND_UPWARDS} width={body.width} paddingLeft={left} backgroundColor={TERMINAL_BACKGROUND}>
+        <Panel width={width} maxHeight={body.height} {...border} isFocused>
           {children}
         </Panel>
       </Box>
@@ -31,3 +31,6 @@ export function Card({ body, children, ...border }: CardProps): ReactNode {
 
 /** A centred card can fall between two rows. Ink would choose the lower one, and this offset selects the upper one. */
 const ROUND_UPWARDS = -0.25
+
+/** Ink fills a box with blanks if it has a background, and writes no code for a colour that it does not know. */
+const TERMINAL_BACKGROUND = 'default'

@@ -1,20 +1,13 @@
 import { type Row, span } from '../../text/row.ts'
 import { FAINT, type Look, levelLook, PLAIN } from '../../text/theme/theme.ts'
 import type { Typesetter } from '../../text/typesetter.ts'
-import { formatBars } from './chart/bars.ts'
 
-/** `■■■■···· 31%`, in `width` cells. Without room for a bar, the height of one block shows the share. */
+/** `■■■■···· 31%`, in `width` cells. Without room for a bar, only the label. */
 export function meterRow(typesetter: Typesetter, { share, label, look }: Meter, width: number): Row {
   const labelLook = levelLook(share, PLAIN)
-  if (label.length >= width) return [span(label, labelLook)]
   const cells = width - Math.max(LABEL_WIDTH, label.length)
-  if (cells >= MIN_BAR_CELLS)
-    return [...drawShareBar(typesetter, share, look, cells), span(label.padStart(width - cells), labelLook)]
-  const block =
-    Math.round(share * 100) === 0
-      ? span(typesetter.glyphs.meter.empty, FAINT)
-      : span(formatBars([share], 1, typesetter.isCoarse), levelLook(share, look))
-  return [block, span(label.padStart(width - 1), labelLook)]
+  if (cells < MIN_BAR_CELLS) return [span(label.padStart(width), labelLook)]
+  return [...drawShareBar(typesetter, share, look, cells), span(label.padStart(width - cells), labelLook)]
 }
 
 /** `■■■■····`. A cell is lit if the share covers at least half of it. */

@@ -27,14 +27,12 @@ type PanelProps = {
   readonly isFocused?: boolean | undefined
   /** The border has the colour of a danger. */
   readonly isAlarming?: boolean
-  /** Hides the cells below the panel. */
-  readonly isOpaque?: boolean
   readonly children?: ReactNode
 }
 
 /** A box with a title in its border. Children that do not fit are cut off at the bottom. */
 export function Panel({ footer = [], caption = [], height, ...props }: PanelProps): ReactNode {
-  const { width, maxHeight = height, isFocused = false, isAlarming = false, isOpaque = false, children } = props
+  const { width, maxHeight = height, isFocused = false, isAlarming = false, children } = props
   const palette = usePalette()
   const { border, focusedBorder } = useGlyphs()
   const innerWidth = width - BORDER_COLUMNS
@@ -48,7 +46,6 @@ export function Panel({ footer = [], caption = [], height, ...props }: PanelProp
         paddingX={1}
         borderBottom={maxHeight === undefined || maxHeight >= BORDER_ROWS}
         {...toBorderProps(isFocused ? focusedBorder : border, isAlarming ? DANGER : borderLook(isFocused), palette)}
-        backgroundColor={isOpaque ? TERMINAL_BACKGROUND : undefined}
       >
         <WidthContext value={innerWidth}>
           <Heading {...props} />
@@ -70,9 +67,6 @@ export function Panel({ footer = [], caption = [], height, ...props }: PanelProp
     </Box>
   )
 }
-
-/** Ink fills a box with blanks if it has a background, and writes no code for a colour that it does not know. */
-const TERMINAL_BACKGROUND = 'default'
 
 /** Lies over the upper border. */
 function Heading({ title, note = '', position = '', isFocused = false }: PanelProps): ReactNode {

@@ -3,13 +3,17 @@ import { memoize } from '../../basics/memoize.ts'
 import { targetKeyOf } from '../../operations/operation.ts'
 import { joinRows, type Row, SEPARATOR, span } from '../../text/row.ts'
 import { KEY, QUIET, STRONG } from '../../text/theme/theme.ts'
+import { BORDER_ROWS } from '../components/area.ts'
 import { useDashboardState, useWidth } from '../components/contexts.ts'
 import { Line } from '../components/line.tsx'
 import { entryRow } from '../screens/events/entry-row.ts'
+import { measureEventsWidth } from '../screens/events/events.tsx'
 import { LINE_LOOKS } from '../screens/maintenance/maintenance-line.ts'
 import { maintenanceReminder } from '../screens/maintenance/maintenance-text.ts'
 import { progressRow } from '../screens/operations/progress-row.ts'
 import { trackedOperations } from '../screens/operations/tracked-operations.ts'
+import { listPlacedPanels } from '../screens/panels/layout.ts'
+import type { PlacedPanel } from '../screens/panels/panel.ts'
 import { placePanels } from '../screens/place-panels.ts'
 import { isRoutine } from '../state/journal.ts'
 import type { JournalEntry } from '../state/observations.ts'
@@ -62,7 +66,7 @@ function eventsRow(state: State, width: number): Row {
 const MIN_MESSAGE_WIDTH = 30
 
 const orPlaceholder = (rows: readonly Row[], state: State): readonly Row[] =>
-  rows.length === 0 && state.swarm.reading !== null && !isEventListShown(state) ? [[span(NO_EVENTS, QUIET)]] : rows
+  rows.length === 0 && state.swarm.reading !== null && findEventList(state) === null ? [[span(NO_EVENTS, QUIET)]] : rows
 
 function reminderRows(state: State): readonly Row[] {
   const reminder = maintenanceReminder(state)
@@ -76,17 +80,22 @@ function reminderRows(state: State): readonly Row[] {
 function stripEntries(state: State): readonly JournalEntry[] {
   const { past } = state
   const { journal } = state.swarm
-  const latest = isEventListShown(state) ? [] : listLatestEntries(journal)
+  const latest = isLatestEventShown(state) ? [] : listLatestEntries(journal)
   const first =
     past === null ? findNewResult(state) : (journal.find(({ number }) => number === past.foundEntry) ?? null)
   return first === null ? latest : [first, ...latest.filter(entry => entry !== first)]
 }
 
-/** The strip does not repeat the list above it. */
-const isEventListShown = memoize((state: State): boolean =>
-  placePanels(state, layoutDashboard(state).body)
-    .bands.flat()
-    .some(({ panel }) => panel.name === 'events'),
+/** The strip does not repeat the list above it, unless that list is too narrow for its first row. */
+function isLatestEventShown(state: State): boolean {
+  const width = findEventList(state)?.area.width
+  return width !== undefined && width >= Math.min(state.ui.size.columns, measureEventsWidth(state, BORDER_ROWS + 1))
+}
+
+const findEventList = memoize(
+  (state: State): PlacedPanel | null =>
+    listPlacedPanels(placePanels(state, layoutDashboard(state).body)).find(({ panel }) => panel.name === 'events') ??
+    null,
 )
 
 /** The result of the latest operation, until the next key. A finished step must not hide the progress of its sequence. */

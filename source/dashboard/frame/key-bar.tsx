@@ -1,7 +1,8 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { formatCount } from '../../basics/text.ts'
-import { joinRows, type Row, span, textOfRow } from '../../text/row.ts'
+import { joinRows, type Row, span } from '../../text/row.ts'
+import { dropDomain } from '../../text/short-names.ts'
 import { QUIET, STRONG, weightLook } from '../../text/theme/theme.ts'
 import { Bar } from '../components/bar.tsx'
 import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../components/contexts.ts'
@@ -13,7 +14,7 @@ import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { type BarKey, listBackKey, listBarKeys, listFixedKeys, listPastKeys, toBarKey } from '../input/bar-keys.ts'
 import { listHelpKeys } from '../input/help-keys.ts'
 import type { Notice, State } from '../state/state.ts'
-import { typesetterOf } from '../state/typesetting.ts'
+import { shortenName, typesetterOf } from '../state/typesetting.ts'
 
 /** The last line of the screen while no prompt is open: the notice, else the keys that are useful here. */
 export function KeyBar(): ReactNode {
@@ -113,16 +114,17 @@ const AFTER_NAME = ': '
 
 /** Each name gets half of `width`, and the room that the other one leaves. */
 function nameSubjects(state: State, width: number): Readonly<Record<'node' | 'service', Row>> {
-  const { fitDomain, keepName, measure } = typesetterOf(state)
+  const { domain, measure } = typesetterOf(state)
   const format = (names: readonly string[], noun: string): string =>
-    names.length > 1 ? formatCount(names.length, noun) : textOfRow(fitDomain([span(names[0] ?? '')], 0))
+    names.length > 1 ? formatCount(names.length, noun) : (names[0] ?? '')
   const nodes = targetNodes(state).map(id => nodeTarget(state, id).name)
   const services = targetServices(state).map(id => serviceTarget(state, id).name)
   const [node, service] = [format(nodes, 'node'), format(services, 'service')]
   const room = width - 2 * AFTER_NAME.length
   const draw = (name: string, other: string): Row => {
-    const own = Math.max(MIN_NAME_WIDTH, Math.floor(room / 2), room - measure(other))
-    return name === '' ? [] : [span(keepName(name, Math.min(MAX_NAME_WIDTH, own)) + AFTER_NAME, STRONG)]
+    const own = Math.max(MIN_NAME_WIDTH, Math.floor(room / 2), room - measure(dropDomain(other, domain)))
+    const short = dropDomain(shortenName(state, name, Math.min(MAX_NAME_WIDTH, own)), domain)
+    return name === '' ? [] : [span(short + AFTER_NAME, STRONG)]
   }
   return { node: draw(node, service), service: draw(service, node) }
 }

@@ -1,5 +1,5 @@
 import { TITLE_COLUMN, titleWidth } from '../components/area.ts'
-import type { PlacedDetail, PlacedPanel } from '../screens/panels/panel.ts'
+import type { Band, PlacedDetail, PlacedPanel } from '../screens/panels/panel.ts'
 import { tabAt } from '../screens/panels/panel-title.ts'
 import type { ClickableRows } from '../screens/panels/use-list.ts'
 import { placePanels } from '../screens/place-panels.ts'
@@ -19,17 +19,27 @@ export function targetAt(state: State, rows: ClickableRows, column: number, row:
   if (!isFullScreen && row === 0) return findTabAt(state, column)
   if (state.swarm.reading === null && currentView(state).screen.kind !== 'contexts') return null
   const { top, bands } = placePanels(state, body)
-  let y = row - bodyTop - top
-  for (const band of bands) {
-    let x = column
-    for (const placed of band) {
-      const { width, height } = placed.area
-      if (x >= 0 && x < width && y >= 0 && y < height) return targetInPanel(state, rows, placed, x, y)
-      if (x >= 0 && x < width && y >= height && placed.details !== undefined)
-        return findDetailAt(placed.details, y - height)
-      x -= width
-    }
-    y -= band[0]?.area.height ?? 0
+  return targetInBands(state, rows, bands, column, row - bodyTop - top)
+}
+
+function targetInBands(
+  state: State,
+  rows: ClickableRows,
+  bands: readonly Band[],
+  column: number,
+  y: number,
+): MouseTarget | null {
+  const [band, ...lower] = bands
+  if (band === undefined || y < 0) return null
+  const bandHeight = Math.max(...band.map(({ area }) => area.height))
+  if (y >= bandHeight && lower.length > 0) return targetInBands(state, rows, lower, column, y - bandHeight)
+  let x = column
+  for (const placed of band) {
+    const { area, details = [], below = [] } = placed
+    if (x < area.width && y < area.height) return targetInPanel(state, rows, placed, x, y)
+    if (x < area.width)
+      return findDetailAt(details, y - area.height) ?? targetInBands(state, rows, below, x, y - area.height)
+    x -= area.width
   }
   return null
 }

@@ -24,7 +24,7 @@ export function Screen({ body }: ScreenProps): ReactNode {
   return (
     <PaletteContext value={screenPalette}>
       {isObjectMissing(state) && <MissingObject body={body} />}
-      {top > 0 && Summary !== undefined && <Summary height={top} />}
+      {top > 0 && Summary !== undefined && <Summary height={top} shown={bands.flat().map(({ panel }) => panel.name)} />}
       <Panes bands={bands} />
     </PaletteContext>
   )

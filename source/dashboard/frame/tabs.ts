@@ -1,6 +1,6 @@
 import { sum } from '../../basics/amounts.ts'
 import { capitalise } from '../../basics/text.ts'
-import { type Row, span, textOfRow } from '../../text/row.ts'
+import { type Row, span } from '../../text/row.ts'
 import { KEY, QUIET, selectedLook } from '../../text/theme/theme.ts'
 import { findActiveKey } from '../features/navigation/active-keys.ts'
 import { listCrumbs } from '../features/navigation/crumbs.ts'
@@ -9,7 +9,7 @@ import type { MouseTarget } from '../state/event.ts'
 import { formatKey } from '../state/key-groups.ts'
 import { TAB_SCREENS } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import { typesetterOf } from '../state/typesetting.ts'
+import { shortenName, typesetterOf } from '../state/typesetting.ts'
 
 /** A part of the tabs. `target`: where a click on it leads. */
 export type TabPart = { readonly row: Row; readonly target: MouseTarget | null }
@@ -62,18 +62,13 @@ function listTabs(state: State): readonly Tab[] {
   }))
 }
 
-/** The overview is below all other screens. */
+/** The last screen that is not about an object. The overview is below all others. */
 const findTabDepth = ({ ui }: State): number =>
-  TAB_SCREENS.includes(ui.navigation.stack[1]?.screen.kind ?? '')
-    ? 1
-    : Math.max(
-        0,
-        ui.navigation.stack.findLastIndex(({ screen }) => screen.ref === undefined),
-      )
+  ui.navigation.stack.findLastIndex(({ screen }, depth) => depth === 0 || screen.ref === undefined)
 
 /** Brackets mark the tab without colours. A long path loses its middle first, then the middle of its last name. */
 function drawCurrentTab(state: State, tabs: readonly Tab[], width: number): readonly TabPart[] {
-  const { measure, fitDomain, keepName, glyphs } = typesetterOf(state)
+  const { measure, glyphs } = typesetterOf(state)
   const { key = '', title = '' } = tabs.find(({ isCurrent }) => isCurrent) ?? {}
   const depth = findTabDepth(state)
   const path = listCrumbs(state)
@@ -87,19 +82,10 @@ function drawCurrentTab(state: State, tabs: readonly Tab[], width: number): read
     ...(hidden === 0 ? [] : [{ text: glyphs.cut, depth: null }]),
     ...path.slice(hidden),
   ])
-  const shortest = path.slice(-1).map(last => {
-    const room =
-      width -
-      widthOf([
-        { text: key || glyphs.cut, depth },
-        { text: '', depth },
-      ])
-    return { ...last, text: keepName(textOfRow(fitDomain([span(last.text)], room)), room) }
-  })
-  const steps =
-    path.length === 0
-      ? [head]
-      : (choices.find(choice => widthOf(choice) <= width) ?? [{ text: key || glyphs.cut, depth }, ...shortest])
+  const shortHead = { text: key || glyphs.cut, depth }
+  const room = width - widthOf([shortHead]) - measure(separator)
+  const shortest = [shortHead, ...path.slice(-1).map(last => ({ ...last, text: shortenName(state, last.text, room) }))]
+  const steps = path.length === 0 ? [head] : (choices.find(choice => widthOf(choice) <= width) ?? shortest)
   const [open, close] = state.ui.terminal.depth === 1 ? '[]' : '  '
   return steps.map(({ text, depth }, index) => ({
     row: [span(`${index === 0 ? open : separator}${text}${index === steps.length - 1 ? close : ''}`, CURRENT_TAB)],

@@ -1,6 +1,7 @@
 import { textWidth } from '../../basics/cells.ts'
-import { memoizeLast } from '../../basics/memoize.ts'
+import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { visibleText } from '../../basics/visible-text.ts'
+import type { ClusterService } from '../../swarm/cluster/cluster.ts'
 import { dropDomain, nodeDomain, nodeNames } from '../../text/short-names.ts'
 import type { Terminal } from '../../text/theme/terminal.ts'
 import { createTypesetter, type Typesetter } from '../../text/typesetter.ts'
@@ -22,3 +23,14 @@ export const measureNodeNames = ({ swarm: { reading }, ui: { terminal } }: State
 const measureLongest = memoizeLast((names: readonly string[], domain: string, isAscii: boolean): number =>
   names.reduce((longest, name) => Math.max(longest, textWidth(visibleText(dropDomain(name, domain), isAscii))), 1),
 )
+
+/** The name of a node or a service in `width` cells. It differs from all others, also from those out of sight. */
+export function shortenName(state: State, name: string, width: number): string {
+  const { measure, shorten } = typesetterOf(state)
+  if (measure(name) <= width) return name
+  const cluster = state.swarm.reading?.cluster
+  const lists = cluster === undefined ? [] : [nodeNames(cluster), listServiceNames(cluster.services)]
+  return shorten(lists.find(names => names.includes(name)) ?? [name], width)(name)
+}
+
+const listServiceNames = memoize((services: readonly ClusterService[]) => services.map(({ service }) => service.name))

@@ -147,6 +147,7 @@ export function formatUpdateCommand(update: UpdateCommand, service: string, spec
     .join(' && ')
 
   function toShellWords([name, value]: Flag): readonly ShellWord[] {
+    if (value === MASK) return [name, { maskedAfter: '' }]
     const isMasked = name === '--env-add' && !update.showsValue(...splitVariable(value))
     return [name, isMasked ? { maskedAfter: `${nameOfVariable(value)}=` } : value]
   }

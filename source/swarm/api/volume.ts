@@ -24,9 +24,6 @@ export type ApiVolumes = {
 
 export interface ApiVolume extends ValueOf<typeof VOLUME_FIELDS> {}
 
-export type ApiClusterVolumeSpec = ValueOf<typeof clusterVolumeSpec>
-export type ApiTopology = ValueOf<typeof TOPOLOGY>
-
 export const TOPOLOGY = object({ Segments: mapOf('topology') })
 
 const clusterVolumeSpec = object({

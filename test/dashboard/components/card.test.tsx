@@ -52,9 +52,9 @@ test('an odd free row is below the card, and a card that is too high is cut', ()
 })
 
 test('an odd free column is right of the card', () => {
-  assert.match(cover({ width: 95 })[2] ?? '', /^\.┃ text +┃\.\.$/)
+  assert.match(cover({ width: 95 })[2] ?? '', /^ ┃ text +┃$/)
 })
 
-test('the edges of a card turn halves of wide characters into blanks', () => {
-  assert.match(cover({ width: 98, filling: '日' })[2] ?? '', /^日 ┃ text +┃ 日$/)
+test('no part of a word stands beside a card', () => {
+  assert.match(cover({ width: 98, filling: '日' })[2] ?? '', /^ {3}┃ text +┃$/)
 })

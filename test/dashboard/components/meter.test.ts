@@ -18,16 +18,16 @@ test('a meter lights the cells that are at least half covered, and is never long
   assert.equal(textOfRow(meter(50, 15, { isAscii: true })), '#####.....  50%')
 })
 
-test('a meter without room for four cells of a bar has one block', () => {
+test('a meter without room for four cells of a bar has only its number', () => {
   assert.equal(textOfRow(meter(50, 9)), '■■··  50%')
-  assert.equal(textOfRow(meter(50, 8)), '▅    50%')
-  assert.equal(textOfRow(meter(100, 5)), '█100%')
+  assert.equal(textOfRow(meter(50, 8)), '     50%')
+  assert.equal(textOfRow(meter(100, 5)), ' 100%')
 })
 
 test('a share that reads 0% lights nothing at any width', () => {
   assert.deepEqual(
     [9, 5].map(width => textOfRow(meter(0.4, width, { label: '0%' }))),
-    ['····   0%', '·  0%'],
+    ['····   0%', '   0%'],
   )
 })
 

@@ -52,8 +52,9 @@ test('the wheel moves the selection of the problems that have the focus', () => 
   assert.match(frameOf(app.state), /┃ › ▲ /)
 })
 
-test('a click on a chart below the nodes selects no node', () => {
+test('clicks reach the events below the nodes, and the slots below both', () => {
   const services = Array.from({ length: 20 }, (_, index) => apiService({ name: `shop_${index}` }))
   const app = open({ ...troubledReading, services })
-  assert.notEqual(targetOf(app, /Running tasks/)?.kind, 'row')
+  assert.equal(targetOf(app, /─ Events/).panel, 'events')
+  assert.equal(targetOf(click(app, /─ Events/), /Slots of/).panel, 'slots')
 })

@@ -126,9 +126,9 @@ test('at 80 columns, every task has the number of its slot', async t => {
 
 test('at 80 columns, the page of a service has the tag of a long image, and a stack has its network', async t => {
   const program = await openPlace(t, ':service customer-analytics_event-stream-consumer', 'real-stacks', SMALL)
+  assert.match(readRows(program.screen(), 'Service')[0], /consumer:20250412-c4e1f9a/)
   await program.press('tab tab')
-  for (const title of ['Service', 'Tasks'])
-    assert.match(readRows(program.screen(), title)[0] ?? '', /consumer:20250412-c4e1f9a/)
+  assert.match(readRows(program.screen(), 'Tasks')[0], /consumer:20250412-c4e1f9a/)
   await program.press('5')
   assert.equal(selectedRow(program.state(), 'stacks')?.networks, 1)
 })
@@ -214,4 +214,39 @@ describe('the node with nine databases', () => {
     await program.enter(':maintenance prod-db-fsn1-01')
     assert.match(frameOf(program.state()), /│ 2 checks failed\..*9 services stay down.*Only this node can run them/s)
   })
+})
+
+for (const size of [SMALL, { columns: 120, rows: 36 }, { columns: 200, rows: 50 }]) {
+  test(`at ${size.columns} columns, a service has its image once, and the doctor cuts no finding`, async t => {
+    const program = await openPlace(t, ':service billing_api', 'real-stacks', size)
+    assert.deepEqual(program.screen().match(/\S*api:v2\S+/g), ['registry.example.com:5000/finance/billing/api:v2.31.4'])
+    for (const fact of [/Details/g, /tier == app/g]) assert.equal(program.screen().match(fact).length, 1)
+    await program.press('!')
+    assert.doesNotMatch(program.screen(), /…/)
+    await program.press('down down')
+    assert.match(program.screen(), /affects +adminer, authentik_redis/)
+  })
+
+  test(`at ${size.columns} columns, the slots fill their panel, and a lost node moves no panel`, async t => {
+    const program = await startDashboard(t, 'real-stacks', size)
+    const readCorners = () =>
+      program
+        .screen()
+        .replace(/[^┌┏\n]/g, ' ')
+        .replace(/ +$/gm, '')
+    const before = readCorners()
+    assert.equal(readRows(program.screen(), 'Slots').length, readPanel(program.screen(), 'Slots').rows.length)
+    program.simulator.inject({ kind: 'machine', machine: 'prod-app-nbg1-02', action: 'kill' })
+    await program.pass(60_000)
+    assert.match(program.screen(), /node is down/)
+    assert.equal(readCorners(), before)
+  })
+}
+
+test('services with the same harm share a line in the plan of a maintenance', async t => {
+  const program = await openPlace(t, ':maintenance prod-db-fsn1-01 --reboot', 'real-stacks', { columns: 200, rows: 50 })
+  assert.match(
+    readRows(program.screen(), 'Plan')[0],
+    /^✗ 9 services will be down for up to \d+ s, plus the work on prod-db-fsn1-01: \w+_/,
+  )
 })

@@ -340,5 +340,6 @@ test('a command with a masked value starts nothing, and shows where to insert th
   const values = command.replaceAll(MASKED_VALUE, "'a b'")
   const labelArguments = ['--label-add', 'db.password=a b', '--label-add', 'my token=a b', '--label-add', 'url=a b']
   assert.deepEqual(runInBash([values]), [[['docker', 'node', 'update', ...labelArguments, 'w1']]])
-  assert.match(commandRows(command, 60).map(rowText).join(' '), /The value is masked: put it in place/)
+  assert.match(toPrintableCommand(command, false), /db.password=<•••> /)
+  for (const isAscii of [false, true]) assert.deepEqual(runInBash([toPrintableCommand(command, isAscii)]), [[]])
 })

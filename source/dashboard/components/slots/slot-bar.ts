@@ -25,7 +25,10 @@ export type BarNames = {
 export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, nodeId: string, glyphs: Glyphs): Row {
   // Neighbouring cells of one phase are the same object.
   const draw = memoize((cell: TimeLineCell) => drawCell(cell, names, glyphs))
-  const plain = cells.map(draw)
+  // The loss of a node is history once the slot runs again.
+  const lastRun = cells.findLastIndex(({ moment }) => moment === 'running')
+  const pastLoss = span(glyphs.slot.lost, QUIET)
+  const plain = cells.map((cell, index) => (cell.moment === 'lost' && index < lastRun ? pastLoss : draw(cell)))
   const signs = [...plain]
   const named: Version[] = []
   const started = new Set<TaskLife>()

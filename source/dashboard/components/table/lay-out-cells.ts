@@ -1,5 +1,6 @@
 import { textWidth } from '../../../basics/cells.ts'
 import { lazy, memoize } from '../../../basics/memoize.ts'
+import { REGISTRY_AND_PATH } from '../../../text/cut-name.ts'
 import { joinRows, type Row, type Span, span } from '../../../text/row.ts'
 import { QUIET } from '../../../text/theme/theme.ts'
 import type { Typesetter } from '../../../text/typesetter.ts'
@@ -59,6 +60,8 @@ export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>,
     const { nameOf, among, hasNodeNames = false, separator } = column
     const cell = column.cell(row)
     if (!('text' in cell)) return cell
+    if (column.isImage)
+      return span(keepTag(isCut ? cell.text.replace(REGISTRY_AND_PATH, '') : cell.text, width), cell.look)
     if (nameOf !== undefined && (isCut || measure(cell.text) > width)) {
       const name = nameOf(row)
       const around = splitAround(cell.text, name)
@@ -76,13 +79,8 @@ export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>,
   function alignCell(cell: Span | Row, { column, width }: PlacedColumn<T>): Row {
     if (!('text' in cell)) return fit(cell, width)
     const indent = column.isRight ? width - measure(cell.text) : 0
-    const kept = { ...cell, text: cutCell(cell.text, column, width) }
+    const kept = { ...cell, text: column.keepsEnds ? keepEnds(cell.text, width) : cell.text }
     return indent > 0 ? [span(' '.repeat(indent)), kept] : fit([kept], width)
-  }
-
-  function cutCell(text: string, column: TableColumn<T>, width: number): string {
-    if (column.isImage) return keepTag(text, width)
-    return column.keepsEnds ? keepEnds(text, width) : text
   }
 }
 

@@ -1,7 +1,7 @@
 import { sum } from '../../../basics/amounts.ts'
 import { textWidth } from '../../../basics/cells.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
-import { findTag } from '../../../text/cut-name.ts'
+import { findTag, REGISTRY_AND_PATH } from '../../../text/cut-name.ts'
 import { type Row, type Span, textOfRow } from '../../../text/row.ts'
 import type { Typesetter } from '../../../text/typesetter.ts'
 
@@ -21,7 +21,7 @@ export type TableColumn<T> = {
   readonly isRight?: boolean
   /** For cells that change by themselves, such as ages: the column is never narrower, so the next ones do not move. */
   readonly reservedWidth?: number
-  /** Long cells lose their registry and path first, then the end of their name. The tag stays. */
+  /** If one cell is too long, all lose their registry and path. Then the end of a name goes. The tag stays. */
   readonly isImage?: boolean
   /** Cuts long cells in the middle, because both ends are important. */
   readonly keepsEnds?: boolean
@@ -45,7 +45,7 @@ export type TableColumn<T> = {
 export type PlacedColumn<T> = { readonly column: TableColumn<T>; readonly width: number; readonly isCut: boolean }
 
 /**
- * `fullWidth`: the width of the widest cell. `wholeWidth`: no name or image is cut, but domains may be left out.
+ * `fullWidth`: the width of the widest cell. `wholeWidth`: no name or image is cut, but domains and paths may be left out.
  * `readableWidth`: a name or an image gets this before another one gets more.
  */
 export type MeasuredColumn<T> = { readonly column: TableColumn<T> } & Readonly<Record<WidthKind, number>>
@@ -79,8 +79,9 @@ export function placeColumns<T>(columns: readonly MeasuredColumn<T>[], width: nu
     for (const { column, ...measured } of byRank) {
       const now = widths.get(column) ?? 0
       const missing = measured[target] - now
-      // A part of the domain is not shown, so it needs no room.
-      const more = target === 'fullWidth' && column.nameOf !== undefined && missing > left ? 0 : Math.min(left, missing)
+      // A part of a domain or a path is not shown, so it needs no room.
+      const isAllOrNothing = target === 'fullWidth' && (column.nameOf !== undefined || column.isImage)
+      const more = isAllOrNothing && missing > left ? 0 : Math.min(left, missing)
       widths.set(column, now + more)
       left -= more
     }
@@ -113,11 +114,16 @@ export function measureColumns<T>(
           fullWidth: fixedWidth,
         }
       const isName = column.nameOf !== undefined
-      const { widest, withoutDomain } = measureCells(column.cell, items, measure, isName ? domain : '')
+      const { widest, shortened } = measureCells(
+        column.cell,
+        items,
+        measure,
+        column.isImage ? REGISTRY_AND_PATH : isName ? domain : '',
+      )
       if (column.isOptional && widest === 0) return []
       const narrowest = Math.max(textWidth(column.title), column.reservedWidth ?? 0)
       const fullWidth = Math.max(narrowest, widest)
-      const wholeWidth = Math.max(narrowest, withoutDomain)
+      const wholeWidth = Math.max(narrowest, shortened)
       const keepsTags = column.isImage && !column.yieldsToNames
       const tags = keepsTags ? visible.map(item => findTag(textOfCell(column.cell(item)))) : []
       const withTag = Math.max(0, ...tags.map(({ length }) => Math.min(MAX_TAG_WIDTH, length) + CUT_SIGN_WIDTH))
@@ -125,13 +131,8 @@ export function measureColumns<T>(
       if (!isName && !column.isImage)
         return { column, minWidth, readableWidth: minWidth, wholeWidth: minWidth, fullWidth }
       const readable = isName ? READABLE_NAME_WIDTH : keepsTags ? withTag + READABLE_IMAGE_WIDTH : 0
-      return {
-        column,
-        minWidth,
-        readableWidth: Math.max(minWidth, Math.min(wholeWidth, readable)),
-        wholeWidth: isName ? wholeWidth : Math.min(wholeWidth, MAX_WHOLE_IMAGE_WIDTH),
-        fullWidth,
-      }
+      const readableWidth = Math.max(minWidth, Math.min(wholeWidth, readable))
+      return { column, minWidth, readableWidth, wholeWidth, fullWidth }
     })
 }
 
@@ -142,8 +143,6 @@ function demoteIfBlank<T>(column: TableColumn<T>, visible: readonly T[]): TableC
 
 /** Fits the hash of a commit. A longer tag must not push the images of all rows off the screen. */
 const MAX_TAG_WIDTH = 41
-/** A longer image loses its registry before a minor column is left out. */
-const MAX_WHOLE_IMAGE_WIDTH = 56
 const CUT_SIGN_WIDTH = 1
 const READABLE_NAME_WIDTH = 28
 /** Without the tag. */
@@ -151,11 +150,16 @@ const READABLE_IMAGE_WIDTH = 12
 
 /** Cached, because most columns have the same cells in every frame. */
 const measureCells = memoizeLast(
-  (cell: TableColumn<never>['cell'], items: readonly unknown[], measure: Typesetter['measure'], domain: string) => {
+  (
+    cell: TableColumn<never>['cell'],
+    items: readonly unknown[],
+    measure: Typesetter['measure'],
+    dropped: string | RegExp,
+  ) => {
     const texts = items.slice(0, MEASURED_ROWS).map(item => textOfCell(cell(item as never)))
     const widestOf = (all: readonly string[]) => all.reduce((widest, text) => Math.max(widest, measure(text)), 0)
     const widest = widestOf(texts)
-    return { widest, withoutDomain: domain === '' ? widest : widestOf(texts.map(text => text.replace(domain, ''))) }
+    return { widest, shortened: dropped === '' ? widest : widestOf(texts.map(text => text.replace(dropped, ''))) }
   },
 )
 

@@ -1,7 +1,6 @@
-import { MASKED_NOTE, MASKED_VALUE, wrapCommand } from '../../../basics/shell-command.ts'
+import { wrapCommand } from '../../../basics/shell-command.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import { span } from '../../../text/row.ts'
-import { wrapRow } from '../../../text/wrap.ts'
 import { cardColumns } from '../../components/card-size.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
@@ -99,10 +98,9 @@ function countTextRows(state: State, openQuestion: OpenQuestion): number {
 /** Stands before the reason. */
 export const NO_PLAN_PREFIX = 'no plan available: '
 
-/** The rows of a command on the screen, with the note below a masked value. */
+/** The rows of a command on the screen. */
 const countCommandLines = (command: string, width: number): number =>
-  wrapCommand(command, { width, cellsOf: countCells, breaksWords: true }).length +
-  (command.includes(MASKED_VALUE) ? wrapRow([span(MASKED_NOTE)], width).length : 0)
+  wrapCommand(command, { width, cellsOf: countCells, breaksWords: true }).length
 
 /** Counts two cells for every character outside ASCII, which is the maximum. */
 const countCells = (text: string): number => [...text].reduce((sum, letter) => sum + (letter < '\u007f' ? 1 : 2), 0)

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { cutRows } from '../../../text/command.ts'
 import type { Passage } from '../../../text/passage.ts'
-import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
+import { BORDER_COLUMNS, BORDER_ROWS, TABLE_ROWS } from '../../components/area.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { FactColumns, measureFactColumns } from '../../components/facts/fact-columns.tsx'
 import { Panel } from '../../components/panel.tsx'
@@ -72,9 +72,6 @@ export function tableDetail<T>(
   }
   return rows.length === 0 ? [] : [{ name: panel.name, measure: () => TABLE_ROWS + rows.length, draw }]
 }
-
-/** The border and the heading. */
-const TABLE_ROWS = BORDER_ROWS + 1
 
 /** The time lines of the slots of some services. None if they have no slots. */
 export function slotsDetail(title: string, services: readonly ClusterService[]): readonly Detail[] {

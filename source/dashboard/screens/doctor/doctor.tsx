@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react'
 import { memoizeLast } from '../../../basics/memoize.ts'
+import { MAX_SHOWN_NAMES } from '../../../basics/name-lists.ts'
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
-import { findRemedyAction, type Remedy } from '../../../operations/remedies/remedy.ts'
+import type { Remedy } from '../../../operations/remedies/remedy.ts'
 import type { Cluster, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import { explainFinding, explainSubject } from '../../../swarm/doctor/explain-finding.ts'
@@ -9,20 +10,24 @@ import { type Finding, SEVERITIES } from '../../../swarm/doctor/finding.ts'
 import type { Subject } from '../../../swarm/doctor/subject.ts'
 import { type Row, type Span, span } from '../../../text/row.ts'
 import { KEY, QUIET } from '../../../text/theme/theme.ts'
+import { TABLE_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { drawLevel, SEVERITY_LOOKS } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
+import { listWidth } from '../../components/table/list-size.ts'
+import { COLUMN_GAP } from '../../components/table/place-columns.ts'
 import { Table } from '../../components/table/table.tsx'
 import type { KeyGroup } from '../../state/key-groups.ts'
-import { keyHint, listChangeBindings } from '../../state/key-hints.ts'
+import { keyHint } from '../../state/key-hints.ts'
 import { findAllHealth, mayReadNode } from '../../state/node-reports.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { findSelectedRow, measureList } from '../panels/rows.ts'
-import { useTable } from '../panels/use-list.ts'
+import { findSelectedRow, listRows } from '../panels/rows.ts'
+import { useClickableRows, useTable } from '../panels/use-list.ts'
 import { formatDownServices } from '../problems/down-services.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
 import { diagnosisOf } from './diagnosis.ts'
@@ -35,6 +40,8 @@ export type DoctorRow = {
   readonly subject: Subject | null
   /** Whether the row is one of several subjects, below their finding. */
   readonly isPart: boolean
+  /** One line of a wrapped text. Only the first line has the other cells. */
+  readonly line?: { readonly text: Row; readonly index: number }
 }
 
 /** The findings, the most severe first. Enter lists the subjects of a finding below it. */
@@ -66,7 +73,8 @@ export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {
       name: 'severity',
       rank: 0,
       sortBy: ({ finding }) => SEVERITIES.indexOf(finding.severity),
-      cell: ({ finding, isPart }) => (isPart ? span('') : drawLevel(SEVERITY_LOOKS[finding.severity])),
+      cell: ({ finding, isPart, line }) =>
+        isPart || line?.index ? span('') : drawLevel(SEVERITY_LOOKS[finding.severity]),
     },
     {
       name: 'finding',
@@ -75,7 +83,7 @@ export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {
       minWidth: 20,
       hasNodeNames: true,
       sortBy: ({ finding }, state) => explainFinding(finding, takenAt(state)).text,
-      cell: drawFinding,
+      cell: (row, { state }) => row.line?.text ?? drawFinding(state, row),
     },
     { name: 'key', title: 'FIX', rank: 2, isOptional: true, sortBy: ({ finding }) => finding.kind, cell: drawKey },
   ],
@@ -93,7 +101,7 @@ export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {
   nodeNeeds: ({ state }) => ({
     health: listAllNodes(state).filter(id => mayReadAllNodes(state) || mayReadNode(state, id)),
   }),
-  measure: ({ state }) => measureList(state, DOCTOR, 3),
+  measure: ({ state, area }) => measureDoctor(state, area.width),
   empty: state => formatDownServices(state) ?? 'No problems and no tips',
   Component: Doctor,
 }
@@ -144,11 +152,36 @@ function findSubjectScreen(subject: Subject): ScreenRef {
 function Doctor(pane: PaneProps): ReactNode {
   const state = useDashboardState()
   const table = useTable(DOCTOR, pane)
+  const rows = wrapFindings(state, pane.width, table.height)
+  const window = rows.length === table.rows.length ? table.window : { first: 0, end: rows.length }
+  useClickableRows(DOCTOR.name, { top: TABLE_ROWS - 1, ids: rows.slice(window.first, window.end).map(({ id }) => id) })
   return (
     <Panel {...pane} position={table.position} caption={noteUnreadNodes(state)}>
-      <Table {...table} />
+      <Table {...table} rows={rows} window={window} idOf={({ id, line }) => (line?.index ? '' : id)} />
     </Panel>
   )
+}
+
+/** The height changes in steps, so that a new finding seldom moves the details. */
+function measureDoctor(state: State, width: number): number {
+  const { length } = wrapFindings(state, width, Math.floor(state.ui.size.rows / 3))
+  return TABLE_ROWS + 3 * Math.max(1, Math.ceil(length / 3))
+}
+
+/** A row for each line of the findings. They wrap from the top until they have `maxLines`, and the others are cut. */
+function wrapFindings(state: State, panelWidth: number, maxLines: number): readonly DoctorRow[] {
+  const { wrap, measure, fitDomain } = typesetterOf(state)
+  const rows = listRows(state, DOCTOR)
+  let spare = maxLines - rows.length
+  if (spare <= 0) return rows
+  const keysWidth = Math.max(0, ...rows.map(row => measure([drawKey(row, { state })])))
+  const width = listWidth({ width: panelWidth }) - '✗'.length - keysWidth - 2 * COLUMN_GAP
+  return rows.flatMap(row => {
+    if (row.isPart) return row
+    const lines = wrap(fitDomain([drawFinding(state, row)], width), width, { maxRows: Math.min(3, 1 + spare) })
+    spare -= lines.length - 1
+    return lines.map((text, index) => ({ ...row, line: { text, index } }))
+  })
 }
 
 /** No finding about a disk must not look like a good disk. The page of a node says why it was not read. */
@@ -194,36 +227,23 @@ function identityOf(subject: Subject): string {
   return 'id' in subject ? subject.id : subject.kind
 }
 
-function drawFinding({ finding, subject, isPart }: DoctorRow, { state }: CellContext): Span {
-  const now = takenAt(state)
-  const { text } = explainFinding(finding, now)
-  if (finding.kind === 'network-fault' && !isPart) return span(text)
-  if (subject === null) {
-    const names = finding.subjects.slice(0, MAX_NAMES).map(({ name }) => name)
-    return span(`${text}: ${names.join(', ')}${finding.subjects.length > MAX_NAMES ? ' …' : ''}`)
-  }
-  return span(isPart ? `  ${subject.name}  ${explainSubject(finding, subject, now)}` : text)
+function drawFinding(state: State, row: DoctorRow): Span {
+  const { finding, subject, isPart } = row
+  if (isPart && subject !== null) return span(`  ${subject.name}  ${explainSubject(finding, subject, takenAt(state))}`)
+  const { text } = explainFinding(finding, takenAt(state))
+  const names = listSubjectNames(row)
+  return span(names.length === 0 || names.length > MAX_SHOWN_NAMES ? text : `${text}: ${names.join(', ')}`)
 }
 
-/** More than fit into a line. */
-const MAX_NAMES = 20
+/** The subjects that the text of a row only counts. The row names a few, and its details name many. */
+export const listSubjectNames = ({ finding, subject }: DoctorRow): readonly string[] =>
+  subject !== null || finding.kind === 'network-fault' ? [] : finding.subjects.map(({ name }) => name)
 
-/**
- * The key of the first remedy, or the way to choose it. A later remedy is no substitute: a node that is down should be
- * started, not removed.
- */
-function drawKey(row: DoctorRow, { state }: CellContext): Span {
-  const draw = (name: string, label: string, look = KEY): Span =>
-    span(
-      keyHint(state, name, key => `${key} ${label}`),
-      look,
-    )
-  const { subject } = row
-  if (subject === null || state.swarm.reading === null) return draw('open', 'list', QUIET)
+/** The key of the first remedy. A later remedy is no substitute: a node that is down should be started, not removed. */
+function drawKey(row: DoctorRow, { state }: Pick<CellContext, 'state'>): Span {
+  if (row.line?.index || state.swarm.reading === null) return span('')
   const [first, ...others] = findRowRemedies(row, state.swarm.reading.cluster)
-  if (first?.keyAction) return draw(first.keyAction, first.keyAction.replaceAll('-', ' '))
-  if (first && findRemedyAction(first) && listChangeBindings(state).length > 0) return draw('next-panel', 'choose')
-  if (subject.kind === 'managers' || subject.kind === 'network')
-    return draw('open', findSubjectScreen(subject).kind, QUIET)
-  return others.some(({ keyAction }) => keyAction === 'why') ? draw('why', 'why') : span('')
+  const action = first?.keyAction || (others.some(({ keyAction }) => keyAction === 'why') ? 'why' : '')
+  const hint = keyHint(state, action, key => `${key} ${action.replaceAll('-', ' ')}`)
+  return span(hint, KEY)
 }

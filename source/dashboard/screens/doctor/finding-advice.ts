@@ -1,4 +1,5 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
+import { listNames, MAX_SHOWN_NAMES } from '../../../basics/name-lists.ts'
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import { isDiagnostic, manualRemedy, mergeRemedies, type Remedy } from '../../../operations/remedies/remedy.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -15,7 +16,7 @@ import type { State } from '../../state/state.ts'
 import { advicePanel } from '../panels/advice-panel.tsx'
 import { findSelectedRow } from '../panels/rows.ts'
 import { remedyFacts, troubleFacts, troubleHeading } from '../problems/advice-facts.ts'
-import { DOCTOR, type DoctorRow, findRowRemedies, listDoctorKeys } from './doctor.tsx'
+import { DOCTOR, type DoctorRow, findRowRemedies, listDoctorKeys, listSubjectNames } from './doctor.tsx'
 
 /** Explains the selected finding. Keys still act on its subject. */
 export const FINDING_ADVICE = advicePanel({
@@ -55,13 +56,19 @@ const explainRow = memoizeLast((row: DoctorRow, cluster: Cluster, keys: readonly
     return [heading, ...troubleFacts('fault', [...listFaultLines(finding.fault), repeat])]
   }
   const remedies = listRemedies(row, cluster, keys)
+  const names = listSubjectNames(row)
+  const affected = { label: 'affects', text: names.length > MAX_SHOWN_NAMES ? listNames(names, MAX_AFFECTED) : '' }
   return [
     heading,
     ...troubleFacts('finding', [{ label: 'why', text: why }]),
     ...remedyFacts(remedies.filter(isDiagnostic), 'confirm'),
     ...remedyFacts(remedies.filter(remedy => !isDiagnostic(remedy))),
+    ...troubleFacts('subjects', [affected]),
   ]
 })
+
+/** Enter lists all of them. */
+const MAX_AFFECTED = 40
 
 /** Errors often end with a line break, which would be shown as `␊`. */
 const LAST_LINE_ENDS = /[\n\r\u2028](?= |$)/g

@@ -96,6 +96,7 @@ const UPGRADE_HINT = `To run a command on one or all nodes: :${UPGRADE_ALL_NODES
 function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null): readonly MaintenanceLine[] {
   const { maintenance } = run
   if (run.isConfirmingAbort) return abortLines(state, run, node)
+  const start = findKeyName(state.settings.bindings, 'start-maintenance') === '' ? 'go-on' : 'start-maintenance'
   switch (run.phase) {
     case 'proposed':
       return [
@@ -108,7 +109,7 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
         ...unlockKeyLines(state, maintenance.nodes),
         keyLine(
           state,
-          [findKeyName(state.settings.bindings, 'start-maintenance') === '' ? 'go-on' : 'start-maintenance', 'start'],
+          [start, 'start'],
           ['change-manner', maintenance.manner === 'plain' ? 'graceful' : 'plain'],
           ['skip', 'skip'],
           ['back', 'cancel'],

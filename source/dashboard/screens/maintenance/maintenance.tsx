@@ -111,6 +111,7 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
       title: 'STEP',
       rank: 1,
       minWidth: 14,
+      isOptional: true,
       hasNodeNames: true,
       sortBy: ({ node }) => node?.step ?? '',
       cell: (row, { state }) => span(formatMaintenanceStep(state, row), stepLook(state, row)),

@@ -1,4 +1,3 @@
-import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { sum } from '../../../basics/amounts.ts'
 import { memoize } from '../../../basics/memoize.ts'
@@ -32,9 +31,7 @@ import { measureNodeNames, typesetterOf } from '../../state/typesetting.ts'
 import { drawRole } from '../nodes/manager-status.ts'
 import { drawNodeName, formatMachineState, NODES } from '../nodes/nodes.tsx'
 import type { CellContext, Column } from '../panels/column.ts'
-import { shareWidth } from '../panels/layout.ts'
-import type { Band, PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { Panes } from '../panels/panes.tsx'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { listColumns, listVisibleColumns } from '../panels/table-columns.ts'
 import { useTable } from '../panels/use-list.ts'
@@ -42,9 +39,8 @@ import { type Problems, problemsOf } from '../problems/problems.ts'
 import { findShownUsage } from '../usage/node-usage.ts'
 import { isSortedByUsage, listAllNodes } from '../usage/usage-table.ts'
 import { drawManagerSign } from './manager-chain.ts'
-import { listCharts } from './overview-charts.tsx'
 
-/** The nodes on the overview, with meters and a sign for each task. Charts fill the rows that a longer list of services leaves. */
+/** The nodes on the overview, with meters and a sign for each task. */
 export const OVERVIEW_NODES: PanelDefinition<ClusterNode, 'nodes'> = {
   ...NODES,
   nodeNeeds: ({ state, area }) => ({ usage: isMeasuring(state) ? listNodesToMeasure(state, area) : [] }),
@@ -68,36 +64,26 @@ const HEADING_NAME_WIDTH = 4
 const MAX_NAME_WIDTH = 24
 const BESIDE_NAME = 40
 
-/** The charts in the rows of this area that the nodes do not need. */
-export function placeChartsBelowNodes(state: State, { width, height }: Area): Band {
-  const area = { width, height: height - BORDER_ROWS - 1 - Math.max(1, NODES.rows(state).length) }
-  return shareWidth(listCharts(state, area), area)
-}
-
 function OverviewNodes(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const charts = placeChartsBelowNodes(state, pane)
-  const tablePane = { ...pane, height: pane.height - (charts[0]?.area.height ?? 0) }
-  const table = useTable(NODES, tablePane)
+  const table = useTable(NODES, pane)
   const shown = table.rows.slice(table.window.first, table.window.end)
   const isConfigured = state.ui.preferences.columns.nodes !== undefined
   const meters = findMeterKind(state, shown)
   const own = isConfigured ? NODES : { ...NODES, columns: chooseColumns(state, shown, meters, pane.width) }
   const isWide = pane.width >= measureNarrowNodes(state)
   const hasMeters = !isConfigured && (isWide || listVisibleColumns(state, own, pane).includes('cpu'))
+  const isKindInHeading = own.columns?.some(({ title }) => title === `CPU ${meters}`)
   const advice = explainDraining(shown) ?? explainMeters(state, shown, meters)
   return (
-    <Box flexDirection="column">
-      <Panel
-        {...tablePane}
-        note={hasMeters ? METER_NOTES[meters] : ''}
-        position={table.position}
-        caption={advice.length === 0 ? [] : addMargins(advice)}
-      >
-        <Table {...table} marks={pane.isFocused ? table.marks : []} columns={listColumns(state, own, pane.width)} />
-      </Panel>
-      {charts.length > 0 && <Panes bands={[charts]} />}
-    </Box>
+    <Panel
+      {...pane}
+      note={hasMeters && !isKindInHeading ? METER_NOTES[meters] : ''}
+      position={table.position}
+      caption={advice.length === 0 ? [] : addMargins(advice)}
+    >
+      <Table {...table} marks={pane.isFocused ? table.marks : []} columns={listColumns(state, own, pane.width)} />
+    </Panel>
   )
 }
 
@@ -281,7 +267,7 @@ function meterColumn(name: 'cpu' | 'mem', meters: MeterKind, width: number): Col
     const label = usage === null && meters === 'mixed' ? `(${percent})` : percent
     return meterRow(typesetterOf(state), { share, label, look: usage === null ? QUIET : look }, width)
   }
-  return { name, title, rank: 3, fixedWidth: width, cell }
+  return { name, title, rank: 3, isRight: width === MIN_CELL_WIDTH, fixedWidth: width, cell }
 }
 
 const METERS = {

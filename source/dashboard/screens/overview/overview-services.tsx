@@ -22,7 +22,7 @@ import { Table } from '../../components/table/table.tsx'
 import { isStale } from '../../state/last-known.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { typesetterOf } from '../../state/typesetting.ts'
+import { shortenName, typesetterOf } from '../../state/typesetting.ts'
 import type { CellContext, Column } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { emptyText, findSelectedId, findSelectedRow, listRows } from '../panels/rows.ts'
@@ -38,6 +38,7 @@ import {
   lookOfService,
   SERVICES,
 } from '../services/services.tsx'
+import { drawStackSigns } from '../services/stack-health.ts'
 import {
   findServiceWindow,
   listLineServices,
@@ -49,7 +50,7 @@ import {
   toLineColumn,
 } from './service-lines.ts'
 
-/** The services on the overview, with a sign for each task. */
+/** The services on the overview, with a sign for each task. A list of stacks has one for each service. */
 export const OVERVIEW_SERVICES: PanelDefinition<ClusterService, 'services'> = {
   ...SERVICES,
   Component: OverviewServices,
@@ -134,7 +135,7 @@ const MIN_WIDTH_WITH_BOTH_NOTES = 56
 
 /** A table without room for changes has one in its border: that of the selected service, or else the first. */
 function noteChange(state: State, rows: readonly ClusterService[], width: number): Row {
-  const { measure, keepName } = typesetterOf(state)
+  const { measure } = typesetterOf(state)
   const selected = findSelectedRow(state, SERVICES)
   const isChanging = (entry: ClusterService) =>
     hasUnfinishedUpdate(entry.service) || formatChangingTasks(entry, state) !== ''
@@ -142,7 +143,7 @@ function noteChange(state: State, rows: readonly ClusterService[], width: number
   const entry = selected !== null && isChanging(selected) ? selected : (rows.find(isChanging) ?? idle)
   if (entry === undefined) return []
   const change = drawChange(entry, { state, isNarrow: true })
-  return addMargins([span(`${keepName(entry.service.name, width - measure(change.text) - 1)} `), change])
+  return addMargins([span(`${shortenName(state, entry.service.name, width - measure(change.text) - 1)} `), change])
 }
 
 function noteTasks(state: State): Row {
@@ -167,9 +168,26 @@ function chooseColumns(state: State, width: number, lines: readonly ServiceLine[
   const signsWidth = stacks?.signs ?? taskSignsWidth
   const sorted = currentView(state).sorts.services?.column ?? ''
   const ofList = (...names: readonly string[]) => (SERVICES.columns ?? []).filter(({ name }) => names.includes(name))
+  const drawSigns = (entry: ClusterService): Row =>
+    stacks === null ? drawServiceSigns(state, entry, signsWidth) : drawStackSigns(state, [entry], 1)
+  const reservedWidth = stacks !== null && spare >= STACK_RATIO_WIDTH ? STACK_RATIO_WIDTH : 0
   const tasks: readonly Column<ClusterService>[] = [
-    { name: 'replicas', title: 'REPLICAS', narrowTitle: 'TASKS', rank: 1, isRight: true, cell: drawRatio },
-    { name: 'signs', rank: 2, fixedWidth: signsWidth, cell: entry => drawServiceSigns(state, entry, signsWidth) },
+    {
+      name: 'replicas',
+      title: 'REPLICAS',
+      narrowTitle: 'TASKS',
+      rank: 1,
+      isRight: true,
+      reservedWidth,
+      cell: drawRatio,
+    },
+    {
+      name: 'signs',
+      title: stacks === null ? '' : STACK_SIGNS_TITLE,
+      rank: 2,
+      fixedWidth: signsWidth,
+      cell: drawSigns,
+    },
   ]
   const changes: readonly Column<ClusterService>[] =
     stacks === null && spare - signsWidth >= MIN_SPARE_FOR_CHANGES
@@ -207,10 +225,14 @@ function measureStackColumns(
   if (largest === 0) return null
   const room = listWidth({ width }) - STACK_RATIO_WIDTH - 2 * COLUMN_GAP
   const name = Math.min(nameWidth, MIN_NAME_WIDTH, room + COLUMN_GAP)
-  const least = Math.max(MIN_SIGNS, Math.min(largest > MAX_SIGNS ? COUNTED_SIGNS_WIDTH : largest, room - name))
+  const least = Math.max(
+    STACK_SIGNS_TITLE.length,
+    Math.min(largest > MAX_SIGNS ? COUNTED_SIGNS_WIDTH : largest, room - name),
+  )
   return { name, signs: Math.max(least, Math.min(least + ' 1 problem'.length, room - nameWidth)) }
 }
 
+const STACK_SIGNS_TITLE = 'SERVICES'
 const STACK_RATIO_WIDTH = '▲ 10/10'.length
 const MIN_NAME_WIDTH = 18
 const MIN_SIGNS = 7

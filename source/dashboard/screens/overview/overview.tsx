@@ -1,18 +1,18 @@
-import { type Area, BORDER_ROWS } from '../../components/area.ts'
+import { type Area, BORDER_ROWS, TABLE_ROWS } from '../../components/area.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { EVENTS, measureEventsWidth } from '../events/events.tsx'
 import { NODES } from '../nodes/nodes.tsx'
-import { placeAlone, shareWidth } from '../panels/layout.ts'
-import type { Band, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
+import { listPlacedPanels, placeAlone, shareWidth } from '../panels/layout.ts'
+import type { Band, PlacedPanel, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { SERVICES } from '../services/services.tsx'
-import { measureOverviewBands, TABLE_ROWS } from '../services/stack-groups.ts'
+import { measureOverviewBands } from '../services/stack-groups.ts'
 import { countSlots } from '../slots/share-rows.ts'
 import { countRemovedSlots } from '../slots/slot-order.ts'
 import { SLOTS } from '../slots/slots-panel.tsx'
 import { isOverviewChart, listCharts, MIN_CHART_WIDTH } from './overview-charts.tsx'
-import { measureNarrowNodes, measureReservedRole, OVERVIEW_NODES, placeChartsBelowNodes } from './overview-nodes.tsx'
+import { measureNarrowNodes, measureReservedRole, OVERVIEW_NODES } from './overview-nodes.tsx'
 import { measureNarrowServices, OVERVIEW_SERVICES } from './overview-services.tsx'
 import { measureProblems, PROBLEMS } from './problems-panel.tsx'
 import { measureQuorumWidth, QUORUM } from './quorum.tsx'
@@ -26,11 +26,7 @@ export const OVERVIEW_SCREEN = {
   layout: layoutOverview,
   hasCharts: (state, body) =>
     listCharts(state, body).length > 0 &&
-    layoutOverview(state, body)
-      .bands.flat()
-      .some(({ panel, area }) =>
-        panel === OVERVIEW_NODES ? placeChartsBelowNodes(state, area).length > 0 : isOverviewChart(panel),
-      ),
+    listPlacedPanels(layoutOverview(state, body)).some(({ panel }) => isOverviewChart(panel)),
 } as const satisfies ScreenDefinition
 
 /** The sizes depend on the terminal and on the size of the swarm. Only problems that do not fit take rows from the slots. */
@@ -42,16 +38,20 @@ function layoutOverview(state: State, { width, height }: Area): ScreenLayout {
   const limit = { width: width - quorumWidth, height: Math.max(minHealthHeight, maxHealthHeight) }
   const healthHeight = Math.max(minHealthHeight, measureProblems(state, limit, listsHeight - TABLE_ROWS))
   const nodesWidth = measureNodesWidth(state, width)
-  const lists = [
-    placeAlone(OVERVIEW_NODES, { width: nodesWidth, height: listsHeight }),
-    placeAlone(OVERVIEW_SERVICES, { width: width - nodesWidth, height: listsHeight }),
-  ]
-  const rest = { width, height: height - healthHeight - listsHeight }
-  const takesCharts = placeChartsBelowNodes(state, { width: nodesWidth, height: listsHeight }).length === 0
-  return {
-    top: 0,
-    bands: [placeHealth({ width, height: healthHeight }, quorumWidth), lists, ...placeRest(state, rest, takesCharts)],
-  }
+  const takesEvents = height - minHealthHeight - listsHeight - measureSlots(state) < MIN_BAND_HEIGHT
+  const nodes = placeNodes(state, { width: nodesWidth, height: listsHeight }, takesEvents)
+  const services = placeAlone(OVERVIEW_SERVICES, { width: width - nodesWidth, height: listsHeight })
+  const rest = placeRest(state, { width, height: height - healthHeight - listsHeight }, nodes.below?.flat() ?? [])
+  return { top: 0, bands: [placeHealth({ width, height: healthHeight }, quorumWidth), [nodes, services], ...rest] }
+}
+
+/** Events and charts fill the rows that a longer list of services leaves below the nodes. */
+function placeNodes(state: State, { width, height }: Area, takesEvents: boolean): PlacedPanel {
+  const spare = { width, height: height - TABLE_ROWS - Math.max(1, NODES.rows(state).length) }
+  const hasEvents = takesEvents && spare.height >= MIN_BAND_HEIGHT && width >= MIN_NARROW_EVENTS_WIDTH
+  const below = hasEvents ? placeEventsAndCharts(state, spare) : [shareWidth(listCharts(state, spare), spare)]
+  if (below.flat().length === 0) return placeAlone(OVERVIEW_NODES, { width, height })
+  return { ...placeAlone(OVERVIEW_NODES, { width, height: height - spare.height }), below }
 }
 
 /** Without a panel of its own, the quorum is in the border of the problems. */
@@ -79,27 +79,26 @@ function measureNodesWidth(state: State, width: number): number {
 const NODES_SHARE = 0.58
 const MAX_NARROW_NODES_SHARE = 0.62
 
+const measureSlots = (state: State): number =>
+  BORDER_ROWS + Math.max(1, countSlots(state.swarm.reading?.cluster.services ?? []) + countRemovedSlots(state))
+
 /** Rows go to the slots of all services first, then to events, then to charts. Events with the focus are always shown. */
-function placeRest(state: State, { width, height }: Area, takesCharts: boolean): readonly Band[] {
-  const slotsHeight =
-    BORDER_ROWS + Math.max(1, countSlots(state.swarm.reading?.cluster.services ?? []) + countRemovedSlots(state))
-  const left = height - slotsHeight
-  const wantsEvents = currentView(state).focus === EVENTS.name
-  if (left < MIN_BAND_HEIGHT || lacksTasks(state))
-    return [[placeAlone(wantsEvents ? EVENTS_BELOW : SLOTS, { width, height })]]
-  const slots = [placeAlone(SLOTS, { width, height: slotsHeight })]
-  const rest = { width, height: left }
-  return [slots, ...((takesCharts && placeEventsAndCharts(state, rest)) || [[placeAlone(EVENTS_BELOW, rest)]])]
+function placeRest(state: State, area: Area, belowNodes: readonly PlacedPanel[]): readonly Band[] {
+  const rest = { ...area, height: area.height - measureSlots(state) }
+  const wantsEvents = currentView(state).focus === EVENTS.name && belowNodes[0]?.panel !== EVENTS_BELOW
+  if (rest.height < MIN_BAND_HEIGHT || lacksTasks(state))
+    return [[placeAlone(wantsEvents ? EVENTS_BELOW : SLOTS, area)]]
+  const slots = [placeAlone(SLOTS, { ...area, height: area.height - rest.height })]
+  return [slots, ...(belowNodes.length > 0 ? [[placeAlone(EVENTS_BELOW, rest)]] : placeEventsAndCharts(state, rest))]
 }
 
-/** Charts stand below enough events, or beside events that are not cut. `null` if there is no chart or no room. */
-function placeEventsAndCharts(state: State, { width, height }: Area): readonly Band[] | null {
-  if (listCharts(state, { width, height }).length === 0) return null
-  if (height >= MIN_EVENTS_HEIGHT + CHART_HEIGHT) {
-    const area = { width, height: CHART_HEIGHT }
-    const below = shareWidth(listCharts(state, area), area)
-    return below.length === 0 ? null : [[placeAlone(EVENTS_BELOW, { width, height: height - CHART_HEIGHT })], below]
-  }
+/** Charts stand below enough events, or beside events that are not cut. */
+function placeEventsAndCharts(state: State, { width, height }: Area): readonly Band[] {
+  const area = { width, height: Math.min(height, CHART_HEIGHT) }
+  const below = shareWidth(listCharts(state, area), area)
+  if (below.length === 0) return [[placeAlone(EVENTS_BELOW, { width, height })]]
+  if (height >= MIN_EVENTS_HEIGHT + CHART_HEIGHT)
+    return [[placeAlone(EVENTS_BELOW, { width, height: height - CHART_HEIGHT })], below]
   const spare = width - Math.max(MIN_EVENTS_WIDTH, measureEventsWidth(state, height))
   const charts = listCharts(state, { width: spare, height })
   const beside = charts.map(chart => placeAlone(chart, { width: MIN_CHART_WIDTH, height }))
@@ -112,3 +111,5 @@ const CHART_HEIGHT = BORDER_ROWS + 7
 const MIN_EVENTS_HEIGHT = BORDER_ROWS + 8
 /** Fits most events, so that charts seldom come and go. */
 const MIN_EVENTS_WIDTH = 120
+/** Fits the time, and what happened to which object. */
+const MIN_NARROW_EVENTS_WIDTH = 56

@@ -39,7 +39,9 @@ export function measureQuorumWidth(state: State, maxWidth: number): number {
   const { measure, domain } = typesetterOf(state)
   const members = state.swarm.reading?.cluster.quorum.members ?? []
   const width = members.reduce((sum, { name }) => sum + measure(dropDomain(name, domain)) + BESIDE_NAME, 0)
-  return Math.min(maxWidth, Math.max(MIN_WIDTH, width + ' leader'.length + BORDER_COLUMNS))
+  const inOneRow = width + ' leader'.length + BORDER_COLUMNS
+  const inTwoRows = Math.ceil((width / members.length) * Math.ceil(members.length / 2)) + BORDER_COLUMNS
+  return Math.min(maxWidth, Math.max(MIN_WIDTH, inOneRow <= maxWidth ? inOneRow : inTwoRows))
 }
 
 /** Fits the title and the longest note. */

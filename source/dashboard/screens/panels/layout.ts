@@ -4,6 +4,9 @@ import type { Band, PanelDefinition, PlacedPanel, ScreenLayout } from './panel.t
 /** Places a panel that does not take turns with others. */
 export const placeAlone = (panel: PanelDefinition, area: Area): PlacedPanel => ({ panel, area, tabs: [] })
 
+export const listPlacedPanels = ({ bands }: ScreenLayout): readonly PlacedPanel[] =>
+  bands.flat().flatMap(placed => [placed, ...(placed.below?.flat() ?? [])])
+
 /** From this width on, the facts about an object are beside its tasks. */
 export const WIDE_COLUMNS = 150
 
@@ -14,8 +17,8 @@ export const summaryHeight = ({ height }: Area, extraRows = 0): number => (heigh
 
 type Share = Omit<PlacedPanel, 'area'>
 
-export function placeSideBySide({ width, height }: Area, left: Share, right: Share): Band {
-  const leftWidth = Math.ceil(width * 0.58)
+export function placeSideBySide({ width, height }: Area, left: Share, right: Share, leftShare = 0.58): Band {
+  const leftWidth = Math.ceil(width * leftShare)
   return [
     { ...left, area: { width: leftWidth, height } },
     { ...right, area: { width: width - leftWidth, height } },
@@ -60,6 +63,7 @@ export function lowerBand(area: Area, focus: string, { lower, beside, shownBesid
     area,
     { panel: findPanelNamed(focus, lower) ?? lower[0], tabs: lower },
     { panel: findPanelNamed(focus, beside) ?? shownBeside, tabs: beside },
+    0.5,
   )
 }
 

@@ -101,6 +101,8 @@ export type PlacedPanel = {
   readonly tabs: readonly PanelDefinition[]
   /** In the rows that the panel does not need, below its area. */
   readonly details?: readonly PlacedDetail[]
+  /** Other panels in those rows. */
+  readonly below?: readonly Band[]
 }
 
 /** A panel about the selected row. It scrolls, but has no selection. `measure`: the height that shows everything. */
@@ -140,12 +142,9 @@ export type ScreenDefinition = {
   readonly layout?: (state: State, body: Area) => ScreenLayout
   /** Whether the screen shows a chart at present. The first chart loads blessed. */
   readonly hasCharts?: (state: State, body: Area) => boolean
-  /** Fills the `top` rows of the layout. */
-  readonly Summary?: ComponentType<{ readonly height: number }>
-  /**
-   * Stand below the last panel if that is short, the most important first. `shown`: the names of the visible
-   * panels.
-   */
+  /** Fills the `top` rows of the layout. `shown`: the names of the visible panels. */
+  readonly Summary?: ComponentType<{ readonly height: number; readonly shown: readonly string[] }>
+  /** Stand below the last panel if that is short, the most important first. */
   readonly details?: (state: State, shown: readonly string[]) => readonly Detail[]
 }
 

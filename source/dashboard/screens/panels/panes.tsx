@@ -19,6 +19,7 @@ export function Panes({ bands }: { readonly bands: readonly Band[] }): ReactNode
         <Box key={placed.panel.name} flexDirection="column" flexShrink={0}>
           <WidthContext value={placed.area.width}>
             <Pane {...placed} />
+            {placed.below && <Panes bands={placed.below} />}
             {placed.details?.map(({ detail, height, isFocused, offset }) => (
               <Fragment key={detail.name}>
                 {detail.draw({ width: placed.area.width, height, isFocused, offset })}

@@ -46,7 +46,7 @@ function constraintFacts(service: ClusterService['service'], nodes: readonly Clu
   )
   const matchingCount = availableNodes.length + unavailableNodes.length
   return [
-    ...factList('constraints', lines),
+    ...factList('constraints', lines.length === 1 ? service.constraints.map(constraintLine) : lines),
     fact(
       'nodes',
       span(
@@ -64,8 +64,7 @@ const constraintLine = (text: string, index: number): FactLine => ({ name: Strin
 
 /** The count says enough if all nodes match, or none. */
 function formatMatchingNodes(met: readonly ClusterNode[], missed: readonly ClusterNode[]): string {
-  if (met.length === 0) return ''
-  if (missed.length === 0) return ''
+  if (met.length === 0 || missed.length === 0) return ''
   return `: ${formatNodeList(met)}; not ${formatNodeList(missed)}`
 }
 

@@ -23,57 +23,64 @@ import {
 } from '../../../swarm/cluster/updates.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { type ServiceUpdateStatus, stackOf } from '../../../swarm/snapshot/service.ts'
-import { joinRows, type Row, span } from '../../../text/row.ts'
+import type { Span } from '../../../text/row.ts'
+import { joinRows, type Row, SEPARATOR, span } from '../../../text/row.ts'
 import { DANGER, GOOD, KEY, PLAIN, QUIET, updateLook, WARNING } from '../../../text/theme/theme.ts'
+import { BORDER_COLUMNS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { swarmNow } from '../../state/clock.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import { drawTriedPorts } from '../network-check/check-results.ts'
+import { WIDE_COLUMNS } from '../panels/layout.ts'
 import { Summary } from '../panels/panes.tsx'
 import { findShownService } from '../shown-service.ts'
 import { findWaysToFinish, formatWaysToFinish } from './finish-update.ts'
 import { findLoad, loadRow } from './service-load.ts'
 
 /** The state, the last update, the settings, the tried ports and the simulated load of the shown service, one row each. */
-export function ServiceSummary({ height }: { readonly height: number }): ReactNode {
+export function ServiceSummary({
+  height,
+  shown,
+}: {
+  readonly height: number
+  readonly shown: readonly string[]
+}): ReactNode {
   const state = useDashboardState()
   const cluster = state.swarm.reading?.cluster
   const entry = findShownService(state)
   if (cluster === undefined || entry === null) return null
-  const image = typesetterOf(state).keepTag(
-    formatImage(entry.service.image),
-    Math.floor(state.ui.size.columns * IMAGE_SHARE),
-  )
+  const { takeFitting, keepTag, measure } = typesetterOf(state)
+  const width = state.ui.size.columns - BORDER_COLUMNS
+  const counts = drawCounts(entry, cluster)
+  const image = keepTag(formatImage(entry.service.image), width - measure([counts, SEPARATOR]))
+  const spec = shown.includes('service-facts') ? [] : [span(image), span(formatServicePorts(entry.service))]
+  const dockerCounts = span(explainDockerCounts(entry, cluster), QUIET)
   const load = findLoad(state, entry.service.name)
   const triedPorts = drawTriedPorts(state, entry.service.id)
   return (
     <Summary height={height} title={`Service ${entry.service.name}`}>
-      <Line>{statusRow(entry, cluster, image)}</Line>
-      <Line>{updateRow(entry, cluster, state)}</Line>
-      <Line>{settingsRow(entry)}</Line>
+      <Line>{joinRows(toParts([counts, ...spec]))}</Line>
+      <Line>{joinRows([updateRow(entry, cluster, state), ...toParts([dockerCounts])])}</Line>
+      {hasSettingsRow(state) && <Line>{takeFitting(listSettings(entry), SEPARATOR, width)}</Line>}
       {triedPorts !== null && <Line>{triedPorts}</Line>}
       {load !== null && <Line>{loadRow(load)}</Line>}
     </Summary>
   )
 }
 
-/** Leaves room for the mode and the replicas before it. */
-const IMAGE_SHARE = 0.55
+/** A wide page of a service has the settings beside its tasks. */
+export const hasSettingsRow = (state: State): boolean =>
+  currentView(state).screen.kind !== 'service' || state.ui.size.columns < WIDE_COLUMNS
 
-function statusRow(entry: ClusterService, cluster: Cluster, image: string): Row {
-  const { service, isBelowTarget } = entry
-  const ports = formatServicePorts(service)
-  const replicas = explainDockerCounts(entry, cluster)
-  const look = isBelowTarget || hasNoNode(entry) ? (rateShortage(entry) === 'critical' ? DANGER : WARNING) : GOOD
-  return joinRows([
-    [span(formatModeAndCounts(entry, cluster.snapshot.takenAt), look)],
-    [span(image)],
-    ...(ports === '' ? [] : [[span(ports)]]),
-    ...(replicas === '' ? [] : [[span(replicas, QUIET)]]),
-  ])
+const toParts = (spans: Row): readonly Row[] => spans.flatMap(part => (part.text === '' ? [] : [[part]]))
+
+function drawCounts(entry: ClusterService, cluster: Cluster): Span {
+  const look = entry.isBelowTarget || hasNoNode(entry) ? (rateShortage(entry) === 'critical' ? DANGER : WARNING) : GOOD
+  return span(formatModeAndCounts(entry, cluster.snapshot.takenAt), look)
 }
 
 /** Docker's `0/1` would make a service that has done its work look down. */
@@ -86,17 +93,14 @@ function formatModeAndCounts(entry: ClusterService, now: number): string {
   return idle === null ? `${mode} ${formatReplicas(entry, now)}` : `${mode}, ${formatIdleReason(idle, now)}`
 }
 
-function settingsRow({ service }: ClusterService): Row {
-  const stack = stackOf(service)
-  const labels = formatOwnLabels(service.labels)
-  return joinRows([
-    ...(service.constraints.length === 0 ? [] : [[span(service.constraints.join(', '))]]),
-    [span(`restart ${service.restartCondition}`)],
-    [span(`update ${service.settings.updateConfig.order}`)],
-    ...(stack === '' ? [] : [[span(`stack ${stack}`)]]),
-    ...(labels === '' ? [] : [[span(labels, QUIET)]]),
+const listSettings = ({ service }: ClusterService): readonly Row[] =>
+  toParts([
+    span(service.constraints.join(', ')),
+    span(`restart ${service.restartCondition}`),
+    span(`update ${service.settings.updateConfig.order}`),
+    span(stackOf(service) && `stack ${stackOf(service)}`),
+    span(formatOwnLabels(service.labels), QUIET),
   ])
-}
 
 /**
  * The state of the update, its age and Swarm's message. For a stopped update, the reason and the keys that finish it.

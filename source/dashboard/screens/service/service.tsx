@@ -5,7 +5,6 @@ import type { Fact } from '../../components/facts/fact.ts'
 import { NO_FILTER } from '../../state/filter.ts'
 import { currentView, serviceIdOfScreen, type View } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { factsDetail } from '../details/details.tsx'
 import { drawTriedPorts } from '../network-check/check-results.ts'
 import { factsPanel } from '../panels/facts-panel.tsx'
 import { layoutTwo } from '../panels/layout.ts'
@@ -16,10 +15,9 @@ import { selectedTaskDetails } from '../tasks/task-details.ts'
 import { TASKS } from '../tasks/tasks.tsx'
 import { lastChangeFacts } from './last-change.ts'
 import { progressFacts } from './progress-facts.ts'
-import { listOpenSettings } from './service-details.ts'
 import { serviceFacts } from './service-facts.ts'
 import { findLoad } from './service-load.ts'
-import { ServiceSummary } from './service-summary.tsx'
+import { hasSettingsRow, ServiceSummary } from './service-summary.tsx'
 
 const PROGRESS: PanelDefinition<Fact, 'progress'> = factsPanel({
   name: 'progress',
@@ -54,17 +52,14 @@ export const SERVICE_SCREEN = {
   layout: layoutService,
   adjustView: focusProgress,
   Summary: ServiceSummary,
-  details: (state, shown) => [
-    ...selectedTaskDetails(state, shown),
-    ...(shown.includes(SERVICE_DETAILS.name) ? [] : [factsDetail(state, 'Details', listOpenSettings(state))]),
-  ],
+  details: selectedTaskDetails,
 } as const satisfies ScreenDefinition
 
 function layoutService(state: State, body: Area): ScreenLayout {
   const hasLoad = findLoad(state, findShownService(state)?.service.name ?? '') !== null
   const hasTriedPorts = drawTriedPorts(state, findShownService(state)?.service.id ?? '') !== null
   return layoutTwo(body, currentView(state).focus, {
-    extraSummaryRows: Number(hasLoad) + Number(hasTriedPorts),
+    extraSummaryRows: Number(hasLoad) + Number(hasTriedPorts) - Number(!hasSettingsRow(state)),
     upper: SLOTS,
     rows: SLOTS.rows(state).length,
     lower: [TASKS],

@@ -2,7 +2,7 @@ import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
-import { BORDER_ROWS } from '../../components/area.ts'
+import { BORDER_ROWS, TABLE_ROWS } from '../../components/area.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { bodySize } from '../../state/terminal-size.ts'
@@ -43,7 +43,8 @@ const listGroups = memoize((services: readonly ClusterService[]): readonly Stack
 
 /**
  * The least height of the overview's problems, and the height of its lists. The slots keep more than half of the other
- * rows, unless the lists would then have fewer than six, or the stacks would not fit.
+ * rows, unless the lists would then have fewer than six, or the stacks would not fit. Stacks stay unfolded if that
+ * leaves ten slots.
  */
 export function measureOverviewBands(state: State, height: number): Readonly<Record<'problems' | 'lists', number>> {
   const { nodes = [], services = [] } = state.swarm.reading?.cluster ?? {}
@@ -57,14 +58,13 @@ export function measureOverviewBands(state: State, height: number): Readonly<Rec
     heightOf(services.length, 0.45),
     heightOf(countLines(services), 0.55),
   )
-  return { problems, lists }
+  const unfolded = TABLE_ROWS + services.length
+  const fitsUnfolded = countLines(services) > 0 && room - unfolded >= BORDER_ROWS + 10
+  return { problems, lists: fitsUnfolded ? Math.max(lists, unfolded) : lists }
 }
 
 const MIN_ROWS_FOR_TWO_PROBLEMS = 18
 const MIN_ROWS_FOR_THREE_PROBLEMS = 40
-
-/** The border and the heading. */
-export const TABLE_ROWS = BORDER_ROWS + 1
 
 /** The lines of all groups while the largest stack is unfolded. 0 without stacks. */
 const countLines = memoize((services: readonly ClusterService[]): number => {

@@ -28,13 +28,11 @@ export function shareRows(state: State, selected: ClusterService, room: number, 
   const ordered = areAllShown ? services : putProblemsFirst(sortByLastChange(services), idOfService, state)
   const others = ordered.filter(entry => entry !== selected && (areAllShown || !hasEndedLongAgo(state, entry)))
   const first = others.slice(0, areAllShown ? undefined : room).map(entry => createClaim(state, entry))
-  const all = [
-    createClaim(state, selected),
-    ...(isGroupedByStack(state) ? keepToStack(state, selected, first, room) : first),
-  ]
-  const own = all.slice(0, 1)
-  const urgent = all.filter(({ isUrgent }) => isUrgent)
-  const shares = new Map(all.map(({ entry }) => [entry, 0]))
+  const own = [createClaim(state, selected)]
+  const related = [...own, ...(isGroupedByStack(state) ? keepToStack(state, selected, first, room) : first)]
+  const unrelated = first.filter(({ entry }) => entry.kind === 'server' && related.every(one => one.entry !== entry))
+  const urgent = related.filter(({ isUrgent }) => isUrgent)
+  const shares = new Map([...related, ...unrelated].map(({ entry }) => [entry, 0]))
   let left = room
   function grant(claims: readonly Claim[], rowsOf: (claim: Claim) => number): void {
     for (const claim of claims) {
@@ -49,13 +47,12 @@ export function shareRows(state: State, selected: ClusterService, room: number, 
   grant(urgent, ({ changed }) => changed)
   grant(urgent, ({ folded }) => folded)
   grant(own, ({ whole }) => whole)
-  grant(all, ({ folded }) => folded)
-  grant(all, ({ present }) => present)
-  grant(all, ({ whole }) => whole)
+  for (const claims of [related, unrelated])
+    for (const size of ['folded', 'present', 'whole'] as const) grant(claims, claim => claim[size])
   return shares
 }
 
-/** Keeps the services with trouble or changes, and adds the rest of the selected stack instead of unrelated ones. */
+/** The services with trouble or changes, and the rest of the selected stack. Others get only the rows that these leave. */
 function keepToStack(state: State, selected: ClusterService, claims: readonly Claim[], room: number): readonly Claim[] {
   const news = claims.filter(({ entry, isUrgent, changed }) => isUrgent || (changed > 0 && entry.kind !== 'job'))
   const listed = new Set([selected, ...news.map(({ entry }) => entry)])

@@ -80,7 +80,7 @@ export function arrangePicture(
     ),
   }
   const labels = [...byService].map(([{ service }, shown]) => service.name + formatLeftOut(shown))
-  const maxLabelWidth = isGroupedByStack(state) ? Math.max(STACK_LABEL_WIDTH, Math.floor(width / 5)) : width
+  const maxLabelWidth = isGroupedByStack(state) ? Math.max(STACK_LABEL_WIDTH, Math.floor(width / 4)) : width
   const labelRoom = Math.min(maxLabelWidth, placeSlotColumns({ ...others, service: 0 }, width).bar - MIN_BAR_CELLS)
   const service = byService.size < 2 ? 0 : widest([PARTIAL_NOTE, ...labels], Math.max(MIN_NAME_WIDTH, labelRoom))
   const columns = placeSlotColumns({ ...others, service }, width)

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { memoize } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentTask, findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
@@ -16,7 +15,7 @@ import { List } from '../../components/table/list.tsx'
 import { formatPosition, visibleWindow } from '../../components/table/list-size.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { typesetterOf } from '../../state/typesetting.ts'
+import { shortenName } from '../../state/typesetting.ts'
 import { shareFairly, WIDE_COLUMNS } from '../panels/layout.ts'
 import type { DetailPane, PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findFilter, findSelectedId, listRows } from '../panels/rows.ts'
@@ -166,17 +165,9 @@ function drawServiceLabel(state: State, all: readonly ShownSlot[], index: number
   if (index > first) return countLeftOut(shown) > 0 ? [span(`${shown.length} of ${entry.slots.length}`, QUIET)] : []
   const problem = problemsOf(state).get(entry.service.id)
   const leftOut = formatLeftOut(shown)
-  const name = shortenServiceName(state, entry, width - leftOut.length)
+  const name = shortenName(state, entry.service.name, width - leftOut.length)
   return [span(name, problem === undefined ? STRONG : problemLook(problem)), span(leftOut, QUIET)]
 }
-
-/** The name must also differ from those of the services that are out of sight. */
-function shortenServiceName(state: State, { service: { name } }: ClusterService, width: number): string {
-  const { measure, shorten } = typesetterOf(state)
-  return measure(name) <= width ? name : shorten(namesOf(state.swarm.reading?.cluster.services ?? []), width)(name)
-}
-
-const namesOf = memoize((services: readonly ClusterService[]) => services.map(({ service }) => service.name))
 
 /** `listed`: the rows of the shown service, and `own`: the visible ones. `anchorId`: the slot that the list scrolls to. */
 type SlotsLayout = {
@@ -218,14 +209,12 @@ function foldSlots(state: State, service: ClusterService, count: number): OwnSlo
   return { listed: own.flatMap(({ slot }) => slot ?? []), anchorId: null, own }
 }
 
-/** The overview has the causes in its problems. A narrow page of a service has room for them only while there are any. */
+/** The overview has the causes in its problems. The page of a service has room for them while there are any. */
 function measureStatus(state: State, service: ClusterService | null, { width }: Area): number {
-  if (currentView(state).screen.kind === 'overview') return width >= WIDE_COLUMNS ? MIN_WIDTH_WITH_FAILURE : 0
-  const hasCauses = width >= MIN_COLUMNS_WITH_CAUSES || problemsOf(state).has(service?.service.id ?? '')
-  return hasCauses ? Math.floor(width * 0.4) : 0
+  const hasCauses = currentView(state).screen.kind !== 'overview' && problemsOf(state).has(service?.service.id ?? '')
+  if (hasCauses) return Math.floor(width * 0.4)
+  return width >= WIDE_COLUMNS ? MIN_WIDTH_WITH_FAILURE : 0
 }
-
-const MIN_COLUMNS_WITH_CAUSES = 100
 
 /** Without the focus, a list that is too long follows its first broken slot, or the progress of an update. */
 function findSlotToWatch(state: State, slots: readonly Slot[], room: number): string | null {

@@ -27,6 +27,7 @@ import { describeTaskTrend, explainMissingMemory } from '../usage/task-usage.ts'
 import { explainMissingUsage } from '../usage/usage-table.ts'
 import { groupRecentFailures } from './failure-groups.ts'
 import type { TaskRow } from './task-rows.ts'
+import { isPastFailure } from './task-rows.ts'
 
 /** The rows below a table of tasks: the problems of the selected task, or else its CPU and memory. */
 export function useTaskFooter(selected: TaskRow | null, area: Area): readonly Row[] {
@@ -66,13 +67,8 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
   const cluster = state.swarm.reading?.cluster
   const service = cluster?.serviceById.get(task.serviceId)
   if (cluster === undefined) return []
-  if (task.isRestarted)
-    return [
-      {
-        text: `${name}: you restarted it. Docker lists it as ${task.exitCode === 0 ? 'Complete' : 'Failed'}`,
-        look: PLAIN,
-      },
-    ]
+  const listedAs = task.exitCode === 0 ? 'Complete' : 'Failed'
+  if (task.isRestarted) return [{ text: `${name}: you restarted it. Docker lists it as ${listedAs}`, look: PLAIN }]
   const key = createFailureKey(task)
   const group =
     service && hasFailedOrWasLost(task)
@@ -88,10 +84,11 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
     return [{ text, look: isLive(task.desired) ? DANGER : PLAIN }]
   }
   const end = describeTaskEnd(task, service?.service ?? null)
+  const look = hasFailedOrWasLost(task) ? DANGER : WARNING
   const isExplained = why === null || why.kind === 'failing' || (why.kind === 'pending' && why.error === task.error)
   return [
     ...(hasFailedOrWasLost(task) || task.error !== '' || end.isProbablyUnhealthy
-      ? [{ text: `${name}: ${formatFailureReason(end)}`, look: hasFailedOrWasLost(task) ? DANGER : WARNING }]
+      ? [{ text: `${name}: ${formatFailureReason(end)}`, look: isPastFailure(state, task) ? PLAIN : look }]
       : []),
     ...(group === undefined || group.count < 2
       ? []

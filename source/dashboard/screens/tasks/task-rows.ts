@@ -8,11 +8,15 @@ import { hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
 import { findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
 import { findOldestRecentFailure, findTroubledServices, findTroubledSlots } from '../../../swarm/cluster/troubled.ts'
+import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, formatTaskAddresses, formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
+import { swarmNow } from '../../state/clock.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { formatTaskProblem } from '../problems/explain-problem.ts'
+import { problemsOf } from '../problems/problems.ts'
 
 /** A task as `docker service ps` lists it. `isHistory`: a newer task of the slot is above it. */
 export type TaskRow = {
@@ -136,6 +140,16 @@ function tasksWithoutService(cluster: JoinedParts): readonly TaskRow[] {
         named.toSorted((a, b) => b.createdAt - a.createdAt),
       ),
     )
+}
+
+/** Whether a task has failed, and no present problem of its service comes from that. */
+export function isPastFailure(state: State, task: Task): boolean {
+  if (!hasFailedOrWasLost(task)) return false
+  const service = state.swarm.reading?.cluster.serviceById.get(task.serviceId)?.service
+  if (service === undefined || !problemsOf(state).has(service.id)) return true
+  const updatingSince = hasUnfinishedUpdate(service) ? service.update?.startedAt : null
+  const since = Math.min(swarmNow(state) - RECENT_MS, updatingSince ?? Number.POSITIVE_INFINITY)
+  return task.stateAt < since && formatTaskProblem(state, task) === ''
 }
 
 const RECENT_MS = HOUR_MS

@@ -9,6 +9,7 @@ import {
 } from '../../../swarm/cluster/docker-format.ts'
 import { describeTaskEnd } from '../../../swarm/cluster/task-end.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
+import { removeDigest } from '../../../swarm/rules/images.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Span, span } from '../../../text/row.ts'
@@ -28,10 +29,11 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatTaskProblem } from '../problems/explain-problem.ts'
+import { findShownService } from '../shown-service.ts'
 import { drawTaskUsage } from '../usage/task-usage.ts'
 import { isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
 import { useTaskFooter } from './task-footer.ts'
-import { isTopScreen, listTaskRows, type TaskRow, taskFields } from './task-rows.ts'
+import { isPastFailure, isTopScreen, listTaskRows, type TaskRow, taskFields } from './task-rows.ts'
 
 const IMAGE_RANK = 5
 /** Longer names of tasks and nodes are cut before a column is left out. */
@@ -73,6 +75,7 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
       rank: IMAGE_RANK,
       minWidth: 12,
       isImage: true,
+      isShown: state => hasImageColumn(state),
       yieldsToNames: hasSeveralServices,
       sortBy: ({ task }) => task.image,
       cell: ({ task, isHistory }) => span(formatImage(task.image), isHistory ? QUIET : PLAIN),
@@ -172,14 +175,23 @@ function usageColumn(name: string, resource: keyof Usage): Column<TaskRow> {
 
 function measureShortestError(state: State): number {
   const isWide = state.ui.size.columns >= MIN_WIDTH_FOR_LONG_ERRORS && hasSeveralServices(state)
-  return (isWide ? 'task: non-zero exit (137)' : 'exit code 137').length
+  if (isWide) return 'task: non-zero exit (137)'.length
+  return (hasImageColumn(state) ? 'exit code 137' : 'probably unhealthy').length
 }
 
 /** The tasks of one service repeat its name, and differ in their images. */
-function hasSeveralServices(state: State): boolean {
+export function hasSeveralServices(state: State): boolean {
   const kind = currentView(state).screen.ref?.kind
   return kind !== 'service' && kind !== 'slot'
 }
+
+export const isImageInSummary = (state: State, { image }: Task): boolean =>
+  !hasSeveralServices(state) && removeDigest(image) === removeDigest(findShownService(state)?.service.image ?? '')
+
+const hasImageColumn = (state: State): boolean =>
+  hasSeveralServices(state) ||
+  state.ui.preferences.columns.tasks !== undefined ||
+  listTaskRows(state).some(({ task }) => !isImageInSummary(state, task))
 
 /** On the pages of a service, the image shows how far an update is, so it comes first. */
 function rankUsage(state: State): number {
@@ -214,15 +226,17 @@ function drawCurrentState({ task }: TaskRow, { state }: CellContext): Span {
   const lastKnown = formatLastKnownState(state, task)
   if (lastKnown !== null) return span(lastKnown, QUIET)
   const activity = findShownActivity(state, task)
-  return span(formatTaskState(task, activity, swarmNow(state)), taskLook(task.state, activity))
+  const look = isPastFailure(state, task) ? QUIET : taskLook(task.state, activity)
+  return span(formatTaskState(task, activity, swarmNow(state)), look)
 }
 
+/** The state beside the error has the colour. */
 function drawError({ task }: TaskRow, { state, isNarrow }: CellContext): Span {
-  const hasService = state.swarm.reading?.cluster.serviceById.has(task.serviceId) ?? true
-  if (task.error === '' && task.serviceId !== '' && !hasService) return span('service removed', QUIET)
   const service = state.swarm.reading?.cluster.serviceById.get(task.serviceId)?.service ?? null
-  if (describeTaskEnd(task, service).isProbablyUnhealthy) return span('probably unhealthy', DANGER)
-  return span(isNarrow ? shortenError(task) : task.error, DANGER)
+  if (task.error === '' && task.serviceId !== '' && service === null) return span('service removed', QUIET)
+  const look = isPastFailure(state, task) ? QUIET : PLAIN
+  if (describeTaskEnd(task, service).isProbablyUnhealthy) return span('probably unhealthy', look)
+  return span(isNarrow ? shortenError(task) : task.error, look)
 }
 
 /** Returns `exit code 137`. If `task: non-zero exit (137)` were cut at its end, the code would be lost. */

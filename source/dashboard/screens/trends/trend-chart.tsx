@@ -15,7 +15,7 @@ import { axisRow } from '../../components/slots/time-axis.ts'
 import { formatClockTime, formatDate } from '../../state/calendar.ts'
 import { isStale } from '../../state/last-known.ts'
 import type { State } from '../../state/state.ts'
-import { typesetterOf } from '../../state/typesetting.ts'
+import { shortenName, typesetterOf } from '../../state/typesetting.ts'
 import { findScale, formatSpan, measureExtent, type Series, type TrendList, type TrendRow } from './series.ts'
 import { explainMarks, placeMarks } from './trend-marks.ts'
 import type { TimeRange } from './trend-points.ts'
@@ -30,7 +30,7 @@ type LargeChartsProps = Area & {
 /** A chart for each series of the selected row, with its incidents. They stand side by side, unless the panel is high. */
 export function LargeCharts({ list, row, range, footer, width, height }: LargeChartsProps): ReactNode {
   const state = useDashboardState()
-  const { glyphs, keepName, isCoarse } = useTypesetter()
+  const { glyphs, isCoarse } = useTypesetter()
   const all = list.listSeries(state, row.id, range)
   const incidents = list.listIncidents(state, row.id).filter(({ at }) => at > range.from)
   const innerHeight = height - BORDER_ROWS - footer.length
@@ -44,7 +44,10 @@ export function LargeCharts({ list, row, range, footer, width, height }: LargeCh
   const times = drawTimes(state, range, axisWidth, columns)
   const caption = joinRows(Array<Row>(across).fill(times), span(glyphs.border.bottom.repeat(GAP), borderLook(false)))
   const during = ` ${formatSpan(state, range)}`
-  const title = [span(keepName(row.name, titleWidth({ width, height }) - during.length), STRONG), span(during, QUIET)]
+  const title = [
+    span(shortenName(state, row.name, titleWidth({ width, height }) - during.length), STRONG),
+    span(during, QUIET),
+  ]
   const hasGap = charts.some(({ curve }) => findGaps(curve.measured ?? curve.values).includes(true))
   const gapNote = span(`${incidents.length > 0 ? '  ' : ''}${gapSign(isCoarse)} not measured`, QUIET)
   const note = [...explainMarks(incidents, glyphs), ...(hasGap ? [gapNote] : [])]

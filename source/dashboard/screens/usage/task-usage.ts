@@ -65,12 +65,9 @@ export function describeTaskTrend(state: State, task: Task, width: number): read
     const known = values.filter(value => value !== null)
     const peak = Math.max(0, ...known)
     const top = Math.max(peak, task.limit[name] || 2 * peak, name === 'nanoCpus' ? MIN_CPU_TOP : 0)
-    const text = known.length === 0 ? '?' : ` peak ${FORMATS[name](peak)}`
-    return [
-      span(`${label} used `, QUIET),
-      span(formatBars(values, top, typesetterOf(state).isCoarse), name === 'nanoCpus' ? CPU_LOOK : MEMORY_LOOK),
-      span(`${text}   `),
-    ]
+    const text = known.length === 0 ? '?' : `peak ${FORMATS[name](peak)}`
+    const bars = values.length < 2 ? '' : `${formatBars(values, top, typesetterOf(state).isCoarse)} `
+    return [span(`${label} used `, QUIET), span(bars, name === 'nanoCpus' ? CPU_LOOK : MEMORY_LOOK), span(`${text}   `)]
   }
   const during = last.at === first.at ? '' : `in ${formatShortDuration(last.at - first.at)}`
   return [{ line: [...drawPart('CPU', 'nanoCpus'), ...drawPart('MEM', 'memoryBytes'), span(during, QUIET)] }]

@@ -41,23 +41,30 @@ test('every column is as wide as its widest cell if all columns fit', () => {
 test('an image loses its path before its name, and its tag last', () => {
   const imageAt = (width: number) =>
     drawTable(width, [{ name: 'api', count: 3, image: 'reg.lan/checkout:4.1', port: '' }])[1]
-  assert.equal(imageAt(27), 'api       3  …/checkout:4.1')
+  assert.equal(imageAt(27), 'api       3  checkout:4.1')
   assert.equal(imageAt(22), 'api       3  chec…:4.1')
 })
 
-test('a minor column is left out before an image is cut', () => {
+test('all images lose their path if one is too long', () => {
+  const items = ['shop/storefront:2', 'shop/db:1'].map(image => ({ name: 'api', count: 3, image, port: '' }))
+  const imagesAt = width => drawTable(width, items).map(line => line.split(' ').at(-1))
+  assert.deepEqual(imagesAt(30), ['IMAGE', 'shop/storefront:2', 'shop/db:1'])
+  assert.deepEqual(imagesAt(29), ['IMAGE', 'storefront:2', 'db:1'])
+})
+
+test('a minor column is left out before the name of an image is cut', () => {
   const minor = columns.map(column => ({ ...column, isMinor: column.name === 'port' }))
   const items = things.map(thing => ({ ...thing, port: ':80' }))
   const namesAt = (width: number) =>
     placeColumns(measureColumns(typesetter, minor, items), width).map(({ column }) => column.name)
-  assert.deepEqual(namesAt(42), ['name', 'count', 'image', 'port'])
-  assert.deepEqual(namesAt(41), ['name', 'count', 'image'])
+  assert.deepEqual(namesAt(33), ['name', 'count', 'image', 'port'])
+  assert.deepEqual(namesAt(32), ['name', 'count', 'image'])
 })
 
 test('the less important columns are cut first', () => {
   assert.deepEqual(drawTable(30), [
     'NAME         COUNT  IMAGE',
-    'api              3  …/api:1.9',
+    'api              3  api:1.9',
     'a-long-name    120  web:1',
   ])
 })

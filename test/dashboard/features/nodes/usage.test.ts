@@ -94,14 +94,14 @@ test('the overview of a real swarm asks the nodes from the start if the configur
 test('the overview of a simulation measures until % is pressed, and again after the next %', async t => {
   const program = await startDashboard(t, 'full-disk')
   const readTimes = () => [...program.state().swarm.nodeRequests.byNode.values()].map(({ usage }) => usage)
-  assert.match(program.screen(), /Nodes 5 .* used /)
+  assert.match(program.screen(), /CPU used/)
   await program.press('%')
   const stopped = readTimes()
   await program.pass(60_000)
   assert.deepEqual(readTimes(), stopped)
-  assert.match(program.screen(), /Nodes 5 .* reserved /)
+  assert.match(program.screen(), /MEM reserved/)
   await program.press('%')
-  assert.match(program.screen(), /Nodes 5 .* used /)
+  assert.match(program.screen(), /CPU used/)
 })
 
 test('no node is asked if the configuration leaves the columns out', async t => {

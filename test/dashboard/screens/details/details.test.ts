@@ -110,7 +110,7 @@ test('arguments of a container, which can be passwords, are only on the Details 
         .press(...keys.split(' ')).state,
     )
   for (const keys of ['3', '3 enter', '3 t', '8']) {
-    assert.match(show(keys), /mode +replicated/, keys)
+    assert.match(show(keys), keys === '3 enter' ? /replicated \d/ : /mode +replicated/, keys)
     assert.doesNotMatch(show(keys), /pin-/, keys)
   }
   assert.match(show('3 enter tab tab'), /pin-4711/)

@@ -65,7 +65,9 @@ test('a small terminal has the events instead of a chart', () => {
   assert.deepEqual(listCharts(open({ trends: eventfulTrends }, 80, 24)), [])
 })
 
-test('a chart takes the rows that a long list of services leaves below the nodes', () => {
+test('the rows that a long list of services leaves below the nodes go to the events, and then to a chart', () => {
   const services = Array.from({ length: 40 }, (_, index) => apiService({ name: `shop_${index}` }))
-  assert.equal(listCharts(open({ trends: eventfulTrends }, 120, 40, { ...wellReading, services })).length, 1)
+  const countCharts = rows =>
+    listCharts(open({ trends: eventfulTrends }, 140, rows, { ...wellReading, services })).length
+  assert.deepEqual([40, 75].map(countCharts), [0, 1])
 })

@@ -4,11 +4,9 @@ import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
+/** The cells of both bars, which are 0 if there is room only for numbers. */
 const measureMeters = screen =>
-  screen
-    .match(/node2 .*?([■·▁-█]+) +\d+%.*?([■·▁-█]+) +\d+%/)
-    ?.slice(1)
-    .map(bar => bar.length)
+  Array.from(/node2 .*%/.exec(screen)[0].matchAll(/([■·]*) +\d+%/g), ([, bar]) => bar.length)
 
 for (const columns of [80, 100, 110, 120, 200]) {
   test(`the meters keep their width in ${columns} columns while a machine goes off and its tasks move`, async t => {

@@ -110,7 +110,7 @@ describe('the quorum', () => {
       7,
       1,
       '6 of 7 managers · can lose 2',
-      ['★ m1 leader ─ ● m2 ─ ● m3 ─ ● m4 ─ ● m5 ─ ● m6', '✗ m7 unreachable'],
+      ['★ m1 leader ─ ● m2 ─ ● m3 ─ ● m4 ─ ● m5', '● m6 · ✗ m7 unreachable'],
       '4 of 7',
     ],
   ] as const
@@ -171,7 +171,7 @@ describe('the meters', () => {
 
   test('show the use if all nodes that are up are measured', () => {
     assert.deepEqual(readMeters(quarter, ['m1', 'w1'], true), [
-      'Nodes 3 CPU, MEM used',
+      'Nodes 3',
       'CPU used MEM used',
       '60% 10%',
       '60% 10%',
@@ -181,7 +181,7 @@ describe('the meters', () => {
 
   test('show reservations while measuring is off, and name its key', () => {
     assert.deepEqual(readMeters(quarter, ['m1', 'w1'], false), [
-      'Nodes 3 CPU, MEM reserved',
+      'Nodes 3',
       'CPU reserved MEM reserved',
       '25% 25%',
       '25% 25%',

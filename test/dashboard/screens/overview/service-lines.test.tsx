@@ -139,12 +139,23 @@ test('a filter with many matches unfolds all stacks', async t => {
   )
 })
 
-test('the slots have the selected service, then changes, then the rest of its stack', async t => {
+test('the slots have the selected service, then changes, then the rest of its stack, then others', async t => {
   const program = await startDashboard(t, 'real-stacks')
   await program.press('down down')
   assert.deepEqual(
     readRows(program.screen(), 'Slots').flatMap(row => /^[a-z]\S+/.exec(row) ?? []),
-    ['authentik_redis', 'shop…confirmation-mailer', 'authentik_postgresql', 'authentik_server', 'authentik_worker'],
+    [
+      'authentik_redis',
+      'shop…der-confirmation-mailer',
+      'authentik_postgresql',
+      'authentik_server',
+      'authentik_worker',
+      'shop_storefront',
+      'shop_checkout',
+      'adminer',
+      'registry-mirror',
+      'ops_gitlab-runner',
+    ],
   )
 })
 
@@ -155,4 +166,19 @@ test('PgDn pages through many services without a stack, and a large stack has co
   const app = appWith({ services, tasks: [] }).press('pagedown')
   assert.match(selectedRow(app.state, 'services').service.name, /^single1\d/)
   assert.match(frameOf(app.press('pagedown', 'pagedown').state), /▾ zoo +0\/0 +40■/)
+})
+
+test('stacks stay unfolded while ten slots fit below them', () => {
+  const labels = index => ({ 'com.docker.stack.namespace': `stack${index % 3}` })
+  const show = length => {
+    const services = Array.from({ length }, (_, index) =>
+      apiService({ name: `s${index}`, replicas: 0, labels: labels(index) }),
+    )
+    return readRows(
+      frameOf(appWith({ services, tasks: [] }).happen({ kind: 'resized', columns: 200, rows: 50 }).state),
+      'Services',
+    )
+  }
+  assert.equal(show(27).length, 1 + 27)
+  assert.match(show(28).join(), /SERVICES.*▸ stack1/)
 })

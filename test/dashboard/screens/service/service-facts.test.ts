@@ -45,7 +45,7 @@ test('each constraint lists the nodes that meet it, and the nodes for tasks meet
 
 test('a constraint may match no node or be invalid', () => {
   const none = withConstraints(['node.labels.zone==c'])
-  assert.deepEqual(textsUnder(none, 'constraints'), ['node.labels.zone==c  0 of 4 nodes'])
+  assert.deepEqual(textsUnder(none, 'constraints'), ['node.labels.zone==c'])
   assert.deepEqual(textsUnder(none, 'nodes'), ['0 of 4 nodes meet all constraints'])
   const bad = withConstraints(['zone=c'])
   assert.deepEqual(textsUnder(bad, 'constraints'), ['zone=c'])

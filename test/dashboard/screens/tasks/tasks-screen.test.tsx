@@ -2,7 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const troubled = stateOn({ kind: 'tasks' }, { reading: troubledReading })
 
@@ -33,4 +35,18 @@ test('while the tasks are still being read, the title has no count', () => {
   assert.ok(reading)
   const early = withSwarm(troubled, { reading: { ...reading, isEarly: true } })
   assert.deepEqual(renderScreen(early, 3), ['┏━ Tasks ━┓', '┃ Tasks are still being read… ┃', '┗━┛'])
+})
+
+test('only the failures of a present problem have a colour', async t => {
+  const dashboard = await startDashboard(t, 'quiet-day')
+  const styleOf = text => frameOf(dashboard.state(), { depth: 256 }).match(new RegExp(`\\[([\\d;]+)m[^[]*${text}`))[1]
+  await dashboard.enter(':tasks')
+  assert.equal(styleOf('Failed \\d+ h'), styleOf('CURRENT STATE'))
+  await dashboard.enter(':update mailer --image shop/mailer:crash')
+  await dashboard.press('y')
+  await dashboard.pass(8000)
+  await dashboard.enter('/mailer')
+  await dashboard.press('end')
+  assert.notEqual(styleOf('Failed \\d+ s'), styleOf('CURRENT STATE'))
+  assert.equal(styleOf('Failed \\d+ h'), styleOf('CURRENT STATE'))
 })
