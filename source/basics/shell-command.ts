@@ -43,9 +43,8 @@ const TAKES_NO_SEMICOLON = /(?:[&|;{]|(?:^|; )(?:then|else|do)|^case .* in|^[^(]
  */
 export const MASKED_VALUE = `"\${MASKED:?}"`
 
-/** A command for readers. A shell takes `<•••>` for a missing input file, so a copy from the screen fails too. */
-export const showMaskedValues = (command: string, isAscii = false): string =>
-  command.replaceAll(MASKED_VALUE, isAscii ? '<masked>' : '<•••>')
+/** A command for readers. Shells refuse the parentheses, so a copy from the screen fails too. */
+export const showMaskedValues = (command: string): string => command.replaceAll(MASKED_VALUE, '(•••)')
 
 function quoteWord(word: ShellWord): string {
   if (typeof word === 'string') return quoteForShell(word)

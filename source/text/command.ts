@@ -28,8 +28,10 @@ export function cutRows(rows: readonly Row[], height: number): readonly Row[] {
 const TOO_LONG = 'make the window taller to see the command'
 
 /** The command in characters that the terminal shows unchanged. Others would be pasted in their visible form. */
-export const toPrintableCommand = (command: string, isAscii: boolean): string =>
-  showMaskedValues(visibleText(command, isAscii) === command ? command : convertCommandToAscii(command), isAscii)
+export function toPrintableCommand(command: string, isAscii: boolean): string {
+  const printable = visibleText(command, isAscii) === command ? command : convertCommandToAscii(command)
+  return isAscii ? printable : showMaskedValues(printable)
+}
 
 /** `docker service update --force …`: has no target, so pasting it changes nothing. */
 export function commandStart(command: string, cutSign: string): string {

@@ -1,7 +1,6 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
-import type { Consequence } from '../consequences/consequence.ts'
-import { describe } from '../consequences/consequence.ts'
+import { type Consequence, describe } from '../consequences/consequence.ts'
 import type { Risk } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import { rateOutage } from '../risks/service-risks.ts'
@@ -72,25 +71,25 @@ export function explainShortages(shortages: readonly MaintenanceShortage[]): rea
     if (first === undefined || first.isPermanent || group.length <= MAX_LINES_OF_ONE_HARM)
       return group.map(one => ({ kind: rateMaintenanceShortage(one), text: formatMaintenanceShortage(one) }))
     const state = first.lowestRunning === 0 ? 'down' : 'short'
-    const time = formatRoughDuration(Math.max(...group.map(one => (state === 'down' ? one.downMs : one.shortMs))))
-    const effect = `${group.length} services will be ${state} for up to ${time}${formatAwaitedWork(first)}`
+    const longest = (time: 'downMs' | 'shortMs'): number => Math.max(...group.map(one => one[time]))
+    const times = formatTimes({ ...first, downMs: longest('downMs'), shortMs: longest('shortMs') }, 'up to ')
+    const effect = `${group.length} services will be ${state} for ${times}`
     return { kind: rateMaintenanceShortage(first), text: `${effect}: ${group.map(one => one.service).join(', ')}` }
   })
 }
 
 const MAX_LINES_OF_ONE_HARM = 3
 
-const formatAwaitedWork = ({ awaitedNodes }: MaintenanceShortage): string =>
-  awaitedNodes.length === 0 ? '' : `, plus the work on ${formatNames(awaitedNodes)}`
-
 export function formatMaintenanceShortage(shortage: MaintenanceShortage): string {
-  const { service, desired, lowestRunning, shortMs, downMs, isPermanent } = shortage
-  const isDown = lowestRunning === 0
-  const state = isDown ? 'down' : `short (${lowestRunning}/${desired})`
-  if (isPermanent) return `${service} will be ${state}, and will not recover`
-  const [shortTime, downTime] = [shortMs, downMs].map(formatRoughDuration)
-  const times = isDown && shortTime !== downTime ? `${downTime} and short for ${shortTime}` : shortTime
-  return `${service} will be ${state} for ${times}${formatAwaitedWork(shortage)}`
+  const { service, desired, lowestRunning, isPermanent } = shortage
+  const state = lowestRunning === 0 ? 'down' : `short (${lowestRunning}/${desired})`
+  return `${service} will be ${state}${isPermanent ? ', and will not recover' : ` for ${formatTimes(shortage)}`}`
+}
+
+function formatTimes({ lowestRunning, shortMs, downMs, awaitedNodes }: MaintenanceShortage, prefix = ''): string {
+  const [shortTime, downTime] = [shortMs, downMs].map(ms => prefix + formatRoughDuration(ms))
+  const times = lowestRunning === 0 && shortTime !== downTime ? `${downTime} and short for ${shortTime}` : shortTime
+  return `${times}${awaitedNodes.length === 0 ? '' : `, plus the work on ${formatNames(awaitedNodes)}`}`
 }
 
 export function rateMaintenanceShortage({

@@ -329,8 +329,8 @@ const findUnfinishedTasks = ({ tasks }: ClusterNode, cluster: Cluster): readonly
   tasks.filter(task => task.serviceId !== '' && !isTaskOver(task, cluster))
 
 /**
- * Records when the node goes down and comes back. Its monitoring begins with the return, and again with each later change
- * of the node, which may be a quick restart. If no outage was seen, it begins when the user continues.
+ * Records when the node goes down and comes back. Its monitoring begins with the return, and again after a time without
+ * readings or a change of the node, which may be a quick restart. If no outage was seen, it begins when the user continues.
  */
 function recordRestart(
   maintenance: Maintenance,
@@ -347,7 +347,9 @@ function recordRestart(
     const down = { ...handedOver, sawDownAt: findDownSince(entry, input, handedOver), sawBackAt: null }
     return changeStep(maintenance, node, { handedOver: down, steadySince: null })
   }
-  if (!isDown && sawDownAt !== null && (sawBackAt === null || version !== handedOver.version)) {
+  if (input.isSwarmSilent)
+    return node.steadySince === null ? keepWaiting('') : changeStep(maintenance, node, { steadySince: null })
+  if (!isDown && sawDownAt !== null && (node.steadySince === null || version !== handedOver.version)) {
     const back = { ...handedOver, version, sawBackAt: sawBackAt ?? readAt }
     return changeStep(maintenance, node, { handedOver: back, steadySince: readAt })
   }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { textWidth } from '../../../source/basics/cells.ts'
-import { MASKED_VALUE, wrapCommand } from '../../../source/basics/shell-command.ts'
+import { MASKED_VALUE, quoteForShell, wrapCommand } from '../../../source/basics/shell-command.ts'
 import { copySelected } from '../../../source/dashboard/features/navigation/copy.ts'
 import { swarmFacts } from '../../../source/dashboard/screens/swarm/swarm-facts.ts'
 import { withUi } from '../../../source/dashboard/state/change-state.ts'
@@ -340,6 +340,7 @@ test('a command with a masked value starts nothing, and shows where to insert th
   const values = command.replaceAll(MASKED_VALUE, "'a b'")
   const labelArguments = ['--label-add', 'db.password=a b', '--label-add', 'my token=a b', '--label-add', 'url=a b']
   assert.deepEqual(runInBash([values]), [[['docker', 'node', 'update', ...labelArguments, 'w1']]])
-  assert.match(toPrintableCommand(command, false), /db.password=<•••> /)
-  for (const isAscii of [false, true]) assert.deepEqual(runInBash([toPrintableCommand(command, isAscii)]), [[]])
+  assert.match(toPrintableCommand(command, false), /db.password=\(•••\) /)
+  for (const isAscii of [false, true])
+    assert.deepEqual(runInBash([`(eval ${quoteForShell(toPrintableCommand(command, isAscii))})`]), [[]])
 })

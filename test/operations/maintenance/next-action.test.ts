@@ -299,6 +299,9 @@ describe('during a maintenance', () => {
     const back = decideNextAction(gone.maintenance, createInput(withW1(drained)))
     assert.ok(back.kind === 'changed')
     assert.equal(back.maintenance.nodes[0]?.handedOver?.sawBackAt, NOW)
+    assert.equal(back.maintenance.nodes[0].steadySince, NOW)
+    const silent = decideNextAction(back.maintenance, createInput(withW1(drained), { isSwarmSilent: true }))
+    assert.equal(silent.maintenance.nodes[0].steadySince, null)
   })
 
   test('the node in hand may have gone down before the session started', () => {

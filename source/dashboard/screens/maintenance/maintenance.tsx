@@ -175,7 +175,7 @@ export function measureWork(state: State, area: Area): number {
 }
 
 const MIN_NOW_ROWS = 3
-const MIN_WORK_ROWS = 4
+const MIN_WORK_ROWS = 3
 
 /** The height changes in steps, because the checks change with each step of the maintenance. */
 function measureNow(state: State, { width }: Area): number {

@@ -17,8 +17,8 @@ export const summaryHeight = ({ height }: Area, extraRows = 0): number => (heigh
 
 type Share = Omit<PlacedPanel, 'area'>
 
-export function placeSideBySide({ width, height }: Area, left: Share, right: Share, leftShare = 0.58): Band {
-  const leftWidth = Math.ceil(width * leftShare)
+export function placeSideBySide({ width, height }: Area, left: Share, right: Share): Band {
+  const leftWidth = Math.ceil(width * (width < 200 ? 0.58 : 0.52))
   return [
     { ...left, area: { width: leftWidth, height } },
     { ...right, area: { width: width - leftWidth, height } },
@@ -63,7 +63,6 @@ export function lowerBand(area: Area, focus: string, { lower, beside, shownBesid
     area,
     { panel: findPanelNamed(focus, lower) ?? lower[0], tabs: lower },
     { panel: findPanelNamed(focus, beside) ?? shownBeside, tabs: beside },
-    0.5,
   )
 }
 

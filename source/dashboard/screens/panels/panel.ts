@@ -123,6 +123,9 @@ export type Band = readonly PlacedPanel[]
 /** Drawing, clicks and the requests to nodes use the same layout. `top`: the rows above the panels, for a summary. */
 export type ScreenLayout = { readonly top: number; readonly bands: readonly Band[] }
 
+/** `shown`: the names of the visible panels. */
+export type SummaryPane = { readonly height: number; readonly shown: readonly string[] }
+
 export type ScreenDefinition = {
   readonly name: string
   readonly command?: ScreenCommand
@@ -142,8 +145,8 @@ export type ScreenDefinition = {
   readonly layout?: (state: State, body: Area) => ScreenLayout
   /** Whether the screen shows a chart at present. The first chart loads blessed. */
   readonly hasCharts?: (state: State, body: Area) => boolean
-  /** Fills the `top` rows of the layout. `shown`: the names of the visible panels. */
-  readonly Summary?: ComponentType<{ readonly height: number; readonly shown: readonly string[] }>
+  /** Fills the `top` rows of the layout. */
+  readonly Summary?: ComponentType<SummaryPane>
   /** Stand below the last panel if that is short, the most important first. */
   readonly details?: (state: State, shown: readonly string[]) => readonly Detail[]
 }

@@ -23,8 +23,7 @@ import {
 } from '../../../swarm/cluster/updates.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { type ServiceUpdateStatus, stackOf } from '../../../swarm/snapshot/service.ts'
-import type { Span } from '../../../text/row.ts'
-import { joinRows, type Row, SEPARATOR, span } from '../../../text/row.ts'
+import { joinRows, type Row, SEPARATOR, type Span, span } from '../../../text/row.ts'
 import { DANGER, GOOD, KEY, PLAIN, QUIET, updateLook, WARNING } from '../../../text/theme/theme.ts'
 import { BORDER_COLUMNS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -36,19 +35,14 @@ import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import { drawTriedPorts } from '../network-check/check-results.ts'
 import { WIDE_COLUMNS } from '../panels/layout.ts'
+import type { SummaryPane } from '../panels/panel.ts'
 import { Summary } from '../panels/panes.tsx'
 import { findShownService } from '../shown-service.ts'
 import { findWaysToFinish, formatWaysToFinish } from './finish-update.ts'
 import { findLoad, loadRow } from './service-load.ts'
 
 /** The state, the last update, the settings, the tried ports and the simulated load of the shown service, one row each. */
-export function ServiceSummary({
-  height,
-  shown,
-}: {
-  readonly height: number
-  readonly shown: readonly string[]
-}): ReactNode {
+export function ServiceSummary({ height, shown }: SummaryPane): ReactNode {
   const state = useDashboardState()
   const cluster = state.swarm.reading?.cluster
   const entry = findShownService(state)

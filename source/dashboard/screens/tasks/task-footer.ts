@@ -26,8 +26,7 @@ import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
 import { describeTaskTrend, explainMissingMemory } from '../usage/task-usage.ts'
 import { explainMissingUsage } from '../usage/usage-table.ts'
 import { groupRecentFailures } from './failure-groups.ts'
-import type { TaskRow } from './task-rows.ts'
-import { isPastFailure } from './task-rows.ts'
+import { isPastFailure, type TaskRow } from './task-rows.ts'
 
 /** The rows below a table of tasks: the problems of the selected task, or else its CPU and memory. */
 export function useTaskFooter(selected: TaskRow | null, area: Area): readonly Row[] {

@@ -419,12 +419,12 @@ test(':plan runs any command after a confirmation, and keeps the values of varia
   const line = 'docker service update --env-add KEY=hunter2 other'
   const requests: Requests = client => client.changeService('other', withContainer({ Env: ['KEY=hunter2'] }))
   const session = new Session().enter(`plan ${line}`).plan(requests, { words: line.split(' ') })
-  assert.match(session.screen, /Run this command\?[^$]*environment KEY added[^$]*\$ docker .* KEY=<•••>/)
+  assert.match(session.screen, /Run this command\?[^$]*environment KEY added[^$]*\$ docker .* KEY=\(•••\)/)
   session.on.press('y')
   assert.deepEqual(session.commands('run-command'), [line])
   session.run(requests).waitForJournal(/^docker service update: .*1 service runs/m)
   assert.doesNotMatch(session.on.app.journal().join('\n'), /hunter2/)
-  assert.match(session.enter('operations').screen, /docker service update --env-add KEY=<•••> other/)
+  assert.match(session.enter('operations').screen, /docker service update --env-add KEY=\(•••\) other/)
 })
 
 test(':plan says that all tasks are replaced, and checks a lower memory limit', () => {

@@ -24,7 +24,7 @@ test('the form shows its command, and sends only the changed fields', async () =
   expected.TaskTemplate.Resources = { Limits: { MemoryBytes: 2 ** 30 } }
   assert.deepEqual(spec(), expected)
   session.passUntil('the edit has ended', () => /edit api: 2 of 2 running/.test(screen()))
-  assert.match(JSON.stringify(recorded), /--limit-memory 1G/)
+  assert.match(JSON.stringify(recorded), /--env-rm \S+MASKED\S+ --env-add \S+MASKED\S+ --limit-memory 1G/)
   assert.doesNotMatch(JSON.stringify(recorded), /horse|a\?b|URL/)
   await press('e')
   assert.doesNotMatch(screen(), /\*/)

@@ -94,7 +94,7 @@ test('the present value of a variable does not lead to a new image', async () =>
 test('a typed password is masked when the focus leaves its row', async () => {
   const { press, screen } = await openVariables(['TOKEN=1'])
   await press('down', ...'hunter2', 'tab')
-  assert.match(screen(), /TOKEN\* +•••.*TOKEN=<•••>/s)
+  assert.match(screen(), /TOKEN\* +•••.*TOKEN=\(•••\)/s)
 })
 
 test('a long command leaves room for the rows and for the changes', async () => {
