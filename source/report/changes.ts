@@ -1,7 +1,7 @@
-import { assertNever } from '../basics/assert-never.ts'
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
+import { formatUpdateState } from '../swarm/cluster/docker-format.ts'
 import { explainUpdateChange } from '../swarm/cluster/update-progress.ts'
 import type { UpdateState } from '../swarm/rules/update-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
@@ -196,7 +196,7 @@ function formatUpdate({ service, startedAt, steps, replaced }: UpdateProgress, t
     const reason = explanation === '' ? '' : ` (${codeSpan(explanation)})`
     const after = formatWhen(step.at)
     const running = below === undefined ? '' : ` with ${below.running} of ${below.desired} running`
-    return `${formatUpdateState(to)}${after}${running}${reason}`
+    return `${formatNewState(to)}${after}${running}${reason}`
   })
   const end = replaced === null ? [] : [`ended by ${ENDS[replaced.by]}${formatWhen(replaced.at)}`]
   const outcome = stepTexts.length + end.length === 0 ? ['not finished in this time span'] : [...stepTexts, ...end]
@@ -209,21 +209,4 @@ const ENDS = { change: 'another change of the service', removal: 'the removal of
 const isRepeatedByMessage = (to: UpdateState): boolean =>
   to === 'updating' || to === 'completed' || to === 'rollback_completed'
 
-function formatUpdateState(to: UpdateState): string {
-  switch (to) {
-    case 'updating':
-      return 'resumed'
-    case 'paused':
-      return 'paused'
-    case 'completed':
-      return 'completed'
-    case 'rollback_started':
-      return 'rolling back'
-    case 'rollback_paused':
-      return 'rollback paused'
-    case 'rollback_completed':
-      return 'rolled back'
-    default:
-      return assertNever(to)
-  }
-}
+const formatNewState = (state: UpdateState): string => (state === 'updating' ? 'resumed' : formatUpdateState({ state }))

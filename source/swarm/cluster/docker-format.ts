@@ -212,7 +212,7 @@ export const formatOwnLabels = (labels: Readonly<Record<string, string>>): strin
   formatLabels(Object.fromEntries(Object.entries(labels).filter(([key]) => !key.startsWith('com.docker.stack.'))))
 
 /** The UPDATE column, in one or two words. */
-export function formatUpdateState(update: ServiceUpdateStatus): string {
+export function formatUpdateState(update: Pick<ServiceUpdateStatus, 'state'>): string {
   switch (update.state) {
     case 'updating':
     case 'paused':

@@ -1,13 +1,13 @@
 import { runToEnd } from '../../../basics/steps.ts'
 import type { RecordedEntry } from '../../../recording/entry.ts'
-import type { ApiReading } from '../../../swarm/api/info.ts'
 import type { Cluster, SwarmEvent } from '../../../swarm/cluster/cluster.ts'
 import { findSwarmEvents } from '../../../swarm/cluster/events.ts'
-import { type ProcessedReading, processReading } from '../../../swarm/process-reading.ts'
+import { processReading } from '../../../swarm/process-reading.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { displayNow } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
+import type { AppEvent } from '../../state/event.ts'
 import { hostUrl, isOtherSwarm } from '../../state/hosts.ts'
 import { nameJoinedNodes } from '../../state/journal.ts'
 import type { Reading } from '../../state/observations.ts'
@@ -21,14 +21,7 @@ import { clusterOptionsOf, failOver, finishReading } from '../connection/polling
 import { detectSimulation } from '../connection/simulation.ts'
 import { dateEvents } from './date-events.ts'
 
-type ReceivedReading = {
-  readonly requestId: number
-  readonly host: number
-  readonly reading: ApiReading
-  readonly roundTripMs: number
-  readonly tasksAgeMs?: number
-  readonly processed?: ProcessedReading
-}
+type ReceivedReading = Omit<Extract<AppEvent, { readonly kind: 'reading-received' }>, 'kind'>
 
 /** Stores a reading, with the events since the last one. `follow` is not called for a late or refused reading. */
 export function onReadingReceived(

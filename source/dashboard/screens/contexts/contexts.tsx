@@ -7,6 +7,7 @@ import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import type { State } from '../../state/state.ts'
+import { nameColumn } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { useTable } from '../panels/use-list.ts'
 
@@ -22,12 +23,7 @@ export const CONTEXTS: PanelDefinition<ListedContext, 'contexts'> = {
   fieldsOf: ({ name, description, endpoint, problem }) => ({ name, description, endpoint, error: problem }),
   columns: [
     {
-      name: 'name',
-      title: 'NAME',
-      rank: 0,
-      minWidth: 16,
-      sortBy: ({ name }) => name,
-      nameOf: ({ name }) => name,
+      ...nameColumn('name', 16, ({ name }) => name),
       cell: (context, { state }) =>
         span(`${context.name}${context.isCurrent ? ' *' : ''}`, isInUse(context, state) ? STRONG : PLAIN),
     },

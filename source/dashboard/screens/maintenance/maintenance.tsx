@@ -31,6 +31,7 @@ import { typesetterOf } from '../../state/typesetting.ts'
 import { drawRole } from '../nodes/manager-status.ts'
 import { drawTaskCount } from '../nodes/nodes.tsx'
 import type { CellContext } from '../panels/column.ts'
+import { nameColumn } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
@@ -67,12 +68,7 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
   }),
   columns: [
     {
-      name: 'node',
-      title: 'NODE',
-      rank: 0,
-      minWidth: 12,
-      sortBy: ({ name }) => name,
-      nameOf: ({ name }) => name,
+      ...nameColumn('node', 12, ({ name }) => name),
       cell: ({ name, entry }) => span(`${name}${entry?.isSelf ? ' *' : ''}`),
     },
     {

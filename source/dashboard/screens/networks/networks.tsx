@@ -11,6 +11,7 @@ import { type Fact, fact } from '../../components/facts/fact.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { nameColumn } from '../panels/column.ts'
 import { labelFacts } from '../panels/label-facts.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { labelField } from '../panels/rows.ts'
@@ -48,15 +49,7 @@ export const NETWORKS: PanelDefinition<NetworkRow, 'networks'> = {
     label: labelField(network.labels),
   }),
   columns: [
-    {
-      name: 'name',
-      title: 'NAME',
-      rank: 0,
-      minWidth: 12,
-      sortBy: ({ network }) => network.name,
-      nameOf: ({ network }) => network.name,
-      cell: ({ network }) => span(network.name),
-    },
+    nameColumn('name', 12, ({ network }) => network.name),
     {
       name: 'driver',
       title: 'DRIVER',

@@ -30,6 +30,7 @@ import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import type { CellContext, Column } from '../panels/column.ts'
+import { nameColumn } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, labelField, listRows } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
@@ -68,12 +69,7 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
   }),
   columns: [
     {
-      name: 'hostname',
-      title: 'HOSTNAME',
-      rank: 0,
-      minWidth: hostnameMinWidth,
-      sortBy: ({ name }) => name,
-      nameOf: ({ name }) => name,
+      ...nameColumn('hostname', hostnameMinWidth, ({ name }) => name),
       cell: (entry, { state }) => drawNodeName(state, entry),
     },
     {

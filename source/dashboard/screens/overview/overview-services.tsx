@@ -181,13 +181,7 @@ function chooseColumns(state: State, width: number, lines: readonly ServiceLine[
       reservedWidth,
       cell: drawRatio,
     },
-    {
-      name: 'signs',
-      title: stacks === null ? '' : STACK_SIGNS_TITLE,
-      rank: 2,
-      fixedWidth: signsWidth,
-      cell: drawSigns,
-    },
+    { name: 'signs', title: stacks ? STACK_SIGNS_TITLE : '', rank: 2, fixedWidth: signsWidth, cell: drawSigns },
   ]
   const changes: readonly Column<ClusterService>[] =
     stacks === null && spare - signsWidth >= MIN_SPARE_FOR_CHANGES

@@ -1,5 +1,7 @@
-import type { Row, Span } from '../../../text/row.ts'
+import { AGE_WIDTH, formatAge } from '../../../swarm/cluster/docker-format.ts'
+import { type Row, type Span, span } from '../../../text/row.ts'
 import type { TableColumn } from '../../components/table/place-columns.ts'
+import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
 
 /**
@@ -33,6 +35,21 @@ export type Column<T> = Omit<
   readonly among?: (state: State) => readonly string[]
   /** Omitted: always. */
   readonly isShown?: (state: State) => boolean
+}
+
+/** The column that names each row. It is left out last, and its shortened names differ from each other. */
+export function nameColumn<T>(
+  name: string,
+  minWidth: NonNullable<Column<T>['minWidth']>,
+  nameOf: (row: T) => string,
+): Column<T> {
+  return { name, title: name.toUpperCase(), rank: 0, minWidth, nameOf, sortBy: nameOf, cell: row => span(nameOf(row)) }
+}
+
+/** Sorts the newest first. */
+export function ageColumn<T>(name: string, rank: number, timeOf: (row: T) => number): Column<T> {
+  const cell = (row: T, { state }: CellContext): Span => span(formatAge(timeOf(row), swarmNow(state)))
+  return { name, title: name.toUpperCase(), rank, reservedWidth: AGE_WIDTH, sortBy: row => -timeOf(row), cell }
 }
 
 /**

@@ -16,6 +16,7 @@ import { ListRow } from '../../components/table/list.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { nameColumn } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
@@ -36,15 +37,7 @@ export const REBALANCE: PanelDefinition<RebalanceRow, 'rebalance'> = {
     node: row.nodes.map(({ name }) => name).join(' '),
   }),
   columns: [
-    {
-      name: 'service',
-      title: 'SERVICE',
-      rank: 0,
-      minWidth: 12,
-      sortBy: ({ entry }) => entry.service.name,
-      nameOf: ({ entry }) => entry.service.name,
-      cell: ({ entry }) => span(entry.service.name),
-    },
+    nameColumn('service', 12, ({ entry }) => entry.service.name),
     {
       name: 'apart',
       title: 'IMBALANCE',

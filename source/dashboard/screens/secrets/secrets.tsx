@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { compareNaturally } from '../../../basics/text.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { AGE_WIDTH, formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
+import { formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
 import { findSecretUse, formatSecretUse, type SecretUse } from '../../../swarm/cluster/secret-use.ts'
 import { readSecretList, type Secret } from '../../../swarm/snapshot/secret.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
@@ -11,6 +11,7 @@ import { type Fact, fact } from '../../components/facts/fact.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
 import type { Column } from '../panels/column.ts'
+import { ageColumn, nameColumn } from '../panels/column.ts'
 import { labelFacts } from '../panels/label-facts.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { labelField } from '../panels/rows.ts'
@@ -26,32 +27,9 @@ type SecretRow = { readonly secret: Secret; readonly usedBy: readonly string[]; 
 const USED_BY = usedByColumn(1)
 
 const COLUMNS: readonly Column<SecretRow>[] = [
-  {
-    name: 'name',
-    title: 'NAME',
-    rank: 0,
-    minWidth: 16,
-    sortBy: ({ secret }) => secret.name,
-    nameOf: ({ secret }) => secret.name,
-    cell: ({ secret }) => span(secret.name),
-  },
-  {
-    name: 'created',
-    title: 'CREATED',
-    rank: 2,
-    sortBy: ({ secret }) => -secret.createdAt,
-    reservedWidth: AGE_WIDTH,
-    cell: ({ secret }, { state }) => span(formatAge(secret.createdAt, swarmNow(state))),
-  },
-  {
-    name: 'updated',
-    title: 'UPDATED',
-    rank: 3,
-    isMinor: true,
-    sortBy: ({ secret }) => -secret.updatedAt,
-    reservedWidth: AGE_WIDTH,
-    cell: ({ secret }, { state }) => span(formatAge(secret.updatedAt, swarmNow(state))),
-  },
+  nameColumn('name', 16, ({ secret }) => secret.name),
+  ageColumn('created', 2, ({ secret }) => secret.createdAt),
+  { ...ageColumn('updated', 3, ({ secret }) => secret.updatedAt), isMinor: true },
   {
     name: 'driver',
     title: 'DRIVER',

@@ -31,7 +31,7 @@ import { lacksTasks } from '../../state/live-state.ts'
 import { canChangeSwarm } from '../../state/read-only-reason.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { type CellContext, MIN_WIDTH_FOR_DOCKER_TITLES } from '../panels/column.ts'
+import { type CellContext, MIN_WIDTH_FOR_DOCKER_TITLES, nameColumn } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { labelField } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
@@ -63,12 +63,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
   }),
   columns: [
     {
-      name: 'name',
-      title: 'NAME',
-      rank: 0,
-      minWidth: 12,
-      sortBy: ({ service }) => service.name,
-      nameOf: ({ service }) => service.name,
+      ...nameColumn('name', 12, ({ service }) => service.name),
       cell: ({ service }, { state }) => span(service.name, lookOfService(state, service.id)),
     },
     {

@@ -21,6 +21,7 @@ import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../panels/column.ts'
+import { nameColumn } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
@@ -65,15 +66,7 @@ export const STACKS: PanelDefinition<StackRow, 'stacks'> = {
       .trim(),
   }),
   columns: [
-    {
-      name: 'name',
-      title: 'NAME',
-      rank: 0,
-      minWidth: 12,
-      sortBy: ({ id }) => id,
-      nameOf: ({ id }) => id,
-      cell: ({ id }) => (id === '' ? span('(no stack)', QUIET) : span(id)),
-    },
+    { ...nameColumn('name', 12, ({ id }) => id), cell: ({ id }) => (id === '' ? span('(no stack)', QUIET) : span(id)) },
     {
       name: 'services',
       title: 'SERVICES',

@@ -25,6 +25,7 @@ import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf } from '../../state/task-history.ts'
 import type { CellContext, Column } from '../panels/column.ts'
+import { nameColumn } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
@@ -39,6 +40,8 @@ const IMAGE_RANK = 5
 /** Longer names of tasks and nodes are cut before a column is left out. */
 const KEPT_NAME_WIDTH = 20
 const MIN_WIDTH_FOR_LONG_ERRORS = 120
+
+const measureShortestName = ({ ui }: State): number => Math.min(KEPT_NAME_WIDTH, Math.floor(ui.size.columns / 4))
 
 /** Tasks as `docker service ps` and `docker node ps` list them. */
 export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
@@ -61,12 +64,7 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
   },
   columns: [
     {
-      name: 'name',
-      title: 'NAME',
-      rank: 0,
-      minWidth: state => Math.min(KEPT_NAME_WIDTH, Math.floor(state.ui.size.columns / 4)),
-      sortBy: ({ name }) => name,
-      nameOf: ({ name }) => name,
+      ...nameColumn('name', measureShortestName, ({ name }) => name),
       cell: ({ name, isHistory }) => span(isHistory ? ` \\_ ${name}` : name, isHistory ? QUIET : PLAIN),
     },
     {

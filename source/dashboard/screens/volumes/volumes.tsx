@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { compareNaturally } from '../../../basics/text.ts'
-import { AGE_WIDTH, formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
+import { formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
 import { readVolumeList, type Volume } from '../../../swarm/snapshot/volume.ts'
 import { span } from '../../../text/row.ts'
@@ -9,6 +9,7 @@ import { useDashboardState } from '../../components/contexts.ts'
 import { type Fact, fact } from '../../components/facts/fact.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
+import { ageColumn, nameColumn } from '../panels/column.ts'
 import { labelFacts } from '../panels/label-facts.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { labelField } from '../panels/rows.ts'
@@ -43,15 +44,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
     label: labelField(volume.labels),
   }),
   columns: [
-    {
-      name: 'name',
-      title: 'NAME',
-      rank: 0,
-      minWidth: 16,
-      sortBy: ({ volume }) => volume.name,
-      nameOf: ({ volume }) => volume.name,
-      cell: ({ volume }) => span(volume.name),
-    },
+    nameColumn('name', 16, ({ volume }) => volume.name),
     {
       name: 'driver',
       title: 'DRIVER',
@@ -72,16 +65,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
       cell: ({ volume }) => span(volume.scope === 'local' ? '' : volume.scope),
     },
     usedByColumn(1),
-    {
-      name: 'created',
-      title: 'CREATED',
-      rank: 4,
-      isMinor: true,
-      isOptional: true,
-      sortBy: ({ volume }) => -volume.createdAt,
-      reservedWidth: AGE_WIDTH,
-      cell: ({ volume }, { state }) => span(formatAge(volume.createdAt, swarmNow(state))),
-    },
+    { ...ageColumn('created', 4, ({ volume }) => volume.createdAt), isMinor: true, isOptional: true },
     {
       name: 'mount',
       title: 'MOUNT POINT',

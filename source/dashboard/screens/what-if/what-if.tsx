@@ -33,6 +33,7 @@ import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import type { WhatIf } from '../../state/what-if.ts'
 import type { CellContext, Column } from '../panels/column.ts'
+import { nameColumn } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { useTable } from '../panels/use-list.ts'
 
@@ -59,15 +60,7 @@ export const CASES: PanelDefinition<CaseRow, 'what-if'> = {
       sortBy: ({ found }) => (found === null ? CASE_RESULTS.length : CASE_RESULTS.indexOf(found.result)),
       cell: drawSign,
     },
-    {
-      name: 'lost',
-      title: 'LOST',
-      rank: 1,
-      minWidth: 14,
-      nameOf: ({ outage }) => outage.name,
-      sortBy: ({ outage }) => outage.name,
-      cell: ({ outage }) => span(outage.name),
-    },
+    { ...nameColumn('lost', 14, ({ outage }) => outage.name), rank: 1 },
     { name: 'quorum', title: 'QUORUM', rank: 2, cell: drawQuorum },
     countColumn('stays-down', 'STAY DOWN', 'DOWN'),
     countColumn('without-data', 'WITHOUT DATA', 'NO DATA'),
