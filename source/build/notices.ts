@@ -36,7 +36,7 @@ export function formatPackageNotice(folder: string): string {
   if (notice === undefined) {
     throw new Error(`${title} has no whole licence notice: add it to MISSING_NOTICES in source/build/notices.ts`)
   }
-  return `# ${title}\n\n${notice}\n`
+  return `# ${title}\n\n${notice}\n${formatEmbeddedNotices(manifest.name)}`
 }
 
 const isWholeNotice = (text: string): boolean => /copyright/i.test(text) && /warrant/i.test(text)
@@ -80,6 +80,39 @@ const MISSING_NOTICES: Readonly<Record<string, MissingNotice>> = {
   x256: { licence: 'MIT', holders: ['James Halliday'] },
   'yoga-layout': { licence: 'MIT', holders: ['Meta Platforms, Inc. and affiliates'] },
 }
+
+function formatEmbeddedNotices(name: string): string {
+  const parts = EMBEDDED_CODE.filter(([packageName]) => packageName === name)
+  const byLicence = Map.groupBy(parts, ([, , licence]) => licence)
+  return Array.from(byLicence, ([licence, alike]) => {
+    const copyright = alike.map(([, part, , holder]) => `${part}: Copyright (c) ${holder}`).join('\n')
+    return `\n## Parts of other projects, under the ${licence} License\n\n${copyright}\n\n${readOwnText(licence)}\n`
+  }).join('')
+}
+
+/** Code that a package has copied or ported, but omits from its notice. Lists only code that reaches the bundle. */
+const EMBEDDED_CODE: readonly (readonly [packageName: string, part: string, licence: string, holder: string])[] = [
+  ['@balena/dockerignore', 'node-ignore', 'MIT', '2013 Kael Zhang, contributors'],
+  ['ansi-styles', 'color-convert', 'MIT', '2011-2016 Heather Arthur'],
+  ['blessed', 'east-asian-width', 'MIT', '2015 Vangie Du'],
+  ['blessed', 'eastasianwidth', 'MIT', '2013, Masaki Komagata'],
+  ['blessed', 'String.fromCodePoint, String.prototype.codePointAt', 'MIT', 'Mathias Bynens'],
+  ['chalk', 'color-convert', 'MIT', '2011-2016 Heather Arthur'],
+  ['docker-modem', 'extend-object', 'MIT', 'Henrik Joreteg'],
+  ['docker-modem', 'follow-redirects', 'MIT', '2014-present Olivier Lalonde, James Talmage, Ruben Verborgh'],
+  ['dockerode', 'extend-object', 'MIT', 'Henrik Joreteg'],
+  ['fflate', 'UZIP.js', 'MIT', '2018 Photopea'],
+  ['ink', 'enquirer', 'MIT', '2016-present, Jon Schlinkert'],
+  ['opentype.js', 'canvg, through svg-path-bounding-box', 'MIT', '2010-2011 Gabe Lerner'],
+  ['opentype.js', 'fontkit', 'MIT', '2014 Devon Govett'],
+  ['opentype.js', 'tiny-inflate', 'MIT', '2015-present Devon Govett'],
+  ['re2js', "Go's regexp", 'BSD-3-Clause', '2009 The Go Authors. All rights reserved.'],
+  ['re2js', 'RE2', 'BSD-3-Clause', '2025 The RE2 Authors. All rights reserved.'],
+  ['re2js', 'RE2J', 'BSD-3-Clause', '2010 The Go Authors. All rights reserved.'],
+  ['re2js', 'Unicode data', 'Unicode-3.0', '2001-2023 Unicode, Inc.'],
+  ['readable-stream', 'end-of-stream, pump', 'MIT', '2014 Mathias Buus'],
+  ['yoga-layout', 'Emscripten', 'MIT', '2010-2014 Emscripten authors'],
+]
 
 const readOwnText = (name: string): string =>
   readFileSync(join(import.meta.dirname, 'licences', `${name}.txt`), 'utf8').trimEnd()

@@ -24,11 +24,25 @@ test('a listed package without a licence file gets its copyright and the terms',
   assert.match(noticeOf(t, 'yoga-layout', 'MIT'), /Copyright \(c\) Meta .*Permission is hereby granted.*SOFTWARE\.\n$/s)
 })
 
+for (const [name, part, holder, terms] of [
+  ['opentype.js', 'tiny-inflate', '2015-present Devon Govett', 'Permission is hereby granted'],
+  ['yoga-layout', 'Emscripten', '2010-2014 Emscripten authors', 'Permission is hereby granted'],
+  ['re2js', 'RE2J', '2010 The Go Authors', 'Redistribution and use'],
+  ['re2js', 'Unicode data', '2001-2023 Unicode, Inc.', 'NOTICE TO USER'],
+]) {
+  test(`the notice of ${name} is followed by the copyright and terms of ${part}`, () => {
+    const [own, ...embedded] = formatPackageNotice(join(ROOT, 'node_modules', name)).split('\n## ')
+    assert.match(own, /Copyright.*WARRANTY/s)
+    assert.match(embedded.join(), new RegExp(`${part}: Copyright \\(c\\) ${holder}.*\n(.+\n)*\n${terms}`))
+  })
+}
+
 for (const [what, name, license, files] of [
   ['has no licence file', 'pad', 'MIT', {}],
   ['has no terms', 'pad', 'MIT', { LICENSE: 'MIT, copyright the authors' }],
   ['has no copyright', 'pad', 'MIT', { LICENSE: 'No warranty' }],
   ['is listed with another licence', 'yoga-layout', 'ISC', {}],
+  ['has a notice only for its embedded code', 'opentype.js', 'MIT', {}],
 ]) {
   test(`the build fails for a package that ${what}`, t => {
     assert.throws(() => noticeOf(t, name, license, files), new RegExp(`${name} 1.0.0 has no whole licence notice`))
