@@ -24,7 +24,7 @@ export async function runConfiguredCommand(command: ConfiguredCommand, start: St
   const removeSignalHandlers = needsCleanUp ? exitOnSignals() : () => {}
   const loaded = await loadConfiguration(process.env)
   if (!loaded.ok) return failCommand(loaded.text.split('\n'), EXIT_INPUT)
-  if (loaded.notice !== undefined) printMessage(loaded.notice)
+  for (const warning of loaded.warnings ?? []) printMessage(warning)
   if (command.kind === 'report') {
     const { runReport } = await import('./commands/run-report.ts')
     return runReport(command, loaded.configuration.timeZone ?? DEFAULT_PREFERENCES.timeZone)

@@ -16,6 +16,8 @@ export type Options = {
   readonly frameLimits: FrameLimits
   /** Null: there is none. */
   readonly configurationFile: string | null
+  /** The first warning about that file, without its folder. The dashboard repeats it, because it hides printed text. */
+  readonly configurationWarning?: string
   /** The first screen. */
   readonly screen: string
   readonly preferences: Preferences

@@ -13,6 +13,27 @@ export function checkConfiguration(text: ConfigurationText): readonly ProblemAtP
   return [...checkColumns(text), ...checkKeys(text), ...checkNodeUrls(text)]
 }
 
+/** Finds shared paths that are valid, but probably match no mount. */
+export function findDoubtfulPaths({ 'shared-paths': paths = [] }: ConfigurationText): readonly ProblemAtPath[] {
+  return paths.flatMap((shared, index) => {
+    const text = explainDoubtfulPath(shared)
+    return text === null ? [] : { path: ['shared-paths', index], text }
+  })
+}
+
+function explainDoubtfulPath(path: string): string | null {
+  const folders = path.split(PATH_SEPARATOR).map(part => part.replace(FINAL_WILDCARD, ''))
+  if (folders.some(folder => /[*?{]/.test(folder)))
+    return 'shared-paths takes no wildcards: list each folder, as in [/mnt/a, /mnt/b]'
+  if (folders[0] === path) return null
+  return PATH_SEPARATOR.test(path)
+    ? `This is read as one path: write [${folders.filter(Boolean).join(', ')}]`
+    : `shared-paths takes no wildcards: write ${folders[0]}, which includes its subfolders`
+}
+
+const PATH_SEPARATOR = /[\s,;:]+(?=\/|$)/
+const FINAL_WILDCARD = /(?<=.)\/\*[/*]*$/
+
 function checkNodeUrls({ nodes }: ConfigurationText): readonly ProblemAtPath[] {
   return Object.entries(nodes).flatMap(([pattern, url]) => {
     const text = explainInvalidRuleUrl(url)

@@ -6,12 +6,12 @@ import { readTextFile } from '../../files/read-text-file.ts'
 import type { Configuration } from './configuration.ts'
 
 export type LoadedConfiguration =
-  /** `file`: null if there is none. `notice`: says that a second file is ignored. */
+  /** `file`: null if there is none. */
   | {
       readonly ok: true
       readonly file: string | null
       readonly configuration: Configuration
-      readonly notice?: string
+      readonly warnings?: readonly string[]
     }
   /** `text`: one line for each error. */
   | { readonly ok: false; readonly text: string }
@@ -35,9 +35,9 @@ export async function loadConfiguration(environment: NodeJS.ProcessEnv): Promise
     if (!read.ok) return { ok: false, text: `Can't read ${file}: ${read.reason}` }
     const parsed = parseConfiguration(read.text, file)
     if (!parsed.ok) return parsed
-    const notice =
-      second === undefined ? {} : { notice: `${second} is ignored, because ${file} exists: remove one of them` }
-    return { ok: true, file, configuration: parsed.configuration, ...notice }
+    const ignored = second === undefined ? [] : [`${second} is ignored, because ${file} exists: remove one of them`]
+    const warnings = [...parsed.warnings, ...ignored]
+    return { ok: true, file, configuration: parsed.configuration, ...(warnings.length > 0 && { warnings }) }
   } catch (error) {
     if (error instanceof Error && 'code' in error)
       return { ok: false, text: `Can't read ${file}: ${explainFileError(error)}` }

@@ -5,14 +5,14 @@ import {
   formatUnitlessLimit,
   type WorkSettings,
 } from '../../operations/maintenance/node-work.ts'
-import { checkConfiguration } from './check-configuration.ts'
+import { checkConfiguration, findDoubtfulPaths } from './check-configuration.ts'
 import type { Configuration } from './configuration.ts'
 import { type ConfigurationText, configurationSchema } from './configuration-schema.ts'
 import { DASHBOARD_NAMES } from './dashboard-names.ts'
 import { rebindKeys } from './rebind-keys.ts'
 
 export type ParsedConfiguration =
-  | { readonly ok: true; readonly configuration: Configuration }
+  | { readonly ok: true; readonly configuration: Configuration; readonly warnings: readonly string[] }
   | { readonly ok: false; readonly text: string }
 
 /** `file`: the path for error messages, as in `file:line:column: one sentence`. A file with only comments is valid. */
@@ -25,7 +25,8 @@ export function parseConfiguration(text: string, file: string): ParsedConfigurat
   if (!parsed.success) return fail(parsed.error.issues.flatMap(explainSchemaIssue).map(addPlace), file)
   const problems = checkConfiguration(parsed.data)
   if (problems.length > 0) return fail(problems.map(addPlace), file)
-  return { ok: true, configuration: toConfiguration(parsed.data) }
+  const warnings = findDoubtfulPaths(parsed.data).map(problem => formatProblems([addPlace(problem)], file))
+  return { ok: true, configuration: toConfiguration(parsed.data), warnings }
 }
 
 function fail(problems: readonly YamlProblem[], file: string): ParsedConfiguration {

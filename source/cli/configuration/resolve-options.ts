@@ -1,3 +1,4 @@
+import { dirname } from 'node:path'
 import type { GivenOptions, Options } from '../../dashboard/options.ts'
 import type { Preferences } from '../../dashboard/state/state.ts'
 import { isOverSsh, isUtf8Locale } from '../../process/capabilities.ts'
@@ -11,7 +12,7 @@ const MIN_SSH_FRAME_GAP_MS = 100
 /** Precedence: command line, configuration file, environment, defaults. */
 export function resolveOptions(
   given: GivenOptions,
-  { file, configuration }: LoadedConfiguration & { readonly ok: true },
+  { file, configuration, warnings: [warning] = [] }: LoadedConfiguration & { readonly ok: true },
   defaults: Preferences,
   environment: NodeJS.ProcessEnv,
 ): Options {
@@ -29,6 +30,7 @@ export function resolveOptions(
       bytesPerSecond: given.bytesPerSecond,
     },
     configurationFile: file,
+    ...(file && warning && { configurationWarning: warning.replaceAll(`${dirname(file)}/`, '') }),
     screen: configuration.screen ?? 'overview',
     preferences: {
       ...defaults,

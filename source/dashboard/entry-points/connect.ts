@@ -91,7 +91,8 @@ export function connect(options: {
     columns,
     rows,
   })
-  const state = source.warning ? notify(initialState, 'warning', source.warning) : initialState
+  const warning = source.warning || options.options.configurationWarning
+  const state = warning ? notify(initialState, 'warning', warning) : initialState
   const { promise: whenQuit, resolve: quit } = Promise.withResolvers<void>()
   const history = hasHistory ? createSessionHistory() : NO_SESSION_HISTORY
   const lastWarnings = new Set<string>()

@@ -30,7 +30,7 @@ test('the configuration is read from config.yaml, config.yml or config.yaml.txt,
     ok: true,
     file: 'config.yaml',
     configuration: { theme: 'dark' },
-    notice: 'config.yml is ignored, because config.yaml exists: remove one of them',
+    warnings: ['config.yml is ignored, because config.yaml exists: remove one of them'],
   })
 })
 

@@ -303,3 +303,22 @@ describe('the error advises quotes for the command', () => {
     })
   }
 })
+
+for (const [value, warning] of [
+  ['/mnt/nfs, /srv/share', /^config.yaml:2:\d+: .* one path: write \[\/mnt\/nfs, \/srv\/share\]$/],
+  ['/mnt/nfs /srv/share', /write \[\/mnt\/nfs, \/srv\/share\]$/],
+  ['/mnt/nfs:/srv/share/*', /write \[\/mnt\/nfs, \/srv\/share\]$/],
+  [
+    '\n  - /srv\n  - /mnt/nfs/*',
+    /^config.yaml:4:\d+: .* no wildcards: write \/mnt\/nfs, which includes its subfolders$/,
+  ],
+  ['/mnt/nfs*', /no wildcards: list each folder/],
+  ['/*', /no wildcards: list each folder/],
+  ['[/mnt/nfs/, /srv/my share]', /^$/],
+]) {
+  test(`shared-paths: ${JSON.stringify(value)} loads, and its warning matches ${warning}`, () => {
+    const { configuration, warnings } = parseConfiguration(`bell: true\nshared-paths: ${value}`, 'config.yaml')
+    assert.equal(configuration.hasBell, true)
+    assert.match(warnings.join('\n'), warning)
+  })
+}

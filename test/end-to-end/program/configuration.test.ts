@@ -15,6 +15,15 @@ function writeConfiguration(t: TestContext, text: string) {
 }
 
 describe('the configuration', () => {
+  test('with a doubtful shared path loads with a warning, also on the screen', async t => {
+    const { file, env } = writeConfiguration(t, 'shared-paths: /a, /b\n')
+    const { code, error } = await swarmtop(['--simulate', '--print-config'], { env }).run()
+    assert.equal(code, 0)
+    assert.ok(error.startsWith(`swarmtop: ${file}:1:`))
+    const terminal = swarmtop(['--simulate'], { env, columns: 80, rows: 24 }).open(t)
+    await terminal.waitForScreen(screen => /Overview.*config\.yaml:1:.*write \[\/a, \/b\]/s.test(screen))
+  })
+
   test('is printed by --print-config, together with all defaults', async t => {
     const { file, env } = writeConfiguration(
       t,
