@@ -39,6 +39,8 @@ export type VariableRow = {
   /** The user has asked to see the value, so the edited one may contain parts of the stored one. */
   readonly isRevealed: boolean
   readonly isRemoved: boolean
+  /** The value from a pasted file, if it differs from the file's text. */
+  readonly alteredValue?: string | null
 }
 
 /** Reveals masked values in forms and questions, where letters are text. Many terminals take Ctrl+V for pasting. */

@@ -74,11 +74,18 @@ function parseWord(word: string): VariableChange | null {
   return /^[^=]+-$/.test(word) ? [word.slice(0, -1), null] : null
 }
 
+export type EnvFile = {
+  readonly changes: readonly VariableChange[]
+  /** The variables that lost a comment, quotes or spaces. `env_file:` in a stack would keep these in the value. */
+  readonly alteredNames: readonly string[]
+}
+
 /**
  * Reads a `.env` file with line feeds, and expands nothing. Node's `parseEnv` would skip invalid lines silently, and cut
  * a password at a `#`.
  */
-export function parseEnvFile(text: string): Parsed<readonly VariableChange[]> {
+export function parseEnvFile(text: string): Parsed<EnvFile> {
+  const altered = new Set<string>()
   const changes: VariableChange[] = []
   for (const { groups = {}, index } of text.matchAll(ENV_ENTRY)) {
     const { name, single, double, plain = '', invalid } = groups
@@ -87,9 +94,14 @@ export function parseEnvFile(text: string): Parsed<readonly VariableChange[]> {
       return rejectValue(`Nothing was pasted: line ${text.slice(0, index).split('\n').length} ${cause}`)
     }
     const quoted = single ?? double?.replace(/\\([n"\\$])/g, (_, sign: string) => (sign === 'n' ? '\n' : sign))
-    if (name !== undefined) changes.push([name, quoted ?? plain.replace(/\s#.*/, '').trim()])
+    if (name === undefined) continue
+    const value = quoted ?? plain.replace(/\s#.*/, '').trim()
+    changes.push([name, value])
+    if (value === groups.plain) altered.delete(name)
+    else altered.add(name)
   }
-  return changes.length === 0 ? rejectValue('Nothing was pasted: the text has no variables') : acceptValue(changes)
+  if (changes.length === 0) return rejectValue('Nothing was pasted: the text has no variables')
+  return acceptValue({ changes, alteredNames: [...altered] })
 }
 
 const ENV_NAME = /(?:export +)?(?<name>[^\s=]+)[ \t]*=/

@@ -5,7 +5,7 @@ import { parseEnvFile, parseTypedVariables } from '../../../source/operations/se
 import { looksLikePassword } from '../../../source/swarm/masking/find-passwords.ts'
 
 const NEEDS_QUOTES = 'needs NAME=VALUE in each word here: put quotes around a whole value with spaces'
-const toResult = parsed => (parsed.ok ? Object.fromEntries(parsed.value) : parsed.error)
+const toResult = parsed => (parsed.ok ? Object.fromEntries(parsed.value.changes ?? parsed.value) : parsed.error)
 
 for (const [text, expected] of [
   ['A=1 cluster.name=shop OLD-', { A: '1', 'cluster.name': 'shop', OLD: null }],
@@ -54,4 +54,9 @@ test('a password is recognised by its name or its form', () => {
     Object.entries(secret).filter(variable => !looksLikePassword(...variable)),
     [],
   )
+})
+
+test('a file reports the values that differ from the text after their equals sign', () => {
+  const { value } = parseEnvFile(`CUT=secret #1\nKEPT=a#b c\nQUOTED="x"\nSPACE=x \nEMPTY=\nTWICE='a'\nTWICE=b\n`)
+  assert.deepEqual(value.alteredNames, ['CUT', 'QUOTED', 'SPACE'])
 })

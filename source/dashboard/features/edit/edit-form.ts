@@ -18,7 +18,7 @@ import { valueCommand } from '../operations/value-commands.ts'
 import { listEditFields, NO_VARIABLE_DIFFERS, previewEdit, readEditForm, showEditForm } from './edit-fields.ts'
 import { createDraft, dropDraft, findDraft, findEditObstacle, proposeEdit, rebaseDraft } from './propose-edit.ts'
 import { listVariableKeys, pasteVariables, pressVariableKey } from './variable-keys.ts'
-import { isEditingVariables, listFoundRows } from './variable-rows.ts'
+import { explainAlteredRows, isEditingVariables, listFoundRows } from './variable-rows.ts'
 
 /** Configurations bind the key by this name. */
 export const EDIT_SERVICE: Action = extendToTasks({
@@ -77,7 +77,8 @@ export function createEditForm(form: EditForm): FormDefinition {
       if (findOfferedDraft(state) !== undefined)
         return `Your last edit was not sent: ${formatKey(RESTORE_KEY)} restores it`
       const read = readEditForm(form)
-      return 'error' in read ? '' : (explainOddVariables(read.edit)[0] ?? '')
+      const [odd = ''] = 'error' in read ? [] : explainOddVariables(read.edit)
+      return explainAlteredRows(form) ?? odd
     },
     ...(listFoundRows(form).length > 0 && { cancelLabel: 'show all' }),
     keys: listVariableKeys(form),

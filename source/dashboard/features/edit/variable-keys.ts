@@ -9,6 +9,7 @@ import { findNextField, focusField, showForm } from '../forms/form.ts'
 import { editLine, insertText } from '../navigation/line-edit.ts'
 import { listEditFields } from './edit-fields.ts'
 import {
+  addEnvFile,
   changeVariable,
   clearEntry,
   commitEntry,
@@ -109,7 +110,7 @@ export function pasteVariables(state: State, form: EditForm, pasted: string): St
   const committed = commitEntry(form)
   if ('error' in committed) return showForm(state, form, `Nothing was pasted: ${committed.error}`)
   if (AWAITS_VALUE.test(entry)) return showForm(state, changeVariable(committed, [entry.slice(0, -1), value]))
-  return file.ok ? showForm(state, file.value.reduce(changeVariable, committed)) : showForm(state, form, file.error)
+  return file.ok ? showForm(state, addEnvFile(committed, file.value)) : showForm(state, form, file.error)
 }
 
 const LOOKS_LIKE_FILE = /\n|^\s*(?:#|export )/

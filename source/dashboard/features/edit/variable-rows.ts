@@ -1,5 +1,7 @@
+import { formatList } from '../../../basics/name-lists.ts'
 import { compareTexts } from '../../../basics/text.ts'
 import { VARIABLES } from '../../../operations/service-edit/settings.ts'
+import type { EnvFile } from '../../../operations/service-edit/variables.ts'
 import {
   listVariableChanges,
   parseTypedVariables,
@@ -47,10 +49,27 @@ export function changeVariable(form: EditForm, [name, value]: VariableChange): E
   const row = form.variables.find(one => one.name === name) ?? { ...NEW_ROW, name }
   return value === null
     ? withRow(form, { ...row, isRemoved: true })
-    : withRow(form, { ...row, isRemoved: false, isMasked: looksLikePassword(name, value) }, value)
+    : withRow(form, { ...row, isRemoved: false, isMasked: looksLikePassword(name, value), alteredValue: null }, value)
 }
 
 const NEW_ROW = { stored: null, isRevealed: false, isMasked: false, isRemoved: false }
+
+export function addEnvFile(form: EditForm, { changes, alteredNames }: EnvFile): EditForm {
+  const changed = changes.reduce(changeVariable, form)
+  const variables = changed.variables.map(row =>
+    alteredNames.includes(row.name) ? { ...row, alteredValue: valueOfRow(changed, row) } : row,
+  )
+  return { ...changed, variables }
+}
+
+/** Names every variable that still has its altered value, which may be masked. `null` if there are none. */
+export function explainAlteredRows(form: EditForm): string | null {
+  const names = form.variables.flatMap(row =>
+    row.alteredValue === valueOfRow(form, row) && !row.isRemoved ? row.name : [],
+  )
+  if (names.length === 0) return null
+  return `Check ${formatList(names, names.length)}: comments, quotes or spaces were removed, which env_file: in a stack keeps`
+}
 
 /** Moves the variables from the entry field into their rows, and ends a search. */
 export function commitEntry(form: EditForm): EditForm | FormError {

@@ -183,3 +183,13 @@ test('untouched values keep each byte, masked or revealed, in the form and in th
   )
   await fc.assert(property, seeded(12))
 })
+
+test('a warning names each pasted variable whose value was cut or changed, until it is replaced', async () => {
+  const { paste, press, screen, send } = await openVariables([])
+  paste('PASS=secret #1\nTZ=UTC\nNAME="shop"\n')
+  assert.match(screen(), /▲ Check PASS and NAME: comments, quotes or spaces were removed/)
+  assert.doesNotMatch(screen(), /secret/)
+  await press('down', ...'new', 'tab')
+  assert.match(screen(), /▲ Check NAME: /)
+  assert.deepEqual((await send()).toSorted(), ['NAME=shop', 'PASS=new', 'TZ=UTC'])
+})
