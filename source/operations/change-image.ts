@@ -64,8 +64,8 @@ export const changeImage: ValueOperationDefinition<ChangeImage> = {
   data: (_, entry, { cluster }) => findDataEffectOfUpdate(entry.service, findDataOfService(entry, cluster), cluster),
   mayStopTasks: (_, service) => mayReplaceTasks(service),
   command: (operation, cluster) => {
-    const { switches, image } = toImageArguments(operation)
     const { service } = cluster.serviceById.get(operation.serviceId) ?? {}
+    const { switches, image } = toImageArguments(operation, service?.image)
     const delay = listDelayFlags(operation, service === undefined ? {} : specOf(service))
     return formatServiceCommand(['update', ...switches, '--image', image, ...delay], operation.serviceId, cluster)
   },

@@ -129,6 +129,7 @@ function readArguments() {
 function settleEnvironment(): void {
   const names = ['CI', 'NO_COLOR', 'FORCE_COLOR', 'COLUMNS', 'LINES', 'DOCKER_HOST', 'DOCKER_CONTEXT', 'DOCKER_CONFIG']
   for (const name of names) delete process.env[name]
+  if (process.env.DOCKER_CLI_FOLDER) process.env.PATH = `${process.env.DOCKER_CLI_FOLDER}:${process.env.PATH}`
   // Tests put sockets into folders of their own, for which the temporary folder of macOS leaves no room.
   if (tmpdir().length > 20) process.env.TMPDIR = realpathSync('/tmp')
   // Some files set this zone for their whole process. No result may depend on the other files of a batch.

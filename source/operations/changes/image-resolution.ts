@@ -1,6 +1,6 @@
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { ImageLookup, ImagePlatform } from '../../swarm/connection/image-lookup.ts'
-import { normaliseImage } from '../../swarm/rules/images.ts'
+import { normaliseImage, removeDigest } from '../../swarm/rules/images.ts'
 
 /** An operation that gives a service an image. Without a `resolution`, no registry is asked. */
 export type WithImage = { readonly image: string; readonly resolution?: ImageResolution }
@@ -46,14 +46,26 @@ export function setImage(spec: ApiServiceSpec, operation: WithImage): ApiService
 }
 
 /**
- * The switches and the image for the docker command. The docker CLI uses a login only if it also sends it to the
- * nodes, so otherwise the command needs the digest of a private image.
+ * `docker service update --image` asks no registry in these versions (docker/cli#7302). It stores the image as typed, and
+ * keeps the platforms of the service.
  */
-export function toImageArguments({ image, resolution }: WithImage): {
+export const CLI_WITHOUT_LOOKUP = 'docker CLI 29.0 to 29.7'
+
+/**
+ * The switches and the image for the docker command. `present`: the image of the service, if it exists. The command
+ * needs the digest in two cases. The same tag would bring no new build with `CLI_WITHOUT_LOOKUP`. And the docker CLI finds
+ * a private image only if it also sends the login to the nodes.
+ */
+export function toImageArguments(
+  { image, resolution }: WithImage,
+  present = '',
+): {
   readonly switches: readonly string[]
   readonly image: string
 } {
   if (resolution === undefined) return { switches: ['--no-resolve-image'], image }
-  if (resolution.sendsLogin) return { switches: [LOGIN_SWITCH], image }
-  return { switches: [], image: resolution.isPrivate ? resolution.image : image }
+  const { isPrivate, sendsLogin } = resolution
+  const isSameTag = normaliseImage(removeDigest(present)) === normaliseImage(image)
+  const needsDigest = resolution.image !== '' && (isSameTag || (isPrivate && !sendsLogin))
+  return { switches: sendsLogin ? [LOGIN_SWITCH] : [], image: needsDigest ? resolution.image : image }
 }

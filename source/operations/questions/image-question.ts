@@ -1,6 +1,15 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
-import { LOGIN_SWITCH, LOGIN_SWITCH_KEY, resolveImage, UNRESOLVED } from '../changes/image-resolution.ts'
+import type { Platform } from '../../swarm/rules/platforms.ts'
+import { supportsPlatform } from '../../swarm/rules/platforms.ts'
+import {
+  CLI_WITHOUT_LOOKUP,
+  LOGIN_SWITCH,
+  LOGIN_SWITCH_KEY,
+  resolveImage,
+  toImageArguments,
+  UNRESOLVED,
+} from '../changes/image-resolution.ts'
 import { type Consequence, remark } from '../consequences/consequence.ts'
 import { type OperationOf, targetKeyOf } from '../operation.ts'
 import { findImageRisk } from '../risks/image-risks.ts'
@@ -25,7 +34,10 @@ export const resolveOperation = ({ operation, sendsLogin, lookup }: ImageChange)
 /** The question about the operation, with the registry's answer. The switch shows only where a login matters. */
 export function askAboutImage(change: ImageChange, cluster: Cluster): Question {
   const { sendsLogin, lookup } = change
-  const question = askQuestion(resolveOperation(change), cluster, explainLookup(change, cluster))
+  const question = askQuestion(resolveOperation(change), cluster, [
+    ...explainLookup(change, cluster),
+    ...explainCliDifference(resolveOperation(change), cluster),
+  ])
   if (!sendsLogin && lookup?.login.kind !== 'sent' && lookup?.answer.kind !== 'refused') return question
   return {
     ...question,
@@ -48,6 +60,22 @@ function explainLookup({ operation, sendsLogin, lookup }: ImageChange, cluster: 
   if (risk !== null) return [createClauseRisk(risk.weight, risk.kind, subject, risk.clause), ...stored]
   const isLoginKept = answer.kind === 'found' && login.kind === 'sent' && !sendsLogin
   return isLoginKept ? [remark('The image is private: the nodes use the login that the service has now')] : stored
+}
+
+/** Says what the printed command leaves out with a docker CLI that asks no registry. No flag sets the platforms. */
+function explainCliDifference(operation: ImageOperation, { nodes, serviceById }: Cluster): readonly Consequence[] {
+  const service = 'serviceId' in operation ? serviceById.get(operation.serviceId)?.service : undefined
+  const { image, platforms } = operation.resolution ?? UNRESOLVED
+  if (service === undefined || !image.includes('@')) return []
+  const next = platforms.map(({ OS, Architecture = '' }) => ({ os: OS, architecture: Architecture }))
+  const listNodes = (allowed: readonly Platform[]): string =>
+    nodes
+      .flatMap(({ node }) => (allowed.length === 0 || supportsPlatform(allowed, node.platform) ? node.id : []))
+      .join()
+  const fitsOtherNodes = next.length > 0 && listNodes(next) !== listNodes(service.settings.platforms)
+  const lead = `With ${CLI_WITHOUT_LOOKUP}, the command`
+  if (fitsOtherNodes) return [{ ...remark(`${lead} keeps the old platforms`), isEffect: true, isEssential: true }]
+  return toImageArguments(operation, service.image).image === image ? [] : [remark(`${lead} doesn't pin the image`)]
 }
 
 /** A plan has no logins, so it does not show the rejected tasks that start with the new one. */

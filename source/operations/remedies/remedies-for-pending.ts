@@ -30,6 +30,7 @@ import {
 import { holdsResources } from '../../swarm/rules/task-states.ts'
 import { readStackLabel } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
+import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
 import { formatLock, readLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
 import { manualRemedy, operationRemedy, type Proposal, updateRemedy } from './remedy.ts'
@@ -356,11 +357,15 @@ function proposeForPlatform(
     return [manualRemedy(`Use an image that is built for ${name}, or ${other}`)]
   }
   const { image, labels } = pending.entry.service
-  const words = `Swarm doesn't match arm with ${arm.architecture}: set the image again, so that the docker CLI drops arm`
+  const words = `Swarm doesn't match arm with ${arm.architecture}: set the image again, but not with ${CLI_WITHOUT_LOOKUP}`
   return [
     // swarmtop itself refuses an unchanged image.
     { ...proposeUpdate(words, ['--image', image], pending), action: undefined },
-    ...(readStackLabel(labels) === '' ? [] : [manualRemedy('Deploy its stack with --resolve-image never')]),
+    manualRemedy(
+      readStackLabel(labels) === ''
+        ? 'Create the service again, with any docker CLI'
+        : 'Deploy its stack with --resolve-image never',
+    ),
   ]
 }
 

@@ -18,6 +18,7 @@ import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeConstraint, formatServiceCommand } from '../changes/docker-command.ts'
+import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
 import { FOLLOW_HOST_PORT } from '../data/moved-bindings.ts'
 import { formatDockerCommand } from '../operation.ts'
 import {
@@ -127,7 +128,7 @@ export function remediesForService(
             )
           : {
               keyAction: 'change-image',
-              instruction: 'Use a fixed version instead of this tag, or update the tasks that are behind',
+              instruction: `Use a fixed version, or pin the newest build of this tag (not with ${CLI_WITHOUT_LOOKUP})`,
               command: formatServiceCommand(['update', '--image', finding.image], service.id, cluster),
               changes: [{ kind: 'change-image', ...target, image: finding.image }],
               action: { kind: 'update', serviceId: service.id, flags: ['--image', finding.image] },

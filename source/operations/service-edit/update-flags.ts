@@ -136,7 +136,7 @@ export function formatUpdateCommand(update: UpdateCommand, service: string, spec
   const ports = asList(spec.EndpointSpec?.Ports).map(port => formatPortFlag(asObject(port)))
   const removesPort = flags.some(([name]) => name === '--publish-rm')
   const later = flags.filter(([name, value]) => removesPort && name === '--publish-add' && ports.includes(value))
-  const { switches, image } = toImageArguments(update)
+  const { switches, image } = toImageArguments(update, imageOf(spec))
   const first = [
     ...(update.image === '' ? [] : [...switches, '--image', image]),
     ...flags.filter(flag => !later.includes(flag)).flatMap(toShellWords),

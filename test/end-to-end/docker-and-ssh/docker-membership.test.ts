@@ -61,7 +61,7 @@ for (const cli of clis) {
     const cases: readonly (readonly [string, string, RegExp])[] = [
       ['node1', 'swarm init', /This node is already part of a swarm\. Use "docker swarm leave"/],
       ['node2', 'swarm leave', /This node is not part of a swarm/],
-      ['node2', 'swarm unlock', /This node is not part of a swarm/],
+      ['node2', 'swarm unlock', /this node is not part of a swarm/i],
       ['node2', 'swarm join --token SWMTKN-1-abc-def 10.0.1.1:2377', /invalid join token/],
       ['node2', `swarm join --token ${token} 10.0.1.3:2377`, /dial tcp 10\.0\.1\.3:2377: connect: connection refused/],
       ['node1', 'node demote node1', /FailedPrecondition desc = attempting to demote the last manager of the swarm/],

@@ -10,7 +10,7 @@ import { formatPlacementObstacle } from '../../../source/swarm/cluster/format-ob
 import { findPlacementObstacles } from '../../../source/swarm/cluster/placement.ts'
 import { clusterOf, serviceNamed } from '../../helpers/builders/cluster.ts'
 import { clusterVolume } from '../../helpers/builders/placement.ts'
-import { dockerClis, runDocker } from '../../helpers/docker-cli/docker-clis.ts'
+import { dockerClis, looksUpUpdates, runDocker } from '../../helpers/docker-cli/docker-clis.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
 import { servedWorld } from '../../helpers/servers/served-world.ts'
 import { startSocketProxy } from '../../helpers/servers/socket-proxy.ts'
@@ -146,7 +146,8 @@ describe('the proposed command starts a pending task', { concurrency: 4 }, () =>
 
       swarm.pass(120_000)
       const after = readWeb(swarm).web
-      assert.ok(after.running > 0 && after.running === after.desired, remedy?.command)
+      const excludesCli = remedy.instruction.includes('not with docker CLI 29.0 to 29.7') && !looksUpUpdates(cli.path)
+      assert.equal(after.running > 0 && after.running === after.desired, !excludesCli, remedy.command)
     })
   }
 })

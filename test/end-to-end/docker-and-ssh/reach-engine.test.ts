@@ -340,7 +340,8 @@ const ROWS: Readonly<Record<string, Row>> = {
     env: { HTTP_PROXY: 'socks5://proxy.test' },
     reaches: 'engine.test:2375 by SOCKS to proxy.test:1080 /_ping',
   },
-  ALL_PROXY: { host: HOST, env: { ALL_PROXY: 'socks5://proxy.test' }, reaches: DIRECT, since: 28 },
+  // Docker's build of 28 ignores the variable too, but Debian's does not.
+  ALL_PROXY: { host: HOST, env: { ALL_PROXY: 'socks5://proxy.test' }, reaches: DIRECT, since: 29 },
   'HTTP_PROXY with a context': {
     context: 'c',
     env: PROXY,

@@ -53,7 +53,10 @@ walkthrough({ scenario: 'high-availability' }, async (stage, section) => {
       Array(2).fill('alpine:latest "ping docker.com"'),
     )
     assert.deepEqual(await callSocket(socketOf('aws-node2'), 'GET', '/_ping'), { status: 200, body: 'OK' })
-    assert.match(await refused('aws-node1', 'node ls'), /Cannot connect to the Docker daemon/)
+    assert.match(
+      await refused('aws-node1', 'node ls'),
+      /Cannot connect to the Docker daemon|failed to connect to the docker API/,
+    )
 
     await machine('start', 'aws-node1')
     await becomes(

@@ -7,6 +7,7 @@ import { onSockets, swarmtop } from '../built-program.ts'
 import { temporaryFolder } from '../process/temporary-folder.ts'
 import { WAIT_LIMIT_MS, waitFor } from '../process/wait-for.ts'
 import { answer } from '../terminal/dashboard-keys.ts'
+import { looksUpUpdates } from './docker-clis.ts'
 
 /** The built dashboard and the docker CLI on one engine, with the logins in the folder `config`. */
 export async function openBothClients(t, { socket, config, cli = 'docker' }) {
@@ -58,6 +59,13 @@ export async function openBothClients(t, { socket, config, cli = 'docker' }) {
       until: text => text.includes('changed'),
     })
     const [ours, theirs] = await Promise.all([inspect(`${name}-ours`), inspect(`${name}-theirs`)])
+    if (!looksUpUpdates(cli)) {
+      // This CLI shows its digest and platforms only for a new service.
+      await docker('service', 'create', '--detach', '--replicas', '0', ...switches, '--name', `${name}-new`, to)
+      const { ContainerSpec, Placement } = (await inspect(`${name}-new`)).TaskTemplate
+      theirs.TaskTemplate.ContainerSpec.Image = ContainerSpec.Image
+      Object.assign(theirs.TaskTemplate.Placement, Placement)
+    }
     assert.deepEqual({ ...ours, Name: '' }, { ...theirs, Name: '' })
     return ours
   }

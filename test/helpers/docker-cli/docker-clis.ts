@@ -14,11 +14,16 @@ export function dockerClis(): readonly DockerCli[] {
   for (const folder of (process.env.PATH ?? '').split(delimiter)) {
     const path = join(folder, 'docker')
     if (folder === '' || !existsSync(path)) continue
-    const version = /version ([\d.]+)/.exec(String(spawnSync(path, ['--version']).stdout))?.[1]
+    const version = readVersion(path)
     if (version !== undefined && !found.has(version)) found.set(version, { path, version })
   }
   return [...found.values()]
 }
+
+const readVersion = (path: string) => /version ([\d.]+)/.exec(String(spawnSync(path, ['--version']).stdout))?.[1]
+
+/** Whether `docker service update --image` asks the registry: see `CLI_WITHOUT_LOOKUP`. */
+export const looksUpUpdates = (path: string): boolean => !/^29\.[0-7]\./.test(readVersion(path) ?? '')
 
 /** Runs docker on the socket of a machine. The folder of the socket is its working directory and its home. */
 export async function runDocker(cli: DockerCli, socketPath: string, words: readonly string[]): Promise<CommandResult> {

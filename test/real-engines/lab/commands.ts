@@ -6,7 +6,9 @@ import { FETCHED_FOLDER, usesFetchedEngine } from './fetched-engine.ts'
 
 /** The system's tools live in sbin, which is not on every PATH. */
 const SYSTEM_PATH = `${process.env.PATH ?? ''}:/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin`
-const SEARCH_PATH = usesFetchedEngine() ? `${FETCHED_FOLDER}:${SYSTEM_PATH}` : SYSTEM_PATH
+const SEARCH_PATH = [process.env.DOCKER_CLI_FOLDER, usesFetchedEngine() && FETCHED_FOLDER, SYSTEM_PATH]
+  .filter(Boolean)
+  .join(':')
 
 /**
  * What the lab's programs get to see: nothing of our proxies, docker contexts or hosts. Programs in Go, as docker is one, take

@@ -63,6 +63,20 @@ describe('a new image', () => {
     assert.match(same.notice, /api already has the image api:1\.5\.0@a1a1a1a1a1a1$/)
   })
 
+  for (const [line, Architecture, hasDigest, difference] of [
+    ['image api :1.5.0', 'amd64', true],
+    ['update api --image :1.5.0 --env-add A=1', 'amd64', true],
+    ['image api :1.6.0', 'amd64', false, "doesn't pin the image"],
+    ['image api :1.5.0', 'arm64', true, 'keeps the old platforms'],
+  ]) {
+    test(`has a command for each docker CLI, or names the difference: ${line} for ${Architecture}`, () => {
+      const { app, screen } = ask(line)
+      app.lookUp({ ...FOUND, platforms: [{ Architecture, OS: 'linux' }] }).press('?')
+      assert.equal(app.state.swarm.operations.question.question.commands[0].includes(`@${NEW}`), hasDigest)
+      assert.equal(/With docker CLI 29.0 to 29.7, the command ((?:\S+ ){3}\w+)/.exec(screen())?.[1], difference)
+    })
+  }
+
   test('shows no digest where the tag says enough, also in the details and for a force update', () => {
     for (const line of ['image api :1.6.0', 'force api']) {
       const { app, plan, screen } = ask(line)
