@@ -5,7 +5,7 @@ import type { Duplex } from 'node:stream'
 import { isJsonObject, type JsonObject, parseJsonOrNull } from '../basics/objects.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
 import { type ApiLoad, type ApiMachine, type ApiSimulation, PORT_ANSWERS } from '../swarm/api/simulation.ts'
-import { asNumber, asOneOf, asText } from '../swarm/snapshot/read-field.ts'
+import { asNumber, asOneOf, asText, asTexts } from '../swarm/snapshot/read-field.ts'
 import { readAnswerBody } from './request.ts'
 import type { ControlResult, SimulationControl } from './simulation-control.ts'
 
@@ -19,7 +19,10 @@ export function openControl(path: string, open: OpenConnection = connect): Simul
     changeMachine: async (machine, action, signal) => {
       const url = `/machines/${encodeURIComponent(machine)}/${action}`
       const answer = await makeCall({ path, open, method: 'POST', url, body: {}, signal })
-      return answer.ok ? { ok: true, value: null } : answer
+      if (!answer.ok) return answer
+      // An older simulation lists no machines.
+      const changed = isJsonObject(answer.value) && answer.value.changed
+      return { ok: true, value: Array.isArray(changed) ? asTexts(changed) : [machine] }
     },
     tryPorts: async (targets, signal) => {
       const answer = await makeCall({ path, open, method: 'POST', url: '/ports', body: targets, signal })
@@ -125,6 +128,7 @@ function readMachine(machine: JsonObject): ApiMachine {
     isCut: machine.isCut === true,
     swarm: asOneOf(machine.swarm, ['inactive', 'pending', 'active', 'locked', 'error']),
     role: asOneOf(machine.role, ['', 'manager', 'worker']),
+    raftMembers: asNumber(machine.raftMembers),
   }
 }
 

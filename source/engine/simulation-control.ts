@@ -15,8 +15,12 @@ export type SimulationControl = {
   readonly readState: (signal: AbortSignal) => Promise<ControlResult<ApiSimulation>>
   /** Returns the state after the change. */
   readonly changeClock: (change: ApiClockChange, signal: AbortSignal) => Promise<ControlResult<ApiSimulation>>
-  /** Resolves when the machine's socket exists or has been removed. */
-  readonly changeMachine: (machine: string, action: MachineAction, signal: AbortSignal) => Promise<ControlResult<null>>
+  /** Resolves with the changed machines, when their sockets exist or have been removed. */
+  readonly changeMachine: (
+    machine: string,
+    action: MachineAction,
+    signal: AbortSignal,
+  ) => Promise<ControlResult<readonly string[]>>
   readonly tryPorts: (
     targets: readonly ApiPortTarget[],
     signal: AbortSignal,

@@ -1,13 +1,14 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { getField } from '../basics/objects.ts'
 import type { MachineAction } from '../swarm/api/simulation.ts'
+import { ALL_MACHINES, LEADER_MACHINE } from '../swarm/api/simulation.ts'
 import { endAllContainers, finishBoot, resumeAgent } from './agent/agent.ts'
 import { endExec, receiveInput } from './agent/exec.ts'
 import { crashContainer } from './agent/stop-container.ts'
 import { updateLeadership } from './leadership.ts'
 import { updateAllLoads } from './load.ts'
 import { joinReachableForks } from './membership/force-new-cluster.ts'
-import { resetElectionTimer } from './raft.ts'
+import { findLeader, resetElectionTimer } from './raft.ts'
 import { type Answer, granted, refused } from './state/answer.ts'
 import { type Machine, type ManagerState, newManagerState } from './state/machine.ts'
 import { isUnlockKey } from './state/new-swarm.ts'
@@ -45,6 +46,15 @@ export function injectFault(world: World, fault: InjectedFault): string | null {
     default:
       return assertNever(fault)
   }
+}
+
+/** The machines that a name stands for. In the copy of a real swarm, a machine may itself be called `leader`. */
+export function resolveMachines(world: World, name: string): readonly string[] {
+  if (Object.hasOwn(world.machines, name)) return [name]
+  if (name === ALL_MACHINES) return Object.keys(world.machines)
+  return name === LEADER_MACHINE
+    ? Object.values(world.swarms).flatMap(swarm => findLeader(world, swarm)?.name ?? [])
+    : []
 }
 
 function changeMachine(world: World, name: string, action: MachineAction): string | null {

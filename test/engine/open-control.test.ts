@@ -19,8 +19,24 @@ describe('the control of a simulation', () => {
     assert.deepEqual(rest, { scenario: 'test', seed: 7, speed: 0.01, isPaused: false, load: [] })
     assert.match(now, /^2026-11-21T12:00:00/)
     assert.deepEqual(machines.slice(2, 4), [
-      { name: 'node3', address: '10.0.1.3', power: 'on', isCut: false, swarm: 'active', role: 'manager' },
-      { name: 'node4', address: '10.0.1.4', power: 'on', isCut: false, swarm: 'active', role: 'worker' },
+      {
+        name: 'node3',
+        address: '10.0.1.3',
+        power: 'on',
+        isCut: false,
+        swarm: 'active',
+        role: 'manager',
+        raftMembers: 3,
+      },
+      {
+        name: 'node4',
+        address: '10.0.1.4',
+        power: 'on',
+        isCut: false,
+        swarm: 'active',
+        role: 'worker',
+        raftMembers: 3,
+      },
     ])
   })
 
@@ -74,7 +90,7 @@ describe('the control of a simulation', () => {
   test('kills and starts a machine, and answers when its socket has changed', async context => {
     const { control, pathOf } = await servedWorld(context)
     const { changeMachine, readState } = openControl(control)
-    assert.deepEqual(await changeMachine('node3', 'kill', signal), { ok: true, value: null })
+    assert.deepEqual(await changeMachine('node3', 'kill', signal), { ok: true, value: ['node3'] })
     await assert.rejects(access(pathOf('node3')))
     const state = await readState(signal)
     assert.equal(state.ok && state.value.machines[2]?.power, 'off')
@@ -83,7 +99,7 @@ describe('the control of a simulation', () => {
       kind: 'refused',
       text: 'node3 is already off',
     })
-    assert.deepEqual(await changeMachine('node3', 'start', signal), { ok: true, value: null })
+    assert.deepEqual(await changeMachine('node3', 'start', signal), { ok: true, value: ['node3'] })
     assert.equal((await stat(pathOf('node3'))).mode & 0o777, 0o600)
   })
 

@@ -244,7 +244,7 @@ export const COMMANDS = {
     forms: [
       {
         usage: 'ACTION NAME --listen DIR',
-        help: `change a machine of the simulation in DIR; ACTION is ${MACHINE_ACTIONS.join(', ')}`,
+        help: `change a machine of the simulation in DIR; ACTION is ${MACHINE_ACTIONS.join(', ')}; NAME can be leader or all`,
       },
       { usage: 'list --listen DIR', help: 'list the machines of the simulation in DIR; ls does the same' },
     ],

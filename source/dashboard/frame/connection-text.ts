@@ -13,6 +13,7 @@ import { formatMachineUrl } from '../features/connection/simulation.ts'
 import { isLoginOffered } from '../features/connection/ssh-login.ts'
 import { findRecoveryCard } from '../features/recovery/recovery.ts'
 import { adviseWithoutLeader } from '../screens/problems/problem-list.ts'
+import { formatTimeSince, measureDisplayMs } from '../state/clock.ts'
 import {
   explainFailure,
   explainOtherManagers,
@@ -36,9 +37,7 @@ export function linkRow(state: State): Row {
   const { dot, circle } = typesetterOf(state).glyphs
   const { link } = state.swarm.polling
   if (link.kind !== 'live' && findAwaitedManager(state) !== null)
-    return [
-      span(`${circle} waiting ${formatShortDuration(state.now - (state.swarm.reading?.receivedAt ?? 0))}`, WARNING),
-    ]
+    return [span(`${circle} waiting ${formatTimeSince(state, state.swarm.reading?.receivedAt ?? 0)}`, WARNING)]
   switch (link.kind) {
     case 'live': {
       const isPaused = state.swarm.simulation?.status?.isPaused === true
@@ -47,12 +46,12 @@ export function linkRow(state: State): Row {
     case 'connecting':
       return [
         span(
-          `${circle} ${lacksTasks(state) ? 'reading tasks' : 'connecting'} ${formatShortDuration(state.now - link.since)}`,
+          `${circle} ${lacksTasks(state) ? 'reading tasks' : 'connecting'} ${formatTimeSince(state, link.since)}`,
           WARNING,
         ),
       ]
     case 'late':
-      return [span(`${circle} no answer for ${formatShortDuration(state.now - link.since)}`, WARNING)]
+      return [span(`${circle} no answer for ${formatTimeSince(state, link.since)}`, WARNING)]
     case 'no-leader': {
       const { text, look } = describeLeaderless(link, state)
       return [span(`${circle} ${text} ${formatShortDuration(measureLeaderlessMs(state))}`, look)]
@@ -60,7 +59,7 @@ export function linkRow(state: State): Row {
     case 'failed':
       return [
         span(
-          `${circle} ${link.problem.kind === 'not-a-swarm' ? 'no swarm' : 'failed for'} ${formatShortDuration(state.now - link.since)}`,
+          `${circle} ${link.problem.kind === 'not-a-swarm' ? 'no swarm' : 'failed for'} ${formatTimeSince(state, link.since)}`,
           DANGER,
         ),
       ]
@@ -89,7 +88,7 @@ function connectionRow(state: State): Row | null {
   const age =
     state.swarm.reading === null
       ? []
-      : [[span(`Data is ${formatShortDuration(state.now - state.swarm.reading.receivedAt)} old`, WARNING)]]
+      : [[span(`Data is ${formatTimeSince(state, state.swarm.reading.receivedAt)} old`, WARNING)]]
   const reason = plannedOutageSpans(state) ?? reasonSpans(link, state)
   if (age.length === 0 && reason.length === 0) return null
   return joinRows([...age, ...reason.map(part => [part])])
@@ -123,7 +122,7 @@ function retryKeySpans(link: ConnectionStatus & { readonly kind: 'failed' }, sta
 function formatLive(state: State): string {
   const { reading } = state.swarm
   if (reading === null) return ''
-  const formatAge = (at: number) => `${String(Math.round((state.now - at) / SECOND_MS)).padStart(2)} s old`
+  const formatAge = (at: number) => `${String(Math.round(measureDisplayMs(state, at) / SECOND_MS)).padStart(2)} s old`
   if (reading.tasksAgeMs) return `, tasks ${formatAge(reading.receivedAt - reading.tasksAgeMs)}`
   const isOld = state.now - reading.receivedAt >= OLD_MS
   return isOld || state.settings.intervalMs > OLD_MS ? `, ${formatAge(reading.receivedAt)}` : ''

@@ -42,6 +42,10 @@ export function notifyNotDone(state: State, weight: Notice['weight'], text: stri
   return showNotice(state, { weight, text, ...(command !== '' && { command }), isPinned: true })
 }
 
+/** Says why a key or command had no effect, where that is too harmless for a warning. */
+export const notifyNoEffect = (state: State, text: string): State =>
+  showNotice(state, { weight: 'info', text, isRefusal: true })
+
 const showNotice = (state: State, notice: Notice): State =>
   withNavigation(state, { notice, noticeShownAt: realNow(state) })
 

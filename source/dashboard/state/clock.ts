@@ -1,4 +1,6 @@
+import { formatShortDuration } from '../../basics/durations.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
+import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import { toDisplayTime } from './display-clock.ts'
 import type { State } from './state.ts'
 
@@ -12,17 +14,19 @@ export function swarmNow(state: State): number {
   const { reading, simulation } = state.swarm
   if (reading === null) return now
   if (isReadFromSimulation(state) && hasDisplayClock(state)) return displayNow(state)
-  const reported = simulation?.clock ?? null
+  const reported = simulation?.clock.at(-1) ?? null
   const isReadLast = reported === null || reported.at < reading.receivedAt
-  const fromReading = { simulatedTime: reading.receivedAt - reading.clockOffsetMs, at: reading.receivedAt }
+  const fromReading = { displayTime: reading.receivedAt - reading.clockOffsetMs, at: reading.receivedAt }
   const last = isReadLast ? fromReading : reported
-  return last.simulatedTime + (now - last.at) * swarmPace(state)
+  return last.displayTime + (now - last.at) * swarmPace(state)
 }
 
 /** The seconds that pass in the swarm per real second. Always 1 for a real swarm; 0 for a paused simulation. */
-export function swarmPace({ swarm: { reading, simulation } }: State): number {
-  const status = simulation?.status ?? null
-  return reading?.pace ?? (status === null ? 1 : status.isPaused ? 0 : status.speed)
+export const swarmPace = ({ swarm: { reading, simulation } }: State): number =>
+  reading?.pace ?? paceOfSimulation(simulation?.status ?? null)
+
+export function paceOfSimulation(status: ApiSimulation | null): number {
+  return status?.isPaused ? 0 : (status?.speed ?? 1)
 }
 
 /**
@@ -35,6 +39,19 @@ export function displayNow(state: State): number {
   if (hasDisplayClock(state)) return toDisplayTime(state.past?.outline?.clock ?? [], state.now)
   return isReadFromSimulation(state) ? swarmNow(state) : state.now
 }
+
+/**
+ * The time that has passed on the clock of `displayNow` between two values of `State.now`. Use it for durations on the
+ * screen, so that they agree with the ages of tasks at every speed of a simulation.
+ */
+export function measureDisplayMs(state: State, from: number, to = state.now): number {
+  const clock = state.swarm.simulation?.clock ?? state.past?.outline?.clock ?? []
+  return Math.max(0, toDisplayTime(clock, to) - toDisplayTime(clock, from))
+}
+
+/** `28 s`, since an earlier value of `State.now`. */
+export const formatTimeSince = (state: State, from: number): string =>
+  formatShortDuration(measureDisplayMs(state, from))
 
 const hasDisplayClock = ({ past }: State): boolean => (past?.outline?.clock ?? []).length > 0
 

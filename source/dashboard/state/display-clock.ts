@@ -1,7 +1,7 @@
 /**
  * The display time at one time of the recorder's clock, both in milliseconds since 1970.
  * `pace`: how many seconds of display time pass per second after this point.
- * `isRestart`: not connected to the point before, because another run begins here.
+ * `isRestart`: not connected to the point before, because another run begins here, or the clock has jumped.
  */
 export type ClockPoint = {
   readonly at: number
@@ -12,8 +12,8 @@ export type ClockPoint = {
 
 /**
  * Converts times of the recorder's clock to displayed times. Points are in order of time.
- * The times of a real swarm are displayed as recorded, so it has no points. A simulation has a point for each reading,
- * because its speed may change.
+ * The times of a real swarm are displayed as recorded, so it has no points. A recorded simulation has a point for each
+ * reading, because its speed may change.
  */
 export type DisplayClock = readonly ClockPoint[]
 
@@ -37,6 +37,17 @@ export function fromDisplayTime(clock: DisplayClock, shown: number): readonly [n
   const [first, ...others] = [...findTimes(clock, shown)]
   return [first ?? shown, ...others]
 }
+
+/** Adds a reported time, unless the clock predicts it. */
+export function extendClock(clock: DisplayClock, point: Omit<ClockPoint, 'isRestart'>): DisplayClock {
+  const errorMs = Math.abs(toDisplayTime(clock, point.at) - point.displayTime)
+  const isPredicted = point.pace === clock.at(-1)?.pace && errorMs <= MAX_ERROR_MS
+  return isPredicted ? clock : [...clock, { ...point, isRestart: true }].slice(-MAX_POINTS)
+}
+
+const MAX_ERROR_MS = 100
+/** At least an hour of reports. */
+const MAX_POINTS = 3600
 
 /** Whether the clock never goes back, so that events can be shown on one time line. */
 export const isMonotonic = (clock: DisplayClock): boolean =>

@@ -7,6 +7,7 @@ import {
   isCountedLogin,
   needsTerminalLogin,
 } from '../../swarm/connection/engine-problem.ts'
+import { measureDisplayMs } from './clock.ts'
 import { isDiscoveredHost, listManagers, listUsableHosts, nameHost } from './hosts.ts'
 import { machineOfSocket } from './journal-text.ts'
 import { keyHint } from './key-hints.ts'
@@ -45,8 +46,11 @@ function explainSimulationFailure(state: State, problem: EngineProblem): Failure
   if (socket === null) return null
   if (isSimulationSilent(simulation)) return { text: 'The simulation has stopped' }
   const name = machineOfSocket(socket)
-  const isOff = simulation.status?.machines.some(machine => machine.name === name && machine.power === 'off')
-  return isOff ? { text: `${name} is off${keyHint(state, 'start', key => `: select it and press ${key}`)}` } : null
+  const power = simulation.status?.machines.find(machine => machine.name === name)?.power
+  if (power === 'off')
+    return { text: `${name} is off${keyHint(state, 'start', key => `: select it and press ${key}`)}` }
+  // A machine of the program's own simulation may have started since the last attempt.
+  return power === 'booting' || settings.source.kind === 'simulator' ? { text: `${name} isn't responding yet` } : null
 }
 
 /** The address at which no engine answered; `null` for problems that an engine reported. */
@@ -59,7 +63,7 @@ function findSilentSocket(problem: EngineProblem): string | null {
 export function formatRetry(link: ConnectionStatus & { readonly kind: 'failed' }, state: State): string {
   if (state.past === null && needsTerminalLogin(link.problem)) return formatLoginHint(state)
   if (waitsForRetryKey(link, state)) return `no retry${keyHint(state, 'read-now', key => ` until you press ${key}`)}`
-  const seconds = Math.ceil((link.retryAt - state.now) / SECOND_MS)
+  const seconds = Math.ceil(measureDisplayMs(state, state.now, link.retryAt) / SECOND_MS)
   return state.past === null && seconds > 0 ? `retry in ${seconds} s` : 'retrying'
 }
 

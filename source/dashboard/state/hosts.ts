@@ -5,6 +5,7 @@ import type { NodeTarget } from '../../swarm/nodes/node-target.ts'
 import { removePort } from '../../swarm/rules/subnets.ts'
 import { isUniqueHostname, type Node } from '../../swarm/snapshot/node.ts'
 import { isReadFromSimulation } from './clock.ts'
+import { machineOfSocket } from './journal-text.ts'
 import type { State } from './state.ts'
 
 /**
@@ -20,10 +21,12 @@ export function isDiscoveredHost({ hosts, namedHostCount = hosts.length }: Conne
   return host >= namedHostCount
 }
 
-/** The name of the manager behind a host; the host's URL if that is not known. */
+/** The name of the manager behind a host; the host's URL or its simulated machine if that is not known. */
 export function nameHost(state: State, host: number): string {
   const nodeId = findManagerOfHost(state, host)?.id ?? ''
-  return state.swarm.reading?.cluster.nodeById.get(nodeId)?.name ?? hostUrl(state, host)
+  const url = hostUrl(state, host)
+  const ownName = state.settings.source.kind === 'simulator' ? machineOfSocket(url) : url
+  return state.swarm.reading?.cluster.nodeById.get(nodeId)?.name ?? ownName
 }
 
 export const hostUrl = ({ settings }: State, host: number): string => settings.hosts[host] ?? ''

@@ -127,7 +127,7 @@ export function createSimulationState(controlSocket: string, now: number): Simul
   return {
     controlSocket,
     status: null,
-    clock: null,
+    clock: [],
     lastRequestId: 0,
     lastAnsweredId: 0,
     isRequesting: false,

@@ -10,6 +10,7 @@ import type { Fault } from '../../operations/questions/question.ts'
 import { formatSequence, formatSequenceStop } from '../../operations/sequence.ts'
 import type { OperationResult, RecordedEntry, SequenceResult } from '../../recording/entry.ts'
 import type { MachineAction } from '../../swarm/api/simulation.ts'
+import { ALL_MACHINES } from '../../swarm/api/simulation.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { formatImageDifference } from '../../swarm/cluster/docker-format.ts'
 import { formatLoss, PROBABLY_UNHEALTHY } from '../../swarm/cluster/task-end.ts'
@@ -170,7 +171,7 @@ function describeMaintenance({ what, nodes, skipped, reason }: RecordedEntry & {
 
 /** `machine node2 killed` */
 export function describeFault({ action, machine }: Fault): EntryText {
-  const text = `machine ${machine}${FAULT_TEXTS[action]}`
+  const text = (machine === ALL_MACHINES ? 'all machines' : `machine ${machine}`) + FAULT_TEXTS[action]
   return action === 'start' || action === 'heal' ? info(text) : warning(text)
 }
 

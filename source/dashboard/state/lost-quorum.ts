@@ -1,7 +1,7 @@
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ApiMachine } from '../../swarm/api/simulation.ts'
 import { majorityOf } from '../../swarm/rules/quorum.ts'
-import { displayNow, swarmPace } from './clock.ts'
+import { displayNow, measureDisplayMs, swarmPace } from './clock.ts'
 import type { LeaderlessTime } from './polling.ts'
 import type { State } from './state.ts'
 
@@ -67,7 +67,7 @@ export function isLeaderUncertain(state: State): boolean {
 export function measureLeaderlessMs(state: State): number {
   const { leaderless, link } = state.swarm.polling
   if (leaderless !== null) return leaderless.durationMs + measureGapMs(leaderless, state)
-  return link.kind === 'no-leader' ? state.now - link.since : 0
+  return link.kind === 'no-leader' ? measureDisplayMs(state, link.since) : 0
 }
 
 /**
@@ -180,7 +180,8 @@ function countManagers(state: State): { readonly up: number; readonly all: numbe
   if (simulation?.status == null) return null
   if (reading === null) {
     const managers = simulation.status.machines.filter(({ role }) => role === 'manager')
-    return managers.length === 0 ? null : { up: managers.filter(isMachineUp).length, all: managers.length }
+    const all = Math.max(managers.length, ...managers.map(({ raftMembers }) => raftMembers))
+    return all === 0 ? null : { up: managers.filter(isMachineUp).length, all }
   }
   const { present, absent } = findManagerMachines(state)
   const all = reading.cluster.quorum.members.length

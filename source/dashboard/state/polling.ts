@@ -41,8 +41,8 @@ export type Polling = {
   readonly lockedHosts: Readonly<Record<number, string>>
   /** The last problem of each host that has failed. A reading clears them. */
   readonly hostProblems: Readonly<Record<number, EngineProblem>>
-  /** By host: its manager has answered without a leader, or its engine has not answered. A reading clears them. */
-  readonly hostConditions: Readonly<Record<number, 'up' | 'unreachable'>>
+  /** By host: its manager has answered without a leader, has not answered, or is in no swarm. A reading clears them. */
+  readonly hostConditions: Readonly<Record<number, 'up' | 'unreachable' | 'left'>>
   /** The managers at the last search for hosts, as a key: hosts are searched again when it changes. */
   readonly knownManagers: string
 }

@@ -10,6 +10,7 @@ import type { ListedContext } from '../../swarm/connection/docker-context.ts'
 import type { KnownFault } from '../../swarm/network/known-faults.ts'
 import type { Terminal } from '../../text/theme/terminal.ts'
 import type { ThemeName } from '../../text/theme/themes.ts'
+import type { DisplayClock } from './display-clock.ts'
 import type { EditDraft, FormValues, OpenForm } from './form.ts'
 import type { DatedInventory } from './inventory.ts'
 import type { KeyBinding } from './key-bindings.ts'
@@ -242,6 +243,8 @@ export type Notice = {
   readonly command?: string
   /** Only a key or a click removes the notice. */
   readonly isPinned?: boolean
+  /** The input had no effect, although the notice is no warning. */
+  readonly isRefusal?: true
 }
 
 /** Candidates for the text from `start` to the caret. `suffix`: inserted behind the candidate if there is only one. */
@@ -253,11 +256,8 @@ export type SimulationState = {
   readonly controlSocket: string
   /** `null` while the simulation does not answer. A requested speed is entered here at once. */
   readonly status: ApiSimulation | null
-  /**
-   * The simulated time at a time `at` of this machine's clock. From there it advances at the speed in `status`. `null`
-   * before the first report.
-   */
-  readonly clock: { readonly simulatedTime: number; readonly at: number } | null
+  /** The simulated time, with a point for each step and each change of speed. Empty before the first report. */
+  readonly clock: DisplayClock
   /** The ID of the last request. Answers older than `lastAnsweredId` are dropped. */
   readonly lastRequestId: number
   readonly lastAnsweredId: number

@@ -22,6 +22,7 @@ export type Fault = {
   readonly kind: 'fault'
   readonly action: MachineAction
   readonly nodeId: string
+  /** A name, or `ALL_MACHINES`. */
   readonly machine: string
 }
 

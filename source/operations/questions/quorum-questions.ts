@@ -1,6 +1,7 @@
 import { formatAlternatives, formatNames } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { ApiMachine, MachineAction } from '../../swarm/api/simulation.ts'
+import { ALL_MACHINES } from '../../swarm/api/simulation.ts'
 import type { Cluster, QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { findMember } from '../../swarm/cluster/quorum.ts'
 import { suggestRecovery } from '../../swarm/cluster/recovery.ts'
@@ -13,33 +14,38 @@ import type { Fault, NewCluster, Question } from './question.ts'
 /**
  * The question before a fault that loses the quorum; `null` for other faults, since a simulated machine is easy to
  * restore. `machines`: from the simulation, since the swarm notices a lost machine late. `directory`: the sockets of
- * the simulation.
+ * the simulation; `null` if only this dashboard uses them.
  */
 export function askBeforeFault(
   fault: Fault,
-  known: { readonly cluster: Cluster; readonly machines: readonly ApiMachine[]; readonly directory: string },
+  known: { readonly cluster: Cluster; readonly machines: readonly ApiMachine[]; readonly directory: string | null },
 ): Question | null {
   const { cluster, machines, directory } = known
   const remedy = REMEDIES[fault.action]
+  if (remedy === undefined) return null
   const { members } = cluster.quorum
   const present = members.filter(member => member.canVote && isConnected(member, cluster, machines))
   // The selected node may be an old entry of the machine.
   const struckId = findMember(cluster.quorum, fault.nodeId)?.successor?.nodeId ?? fault.nodeId
-  if (remedy === undefined || !present.some(({ nodeId }) => nodeId === struckId)) return null
-  const after = toleranceOf(members.length, present.length - 1)
+  const isForAll = fault.machine === ALL_MACHINES
+  const after = toleranceOf(members.length, isForAll ? 0 : present.filter(({ nodeId }) => nodeId !== struckId).length)
   if (toleranceOf(members.length, present.length).canLose < 0 || after.canLose >= 0) return null
+  const target = fault.action === 'cut' ? fault.machine : `the machine ${fault.machine}`
+  const tasks =
+    isForAll && fault.action !== 'cut'
+      ? 'All tasks stop.'
+      : 'Running tasks keep running, but nothing can be changed or replaced.'
   return {
     action: fault,
-    title: `${TITLES[fault.action]} ${fault.machine}?`,
+    title: `${TITLES[fault.action]} ${isForAll ? 'all machines' : target}?`,
     ...listConsequences([
-      danger(
-        'quorum-lost',
-        SWARM,
-        `Loses the quorum (${formatTolerance(after)}). Running tasks keep running, but nothing can be changed or replaced.`,
-      ),
+      danger('quorum-lost', SWARM, `Loses the quorum (${formatTolerance(after)}). ${tasks}`),
       info(`This is a simulation: ${remedy}`),
     ]),
-    commands: [formatShellCommand(['swarmtop', 'machine', fault.action, fault.machine, '--listen', directory])],
+    commands:
+      directory === null
+        ? []
+        : [formatShellCommand(['swarmtop', 'machine', fault.action, fault.machine, '--listen', directory])],
     confirmation: { kind: 'default-no' },
   }
 }
@@ -48,7 +54,7 @@ export function askBeforeFault(
 function isConnected({ nodeId }: QuorumMember, cluster: Cluster, machines: readonly ApiMachine[]): boolean {
   const hostname = cluster.nodeById.get(nodeId)?.node.hostname
   const machine = machines.find(({ name }) => name === hostname)
-  return machine === undefined || (machine.power === 'on' && !machine.isCut)
+  return machine === undefined || (machine.power === 'on' && !machine.isCut && machine.swarm !== 'inactive')
 }
 
 /** How to undo a fault. */
@@ -60,10 +66,10 @@ const REMEDIES: Readonly<Partial<Record<MachineAction, string>>> = {
 }
 
 const TITLES: Readonly<Record<MachineAction, string>> = {
-  kill: 'Kill the machine',
-  poweroff: 'Power off the machine',
-  stop: 'Stop the machine',
-  start: 'Start the machine',
+  kill: 'Kill',
+  poweroff: 'Power off',
+  stop: 'Stop',
+  start: 'Start',
   cut: 'Cut the network of',
   heal: 'Heal the network of',
 }

@@ -5,6 +5,7 @@ import { formatDockerCommand, OPERATIONS, type Operation } from '../../operation
 import type { CallRefusal, LabelChange, RecordedTypes, SlotState } from '../../operations/progress/recorded-fields.ts'
 import { RESULT_DETAILS, type ResultDetail } from '../../operations/progress/result-detail.ts'
 import type { SequenceStop, SequenceTitle } from '../../operations/sequence.ts'
+import { ALL_MACHINES } from '../../swarm/api/simulation.ts'
 import type { Cluster, SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import type { ConnectionStatus, OperationResult, SequenceResult } from '../entry.ts'
 import type { RecordedEntry } from '../line.ts'
@@ -128,6 +129,7 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
       case 'shell':
         return { ...entry, task: replaceTask(entry.task), node: replaceNode(entry.node) }
       case 'fault':
+        if (entry.fault.machine === ALL_MACHINES && entry.fault.nodeId === '') return entry
         return {
           ...entry,
           fault: {

@@ -3,7 +3,7 @@ import { DAY_MS } from '../../basics/time-units.ts'
 import type { YamlPath } from '../../files/yaml.ts'
 import { formatUnknownKey, formatUnknownName, type ProblemAtPath } from '../../files/yaml-problems.ts'
 import { quoteForMessage } from '../../files/yaml-values.ts'
-import { isMachineAction } from '../../swarm/api/simulation.ts'
+import { ALL_MACHINES, isMachineAction, LEADER_MACHINE } from '../../swarm/api/simulation.ts'
 import { isImageReference, repositoryOf } from '../../swarm/rules/images.ts'
 import { BEHAVIOUR_FIELDS, findBehaviourField } from '../state/behaviour-fields.ts'
 import { DEFAULT_BEHAVIOUR } from '../state/images.ts'
@@ -14,7 +14,7 @@ import { ACTION_WORDS, type ActionWord, ONLY_ON, type ScenarioFile, TAGS, type T
 const MAX_HISTORY_MS = 31 * DAY_MS
 const MAX_MACHINES = 5_000
 /** `leader` and `all` are words of the timeline. `control` is a socket in the same folder as the machines' sockets. */
-const RESERVED_NAMES = ['leader', 'all', 'control']
+const RESERVED_NAMES = [LEADER_MACHINE, ALL_MACHINES, 'control']
 
 /** Checks how the parts of a file fit together. `schema.ts` has already checked each value by itself. */
 export function checkScenario(file: ScenarioFile): readonly ProblemAtPath[] {
@@ -119,7 +119,7 @@ function checkTimeline(file: ScenarioFile): readonly ProblemAtPath[] {
   const known: KnownNames = {
     services: [...new Set(services.map(({ name }) => name))],
     nodes: machines.filter(({ entry }) => entry.role !== 'none').map(({ name }) => name),
-    machines: [...machines.map(({ name }) => name), 'leader', 'all'],
+    machines: [...machines.map(({ name }) => name), LEADER_MACHINE, ALL_MACHINES],
     nonReplicated: services.flatMap(({ name, service }) => (service.mode === 'replicated' ? [] : [name])),
   }
   return file.timeline.flatMap((step, index) =>

@@ -7,8 +7,8 @@ import { updateStoredNode } from '../control-api/nodes.ts'
 import { createSecret } from '../control-api/secrets.ts'
 import { createStoredService, removeStoredService, updateStoredService } from '../control-api/services.ts'
 import { setLoad } from '../load.ts'
-import { injectFault } from '../machines.ts'
-import { canCommit, findLeader } from '../raft.ts'
+import { injectFault, resolveMachines } from '../machines.ts'
+import { canCommit } from '../raft.ts'
 import { DEFAULT_NETWORK_SETTINGS } from '../state/new-swarm.ts'
 import { isLiveTask, type NodeSpec, type StoredSecret } from '../state/objects.ts'
 import { drawBelow } from '../state/random.ts'
@@ -34,12 +34,6 @@ export function playStep(world: World, step: number, round: number): void {
     const swarm = Object.values(world.swarms).find(swarm => canCommit(world, swarm))
     if (swarm !== undefined) changeSwarm(world, swarm, action, round)
   }
-}
-
-function resolveMachines(world: World, name: string): readonly string[] {
-  if (name === 'all') return Object.keys(world.machines)
-  if (name !== 'leader') return [name]
-  return Object.values(world.swarms).flatMap(swarm => findLeader(world, swarm)?.name ?? [])
 }
 
 type SwarmAction = Exclude<ScenarioAction, { readonly kind: 'change-machine' | 'set-load' }>

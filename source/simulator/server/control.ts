@@ -9,15 +9,19 @@ import {
   type ApiSimulation,
   isMachineAction,
   isValidSpeed,
+  LEADER_MACHINE,
   MAX_SPEED,
   type MachineAction,
   MIN_SPEED,
 } from '../../swarm/api/simulation.ts'
 import { readLoad } from '../load.ts'
+import { resolveMachines } from '../machines.ts'
 import { connectToPort } from '../overlay.ts'
 import type { Simulator } from '../simulator.ts'
 import type { Machine } from '../state/machine.ts'
 import { formatTime } from '../state/time.ts'
+import type { World } from '../state/world.ts'
+import { swarmOf } from '../state/world.ts'
 import type { MachineSockets } from './machine-sockets.ts'
 import type { Pace } from './pace.ts'
 import { readRequestBody, sendFailure, sendJson, sendTooLarge } from './requests.ts'
@@ -80,22 +84,28 @@ function tryPorts({ simulator, pace }: ControlledSimulation, body: string): Cont
 const isPortTarget = (value: unknown): value is ApiPortTarget =>
   isJsonObject(value) && typeof value.address === 'string' && typeof value.port === 'number'
 
-/** Answers only after the machine's socket is open or closed, so that the next call finds the changed machine. */
+/**
+ * Answers with the machines that have changed. Waits until their sockets are open or closed, so that the next call finds
+ * the change.
+ */
 async function changeMachine(
   { simulator, pace, machines }: ControlledSimulation,
-  machine: string,
+  name: string,
   action: MachineAction,
-) {
-  if (!Object.hasOwn(simulator.world.machines, machine))
-    return errorAnswer(404, explainUnknownMachine(simulator, machine))
+): Promise<ControlReply> {
   pace.catchUp()
-  const problem = simulator.inject({ kind: 'machine', machine, action })
+  const names = resolveMachines(simulator.world, name)
+  if (names.length === 0) return errorAnswer(404, explainUnknownMachine(simulator, name))
+  const problems = names.map(machine => simulator.inject({ kind: 'machine', machine, action }))
   pace.catchUp()
   await machines.update()
-  return problem === null ? { status: 200, value: {} } : errorAnswer(409, problem)
+  const changed = names.filter((_, index) => problems[index] === null)
+  if (changed.length > 0) return { status: 200, value: { changed } }
+  return errorAnswer(409, `${problems[0]}${names.length > 1 ? ', like all other machines' : ''}`)
 }
 
 function explainUnknownMachine(simulator: Simulator, machine: string): string {
+  if (machine === LEADER_MACHINE) return 'The swarm has no leader: name a machine'
   const names = Object.keys(simulator.world.machines)
   const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : ''
   return `Unknown machine ${machine}: use one of ${names.slice(0, MAX_NAMES).join(', ')}${more}`
@@ -111,14 +121,16 @@ function describeSimulation({ simulator, pace, seed }: ControlledSimulation): Ap
     seed,
     now: formatTime(world, world.now),
     ...pace.settings(),
-    machines: Object.values(world.machines).map(renderMachine),
+    machines: Object.values(world.machines).map(machine => renderMachine(world, machine)),
     load: readLoad(world),
   }
 }
 
-function renderMachine({ name, address, power, isNetworkCut, membership }: Machine): ApiMachine {
+function renderMachine(world: World, machine: Machine): ApiMachine {
+  const { name, address, power, isNetworkCut, membership } = machine
+  const raftMembers = Object.keys(swarmOf(world, machine)?.raft.members ?? {}).length
   const role = membership === null ? '' : membership.manager === null ? 'worker' : 'manager'
-  return { name, address, power, isCut: isNetworkCut, swarm: membership?.state ?? 'inactive', role }
+  return { name, address, power, isCut: isNetworkCut, swarm: membership?.state ?? 'inactive', role, raftMembers }
 }
 
 function errorAnswer(status: number, message: string): ControlReply {

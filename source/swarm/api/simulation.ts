@@ -22,6 +22,8 @@ export type ApiMachine = {
   readonly swarm: 'inactive' | 'pending' | 'active' | 'locked' | 'error'
   /** `''` if the machine is not in a swarm. */
   readonly role: 'manager' | 'worker' | ''
+  /** The size of the raft group in the machine's swarm. Managers that have left by force still count. */
+  readonly raftMembers: number
 }
 
 /** External requests to a service. `requests` and `failures` count from the creation of the service. */
@@ -63,6 +65,10 @@ export const MACHINE_ACTIONS = ['kill', 'poweroff', 'stop', 'start', 'cut', 'hea
 export type MachineAction = (typeof MACHINE_ACTIONS)[number]
 
 export const isMachineAction = (word: string): word is MachineAction => MACHINE_ACTIONS.some(action => action === word)
+
+/** Timelines and commands accept these words in place of a machine's name. */
+export const ALL_MACHINES = 'all'
+export const LEADER_MACHINE = 'leader'
 
 /** The limits of `speed`. 0 is not a valid speed: a pause is set with `isPaused`, and keeps the speed. */
 export const MIN_SPEED = 0.01

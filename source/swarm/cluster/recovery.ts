@@ -11,9 +11,11 @@ import { findMember, listMissingManagers, listOldEntries, toNodeIdentity } from 
 export type QuorumRecovery = {
   readonly members: number
   readonly majority: number
-  /** The managers that are known to run, and all others. */
+  /** The managers that are known to run, and the others that can return. */
   readonly up: readonly Manager[]
   readonly missing: readonly Manager[]
+  /** Managers that have left by force. They count as members, but can never vote again. */
+  readonly left: readonly Manager[]
   /** The number of `missing` managers that have to return. */
   readonly neededCount: number
   /** The manager on which `command` has to run. `null` if none is known to run. */
@@ -40,10 +42,12 @@ export function suggestRecovery(
   {
     survivorId = cluster.snapshot.self.nodeId,
     upIds = null,
+    leftIds = [],
     lockedNames = [],
   }: {
     readonly survivorId?: string | null
     readonly upIds?: readonly string[] | null
+    readonly leftIds?: readonly string[]
     readonly lockedNames?: readonly string[]
   } = {},
 ): QuorumRecovery {
@@ -51,14 +55,16 @@ export function suggestRecovery(
   const isUp = ({ nodeId, canVote }: QuorumMember): boolean =>
     upIds === null ? nodeId === survivorId || (!hasQuorum && canVote) : upIds.includes(nodeId)
   const survivor = members.find(({ nodeId }) => nodeId === survivorId)
-  const up = members.filter(isUp)
-  const machines = members.filter(({ successor }) => successor === null)
+  const up = members.filter(member => isUp(member) && !leftIds.includes(member.nodeId))
+  const left = members.filter(({ nodeId }) => leftIds.includes(nodeId))
+  const machines = members.filter(member => member.successor === null && !left.includes(member))
   const missing = machines.filter(member => !isUp(member))
   return {
     members: members.length,
     majority,
     up: up.map(toManager),
     missing: missing.map(toManager),
+    left: left.map(toManager),
     neededCount: Math.min(missing.length, Math.max(1, majority - up.length)),
     survivor: survivor === undefined ? null : toManager(survivor),
     otherManagers: machines.filter(member => member !== survivor).map(toManager),

@@ -82,6 +82,9 @@ test('swarmtop machine kills, cuts off and lists machines, and reports errors', 
   const rows = out.split('\n').map(line => line.split(/ +/).slice(2).join(' '))
   assert.deepEqual(rows.slice(0, 2), ['POWER NETWORK SWARM ROLE', 'on connected active manager'])
   assert.deepEqual(rows.slice(4, 6), ['on cut active worker', 'off connected active worker'])
+  assert.deepEqual(await machine('kill', 'leader'), { code: 0, out: 'node1\n', error: '' })
+  assert.deepEqual(await machine('start', 'all'), { code: 0, out: 'node1\nnode5\n', error: '' })
+  assert.equal((await machine('start', 'all')).code, 1)
   assert.equal((await swarmtop(['machine', 'list', '--listen', join(directory, 'nowhere')]).run()).code, 66)
 })
 

@@ -18,7 +18,16 @@ export function apiSimulation(fields: Partial<ApiSimulation> = {}): ApiSimulatio
 }
 
 export function apiMachine(fields: Partial<ApiMachine> = {}): ApiMachine {
-  return { name: 'm1', address: '10.0.0.1', power: 'on', isCut: false, swarm: 'active', role: 'manager', ...fields }
+  return {
+    name: 'm1',
+    address: '10.0.0.1',
+    power: 'on',
+    isCut: false,
+    swarm: 'active',
+    role: 'manager',
+    raftMembers: 3,
+    ...fields,
+  }
 }
 
 /** `wellReading` as the engine of a simulation sends it. */

@@ -30,6 +30,7 @@ test('of three managers that were all reachable, two are missing and one has to 
     majority: 2,
     up: [m1],
     missing: [m2, m3],
+    left: [],
     neededCount: 1,
     survivor: m1,
     otherManagers: [m2, m3],

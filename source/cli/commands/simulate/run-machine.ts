@@ -10,7 +10,7 @@ import { alignColumns } from '../../../text/tables.ts'
 import type { ParsedCommand } from '../../parser/parsed-command.ts'
 
 /**
- * Changes a machine of a running simulation and prints its name, as the docker CLI does, or lists the machines.
+ * Changes machines of a running simulation and prints their names, as the docker CLI does, or lists the machines.
  * Resolves with the exit code.
  */
 export async function runMachine(command: ParsedCommand & { kind: 'machine' | 'machine-list' }): Promise<number> {
@@ -30,7 +30,7 @@ async function sendCommand(
 ): Promise<ControlResult<string>> {
   if (command.kind === 'machine') {
     const result = await control.changeMachine(command.name, command.action, signal)
-    return result.ok ? { ok: true, value: `${command.name}\n` } : result
+    return result.ok ? { ok: true, value: result.value.map(name => `${visibleText(name)}\n`).join('') } : result
   }
   const state = await control.readState(signal)
   return state.ok ? { ok: true, value: formatMachines(state.value.machines) } : state

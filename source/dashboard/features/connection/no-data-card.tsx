@@ -1,7 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { assertNever } from '../../../basics/assert-never.ts'
-import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatShellCommand } from '../../../basics/shell-command.ts'
 import { capitaliseFirstLetter } from '../../../basics/text.ts'
 import type { ConnectionStatus } from '../../../recording/entry.ts'
@@ -13,6 +12,7 @@ import { Card } from '../../components/card.tsx'
 import { useDashboardState } from '../../components/contexts.ts'
 import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
 import { Paragraph, Passages } from '../../components/passages.tsx'
+import { formatTimeSince } from '../../state/clock.ts'
 import { describeFailure, formatRetry, RESTART_REQUEST } from '../../state/explain-failure.ts'
 import { hostUrl } from '../../state/hosts.ts'
 import { keyHint } from '../../state/key-hints.ts'
@@ -78,7 +78,7 @@ function linkParagraphs(link: ConnectionStatus, state: State): readonly Passage[
     case 'connecting':
       return [{ text: `Connecting to ${host}` }, ...explainWait(state)]
     case 'late':
-      return [{ text: `${host} hasn't answered for ${formatShortDuration(state.now - link.since)}` }]
+      return [{ text: `${host} hasn't answered for ${formatTimeSince(state, link.since)}` }]
     case 'no-leader':
       return [
         ...lockedParagraphs(state),

@@ -110,12 +110,14 @@ export function onPingFailed(state: State, requestId: number, problem: EnginePro
   return andThen(abandonReading(state), abandoned => failOver(abandoned, problem))
 }
 
-/** Stores whether the engine of a host is up, locked or silent. A discovered host may never have had an engine. */
+/** Stores whether the engine of a host is up, locked, silent or in no swarm. A discovered host may never have had an engine. */
 export function noteHostProblem(state: State, host: number, problem: EngineProblem): State {
   const { lockedHosts, hostProblems, hostConditions, nodeIdsByHost } = state.swarm.polling
   const { [host]: name = state.settings.hosts[host] ?? '', ...others } = lockedHosts
   const { [host]: _, ...otherConditions } = hostConditions
   const isExpected = host in nodeIdsByHost || !isDiscoveredHost(state.settings, host)
+  // Only `/info` names the node. Other calls give the same error while a manager restarts.
+  const hasLeft = problem.kind === 'not-a-swarm' && problem.node !== ''
   return withPolling(state, {
     lockedHosts: problem.kind === 'locked' ? { ...others, [host]: problem.node || name } : others,
     hostProblems: { ...hostProblems, [host]: problem },
@@ -123,6 +125,7 @@ export function noteHostProblem(state: State, host: number, problem: EngineProbl
       ...otherConditions,
       ...(problem.kind === 'no-leader' && { [host]: 'up' }),
       ...(isExpected && isEngineSilent(problem) && { [host]: 'unreachable' }),
+      ...(isExpected && hasLeft && { [host]: 'left' }),
     },
   })
 }

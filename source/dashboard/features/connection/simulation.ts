@@ -1,8 +1,10 @@
 import type { Fault } from '../../../operations/questions/question.ts'
 import type { ApiClockChange, ApiMachine, ApiSimulation, MachineAction } from '../../../swarm/api/simulation.ts'
+import { ALL_MACHINES } from '../../../swarm/api/simulation.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, notifyNotDone, withSwarm } from '../../state/change-state.ts'
-import { swarmNow } from '../../state/clock.ts'
+import { paceOfSimulation, swarmNow } from '../../state/clock.ts'
+import { extendClock } from '../../state/display-clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { createSimulationState } from '../../state/initial-state.ts'
 import { describeFault } from '../../state/journal-text.ts'
@@ -58,9 +60,7 @@ export function onSimulationReported(state: State, requestId: number, status: Ap
   if (simulation === null) return state
   const answered = withSimulation(state, { isRequesting: false })
   if (requestId < simulation.lastAnsweredId) return answered
-  const simulatedTime = Date.parse(status.now)
-  const clock = Number.isNaN(simulatedTime) ? clockFromNow(state) : { simulatedTime, at: state.now }
-  return withSimulation(answered, { status, clock, lastAnsweredId: requestId })
+  return withStatus(withSimulation(answered, { lastAnsweredId: requestId }), status, Date.parse(status.now))
 }
 
 /** The simulation has ended or is busy. Readings from its engines show which. */
@@ -69,12 +69,21 @@ export function onSimulationUnavailable(state: State, requestId: number): State 
   if (simulation === null) return state
   const answered = withSimulation(state, { isRequesting: false })
   if (requestId < simulation.lastAnsweredId) return answered
-  return withSimulation(answered, { status: null, clock: clockFromNow(state), lastAnsweredId: requestId })
+  return withStatus(withSimulation(answered, { lastAnsweredId: requestId }), null)
 }
 
-/** The simulated time as counted until now. From now on its speed may be different. */
-const clockFromNow = (state: State): SimulationState['clock'] =>
-  state.swarm.reading === null ? null : { simulatedTime: swarmNow(state), at: state.now }
+/** Stores a status, whose speed applies from now on. Without a valid `reportedTime`, the clock continues as counted. */
+function withStatus(state: State, status: ApiSimulation | null, reportedTime = Number.NaN): State {
+  const { simulation, reading } = state.swarm
+  const isCounted = Number.isNaN(reportedTime)
+  if (isCounted && reading === null) return withSimulation(state, { status, clock: [] })
+  const point = {
+    at: state.now,
+    displayTime: isCounted ? swarmNow(state) : reportedTime,
+    pace: paceOfSimulation(status),
+  }
+  return withSimulation(state, { status, clock: extendClock(simulation?.clock ?? [], point) })
+}
 
 /** The clock did not change. The next status shows its actual state. */
 export function onClockRefused(state: State, requestId: number, text: string): State {
@@ -96,12 +105,7 @@ export function changeClock(state: State, change: ApiClockChange): Step {
   const { stepMs, ...clock } = change
   const status = { ...simulation.status, ...clock }
   return {
-    state: withSimulation(state, {
-      lastRequestId: requestId,
-      lastAnsweredId: requestId,
-      status,
-      clock: clockFromNow(state),
-    }),
+    state: withStatus(withSimulation(state, { lastRequestId: requestId, lastAnsweredId: requestId }), status),
     effects: [{ kind: 'change-clock', requestId, controlSocket: simulation.controlSocket, change }],
   }
 }
@@ -115,7 +119,7 @@ export function sendFault(state: State, fault: Fault): Step {
     return stay(notify(state, 'warning', SIMULATION_NOT_RESPONDING))
   const requestId = simulation.lastRequestId + 1
   const machines = simulation.status.machines.map(machine =>
-    machine.name === fault.machine ? { ...machine, ...EXPECTED_CHANGES[fault.action] } : machine,
+    isChangedBy(fault, machine) ? { ...machine, ...EXPECTED_CHANGES[fault.action] } : machine,
   )
   return {
     state: withSimulation(state, {
@@ -126,6 +130,9 @@ export function sendFault(state: State, fault: Fault): Step {
     effects: [{ kind: 'strike', controlSocket: simulation.controlSocket, fault }],
   }
 }
+
+const isChangedBy = ({ action, machine }: Fault, { name, power }: ApiMachine): boolean =>
+  (machine === name || machine === ALL_MACHINES) && (action !== 'start' || power === 'off')
 
 const EXPECTED_CHANGES: Readonly<Record<MachineAction, Partial<ApiMachine>>> = {
   kill: { power: 'off' },

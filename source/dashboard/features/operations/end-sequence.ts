@@ -11,6 +11,7 @@ import type { SequenceResult } from '../../../recording/entry.ts'
 import { STEADY_MS } from '../../../swarm/cluster/stability.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, notifyNotDone } from '../../state/change-state.ts'
+import { measureDisplayMs } from '../../state/clock.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { RunningSequence, WatchedSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
@@ -30,7 +31,7 @@ export function reportDone(state: State, running: RunningSequence): State {
     .map(({ name }) => name)
   const result: SequenceResult = {
     kind: 'converged',
-    afterMs: state.now - running.startedAt,
+    afterMs: measureDisplayMs(state, running.startedAt),
     ...(failing.length > 0 && { failing }),
     ...(leftOut.length > 0 && { leftOut }),
     ...(reminder !== undefined && { reminder }),

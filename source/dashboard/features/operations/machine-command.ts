@@ -1,7 +1,14 @@
 import { formatNames } from '../../../basics/name-lists.ts'
 import { suggestWord } from '../../../basics/text.ts'
 import { splitTypedWords } from '../../../basics/typed-words.ts'
-import { type ApiMachine, isMachineAction, MACHINE_ACTIONS, type MachineAction } from '../../../swarm/api/simulation.ts'
+import {
+  ALL_MACHINES,
+  type ApiMachine,
+  isMachineAction,
+  LEADER_MACHINE,
+  MACHINE_ACTIONS,
+  type MachineAction,
+} from '../../../swarm/api/simulation.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
@@ -34,11 +41,12 @@ export const MACHINE_COMMAND: PromptCommand = {
 
 const ACTIONS = ['ls', ...MACHINE_ACTIONS]
 
-/** As in the timeline of a scenario. */
-const LEADER = 'leader'
-
 const machinesOf = ({ swarm }: State): readonly ApiMachine[] => swarm.simulation?.status?.machines ?? []
-const listMachineNames = (state: State): readonly string[] => [...machinesOf(state).map(({ name }) => name), LEADER]
+const listMachineNames = (state: State): readonly string[] => [
+  ...machinesOf(state).map(({ name }) => name),
+  LEADER_MACHINE,
+  ALL_MACHINES,
+]
 
 function explainNoMachines({ swarm: { simulation } }: State): string | null {
   if (simulation === null) return ':machine works only in a simulation: try swarmtop --simulate'
@@ -51,7 +59,7 @@ function changeMachine(state: State, action: MachineAction, name: string): Step 
     return warn(state, `There is no machine "${name}": ${suggestWord(name, names, ':machine ls shows them')}`)
   const nodes = state.swarm.reading?.cluster.nodes.map(({ node }) => node) ?? []
   const leader = isQuorumLost(state) ? undefined : nodes.find(({ manager }) => manager?.isLeader)
-  const machine = name === LEADER ? leader?.hostname : name
+  const machine = name === LEADER_MACHINE ? leader?.hostname : name
   if (machine === undefined) return warn(state, 'The swarm has no leader: name a machine')
   // A machine that has joined again has several nodes.
   const own = nodes.filter(({ hostname }) => hostname === machine)

@@ -179,7 +179,7 @@ function reviewFault({ settings, swarm: { simulation, reading } }: State, fault:
   if (settings.isReadOnly) return refused(READ_ONLY)
   if (simulation === null || simulation.status === null) return refused(SIMULATION_NOT_RESPONDING)
   const { machines } = simulation.status
-  const directory = socketFolderOf(simulation)
+  const directory = settings.source.kind === 'simulator' ? null : socketFolderOf(simulation)
   const question = reading === null ? null : askBeforeFault(fault, { cluster: reading.cluster, machines, directory })
   return question === null ? { kind: 'no-question', action: fault } : { kind: 'question', question }
 }
@@ -195,7 +195,8 @@ function reviewNewCluster(state: State, newCluster: NewCluster): Review {
   if (!present.some(({ machine }) => machine === newCluster.machine)) {
     return refused(`${newCluster.machine} isn't up, so it can't become the only manager`)
   }
-  const startable = absent.map(({ name }) => name)
+  const returning = absent.flatMap(manager => (manager.state === 'left' ? [] : manager.name))
+  const startable = present.length + returning.length < reading.cluster.quorum.majority ? [] : returning
   return { kind: 'question', question: askBeforeNewCluster(newCluster, reading.cluster, startable) }
 }
 

@@ -23,6 +23,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withSwarm } from '../../state/change-state.ts'
+import { measureDisplayMs } from '../../state/clock.ts'
 import { keepLoginSwitch } from '../../state/deploy-logins.ts'
 import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
@@ -168,7 +169,7 @@ function followRunning(state: State, running: RunningOperation): State {
     return finish(state, running, {
       kind: 'converged',
       detail,
-      afterMs: watch.elapsedMs,
+      afterMs: measureDisplayMs(state, running.startedAt),
       ...(portPlaces.length > 0 && { portPlaces }),
     })
   }

@@ -3,6 +3,7 @@ import type { ResultDetail } from '../../../operations/progress/result-detail.ts
 import { type FailureReview, reviewFailure } from '../../../operations/progress/review-failure.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withSwarm } from '../../state/change-state.ts'
+import { measureDisplayMs } from '../../state/clock.ts'
 import type { ReviewedOperation, RunningOperation } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { watchOperation, withOperations } from './send-operation.ts'
@@ -34,7 +35,12 @@ function withdrawFailure(
 ): State {
   const isRevertible = state.swarm.operations.failedCommand?.operation === operation
   const cleared = correctHold(isRevertible ? withOperations(state, { failedCommand: null }) : state, operation)
-  const result = { kind: 'converged', detail, afterMs: state.now - startedAt, isAfterFailure: true } as const
+  const result = {
+    kind: 'converged',
+    detail,
+    afterMs: measureDisplayMs(state, startedAt),
+    isAfterFailure: true,
+  } as const
   return addToJournal(cleared, [{ kind: 'operation', operation, command, result }])
 }
 

@@ -5,7 +5,7 @@ import { findSwarmEvents } from '../../../swarm/cluster/events.ts'
 import { processReading } from '../../../swarm/process-reading.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withSwarm } from '../../state/change-state.ts'
-import { displayNow } from '../../state/clock.ts'
+import { displayNow, measureDisplayMs } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { AppEvent } from '../../state/event.ts'
 import { hostUrl, isOtherSwarm } from '../../state/hosts.ts'
@@ -82,7 +82,6 @@ function clusterFrom({ reading, processed }: ReceivedReading, state: State): Clu
 }
 
 function addChangesToJournal(state: State, next: Reading, events: readonly SwarmEvent[]): State {
-  const { now } = state
   const { reading, polling } = state.swarm
   if (reading === null) return state
   const { link, pause } = polling
@@ -93,7 +92,7 @@ function addChangesToJournal(state: State, next: Reading, events: readonly Swarm
   return addToJournal(state, [
     ...entries.filter(isMissed),
     ...(reading.host === next.host ? [] : [createHostChange(state, reading, next, at)]),
-    ...(wasDisconnected ? [{ kind: 'answers-again' as const, at, afterMs: now - link.since }] : []),
+    ...(wasDisconnected ? [{ kind: 'answers-again' as const, at, afterMs: measureDisplayMs(state, link.since) }] : []),
     ...entries.filter(entry => !isMissed(entry)),
     ...(pause === null ? [] : [{ kind: 'resumed' as const, at, pausedMs: pause.durationMs }]),
   ])

@@ -17,7 +17,7 @@ export function explainRecovery(
   { recovery, choices }: LostContent,
   detail: RecoveryDetail,
 ): readonly Passage[] {
-  const { command, survivor, locked } = recovery
+  const { command, survivor, locked, left } = recovery
   const isTight = detail === 'minimal' && choices.length > 0
   const onlyInWhole = (...passages: readonly Passage[]) => (detail === 'whole' ? passages : [])
   const where = survivor?.name ?? 'one running manager (replace ADDRESS with its address)'
@@ -34,8 +34,11 @@ export function explainRecovery(
           { command: formatUnlockCommand(state, locked) },
           ...onlyInWhole(BLANK_LINE),
         ]),
+    ...left.map(({ name }) => ({ text: `${name} has left the swarm.`, look: WARNING })),
     { text: formatDanger(recovery, detail), look: DANGER },
-    ...onlyInWhole(BLANK_LINE, { text: `${locked === null ? 'First' : 'Then'}: bring managers back`, look: STRONG }),
+    ...(canQuorumReturn(recovery)
+      ? onlyInWhole(BLANK_LINE, { text: `${locked === null ? 'First' : 'Then'}: bring managers back`, look: STRONG })
+      : []),
     // If machines can be started from the card, its choices say so in fewer lines.
     ...(isTight
       ? []
@@ -50,6 +53,8 @@ export function explainRecovery(
 }
 
 type LostContent = RecoveryCardContent & { readonly kind: 'lost' }
+
+const canQuorumReturn = ({ up, missing, majority }: QuorumRecovery): boolean => up.length + missing.length >= majority
 
 function explainUnlock({ missing }: QuorumRecovery, locked: readonly string[]): string {
   if (locked.length > 0) return `First: unlock. ${formatLocked(locked)}. Run there, and enter the key:`
@@ -78,8 +83,9 @@ function formatDanger({ survivor, otherManagers }: QuorumRecovery, detail: Recov
 
 const MAX_NAMED: Readonly<Record<RecoveryDetail, number>> = { whole: 6, brief: 4, minimal: 2 }
 
-function explainReturn({ members, majority, up, missing, neededCount, locked }: QuorumRecovery): string {
-  if (up.length + missing.length < majority)
+function explainReturn(recovery: QuorumRecovery): string {
+  const { members, majority, up, missing, neededCount, locked } = recovery
+  if (!canQuorumReturn(recovery))
     return `Too few machines are left: ${majority} of ${members} managers are needed, and old entries can't vote.`
   if (missing.length === 0) return 'Restart its engine.'
   const names = missing.map(({ name }) => name)

@@ -11,10 +11,10 @@ import {
 } from '../../../swarm/cluster/recovery.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { notify, notifyNotDone } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, notifyNotDone } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { findManagerMachines, isQuorumLost, listLockedManagers, type ManagerMachine } from '../../state/lost-quorum.ts'
-import { explainMissingMajority, isMajorityMissing } from '../../state/manager-states.ts'
+import { explainMissingMajority, isMajorityMissing, listKnownManagers } from '../../state/manager-states.ts'
 import { findAwaitedManager } from '../../state/planned-outage.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -50,6 +50,7 @@ export function findRecoveryCard(state: State): RecoveryCardContent | null {
     const recovery = suggestRecovery(reading.cluster, {
       survivorId: findSurvivor(state),
       upIds,
+      leftIds: listKnownManagers(state).flatMap(({ nodeId, condition }) => (condition === 'left' ? nodeId : [])),
       lockedNames: listLockedManagers(state),
     })
     return { kind: 'lost', recovery, choices: listChoices(state) }
@@ -176,7 +177,7 @@ export const RECOVERY_COMMAND: PromptCommand = {
 /** Opens the closed card again, or explains why there is none. */
 function reopenRecoveryCard(state: State): State {
   if (findRecoveryCard(state) !== null) return withRecovery(state, { isCardClosed: false, isCardRequested: true })
-  return notify(state, 'info', explainNoCard(state))
+  return notifyNoEffect(state, explainNoCard(state))
 }
 
 function explainNoCard(state: State): string {

@@ -54,7 +54,7 @@ function moveTimesBack(state: State, byMs: number): State {
       simulation: simulation && {
         ...simulation,
         nextRequestAt: simulation.nextRequestAt - byMs,
-        clock: simulation.clock && { ...simulation.clock, at: simulation.clock.at - byMs },
+        clock: simulation.clock.map(point => ({ ...point, at: point.at - byMs })),
       },
       maintenance: moveMaintenanceBack(state.swarm.maintenance, byMs),
       operations: moveOperationsBack(operations, byMs),

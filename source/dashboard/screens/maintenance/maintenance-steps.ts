@@ -1,8 +1,8 @@
 import { assertNever } from '../../../basics/assert-never.ts'
-import { formatShortDuration } from '../../../basics/durations.ts'
 import { isOnlyNode } from '../../../operations/maintenance/check-node.ts'
 import { findNodeWork, type MaintainedNode, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { formatTimeSince } from '../../state/clock.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { State } from '../../state/state.ts'
 import type { MaintenanceRow } from './maintenance-rows.ts'
@@ -53,8 +53,8 @@ export function formatMaintenanceStep(state: State, { node, lock }: MaintenanceR
   }
 }
 
-function formatAge({ now }: State, since: number): string {
-  return since === 0 ? '' : `, ${formatShortDuration(Math.max(0, now - since))}`
+function formatAge(state: State, since: number): string {
+  return since === 0 ? '' : `, ${formatTimeSince(state, since)}`
 }
 
 /** The steps for a node and the index of the current one. −1: not started or skipped. The number of steps: done. */

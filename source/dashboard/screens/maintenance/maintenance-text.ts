@@ -21,6 +21,7 @@ import { explainStoppedReplicas } from '../../../operations/maintenance/maintena
 import { decideNextAction } from '../../../operations/maintenance/next-action.ts'
 import { findUnevenServices } from '../../../operations/rebalance/suggest-rebalance.ts'
 import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
+import { formatTimeSince, measureDisplayMs } from '../../state/clock.ts'
 import { findKeyName, keyHint } from '../../state/key-hints.ts'
 import { findMachineStatus, listPlannedShortages, type MaintenanceRun } from '../../state/maintenance.ts'
 import { findAwaitedManager } from '../../state/planned-outage.ts'
@@ -120,7 +121,7 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
       return [
         weightedLine(
           'warning',
-          `Started by ${maintenance.by} ${formatShortDuration(Math.max(0, state.now - maintenance.startedAt))} ago, stopped ${formatPosition(node)}`,
+          `Started by ${maintenance.by} ${formatTimeSince(state, maintenance.startedAt)} ago, stopped ${formatPosition(node)}`,
         ),
         ...changeLines(state, maintenance),
         ...listWorkNotes(state, run),
@@ -309,23 +310,19 @@ const RETRY_LABELS = {
  * The observed state of the machine since it was handed to the user. Swarm marks a node as Down only after missing its
  * heartbeats for a while, so the machine was off for longer than we saw.
  */
-function handedOverLines(
-  { now, swarm: { reading } }: State,
-  { handedOver, nodeId }: MaintainedNode,
-): readonly MaintenanceLine[] {
+function handedOverLines(state: State, { handedOver, nodeId }: MaintainedNode): readonly MaintenanceLine[] {
   if (handedOver === null) return []
   const { sawDownAt, sawBackAt, version } = handedOver
   if (sawDownAt !== null && sawBackAt !== null) {
     return [
       weightedLine(
         'plain',
-        `Back online for ${formatShortDuration(Math.max(0, now - sawBackAt))}, after at least ${formatShortDuration(Math.max(SECOND_MS, sawBackAt - sawDownAt))} offline`,
+        `Back online for ${formatTimeSince(state, sawBackAt)}, after at least ${formatShortDuration(Math.max(SECOND_MS, measureDisplayMs(state, sawDownAt, sawBackAt)))} offline`,
       ),
     ]
   }
-  if (sawDownAt !== null)
-    return [weightedLine('warning', `Offline for ${formatShortDuration(Math.max(0, now - sawDownAt))}`)]
-  const entry = reading?.cluster.nodeById.get(nodeId)
+  if (sawDownAt !== null) return [weightedLine('warning', `Offline for ${formatTimeSince(state, sawDownAt)}`)]
+  const entry = state.swarm.reading?.cluster.nodeById.get(nodeId)
   return entry !== undefined && entry.node.version > version
     ? [weightedLine('plain', 'Online, maybe after a quick restart')]
     : [weightedLine('quiet', 'Still online. A reboot is optional.')]

@@ -1,4 +1,4 @@
-import { formatDuration, formatShortDuration } from '../../../basics/durations.ts'
+import { formatDuration } from '../../../basics/durations.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
 import { colourOf } from '../../../operations/consequences/consequence.ts'
@@ -22,6 +22,7 @@ import { findInventoryRisks, isAboutData } from '../../../operations/risks/inven
 import type { Risk } from '../../../operations/risks/risk.ts'
 import { RISK_COLOURS } from '../../../operations/risks/risk-kinds.ts'
 import { summariseRisks } from '../../../operations/risks/summarise-risks.ts'
+import { formatTimeSince } from '../../state/clock.ts'
 import {
   findMachineStatus,
   isCommandRunning,
@@ -187,10 +188,7 @@ export function listWorkingLines(
   }
   if (node.step !== 'working' && node.step !== 'testing') return null
   return [
-    weightedLine(
-      'plain',
-      `${run.waitReason || `Working on ${node.name}`} (${formatShortDuration(state.now - wait.since)})`,
-    ),
+    weightedLine('plain', `${run.waitReason || `Working on ${node.name}`} (${formatTimeSince(state, wait.since)})`),
     keyLine(state, ['hold', 'hold after this'], ['give-up', 'abort']),
   ]
 }

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { formatShortDuration } from '../../../basics/durations.ts'
 import { memoizePair } from '../../../basics/memoize.ts'
 import { formatList } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
@@ -16,6 +15,7 @@ import { ListRows } from '../../components/table/list.tsx'
 import { listWidth } from '../../components/table/list-size.ts'
 import { Table } from '../../components/table/table.tsx'
 import { formatClockTime } from '../../state/calendar.ts'
+import { formatTimeSince } from '../../state/clock.ts'
 import { formatOperationResult, listExceptions } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
@@ -176,7 +176,7 @@ function describeSequenceResult(result: SequenceResult): Pick<OperationRow, 'sta
 
 function drawTime({ at, tracked }: OperationRow, { state }: CellContext): Span {
   if (at !== null) return span(formatClockTime(at, state.ui.preferences.timeZone), QUIET)
-  return span(tracked === null ? '' : `for ${formatShortDuration(state.now - tracked.startedAt)}`, QUIET)
+  return span(tracked === null ? '' : `for ${formatTimeSince(state, tracked.startedAt)}`, QUIET)
 }
 
 /** An operation in full. */

@@ -1,6 +1,6 @@
-import { formatShortDuration } from '../../../basics/durations.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
+import { formatTimeSince } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import { formatTrackedProgress, type TrackedOperation } from './tracked-operations.ts'
@@ -12,7 +12,7 @@ export function progressRow(state: State, tracked: TrackedOperation): Row {
     ...sequenceStepSpans(tracked),
     span(formatProgressBar(state, tracked)),
     span(formatTrackedProgress(tracked), WARNING),
-    span(` ${formatShortDuration(state.now - tracked.startedAt)}`, QUIET),
+    span(` ${formatTimeSince(state, tracked.startedAt)}`, QUIET),
   ]
 }
 

@@ -5,7 +5,7 @@ import { formatRestart } from '../../../swarm/doctor/check-outages.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { afterComma, formatMaintenance } from '../../../swarm/doctor/subject.ts'
-import { displayNow, swarmNow } from '../../state/clock.ts'
+import { displayNow, measureDisplayMs, swarmNow } from '../../state/clock.ts'
 import { isEndOfPause } from '../../state/journal.ts'
 import type { State } from '../../state/state.ts'
 import { measureNodeStateAgeMs } from '../node/node-state-age.ts'
@@ -117,7 +117,10 @@ function measureFindingAge(state: State, { kind, subjects }: Finding, { node, ta
       )
     }
     case 'low-disk':
-      return { ms: state.now - (nodeReports.health.get(node.id)?.sameDiskSince ?? state.now), isMinimum: true }
+      return {
+        ms: measureDisplayMs(state, nodeReports.health.get(node.id)?.sameDiskSince ?? state.now),
+        isMinimum: true,
+      }
     default: {
       const ms = measureNodeStateAgeMs(state, node.id)
       const since = statusTimes.nodes[node.id]?.stateSince ?? 0

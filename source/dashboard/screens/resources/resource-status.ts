@@ -1,4 +1,3 @@
-import { formatShortDuration } from '../../../basics/durations.ts'
 import type { ResourceRef } from '../../../swarm/api/references.ts'
 import { type EngineProblem, explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { type Row, span } from '../../../text/row.ts'
@@ -6,6 +5,7 @@ import { DANGER, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import type { Area } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { useFooter } from '../../components/panel.tsx'
+import { formatTimeSince } from '../../state/clock.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 import type { PanelDefinition } from '../panels/panel.ts'
@@ -24,14 +24,13 @@ export type ResourceStatus = {
 export function useResourceStatus(ref: ResourceRef): ResourceStatus {
   const state = useDashboardState()
   const { receivedAt = null, problem = null } = findResource(state, ref) ?? {}
-  const age = receivedAt === null ? 0 : state.now - receivedAt
+  const isOld = receivedAt !== null && state.now - receivedAt >= STALE_AFTER_MS
   const footer = useFooter(
     problem === null ? [] : [{ text: `✗ ${formatProblem(problem)}`, look: DANGER, maxRows: MAX_PROBLEM_ROWS }],
   )
   return {
     placeholder: receivedAt !== null ? null : problem === null ? formatPlaceholder(state, ref) : 'No data',
-    age:
-      age < STALE_AFTER_MS ? [] : [span(`data is ${formatShortDuration(age)} old`, problem === null ? QUIET : WARNING)],
+    age: isOld ? [span(`data is ${formatTimeSince(state, receivedAt)} old`, problem === null ? QUIET : WARNING)] : [],
     footer,
   }
 }

@@ -28,6 +28,7 @@ import { useDashboardState } from '../../components/contexts.ts'
 import { drawLevel } from '../../components/level.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
+import { measureDisplayMs } from '../../state/clock.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
@@ -114,7 +115,7 @@ function formatProgress(state: State): string {
 }
 
 function drawAge(state: State): Row {
-  const ageMs = state.now - (state.swarm.whatIf?.readAt ?? state.now)
+  const ageMs = measureDisplayMs(state, state.swarm.whatIf?.readAt ?? state.now)
   const hint = keyHint(state, 'read-now', key => `, ${key} repeats`)
   return ageMs < MINUTE_MS ? [] : [span(` ${formatShortDuration(ageMs - (ageMs % MINUTE_MS))} old${hint} `, QUIET)]
 }

@@ -47,3 +47,26 @@ test(':machine is refused on a real swarm', () => {
   const { state } = appWith(wellReading).press(':').type('machine kill w1').press('enter')
   assert.match(state.ui.navigation.notice.text, /works only in a simulation/)
 })
+
+test(':machine start all starts the machines that are off', async t => {
+  const { run, powerOf } = await start(t, 'maintenance')
+  assert.match(await run('machine start all'), /node1 is already on, like all other machines/)
+  await run('machine kill leader')
+  await run('machine kill node5')
+  assert.match(await run('machine start all'), /all machines started/)
+  assert.deepEqual(['node1', 'node2', 'node5'].map(powerOf), ['booting', 'on', 'booting'])
+})
+
+test(':machine kill all asks first, and no screen has the path of a socket', async t => {
+  const { run, press, pass, screen, powerOf } = await start(t, 'maintenance')
+  assert.match(await run('machine kill all'), /Kill all machines\?.*Loses the quorum/s)
+  assert.doesNotMatch(screen(), /\/swarm/)
+  await press('y')
+  assert.deepEqual(['node1', 'node5'].map(powerOf), ['off', 'off'])
+  await run('machine start all')
+  for (let second = 0; second < 60; second++) {
+    assert.doesNotMatch(screen(), /\/swarm/)
+    await pass(1000)
+  }
+  assert.match(screen(), /3 of 3/)
+})

@@ -36,7 +36,7 @@ const stateWithoutQuorum = (columns: number, rows: number, change: Parameters<ty
         controlSocket: '/sim/control.sock',
         status: apiSimulation({ machines }),
         lastRequestId: 1,
-        clock: null,
+        clock: [],
         lastAnsweredId: 1,
         isRequesting: false,
         nextRequestAt: NOW + SECOND_MS,
