@@ -64,10 +64,11 @@ export async function playTape(
       const failure = await runCommand(command)
       if (failure !== null) {
         const text = formatTapeMessage({ place: command.place, text: `${failure}. The screen shows:` })
-        const refusal = refusals.last === null ? '' : `\n${formatTapeMessage(refusals.last)}`
-        return { ok: false, text: `${text}\n${await cast.screenText()}${refusal}` }
+        const lastRefusal = refusals.list('Last refusal').slice(-1).map(formatTapeMessage)
+        return { ok: false, text: [text, await cast.screenText(), ...lastRefusal].join('\n') }
       }
     }
+    notices.push(...refusals.list('Refused'))
     return { ok: true, cast: await cast.finish(), lastScreen: await cast.screenText(), screenshots, notices }
 
     /** Returns the reason if the command fails, otherwise null. */

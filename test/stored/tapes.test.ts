@@ -22,8 +22,12 @@ for (const [folder, pattern, count] of SHIPPED) {
       test(`${tape} runs to its end`, async () => {
         const before = process.cwd()
         process.chdir(cwd)
-        const { files } = await renderOrFail(tape, ['demo.cast']).finally(() => process.chdir(before))
+        const { files, notices } = await renderOrFail(tape, ['demo.cast']).finally(() => process.chdir(before))
         assert.match(files.find(({ file }) => file === 'demo.cast').content, /Overview/)
+        assert.deepEqual(
+          notices.filter(notice => notice.includes('Refused')),
+          [],
+        )
       })
     }
   })

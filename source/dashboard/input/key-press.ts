@@ -12,7 +12,7 @@ import { pressDelayKey } from '../features/operations/switch-delay.ts'
 import { pressRecoveryKey, visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
-import { notify, withNavigation } from '../state/change-state.ts'
+import { notify, notifyNoEffect, withNavigation } from '../state/change-state.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import { newestEntryNumber } from '../state/journal.ts'
 import { findKeyBinding } from '../state/key-bindings.ts'
@@ -57,7 +57,7 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
   const card = visibleRecoveryCard(state)
   if (card === null) return pressBoundKey(state, key)
   const pressed = pressRecoveryKey(state, card, key) ?? pressUnderCard(state, key)
-  return pressed ?? stay(notify(state, 'info', formatNoEffect(state, key, 'Esc closes this card, Ctrl+C quits.')))
+  return pressed ?? stay(notifyNoEffect(state, formatNoEffect(state, key, 'Esc closes this card, Ctrl+C quits.')))
 }
 
 /** An input method sends its text together with the Space or Enter that ends it. That key must not act on a row. */
@@ -125,13 +125,13 @@ function pressInHelp(state: State, key: string): Step {
   if (choice === null && action !== null && FIRST_SCREENS.includes(action.name) && findHelpPage(state).isMenu)
     return runHelpChoice(state, { command: action.name })
   return choice === null
-    ? stay(notify(state, 'info', formatNoEffect(state, key, 'Esc closes the help.')))
+    ? stay(notifyNoEffect(state, formatNoEffect(state, key, 'Esc closes the help.')))
     : runHelpChoice(state, choice)
 }
 
 /** Closes the help, and the recovery card, which would hide the result. */
 function runHelpChoice(state: State, choice: HelpChoice = { refusal: 'That is no longer possible' }): Step {
-  if ('refusal' in choice) return stay(notify(state, 'info', choice.refusal))
+  if ('refusal' in choice) return stay(notifyNoEffect(state, choice.refusal))
   const uncovered = visibleRecoveryCard(state) === null ? state : withRecovery(state, { isCardClosed: true })
   const closed = withNavigation(uncovered, { isHelpOpen: false, prompt: null })
   if ('typed' in choice)
@@ -168,7 +168,7 @@ function pressBoundKey(before: State, key: string): Step {
   const state = binding?.group === 'maintenance' ? before : withdrawAbort(before)
   if (state !== before) return stay(notify(state, 'info', 'The maintenance was not aborted'))
   const action = binding === null ? findForeignAction(state, key) : actionOf(binding)
-  if (action === null) return stay(notify(state, 'info', explainUnboundKey(state, key)))
+  if (action === null) return stay(notifyNoEffect(state, explainUnboundKey(state, key)))
   const next = run(state, action)
   // Users press Esc several times to get home.
   if (next.state === state && next.effects.length === 0 && action.name !== 'back')

@@ -15,7 +15,7 @@ import {
 import { canSkipCheck, describeWait, isOperationWatched } from '../../screens/maintenance/maintenance-wait.ts'
 import { selectedId } from '../../screens/registry.ts'
 import type { Action } from '../../state/action.ts'
-import { notify, withNavigation } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, withNavigation } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { findMachineStatus, isCommandRunning, type MaintenanceRun } from '../../state/maintenance.ts'
@@ -128,7 +128,7 @@ const KEYS_IGNORED_MS = 300
 
 function pressMaintenanceKey(state: State, action: MaintenanceAction): Step {
   const { run } = state.swarm.maintenance
-  if (run === null) return stay(notify(state, 'info', 'No maintenance is running here'))
+  if (run === null) return stay(notifyNoEffect(state, 'No maintenance is running here'))
   if (state.settings.isReadOnly) return stay(notify(state, 'warning', READ_ONLY))
   if (state.now < run.changedAt + KEYS_IGNORED_MS) {
     return stay(notify(state, 'warning', 'The maintenance just changed. Check it, then press the key again.'))
@@ -167,7 +167,7 @@ function pressProposed(state: State, run: MaintenanceRun, action: MaintenanceAct
   switch (action) {
     case 'go-on':
       return maintenance.work !== undefined && run.session.plan?.result === null
-        ? stay(notify(state, 'info', 'The plan is not ready yet: read it, then press the key again'))
+        ? stay(notifyNoEffect(state, 'The plan is not ready yet: read it, then press the key again'))
         : requestChange(state, { kind: 'maintenance' })
     case 'skip': {
       const id = selectedId(state, 'maintenance')
@@ -186,7 +186,7 @@ function pressProposed(state: State, run: MaintenanceRun, action: MaintenanceAct
     case 'skip-check':
     case 'hold':
     case 'take-over':
-      return stay(notify(state, 'info', 'The maintenance has not started yet'))
+      return stay(notifyNoEffect(state, 'The maintenance has not started yet'))
     default:
       return assertNever(action)
   }
@@ -211,7 +211,7 @@ function pressFound(state: State, run: MaintenanceRun, action: MaintenanceAction
     return stay(start(logged, run, { ...run.maintenance, held: null }))
   }
   if (action === 'give-up' || action === 'leave') return abort(state, run, action)
-  return stay(notify(state, 'info', 'Continue or abort this maintenance first'))
+  return stay(notifyNoEffect(state, 'Continue or abort this maintenance first'))
 }
 
 function pressElsewhere(state: State, run: MaintenanceRun, action: MaintenanceAction): Step {
@@ -325,7 +325,7 @@ function sendCommand(state: State, run: MaintenanceRun, command: MaintenanceComm
   const cluster = state.swarm.reading?.cluster
   if (cluster === undefined) return stay(state)
   const result = applyMaintenanceCommand(run.maintenance, command, cluster)
-  if (typeof result === 'string') return stay(notify(state, 'info', result))
+  if (typeof result === 'string') return stay(notifyNoEffect(state, result))
   const isCurrentSkipped =
     command.kind === 'skip' && command.nodeId === findCurrentNode(run.maintenance, cluster)?.nodeId
   const isUndone = isCurrentSkipped || command.kind === 'take-over'

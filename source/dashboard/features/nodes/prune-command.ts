@@ -3,7 +3,7 @@ import type { NodeResult } from '../../../swarm/nodes/node-problem.ts'
 import { listNeededImages } from '../../../swarm/nodes/unused-images.ts'
 import { findShownNodeId } from '../../screens/shown-service.ts'
 import type { PromptCommand } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { notify, notifyNoEffect } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
@@ -49,6 +49,6 @@ export function onImagesListed(
   const { nodeId, name } = call
   if (!result.ok) return stay(showNodeProblem(state, name, result.problem))
   if (result.value.images.length === 0)
-    return stay(notify(state, 'info', `Nothing to delete: containers or service specs use all images of ${name}`))
+    return stay(notifyNoEffect(state, `Nothing to delete: containers or service specs use all images of ${name}`))
   return requestChange(state, { kind: 'operations', operations: [{ kind: 'prune', nodeId, name, ...result.value }] })
 }

@@ -9,7 +9,7 @@ import { findRebalance } from '../../screens/rebalance/rebalance.tsx'
 import { selectedRow } from '../../screens/registry.ts'
 import { findShownService } from '../../screens/shown-service.ts'
 import type { Action } from '../../state/action.ts'
-import { notify, withView } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { canChangeSwarm, explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
@@ -86,7 +86,7 @@ function hasChosenServices(state: State): boolean {
 function askForRebalance(state: State): Step {
   const rebalance = findRebalance(state)
   const sequence = rebalance === null ? null : createRebalanceSequence(rebalance)
-  if (rebalance === null || sequence === null) return stay(notify(state, 'info', explainNothingToDo(state)))
+  if (rebalance === null || sequence === null) return stay(notifyNoEffect(state, explainNothingToDo(state)))
   return askForSequence(state, sequence, explainRebalance(rebalance))
 }
 
@@ -99,7 +99,7 @@ function copyCommands(state: State): Step {
   const rebalance = findRebalance(state)
   const cluster = state.swarm.reading?.cluster
   const sequence = rebalance === null ? null : createRebalanceSequence(rebalance)
-  if (sequence === null || cluster === undefined) return stay(notify(state, 'info', explainNothingToDo(state)))
+  if (sequence === null || cluster === undefined) return stay(notifyNoEffect(state, explainNothingToDo(state)))
   const commands = sequence.operations.map(operation => formatDockerCommand(operation, cluster))
   return copyText(state, commands.join('\n'), ` ${formatCount(commands.length, 'command')}`)
 }

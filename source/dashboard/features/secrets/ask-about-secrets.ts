@@ -11,7 +11,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSecretUse, formatSecretUse } from '../../../swarm/cluster/secret-use.ts'
 import type { SecretKind } from '../../../swarm/rules/secret-rules.ts'
 import { rowIds } from '../../screens/registry.ts'
-import { notify, withView } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { currentView } from '../../state/screen.ts'
 import type { SecretEvent, SecretLookup } from '../../state/secret-request.ts'
@@ -114,7 +114,7 @@ function askForRotation(state: State, rotation: Rotation, cluster: Cluster): Ste
   if (reminder !== null && rotation.some(({ versions }) => versions.all[0].name !== versions.firstName))
     return stay(remind(next, reminder, 'Already done. '))
   return stay(
-    notify(next, 'info', `Nothing to do: ${names} ${rotation.length === 1 ? 'has' : 'have'} this content already`),
+    notifyNoEffect(next, `Nothing to do: ${names} ${rotation.length === 1 ? 'has' : 'have'} this content already`),
   )
 }
 
@@ -170,7 +170,7 @@ function askForRemovals(
     return askForOperations(state, operations)
   if (first === undefined) {
     const text = `Nothing to remove: a service, a task or a rollback needs each ${kind}`
-    return stay(notify(state, 'info', findSecretObstacle(state) ?? text))
+    return stay(notifyNoEffect(state, findSecretObstacle(state) ?? text))
   }
   const lines = [...removable.map(({ name }) => `Remove ${name}`), ...kept]
   return askForSequence(state, createSequence([first, ...rest]), lines.map(toStepLine))
