@@ -2,6 +2,7 @@ import { previewEdit } from '../dashboard/features/edit/edit-fields.ts'
 import {
   ENTRY_FIELD,
   findFocusedRow,
+  isRowAltered,
   isRowChanged,
   valueOfRow,
   withRow,
@@ -9,7 +10,7 @@ import {
 import { withTypedText } from '../dashboard/features/forms/form.ts'
 import { cutPossiblePassword, findCommands, splitCommandLine } from '../dashboard/input/commands.ts'
 import { isTyping } from '../dashboard/input/key-press.ts'
-import type { EditForm, FormValues } from '../dashboard/state/form.ts'
+import type { EditForm, FormValues, VariableRow } from '../dashboard/state/form.ts'
 import type { Prompt, State } from '../dashboard/state/state.ts'
 import type { ShowsValue } from '../operations/service-edit/update-flags.ts'
 import { looksLikePassword } from '../swarm/masking/find-passwords.ts'
@@ -52,11 +53,21 @@ export function maskVariableRows(prompt: Prompt, mask: (text: string) => string)
     !open.variables.some(row => row.name === name && row.isRevealed) &&
     !looksLikePassword(name, value) &&
     mask(value) === value
+  const cover = (row: VariableRow): string => (isRowChanged(open, row) ? MASK : '')
   const form = open.variables
     .filter(row => row.isMasked || !mayRecord(row.name, valueOfRow(open, row)))
     .reduce(
       (next, row) =>
-        withRow(next, { ...row, isMasked: true, stored: row.stored && '' }, isRowChanged(open, row) ? MASK : ''),
+        withRow(
+          next,
+          {
+            ...row,
+            isMasked: true,
+            stored: row.stored && '',
+            alteredValue: isRowAltered(open, row) ? cover(row) : null,
+          },
+          cover(row),
+        ),
       fixPreview(open, mayRecord),
     )
   // A password without quotes can go on after a space.

@@ -94,7 +94,13 @@ const isRefusal = (notice: Notice, event: AppEvent): boolean =>
   notice.isRefusal ?? (notice.weight !== 'info' && !NEWS.has(event.kind))
 
 /** A warning after these events is news about the swarm, or advice. */
-const NEWS: ReadonlySet<AppEvent['kind']> = new Set(['ticked', 'reading-received', 'reading-failed', 'copied'])
+const NEWS: ReadonlySet<AppEvent['kind']> = new Set([
+  'ticked',
+  'reading-received',
+  'reading-failed',
+  'copied',
+  'network-checked',
+])
 
 /** Why a confirmation offers no yes. A plan that is still being made is no reason. */
 function findObstacle(open: OpenQuestion | null): string | undefined {

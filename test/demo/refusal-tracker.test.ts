@@ -26,6 +26,7 @@ for (const [name, lines, line, text] of [
     /edit storefront failed: expanding env/,
   ],
   ['a password masked', ['Type ":theme https://me:hunter2@host" Enter'], 2, /me:(?!hunter2)/],
+  ['a paste without a field', ['Copy ":scale api 9"', 'Paste'], 3, /ignored here/],
   ['a key for another panel', ['Type "3"', 'Type "K"'], 3, /K/],
   ['a fault that the simulation refuses', ['Type ":machine start node1" Enter'], 2, /already on/],
 ]) {
@@ -75,3 +76,12 @@ for (const [command, advice] of [
     assert.deepEqual(notices, [`3: ${text}`, `5: ${text}`])
   })
 }
+
+test('the bad result of a network check is no refusal', async t => {
+  const lines = [
+    'Type ":machine cut node5" Enter',
+    'Type ":check-network --traffic" Enter Sleep 2s',
+    'Type "y" Type "1"',
+  ]
+  assert.deepEqual(await listNotices(t, [...lines, 'Wait+Screen@300s /Network check: not/']), [])
+})

@@ -155,9 +155,8 @@ export function onPasted(state: State, text: string): Step {
   if (state.swarm.operations.question !== null) return stay(pasteIntoQuestion(state, text))
   if (prompt !== null) return typeIntoPrompt(state, prompt, text)
   return stay(
-    notify(
+    notifyNoEffect(
       state,
-      'info',
       `Pasted text is ignored here${keyHint(state, 'filter', key => `; press ${key} first to filter by it`)}`,
     ),
   )

@@ -10,6 +10,7 @@ export type NetworkCheck = {
 
 export type PartRun =
   | { readonly phase: 'running'; readonly requestId: number; readonly progress: string }
+  /** `endedAt`: by the clock of `displayNow`. */
   | { readonly phase: 'done'; readonly result: PartResult; readonly endedAt: number }
 
 export type NetworkCheckEffect =

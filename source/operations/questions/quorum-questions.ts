@@ -40,7 +40,7 @@ export function askBeforeFault(
     title: `${TITLES[fault.action]} ${isForAll ? 'all machines' : target}?`,
     ...listConsequences([
       danger('quorum-lost', SWARM, `Loses the quorum (${formatTolerance(after)}). ${tasks}`),
-      info(`This is a simulation: ${remedy}`),
+      info(`This is a simulation: ${isForAll ? 'you can bring them back' : remedy}`),
     ]),
     commands:
       directory === null

@@ -1,7 +1,7 @@
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
 import type { NodeTarget } from '../../../swarm/nodes/node-target.ts'
-import { notify, withNavigation, withPolling, withUi } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, withNavigation, withPolling, withUi } from '../../state/change-state.ts'
 import { type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import { adviseOnNode } from '../../state/node-reports.ts'
@@ -26,7 +26,7 @@ export function startNodeCall(
 }
 
 export function pressKeyDuringCall(state: State, { text }: NodeCall, key: string): Step {
-  if (key !== 'esc' && key !== 'ctrl+c') return stay(notify(state, 'info', text))
+  if (key !== 'esc' && key !== 'ctrl+c') return stay(notifyNoEffect(state, text))
   return { state: notify(endNodeCall(state), 'info', 'Cancelled'), effects: [{ kind: 'cancel-node-call' }] }
 }
 

@@ -4,7 +4,7 @@ import type { ClusterOptions } from '../../../swarm/cluster/build-cluster.ts'
 import { type EngineProblem, isEngineSilent, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withPolling } from '../../state/change-state.ts'
-import { isReadFromSimulation } from '../../state/clock.ts'
+import { isReadFromSimulation, measureDisplayMs } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { chooseNextHost, isDiscoveredHost, listUsableHosts, nameHost } from '../../state/hosts.ts'
 import { isResuming } from '../../state/last-known.ts'
@@ -361,7 +361,7 @@ function backoffMs(round: number): number {
 function createNoAnswerProblem(state: State): EngineProblem {
   const { host, inFlight, nodeIdsByHost } = state.swarm.polling
   const address = state.settings.hosts[host] ?? ''
-  const detail = `waited ${Math.round((state.now - (inFlight?.lastDataAt ?? state.now)) / SECOND_MS)} s`
+  const detail = `waited ${Math.round(measureDisplayMs(state, inFlight?.lastDataAt ?? state.now) / SECOND_MS)} s`
   return host in nodeIdsByHost && !address.startsWith('unix:')
     ? { kind: 'unreachable', address: nameHost(state, host), detail, isLost: true }
     : { kind: 'unreachable', address, detail }

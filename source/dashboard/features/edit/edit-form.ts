@@ -78,7 +78,7 @@ export function createEditForm(form: EditForm): FormDefinition {
         return `Your last edit was not sent: ${formatKey(RESTORE_KEY)} restores it`
       const read = readEditForm(form)
       const [odd = ''] = 'error' in read ? [] : explainOddVariables(read.edit)
-      return explainAlteredRows(form) ?? odd
+      return [odd, explainAlteredRows(form)].filter(Boolean).join('. ')
     },
     ...(listFoundRows(form).length > 0 && { cancelLabel: 'show all' }),
     keys: listVariableKeys(form),

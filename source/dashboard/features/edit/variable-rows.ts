@@ -23,6 +23,9 @@ export const valueOfRow = ({ values }: EditForm, row: VariableRow): string => va
 export const isRowChanged = (form: EditForm, row: VariableRow): boolean =>
   row.isRemoved || valueOfRow(form, row) !== row.stored
 
+export const isRowAltered = (form: EditForm, row: VariableRow): boolean =>
+  !row.isRemoved && valueOfRow(form, row) === row.alteredValue
+
 export const findFocusedRow = ({ variables, focus }: EditForm): VariableRow | undefined =>
   variables.find(row => fieldOfRow(row) === focus)
 
@@ -64,11 +67,9 @@ export function addEnvFile(form: EditForm, { changes, alteredNames }: EnvFile): 
 
 /** Names every variable that still has its altered value, which may be masked. `null` if there are none. */
 export function explainAlteredRows(form: EditForm): string | null {
-  const names = form.variables.flatMap(row =>
-    row.alteredValue === valueOfRow(form, row) && !row.isRemoved ? row.name : [],
-  )
+  const names = form.variables.flatMap(row => (isRowAltered(form, row) ? row.name : []))
   if (names.length === 0) return null
-  return `Check ${formatList(names, names.length)}: comments, quotes or spaces were removed, which env_file: in a stack keeps`
+  return `Comments, quotes or spaces were removed from ${formatList(names, names.length)}. A stack's env_file keeps them`
 }
 
 /** Moves the variables from the entry field into their rows, and ends a search. */

@@ -31,15 +31,19 @@ export function FormCard({ body, prompt, definition }: FormCardProps): ReactNode
   const { hint = '', cover: text = prompt.text, isItem, isChanged } = focused ?? {}
   // A long text leaves no room for its hint. A long item is repeated in full, until the command has it.
   const overflow = measure(text + hint) + GAP < room ? '' : hint || (isItem && !isChanged ? text : '')
+  const status = describeStatus(prompt, definition.warn?.(state, values) ?? '')
   const passages = [
-    describeStatus(prompt, definition.warn?.(state, values) ?? '') ??
-      (overflow === '' ? BLANK_LINE : toRemark(overflow)),
+    status ?? (overflow === '' ? BLANK_LINE : toRemark(overflow)),
     typeof preview === 'string' ? toRemark(preview === prompt.error ? '' : preview) : preview,
     ...(definition.explain === undefined ? [] : [toRemark(definition.explain(state))]),
   ]
-  const neededRows = useCountRows(width)(...passages)
+  const countRows = useCountRows(width)
+  const neededRows = countRows(...passages)
   // A command that can't fit is left out, so the fields keep their rows.
-  const lowerRows = neededRows > height - MIN_FIELD_ROWS ? MIN_LOWER_ROWS : Math.max(MIN_LOWER_ROWS, neededRows)
+  const lowerRows = Math.max(
+    MIN_LOWER_ROWS,
+    neededRows > height - MIN_FIELD_ROWS ? countRows(status ?? BLANK_LINE) : neededRows,
+  )
   const lines = fitList(fields, focused, height - MIN_LOWER_ROWS)
   const rows = Math.min(lines.length, Math.max(Math.min(MIN_FIELD_ROWS, height - 1), height - lowerRows))
   // The field below the focus stays visible, which shows that there are more.

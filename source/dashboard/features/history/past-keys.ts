@@ -1,5 +1,5 @@
 import type { Action } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { notify, notifyNoEffect } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { SeekTarget } from '../../state/observations.ts'
@@ -134,7 +134,7 @@ export function findAgain(state: State, direction: 1 | -1): Step {
   const text = state.past?.searchText ?? ''
   if (text === '') {
     const hint = keyHint(state, 'filter', key => `: press ${key} first`)
-    return stay(notify(state, 'info', `No search yet${hint}`))
+    return stay(notifyNoEffect(state, `No search yet${hint}`))
   }
   return seek(state, { kind: 'find', text, from: state.now, direction })
 }

@@ -10,7 +10,7 @@ import { findNextHit, unfoldPath } from '../../screens/inspect/search-document.t
 import { selectedId } from '../../screens/registry.ts'
 import { findInspectedObject } from '../../screens/selection.ts'
 import type { Action } from '../../state/action.ts'
-import { notify, withView } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { currentView, type DocumentOptions } from '../../state/screen.ts'
@@ -24,7 +24,7 @@ export function openInspect(state: State): State {
   if (focus === 'inspect') return notify(state, 'info', 'You are already looking at the raw object')
   const object = findInspectedObject(state)
   return object === null
-    ? notify(state, 'info', 'No YAML here. Nodes, services and tasks have it.')
+    ? notifyNoEffect(state, 'No YAML here. Nodes, services and tasks have it.')
     : push(state, { kind: 'inspect', ref: object })
 }
 
@@ -81,7 +81,7 @@ export function goToInspectHit(state: State, direction: 1 | -1): State {
   const shown = findInspectedDocument(state)
   if (shown === null) return state
   if (shown.options.search === '')
-    return notify(state, 'info', `No search yet${keyHint(state, 'filter', key => `: press ${key} first`)}`)
+    return notifyNoEffect(state, `No search yet${keyHint(state, 'filter', key => `: press ${key} first`)}`)
   const hit = findNextHit(shown, selectedId(state, 'inspect'), direction)
   return hit === null ? notify(state, 'info', `"${shown.options.search}" not found`) : select(state, shown, hit)
 }

@@ -9,7 +9,7 @@ import { findWiderSubject, formatLogSubject } from '../../screens/logs/log-sourc
 import { formatWriterName, hasManyWriters, writerName } from '../../screens/logs/writer-name.ts'
 import { findShownNodeId } from '../../screens/shown-service.ts'
 import type { Action } from '../../state/action.ts'
-import { notify, withNavigation, withSwarm, withView } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, withNavigation, withSwarm, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { isFromBeginning, type OpenLog } from '../../state/log.ts'
@@ -24,7 +24,7 @@ export function openLogs(state: State): Step {
   const isLog = screen.kind === 'logs' && screen.ref !== undefined
   const subject = isLog ? findWiderSubject(state, screen.ref) : findLogSubject(state)
   if (subject !== null) return stay(push(state, { kind: 'logs', ref: subject }))
-  return stay(notify(state, 'info', isLog ? "This log isn't part of a larger one" : explainNoSubject(state)))
+  return stay(notifyNoEffect(state, isLog ? "This log isn't part of a larger one" : explainNoSubject(state)))
 }
 
 function explainNoSubject(state: State): string {
@@ -101,7 +101,7 @@ function followOrPause(state: State): Step {
 }
 
 const requireSearch = (state: State): State =>
-  notify(state, 'info', `No search yet${keyHint(state, 'filter', key => `: press ${key} first`)}`)
+  notifyNoEffect(state, `No search yet${keyHint(state, 'filter', key => `: press ${key} first`)}`)
 
 /** Reads the log again, from another time. `choice`: the `since` of the log options. */
 function readLogSince(state: State, choice: number): Step {
@@ -200,7 +200,7 @@ export function onFileSaved(state: State, file: string, error: string | null): S
 }
 
 function askForFile(state: State): State {
-  if (!hasLines(state)) return notify(state, 'info', 'No lines to save yet')
+  if (!hasLines(state)) return notifyNoEffect(state, 'No lines to save yet')
   return withNavigation(state, { prompt: { kind: 'save', text: defaultLogFile(state) } })
 }
 

@@ -10,7 +10,7 @@ import type { PanelDefinition } from '../../screens/panels/panel.ts'
 import { findSelectedId, findSelectedRow, listRows } from '../../screens/panels/rows.ts'
 import { findPanel, selectedId } from '../../screens/registry.ts'
 import { findInspectedObject } from '../../screens/selection.ts'
-import { notify, withNavigation } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
@@ -34,7 +34,7 @@ type Copied = {
 export function copySelected(state: State): Step {
   const { focus } = currentView(state)
   const copied = findTextToCopy(state, focus)
-  if (copied === null || copied.text === '') return stay(notify(state, 'info', 'Nothing to copy here'))
+  if (copied === null || copied.text === '') return stay(notifyNoEffect(state, 'Nothing to copy here'))
   // Casts have the notice, so it must not repeat a revealed value.
   const label = copied.isLine && isRevealed(state) ? 'the line' : copied.label
   const bytes = new TextEncoder().encode(copied.text).length

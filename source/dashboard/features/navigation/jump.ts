@@ -1,7 +1,7 @@
 import { findSelectedTask } from '../../screens/selection.ts'
 import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { Action } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { notifyNoEffect } from '../../state/change-state.ts'
 import { stay } from '../../state/effect.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -35,15 +35,15 @@ export const TASK_KEYS: readonly Action[] = [
 /** Opens the service or the node of the selected task. */
 function jump(state: State, to: 'service' | 'node'): State {
   const task = findSelectedTask(state)
-  if (task === null) return notify(state, 'info', 'No task is selected here')
+  if (task === null) return notifyNoEffect(state, 'No task is selected here')
   if (to === 'service') {
     const missing = explainNoService(state, task)
     return missing === null
       ? push(state, screenOf({ kind: 'service', id: task.serviceId }))
-      : notify(state, 'info', missing)
+      : notifyNoEffect(state, missing)
   }
-  if (task.nodeId === '') return notify(state, 'info', 'This task has no node')
+  if (task.nodeId === '') return notifyNoEffect(state, 'This task has no node')
   return state.swarm.reading?.cluster.nodeById.has(task.nodeId)
     ? push(state, screenOf({ kind: 'node', id: task.nodeId }))
-    : notify(state, 'info', 'The node of this task was removed')
+    : notifyNoEffect(state, 'The node of this task was removed')
 }

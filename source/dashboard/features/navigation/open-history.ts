@@ -6,7 +6,7 @@ import { selectedRow } from '../../screens/registry.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findShownService } from '../../screens/shown-service.ts'
 import { explainNoService } from '../../screens/tasks/tasks.tsx'
-import { notify, withView } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, withView } from '../../state/change-state.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { currentView, type ScreenRef } from '../../state/screen.ts'
@@ -21,9 +21,9 @@ export function openLanes(state: State): State {
   const { screen, focus } = currentView(state)
   const task = findSelectedTask(state)
   const serviceId = task?.serviceId ?? findShownService(state)?.service.id
-  if (serviceId === undefined) return notify(state, 'info', 'No service is selected here')
+  if (serviceId === undefined) return notifyNoEffect(state, 'No service is selected here')
   const missing = task === null ? null : explainNoService(state, task)
-  if (missing !== null) return notify(state, 'info', missing)
+  if (missing !== null) return notifyNoEffect(state, missing)
   const slot =
     task === null
       ? (slotOf(screen) ?? problemsOf(state).get(serviceId)?.slots[0]?.key ?? null)

@@ -5,7 +5,7 @@ import { focusedPanel, rowIds, selectedId, sortableColumns } from '../../screens
 import { isTopByMemory } from '../../screens/top/top.tsx'
 import { isSortedByUsage } from '../../screens/usage/usage-table.ts'
 import type { Action, PromptCommand } from '../../state/action.ts'
-import { notify, withView } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
@@ -20,7 +20,7 @@ import { moveSelection } from './views.ts'
 export function sortByNext(state: State): State {
   const { focus, sorts } = currentView(state)
   const names = sortableColumns(focusedPanel(state))
-  if (names.length === 0) return notify(state, 'info', 'Nothing to sort here')
+  if (names.length === 0) return notifyNoEffect(state, 'Nothing to sort here')
   const column = names[names.indexOf(sorts[focus]?.column ?? '') + 1]
   const isDescending = isUsageColumn(state, column)
   const sorted = sortBy(state, column ?? null, isDescending)
@@ -78,9 +78,9 @@ function notifySort(state: State): State {
 export function flipSort(state: State): State {
   const { focus, sorts } = currentView(state)
   const sort = sorts[focus]
-  if (sortableColumns(focusedPanel(state)).length === 0) return notify(state, 'info', 'Nothing to sort here')
+  if (sortableColumns(focusedPanel(state)).length === 0) return notifyNoEffect(state, 'Nothing to sort here')
   if (sort === undefined)
-    return notify(state, 'info', `Sort by a column first${keyHint(state, 'sort', key => ` (${key})`)}`)
+    return notifyNoEffect(state, `Sort by a column first${keyHint(state, 'sort', key => ` (${key})`)}`)
   return sortBy(state, sort.column, !sort.isDescending)
 }
 

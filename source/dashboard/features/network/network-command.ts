@@ -11,6 +11,7 @@ import { findSelectedPart, findShownCheck } from '../../screens/network-check/ch
 import type { PromptCommand } from '../../state/action.ts'
 import { knownNetworksOf } from '../../state/address-use.ts'
 import { notify } from '../../state/change-state.ts'
+import { displayNow } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { explainMissingTasks, explainNoReading } from '../../state/read-only-reason.ts'
 import { findResource } from '../../state/resource.ts'
@@ -49,7 +50,7 @@ const RECENT_MS = 2 * MINUTE_MS
 const hasCheckToShow = (state: State): boolean =>
   findChecksTab(state) !== NETWORK_TAB &&
   Object.values(state.swarm.networkCheck?.runs ?? {}).some(
-    run => run !== undefined && (run.phase === 'running' || state.now - run.endedAt < RECENT_MS),
+    run => run !== undefined && (run.phase === 'running' || displayNow(state) - run.endedAt < RECENT_MS),
   )
 
 function explainNoCheck(state: State): string | null {

@@ -6,7 +6,7 @@ import { listRemovalCommands } from '../../../swarm/network/probes.ts'
 import { findChecksTab, NETWORK_TAB } from '../../screens/checks/checks.ts'
 import { findShownCheck, isCheckRunning, reportOfCheck } from '../../screens/network-check/check-results.ts'
 import { notify, notifyNotDone, withSwarm } from '../../state/change-state.ts'
-import { isReadFromSimulation, swarmNow } from '../../state/clock.ts'
+import { displayNow, isReadFromSimulation, swarmNow } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { NetworkCheckEvent, PartRun } from '../../state/network-check.ts'
 import type { State } from '../../state/state.ts'
@@ -66,7 +66,7 @@ export function onNetworkCheckEvent(state: State, event: NetworkCheckEvent): Sta
     return run.progress === event.text ? state : withPartRun(state, event.part, { ...run, progress: event.text })
   const network = state.swarm.networkCheck?.scope.network ?? null
   const networkFaults = updateKnownFaults(state.swarm.networkFaults, { ...event, network }, swarmNow(state))
-  const ended = withPartRun(state, event.part, { phase: 'done', result: event.result, endedAt: state.now })
+  const ended = withPartRun(state, event.part, { phase: 'done', result: event.result, endedAt: displayNow(state) })
   return announceEnd(withSwarm(ended, { networkFaults }))
 }
 

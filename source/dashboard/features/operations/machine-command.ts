@@ -12,7 +12,6 @@ import {
 import type { PromptCommand } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import { isQuorumLost } from '../../state/lost-quorum.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { SIMULATION_NOT_RESPONDING } from '../connection/simulation.ts'
@@ -58,7 +57,8 @@ function changeMachine(state: State, action: MachineAction, name: string): Step 
   if (!names.includes(name))
     return warn(state, `There is no machine "${name}": ${suggestWord(name, names, ':machine ls shows them')}`)
   const nodes = state.swarm.reading?.cluster.nodes.map(({ node }) => node) ?? []
-  const leader = isQuorumLost(state) ? undefined : nodes.find(({ manager }) => manager?.isLeader)
+  const leader =
+    state.swarm.polling.link.kind === 'no-leader' ? undefined : nodes.find(({ manager }) => manager?.isLeader)
   const machine = name === LEADER_MACHINE ? leader?.hostname : name
   if (machine === undefined) return warn(state, 'The swarm has no leader: name a machine')
   // A machine that has joined again has several nodes.

@@ -2,7 +2,7 @@ import { formatOperation } from '../../../operations/operation.ts'
 import { type TrackedOperation, trackedOperations } from '../../screens/operations/tracked-operations.ts'
 import { selectedRow } from '../../screens/registry.ts'
 import type { Action } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { notify, notifyNoEffect } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
@@ -27,10 +27,10 @@ export const OPERATION_LIST_KEYS: readonly Action[] = [
 
 function stopSelected(state: State): Step {
   const row = selectedRow(state, 'operations')
-  if (row === null) return stay(notify(state, 'info', 'Nothing is selected here'))
+  if (row === null) return stay(notifyNoEffect(state, 'Nothing is selected here'))
   const { tracked } = row
   return tracked === null
-    ? stay(notify(state, 'info', 'This operation has already finished'))
+    ? stay(notifyNoEffect(state, 'This operation has already finished'))
     : stopTracking(state, tracked)
 }
 
@@ -52,7 +52,7 @@ function stopTracking(state: State, tracked: TrackedOperation): Step {
   if (!canStopTracking(tracked))
     return stay(notify(state, 'info', `${tracked.name} is already stopping, after the current step`))
   const remaining = sequence.sequence.operations.length - sequence.operationIndex - (running === null ? 0 : 1)
-  if (remaining <= 0) return stay(notify(state, 'info', `${tracked.name} is at its last step and will finish`))
+  if (remaining <= 0) return stay(notifyNoEffect(state, `${tracked.name} is at its last step and will finish`))
   const after = running === null ? '' : ` after ${formatOperation(running.operation)}`
   const undone = sequence.sequence.undo.length === 0 ? 'finished steps stay' : 'finished steps are undone'
   return stopSequence(notify(state, 'info', `Stopping${after}: ${remaining} more cancelled, ${undone}`), sequence.id)

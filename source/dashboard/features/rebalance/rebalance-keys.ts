@@ -9,7 +9,7 @@ import { findRebalance } from '../../screens/rebalance/rebalance.tsx'
 import { selectedRow } from '../../screens/registry.ts'
 import { findShownService } from '../../screens/shown-service.ts'
 import type { Action } from '../../state/action.ts'
-import { notify, notifyNoEffect, withView } from '../../state/change-state.ts'
+import { notifyNoEffect, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { canChangeSwarm, explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
@@ -64,9 +64,9 @@ export function openRebalance(state: State): State {
 /** Chooses the selected service or skips it, and selects the next one. */
 function toggleChosen(state: State): State {
   const row = selectedRow(state, 'rebalance')
-  if (row === null) return notify(state, 'info', 'Nothing to choose here')
+  if (row === null) return notifyNoEffect(state, 'Nothing to choose here')
   if (row.eligibility.kind === 'never') {
-    return notify(state, 'info', `${row.entry.service.name} can't be chosen: ${row.eligibility.reason}`)
+    return notifyNoEffect(state, `${row.entry.service.name} can't be chosen: ${row.eligibility.reason}`)
   }
   const { id } = row.entry.service
   const { added = [], refused = [] } = currentView(state).rebalanceChoice ?? {}

@@ -86,7 +86,7 @@ const MAX_NAMED: Readonly<Record<RecoveryDetail, number>> = { whole: 6, brief: 4
 function explainReturn(recovery: QuorumRecovery): string {
   const { members, majority, up, missing, neededCount, locked } = recovery
   if (!canQuorumReturn(recovery))
-    return `Too few machines are left: ${majority} of ${members} managers are needed, and old entries can't vote.`
+    return `Too few machines are left: ${majority} of ${members} managers are needed, and one that has left never votes again.`
   if (missing.length === 0) return 'Restart its engine.'
   const names = missing.map(({ name }) => name)
   const which =

@@ -7,6 +7,7 @@ import type { Passage } from '../../../text/passage.ts'
 import { type Row, type Span, span } from '../../../text/row.ts'
 import { CPU_LOOK, MEMORY_LOOK, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { formatBars } from '../../components/chart/bars.ts'
+import { measureDisplayMs } from '../../state/clock.ts'
 import { findAllHealth, findTaskUsage, lacksMemoryCgroup, readTaskUsage } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
@@ -69,7 +70,7 @@ export function describeTaskTrend(state: State, task: Task, width: number): read
     const bars = values.length < 2 ? '' : `${formatBars(values, top, typesetterOf(state).isCoarse)} `
     return [span(`${label} used `, QUIET), span(bars, name === 'nanoCpus' ? CPU_LOOK : MEMORY_LOOK), span(`${text}   `)]
   }
-  const during = last.at === first.at ? '' : `in ${formatShortDuration(last.at - first.at)}`
+  const during = last.at === first.at ? '' : `in ${formatShortDuration(measureDisplayMs(state, first.at, last.at))}`
   return [{ line: [...drawPart('CPU', 'nanoCpus'), ...drawPart('MEM', 'memoryBytes'), span(during, QUIET)] }]
 }
 

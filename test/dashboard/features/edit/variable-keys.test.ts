@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
+import { maskUserSecrets } from '../../../../source/demo/redact-state.ts'
 import { seeded } from '../../../helpers/properties.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { startDashboard } from '../../../helpers/start-dashboard.ts'
 import { startEditSession } from './edit-session.ts'
 
@@ -185,11 +187,22 @@ test('untouched values keep each byte, masked or revealed, in the form and in th
 })
 
 test('a warning names each pasted variable whose value was cut or changed, until it is replaced', async () => {
-  const { paste, press, screen, send } = await openVariables([])
+  const { app, paste, press, screen, send } = await openVariables([])
   paste('PASS=secret #1\nTZ=UTC\nNAME="shop"\n')
-  assert.match(screen(), /▲ Check PASS and NAME: comments, quotes or spaces were removed/)
+  assert.match(screen(), /▲ Comments, quotes or spaces were removed from PASS and NAME\./)
   assert.doesNotMatch(screen(), /secret/)
+  const recorded = maskUserSecrets(app.state)
+  assert.match(frameOf(recorded), /removed from PASS and NAME/)
+  assert.doesNotMatch(JSON.stringify(recorded.ui), /"secret"/)
   await press('down', ...'new', 'tab')
-  assert.match(screen(), /▲ Check NAME: /)
+  assert.match(screen(), /removed from NAME\./)
   assert.deepEqual((await send()).toSorted(), ['NAME=shop', 'PASS=new', 'TZ=UTC'])
+})
+
+test('the warning names all 30 variables of a file with quotes, at 80x24', async () => {
+  const { paste, screen } = await openVariables([])
+  paste(
+    Array.from({ length: 30 }, (_, index) => `SERVICE_URL_${index}="https://shop.example.com/v${index}"\n`).join(''),
+  )
+  assert.equal(/removed from .*keeps/s.exec(screen())?.[0].match(/SERVICE_URL/g).length, 30, screen())
 })

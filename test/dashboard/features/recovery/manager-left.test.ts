@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { noteHostProblem } from '../../../../source/dashboard/features/connection/polling.ts'
 import { judgeLeaderlessPhase } from '../../../../source/dashboard/state/lost-quorum.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 async function loseQuorum(t, scenario, killed = []) {
@@ -31,4 +35,12 @@ test('the card names the manager that can still return', async t => {
   assert.match(text(), /Start or reconnect node3\. /)
   await press('down enter')
   assert.match(text(), /Starting node3 is enough/)
+})
+
+test('on a real swarm, a manager has left only if its own engine describes itself so', () => {
+  const { state } = appWith(wellReading).refuse(91)
+  const withHosts = { ...state, settings: { ...state.settings, hosts: ['ssh://m1', 'ssh://m2'] } }
+  const show = node => frameOf(noteHostProblem(withHosts, 1, { kind: 'not-a-swarm', node }))
+  assert.match(show('m2'), /m2 has left the swarm.*Start or reconnect m3\./s)
+  assert.match(show(''), /Start or reconnect m2 or m3\./)
 })

@@ -59,9 +59,10 @@ export async function openKeyboard(t: TestContext, scenario: string, size: Termi
 
   /** Answers the open question, after checking its texts. The card may wrap a command anywhere. */
   async function agree(...wanted: readonly string[]): Promise<void> {
-    const { confirmation, commands } = state().swarm.operations.question?.question ?? assert.fail(screen())
+    const { action, confirmation, commands } = state().swarm.operations.question?.question ?? assert.fail(screen())
     const texts = wanted.filter(text => !commands.some(command => command.includes(text)))
-    if (!isShown([...texts, '$ '])) assert.fail(`no question with ${wanted.join(', ')}:\n${screen()}`)
+    if (!isShown(action.kind === 'fault' ? texts : [...texts, '$ ']))
+      assert.fail(`no question with ${wanted.join(', ')}:\n${screen()}`)
     await (confirmation.kind === 'type' ? enter(confirmation.name) : press('y'))
     // The question is asked again if the swarm gets worse at that moment.
     for (let tries = 0; tries < 5 && state().swarm.operations.question?.newRisks != null; tries += 1) await press('y')
