@@ -22,6 +22,8 @@ const [cli] = dockerClis()
 type Problem = {
   readonly lack: string
   readonly remedy: RegExp
+  /** The first version of docker that has the command. */
+  readonly since?: number
   readonly replicas?: number
   readonly template?: ApiTaskSpec
   readonly node?: Partial<NodeDescription>
@@ -81,6 +83,7 @@ const PROBLEMS: readonly Problem[] = [
   {
     lack: 'the cluster volume certs is paused',
     remedy: /volume update/,
+    since: 23,
     template: CERTS,
     prepare: addCerts({ availability: 'pause' }),
   },
@@ -122,6 +125,7 @@ function readWeb(swarm: SimulatedSwarm) {
 describe('the proposed command starts a pending task', { concurrency: 4 }, () => {
   for (const problem of PROBLEMS) {
     test(problem.lack, { skip: cli === undefined && 'there is no docker CLI here' }, async context => {
+      if (Number.parseInt(cli.version, 10) < (problem.since ?? 0)) return context.skip('this CLI has no such command')
       const swarm = createProblem(problem)
       const { cluster, web } = readWeb(swarm)
       const slot = web.slots.find(({ downReason }) => downReason?.kind === 'pending')

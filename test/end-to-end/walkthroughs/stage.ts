@@ -46,7 +46,11 @@ export async function openStage(t: TestContext, cli: DockerCli, scenario: string
   const docker = async (machine: string, words: string) => {
     const { code, out, err } = await say(machine, words)
     assert.equal(code, 0, `${machine}$ docker ${words}: ${err}`)
-    assert.equal(err.replace(TWO_MANAGERS_WARNING, ''), '', `${machine}$ docker ${words} has printed a warning`)
+    assert.equal(
+      err.replace(TWO_MANAGERS_WARNING, '').replace(BRIDGE_WARNINGS, ''),
+      '',
+      `${machine}$ docker ${words} has printed a warning`,
+    )
     assert.doesNotMatch(out, /warning|could not be accessed/i)
     return out
   }
@@ -147,3 +151,6 @@ function unwrap<T>(
   assert.ok(answer.ok, answer.ok ? '' : answer.text)
   return answer.value
 }
+
+/** docker 20.10 makes these up from two fields of `/info` that Engine 28 always sets to false. */
+const BRIDGE_WARNINGS = /WARNING: bridge-nf-call-ip6?tables is disabled\n/g
