@@ -36,8 +36,7 @@ Type "l" Sleep 2s
 Escape
 Type "i" Sleep 1s
 Escape
-Type "K" Sleep 1s
-Type@200ms "y"
+Type "2" Type@200ms "K" Sleep 1s
 Sleep 5s
 `
 

@@ -128,7 +128,10 @@ test('No is the default for one replica and for a second manager, before the pla
 test('questions about a lost quorum are short, and replace the recovery card', async context => {
   const program = await start(context, 'two-zones')
   await program.press('2 j K j j j K')
-  assert.match(program.card().join('\n'), /^Kill the machine b-manager1\?\n✗ Loses the quorum.+\n.+\n.+\n\$ swarmtop /)
+  assert.match(
+    program.card().join('\n'),
+    /^Kill the machine b-manager1\?\n✗ Loses the quorum.+\n.+\nThis is a simulation/,
+  )
   await program.press('y')
   await program.pass(60_000)
   assert.match(program.screen(), /━ No quorum/)

@@ -97,7 +97,8 @@ for (const event of [{ kind: 'key-pressed', key: 'ctrl+c' }, { kind: 'quit-reque
 }
 
 test('an old result shows its age, R repeats it, and late cases are dropped', async t => {
-  const { press, pass, screen, state, simulator } = await open(t, ':what-if zone=b', { intervalMs: 20_000 })
+  const { press, pass, screen, state, simulator } = await open(t, ':what-if zone=b', { intervalMs: 20_000, speed: 1 })
+  simulator.world.timeline = []
   const first = state().swarm.whatIf
   driveSwarm(simulator, 'a-manager1').changeService('db', spec => ({
     ...spec,
