@@ -30,7 +30,6 @@ const MAX_COMMAND_HISTORY = 50
 
 /** Shows a one-line message until the next key press, or for some time. `command`: shown in a line below it. */
 export function notify(state: State, weight: Notice['weight'], text: string, command = ''): State {
-  if (state.ui.navigation.notice?.isPinned === true) return state
   return showNotice(state, { weight, text, ...(command !== '' && { command }) })
 }
 
@@ -47,7 +46,9 @@ export const notifyNoEffect = (state: State, text: string): State =>
   showNotice(state, { weight: 'info', text, isRefusal: true })
 
 const showNotice = (state: State, notice: Notice): State =>
-  withNavigation(state, { notice, noticeShownAt: realNow(state) })
+  state.ui.navigation.notice?.isPinned && !notice.isPinned
+    ? state
+    : withNavigation(state, { notice, noticeShownAt: realNow(state) })
 
 const MAX_NOTICE_AGE_MS = 10_000
 

@@ -342,7 +342,8 @@ function proposeForConstraint({ constraint }: ObstacleOf<'constraint'>, pending:
 
 /**
  * No flag of `docker service update` removes the platforms, not even `--no-resolve-image`. With `--image`, the CLI
- * reads them from the registry again and leaves out the architecture `arm`. A stack deploy sends a whole new spec.
+ * reads them from the registry again and leaves out the architecture `arm`, except in `CLI_WITHOUT_LOOKUP`.
+ * A stack deploy sends a whole new spec.
  * Source: moby/moby client/service_create.go (imageDigestAndPlatforms), docker/cli cli/command/service/update.go
  */
 function proposeForPlatform(

@@ -20,6 +20,8 @@ describe('the configuration', () => {
     const { code, error } = await swarmtop(['--simulate', '--print-config'], { env }).run()
     assert.equal(code, 0)
     assert.ok(error.startsWith(`swarmtop: ${file}:1:`))
+    // The notice leaves the screen after ten real seconds, so only `test:all` looks for it.
+    if (!process.env.WHOLE_SWEEPS) return
     const terminal = swarmtop(['--simulate'], { env, columns: 80, rows: 24 }).open(t)
     await terminal.waitForScreen(screen => /Overview.*config\.yaml:1:.*write \[\/a, \/b\]/s.test(screen))
   })

@@ -70,3 +70,10 @@ test(':machine kill all asks first, and no screen has the path of a socket', asy
   }
   assert.match(screen(), /3 of 3/)
 })
+
+test('an ignored paste does not replace the reason why a fault was refused', async t => {
+  const { run, dispatch, screen } = await start(t, 'maintenance')
+  await run('machine start node1')
+  await dispatch({ kind: 'pasted', text: 'node2' })
+  assert.match(screen(), /node1 is already on/)
+})
