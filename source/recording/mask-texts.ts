@@ -11,6 +11,11 @@ import { MAX_TEXT_LENGTH } from './line.ts'
  */
 export const maskTexts = <Value extends object>(value: Value): Value => maskObject(value) as Value
 
+export const maskRecordedText = (text: string): string => limitTextLength(maskTextStrictly(text))
+
+/** Applied after masking: a password that is cut off would not be recognised, and masking can make a text longer. */
+export const limitTextLength = (text: string): string => text.slice(0, MAX_TEXT_LENGTH)
+
 function maskValue(value: unknown): unknown {
   if (typeof value === 'string') return maskTextStrictly(value)
   return typeof value === 'object' && value !== null ? maskObject(value) : value
@@ -64,8 +69,3 @@ const SETTING_FIELDS: ReadonlySet<string> = new Set([
   'Labels',
   'Options',
 ])
-
-export const maskRecordedText = (text: string): string => limitTextLength(maskTextStrictly(text))
-
-/** Applied after masking: a password that is cut off would not be recognised, and masking can make a text longer. */
-export const limitTextLength = (text: string): string => text.slice(0, MAX_TEXT_LENGTH)

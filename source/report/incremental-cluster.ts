@@ -22,12 +22,6 @@ import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
 import { followTask, type Task } from '../swarm/snapshot/task.ts'
 
 /**
- * The cluster before and after one or more readings. Only nodes, services and tasks that may have changed are listed.
- * Nodes are built without their tasks.
- */
-export type ClusterDiff = { readonly before: ComparableCluster; readonly after: ComparableCluster }
-
-/**
  * Builds the cluster of a recording from its differences. Only changed parts are built again, because a swarm with ten
  * thousand tasks changes few of them in a second.
  */
@@ -68,6 +62,12 @@ export class IncrementalCluster {
     return this.#nodeNames
   }
 
+  /** The nodes, and the services that can have a problem, at the last `takeDiff`. The time is that of the last reading. */
+  get troubledParts(): Cluster {
+    const snapshot = { ...this.#ofNodes.snapshot, ...readSwarmInfo(this.#info), nodes: this.#ofNodes.snapshot.nodes }
+    return { ...this.#ofNodes, snapshot, services: this.#troubled, serviceById: this.#clusterServices }
+  }
+
   replace({ info, nodes, services, tasks, specs }: RecordedState): void {
     this.#info = info
     this.#patchCollection('specs', { is: specs as never })
@@ -83,12 +83,6 @@ export class IncrementalCluster {
     if (nodes !== undefined) this.#patchCollection('nodes', nodes)
     if (services !== undefined) this.#patchCollection('services', services)
     if (tasks !== undefined) this.#patchCollection('tasks', tasks)
-  }
-
-  #patchCollection(name: 'nodes' | 'services' | 'tasks' | 'specs', patch: Patch): void {
-    const items = this.#recorded[name]
-    if (name !== 'specs') for (const key of items.idsChangedBy(patch)) this.#touched[name].add(key)
-    items.patch(patch)
   }
 
   /** Returns the changes since the last call. `null` if no node, service or task was touched. */
@@ -138,10 +132,10 @@ export class IncrementalCluster {
     }
   }
 
-  /** The nodes, and the services that can have a problem, at the last `takeDiff`. The time is that of the last reading. */
-  get troubledParts(): Cluster {
-    const snapshot = { ...this.#ofNodes.snapshot, ...readSwarmInfo(this.#info), nodes: this.#ofNodes.snapshot.nodes }
-    return { ...this.#ofNodes, snapshot, services: this.#troubled, serviceById: this.#clusterServices }
+  #patchCollection(name: 'nodes' | 'services' | 'tasks' | 'specs', patch: Patch): void {
+    const items = this.#recorded[name]
+    if (name !== 'specs') for (const key of items.idsChangedBy(patch)) this.#touched[name].add(key)
+    items.patch(patch)
   }
 
   /** Ignores a service whose ID is not its key. Only an edited recording has one. */
@@ -211,6 +205,12 @@ export class IncrementalCluster {
     return { services: [...serviceById.values()], serviceById }
   }
 }
+
+/**
+ * The cluster before and after one or more readings. Only nodes, services and tasks that may have changed are listed.
+ * Nodes are built without their tasks.
+ */
+export type ClusterDiff = { readonly before: ComparableCluster; readonly after: ComparableCluster }
 
 const lookupOf = memoize(({ nodes, nodeById }: Cluster): NodeLookup => ({ nodes, nodeById, builtSlots: new WeakMap() }))
 

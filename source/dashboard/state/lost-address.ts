@@ -21,11 +21,6 @@ export function findLostAddress(state: State): Risk | null {
   return warning('lost-address', entry, text)
 }
 
-const IP_ADDRESS = /^[\d.]+$|:/
-
-const isAddressUnproven = (state: State): boolean =>
-  state.swarm.reading?.cluster.quorum.members.length === 1 || isQuorumLost(state)
-
 /** The connected manager, while the screen is about to rely on its address. */
 export function listNodesToLocate(state: State): readonly string[] {
   const { reading, operations } = state.swarm
@@ -38,3 +33,8 @@ export function listNodesToLocate(state: State): readonly string[] {
 
 export const isPromotion = (request: ChangeRequest): boolean =>
   request.kind === 'operations' && request.operations.some(({ kind }) => kind === 'promote')
+
+const IP_ADDRESS = /^[\d.]+$|:/
+
+const isAddressUnproven = (state: State): boolean =>
+  state.swarm.reading?.cluster.quorum.members.length === 1 || isQuorumLost(state)

@@ -14,6 +14,25 @@ import { readDeployedServices } from './read-deploys.ts'
 import { createSandbox, type Sandbox, SandboxError } from './sandbox.ts'
 import { serveCopy } from './serve-copy.ts'
 
+/** Copies a swarm, runs a command on the copy, and removes the copy. */
+export async function planCommand(options: PlanOptions): Promise<PlannedCommand> {
+  let sandbox: Sandbox | null = null
+  try {
+    sandbox = createSandbox(options.words, options.environment)
+    const initial = await readObjects(options)
+    if (typeof initial === 'string') return { ok: false, reason: 'no-reading', text: initial }
+    return { ok: true, plan: await runOnCopy(await options.openCopy(initial), sandbox, options) }
+  } catch (error) {
+    if (error instanceof SandboxError || error instanceof ListenError)
+      return { ok: false, reason: 'not-run', text: error.message }
+    if (error instanceof Error && 'syscall' in error)
+      return { ok: false, reason: 'not-run', text: `Can't run the command: ${error.message}` }
+    throw error
+  } finally {
+    sandbox?.remove()
+  }
+}
+
 /** `no-reading`: a part of the swarm can't be read. `not-run`: the command can't be started. `text`: one sentence. */
 export type PlannedCommand =
   | { readonly ok: true; readonly plan: CommandPlan }
@@ -40,25 +59,6 @@ export type PlanOptions = {
   readonly onSlow?: () => void
   /** Measures the pauses of the command. */
   readonly clock?: Clock
-}
-
-/** Copies a swarm, runs a command on the copy, and removes the copy. */
-export async function planCommand(options: PlanOptions): Promise<PlannedCommand> {
-  let sandbox: Sandbox | null = null
-  try {
-    sandbox = createSandbox(options.words, options.environment)
-    const initial = await readObjects(options)
-    if (typeof initial === 'string') return { ok: false, reason: 'no-reading', text: initial }
-    return { ok: true, plan: await runOnCopy(await options.openCopy(initial), sandbox, options) }
-  } catch (error) {
-    if (error instanceof SandboxError || error instanceof ListenError)
-      return { ok: false, reason: 'not-run', text: error.message }
-    if (error instanceof Error && 'syscall' in error)
-      return { ok: false, reason: 'not-run', text: `Can't run the command: ${error.message}` }
-    throw error
-  } finally {
-    sandbox?.remove()
-  }
 }
 
 const LISTS: readonly ListedKind[] = ['networks', 'secrets', 'configs']

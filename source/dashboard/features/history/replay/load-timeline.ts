@@ -3,25 +3,6 @@ import { type ReadOptions, readRecording } from '../../../../recording/read-reco
 import type { LineHandler } from '../../../../recording/segment-reader.ts'
 import { createTimeline, type Timeline } from './timeline.ts'
 
-/** `notices`: missing parts, one sentence each. `text`: why the recording cannot be opened, in one sentence. */
-type LoadedTimeline =
-  | { readonly ok: true; readonly timeline: Timeline; readonly notices: readonly string[] }
-  | { readonly ok: false; readonly text: string }
-
-export type LoadOptions = Pick<ReadOptions, 'onProgress'> & {
-  /** Default: unlimited memory. */
-  readonly memory?: MemoryLimit
-  /** The number of characters between two memory checks. */
-  readonly checkEvery?: number
-  /**
-   * The length of the largest recording that is read completely if its later part cannot be opened alone. The beginning
-   * is dropped when memory runs out.
-   */
-  readonly quickCharacters?: number
-  /** Called with a notice if only the later part of the recording is opened, before that part is read. */
-  readonly onPart?: (notice: string) => void
-}
-
 /**
  * Reads a recording into a timeline, without blocking other work. If the recording needs far more memory than there is,
  * only its later part is read, starting at a header. If there is no header to start at, and the recording is very
@@ -51,6 +32,33 @@ export async function loadTimeline(file: string, options: LoadOptions = {}): Pro
   }
   if (wholeNeed.characters <= quickCharacters) return loadWhole(file, options)
   return { ok: false, text: explainTooLarge(file, wholeNeed.bytes, memory.maxBytes) }
+}
+
+/** `notices`: missing parts, one sentence each. `text`: why the recording cannot be opened, in one sentence. */
+type LoadedTimeline =
+  | { readonly ok: true; readonly timeline: Timeline; readonly notices: readonly string[] }
+  | { readonly ok: false; readonly text: string }
+
+export type LoadOptions = Pick<ReadOptions, 'onProgress'> & {
+  /** Default: unlimited memory. */
+  readonly memory?: MemoryLimit
+  /** The number of characters between two memory checks. */
+  readonly checkEvery?: number
+  /**
+   * The length of the largest recording that is read completely if its later part cannot be opened alone. The beginning
+   * is dropped when memory runs out.
+   */
+  readonly quickCharacters?: number
+  /** Called with a notice if only the later part of the recording is opened, before that part is read. */
+  readonly onPart?: (notice: string) => void
+}
+
+/** The memory that is available for a recording. */
+type MemoryLimit = {
+  readonly maxBytes: number
+  /** Returns the memory in use, in bytes. Slow, because it collects garbage first. */
+  readonly measureUse: () => number
+  readonly isAlmostFull: () => boolean
 }
 
 const MIB = 1024 * 1024
@@ -121,14 +129,6 @@ const explainDropped = (from: number): string =>
 
 const explainTooLarge = (file: string, needed: number, limit: number): string =>
   `${file} is too large to open: it needs about ${formatMemory(needed)} of memory, and the limit is ${formatMemory(limit)}; swarmtop report --from … --to … reads any part of it`
-
-/** The memory that is available for a recording. */
-type MemoryLimit = {
-  readonly maxBytes: number
-  /** Returns the memory in use, in bytes. Slow, because it collects garbage first. */
-  readonly measureUse: () => number
-  readonly isAlmostFull: () => boolean
-}
 
 /** An estimate for a whole recording. `bytes`: its memory use. `characters`: the length of its text. */
 type MemoryNeed = { readonly bytes: number; readonly characters: number }
