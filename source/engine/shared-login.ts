@@ -142,14 +142,12 @@ export class SharedLogin {
   }
 
   #addDetails({ stderr, exitCode, details }: SshError, manager: SshEndpoint): SshError {
+    const target = formatEndpointAddress(manager)
     const needs = this.#findNeed(manager)
-    return new SshError(stderr, exitCode, {
-      ...details,
-      target: formatEndpointAddress(manager),
-      ...(needs && { needs }),
-    })
+    return new SshError(stderr, exitCode, { ...details, target, ...(needs && { needs }) })
   }
 
+  /** Returns what the user must provide before the next login can succeed. */
   #findNeed({ foundThrough }: SshEndpoint): SshFailure['needs'] {
     if (foundThrough !== undefined) return this.needsUser ? 'key' : undefined
     if (this.#needsRestart) return 'restart'
@@ -168,7 +166,8 @@ export class SharedLogin {
     this.#wasNeeded = true
     const previous = this.#current
     const wasListening = previous !== null && (await previous.isListening())
-    if (wasListening && (this.needsUser || (await previous.isAnswering()))) return this.#use(previous, signal)
+    const shouldKeepPrevious = wasListening && (this.needsUser || (await previous.isAnswering()))
+    if (shouldKeepPrevious) return this.#use(previous, signal)
     if (this.#current === previous) this.#current = null
     void previous?.retire()
     // For a host that the user has named, a master of the user may have started since the failure.
@@ -179,12 +178,12 @@ export class SharedLogin {
     const { controlpath: [path] = [], controlmaster, controlpersist } = configuration
     signal.throwIfAborted()
     const hasUsersMasterHung = wasListening && previous.isUsers
-    const users =
+    const usersMaster =
       path === undefined || hasUsersMasterHung ? null : this.#add(new SshMaster(endpoint, path, 'user', this.#clock))
-    const isUsersListening = users !== null && (await users.isListening())
-    if (isUsersListening) {
-      if (await users.isAnswering()) return this.#use(users, signal)
-      users.close()
+    const isUsersMasterListening = usersMaster !== null && (await usersMaster.isListening())
+    if (isUsersMasterListening) {
+      if (await usersMaster.isAnswering()) return this.#use(usersMaster, signal)
+      usersMaster.close()
     }
 
     // The loss is reported before the next login, which may hang for as long as the link is down.
@@ -199,8 +198,9 @@ export class SharedLogin {
     // This ssh is not OpenSSH, or its configuration has an error, which the connection then reports.
     if (controlmaster === undefined) return { endpoint, master: null }
     // Without `ControlPersist`, the user's other sessions would join this master and end with swarmtop.
-    const isKept = controlmaster[0] === 'auto' && controlpersist?.[0] !== 'no'
-    return users !== null && !isUsersListening && isKept ? logIn(users) : this.#openOwnMaster(endpoint, logIn)
+    const isPersistent = controlmaster[0] === 'auto' && controlpersist?.[0] !== 'no'
+    const canStartUsersMaster = usersMaster !== null && !isUsersMasterListening && isPersistent
+    return canStartUsersMaster ? logIn(usersMaster) : this.#openOwnMaster(endpoint, logIn)
   }
 
   /** Prevents a login that would only count as another refusal. */
@@ -221,7 +221,8 @@ export class SharedLogin {
     } catch (error) {
       master.close()
       // Some file systems have no sockets or no hard links.
-      if (!(error instanceof SshError && /unix_listener|muxserver_listen/.test(error.stderr))) throw error
+      const hasSocketFailed = error instanceof SshError && /unix_listener|muxserver_listen/.test(error.stderr)
+      if (!hasSocketFailed) throw error
       this.#canCreateSocket = false
       return unshared
     }

@@ -4,8 +4,8 @@ import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-tex
 import { MAX_TEXT_LENGTH } from './line.ts'
 
 /**
- * Masks the passwords in all texts of a value, such as the state that is drawn in a cast. This must be done before
- * drawing: screens split names and errors, and a part of a text can contain a password without looking like one.
+ * Masks the passwords in all strings of a value, at any depth, for exports, reports and casts. Mask a state before it
+ * is drawn: screens split names and errors, and a part of a text can contain a password without looking like one.
  *
  * A value without passwords is returned as the same object, so that memoized results for it stay valid.
  */
@@ -13,7 +13,7 @@ export const maskTexts = <Value extends object>(value: Value): Value => maskObje
 
 export const maskRecordedText = (text: string): string => limitTextLength(maskTextStrictly(text))
 
-/** Applied after masking: a password that is cut off would not be recognised, and masking can make a text longer. */
+/** Call this after masking: a truncated password would not be recognised, and masking can make a text longer. */
 export const limitTextLength = (text: string): string => text.slice(0, MAX_TEXT_LENGTH)
 
 function maskValue(value: unknown): unknown {
@@ -24,28 +24,28 @@ function maskValue(value: unknown): unknown {
 const maskObject = memoize((value: object): object => {
   if (Array.isArray(value)) {
     const masked = value.map(maskValue)
-    return masked.every((inner, index) => inner === value[index]) ? value : masked
+    return masked.every((item, index) => item === value[index]) ? value : masked
   }
   if (value instanceof Map) {
-    const masked = new Map([...value].map(([key, inner]) => [maskValue(key), maskValue(inner)]))
-    return [...value].every(([key, inner]) => masked.has(key) && masked.get(key) === inner) ? value : masked
+    const masked = new Map([...value].map(([key, item]) => [maskValue(key), maskValue(item)]))
+    return [...value].every(([key, item]) => masked.has(key) && masked.get(key) === item) ? value : masked
   }
-  if (Object.getPrototypeOf(value) !== Object.prototype) return value
-  return maskFields(value as JsonObject, maskField)
+  const isPlainObject = Object.getPrototypeOf(value) === Object.prototype
+  return isPlainObject ? maskFields(value as JsonObject, maskField) : value
 })
 
 const maskField = (name: string, value: unknown): unknown =>
   SETTING_FIELDS.has(name) && isJsonObject(value) ? maskSettings(value) : maskValue(value)
 
-/** `settings` can also be a patch of settings: `{ set: { name: { is: value } } }` or `{ is: settings }`. */
-const maskSettings = memoize(
-  (settings: JsonObject): JsonObject =>
-    maskFields(settings, (name, value) => {
-      if (typeof value === 'string') return maskSettingStrictly(name, value)
-      if (name === 'is' && isJsonObject(value)) return maskSettings(value)
-      return name === 'set' && isJsonObject(value) ? maskFields(value, maskSettingPatch) : maskField(name, value)
-    }),
-)
+const maskSettings = memoize((settings: JsonObject): JsonObject => maskFields(settings, maskSettingsField))
+
+/** Masks a label or an option, or a recorded patch of them: `{ is: settings }` or `{ set: { name: { is: value } } }`. */
+function maskSettingsField(name: string, value: unknown): unknown {
+  if (typeof value === 'string') return maskSettingStrictly(name, value)
+  if (name === 'is' && isJsonObject(value)) return maskSettings(value)
+  if (name === 'set' && isJsonObject(value)) return maskFields(value, maskSettingPatch)
+  return maskField(name, value)
+}
 
 function maskSettingPatch(name: string, patch: unknown): unknown {
   if (!isJsonObject(patch) || typeof patch.is !== 'string') return maskValue(patch)

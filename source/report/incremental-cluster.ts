@@ -22,8 +22,8 @@ import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
 import { followTask, type Task } from '../swarm/snapshot/task.ts'
 
 /**
- * Builds the cluster of a recording from its differences. Only changed parts are built again, because a swarm with ten
- * thousand tasks changes few of them in a second.
+ * Follows the cluster through a recording, for reports. `replace` and `patch` apply the recorded lines. `takeDiff` then
+ * rebuilds only the changed parts, because a swarm with ten thousand tasks changes few of them in a second.
  */
 export class IncrementalCluster {
   #info: ApiInfo = {}
@@ -40,21 +40,22 @@ export class IncrementalCluster {
   #tasksByService: Groups<Task> = new Map()
   #tasksByNode: Groups<Task> = new Map()
   readonly #clusterServices = new Map<string, ClusterService>()
+  /** The services whose kind can change with time alone, without a patch. */
   readonly #clockDependent = new Set<ClusterService>()
-  /** The nodes alone, without their tasks. */
-  #ofNodes: Cluster = buildNodeCluster({}, [])
+  /** A cluster with only the nodes: no services and no tasks. */
+  #nodeCluster: Cluster = buildNodeCluster({}, [])
   /** The IDs of the services, in the order of their names. */
-  #order: readonly string[] = []
+  #serviceOrder: readonly string[] = []
   #troubled: readonly ClusterService[] = []
-  /** At the last `takeDiff`. */
+  /** The swarm's info at the last `takeDiff` that returned a diff. */
   #swarmInfo = readSwarmInfo({})
-  /** The time of the last reading, with or without changes, at the last `takeDiff`. */
+  /** The time of the reading at the last `takeDiff`, even if that returned `null`. */
   #readAt = 0
   readonly #nodeNames = new Map<string, string>()
 
-  /** The numbers at the last `takeDiff`. */
+  /** The numbers of nodes and services at the last `takeDiff`. */
   get size(): { readonly nodes: number; readonly services: number } {
-    return { nodes: this.#ofNodes.nodes.length, services: this.#clusterServices.size }
+    return { nodes: this.#nodeCluster.nodes.length, services: this.#clusterServices.size }
   }
 
   /** The last known name of each node by its ID, also after its removal. */
@@ -64,8 +65,9 @@ export class IncrementalCluster {
 
   /** The nodes, and the services that can have a problem, at the last `takeDiff`. The time is that of the last reading. */
   get troubledParts(): Cluster {
-    const snapshot = { ...this.#ofNodes.snapshot, ...readSwarmInfo(this.#info), nodes: this.#ofNodes.snapshot.nodes }
-    return { ...this.#ofNodes, snapshot, services: this.#troubled, serviceById: this.#clusterServices }
+    const { nodes } = this.#nodeCluster.snapshot
+    const snapshot = { ...this.#nodeCluster.snapshot, ...readSwarmInfo(this.#info), nodes }
+    return { ...this.#nodeCluster, snapshot, services: this.#troubled, serviceById: this.#clusterServices }
   }
 
   replace({ info, nodes, services, tasks, specs }: RecordedState): void {
@@ -93,25 +95,30 @@ export class IncrementalCluster {
     this.#readAt = swarmInfo.takenAt
     for (const entry of this.#clockDependent)
       if (hasOutdatedKind(entry, swarmInfo.takenAt)) services.add(entry.service.id)
-    for (const { id } of listOutdatedAbsences(this.#ofNodes.nodes, swarmInfo.takenAt)) nodes.add(id)
+    for (const { id } of listOutdatedAbsences(this.#nodeCluster.nodes, swarmInfo.takenAt)) nodes.add(id)
     if (nodes.size + services.size + tasks.size === 0) return null
+
     const infoBefore = this.#swarmInfo
-    const nodesBefore = this.#ofNodes
+    const nodesBefore = this.#nodeCluster
     this.#swarmInfo = swarmInfo
     const hasChangedNodes = nodes.size > 0
-    if (hasChangedNodes) this.#ofNodes = buildNodeCluster(this.#info, [...this.#recorded.nodes.values()])
-    for (const { node, name } of hasChangedNodes ? this.#ofNodes.nodes : []) this.#nodeNames.set(node.id, name)
-    const affectedServiceIds = new Set<string>(hasChangedNodes ? this.#services.keys() : [])
-    for (const key of services) this.#updateService(key, affectedServiceIds)
-    const changedTasks = [...tasks].sort(compareTexts).flatMap(key => this.#readTask(key, lastReadAt) ?? [])
-    for (const id of this.#changeTasks(changedTasks)) affectedServiceIds.add(id)
-    this.#changeTasks(this.#dateTasks(changedTasks.map(changedItem)))
-    const servicesBefore = this.#buildServices(affectedServiceIds)
+    if (hasChangedNodes) {
+      this.#nodeCluster = buildNodeCluster(this.#info, [...this.#recorded.nodes.values()])
+      for (const { node, name } of this.#nodeCluster.nodes) this.#nodeNames.set(node.id, name)
+    }
+    const affectedServiceIds = new Set(hasChangedNodes ? [...this.#services.keys(), ...services] : services)
+    for (const key of services) this.#updateService(key)
+    const taskChanges = [...tasks].sort(compareTexts).flatMap(key => this.#findTaskChange(key, lastReadAt) ?? [])
+    for (const id of this.#applyTaskChanges(taskChanges)) affectedServiceIds.add(id)
+    this.#applyTaskChanges(this.#dateTasks(taskChanges.map(changedItem)))
+    const servicesBefore = this.#rebuildServices(affectedServiceIds)
     if (services.size > 0)
-      this.#order = [...this.#clusterServices.values()].sort(compareServices).map(({ service }) => service.id)
-    this.#troubled = this.#order.flatMap(id => this.#clusterServices.get(id) ?? []).filter(isTroubled)
-    const tasksAfter = changedTasks.flatMap(change => this.#tasks.get(changedItem(change).id) ?? [])
+      this.#serviceOrder = [...this.#clusterServices.values()].sort(compareServices).map(({ service }) => service.id)
+    this.#troubled = this.#serviceOrder.flatMap(id => this.#clusterServices.get(id) ?? []).filter(isTroubled)
+    const servicesAfter = [...affectedServiceIds].flatMap(id => this.#clusterServices.get(id) ?? [])
+    const tasksAfter = taskChanges.flatMap(change => this.#tasks.get(changedItem(change).id) ?? [])
     for (const keys of [nodes, services, tasks]) keys.clear()
+
     return {
       before: {
         nodeById: nodesBefore.nodeById,
@@ -119,14 +126,15 @@ export class IncrementalCluster {
         nodes: hasChangedNodes ? nodesBefore.nodes : [],
         services: [...servicesBefore.values()],
         serviceById: servicesBefore,
-        snapshot: { ...infoBefore, tasks: changedTasks.flatMap(({ before }) => before ?? []) },
+        snapshot: { ...infoBefore, tasks: taskChanges.flatMap(({ before }) => before ?? []) },
       },
       after: {
-        ...this.#selectServices(affectedServiceIds),
-        nodes: hasChangedNodes ? this.#ofNodes.nodes : [],
-        nodeById: this.#ofNodes.nodeById,
+        services: servicesAfter,
+        serviceById: new Map(servicesAfter.map(entry => [entry.service.id, entry])),
+        nodes: hasChangedNodes ? this.#nodeCluster.nodes : [],
+        nodeById: this.#nodeCluster.nodeById,
         lastNodeNames: this.#nodeNames,
-        quorum: this.#ofNodes.quorum,
+        quorum: this.#nodeCluster.quorum,
         snapshot: { ...this.#swarmInfo, tasks: tasksAfter },
       },
     }
@@ -138,26 +146,25 @@ export class IncrementalCluster {
     items.patch(patch)
   }
 
-  /** Ignores a service whose ID is not its key. Only an edited recording has one. */
-  #updateService(key: string, affectedServiceIds: Set<string>): void {
+  /** Reads a touched service again. Drops it if its ID is not its key, which happens only in an edited recording. */
+  #updateService(key: string): void {
     const recorded = this.#recorded.services.get(key)
     const service = isJsonObject(recorded) ? readService(restoreService(recorded, this.#findSpec)) : null
     if (service?.id === key && key !== '') this.#services.set(key, service)
     else this.#services.delete(key)
-    affectedServiceIds.add(key)
   }
 
-  #readTask(key: string, lastReadAt: number): ItemChange<Task> | null {
+  #findTaskChange(key: string, lastReadAt: number): ItemChange<Task> | null {
     const before = this.#tasks.get(key) ?? null
     const recorded = this.#recorded.tasks.get(key)
     const task = isJsonObject(recorded) ? readRecordedTask(recorded, this.#findSpec) : null
-    const read = task?.id === key && key !== '' ? task : null
-    if (before === null) return read && { before, after: read }
-    return { before, after: read && followTask(before, read, lastReadAt) }
+    const after = task?.id === key && key !== '' ? task : null
+    if (before === null) return after && { before, after }
+    return { before, after: after && followTask(before, after, lastReadAt) }
   }
 
-  /** Returns the IDs of the affected services. `changes`: in the order of their IDs. */
-  #changeTasks(changes: readonly ItemChange<Task>[]): readonly string[] {
+  /** Returns the IDs of the affected services. `changes` must be sorted by task ID. */
+  #applyTaskChanges(changes: readonly ItemChange<Task>[]): readonly string[] {
     for (const change of changes) {
       if (change.after === null) this.#tasks.delete(changedItem(change).id)
       else this.#tasks.set(change.after.id, change.after)
@@ -169,7 +176,7 @@ export class IncrementalCluster {
     return changedKeys
   }
 
-  /** Dates the slots of these tasks. Other slots keep their times: a report has seen each change. */
+  /** Computes the times of all tasks in the slots of these tasks. Other slots were dated when they last changed. */
   #dateTasks(changed: readonly Task[]): readonly ItemChange<Task>[] {
     const grouped = { tasksByService: this.#tasksByService, tasksByNode: this.#tasksByNode }
     return runToEnd(dateSlotsOf(changed, id => this.#services.get(id), grouped))
@@ -177,8 +184,8 @@ export class IncrementalCluster {
 
   readonly #findSpec: FindSpec = key => this.#recorded.specs.get(key)
 
-  /** Builds these services again and returns their previous versions. */
-  #buildServices(ids: ReadonlySet<string>): Map<string, ClusterService> {
+  /** Returns the previous versions of the services. */
+  #rebuildServices(ids: ReadonlySet<string>): Map<string, ClusterService> {
     const previousServices = new Map<string, ClusterService>()
     for (const id of ids) {
       const previous = this.#clusterServices.get(id)
@@ -188,21 +195,12 @@ export class IncrementalCluster {
       }
       const service = this.#services.get(id)
       const tasks = this.#tasksByService.get(id) ?? []
-      const entry = service && buildService(service, tasks, lookupOf(this.#ofNodes), this.#swarmInfo.takenAt)
+      const entry = service && buildService(service, tasks, nodeLookupOf(this.#nodeCluster), this.#swarmInfo.takenAt)
       if (entry === undefined) this.#clusterServices.delete(id)
       else this.#clusterServices.set(id, entry)
       if (entry !== undefined && dependsOnClock(entry)) this.#clockDependent.add(entry)
     }
     return previousServices
-  }
-
-  #selectServices(ids: ReadonlySet<string>): Pick<ComparableCluster, 'services' | 'serviceById'> {
-    const serviceById = new Map<string, ClusterService>()
-    for (const id of ids) {
-      const service = this.#clusterServices.get(id)
-      if (service !== undefined) serviceById.set(id, service)
-    }
-    return { services: [...serviceById.values()], serviceById }
   }
 }
 
@@ -212,7 +210,9 @@ export class IncrementalCluster {
  */
 export type ClusterDiff = { readonly before: ComparableCluster; readonly after: ComparableCluster }
 
-const lookupOf = memoize(({ nodes, nodeById }: Cluster): NodeLookup => ({ nodes, nodeById, builtSlots: new WeakMap() }))
+const nodeLookupOf = memoize(
+  ({ nodes, nodeById }: Cluster): NodeLookup => ({ nodes, nodeById, builtSlots: new WeakMap() }),
+)
 
 const buildNodeCluster = (info: ApiInfo, nodes: readonly ApiNode[]): Cluster =>
   buildCluster(readSnapshot({ info, version: {}, nodes, services: [], tasks: [] }))

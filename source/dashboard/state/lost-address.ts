@@ -6,8 +6,9 @@ import type { ChangeRequest } from './operations.ts'
 import type { State } from './state.ts'
 
 /**
- * The risk that the connected manager has restarted with another address. Swarm keeps advertising the old one, even
- * after `--force-new-cluster`. `null` if the machine has the address, if it was not asked, or if other managers reach it.
+ * Warns if the connected manager advertises an IP address that its machine does not have. After a restart with another
+ * address, Swarm keeps advertising the old one, even after `--force-new-cluster`. `null` if the machine has the
+ * address, if its addresses have not been read, or if other managers reach it.
  */
 export function findLostAddress(state: State): Risk | null {
   const cluster = state.swarm.reading?.cluster
@@ -16,18 +17,18 @@ export function findLostAddress(state: State): Risk | null {
   const address = removePort(entry.node.manager?.address ?? '')
   const { addresses } = findAllHealth(state).get(entry.node.id) ?? {}
   if (addresses === undefined || !IP_ADDRESS.test(address) || addresses.includes(address)) return null
-  const guess = 'Unless NAT forwards it, other nodes cannot reach this manager'
-  const text = `${entry.name} advertises ${address}, but its machine does not have that address. ${guess}: give the machine its old address back first`
+  const consequence = 'Unless NAT forwards it, other nodes cannot reach this manager'
+  const text = `${entry.name} advertises ${address}, but its machine does not have that address. ${consequence}: give the machine its old address back first`
   return warning('lost-address', entry, text)
 }
 
-/** The connected manager, while the screen is about to rely on its address. */
+/** Lists the node whose addresses must be read for `findLostAddress`, during a join, a promotion or a lost quorum. */
 export function listNodesToLocate(state: State): readonly string[] {
   const { reading, operations } = state.swarm
   const { question } = operations
   const form = state.ui.navigation.prompt?.form?.kind
-  const isNeeded =
-    form === 'join' || form === 'promote' || (question !== null && isPromotion(question.request)) || isQuorumLost(state)
+  const isPromoting = form === 'promote' || (question !== null && isPromotion(question.request))
+  const isNeeded = form === 'join' || isPromoting || isQuorumLost(state)
   return reading !== null && isNeeded && isAddressUnproven(state) ? [reading.cluster.snapshot.self.nodeId] : []
 }
 
@@ -36,5 +37,6 @@ export const isPromotion = (request: ChangeRequest): boolean =>
 
 const IP_ADDRESS = /^[\d.]+$|:/
 
+/** A quorum of several managers proves that the address works. A single manager or a lost quorum does not. */
 const isAddressUnproven = (state: State): boolean =>
   state.swarm.reading?.cluster.quorum.members.length === 1 || isQuorumLost(state)

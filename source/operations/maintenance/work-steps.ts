@@ -55,13 +55,9 @@ export function testCondition(turn: WorkTurn): NextAction {
   const exitCode = work.condition === '' ? EXIT_OK : workProgressOf(node).attempt?.exitCode
   if (exitCode === undefined || exitCode >= EXIT_NOT_EXECUTABLE)
     return runOnce(turn, 'condition', status => expandCommand(work.condition, status))
-  return exitCode === EXIT_OK
-    ? changeStep(maintenance, node, { step: 'checks', work: atStage(node, 'command') })
-    : changeStep(maintenance, node, {
-        step: 'over',
-        outcome: 'skipped',
-        work: { ...workProgressOf(node), stage: 'not-needed' },
-      })
+  if (exitCode === EXIT_OK) return changeStep(maintenance, node, { step: 'checks', work: atStage(node, 'command') })
+  const progress: WorkProgress = { ...workProgressOf(node), stage: 'not-needed' }
+  return changeStep(maintenance, node, { step: 'over', outcome: 'skipped', work: progress })
 }
 
 /** Runs the command on the empty node, and then the reboot. */
@@ -69,9 +65,9 @@ export function workOnNode(turn: WorkTurn): NextAction {
   const { maintenance, work, node } = turn
   const { stage, attempt } = workProgressOf(node)
   if (stage === 'command') {
-    return work.command === '' || attempt?.exitCode === EXIT_OK
-      ? changeStep(maintenance, node, { work: atStage(node, work.reboot === null ? 'done' : 'reboot') })
-      : runOnce(turn, stage, status => expandCommand(work.command, status))
+    const isCommandDone = work.command === '' || attempt?.exitCode === EXIT_OK
+    if (!isCommandDone) return runOnce(turn, stage, status => expandCommand(work.command, status))
+    return changeStep(maintenance, node, { work: atStage(node, work.reboot === null ? 'done' : 'reboot') })
   }
   if (stage === 'reboot' && work.reboot !== null) return rebootNode(turn, work.reboot)
   return changeStep(maintenance, node, { step: 'returning', steadySince: null })
@@ -90,17 +86,18 @@ function rebootNode(turn: WorkTurn, reboot: RebootSettings): NextAction {
   const { attempt, bootId } = workProgressOf(node)
   const status = findStatus(node.nodeId)
   const isReached = status?.kind === 'reached'
-  if (isReached && bootId !== null && status.bootId !== bootId)
-    return changeStep(maintenance, node, { work: atStage(node, 'done') })
-  if (attempt === null || command !== 'none')
-    return runOnce(turn, 'reboot', ({ isRoot }) => chooseRebootCommand(reboot, isRoot))
+  const hasRebooted = isReached && bootId !== null && status.bootId !== bootId
+  if (hasRebooted) return changeStep(maintenance, node, { work: atStage(node, 'done') })
+  const hasAttemptEnded = attempt !== null && command === 'none'
+  if (!hasAttemptEnded) return runOnce(turn, 'reboot', ({ isRoot }) => chooseRebootCommand(reboot, isRoot))
   const { kind, exitCode = EXIT_OK } = attempt
   const hasFailed = kind === 'unreached' || (exitCode !== EXIT_OK && exitCode <= EXIT_NOT_FOUND)
   if (isReached && hasFailed && waitedMs >= FAILED_REBOOT_WAIT_MS) return holdAfterAttempt(turn, 'reboot', attempt)
   if (status?.kind === 'unusable' && status.needsManualRetry) return holdForAccess(turn)
   if (status === null || waitedMs < reboot.limitMs) return keepWaiting(`Waiting for a new boot ID of ${node.name}`)
-  const reason = `${node.name} ${isReached ? 'has not rebooted' : 'is not back'} after ${formatDuration(reboot.limitMs)}`
-  return isReached ? putOnHold(maintenance, 'command', reason, ['command']) : putOnHold(maintenance, 'access', reason)
+  const limit = formatDuration(reboot.limitMs)
+  if (isReached) return putOnHold(maintenance, 'command', `${node.name} has not rebooted after ${limit}`, ['command'])
+  return putOnHold(maintenance, 'access', `${node.name} is not back after ${limit}`)
 }
 
 /** `reboot` can report an error because the machine is already going down. */
@@ -128,11 +125,8 @@ function runOnce(turn: WorkTurn, stage: CommandStage, chooseText: (status: Reach
   if (attempt !== null)
     return { kind: 'run', nodeId: node.nodeId, command: { stage, text: chooseText(status), limitMs: work.limitMs } }
   const { systemBefore = status.system } = workProgressOf(node)
-  const started = {
-    attempt: { kind: 'started' },
-    bootId: stage === 'reboot' ? status.bootId : null,
-    systemBefore,
-  } as const
+  const bootId = stage === 'reboot' ? status.bootId : null
+  const started = { attempt: { kind: 'started' }, bootId, systemBefore } as const
   return { kind: 'changed', maintenance: changeWorkProgress(maintenance, node, started), permittedNodeId: node.nodeId }
 }
 
@@ -150,19 +144,21 @@ const STAGE_NAMES: Readonly<Record<CommandStage, string>> = {
   reboot: 'the reboot command',
 }
 
-/** Another manager may have failed during a long command. A restart of the leader's engine causes an election. */
+/** Checks the quorum again, because another manager may have failed during a long command. `null` to continue. */
 function awaitQuorum(turn: WorkTurn, status: ReachedMachine): NextAction | null {
   const { maintenance, node, entry, input } = turn
   const { isReadingFresh, waitedMs } = input.session
   const obstacle = isReadingFresh ? findQuorumObstacle(maintenance, node, entry, input.cluster) : null
-  if (isReadingFresh ? obstacle === null : node.accepted.includes('way')) return null
+  if (isReadingFresh && obstacle === null) return null
+  const mayWorkWithoutReading = node.accepted.includes('way')
+  if (!isReadingFresh && mayWorkWithoutReading) return null
   if (status.engine === 'locked') return awaitUnlockKey(node)
   if (waitedMs < MAX_ELECTION_WAIT_MS) return keepWaiting(obstacle?.text ?? AWAITED_READING)
-  return obstacle !== null
-    ? holdForChecks(maintenance, [obstacle])
-    : putOnHold(maintenance, 'check', "the swarm does not answer, so its quorum can't be checked", ['way'])
+  if (obstacle !== null) return holdForChecks(maintenance, [obstacle])
+  return putOnHold(maintenance, 'check', "the swarm does not answer, so its quorum can't be checked", ['way'])
 }
 
+/** A command that restarts the leader's engine causes an election. */
 const MAX_ELECTION_WAIT_MS = 2 * MINUTE_MS
 
 export const AWAITED_READING = 'Waiting for new data from the swarm'
@@ -180,9 +176,8 @@ export function awaitEngine(turn: WorkTurn): NextAction | null {
 }
 
 function recordSystem({ maintenance, node }: WorkTurn, { system }: ReachedMachine): NextAction | null {
-  return isDeepStrictEqual(workProgressOf(node).systemAfter, system)
-    ? null
-    : { kind: 'changed', maintenance: changeWorkProgress(maintenance, node, { systemAfter: system }) }
+  if (isDeepStrictEqual(workProgressOf(node).systemAfter, system)) return null
+  return { kind: 'changed', maintenance: changeWorkProgress(maintenance, node, { systemAfter: system }) }
 }
 
 function explainMissingEngine({ name, accepted }: MaintainedNode, status: MachineStatus | null): string | null {

@@ -14,12 +14,12 @@ import { readDeployedServices } from './read-deploys.ts'
 import { createSandbox, type Sandbox, SandboxError } from './sandbox.ts'
 import { serveCopy } from './serve-copy.ts'
 
-/** Copies a swarm, runs a command on the copy, and removes the copy. */
+/** Finds out what a command would change, by running it in a sandbox against a simulated copy of the swarm. */
 export async function planCommand(options: PlanOptions): Promise<PlannedCommand> {
   let sandbox: Sandbox | null = null
   try {
     sandbox = createSandbox(options.words, options.environment)
-    const initial = await readObjects(options)
+    const initial = await readInitialSwarm(options)
     if (typeof initial === 'string') return { ok: false, reason: 'no-reading', text: initial }
     return { ok: true, plan: await runOnCopy(await options.openCopy(initial), sandbox, options) }
   } catch (error) {
@@ -45,9 +45,10 @@ export type RemoteCopy = {
 }
 
 export type PlanOptions = {
+  /** The program and its arguments. */
   readonly words: readonly string[]
   readonly environment: NodeJS.ProcessEnv
-  /** Receives only GET requests. */
+  /** The real engine. It receives only GET requests. */
   readonly engine: Pick<Engine, 'fetchResource' | 'askRegistry'>
   /** A whole reading of that engine. */
   readonly reading: ApiReading
@@ -57,24 +58,23 @@ export type PlanOptions = {
   readonly hasInput?: boolean
   /** Called once if the command still runs after a few seconds. */
   readonly onSlow?: () => void
-  /** Measures the pauses of the command. */
+  /** Measures the pauses between the requests of the command. */
   readonly clock?: Clock
 }
 
-const LISTS: readonly ListedKind[] = ['networks', 'secrets', 'configs']
+const MISSING_KINDS: readonly ListedKind[] = ['networks', 'secrets', 'configs']
 
-/** Adds the objects that a reading lacks. Returns a sentence if a list cannot be read. */
-async function readObjects({ engine, reading, signal }: PlanOptions): Promise<InitialSwarm | string> {
-  const answers = await withTimeout(SYSTEM_CLOCK, LIMITS.callsMs.lists, limit =>
-    Promise.all(LISTS.map(kind => engine.fetchResource({ kind }, AbortSignal.any([signal, limit])))),
+/** Fetches the objects that the copy needs and a reading lacks. Returns an error message if a list cannot be read. */
+async function readInitialSwarm({ engine, reading, signal }: PlanOptions): Promise<InitialSwarm | string> {
+  const answers = await withTimeout(SYSTEM_CLOCK, LIMITS.callsMs.lists, timeout =>
+    Promise.all(MISSING_KINDS.map(kind => engine.fetchResource({ kind }, AbortSignal.any([signal, timeout])))),
   )
   const lists = []
   for (const [index, answer] of answers.entries()) {
-    if (answer.ok && Array.isArray(answer.value)) lists.push(answer.value)
-    else {
-      const reason = answer.ok ? 'the answer is not a list' : explainEngineProblem(answer.problem)
-      return `A plan needs the ${LISTS[index]} of the swarm: ${reason}`
-    }
+    const need = `A plan needs the ${MISSING_KINDS[index]} of the swarm`
+    if (!answer.ok) return `${need}: ${explainEngineProblem(answer.problem)}`
+    if (!Array.isArray(answer.value)) return `${need}: the answer is not a list`
+    lists.push(answer.value)
   }
   const [networks = [], secrets = [], configs = []] = lists
   return { reading, cluster: null, networks, secrets, configs, hasQuorum: true }
@@ -82,6 +82,7 @@ async function readObjects({ engine, reading, signal }: PlanOptions): Promise<In
 
 const SLOW_AFTER_MS = 5_000
 
+/** Serves the copy on the sandbox's socket while the command runs. A `null` answer of the copy stops the command. */
 async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOptions): Promise<CommandPlan> {
   const { words, engine, signal, hasInput = false, clock = SYSTEM_CLOCK } = options
   const stopped = new AbortController()
@@ -97,18 +98,19 @@ async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOption
     clock,
   })
   const { environment } = sandbox
-  const run = { environment, limit: LIMITS.programs.planned, hasInput, signal, stopSignal: stopped.signal }
+  const runOptions = { environment, limit: LIMITS.programs.planned, hasInput, signal, stopSignal: stopped.signal }
   const slowTimer = setTimeout(() => options.onSlow?.(), SLOW_AFTER_MS)
-  const ended = await runProgram(sandbox.words, run).finally(() => {
+  const ended = await runProgram(sandbox.words, runOptions).finally(() => {
     clearTimeout(slowTimer)
     return server.close()
   })
   signal.throwIfAborted()
+  const wasStopped = stopped.signal.aborted || ended.exceededLimit !== null
   return copy.finish({
     ...ended,
     ...server.requests(),
     words,
-    exitCode: stopped.signal.aborted || ended.exceededLimit !== null ? null : ended.exitCode,
+    exitCode: wasStopped ? null : ended.exitCode,
     exceededLimit: stopped.signal.reason === 'requests' ? 'requests' : ended.exceededLimit,
     secrets: listSecretValues(environment),
     refusedCalls: sandbox.listRefusedCalls(),

@@ -28,7 +28,7 @@ import {
   useLegend,
 } from './matrix-lines.ts'
 
-/** A row for each service, a column for each node, a sign for each task. */
+/** The matrix panel shows where tasks run: a row for each service, a column for each node, a symbol for each task. */
 export const MATRIX: PanelDefinition<ClusterService, 'matrix'> = {
   name: 'matrix',
   title: 'Matrix',
@@ -70,38 +70,38 @@ function TaskMatrix({ pane, cluster }: { readonly pane: PaneProps; readonly clus
   const sums = sumLines(view)
   const legend = useLegend(view, listWidth(pane))
   const list = useList(MATRIX, pane, { above: heading.length, below: sums.length + legend.length })
-  const shortName = shorten(serviceNames(cluster), layout.nameWidth)
-  const rowOf = useMatrixRows(layout)
+  const shortenName = shorten(serviceNames(cluster), layout.nameWidth)
+  const alignLine = useLineAligner(layout)
   return (
     <Panel {...pane} position={list.position}>
-      <ListRows rows={heading.map(rowOf)} />
+      <ListRows rows={heading.map(alignLine)} />
       <List {...list}>
-        {entry => <ListRow>{rowOf(serviceLine(view, entry, shortName(entry.service.name)))}</ListRow>}
+        {entry => <ListRow>{alignLine(serviceLine(view, entry, shortenName(entry.service.name)))}</ListRow>}
       </List>
-      <ListRows rows={[...sums.map(rowOf), ...legend]} />
+      <ListRows rows={[...sums.map(alignLine), ...legend]} />
     </Panel>
   )
 }
 
 const serviceNames = memoize((cluster: Cluster) => cluster.services.map(({ service }) => service.name))
 
-/** Returns a line with its parts in their columns. */
-function useMatrixRows({ nameWidth, columnWidth }: MatrixLayout): (line: MatrixLine) => Row {
+/** Returns a function that aligns the parts of a line in the columns of the matrix. */
+function useLineAligner({ nameWidth, columnWidth }: MatrixLayout): (line: MatrixLine) => Row {
   const { fit } = useTypesetter()
-  // Nearly every cell is empty or has one sign. These need no measuring.
+  // Nearly every cell is empty or has one symbol. Padding these cells directly is faster than `fit`.
   function fitCell(cell: Row): Row {
-    const { length } = textOfRow(cell)
-    const isShort = length <= 1 && textWidth(textOfRow(cell)) < columnWidth
-    return isShort ? [...cell, span(' '.repeat(columnWidth - length))] : fit(cell, columnWidth)
+    const text = textOfRow(cell)
+    const isShort = text.length <= 1 && textWidth(text) < columnWidth
+    return isShort ? [...cell, span(' '.repeat(columnWidth - text.length))] : fit(cell, columnWidth)
   }
   return ({ name = [], cells, withoutNode = [], sum = [] }) =>
-    mergeBlanks(
+    mergeSpaces(
       joinRows([fit(name, nameWidth), cells.flatMap(fitCell), fit(withoutNode, NO_NODE_WIDTH), sum], span('  ')),
     )
 }
 
-/** Blanks take the look of the span before them, so that a row has few spans. */
-function mergeBlanks(row: Row): Row {
+/** Merges spaces into the span before them, so that a row has fewer spans to draw. */
+function mergeSpaces(row: Row): Row {
   let look = PLAIN
   return mergeSpans(
     row.map(part => {

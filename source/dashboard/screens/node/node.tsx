@@ -14,33 +14,33 @@ import { TASKS } from '../tasks/tasks.tsx'
 import { nodeFacts } from './node-facts.ts'
 import { NodeSummary } from './node-summary.tsx'
 
-const NODE_DETAILS: PanelDefinition<Fact, 'node-facts'> = factsPanel({
-  name: 'node-facts',
-  title: 'Details',
-  facts: nodeFacts,
-  nodeNeeds: ({ state }) => {
-    const { ref } = currentView(state).screen
-    return ref?.kind === 'node' ? { usage: [ref.id], health: [ref.id] } : {}
-  },
-  empty: 'No details yet',
-})
-
-const PANELS = [TASKS, NODE_DETAILS] as const
-
-/** The page of a node. */
+/** The page of one node: a summary above two panels, which show its tasks and its details. */
 export const NODE_SCREEN = {
   name: 'node',
-  panels: PANELS,
+  panels: [TASKS, createDetailsPanel()],
   keys: ['node'],
   needs: ({ screen }) => (screen.ref?.kind === 'node' ? [screen.ref] : []),
   exists: ({ ref }, cluster) => ref?.kind === 'node' && cluster.nodeById.has(ref.id),
   layout: layoutNode,
   Summary: ShownNodeSummary,
-  details: (state, shown) => [
-    ...selectedTaskDetails(state, shown),
-    ...(shown.includes(NODE_DETAILS.name) ? [] : [factsDetail(state, 'Details', nodeFacts(state))]),
+  details: (state, shownPanels) => [
+    ...selectedTaskDetails(state, shownPanels),
+    ...(shownPanels.includes('node-facts') ? [] : [factsDetail(state, 'Details', nodeFacts(state))]),
   ],
 } as const satisfies ScreenDefinition
+
+function createDetailsPanel(): PanelDefinition<Fact, 'node-facts'> {
+  return factsPanel({
+    name: 'node-facts',
+    title: 'Details',
+    facts: nodeFacts,
+    nodeNeeds: ({ state }) => {
+      const { ref } = currentView(state).screen
+      return ref?.kind === 'node' ? { usage: [ref.id], health: [ref.id] } : {}
+    },
+    empty: 'No details yet',
+  })
+}
 
 function ShownNodeSummary({ height }: { readonly height: number }): ReactNode {
   const state = useDashboardState()
@@ -48,13 +48,14 @@ function ShownNodeSummary({ height }: { readonly height: number }): ReactNode {
   return entry === undefined ? null : <NodeSummary entry={entry} height={height} />
 }
 
+/** Places the panels side by side on a wide screen, and as tabs on a narrow screen. */
 function layoutNode(state: State, body: Area): ScreenLayout {
-  const { focus } = currentView(state)
+  const { panels } = NODE_SCREEN
+  const [tasks, details] = panels
   const top = summaryHeight(body)
   const area = { width: body.width, height: body.height - top }
-  const band =
-    body.width < WIDE_COLUMNS
-      ? [{ panel: findPanelNamed(focus, PANELS) ?? TASKS, area, tabs: PANELS }]
-      : placeSideBySide(area, { panel: TASKS, tabs: [] }, { panel: NODE_DETAILS, tabs: [] })
-  return { top, bands: [band] }
+  if (body.width >= WIDE_COLUMNS)
+    return { top, bands: [placeSideBySide(area, { panel: tasks, tabs: [] }, { panel: details, tabs: [] })] }
+  const focused = findPanelNamed(currentView(state).focus, panels) ?? tasks
+  return { top, bands: [[{ panel: focused, area, tabs: panels }]] }
 }

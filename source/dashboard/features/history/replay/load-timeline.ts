@@ -4,20 +4,22 @@ import type { LineHandler } from '../../../../recording/segment-reader.ts'
 import { createTimeline, type Timeline } from './timeline.ts'
 
 /**
- * Reads a recording into a timeline, without blocking other work. If the recording needs far more memory than there is,
- * only its later part is read, starting at a header. If there is no header to start at, and the recording is very
- * large, it is refused. If memory still runs out, the older half of the timeline is dropped. Invalid content of the
- * file gives a result with `ok: false`, not an exception.
+ * Reads a recording into a timeline for replay, without blocking other work. An invalid file gives `ok: false`.
+ * - If the recording needs far more memory than there is, only its later part is read, starting at a header.
+ * - If that part has no header and the recording is very large, the recording is refused.
+ * - Whenever memory runs out, the older half of the timeline is dropped.
  */
 export async function loadTimeline(file: string, options: LoadOptions = {}): Promise<LoadedTimeline> {
   const { memory = UNLIMITED, quickCharacters = 512 * MIB, onPart = () => {} } = options
   const isFarTooLarge = (bytes: number) => bytes > memory.maxBytes * TOLERANCE
   let wholeNeed: MemoryNeed = { bytes: 0, characters: 0 }
-  const loaded = await load(file, options, 0, need => {
+  const acceptWhole = (need: MemoryNeed) => {
     wholeNeed = need
     return !isFarTooLarge(need.bytes)
-  })
-  if (loaded !== 'rejected') return loaded
+  }
+  const whole = await readTimeline(file, options, 0, acceptWhole).catch(catchRejected)
+  if (whole !== 'rejected') return whole
+
   const acceptPart = (need: MemoryNeed, from: number) => {
     // The first estimate is too high if the swarm was busy only at the beginning. Then the whole recording may fit.
     if (!isFarTooLarge((wholeNeed.bytes + need.bytes) / 2)) return false
@@ -26,11 +28,11 @@ export async function loadTimeline(file: string, options: LoadOptions = {}): Pro
   }
   for (const plannedShare of PLANNED_SHARES) {
     const skippedShare = 1 - (memory.maxBytes * plannedShare) / wholeNeed.bytes
-    const part = await load(file, options, skippedShare, acceptPart)
-    if (part === 'rejected') return loadWhole(file, options)
+    const part = await readTimeline(file, options, skippedShare, acceptPart).catch(catchRejected)
+    if (part === 'rejected') return readTimeline(file, options)
     if (part.ok) return part
   }
-  if (wholeNeed.characters <= quickCharacters) return loadWhole(file, options)
+  if (wholeNeed.characters <= quickCharacters) return readTimeline(file, options)
   return { ok: false, text: explainTooLarge(file, wholeNeed.bytes, memory.maxBytes) }
 }
 
@@ -44,10 +46,7 @@ export type LoadOptions = Pick<ReadOptions, 'onProgress'> & {
   readonly memory?: MemoryLimit
   /** The number of characters between two memory checks. */
   readonly checkEvery?: number
-  /**
-   * The length of the largest recording that is read completely if its later part cannot be opened alone. The beginning
-   * is dropped when memory runs out.
-   */
+  /** If the later part can't be opened alone, a recording up to this length is read from its start, not refused. */
   readonly quickCharacters?: number
   /** Called with a notice if only the later part of the recording is opened, before that part is read. */
   readonly onPart?: (notice: string) => void
@@ -73,36 +72,30 @@ const TOLERANCE = 1.25
  */
 const PLANNED_SHARES = [0.7, 1.2]
 
-async function loadWhole(file: string, options: LoadOptions): Promise<LoadedTimeline> {
-  const loaded = await load(file, options, 0, () => true)
-  if (loaded === 'rejected') throw new Error('Nothing rejects it')
-  return loaded
-}
-
 /**
- * `accept` decides whether to continue as soon as the memory need of the whole recording is estimated. Its argument
- * `from` is the start of the part that is being read.
+ * Reads the recording once, after skipping `skippedShare` of it (0 to 1). Calls `accept` with the estimated memory need
+ * of the whole recording and the start time of the timeline. Throws `EstimateRejected` if that returns false.
  */
-async function load(
+async function readTimeline(
   file: string,
   { memory = UNLIMITED, checkEvery = 4 * MIB, onProgress = () => {} }: LoadOptions,
-  skippedShare: number,
-  accept: (need: MemoryNeed, from: number) => boolean,
-): Promise<LoadedTimeline | 'rejected'> {
+  skippedShare = 0,
+  accept: (need: MemoryNeed, from: number) => boolean = () => true,
+): Promise<LoadedTimeline> {
   const timeline = createTimeline()
   const forecast = new MemoryForecast(memory, skippedShare > 0)
   let isWhole = skippedShare === 0
   let characters = 0
-  let checkAt = checkEvery
+  let nextCheckAt = checkEvery
   let share = 0
   const addLine: LineHandler = (line, text) => {
     timeline.append(line, line.kind === 'difference' ? text : undefined)
     characters += text.length
-    if (characters < checkAt) return
-    checkAt = characters + checkEvery
+    if (characters < nextCheckAt) return
+    nextCheckAt = characters + checkEvery
     const need = forecast.add(share, characters)
     const { from, to } = timeline.outline()
-    if (need !== null && !accept(need, from)) throw new Rejected()
+    if (need !== null && !accept(need, from)) throw new EstimateRejected()
     if (!memory.isAlmostFull()) return
     timeline.dropBefore((from + to) / 2)
     isWhole = false
@@ -111,18 +104,18 @@ async function load(
     share = readShare
     onProgress(readShare, totalBytes)
   }
-  try {
-    const result = await readRecording(file, addLine, { onProgress: onRead, skippedShare })
-    if (!result.ok) return result
-    const notices = isWhole ? result.notices : [explainDropped(timeline.outline().from), ...result.notices]
-    return { ok: true, timeline, notices }
-  } catch (error) {
-    if (error instanceof Rejected) return 'rejected'
-    throw error
-  }
+  const result = await readRecording(file, addLine, { onProgress: onRead, skippedShare })
+  if (!result.ok) return result
+  const notices = isWhole ? result.notices : [explainDropped(timeline.outline().from), ...result.notices]
+  return { ok: true, timeline, notices }
 }
 
-class Rejected extends Error {}
+class EstimateRejected extends Error {}
+
+function catchRejected(error: unknown): 'rejected' {
+  if (error instanceof EstimateRejected) return 'rejected'
+  throw error
+}
 
 const explainDropped = (from: number): string =>
   `Not enough memory for the whole recording: it starts at ${new Date(from).toISOString()} here; swarmtop report reads all of it`
