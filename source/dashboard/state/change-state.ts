@@ -1,7 +1,8 @@
 import { realNow } from './live-state.ts'
+import type { OpenQuestion, OperationsState } from './operations.ts'
 import type { Polling } from './polling.ts'
 import { currentView, type View } from './screen.ts'
-import type { Navigation, Notice, State, SwarmState, UiState } from './state.ts'
+import type { Navigation, Notice, RecoveryState, State, SwarmState, UiState } from './state.ts'
 
 export const withSwarm = (state: State, change: Partial<SwarmState>): State => ({
   ...state,
@@ -63,4 +64,18 @@ export function dropOldNotice(state: State): State {
 
 export function withPolling(state: State, change: Partial<Polling>): State {
   return withSwarm(state, { polling: { ...state.swarm.polling, ...change } })
+}
+
+/** The state with changes to the operations. */
+export function withOperations(state: State, change: Partial<OperationsState>): State {
+  return withSwarm(state, { operations: { ...state.swarm.operations, ...change } })
+}
+
+export function withQuestion(state: State, question: OpenQuestion | null): State {
+  return withOperations(state, { question })
+}
+
+/** The state with changes to the recovery from a lost quorum. */
+export function withRecovery(state: State, change: Partial<RecoveryState>): State {
+  return withSwarm(state, { recovery: { ...state.swarm.recovery, ...change } })
 }

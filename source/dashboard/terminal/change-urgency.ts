@@ -1,4 +1,4 @@
-import { isArmed } from '../features/operations/ask-question.ts'
+import { isArmed } from '../features/operations/answer-question.ts'
 import { isPlanAwaited } from '../features/operations/plan-question.ts'
 import { diagnosisOf } from '../screens/doctor/diagnosis.ts'
 import { problemsOf } from '../screens/problems/problems.ts'

@@ -13,14 +13,13 @@ import {
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import type { PromptCommand } from '../../state/action.ts'
-import { notify, withNavigation } from '../../state/change-state.ts'
+import { notify, withNavigation, withOperations, withQuestion } from '../../state/change-state.ts'
 import { restoreLoginSwitch } from '../../state/deploy-logins.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { CommandRequest } from '../../state/operations.ts'
 import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
-import { replaceQuestion, withQuestion } from '../operations/ask-question.ts'
-import { withOperations } from '../operations/send-operation.ts'
+import { replaceQuestion } from '../operations/ask-question.ts'
 
 export const PLAN_COMMANDS: readonly PromptCommand[] = [
   {

@@ -10,12 +10,12 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { STEADY_MS } from '../../../swarm/cluster/stability.ts'
 import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
 import type { Action } from '../../state/action.ts'
+import { withOperations } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FailedCommand } from '../../state/operations.ts'
 import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { askForSequence } from '../operations/ask-question.ts'
-import { withOperations } from '../operations/send-operation.ts'
 
 export const REVERT_DEPLOY: Action = {
   name: 'revert-deploy',

@@ -6,11 +6,11 @@ import type { Plan } from '../../../operations/plan/plan.ts'
 import { gracefulDrain } from '../../../operations/questions/graceful-drain.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { MAX_CHECKED_NODES } from '../../screens/maintenance/maintenance-inputs.ts'
+import { withOperations } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { MaintenanceRun, NodePlanRequest } from '../../state/maintenance.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { withOperations } from '../operations/send-operation.ts'
 import { changeWorkSession, setMaintenanceRun, takeRequestId } from './maintenance-run.ts'
 
 /** The swarm changes while the user decides, so the plan is renewed. */

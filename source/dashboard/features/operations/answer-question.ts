@@ -1,23 +1,22 @@
 import { rewordQuestion } from '../../../operations/questions/summary.ts'
-import { notify, withNavigation } from '../../state/change-state.ts'
+import { notify, withNavigation, withQuestion, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { REVEAL_KEY } from '../../state/form.ts'
 import { isNonLatinKey, LAYOUT_NOTICE } from '../../state/keyboard-layout.ts'
-import type { OpenQuestion, RejectedKey } from '../../state/operations.ts'
+import type { ChangeRequest, OpenQuestion, RejectedKey } from '../../state/operations.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { readForDecision } from '../connection/polling.ts'
+import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { type EditLine, editLine, insertText } from '../navigation/line-edit.ts'
 import { pageStep } from '../navigation/page-step.ts'
-import {
-  confirm,
-  decline,
-  findOtherDrain,
-  isArmed,
-  isTypedInto,
-  replaceQuestion,
-  withQuestion,
-} from './ask-question.ts'
-import { READ_NODES_KEY } from './question-inventory.ts'
+import { decline, findOtherDrain, refuse, replaceQuestion } from './ask-question.ts'
+import { isLookupAwaited, isPlanAwaited, planTimeoutAt } from './plan-question.ts'
+import { READ_NODES_KEY, waitForRegistryUntil } from './question-inventory.ts'
+import { reviewRequest } from './review-request.ts'
 import { scrollQuestion } from './scroll-question.ts'
+import { execute } from './send-action.ts'
+import { sendCommand } from './send-operation.ts'
 
 /**
  * Handles a key while a question is open. Only a deliberate answer confirms, because a user who has not noticed the
@@ -49,6 +48,84 @@ export function answerQuestion(state: State, key: string, isTogether = false): S
   }
   if (isName) return pressNameKey(state, openQuestion, key)
   return isTogether ? stay(rejectKey(state, openQuestion, 'typed', key)) : pressAnswerKey(state, openQuestion, key)
+}
+
+/** Executes the request, or lets it wait. Guards run again on a full reading, because the swarm may have changed. */
+function confirm(state: State, openQuestion: OpenQuestion): Step {
+  if (mustWait(state, openQuestion) || isFullReadingAwaited(state))
+    return confirmIfDue(withQuestion(state, { ...openQuestion, isConfirmed: true, rejectedKey: null }))
+  const { request, question } = openQuestion
+  const review = reviewRequest(state, request)
+  if (review.kind === 'refused') return stay(refuse(state, review.reason))
+  if (request.kind === 'command') return sendCommand(decline(state), request)
+  const usesMarks = request.kind === 'operations' || request.kind === 'image'
+  return execute(usesMarks ? clearMarks(decline(state)) : decline(state), question.action)
+}
+
+/** Executes a yes that waited for the plan or the swarm, as soon as the wait is over. */
+export function confirmIfDue(state: State): Step {
+  const openQuestion = state.swarm.operations.question
+  if (openQuestion?.isConfirmed !== true || mustWait(state, openQuestion)) return stay(state)
+  return isFullReadingAwaited(state) ? readForDecision(state) : confirm(state, openQuestion)
+}
+
+const mustWait = (state: State, openQuestion: OpenQuestion): boolean =>
+  isLookupAwaited(openQuestion) ||
+  isPlanAwaited(state) ||
+  waitForRegistryUntil(state, openQuestion) !== null ||
+  waitForSwarmUntil(state, openQuestion) !== null
+
+/**
+ * A yes survives a short gap in the readings, such as the change to another manager. The next reading reviews the
+ * question again. Returns the end of that wait, in milliseconds since 1970; null if the yes does not wait. A command
+ * never waits, because its plan may be outdated afterwards.
+ */
+function waitForSwarmUntil({ swarm: { polling }, now }: State, { request }: OpenQuestion): number | null {
+  if (polling.link.kind === 'live' || !WAITING_REQUESTS.includes(request.kind)) return null
+  const until = polling.link.since + MAX_GAP_MS
+  return now < until ? until : null
+}
+
+const WAITING_REQUESTS: readonly ChangeRequest['kind'][] = [
+  'operations',
+  'sequence',
+  'graceful-drain',
+  'stacks',
+  'image',
+]
+const MAX_GAP_MS = 10_000
+
+/**
+ * When the question starts to accept answers or stops waiting for its plan, in milliseconds since 1970. Infinity if
+ * neither is pending.
+ */
+export function questionDueAt(state: State): number {
+  const { question } = state.swarm.operations
+  const armed = question === null || isArmed(state) ? Number.POSITIVE_INFINITY : question.openedAt + MIN_ANSWER_DELAY_MS
+  const heldUntil =
+    question?.isConfirmed === true
+      ? (waitForRegistryUntil(state, question) ?? waitForSwarmUntil(state, question))
+      : null
+  return Math.min(armed, planTimeoutAt(state), heldUntil ?? Number.POSITIVE_INFINITY)
+}
+
+/** Whether the question accepts answers. Earlier keys were typed before it was on the screen. */
+export function isArmed({ swarm: { operations }, now }: State): boolean {
+  return operations.question === null || now >= operations.question.openedAt + MIN_ANSWER_DELAY_MS
+}
+
+/**
+ * Less time than anyone needs to read and answer. Over a slow connection, keys that were typed ahead arrive together.
+ */
+const MIN_ANSWER_DELAY_MS = 200
+
+export const isTypedInto = ({ rejectedKey }: OpenQuestion): boolean =>
+  rejectedKey?.kind === 'typed' || rejectedKey?.kind === 'repeat'
+
+/** Clears the marks of the panel in focus, because the operation on the marked items has started. */
+function clearMarks(state: State): State {
+  const { focus, marks } = currentView(state)
+  return (marks[focus] ?? []).length === 0 ? state : withView(state, { marks: { ...marks, [focus]: [] } })
 }
 
 /** Without its form, the correction that the user types next would run as keys. */

@@ -10,12 +10,11 @@ import type { Reminder, Sequence, SequenceStop, WayBack } from '../../../operati
 import type { SequenceResult } from '../../../recording/entry.ts'
 import { STEADY_MS } from '../../../swarm/cluster/stability.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { notify, notifyNotDone } from '../../state/change-state.ts'
+import { notify, notifyNotDone, withOperations } from '../../state/change-state.ts'
 import { measureDisplayMs } from '../../state/clock.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { RunningSequence, WatchedSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
-import { withOperations } from './send-operation.ts'
 
 /** Stores the result of a sequence that has reached its end, and begins to watch its services. */
 export function reportDone(state: State, running: RunningSequence): State {

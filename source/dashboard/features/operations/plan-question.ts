@@ -4,10 +4,10 @@ import { addPlanToQuestion, listOperations } from '../../../operations/plan/expl
 import type { Question } from '../../../operations/questions/question.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
+import { withOperations } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { OpenQuestion, QuestionPlanRequest } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
-import { withOperations } from './send-operation.ts'
 
 /** After this time the user can answer without a plan. */
 const MAX_PLAN_WAIT_MS = 2000

@@ -10,8 +10,8 @@ import { REVEAL_KEY } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { EditLine } from '../navigation/line-edit.ts'
-import { canConfirmWithEnter, hasMaskedValues, typedLineOf } from './answer-question.ts'
-import { findOtherDrain, isArmed, isTypedInto } from './ask-question.ts'
+import { canConfirmWithEnter, hasMaskedValues, isArmed, isTypedInto, typedLineOf } from './answer-question.ts'
+import { findOtherDrain } from './ask-question.ts'
 import { fitsNameInRow } from './scroll-question.ts'
 
 type Props = { readonly openQuestion: OpenQuestion }

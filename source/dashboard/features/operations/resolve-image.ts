@@ -3,12 +3,13 @@ import type { Operation } from '../../../operations/operation.ts'
 import type { ImageOperation } from '../../../operations/questions/image-question.ts'
 import type { ImageLookup } from '../../../swarm/connection/image-lookup.ts'
 import { normaliseImage } from '../../../swarm/rules/images.ts'
+import { withOperations } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { ImageRequest } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
-import { askForOperations, completeRequest, replaceQuestion } from './ask-question.ts'
+import { askForOperations, replaceQuestion } from './ask-question.ts'
 import { isLookupAwaited } from './plan-question.ts'
-import { withOperations } from './send-operation.ts'
+import { completeRequest } from './update-question.ts'
 
 /**
  * Asks about operations that the user has typed. The question about a new image opens at once, and a yes waits for

@@ -1,7 +1,7 @@
 import { formatMembershipCommand, type MembershipChange } from '../../../operations/membership/membership-change.ts'
 import type { MembershipResult } from '../../../recording/entry.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { notify, notifyNotDone, withNavigation, withPolling } from '../../state/change-state.ts'
+import { notify, notifyNotDone, withNavigation, withOperations, withPolling } from '../../state/change-state.ts'
 import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget, listUsableHosts } from '../../state/hosts.ts'
 import { createInitialState } from '../../state/initial-state.ts'
@@ -10,7 +10,6 @@ import { keyHint } from '../../state/key-hints.ts'
 import { OVERVIEW } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { abandonReading, readNow, stopWatching } from '../connection/polling.ts'
-import { withOperations } from './send-operation.ts'
 
 /** Sends the change to the engine that it concerns. */
 export function sendMembership(state: State, change: MembershipChange): Step {

@@ -22,13 +22,13 @@ import type { OperationResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { withSwarm } from '../../state/change-state.ts'
+import { withOperations, withSwarm } from '../../state/change-state.ts'
 import { measureDisplayMs } from '../../state/clock.ts'
 import { keepLoginSwitch } from '../../state/deploy-logins.ts'
 import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import type { MaintenanceState } from '../../state/maintenance.ts'
-import type { CommandRequest, OperationsState, RunningOperation } from '../../state/operations.ts'
+import type { CommandRequest, RunningOperation } from '../../state/operations.ts'
 import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { readNow } from '../connection/polling.ts'
@@ -262,11 +262,6 @@ function replaceRunning(state: State, running: RunningOperation): State {
   return withOperations(state, {
     running: state.swarm.operations.running.map(other => (other.id === running.id ? running : other)),
   })
-}
-
-/** The state with changes to the operations. */
-export function withOperations(state: State, change: Partial<OperationsState>): State {
-  return withSwarm(state, { operations: { ...state.swarm.operations, ...change } })
 }
 
 /** Stores the result of an operation if the maintenance started it. */

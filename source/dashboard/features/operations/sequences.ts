@@ -13,13 +13,14 @@ import type { OperationResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { compareEngineVersions } from '../../../swarm/cluster/engine-versions.ts'
 import { isServiceFailing } from '../../../swarm/cluster/versions.ts'
+import { withOperations } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { RunningSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { readForDecision } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { dropWayBack, findLateFailure, reportDone, reportStop } from './end-sequence.ts'
-import { findReasonToWait, sendOperation, withOperations } from './send-operation.ts'
+import { findReasonToWait, sendOperation } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
 export function startSequence(state: State, sequence: Sequence): Step {

@@ -2,11 +2,11 @@ import { formatOperation, type Operation } from '../../../operations/operation.t
 import type { ResultDetail } from '../../../operations/progress/result-detail.ts'
 import { type FailureReview, reviewFailure } from '../../../operations/progress/review-failure.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { withSwarm } from '../../state/change-state.ts'
+import { withOperations, withSwarm } from '../../state/change-state.ts'
 import { measureDisplayMs } from '../../state/clock.ts'
 import type { ReviewedOperation, RunningOperation } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
-import { watchOperation, withOperations } from './send-operation.ts'
+import { watchOperation } from './send-operation.ts'
 
 /** Withdraws the failures of operations that have succeeded after all. Runs after every reading. */
 export const withdrawFailures = (state: State): State => state.swarm.operations.reviewed.reduce(reviewOperation, state)

@@ -11,7 +11,7 @@ import {
 } from '../../../swarm/cluster/recovery.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { notify, notifyNoEffect, notifyNotDone } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, notifyNotDone, withRecovery } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { findManagerMachines, isQuorumLost, listLockedManagers, type ManagerMachine } from '../../state/lost-quorum.ts'
 import { explainMissingMajority, isMajorityMissing, listKnownManagers } from '../../state/manager-states.ts'
@@ -23,7 +23,6 @@ import { formatMachineUrl } from '../connection/simulation.ts'
 import { copyText } from '../navigation/copy.ts'
 import { goTo, push } from '../navigation/views.ts'
 import { askForFault, askForNewCluster } from '../operations/ask-question.ts'
-import { withRecovery } from '../operations/send-new-cluster.ts'
 
 /** `lost`: how to restore the quorum. `remaining`: the steps that are left after a new cluster was forced. */
 export type RecoveryCardContent =

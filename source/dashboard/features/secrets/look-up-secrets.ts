@@ -1,11 +1,11 @@
 import { quoteForShell } from '../../../basics/shell-command.ts'
 import { expandHome } from '../../../basics/typed-words.ts'
-import { addToCommandHistory, notify, withNavigation } from '../../state/change-state.ts'
+import { addToCommandHistory, notify, withNavigation, withOperations } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FileRequest, SecretEffect, SecretRequest } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
 import { isUserBusy } from '../operations/ask-question.ts'
-import { findObstacle, withOperations } from '../operations/send-operation.ts'
+import { findObstacle } from '../operations/send-operation.ts'
 
 /** Why no secret or config can be changed now, or `null`. */
 export const findSecretObstacle = (state: State): string | null =>

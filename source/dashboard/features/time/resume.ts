@@ -1,10 +1,9 @@
-import { withPolling } from '../../state/change-state.ts'
+import { withOperations, withPolling } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { skipLeaderlessPause } from '../../state/lost-quorum.ts'
 import type { State } from '../../state/state.ts'
 import { abandonReading, readIfDue, stopWatching } from '../connection/polling.ts'
 import { setMaintenanceRun } from '../maintenance/maintenance-run.ts'
-import { withOperations } from '../operations/send-operation.ts'
 import { moveOperationsBack } from './set-clock.ts'
 
 /**

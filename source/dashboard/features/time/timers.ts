@@ -8,7 +8,7 @@ import { fetchDueAt, fetchIfDue } from '../connection/fetch-resources.ts'
 import { resourcesOnScreen } from '../connection/screen-resources.ts'
 import { playbackDueAt } from '../history/playback.ts'
 import { followLogIfDue, logDueAt } from '../logs/follow-log.ts'
-import { confirmIfDue, questionDueAt } from '../operations/ask-question.ts'
+import { confirmIfDue, questionDueAt } from '../operations/answer-question.ts'
 
 /** Starts everything that is due. */
 export function runDueTimers(state: State): Step {

@@ -1,0 +1,53 @@
+import type { Operation } from '../../../operations/operation.ts'
+import type { NewCluster, RequestedAction } from '../../../operations/questions/question.ts'
+import { addToJournal } from '../../state/add-to-journal.ts'
+import { notify, withRecovery, withView } from '../../state/change-state.ts'
+import type { Step } from '../../state/effect.ts'
+import { stay } from '../../state/effect.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { SIMULATION_NOT_RESPONDING, sendFault } from '../connection/simulation.ts'
+import { sendProbes } from '../network/run-network-check.ts'
+import { acceptMaintenanceRisks } from './review-maintenance.ts'
+import { sendMembership } from './send-membership.ts'
+import { sendOperation } from './send-operation.ts'
+import { startSequence } from './sequences.ts'
+
+export function execute(state: State, action: RequestedAction): Step {
+  switch (action.kind) {
+    case 'fault':
+      return sendFault(state, action)
+    case 'new-cluster':
+      return sendNewCluster(state, action)
+    case 'membership':
+      return sendMembership(state, action)
+    case 'probes':
+      return sendProbes(state, action)
+    case 'maintenance':
+      return stay(acceptMaintenanceRisks(state, action))
+    case 'sequence':
+      return startSequence(state, action)
+    default:
+      return sendOperation(selectWithdrawnNode(state, action), action)
+  }
+}
+
+/** A command can drain or pause any node. Selecting that node lets one key undo the change. */
+function selectWithdrawnNode(state: State, operation: Operation): State {
+  const { screen, selection } = currentView(state)
+  const isWithdrawn = operation.kind === 'drain' || operation.kind === 'pause'
+  return isWithdrawn && screen.kind === 'overview'
+    ? withView(state, { selection: { ...selection, nodes: operation.nodeId } })
+    : state
+}
+
+/** Forces a new cluster on a machine of a simulation. The next readings show the result. */
+function sendNewCluster(state: State, newCluster: NewCluster): Step {
+  const { simulation } = state.swarm
+  if (simulation === null) return stay(notify(state, 'warning', SIMULATION_NOT_RESPONDING))
+  const noted = addToJournal(state, [{ kind: 'new-cluster', name: newCluster.name, result: { kind: 'asked' } }])
+  return {
+    state: withRecovery(noted, { forcingOn: newCluster.name }),
+    effects: [{ kind: 'force-new-cluster', controlSocket: simulation.controlSocket, newCluster }],
+  }
+}
