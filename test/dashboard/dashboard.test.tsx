@@ -9,7 +9,7 @@ import type { RunningOperation } from '../../source/dashboard/state/operations.t
 import type { View } from '../../source/dashboard/state/screen.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import type { Operation } from '../../source/operations/operation.ts'
-import { listConsequences } from '../../source/operations/questions/ask-question.ts'
+import { listConsequences } from '../../source/operations/questions/create-question.ts'
 import type { Question } from '../../source/operations/questions/question.ts'
 import type { ConnectionStatus } from '../../source/recording/entry.ts'
 import { apiManager, apiNode, apiService, NOW, nodeIdOf, serviceIdOf } from '../helpers/builders/api.ts'

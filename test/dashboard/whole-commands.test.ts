@@ -5,7 +5,7 @@ import { withSwarm } from '../../source/dashboard/state/change-state.ts'
 import type { View } from '../../source/dashboard/state/screen.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import { formatDockerCommand, type Operation } from '../../source/operations/operation.ts'
-import { askQuestion } from '../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../source/operations/questions/create-question.ts'
 import { apiManager, apiNode, NOW, nodeIdOf } from '../helpers/builders/api.ts'
 import { clusterOf } from '../helpers/builders/cluster.ts'
 import { askedOf } from '../helpers/builders/question.ts'
@@ -56,7 +56,7 @@ const label = (value: string): Operation => ({
 })
 
 test('a question hides a long command that does not fit, but never its answers', () => {
-  const question = askQuestion(label('word '.repeat(300)), clusterOf(reading))
+  const question = createQuestion(label('word '.repeat(300)), clusterOf(reading))
   for (const [columns, rows] of [
     [60, 16],
     [80, 24],
@@ -73,7 +73,7 @@ test('a question hides a long command that does not fit, but never its answers',
 })
 
 test('a question shows the number of commands that do not fit', () => {
-  const question = askQuestion(label('a'), clusterOf(reading))
+  const question = createQuestion(label('a'), clusterOf(reading))
   const commands = NAMES.map(name => `docker node update --availability drain ${name}`)
   for (const [rows, shown] of [
     [16, 2],

@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { SECOND_MS } from '../../source/basics/time-units.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
-import { askQuestion } from '../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../source/operations/questions/create-question.ts'
 import type { ApiNode } from '../../source/swarm/api/node.ts'
 import { apiManager, apiNode, apiService, apiTasks } from '../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
@@ -133,7 +133,7 @@ describe('the question while a manager is unreachable', () => {
 
   test('preselects No, even if the node has no tasks', () => {
     for (const version of ['20.10.24', '28.2.2']) {
-      const { confirmation, consequences } = askQuestion(promote, clusterOf({ ...readingOf(version), tasks: [] }))
+      const { confirmation, consequences } = createQuestion(promote, clusterOf({ ...readingOf(version), tasks: [] }))
       assert.deepEqual([confirmation.kind, consequences[0]?.weight], ['default-no', 'danger'], version)
       assert.match(consequences[0]?.text ?? '', /Bring m3 back first\.$/)
     }

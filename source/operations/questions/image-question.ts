@@ -14,7 +14,7 @@ import { type Consequence, remark } from '../consequences/consequence.ts'
 import { type OperationOf, targetKeyOf } from '../operation.ts'
 import { findImageRisk } from '../risks/image-risks.ts'
 import { createClauseRisk, danger, warning } from '../risks/risk.ts'
-import { askQuestion } from './ask-question.ts'
+import { createQuestion } from './create-question.ts'
 import type { Question } from './question.ts'
 
 export type ImageOperation = OperationOf<'change-image' | 'create-service' | 'edit-service'>
@@ -34,7 +34,7 @@ export const resolveOperation = ({ operation, sendsLogin, lookup }: ImageChange)
 /** The question about the operation, with the registry's answer. The switch shows only where a login matters. */
 export function askAboutImage(change: ImageChange, cluster: Cluster): Question {
   const { sendsLogin, lookup } = change
-  const question = askQuestion(resolveOperation(change), cluster, [
+  const question = createQuestion(resolveOperation(change), cluster, [
     ...explainLookup(change, cluster),
     ...explainCliDifference(resolveOperation(change), cluster),
   ])

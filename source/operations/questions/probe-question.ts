@@ -5,7 +5,7 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { explainNoProbe, listRemovalCommands, PROBE_LIFETIME_MS } from '../../swarm/network/probes.ts'
 import { effect, remark, toStepLine } from '../consequences/consequence.ts'
-import { listConsequences } from './ask-question.ts'
+import { listConsequences } from './create-question.ts'
 import type { Question, SendProbes } from './question.ts'
 
 export function askBeforeProbes(action: SendProbes, { nodes }: Cluster): Question {

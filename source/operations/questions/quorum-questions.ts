@@ -8,7 +8,7 @@ import { suggestRecovery } from '../../swarm/cluster/recovery.ts'
 import { info } from '../consequences/consequence.ts'
 import { formatTolerance, toleranceOf } from '../consequences/tolerance.ts'
 import { danger, SWARM, warning } from '../risks/risk.ts'
-import { listConsequences } from './ask-question.ts'
+import { listConsequences } from './create-question.ts'
 import type { Fault, NewCluster, Question } from './question.ts'
 
 /**

@@ -10,7 +10,7 @@ import type { Reminder } from '../sequence.ts'
 import { specOf } from '../service-edit/merge-specs.ts'
 import { explainCertificate, findCertificateRisks } from './certificates.ts'
 import { formatContent } from './create-secret.ts'
-import type { User } from './rotation-users.ts'
+import type { User } from './rotation-services.ts'
 import { findVersionIn, type NewVersion, nameNewVersion, type Rotation, usesSecret } from './secret-versions.ts'
 
 /** The lines of the question that the operations of a rotation do not show. */

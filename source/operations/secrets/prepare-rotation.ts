@@ -8,7 +8,7 @@ import type { VersionChange } from '../progress/recorded-fields.ts'
 import type { Reminder, Sequence, SequenceTitle, WayBack } from '../sequence.ts'
 import { createReminder, explainRotation } from './explain-rotation.ts'
 import { isFinishedJob, type ReplaceVersions } from './replace-versions.ts'
-import { findEarlierRotation, listUsers, type User } from './rotation-users.ts'
+import { findEarlierRotation, listUsers, type User } from './rotation-services.ts'
 import {
   findVersionIn,
   GROUP_LABEL,

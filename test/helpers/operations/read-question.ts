@@ -1,5 +1,5 @@
 import type { Operation } from '../../../source/operations/operation.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import type { Confirmation } from '../../../source/operations/questions/question.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { clusterOf, wellReading } from '../builders/cluster.ts'
@@ -9,7 +9,7 @@ import { clusterOf, wellReading } from '../builders/cluster.ts'
  * or the name that has to be typed.
  */
 export function readQuestion(operation: Operation, fields: Partial<ApiReading> = wellReading): readonly string[] {
-  const { title, consequences, confirmation } = askQuestion(operation, clusterOf(fields))
+  const { title, consequences, confirmation } = createQuestion(operation, clusterOf(fields))
   const marks = { info: '', warning: '! ', danger: '!! ' }
   return [
     title,

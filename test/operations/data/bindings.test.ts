@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
 import { colourOf } from '../../../source/operations/consequences/consequence.ts'
 import { createEditOperation } from '../../../source/operations/edit-service.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { findInventoryRisks } from '../../../source/operations/risks/inventory-risks.ts'
 import { listExpectedMoves } from '../../../source/operations/risks/service-moves.ts'
 import { createSequence } from '../../../source/operations/sequence.ts'
@@ -22,7 +22,7 @@ const KINDS = ['untied', 'port-moves', 'port-closes', 'worker-socket']
 const listLines = ({ risks }) =>
   risks.filter(({ kind }) => KINDS.includes(kind)).map(one => `${colourOf(one)} ${one.text}`)
 const ask = (swarm, action) => listLines(askWithPlan(swarm, action))
-const guess = (swarm, action) => listLines(askQuestion(action, readCluster(swarm)))
+const guess = (swarm, action) => listLines(createQuestion(action, readCluster(swarm)))
 const findAdvice = (swarm, kind) => reportAdvice(readCluster(swarm)).find(advice => advice.kind === kind)
 const promoteBoth = swarm => createSequence(['node2', 'node3'].map(name => onNode(swarm, 'promote', name)))
 const TIED = ['node.hostname==node1']

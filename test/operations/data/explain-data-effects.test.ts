@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Operation } from '../../../source/operations/operation.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { gracefulDrain } from '../../../source/operations/questions/graceful-drain.ts'
 import { createSequence } from '../../../source/operations/sequence.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
@@ -42,7 +42,7 @@ const drain = onNode('drain', 'node5')
 const update = forceUpdate('db')
 const scale = (replicas: number): Operation => ({ kind: 'scale', ...serviceRef('db'), replicas })
 
-const ask = (operation: Operation, reading = db()) => askQuestion(operation, clusterOf(reading))
+const ask = (operation: Operation, reading = db()) => createQuestion(operation, clusterOf(reading))
 
 describe('a service that loses its data is the first danger in the question, after a removal itself', () => {
   const cases: readonly (readonly [name: string, operation: Operation, reading: Partial<ApiReading>, first: string])[] =
@@ -193,7 +193,7 @@ describe('a service that loses its data is the first danger in the question, aft
 
   test('a graceful drain moves the service without its data, too', () => {
     const cluster = clusterOf(db({ updateOrder: 'start-first' }))
-    const question = askQuestion(gracefulDrain(nodeNamed(cluster, 'node5'), cluster).sequence, cluster)
+    const question = createQuestion(gracefulDrain(nodeNamed(cluster, 'node5'), cluster).sequence, cluster)
     assert.equal(question.consequences[0]?.text, 'db starts empty on another node: the data stays on node5 (dbdata)')
     assert.deepEqual(question.commands, ['docker node update --availability drain node5'])
   })
@@ -201,11 +201,11 @@ describe('a service that loses its data is the first danger in the question, aft
   test('a drain of all possible nodes leaves the service pending, with its data', () => {
     const both = createSequence([drain, onNode('drain', 'node1')])
     assert.deepEqual(
-      askQuestion(both, clusterOf(db())).consequences.filter(({ text }) => text.includes('dbdata')),
+      createQuestion(both, clusterOf(db())).consequences.filter(({ text }) => text.includes('dbdata')),
       [],
     )
     const third = { ...db(), nodes: [...nodes, apiNode({ name: 'node2' })] }
-    assert.match(askQuestion(both, clusterOf(third)).consequences[0]?.text ?? '', /^db starts empty on another node/)
+    assert.match(createQuestion(both, clusterOf(third)).consequences[0]?.text ?? '', /^db starts empty on another node/)
   })
 })
 

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import type { Operation } from '../../../source/operations/operation.ts'
 import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.ts'
 import type { PlannedMove } from '../../../source/operations/plan/plan.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
@@ -27,7 +27,7 @@ const ranOnNode1 = apiTask({ service: 'db', slot: 1, node: 'node1', state: 'shut
 function ask(operation: Operation, moves: readonly PlannedMove[], service: ServiceFields = {}, tasks = onNode5) {
   const mounts = [{ Type: 'volume', Source: 'dbdata', Target: '/data' }]
   const cluster = clusterOf({ nodes, services: [apiService({ name: 'db', mounts, ...service })], tasks })
-  return addPlanToQuestion(askQuestion(operation, cluster), planOf({ operations: [operation], moves }), cluster)
+  return addPlanToQuestion(createQuestion(operation, cluster), planOf({ operations: [operation], moves }), cluster)
 }
 
 const dangersIn = ({ consequences }: ReturnType<typeof ask>): readonly string[] =>

@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { toleranceOf } from '../../../source/operations/consequences/tolerance.ts'
 import { addPlanToQuestion, explainPlan } from '../../../source/operations/plan/explain-plan.ts'
 import type { Plan, PlannedMove } from '../../../source/operations/plan/plan.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { apiService, serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { onNode } from '../../helpers/builders/operation.ts'
@@ -301,7 +301,7 @@ test('a rollback to removed objects says whether the service can be changed afte
 test('a rollback can be undone only if no object is missing', () => {
   const operation = { kind: 'roll-back', serviceId: serviceIdOf('api'), name: 'api' } as const
   const cluster = clusterOf({ services: [apiService({ name: 'api', previous: {} })] })
-  const question = askQuestion(operation, cluster)
+  const question = createQuestion(operation, cluster)
   const canReturn = (missingObjects: Plan['missingObjects']) =>
     addPlanToQuestion(question, planOf({ operations: [operation], missingObjects }), cluster).consequences.some(
       ({ text }) => text.startsWith('Roll back again'),

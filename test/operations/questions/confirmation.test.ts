@@ -5,8 +5,8 @@ import { toleranceOf } from '../../../source/operations/consequences/tolerance.t
 import type { Operation } from '../../../source/operations/operation.ts'
 import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.ts'
 import type { Plan } from '../../../source/operations/plan/plan.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
 import { decideConfirmation, stricterConfirmation } from '../../../source/operations/questions/confirmation.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import type { Confirmation } from '../../../source/operations/questions/question.ts'
 import { createSequence, type Sequence } from '../../../source/operations/sequence.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
@@ -125,7 +125,7 @@ test('the user types the number of demotions that together lose the quorum', () 
 test('the user types a name if only the plan shows that the quorum is lost', () => {
   const quorum = { before: toleranceOf(3, 3), during: toleranceOf(2, 1), after: toleranceOf(2, 1) }
   const ask = (action: Operation | Sequence, plan: Plan) =>
-    addPlanToQuestion(askQuestion(action, healthy), plan, healthy).confirmation
+    addPlanToQuestion(createQuestion(action, healthy), plan, healthy).confirmation
   assert.deepEqual(ask(onNode('demote', 'm2'), planOf({ quorum })), typed('m2'))
   assert.deepEqual(
     ask(createSequence([onNode('demote', 'm2'), onNode('demote', 'm3')]), planOf({ quorum })),

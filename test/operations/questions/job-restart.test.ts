@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { apiService } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { serviceRef } from '../../helpers/builders/operation.ts'
@@ -14,7 +14,7 @@ function ask(change, mode) {
   const cluster = clusterOf({
     services: [apiService({ name: 'migrate', mode, previous: { mode, image: 'migrate:1' } })],
   })
-  const { consequences, confirmation } = askQuestion({ ...change, ...serviceRef('migrate') }, cluster)
+  const { consequences, confirmation } = createQuestion({ ...change, ...serviceRef('migrate') }, cluster)
   return [consequences.filter(({ text }) => /^Runs the job migrate again/.test(text)).length, confirmation.kind]
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { apiInfo, apiManager, apiNode, apiService, apiTasks, nodeIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { serviceRef } from '../../helpers/builders/operation.ts'
@@ -49,7 +49,7 @@ describe('the question', () => {
     { kind: 'roll-back' },
   ]) {
     test(`about ${change.kind} names the newer manager, and Enter is no`, () => {
-      const { consequences, confirmation } = askQuestion(
+      const { consequences, confirmation } = createQuestion(
         { ...change, ...serviceRef('mix') },
         clusterOf(readingFrom('m1')),
       )
@@ -61,7 +61,7 @@ describe('the question', () => {
   test('does not claim that no tasks are affected', () => {
     const textOf = (self: string) =>
       JSON.stringify(
-        addPlanToQuestion(askQuestion(LABEL, clusterOf(readingFrom(self))), planOf(), clusterOf(readingFrom(self))),
+        addPlanToQuestion(createQuestion(LABEL, clusterOf(readingFrom(self))), planOf(), clusterOf(readingFrom(self))),
       )
     assert.doesNotMatch(textOf('m1'), /No tasks are affected/)
     assert.match(textOf('m3'), /No tasks are affected/)

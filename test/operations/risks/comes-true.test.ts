@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
 import { colourOf } from '../../../source/operations/consequences/consequence.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { summariseQuestion } from '../../../source/operations/questions/summary.ts'
 import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
 import { carryOut, nodeOn } from '../../helpers/operations/carry-out.ts'
@@ -120,7 +120,7 @@ for (const [what, stayMs, expected] of [
     const { swarm } = playPast({ services: [{ constraint: 'node.role==worker', hasVolume: true }] })
     const home = findNodeName(swarm)
     const askRemoval = name =>
-      readNotes(askQuestion({ kind: 'remove-node', ...nodeOn(swarm, name) }, readCluster(swarm)))
+      readNotes(createQuestion({ kind: 'remove-node', ...nodeOn(swarm, name) }, readCluster(swarm)))
     swarm.changeNode(home, { Availability: 'drain' })
     swarm.pass(stayMs)
     const visited = findNodeName(swarm)
@@ -147,7 +147,7 @@ for (const limit of ['host port', 'memory', 'one per node'])
     const drain = onNode(swarm, 'drain', 'node4')
     const notes = readNotes(askWithPlan(swarm, drain))
     assert.match(notes, /^yellow: api stays at 1 of 2 tasks: .*node5/)
-    assert.equal(readNotes(askQuestion(drain, readCluster(swarm))), notes)
+    assert.equal(readNotes(createQuestion(drain, readCluster(swarm))), notes)
   })
 
 test('an update that waits for a node does not hide the loss of the last task', () => {

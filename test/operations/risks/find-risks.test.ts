@@ -5,7 +5,7 @@ import { askAboutCommand } from '../../../source/operations/commands/ask-command
 import { toPlanJson } from '../../../source/operations/commands/command-plan.ts'
 import { checkNode } from '../../../source/operations/maintenance/check-node.ts'
 import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { summariseQuestion } from '../../../source/operations/questions/summary.ts'
 import { findNewRisks } from '../../../source/operations/risks/find-new-risks.ts'
 import { findRisks } from '../../../source/operations/risks/find-risks.ts'
@@ -32,7 +32,7 @@ const withPlainIds = value =>
 function ask(requested, fields) {
   const [operation, reading] = [requested, apiReading(fields)].map(withPlainIds)
   const cluster = clusterOf(reading)
-  const first = askQuestion(operation, cluster)
+  const first = createQuestion(operation, cluster)
   const plan = planOperations({ reading, operations: [operation] })
   assert.equal(plan.estimateReason, null)
   return [first, addPlanToQuestion(first, plan, cluster)]
@@ -223,7 +223,7 @@ describe('the drain of a task with max_attempts 3', () => {
 test('two promotions are judged by their result, not by the step in between', () => {
   const operations = [onNode('promote', 'w1'), onNode('promote', 'w2')]
   const sequence = { kind: 'sequence', title: { action: 'promote', names: [], isUndo: false }, operations, undo: [] }
-  assert.deepEqual(askQuestion(sequence, clusterOf({ nodes })).risks, [])
+  assert.deepEqual(createQuestion(sequence, clusterOf({ nodes })).risks, [])
 })
 
 test('more tasks that leave their data, or that a removal stops, are a new risk', () => {
@@ -238,7 +238,7 @@ test('more tasks that leave their data, or that a removal stops, are a new risk'
     [onNode('drain', 'w1'), 'data-left'],
     [removal, 'requested-stop'],
   ]) {
-    const [one, three] = [1, 3].map(replicas => askQuestion(operation, clusterWith(replicas)).risks)
+    const [one, three] = [1, 3].map(replicas => createQuestion(operation, clusterWith(replicas)).risks)
     assert.deepEqual(
       findNewRisks(one, three).map(risk => risk.kind),
       [kind],

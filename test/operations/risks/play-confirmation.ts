@@ -7,7 +7,7 @@ import fc from 'fast-check'
 import { colourOf } from '../../../source/operations/consequences/consequence.ts'
 import { guardOperations } from '../../../source/operations/guard-operation.ts'
 import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { createStackStart } from '../../../source/operations/stacks/start-stack.ts'
 import { createStackStop } from '../../../source/operations/stacks/stop-stack.ts'
 import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
@@ -47,7 +47,7 @@ export const readCluster = swarm => buildCluster(readSnapshot(readingOf(swarm)))
 /** The confirmation with its plan. */
 export function askWithPlan(swarm, action) {
   const cluster = readCluster(swarm)
-  return addPlanToQuestion(askQuestion(action, cluster), rehearseOn(swarm, action.operations ?? [action]), cluster)
+  return addPlanToQuestion(createQuestion(action, cluster), rehearseOn(swarm, action.operations ?? [action]), cluster)
 }
 
 export function playConfirmation(given) {

@@ -14,8 +14,8 @@ import {
 } from '../../../operations/operation.ts'
 import { listOperations } from '../../../operations/plan/explain-plan.ts'
 import { explainOldApiVersion } from '../../../operations/questions/api-version-consequences.ts'
-import { askQuestion } from '../../../operations/questions/ask-question.ts'
 import { stricterConfirmation } from '../../../operations/questions/confirmation.ts'
+import { createQuestion } from '../../../operations/questions/create-question.ts'
 import { gracefulDrain } from '../../../operations/questions/graceful-drain.ts'
 import { askAboutImage, type ImageChange, resolveOperation } from '../../../operations/questions/image-question.ts'
 import { askBeforeProbes } from '../../../operations/questions/probe-question.ts'
@@ -132,7 +132,7 @@ function reviewOperations(state: State, operations: readonly Operation[]): Revie
   )
   const extraConsequences =
     skipped.length === 0 ? [] : [warning('skipped', skipped, max => `skipped: ${listReasons(reasons, max)}`)]
-  return { kind: 'question', question: askQuestion(action, reading.cluster, extraConsequences) }
+  return { kind: 'question', question: createQuestion(action, reading.cluster, extraConsequences) }
 }
 
 function reviewStacks(state: State, { action, stacks }: ChangeRequest & { readonly kind: 'stacks' }): Review {
@@ -159,7 +159,7 @@ function reviewSequence(state: State, sequence: Sequence, extraConsequences: rea
   const remaining = sequence.operations.filter(operation => !isAlreadyDone(operation, reading.cluster))
   const reason = remaining.map(operation => findSkipReason(state, operation)).find(reason => reason !== null)
   if (reason !== undefined && reason !== null) return refused(reason)
-  return { kind: 'question', question: askQuestion(sequence, reading.cluster, extraConsequences) }
+  return { kind: 'question', question: createQuestion(sequence, reading.cluster, extraConsequences) }
 }
 
 /** A graceful drain is impossible whenever a plain one is. */
@@ -168,7 +168,7 @@ function reviewGracefulDrain(state: State, drain: OperationOf<'drain'>): Review 
   const cluster = state.swarm.reading?.cluster
   const entry = cluster?.nodeById.get(drain.nodeId)
   if (reason !== null || cluster === undefined || entry === undefined) return refused(reason ?? '')
-  return { kind: 'question', question: askQuestion(gracefulDrain(entry, cluster).sequence, cluster) }
+  return { kind: 'question', question: createQuestion(gracefulDrain(entry, cluster).sequence, cluster) }
 }
 
 /**

@@ -6,7 +6,7 @@ import { toleranceOf } from '../../../../source/operations/consequences/toleranc
 import type { Operation } from '../../../../source/operations/operation.ts'
 import { addPlanToQuestion } from '../../../../source/operations/plan/explain-plan.ts'
 import type { Plan } from '../../../../source/operations/plan/plan.ts'
-import { askQuestion } from '../../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../../source/operations/questions/create-question.ts'
 import type { Question } from '../../../../source/operations/questions/question.ts'
 import { createSequence, type Sequence } from '../../../../source/operations/sequence.ts'
 import { apiManager, apiNode, apiService, apiTasks, NOW, serviceIdOf } from '../../../helpers/builders/api.ts'
@@ -23,8 +23,8 @@ const SIZES = [
   [200, 50],
 ] as const
 
-const createQuestion = (action: Operation | Sequence, plan?: Plan, reading = wellReading): Question => {
-  const question = askQuestion(action, clusterOf(reading))
+const questionAbout = (action: Operation | Sequence, plan?: Plan, reading = wellReading): Question => {
+  const question = createQuestion(action, clusterOf(reading))
   return plan === undefined ? question : addPlanToQuestion(question, plan, clusterOf(reading))
 }
 
@@ -56,7 +56,7 @@ const schedulingError =
 
 testFrame(
   'good',
-  createQuestion(
+  questionAbout(
     drain,
     planOf({
       moves: [move('api.2', 'w1', 'w2', 'm1'), move('web.1', 'w1', 'm2'), stop('ends', 'agent.w1', 'w1')],
@@ -65,7 +65,7 @@ testFrame(
   ),
 )
 
-const dangerous = createQuestion(
+const dangerous = questionAbout(
   drain,
   planOf({
     moves: [
@@ -85,7 +85,7 @@ testFrame('danger-ascii', dangerous, {}, { isAscii: true })
 
 const remove: Operation = { kind: 'remove-service', serviceId: serviceIdOf('api'), name: 'api' }
 const ends = planOf({ moves: ['m1', 'w1', 'w2'].map((node, index) => stop('ends', `api.${index + 1}`, node)) })
-testFrame('typed', createQuestion(remove, ends), { typedName: 'ap' })
+testFrame('typed', questionAbout(remove, ends), { typedName: 'ap' })
 
 const largeSwarm = {
   ...wellReading,
@@ -98,7 +98,7 @@ const marked = ['m2', 'm3', 'w1', 'w2', 'w3', 'w4', 'w5', 'w6'].map(name => onNo
 const many = createSequence([onNode('drain', 'm1'), ...marked])
 testFrame(
   'marks',
-  createQuestion(
+  questionAbout(
     many,
     planOf({
       operations: many.operations,
@@ -112,7 +112,7 @@ testFrame(
   { reading: largeSwarm },
 )
 
-const long = createQuestion(
+const long = questionAbout(
   drain,
   planOf({
     moves: Array.from({ length: 60 }, (_, index) => move(`service-${index}.${index % 7}`, 'w1', `node-${index}`)),
@@ -138,7 +138,7 @@ const removeLong: Operation = { kind: 'remove-service', serviceId: serviceIdOf(l
 const longReading = { ...wellReading, services: [apiService({ name: longName })], tasks: apiTasks(longName, ['w1']) }
 testFrame(
   'typed-long',
-  createQuestion(removeLong, planOf(), longReading),
+  questionAbout(removeLong, planOf(), longReading),
   { typedName: longName.slice(0, 50) },
   { reading: longReading },
 )
@@ -154,13 +154,13 @@ const unusualPlan = planOf({
 })
 testFrame(
   'strange-names',
-  createQuestion(removeByForce, unusualPlan, unusualReading),
+  questionAbout(removeByForce, unusualPlan, unusualReading),
   { typedName: 'データ' },
   { reading: unusualReading },
 )
 testFrame(
   'strange-names-ascii',
-  createQuestion(removeByForce, unusualPlan, unusualReading),
+  questionAbout(removeByForce, unusualPlan, unusualReading),
   { typedName: 'データ' },
   { reading: unusualReading, isAscii: true },
 )
@@ -172,9 +172,9 @@ const planRequest = {
   swarmFingerprint: '',
   result: null,
 }
-testFrame('planning', createQuestion(drain), { planRequest })
-testFrame('yes-as-soon-as-planned', createQuestion(drain), { planRequest, isConfirmed: true })
-testFrame('typed-into', createQuestion(drain), { rejectedKey: { kind: 'typed', key: 's' } })
+testFrame('planning', questionAbout(drain), { planRequest })
+testFrame('yes-as-soon-as-planned', questionAbout(drain), { planRequest, isConfirmed: true })
+testFrame('typed-into', questionAbout(drain), { rejectedKey: { kind: 'typed', key: 's' } })
 testFrame('worse', dangerous, {
   rejectedKey: { kind: 'overtaken', key: 'y' },
   newRisks: {
@@ -184,10 +184,10 @@ testFrame('worse', dangerous, {
     isHighlighted: true,
   },
 })
-testFrame('planning-takes-long', createQuestion(drain), {
+testFrame('planning-takes-long', questionAbout(drain), {
   planRequest: { ...planRequest, firstRequestedAt: NOW - 5000 },
 })
-testFrame('no-plan', createQuestion(drain), {
+testFrame('no-plan', questionAbout(drain), {
   planRequest: {
     ...planRequest,
     requestId: null,

@@ -12,7 +12,7 @@ import { offerDelay } from './offer-delay.ts'
 import type { Question } from './question.ts'
 
 /** Creates the question before an operation or a sequence. `givenConsequences`: those that the reading does not show. */
-export function askQuestion(
+export function createQuestion(
   action: Operation | Sequence,
   cluster: Cluster,
   givenConsequences: readonly Consequence[] = [],

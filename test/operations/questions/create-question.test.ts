@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
 import type { Operation } from '../../../source/operations/operation.ts'
-import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { createSequence } from '../../../source/operations/sequence.ts'
 import { apiManager, apiNode, apiService, apiTasks } from '../../helpers/builders/api.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
@@ -25,14 +25,14 @@ test('a node in maintenance has a warning', () => {
 })
 
 test('additional consequences are sorted by severity', () => {
-  const { consequences } = askQuestion(onNode('pause', 'w1'), clusterOf(wellReading), [warning('Additional')])
+  const { consequences } = createQuestion(onNode('pause', 'w1'), clusterOf(wellReading), [warning('Additional')])
   assert.equal(consequences[0]?.text, 'Additional')
 })
 
 describe('the question about a sequence', () => {
   const remark = "One after another. If one fails, the rest don't start; finished ones stay."
   const ask = (operations: readonly [Operation, ...Operation[]], reading = wellReading) => {
-    const { title, consequences, commands } = askQuestion(createSequence(operations), clusterOf(reading))
+    const { title, consequences, commands } = createQuestion(createSequence(operations), clusterOf(reading))
     return { title, lines: consequences.map(({ text }) => text), commands }
   }
 
