@@ -55,7 +55,8 @@ import { onBackgroundReported } from './input/preferences.ts'
 import { onFolderListed } from './input/prompt.ts'
 import { addToJournal } from './state/add-to-journal.ts'
 import { withUi } from './state/change-state.ts'
-import { andThen, type Logic, type Step, stay } from './state/effect.ts'
+import type { Transition } from './state/effect.ts'
+import { andThen, applyInOrder, type Logic, type Step, stay } from './state/effect.ts'
 import type { AppEvent } from './state/event.ts'
 import type { State } from './state/state.ts'
 
@@ -67,13 +68,13 @@ export const DASHBOARD_LOGIC: Logic = { update, nextDueAt }
  */
 export function update(state: State, event: AppEvent): Step {
   const before = state.newJournalEntries.length === 0 ? state : { ...state, newJournalEntries: [] }
-  if (event.kind !== 'key-pressed') return route(before, event)
+  if (event.kind !== 'key-pressed') return routeEvent(before, event)
   const keys = resolveAltKey(before, event.key)
   const pressed = keys.length > 1 ? { ...event, isBatched: true } : event
-  return keys.reduce((step, key) => andThen(step, next => route(next, { ...pressed, key })), stay(before))
+  return keys.reduce((step, key) => andThen(step, next => routeEvent(next, { ...pressed, key })), stay(before))
 }
 
-const route = (state: State, event: AppEvent): Step =>
+const routeEvent = (state: State, event: AppEvent): Step =>
   state.past === null ? updateNow(state, event) : updateInPast(state, event)
 
 function updateNow(before: State, event: AppEvent): Step {
@@ -85,31 +86,41 @@ function updateNow(before: State, event: AppEvent): Step {
 function updateInPast(before: State, event: AppEvent): Step {
   if (before.ui.isQuitting) return stay(before)
   if (event.kind === 'context-changed') return updateNow(returnToNow(before), event)
-  const isBehind = before.past?.live != null && !isPastEvent(event)
-  const behind = isBehind ? updateLiveState(before, present => updateNow(present, event)) : stay(before)
-  const { state, effects } = andThen(behind, next => handleInPast(setPastClock(next, event.now), event, isBehind))
+  const isForLiveState = before.past?.live != null && !isPastEvent(event)
+  const live = isForLiveState ? updateLiveState(before, present => updateNow(present, event)) : stay(before)
+  const { state, effects } = andThen(live, next => handleInPast(setPastClock(next, event.now), event, isForLiveState))
   return { state: dropRevealedValues(state), effects }
 }
 
-function handleInPast(state: State, event: AppEvent, isBehind: boolean): Step {
+function handleInPast(state: State, event: AppEvent, isForLiveState: boolean): Step {
   if (event.kind === 'ticked') return onPastTicked(state)
-  return isBehind || event.kind === 'resumed' ? stay(state) : dispatch(state, event)
+  return isForLiveState || event.kind === 'resumed' ? stay(state) : handleEvent(state, event)
 }
 
 function handleLive(before: State, event: AppEvent): Step {
   const state = setClock(before, event.now)
   if (state.ui.isQuitting) return stay(state)
-  const next = dispatch(state, event)
-  if (next.state.past !== null) return next
-  const advanced = [advanceSequences, advanceMaintenance, cancelUnwantedPlan].reduce(andThen, next)
-  const cancelled = andThen(advanced, next =>
-    cancelUnwantedLookup(selectNodeInTurn(selectCreatedSecret(next), state), state),
-  )
-  const read = andThen(cancelled, next => readNeededNodes(next, state, event))
-  return andThen(read, next => ringIfWorse(next, state))
+  const handled = handleEvent(state, event)
+  if (handled.state.past !== null) return handled
+  return andThen(handled, next => applyInOrder(AFTER_EACH_EVENT, next, state, event))
 }
 
-function dispatch(state: State, event: AppEvent): Step {
+/** The features that react to any change of the state. The order matters only where a comment says so. */
+const AFTER_EACH_EVENT: readonly Transition<[before: State, event: AppEvent]>[] = [
+  advanceSequences,
+  advanceMaintenance,
+  cancelUnwantedPlan,
+  cancelUnwantedLookup,
+  selectCreatedSecret,
+  // After `advanceMaintenance`, which may go on to the next node.
+  selectNodeInTurn,
+  // After the maintenance and the selection, which decide which nodes are needed.
+  readNeededNodes,
+  // After `advanceMaintenance`, because the bell rings when a maintenance needs the user.
+  ringIfWorse,
+]
+
+function handleEvent(state: State, event: AppEvent): Step {
   switch (event.kind) {
     case 'ticked':
       return runDueTimers(state)
@@ -136,9 +147,8 @@ function dispatch(state: State, event: AppEvent): Step {
     case 'reading-received':
       return onReadingReceived(state, event, followReading)
     case 'operation-answered':
-      return [readAfterPrune, onEditAnswered, onSecretAnswered].reduce(
-        (step, handle) => andThen(step, next => handle(next, event.operation, event.outcome)),
-        onOperationAnswered(state, event.requestId, event.outcome),
+      return andThen(onOperationAnswered(state, event.requestId, event.outcome), next =>
+        applyInOrder([readAfterPrune, onEditAnswered, onSecretAnswered], next, event.operation, event.outcome),
       )
     case 'operation-failed':
       return onOperationFailed(state, event.requestId, event.problem)

@@ -228,6 +228,19 @@ export function stay(state: State): Step {
   return { state, effects: [] }
 }
 
+/** One step of an update. Without effects, it may return only the state. */
+export type Transition<Rest extends readonly unknown[] = []> = (state: State, ...rest: Rest) => State | Step
+
+/** Passes the state through the steps, and collects their effects. Each step also gets `rest`. */
+export function applyInOrder<Rest extends readonly unknown[]>(
+  steps: readonly Transition<Rest>[],
+  state: State,
+  ...rest: Rest
+): Step {
+  const toStep = (result: State | Step): Step => ('effects' in result ? result : stay(result))
+  return steps.reduce((done, apply) => andThen(done, next => toStep(apply(next, ...rest))), stay(state))
+}
+
 /** Applies `next` to the state of `step`. Keeps the effects of both in order. */
 export function andThen(step: Step, next: (state: State) => Step): Step {
   const { state, effects } = next(step.state)

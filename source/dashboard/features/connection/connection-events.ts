@@ -1,6 +1,6 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { withSwarm } from '../../state/change-state.ts'
-import { andThen, type Step, stay } from '../../state/effect.ts'
+import { applyInOrder, type Step, stay } from '../../state/effect.ts'
 import type { AppEvent } from '../../state/event.ts'
 import type { State } from '../../state/state.ts'
 import { onFetchFailed, onResourceFetched } from './fetch-resources.ts'
@@ -28,7 +28,7 @@ import {
 
 /** Starts the due readings, pings after a late reading, watches, and requests to other hosts and simulations. */
 export const runConnectionTimers = (state: State): Step =>
-  [followUpIfLate, readIfDue, watchIfDue, probeIfDue, requestSimulationIfDue].reduce(andThen, stay(state))
+  applyInOrder([followUpIfLate, readIfDue, watchIfDue, probeIfDue, requestSimulationIfDue], state)
 
 export const connectionDueAt = (state: State): number =>
   Math.min(readingDueAt(state), probeDueAt(state), simulationDueAt(state))

@@ -40,22 +40,22 @@ export const REVERT_DEPLOY: Action = {
  * Drops a failed deploy that has nothing left to roll back. A later, good deploy starts from the same specs, and would
  * look like the failed one. Runs after every reading.
  */
-export function dropRevertedDeploy(state: State): Step {
+export function dropRevertedDeploy(state: State): State {
   const { operations, reading } = state.swarm
   const { failedCommand } = operations
-  if (failedCommand === null || reading === null || state.now - failedCommand.failedAt < CATCH_UP_MS) return stay(state)
+  if (failedCommand === null || reading === null || state.now - failedCommand.failedAt < CATCH_UP_MS) return state
   const isReverted = listRollbacks(failedCommand, reading.cluster).length === 0
-  return stay(isReverted ? withOperations(state, { failedCommand: null }) : state)
+  return isReverted ? withOperations(state, { failedCommand: null }) : state
 }
 
 /** The same for rotations: a later deploy may give their versions to the services on purpose. */
-export function dropUndoneRotations(state: State): Step {
+export function dropUndoneRotations(state: State): State {
   const { operations, reading } = state.swarm
-  if (reading === null) return stay(state)
+  if (reading === null) return state
   const rotations = operations.rotations.filter(
     ({ wayBack, endedAt }) => state.now - endedAt < CATCH_UP_MS || prepareWayBack(wayBack, reading.cluster) !== null,
   )
-  return stay(rotations.length === operations.rotations.length ? state : withOperations(state, { rotations }))
+  return rotations.length === operations.rotations.length ? state : withOperations(state, { rotations })
 }
 
 /** The last rotation. `undefined` while it is being undone, and if a deploy has failed after it. */

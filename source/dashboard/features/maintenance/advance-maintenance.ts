@@ -10,7 +10,7 @@ import { maintenanceInputOf } from '../../screens/maintenance/maintenance-inputs
 import { findNodeInTurn } from '../../screens/maintenance/maintenance-rows.ts'
 import { describeWait, isOperationWatched } from '../../screens/maintenance/maintenance-wait.ts'
 import { withView } from '../../state/change-state.ts'
-import { andThen, type Step, stay } from '../../state/effect.ts'
+import { andThen, applyInOrder, type Step, stay } from '../../state/effect.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { Reading } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
@@ -29,10 +29,8 @@ import { runOnMachine, trackWait } from './work-on-nodes.ts'
 
 /** Continues a running maintenance as far as possible. Each change is saved before the next step starts. */
 export function advanceMaintenance(state: State): Step {
-  return [startIfAccepted, planNodeIfDue, planWorkIfDue, continueRun, readMachinesIfDue].reduce(
-    andThen,
-    loadMaintenanceIfDue(state),
-  )
+  const steps = [loadMaintenanceIfDue, startIfAccepted, planNodeIfDue, planWorkIfDue, continueRun, readMachinesIfDue]
+  return applyInOrder(steps, state)
 }
 
 /** The selection follows the maintenance, so that the checks and the key which skips a node are about the node in turn. */

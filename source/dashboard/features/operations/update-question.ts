@@ -11,7 +11,7 @@ import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
 import { notifyNotDone, withQuestion } from '../../state/change-state.ts'
 import type { Step } from '../../state/effect.ts'
 import { andThen, stay } from '../../state/effect.ts'
-import type { ImageRequest, OpenQuestion, OperationsState } from '../../state/operations.ts'
+import type { ImageRequest, OpenQuestion } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { confirmIfDue, isTypedInto } from './answer-question.ts'
 import { decline, refuse } from './ask-question.ts'
@@ -24,9 +24,8 @@ import { findReasonToWait } from './send-operation.ts'
  * Reviews the open question after each reading. The user has to read it again if the operation became more dangerous,
  * or if someone else changed a target. Other changes only update the text. If the request is no longer possible, the
  * question closes.
- * `running`: our operations before this reading, which may have completed them.
  */
-export function refreshQuestion(state: State, running: OperationsState['running']): Step {
+export function refreshQuestion(state: State, before: State): Step {
   const openQuestion = state.swarm.operations.question
   if (openQuestion === null || state.swarm.reading === null) return stay(state)
   const review = reviewRequest(state, openQuestion.request)
@@ -40,6 +39,8 @@ export function refreshQuestion(state: State, running: OperationsState['running'
   const isSameAction = JSON.stringify(baseQuestion.action) === JSON.stringify(openQuestion.baseQuestion.action)
   const operations = listOperations(baseQuestion.action)
   const specFingerprints = fingerprintSpecs(operations, state.swarm.reading.cluster)
+  // An operation that this reading has completed is still ours.
+  const { running } = before.swarm.operations
   const changedNames = findOutsideChanges(operations, openQuestion.specFingerprints, specFingerprints, running)
   // The plan for the old spec would contradict the new question.
   const planRequest = isSameAction && changedNames === '' ? openQuestion.planRequest : null

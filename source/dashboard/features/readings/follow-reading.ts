@@ -3,7 +3,8 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSelectedRow } from '../../screens/panels/rows.ts'
 import { allIds, focusedPanel } from '../../screens/registry.ts'
 import { notify, withNavigation, withView } from '../../state/change-state.ts'
-import { andThen, type Step } from '../../state/effect.ts'
+import type { Transition } from '../../state/effect.ts'
+import { applyInOrder, type Step } from '../../state/effect.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { planAgainIfOutdated } from '../deploy/plan-command.ts'
@@ -17,24 +18,33 @@ import { withdrawFailures } from '../operations/withdraw-failures.ts'
 import { updateRecovery } from '../recovery/recovery.ts'
 
 /** Updates what the user does and sees after a reading: operations, the open question and the selection. */
-export function followReading(state: State, before: State, cluster: Cluster): Step {
-  const recovered = updateRecovery(state, before.swarm.reading?.cluster ?? null, cluster)
-  const followed = refreshQuestion(
-    followOperations(checkDoneSequences(withdrawFailures(recovered))),
-    before.swarm.operations.running,
-  )
-  const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy, dropUndoneRotations].reduce(
-    andThen,
-    followed,
-  )
-  return { state: selectNewService(keepPosition(refreshed.state, before), before), effects: refreshed.effects }
-}
+export const followReading = (state: State, before: State, cluster: Cluster): Step =>
+  applyInOrder(AFTER_EACH_READING, state, before, cluster)
+
+/** Journal entries and notices appear in this order. Apart from that, it matters only where a comment says so. */
+const AFTER_EACH_READING: readonly Transition<[before: State, cluster: Cluster]>[] = [
+  updateRecovery,
+  // Before `followOperations`, so that the review of a new failure begins with the next reading.
+  withdrawFailures,
+  checkDoneSequences,
+  // Before `confirmIfDue`, because a new operation would replace one that this reading completes.
+  followOperations,
+  // Before `confirmIfDue`, because new risks withdraw a yes.
+  refreshQuestion,
+  confirmIfDue,
+  planAgainIfOutdated,
+  dropRevertedDeploy,
+  dropUndoneRotations,
+  // After the steps that can close the question, so that their notice stays.
+  keepSelection,
+  selectNewService,
+]
 
 /**
  * Keeps the selection on its object. If the object is gone, a warning says that keys now apply to another one. If the
  * reading also closed a question, the message about the question stays instead.
  */
-function keepPosition(state: State, before: State): State {
+function keepSelection(state: State, before: State): State {
   const kept = removeStaleMarks(storeSelections(state, before))
   if (before.swarm.reading === null || !hasLostSelection(state, before)) return kept
   // Enter must not start the fix of another finding.
@@ -65,7 +75,7 @@ function formatSelected(state: State): string {
   return row === null ? '' : `. Now selected: ${panel.fieldsOf(row, state).name ?? panel.idOf(row)}`
 }
 
-/** Marks of deleted objects would count in the next operation on all marked ones. */
+/** Removes the marks of deleted objects, which would otherwise count in the next operation. */
 function removeStaleMarks(state: State): State {
   const { marks } = currentView(state)
   const lists = Object.entries(marks)

@@ -205,8 +205,8 @@ export function onNewClusterAnswered(state: State, { name }: NewCluster, error: 
 }
 
 /** Updates the recovery after each reading: the quorum is back, a new cluster was forced, or its last step is done. */
-export function updateRecovery(state: State, before: Cluster | null, after: Cluster): State {
-  const found = before === null ? null : findForcedCluster(before, after)
+export function updateRecovery(state: State, before: State, after: Cluster): State {
+  const found = before.swarm.reading === null ? null : findForcedCluster(before.swarm.reading.cluster, after)
   if (found !== null) {
     const logged = addToJournal(state, [{ kind: 'new-cluster', name: found.survivor.name, result: { kind: 'seen' } }])
     return withRecovery(logged, { forcedCluster: found, selectedLine: null, isCardClosed: false })

@@ -1,5 +1,5 @@
 import { withOperations, withPolling } from '../../state/change-state.ts'
-import { andThen, type Step, stay } from '../../state/effect.ts'
+import { applyInOrder, type Step } from '../../state/effect.ts'
 import { skipLeaderlessPause } from '../../state/lost-quorum.ts'
 import type { State } from '../../state/state.ts'
 import { abandonReading, readIfDue, stopWatching } from '../connection/polling.ts'
@@ -24,7 +24,7 @@ export function onResumed(state: State, pausedMs: number): Step {
     lockedHosts: {},
     hostConditions: {},
   })
-  return [abandonReading, stopWatching, readIfDue].reduce(andThen, stay(resumed))
+  return applyInOrder([abandonReading, stopWatching, readIfDue], resumed)
 }
 
 /** Time limits leave out the pause. A yes that still waits is withdrawn, because it may be hours old. */

@@ -1,5 +1,5 @@
 import { dropOldNotice } from '../../state/change-state.ts'
-import { andThen, type Step, stay } from '../../state/effect.ts'
+import { applyInOrder, type Step } from '../../state/effect.ts'
 import { liveStateOf } from '../../state/live-state.ts'
 import type { State } from '../../state/state.ts'
 import { connectionDueAt, runConnectionTimers } from '../connection/connection-events.ts'
@@ -12,7 +12,7 @@ import { confirmIfDue, questionDueAt } from '../operations/answer-question.ts'
 
 /** Starts everything that is due. */
 export function runDueTimers(state: State): Step {
-  return TIMERS.reduce<Step>(andThen, stay(dropOldNotice(state)))
+  return applyInOrder(TIMERS, dropOldNotice(state))
 }
 
 const TIMERS: readonly ((state: State) => Step)[] = [
