@@ -20,7 +20,7 @@ import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFi
 import { nodeSubject, type Subject, type Subjects } from './subject.ts'
 
 /** Finds overlay networks with few free addresses or none. */
-export function checkFreeAddresses({ addressUse }: Pick<DiagnosisContext, 'addressUse'>): readonly CheckResult[] {
+export function checkFreeAddresses(_: Cluster, { addressUse }: DiagnosisContext): readonly CheckResult[] {
   const scarce = [...addressUse].filter(([, use]) => isNearlyFull(use))
   const full = scarce.filter(([, { free }]) => free === 0)
   const nearlyFull = scarce.filter(([, { free }]) => free > 0)
@@ -51,7 +51,7 @@ const networkSubject = ([id, { name, free, total, isEstimated, isIngress }]: rea
 })
 
 /** Finds faults of overlay networks that the manager's data alone shows. `swarm/network/` asks the nodes. */
-export const checkOverlays = (networks: readonly Network[], { snapshot }: Cluster): readonly CheckResult[] =>
+export const checkOverlays = ({ snapshot }: Cluster, { networks }: DiagnosisContext): readonly CheckResult[] =>
   checkOverlaysOnce(networks, snapshot.nodes, snapshot.scenario !== '')
 
 const checkOverlaysOnce = memoizeLast(

@@ -1,6 +1,6 @@
 import { memoize } from '../../basics/memoize.ts'
 import { memoizeUntilChanged } from '../cluster/build-cluster.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import type { Cluster, JoinedParts } from '../cluster/cluster.ts'
 import { checkAgents } from './check-agents.ts'
 import { checkExtraTasks } from './check-extra-tasks.ts'
 import { addLoopCause, checkHistoryLimit } from './check-failures.ts'
@@ -47,33 +47,74 @@ export function diagnose(
   context: DiagnosisContext = EMPTY_CONTEXT,
   others: readonly CheckResult[] = [],
 ): readonly Finding[] {
-  const results: readonly CheckResult[] = [
-    ...CLUSTER_CHECKS.flatMap(check => check(cluster)),
-    ...checkNodes(cluster, context),
-    ...checkOutages(cluster, context),
-    ...checkRoles(cluster, context),
-    ...checkFreeAddresses(context),
-    ...checkOverlays(context.networks, cluster),
-    ...checkKnownFaults(cluster, context),
-    ...checkHealth(cluster, context),
-    ...others,
-  ]
+  const results = [...CACHED_CHECKS.flatMap(({ check }) => check(cluster, context)), ...others]
   return toFindings(results.flatMap(result => separateMaintained(result, context)))
 }
 
 /**
- * Like `diagnose`, but without the checks that give only tips and need all services. `cluster` may therefore lack the
- * services that are not troubled. Without a context it finds no full networks and no low disks, so reports have none.
+ * Like `diagnose`, for reports. It runs only their checks, so `cluster` may lack the services that are not troubled.
  * Crash loops lack their cause, which reports do not show.
  */
 export function diagnoseTroubles(cluster: Cluster, outages = EMPTY_CONTEXT.outages): readonly Finding[] {
-  return toFindings([
-    ...TROUBLE_CHECKS.flatMap(check => check(cluster)),
-    ...checkNodes(cluster, EMPTY_CONTEXT),
-    ...checkOutages(cluster, { ...EMPTY_CONTEXT, outages }),
-    ...checkRoles(cluster, EMPTY_CONTEXT),
-  ])
+  const context = { ...EMPTY_CONTEXT, outages }
+  return toFindings(CHECKS.flatMap(({ check, isInReports }) => (isInReports ? check(cluster, context) : [])))
 }
+
+/** Fills the caches of `diagnose`. Yields after each check, so that other work can run. */
+export function* prepareDiagnosis(cluster: Cluster): Generator<undefined, void> {
+  for (const { reads, check } of CACHED_CHECKS) {
+    if (reads === 'context') continue
+    check(cluster)
+    yield
+  }
+}
+
+/** All checks. Findings of equal severity and rank appear in this order. */
+export const CHECKS: readonly CheckDefinition[] = [
+  { check: checkManagers, reads: 'cluster', isInReports: true },
+  { check: checkAgents, reads: 'cluster', isInReports: true },
+  { check: checkEngineRestarts, reads: 'cluster', isInReports: true },
+  { check: checkRootCa, reads: 'cluster', isInReports: true },
+  { check: checkSlots, reads: 'cluster', isInReports: true },
+  { check: checkExtraTasks, reads: 'cluster', isInReports: true },
+  { check: checkUpdateStates, reads: 'cluster', isInReports: true },
+  { check: checkLocalData, reads: 'cluster', isInReports: true },
+  { check: checkRootRotation, reads: 'cluster', isInReports: false },
+  { check: checkHistoryLimit, reads: 'cluster', isInReports: false },
+  { check: checkRedundancy, reads: 'objects', isInReports: false },
+  { check: checkImages, reads: 'objects', isInReports: false },
+  { check: checkLabels, reads: 'objects', isInReports: false },
+  { check: checkNodeSetup, reads: 'objects', isInReports: false },
+  { check: checkNodes, reads: 'context', isInReports: true },
+  { check: checkOutages, reads: 'context', isInReports: true },
+  { check: checkRoles, reads: 'context', isInReports: true },
+  { check: checkFreeAddresses, reads: 'context', isInReports: false },
+  { check: checkOverlays, reads: 'context', isInReports: false },
+  { check: checkKnownFaults, reads: 'context', isInReports: false },
+  { check: checkHealth, reads: 'context', isInReports: false },
+]
+
+type CheckDefinition = Check & {
+  /** Only possible for a check that needs no untroubled service, and no other context than the outages. */
+  readonly isInReports: boolean
+}
+
+type Check =
+  /** Cached until a node, a service or a task changes. It has no access to the time. */
+  | { readonly reads: 'objects'; readonly check: (parts: JoinedParts) => readonly CheckResult[] }
+  /** Cached for one reading. */
+  | { readonly reads: 'cluster'; readonly check: (cluster: Cluster) => readonly CheckResult[] }
+  /** Not cached, because the context also changes between readings. */
+  | {
+      readonly reads: 'context'
+      readonly check: (cluster: Cluster, context: DiagnosisContext) => readonly CheckResult[]
+    }
+
+const CACHED_CHECKS: readonly Check[] = CHECKS.map(({ reads, check }) => {
+  if (reads === 'context') return { reads, check }
+  if (reads === 'objects') return { reads, check: memoizeUntilChanged(check) }
+  return { reads, check: memoize((cluster: Cluster) => check(cluster).map(result => addLoopCause(result, cluster))) }
+})
 
 const toFindings = (results: readonly CheckResult[]): readonly Finding[] =>
   results.map(result => ({ ...result, id: result.id ?? result.kind })).toSorted(compareFindings)
@@ -95,103 +136,68 @@ function separateMaintained(result: CheckResult, { maintainedBy }: DiagnosisCont
   ]
 }
 
-type Check = (cluster: Cluster) => readonly CheckResult[]
-
-/** These depend on the clock, and examine only the troubled services and the notable nodes. */
-const TROUBLE_CHECKS: readonly Check[] = [
-  checkManagers,
-  checkAgents,
-  checkEngineRestarts,
-  checkRootCa,
-  checkSlots,
-  checkExtraTasks,
-  checkUpdateStates,
-  checkLocalData,
-]
-
-/** These checks need only the cluster, so their results are memoized. */
-const CLUSTER_CHECKS: readonly Check[] = [
-  ...TROUBLE_CHECKS.map(check =>
-    memoize((cluster: Cluster) => check(cluster).map(result => addLoopCause(result, cluster))),
-  ),
-  ...[checkRootRotation, checkHistoryLimit].map(check => memoize(check)),
-  ...[checkRedundancy, checkImages, checkLabels, checkNodeSetup].map(check => memoizeUntilChanged(check)),
-]
-
-/** Runs and memoizes most checks of `diagnose`. Yields after each check, so that other work can run. */
-export function* prepareDiagnosis(cluster: Cluster): Generator<undefined, void> {
-  for (const check of CLUSTER_CHECKS) {
-    check(cluster)
-    yield
-  }
-}
-
 function compareFindings(one: Finding, other: Finding): number {
-  return SEVERITIES.indexOf(one.severity) - SEVERITIES.indexOf(other.severity) || RANKS[one.kind] - RANKS[other.kind]
+  return SEVERITIES.indexOf(one.severity) - SEVERITIES.indexOf(other.severity) || rankOf(one) - rankOf(other)
 }
 
-/** The order of findings with equal severity: managers before services, risks before leftovers. */
-const RANKS: Readonly<Record<FindingKind, number>> = {
-  'quorum-lost': 0,
-  'root-ends': 1,
-  'down-but-answers': 2,
-  'manager-moved': 2,
-  'manager-unreachable': 3,
-  'manager-down': 4,
-  short: 5,
-  'crash-loop': 6,
-  pending: 7,
-  'stuck-task': 7,
-  'no-node': 7,
-  'run-overdue': 7,
-  'update-blocked': 8,
-  'update-rolled-back': 8,
-  recovered: 8,
-  'update-paused': 8,
-  'update-stalled': 8,
-  'stop-overdue': 8,
-  'duplicate-task': 8,
-  'node-down': 9,
-  'network-fault': 9,
-  'node-flapping': 10,
-  'engine-restarted': 10,
-  'agent-stuck': 10,
-  'agent-was-stuck': 10,
-  'data-left': 10,
-  'low-disk': 10,
-  'rotation-waits': 10,
-  'no-tolerance': 11,
-  // The overview often has one row for tips, and those about the managers can stay for years.
-  'idle-node': 11,
-  'single-manager': 12,
-  'one-zone': 13,
-  'too-many-managers': 14,
-  'even-managers': 15,
-  'no-raft-member': 16,
-  'still-raft-member': 16,
-  'node-unready': 17,
-  'few-addresses': 17,
-  'mixed-encryption': 17,
-  'subnet-overlap': 17,
-  'invalid-label': 17,
-  'short-history': 17,
-  'clock-off': 17,
-  'no-memory-cgroup': 17,
-  'no-spare-node': 18,
-  'all-on-one-node': 19,
-  'single-replica': 20,
-  'mixed-digests': 21,
-  'moved-tag': 22,
-  'unreserved-on-manager': 23,
-  'dead-counted': 24,
-  'removed-counted': 25,
-  'dead-double': 26,
-  'node-drained': 27,
-  'drained-with-tasks': 28,
-  'node-paused': 29,
-  'mixed-engines': 30,
-  'unused-images': 31,
-}
+/** A type error here means that `RANKS` lacks a kind. */
+const rankOf = ({ kind }: Finding): number => RANK_BY_KIND.get(kind) ?? RANKS.length
+
+/** The order of findings with equal severity: managers before services, risks before leftovers. Each list is one rank. */
+const RANKS = [
+  ['quorum-lost'],
+  ['root-ends'],
+  ['down-but-answers', 'manager-moved'],
+  ['manager-unreachable'],
+  ['manager-down'],
+  ['short'],
+  ['crash-loop'],
+  ['pending', 'stuck-task', 'no-node', 'run-overdue'],
+  [
+    'update-blocked',
+    'update-rolled-back',
+    'recovered',
+    'update-paused',
+    'update-stalled',
+    'stop-overdue',
+    'duplicate-task',
+  ],
+  ['node-down', 'network-fault'],
+  ['node-flapping', 'engine-restarted', 'agent-stuck', 'agent-was-stuck', 'data-left', 'low-disk', 'rotation-waits'],
+  // The overview often has one row for tips, and the tips below about the managers can stay for years.
+  ['no-tolerance', 'idle-node'],
+  ['single-manager'],
+  ['one-zone'],
+  ['too-many-managers'],
+  ['even-managers'],
+  ['no-raft-member', 'still-raft-member'],
+  [
+    'node-unready',
+    'few-addresses',
+    'mixed-encryption',
+    'subnet-overlap',
+    'invalid-label',
+    'short-history',
+    'clock-off',
+    'no-memory-cgroup',
+  ],
+  ['no-spare-node'],
+  ['all-on-one-node'],
+  ['single-replica'],
+  ['mixed-digests'],
+  ['moved-tag'],
+  ['unreserved-on-manager'],
+  ['dead-counted'],
+  ['removed-counted'],
+  ['dead-double'],
+  ['node-drained'],
+  ['drained-with-tasks'],
+  ['node-paused'],
+  ['mixed-engines'],
+  ['unused-images'],
+] as const satisfies readonly (readonly FindingKind[])[]
+
+const RANK_BY_KIND = new Map(RANKS.flatMap((kinds, rank) => kinds.map(kind => [kind, rank] as const)))
 
 /** Shown as the list of checks if a swarm has no findings. */
 export const CHECKED_TOPICS: readonly string[] = [

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
+import { readdirSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import { newTrustRoot } from '../../../source/simulator/state/root-certificate.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { AddressUse } from '../../../source/swarm/cluster/address-use.ts'
-import { diagnose, EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
+import { CHECKS, diagnose, EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
 import { explainFinding, explainSubject } from '../../../source/swarm/doctor/explain-finding.ts'
 import type { DiagnosisContext } from '../../../source/swarm/doctor/finding.ts'
 import {
@@ -538,4 +539,13 @@ test('the text for a node that is down says that its tasks run elsewhere only if
     })[0] ?? '',
     /^Replicated services that ran there have all their tasks on other nodes\. Global services will restart there when/,
   )
+})
+
+test('the table has every check of the folder', async () => {
+  const folder = new URL('../../../source/swarm/doctor/', import.meta.url)
+  const files = readdirSync(folder).filter(file => file.startsWith('check-'))
+  const modules = await Promise.all(files.map(file => import(new URL(file, folder).href)))
+  const exported = modules.flatMap(Object.keys).filter(name => name.startsWith('check'))
+  // `checkSlots` calls `checkFailures` for each service.
+  assert.deepEqual([...CHECKS.map(({ check }) => check.name), 'checkFailures'].toSorted(), exported.toSorted())
 })
