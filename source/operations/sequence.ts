@@ -11,6 +11,7 @@ import {
   type OperationOf,
   updatesService,
 } from './operation.ts'
+import type { VersionChange } from './progress/recorded-fields.ts'
 import { formatResultDetail, type ResultDetail } from './progress/result-detail.ts'
 
 /** Operations that are done one after another, each when the previous one has converged. */
@@ -20,39 +21,50 @@ export type Sequence = {
   readonly operations: readonly [Operation, ...Operation[]]
   /** The operations that restore the previous state if the sequence stops early. Usually empty. */
   readonly undo: readonly Operation[]
-  /** Offered to the user when a rotation has ended. */
-  readonly wayBack?: WayBack
-  /** The IDs of failing services that the sequence must repair. They stop it if they fail again. */
-  readonly repairs?: readonly string[]
+  readonly rotation?: RotationDetails
+}
+
+/** The part of a sequence that only a rotation of secrets or configs has. */
+export type RotationDetails = {
+  /** Offered to the user when the rotation has ended. */
+  readonly wayBack: WayBack
+  /** The IDs of failing services that the rotation must repair. They stop it if they fail again. */
+  readonly repairs: readonly string[]
   /** The IDs of the services that an interrupted run has finished. They are watched like those of this run. */
-  readonly finishedEarlier?: readonly string[]
+  readonly finishedEarlier: readonly string[]
   /** The names of the jobs that keep their old version, for the result. */
-  readonly leftOut?: readonly string[]
-  readonly reminder?: Reminder
+  readonly leftOut: readonly string[]
+  readonly reminder: Reminder | null
 }
 
 /** The work that is left for the user when a sequence is done. `command`: `''` if there is none for it. */
 export type Reminder = { readonly text: string; readonly command: string }
 
-/**
- * `operations`: one for each service of the rotation, even if it was not reached. A `to` is `''` if it is unknown.
- * `failedBefore`: the IDs of the services that failed before the rotation.
- */
+/** The data for undoing a rotation. */
 export type WayBack = {
   readonly title: SequenceTitle
+  /** The old and the new version of each rotated file. */
+  readonly versions: readonly VersionChange[]
+  /** One for each service of the rotation, even if it was not reached. A `to` is `''` if it is unknown. */
   readonly operations: readonly OperationOf<'replace-versions'>[]
+  /** The IDs of the services that failed before the rotation. */
   readonly failedBefore: readonly string[]
 }
 
-/**
- * `names`: the nodes or services that are changed, or the old and the new version of each file of a rotation. `text`: the title is in
- * `names`, as older recordings stored it.
- */
+/** A title as recordings store it. */
 export type SequenceTitle = {
+  /** `text`: an older recording has the whole title in `names`. */
   readonly action: OperationKind | 'drain-gracefully' | 'rebalance' | `rotate-${SecretKind}` | 'text'
+  /** The nodes or services that are changed, or the `listVersionNames` of a rotation. */
   readonly names: readonly string[]
   readonly isUndo: boolean
 }
+
+/** `db`, `db_v2`, `key`, `key_v2`: the old and the new name of each file in turn. */
+export const listVersionNames = (versions: readonly VersionChange[]): readonly string[] =>
+  versions.flatMap(({ from, to }) => [from, to])
+
+const selectOldNames = (names: readonly string[]): readonly string[] => names.filter((_, index) => index % 2 === 0)
 
 /** `drain w1, w2 and w3`, `force update 5 services`, `undo drain w1 gracefully`. Contains names from the cluster: untrusted text. */
 export function formatSequence(title: SequenceTitle): string {
@@ -66,10 +78,8 @@ function formatAction({ action, names, isUndo }: SequenceTitle): string {
     case 'rebalance':
       return `rebalance ${areCounted(names) ? formatCount(names.length, 'service') : formatNames(names)}`
     case 'rotate-secret':
-    case 'rotate-config': {
-      const old = names.filter((_, index) => index % 2 === 0)
-      return `${isUndo ? 'the rotation of' : 'rotate'} ${formatList([...new Set(old)])}`
-    }
+    case 'rotate-config':
+      return `${isUndo ? 'the rotation of' : 'rotate'} ${formatList([...new Set(selectOldNames(names))])}`
     case 'text':
       return names.join(', ')
     default: {
@@ -99,10 +109,8 @@ export const createSequence = (operations: readonly [Operation, ...Operation[]])
 })
 
 /** The services that are broken before the sequence. They stop it only if they lose tasks. */
-export function listExcusedServices(
-  { operations, finishedEarlier = [], repairs = [] }: Sequence,
-  cluster: Cluster,
-): readonly ClusterService[] {
+export function listExcusedServices({ operations, rotation }: Sequence, cluster: Cluster): readonly ClusterService[] {
+  const { finishedEarlier = [], repairs = [] } = rotation ?? {}
   return [...finishedEarlier, ...operations.flatMap(operation => findUpdatedServiceId(operation) ?? [])]
     .filter(id => !repairs.includes(id))
     .flatMap(id => cluster.serviceById.get(id) ?? [])

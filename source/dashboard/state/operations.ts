@@ -210,7 +210,7 @@ export type RunningSequence = {
 }
 
 /** `until`: by the swarm's clock. */
-export type WatchedSequence = Pick<Sequence, 'title' | 'wayBack'> & {
+export type WatchedSequence = Pick<Sequence, 'title' | 'rotation'> & {
   readonly operationCount: number
   readonly finished: readonly FinishedService[]
   readonly until: number

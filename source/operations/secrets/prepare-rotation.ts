@@ -5,7 +5,8 @@ import type { Secret } from '../../swarm/snapshot/secret.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import type { Operation, OperationOf } from '../operation.ts'
 import type { VersionChange } from '../progress/recorded-fields.ts'
-import type { Reminder, Sequence, SequenceTitle, WayBack } from '../sequence.ts'
+import type { Reminder, RotationDetails, Sequence, SequenceTitle, WayBack } from '../sequence.ts'
+import { listVersionNames } from '../sequence.ts'
 import { createReminder, explainRotation } from './explain-rotation.ts'
 import { isFinishedJob, type ReplaceVersions } from './replace-versions.ts'
 import { findEarlierRotation, listUsers, type User } from './rotation-services.ts'
@@ -50,26 +51,35 @@ export function prepareRotation(
     ...rotation.flatMap(part => (part.isStored ? [] : createNextVersion(part, together))),
     ...open.map(user => createReplacement(user, user.changes)),
   ]
-  const names = rotation.flatMap(part => [part.versions.named.name, nameNewVersion(part)])
-  const title: SequenceTitle = { action: `rotate-${rotation[0].versions.kind}`, names, isUndo: false }
-  const wayBack = createWayBack(title, users, earlier?.wayBack)
+  const versions = rotation.map(toVersionChange)
+  const action = `rotate-${rotation[0].versions.kind}` as const
+  const title: SequenceTitle = { action, names: listVersionNames(versions), isUndo: false }
+  const wayBack = createWayBack({ title, versions }, users, earlier?.wayBack)
   const reminder = createReminder(rotation, users)
-  const details = {
+  const details: RotationDetails = {
     wayBack,
     repairs: broken.flatMap(({ stage, entry }) => (stage === 'old' ? entry.service.id : [])),
     finishedEarlier: users.flatMap(({ stage, entry }) => (stage === 'done' ? entry.service.id : [])),
     leftOut: users.flatMap(({ stage, entry }) => (stage === 'finished-job' ? entry.service.name : [])),
-    ...(reminder !== null && { reminder }),
+    reminder,
   }
   return {
     sequence:
-      first === undefined ? null : { kind: 'sequence', title, operations: [first, ...rest], undo: [], ...details },
+      first === undefined
+        ? null
+        : { kind: 'sequence', title, operations: [first, ...rest], undo: [], rotation: details },
     consequences: explainRotation(rotation, users, cluster),
     wayBack,
     failing: broken.map(({ entry }) => entry.service.name),
     reminder,
   }
 }
+
+const toVersionChange = (part: NewVersion): VersionChange => ({
+  kind: part.versions.kind,
+  from: part.versions.named.name,
+  to: nameNewVersion(part),
+})
 
 const isChanged = ({ changes }: User, part: NewVersion): boolean =>
   changes.some(({ to }) => to === nameNewVersion(part))
@@ -97,17 +107,20 @@ const createReplacement = ({ entry: { service } }: User, changes: readonly Versi
 })
 
 /** Includes the way back of the earlier rotation, so that no service returns to a half of it. */
-function createWayBack(title: SequenceTitle, users: readonly User[], earlier: WayBack | undefined): WayBack {
+function createWayBack(
+  { title, versions }: Pick<WayBack, 'title' | 'versions'>,
+  users: readonly User[],
+  earlier: WayBack | undefined,
+): WayBack {
   const own = users.toReversed().map(user => createReplacement(user, user.back))
   const others = earlier?.operations.filter(old => !own.some(({ serviceId }) => serviceId === old.serviceId)) ?? []
-  const isCovered = earlier?.title.names.every(name => title.names.includes(name)) ?? true
+  const earlierVersions = earlier?.versions ?? []
+  const coversEarlier = listVersionNames(earlierVersions).every(name => title.names.includes(name))
+  const allVersions = coversEarlier ? versions : [...earlierVersions, ...versions]
   const failing = users.flatMap(({ failsSince, entry }) => (failsSince === 'before' ? entry.service.id : []))
   return {
-    title: {
-      ...title,
-      names: isCovered ? title.names : [...(earlier?.title.names ?? []), ...title.names],
-      isUndo: true,
-    },
+    title: { ...title, names: listVersionNames(allVersions), isUndo: true },
+    versions: allVersions,
     operations: [...own, ...others],
     failedBefore: [...new Set([...failing, ...(earlier?.failedBefore ?? [])])],
   }

@@ -19,8 +19,8 @@ import type { State } from '../../state/state.ts'
 /** Stores the result of a sequence that has reached its end, and begins to watch its services. */
 export function reportDone(state: State, running: RunningSequence): State {
   const { sequence, finished, stillFailing } = running
-  const { title, wayBack, reminder } = sequence
-  const leftOut = wayBack === undefined ? [] : listLeftOut(state, running)
+  const { title, rotation } = sequence
+  const leftOut = rotation === undefined ? [] : listLeftOut(state, running)
   const cluster = state.swarm.reading?.cluster
   const failing = finished
     .filter(
@@ -33,12 +33,13 @@ export function reportDone(state: State, running: RunningSequence): State {
     afterMs: measureDisplayMs(state, running.startedAt),
     ...(failing.length > 0 && { failing }),
     ...(leftOut.length > 0 && { leftOut }),
-    ...(reminder !== undefined && { reminder }),
+    ...(rotation?.reminder && { reminder: rotation.reminder }),
   }
   const done = addToJournal(watchSequence(state, running), [{ kind: 'sequence', title, result }])
-  if (wayBack === undefined) return done
+  if (rotation === undefined) return done
+  const { wayBack, reminder } = rotation
   const kept = keepWayBack(done, wayBack, false)
-  if (reminder !== undefined) return remind(kept, reminder)
+  if (reminder !== null) return remind(kept, reminder)
   return canUndo(state, wayBack)
     ? notify(kept, 'info', `If something is wrong, ${formatUndoKey(state)} undoes the rotation`)
     : kept
@@ -53,7 +54,7 @@ function listLeftOut({ swarm: { reading } }: State, { sequence, stillFailing }: 
     const isRolledBack = stillFailing.includes(service.id) && service.settings.updateConfig.failureAction === 'rollback'
     return isRolledBack || hasOldVersion(operation.changes, service)
   })
-  return [...(sequence.leftOut ?? []), ...unchanged.map(({ name }) => name)]
+  return [...(sequence.rotation?.leftOut ?? []), ...unchanged.map(({ name }) => name)]
 }
 
 function watchSequence(state: State, running: RunningSequence): State {
@@ -61,13 +62,10 @@ function watchSequence(state: State, running: RunningSequence): State {
   const { finished } = running
   if (reading === null || finished.length === 0) return state
   // The operations are not kept: they have the content of new secrets.
-  const {
-    title,
-    wayBack,
-    operations: { length: operationCount },
-  } = running.sequence
+  const { title, rotation } = running.sequence
+  const operationCount = running.sequence.operations.length
   const until = reading.cluster.snapshot.takenAt + STEADY_MS.sequence
-  const watched = { title, operationCount, finished, until, ...(wayBack !== undefined && { wayBack }) }
+  const watched = { title, operationCount, finished, until, ...(rotation && { rotation }) }
   return withOperations(state, { watched: [...operations.watched, watched] })
 }
 
@@ -101,19 +99,20 @@ function checkDoneSequence(state: State, watched: WatchedSequence): State {
 /** Stores the result of a sequence that has stopped or failed, and offers the way back of a rotation. */
 export function reportStop(
   state: State,
-  { title, wayBack }: Pick<Sequence, 'title' | 'wayBack'>,
+  { title, rotation }: Pick<Sequence, 'title' | 'rotation'>,
   result: SequenceResult & { readonly kind: 'broken-off' },
 ): State {
   const ended = addToJournal(state, [{ kind: 'sequence', title, result }])
   const key = formatUndoKey(state)
-  const undone = state.swarm.operations.rotations.find(rotation => rotation.wayBack.title === title)?.wayBack
+  const undone = state.swarm.operations.rotations.find(({ wayBack }) => wayBack.title === title)?.wayBack
   if (undone !== undefined && canUndo(state, undone))
     return notifyNotDone(
       keepWayBack(ended, undone, true),
       'warning',
       `The undo has stopped: ${key} continues with the other services`,
     )
-  if (wayBack === undefined) return ended
+  if (rotation === undefined) return ended
+  const { wayBack } = rotation
   const verb = result.done < result.of ? 'stopped' : 'failed'
   const advice = isInterruption(result.stop) ? 'the same command continues it' : 'the cause is in :operations'
   const undo = canUndo(state, wayBack) ? `${key} undoes it, ` : ''

@@ -24,8 +24,8 @@ import { findReasonToWait, sendOperation } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
 export function startSequence(state: State, sequence: Sequence): Step {
-  const { wayBack } = sequence
-  return advanceSequences(addSequence(wayBack === undefined ? state : dropWayBack(state, wayBack), sequence))
+  const { rotation } = sequence
+  return advanceSequences(addSequence(rotation === undefined ? state : dropWayBack(state, rotation.wayBack), sequence))
 }
 
 /** Stops a sequence after the current operation. */
@@ -166,7 +166,7 @@ function classifyServices(
 ): Pick<RunningSequence, 'excused' | 'finished' | 'stillFailing'> {
   if (cluster === undefined) return { excused: [], finished: [], stillFailing: [] }
   const excused = listExcusedServices(sequence, cluster)
-  const earlier = sequence.finishedEarlier?.flatMap(id => cluster.serviceById.get(id) ?? []) ?? []
+  const earlier = sequence.rotation?.finishedEarlier.flatMap(id => cluster.serviceById.get(id) ?? []) ?? []
   return {
     excused: excused.map(({ service }) => service.id),
     finished: earlier.map(entry =>

@@ -6,7 +6,7 @@ import { type Operation, secretKindOf } from '../../../operations/operation.ts'
 import type { VersionChange } from '../../../operations/progress/recorded-fields.ts'
 import { guardRotation, prepareRotation } from '../../../operations/secrets/prepare-rotation.ts'
 import { nameNewVersion, type Rotation, type SecretVersions } from '../../../operations/secrets/secret-versions.ts'
-import { createSequence, type SequenceTitle, type WayBack } from '../../../operations/sequence.ts'
+import { createSequence, listVersionNames, type SequenceTitle, type WayBack } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSecretUse, formatSecretUse } from '../../../swarm/cluster/secret-use.ts'
 import type { SecretKind } from '../../../swarm/rules/secret-rules.ts'
@@ -130,16 +130,13 @@ const isRotationOf = ({ action, names }: SequenceTitle, { all }: SecretVersions)
 
 /** The versions that running and stopped rotations need to continue or to go back, even if no spec names them. */
 function listRotatingVersions({ swarm: { operations } }: State, kind: SecretKind): readonly string[] {
-  return [
-    ...operations.rotations.filter(({ isStopped }) => isStopped),
-    ...operations.sequences.map(({ sequence }) => sequence),
-  ]
-    .flatMap(({ wayBack }) => listChanges(wayBack))
-    .flatMap(change => (change.kind === kind ? [change.from, change.to] : []))
+  const stopped = operations.rotations.filter(({ isStopped }) => isStopped)
+  const running = operations.sequences.flatMap(({ sequence }) => sequence.rotation ?? [])
+  const changes = [...stopped, ...running].flatMap(({ wayBack }) => listChanges(wayBack))
+  return listVersionNames(changes.filter(change => change.kind === kind))
 }
 
-const listChanges = (wayBack: WayBack | undefined): readonly VersionChange[] =>
-  wayBack?.operations.flatMap(({ changes }) => changes) ?? []
+const listChanges = ({ operations }: WayBack): readonly VersionChange[] => operations.flatMap(({ changes }) => changes)
 
 function askForRemovals(
   state: State,
