@@ -10,33 +10,37 @@ import type { Reminder } from '../sequence.ts'
 import { specOf } from '../service-edit/merge-specs.ts'
 import { explainCertificate, findCertificateRisks } from './certificates.ts'
 import { formatContent } from './create-secret.ts'
-import type { User } from './rotation-services.ts'
+import type { RotatedService } from './rotation-services.ts'
 import { findVersionIn, type NewVersion, nameNewVersion, type Rotation, usesSecret } from './secret-versions.ts'
 
 /** The lines of the question that the operations of a rotation do not show. */
-export function explainRotation(rotation: Rotation, users: readonly User[], cluster: Cluster): readonly Consequence[] {
-  const open = users.filter(({ stage }) => stage === 'old')
+export function explainRotation(
+  rotation: Rotation,
+  services: readonly RotatedService[],
+  cluster: Cluster,
+): readonly Consequence[] {
+  const open = services.filter(({ stage }) => stage === 'old')
   return [
-    ...users.flatMap(explainFailure),
+    ...services.flatMap(explainFailure),
     ...findCertificateRisks(rotation, cluster),
     ...open.flatMap(explainDatabasePassword),
     ...rotation.flatMap(part => explainLookalikes(part, cluster)),
-    ...explainContinuation(rotation, users),
-    ...rotation.flatMap(part => explainVersion(part, rotation, users)),
-    ...users.flatMap(user => formatStep(rotation, user) ?? []).map(toStepLine),
+    ...explainContinuation(rotation, services),
+    ...rotation.flatMap(part => explainVersion(part, rotation, services)),
+    ...services.flatMap(service => formatStep(rotation, service) ?? []).map(toStepLine),
     ...rotation.flatMap(({ versions }) =>
       cluster.services.some(({ service }) => findVersionIn(service, versions) !== undefined)
         ? []
         : toStepLine(`No service uses ${versions.named.name}`),
     ),
-    ...(users.length === 0 ? [] : explainFiles(rotation, users)),
+    ...(services.length === 0 ? [] : explainFiles(rotation, services)),
     remark(
       `The old version stays for a rollback; :${rotation[0].versions.kind} prune removes it when nothing needs it`,
     ),
   ]
 }
 
-function explainFailure({ entry, stage, failsSince, changes }: User): readonly Risk[] {
+function explainFailure({ entry, stage, failsSince, changes }: RotatedService): readonly Risk[] {
   const { name } = entry.service
   if (failsSince === 'before' && stage === 'old')
     return [warning('failed-before', entry, `${name} failed before this rotation, so it comes last`)]
@@ -49,7 +53,7 @@ function explainFailure({ entry, stage, failsSince, changes }: User): readonly R
 /** The official images of these databases read the file only while their data folder is empty. */
 const DATABASE_PASSWORD = /^((?:POSTGRES|MYSQL|MARIADB|MONGO|DOCKER_INFLUXDB)\w*_PASSWORD_FILE)=(.*)$/
 
-function explainDatabasePassword({ entry, changes }: User): readonly Risk[] {
+function explainDatabasePassword({ entry, changes }: RotatedService): readonly Risk[] {
   const { service } = entry
   const paths = service.secrets
     .filter(({ name }) => changes.some(({ kind, from }) => kind === 'secret' && from === name))
@@ -77,29 +81,33 @@ function explainLookalikes(
   { services }: Cluster,
 ): readonly Risk[] {
   return lookalikes.flatMap(name => {
-    const users = services.filter(({ service }) => usesSecret(service, kind, name))
-    const names = formatList(users.map(({ service }) => service.name))
-    return users.length === 0
+    const skipped = services.filter(({ service }) => usesSecret(service, kind, name))
+    const names = formatList(skipped.map(({ service }) => service.name))
+    return skipped.length === 0
       ? []
-      : warning('skipped', users, `${name} stays in ${names}, because no label links it to ${named.name}`)
+      : warning('skipped', skipped, `${name} stays in ${names}, because no label links it to ${named.name}`)
   })
 }
 
-function explainContinuation(rotation: Rotation, users: readonly User[]): readonly Consequence[] {
+function explainContinuation(rotation: Rotation, services: readonly RotatedService[]): readonly Consequence[] {
   if (rotation.some(({ isStored }) => !isStored)) return []
-  const done = users.filter(({ stage, failsSince }) => stage === 'done' && failsSince !== 'rotation').length
+  const done = services.filter(({ stage, failsSince }) => stage === 'done' && failsSince !== 'rotation').length
   const names = formatList(rotation.map(nameNewVersion))
-  return [toStepLine(`Continue with ${names}: ${done} of ${formatCount(users.length, 'service')} done`)]
+  return [toStepLine(`Continue with ${names}: ${done} of ${formatCount(services.length, 'service')} done`)]
 }
 
 /** A config is compared with the version that the first service loses. */
-function explainVersion(part: NewVersion, rotation: Rotation, users: readonly User[]): readonly Consequence[] {
+function explainVersion(
+  part: NewVersion,
+  rotation: Rotation,
+  services: readonly RotatedService[],
+): readonly Consequence[] {
   const { versions, content, changedLines, isStored } = part
   const name = nameNewVersion(part)
   const creation = isStored
     ? toStepLine(`${name} has this content already`)
     : { ...toStepLine(`Create ${name}: ${formatContent(part)}`), recorded: `Create ${name}` }
-  const replaced = users.flatMap(({ changes }) => changes).find(({ from, to }) => to === name && from !== '')?.from
+  const replaced = services.flatMap(({ changes }) => changes).find(({ from, to }) => to === name && from !== '')?.from
   return [
     ...(rotation.every(one => one.isStored) ? [] : [creation]),
     ...explainCertificate(content),
@@ -107,7 +115,10 @@ function explainVersion(part: NewVersion, rotation: Rotation, users: readonly Us
   ]
 }
 
-function formatStep(rotation: Rotation, { entry: { service, desired }, stage, changes }: User): string | null {
+function formatStep(
+  rotation: Rotation,
+  { entry: { service, desired }, stage, changes }: RotatedService,
+): string | null {
   if (stage === 'done') return null
   if (stage === 'updating') return `Wait for the update of ${service.name}`
   if (stage === 'finished-job') return `Leave out ${service.name}, a finished job`
@@ -123,11 +134,11 @@ function formatStep(rotation: Rotation, { entry: { service, desired }, stage, ch
 }
 
 /** With `name:`, the key of the entry stays, and with it the default name of the file in the container. */
-function explainFiles(rotation: Rotation, users: readonly User[]): readonly Consequence[] {
+function explainFiles(rotation: Rotation, services: readonly RotatedService[]): readonly Consequence[] {
   const kept = effect('Files keep their name, owner and mode')
-  const reminder = createReminder(rotation, users)
+  const reminder = createReminder(rotation, services)
   if (reminder === null) return [kept]
-  const stacks = formatList([...new Set(users.flatMap(({ entry }) => stackOf(entry.service) || []))])
+  const stacks = formatList([...new Set(services.flatMap(({ entry }) => stackOf(entry.service) || []))])
   const fullText = `${reminder.text}. Otherwise the next deploy of ${stacks} undoes the rotation, or fails`
   return [
     { ...effect(reminder.text), fullText },
@@ -139,9 +150,9 @@ function explainFiles(rotation: Rotation, users: readonly User[]): readonly Cons
  * The changes that the stack file needs; `null` without a stack. A deploy has labelled the entries with `file:`, and
  * fails if such a file differs from the stored content.
  */
-export function createReminder(rotation: Rotation, users: readonly User[]): Reminder | null {
+export function createReminder(rotation: Rotation, services: readonly RotatedService[]): Reminder | null {
   const changed = rotation.filter(part =>
-    users.some(
+    services.some(
       ({ entry, changes }) => stackOf(entry.service) !== '' && changes.some(({ to }) => to === nameNewVersion(part)),
     ),
   )

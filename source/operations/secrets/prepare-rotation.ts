@@ -9,7 +9,7 @@ import type { Reminder, RotationDetails, Sequence, SequenceTitle, WayBack } from
 import { listVersionNames } from '../sequence.ts'
 import { createReminder, explainRotation } from './explain-rotation.ts'
 import { isFinishedJob, type ReplaceVersions } from './replace-versions.ts'
-import { findEarlierRotation, listUsers, type User } from './rotation-services.ts'
+import { findEarlierRotation, listRotatedServices, type RotatedService } from './rotation-services.ts'
 import {
   findVersionIn,
   GROUP_LABEL,
@@ -43,24 +43,24 @@ export function prepareRotation(
   ended: readonly EndedRotation[],
 ): PreparedRotation {
   const earlier = findEarlierRotation(rotation, cluster, ended)
-  const users = listUsers(rotation, cluster, ended, earlier)
-  const broken = users.filter(({ failsSince }) => failsSince === 'rotation')
-  const open = users.filter(({ stage }) => stage === 'old' || stage === 'updating')
-  const together = rotation.filter(part => !part.isStored || open.some(user => isChanged(user, part)))
+  const services = listRotatedServices(rotation, cluster, ended, earlier)
+  const broken = services.filter(({ failsSince }) => failsSince === 'rotation')
+  const open = services.filter(({ stage }) => stage === 'old' || stage === 'updating')
+  const together = rotation.filter(part => !part.isStored || open.some(service => isChanged(service, part)))
   const [first, ...rest]: readonly Operation[] = [
     ...rotation.flatMap(part => (part.isStored ? [] : createNextVersion(part, together))),
-    ...open.map(user => createReplacement(user, user.changes)),
+    ...open.map(service => createReplacement(service, service.changes)),
   ]
   const versions = rotation.map(toVersionChange)
   const action = `rotate-${rotation[0].versions.kind}` as const
   const title: SequenceTitle = { action, names: listVersionNames(versions), isUndo: false }
-  const wayBack = createWayBack({ title, versions }, users, earlier?.wayBack)
-  const reminder = createReminder(rotation, users)
+  const wayBack = createWayBack({ title, versions }, services, earlier?.wayBack)
+  const reminder = createReminder(rotation, services)
   const details: RotationDetails = {
     wayBack,
     repairs: broken.flatMap(({ stage, entry }) => (stage === 'old' ? entry.service.id : [])),
-    finishedEarlier: users.flatMap(({ stage, entry }) => (stage === 'done' ? entry.service.id : [])),
-    leftOut: users.flatMap(({ stage, entry }) => (stage === 'finished-job' ? entry.service.name : [])),
+    finishedEarlier: services.flatMap(({ stage, entry }) => (stage === 'done' ? entry.service.id : [])),
+    leftOut: services.flatMap(({ stage, entry }) => (stage === 'finished-job' ? entry.service.name : [])),
     reminder,
   }
   return {
@@ -68,7 +68,7 @@ export function prepareRotation(
       first === undefined
         ? null
         : { kind: 'sequence', title, operations: [first, ...rest], undo: [], rotation: details },
-    consequences: explainRotation(rotation, users, cluster),
+    consequences: explainRotation(rotation, services, cluster),
     wayBack,
     failing: broken.map(({ entry }) => entry.service.name),
     reminder,
@@ -81,7 +81,7 @@ const toVersionChange = (part: NewVersion): VersionChange => ({
   to: nameNewVersion(part),
 })
 
-const isChanged = ({ changes }: User, part: NewVersion): boolean =>
+const isChanged = ({ changes }: RotatedService, part: NewVersion): boolean =>
   changes.some(({ to }) => to === nameNewVersion(part))
 
 function createNextVersion(
@@ -99,7 +99,10 @@ function createNextVersion(
 /** Swarm has no other template driver. */
 const isTemplate = ({ driver }: Secret): boolean => driver === 'golang'
 
-const createReplacement = ({ entry: { service } }: User, changes: readonly VersionChange[]): ReplaceVersions => ({
+const createReplacement = (
+  { entry: { service } }: RotatedService,
+  changes: readonly VersionChange[],
+): ReplaceVersions => ({
   kind: 'replace-versions',
   serviceId: service.id,
   name: service.name,
@@ -109,15 +112,15 @@ const createReplacement = ({ entry: { service } }: User, changes: readonly Versi
 /** Includes the way back of the earlier rotation, so that no service returns to a half of it. */
 function createWayBack(
   { title, versions }: Pick<WayBack, 'title' | 'versions'>,
-  users: readonly User[],
+  services: readonly RotatedService[],
   earlier: WayBack | undefined,
 ): WayBack {
-  const own = users.toReversed().map(user => createReplacement(user, user.back))
+  const own = services.toReversed().map(service => createReplacement(service, service.undo))
   const others = earlier?.operations.filter(old => !own.some(({ serviceId }) => serviceId === old.serviceId)) ?? []
   const earlierVersions = earlier?.versions ?? []
   const coversEarlier = listVersionNames(earlierVersions).every(name => title.names.includes(name))
   const allVersions = coversEarlier ? versions : [...earlierVersions, ...versions]
-  const failing = users.flatMap(({ failsSince, entry }) => (failsSince === 'before' ? entry.service.id : []))
+  const failing = services.flatMap(({ failsSince, entry }) => (failsSince === 'before' ? entry.service.id : []))
   return {
     title: { ...title, names: listVersionNames(allVersions), isUndo: true },
     versions: allVersions,
@@ -153,17 +156,18 @@ export function guardRotation(rotation: Rotation, cluster: Cluster): string | nu
 function findMissingParts(part: NewVersion, rotation: Rotation, cluster: Cluster): readonly string[] {
   const { versions, isStored, waitingPartners } = part
   const [newest] = versions.all
-  const users = cluster.services.filter(
+  const services = cluster.services.filter(
     entry => findVersionIn(entry.service, versions) !== undefined && !isFinishedJob(entry, cluster),
   )
-  const waiting = users.filter(({ service }) => !usesSecret(service, versions.kind, newest.name))
-  const hasBegun = isStored || waiting.length < users.length
+  const waiting = services.filter(({ service }) => !usesSecret(service, versions.kind, newest.name))
+  const hasBegun = isStored || waiting.length < services.length
   const unused = waitingPartners.filter(({ id }) => findSecretUse(id, cluster)?.by !== 'spec').map(({ name }) => name)
   const isUsedBy = (entries: readonly ClusterService[]) => (name: string) =>
     entries.some(({ service }) =>
       [...service.secrets, ...service.configs].some(file => stemOf(file.name) === stemOf(name)),
     )
-  return [...(hasBegun ? listGroup(newest).filter(isUsedBy(waiting)) : []), ...unused.filter(isUsedBy(users))].filter(
-    name => !rotation.some(other => stemOf(other.versions.firstName) === stemOf(name)),
-  )
+  return [
+    ...(hasBegun ? listGroup(newest).filter(isUsedBy(waiting)) : []),
+    ...unused.filter(isUsedBy(services)),
+  ].filter(name => !rotation.some(other => stemOf(other.versions.firstName) === stemOf(name)))
 }

@@ -2,7 +2,7 @@ import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { isServiceBroken } from '../../swarm/cluster/stability.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import { isServiceFailing, isUntried } from '../../swarm/cluster/versions.ts'
+import { hasNoSteadyNewTask, isServiceFailing } from '../../swarm/cluster/versions.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'
 import type { VersionChange } from '../progress/recorded-fields.ts'
@@ -20,38 +20,47 @@ import {
 import { type EndedRotation, listOpenChanges } from './way-back.ts'
 
 /**
- * A service of a rotation. In the stages `updating` and `done`, its spec has all new versions. `changes` lead to them,
- * and `back` from them; a name is `''` if it is unknown. `failsSince`: before any rotation, or since the last one.
+ * A service that uses a secret or config of a rotation. Its undo can reach back over several rotations:
+ *
+ *     rotation                    api            web             undo
+ *     (none yet)                  db             db
+ *     1: wrong content, stops     db_v2, fails   db              api: db_v2 → db
+ *     2: right content            db_v3          db_v3           api and web: db_v3 → db
+ *
+ * Rotation 1 is the `earlier` one of rotation 2. So api comes first, and never returns to db_v2.
  */
-export type User = {
+export type RotatedService = {
   readonly entry: ClusterService
+  /** In `updating` and `done`, its spec has all new versions. */
   readonly stage: 'old' | 'finished-job' | 'updating' | 'done'
+  /** `before`: it failed before any rotation. `rotation`: it fails since the last one. */
   readonly failsSince: 'before' | 'rotation' | null
+  /** The changes that lead to the new versions, and those that lead back. An unknown name is `''`. */
   readonly changes: readonly VersionChange[]
-  readonly back: readonly VersionChange[]
+  readonly undo: readonly VersionChange[]
 }
 
 /**
  * The services in the order of their updates. `ended`: the rotations of this session, oldest first. Swarm keeps only one
  * previous spec, so it may not show where those began. `earlier`: the one that this rotation continues or corrects.
  */
-export function listUsers(
+export function listRotatedServices(
   rotation: Rotation,
   cluster: Cluster,
   ended: readonly EndedRotation[],
   earlier: EndedRotation | undefined,
-): readonly User[] {
+): readonly RotatedService[] {
   const failedBefore = new Set(ended.flatMap(({ wayBack }) => wayBack.failedBefore))
   return cluster.services
-    .flatMap(entry => describeUser(entry, rotation, { cluster, earlier, failedBefore }) ?? [])
-    .toSorted((one, other) => rankUser(one) - rankUser(other))
+    .flatMap(entry => describeService(entry, rotation, { cluster, earlier, failedBefore }) ?? [])
+    .toSorted((one, other) => rankService(one) - rankService(other))
 }
 
 /**
- * A service that fails since the last rotation, or is in its update, tests the content without harm to another one. Jobs
- * may need the other services. A service that failed before shows nothing about the content.
+ * A service that fails since the last rotation, or is in its update, comes first: it tests the content without new harm.
+ * Jobs follow the servers, which they may need. A service that failed before comes last, because it tests nothing.
  */
-function rankUser({ stage, failsSince, entry }: User): number {
+function rankService({ stage, failsSince, entry }: RotatedService): number {
   if (failsSince === 'before') return 3
   if (failsSince === 'rotation' || stage === 'updating') return 0
   return entry.kind === 'server' ? 1 : 2
@@ -68,15 +77,15 @@ export function findEarlierRotation(
 ): EndedRotation | undefined {
   const versions = rotation.flatMap(part => part.versions.all.map(({ name }) => name))
   const kept = [...rotation.map(nameNewVersion), ...findOtherHalves(rotation, cluster).map(({ name }) => name)]
+  const mayRepair = (entry: ClusterService): boolean =>
+    isServiceFailing(entry, cluster) && listFileChanges(entry.service, rotation).length > 0
   return ended.findLast(({ isStopped, wayBack }) => {
-    const names = wayBack.operations.flatMap(({ changes }) => changes.map(({ from }) => from))
-    const isShared = names.some(name => versions.includes(name))
-    if (isShared && rotation.every(({ isStored }) => isStored)) return true
-    const open = isStopped ? listUnfinished(wayBack, cluster) : []
-    if (open.length === 0) return names.length > 0 && names.every(name => kept.includes(name))
-    return (
-      isShared || open.some(entry => isServiceFailing(entry, cluster) && listUses(entry.service, rotation).length > 0)
-    )
+    const created = wayBack.operations.flatMap(({ changes }) => changes.map(({ from }) => from))
+    const sharesFile = created.some(name => versions.includes(name))
+    if (sharesFile && rotation.every(({ isStored }) => isStored)) return true
+    const unfinished = isStopped ? listUnfinished(wayBack, cluster) : []
+    if (unfinished.length === 0) return created.length > 0 && created.every(name => kept.includes(name))
+    return sharesFile || unfinished.some(mayRepair)
   })
 }
 
@@ -90,7 +99,7 @@ function listUnfinished({ operations, failedBefore }: WayBack, cluster: Cluster)
 }
 
 /** The change of each file of the service. `from` equals `to` if it has the new version. */
-function listUses(service: Service, rotation: Rotation): readonly VersionChange[] {
+function listFileChanges(service: Service, rotation: Rotation): readonly VersionChange[] {
   return rotation.flatMap(part => {
     const { kind } = part.versions
     const to = nameNewVersion(part)
@@ -99,62 +108,60 @@ function listUses(service: Service, rotation: Rotation): readonly VersionChange[
   })
 }
 
-type UserContext = {
+type Context = {
   readonly cluster: Cluster
   readonly earlier: EndedRotation | undefined
   readonly failedBefore: ReadonlySet<string>
 }
 
-function describeUser(entry: ClusterService, rotation: Rotation, context: UserContext): User | null {
+function describeService(entry: ClusterService, rotation: Rotation, context: Context): RotatedService | null {
   const { service } = entry
   const { cluster, earlier } = context
-  const uses = listUses(service, rotation)
-  const open = uses.filter(({ from, to }) => from !== to)
-  const hasAll = open.length === 0
-  // Such a service has only files whose content stays.
-  if (uses.length === 0 || (hasAll && rotation.some(part => isNewerThan(part, service)))) return null
-  const undo = earlier?.wayBack.operations.find(({ serviceId }) => serviceId === service.id)
-  const inherited = undo === undefined ? [] : listOpenChanges(undo, entry).filter(({ to }) => to !== '')
-  const previous = listPreviousVersions(service, uses)
-  const isSuspect = undo !== undefined || (previous.length > 0 && (resumesUpdate(entry) || isUntried(entry, cluster)))
-  const failsSince = findStartOfFailure(entry, isSuspect, context)
-  const origins = inherited.length === 0 && (hasAll || failsSince === 'rotation') ? previous : inherited
-  const findOrigin = (name: string): string | undefined => origins.find(({ from }) => from === name)?.to
-  const stage = findStage(entry, hasAll, cluster)
-  if (!hasAll) {
-    const back = open.map(({ kind, from, to }) => ({ kind, from: to, to: findOrigin(from) ?? from }))
-    return { entry, stage, failsSince, changes: open, back: [...origins, ...back] }
+  const files = listFileChanges(service, rotation)
+  const open = files.filter(({ from, to }) => from !== to)
+  const hasAllVersions = open.length === 0
+  const hasOnlyUnchangedFiles = hasAllVersions && rotation.some(part => isNewerThan(part, service))
+  if (files.length === 0 || hasOnlyUnchangedFiles) return null
+
+  const earlierStep = earlier?.wayBack.operations.find(({ serviceId }) => serviceId === service.id)
+  const undoOfEarlier = earlierStep ? listOpenChanges(earlierStep, entry).filter(({ to }) => to !== '') : []
+  const undoOfLastUpdate = listUndoOfLastUpdate(service, files)
+  const wasJustRotated = undoOfLastUpdate.length > 0 && (resumesUpdate(entry) || hasNoSteadyNewTask(entry, cluster))
+  const failsSince = findStartOfFailure(entry, earlierStep !== undefined || wasJustRotated, context)
+  const stage = findStage(entry, hasAllVersions, cluster)
+
+  // If another process began the rotation, only the previous spec has the old versions.
+  const hasBegun = hasAllVersions || failsSince === 'rotation'
+  const undoSoFar = undoOfEarlier.length === 0 && hasBegun ? undoOfLastUpdate : undoOfEarlier
+  const findOldVersion = (name: string): string | undefined => undoSoFar.find(({ from }) => from === name)?.to
+  if (!hasAllVersions) {
+    const undo = open.map(({ kind, from, to }) => ({ kind, from: to, to: findOldVersion(from) ?? from }))
+    return { entry, stage, failsSince, changes: open, undo: [...undoSoFar, ...undo] }
   }
-  const changes = uses.map(use => ({ ...use, from: findOrigin(use.to) ?? '' }))
-  return {
-    entry,
-    stage,
-    failsSince,
-    changes,
-    back: origins.length > 0 ? origins : uses.map(use => ({ ...use, to: '' })),
-  }
+  const changes = files.map(file => ({ ...file, from: findOldVersion(file.to) ?? '' }))
+  const undo = undoSoFar.length > 0 ? undoSoFar : files.map(file => ({ ...file, to: '' }))
+  return { entry, stage, failsSince, changes, undo }
 }
 
 const isNewerThan = ({ isStored, versions }: NewVersion, { updatedAt }: Service): boolean =>
   !isStored || versions.all[0].createdAt > updatedAt
 
 /** The changes that undo the last update, if that has rotated one of these files. They include its other files. */
-function listPreviousVersions(service: Service, uses: readonly VersionChange[]): readonly VersionChange[] {
+function listUndoOfLastUpdate(service: Service, files: readonly VersionChange[]): readonly VersionChange[] {
   const changes = findOlderVersions(service, readPreviousVersion(service))
-  return changes.some(({ kind, from }) => uses.some(use => use.kind === kind && use.from === from)) ? changes : []
+  return changes.some(({ kind, from }) => files.some(file => file.kind === kind && file.from === from)) ? changes : []
 }
 
-function findStage(entry: ClusterService, hasAll: boolean, cluster: Cluster): User['stage'] {
-  if (hasAll) return isUpdateRunning(entry.service) && !isServiceFailing(entry, cluster) ? 'updating' : 'done'
+function findStage(entry: ClusterService, hasAllVersions: boolean, cluster: Cluster): RotatedService['stage'] {
+  if (hasAllVersions) return isUpdateRunning(entry.service) && !isServiceFailing(entry, cluster) ? 'updating' : 'done'
   return isFinishedJob(entry, cluster) ? 'finished-job' : 'old'
 }
 
-/** `isSuspect`: a rotation may be the cause. */
 function findStartOfFailure(
   entry: ClusterService,
-  isSuspect: boolean,
-  { cluster, failedBefore }: UserContext,
-): User['failsSince'] {
-  if (isSuspect && !failedBefore.has(entry.service.id) && isServiceFailing(entry, cluster)) return 'rotation'
+  wasRotated: boolean,
+  { cluster, failedBefore }: Context,
+): RotatedService['failsSince'] {
+  if (wasRotated && !failedBefore.has(entry.service.id) && isServiceFailing(entry, cluster)) return 'rotation'
   return isServiceBroken(entry, cluster) ? 'before' : null
 }

@@ -47,11 +47,11 @@ export function isServiceFailing(entry: ClusterService, cluster: Cluster): boole
   const { takenAt } = cluster.snapshot
   const paused = judgePausedUpdate(entry, takenAt)
   if (paused !== null && paused !== 'done') return true
-  return isServiceBroken(entry, cluster) || (isUpdateFailing(entry, takenAt) && isUntried(entry, cluster))
+  return isServiceBroken(entry, cluster) || (isUpdateFailing(entry, takenAt) && hasNoSteadyNewTask(entry, cluster))
 }
 
 /** Whether no task of the last update has run for long. After an hour, Swarm may have deleted the tasks that have. */
-export function isUntried(entry: ClusterService, { snapshot: { takenAt } }: Cluster): boolean {
+export function hasNoSteadyNewTask(entry: ClusterService, { snapshot: { takenAt } }: Cluster): boolean {
   const since = entry.service.update?.startedAt ?? 0
   const hasRunLong = ({ state, createdAt, stateAt }: Task): boolean =>
     createdAt >= since && (state === 'running' ? takenAt : stateAt) - createdAt > STEADY_MS.sequence
