@@ -29,10 +29,10 @@ const AFTER_EACH_READING: readonly Transition<[before: State, cluster: Cluster]>
   checkDoneSequences,
   // Before `confirmIfDue`, because a new operation would replace one that this reading completes.
   followOperations,
-  // Before `confirmIfDue`, because new risks withdraw a yes.
+  // These two come before `confirmIfDue`, because new risks or an outdated plan withdraw a yes.
   refreshQuestion,
-  confirmIfDue,
   planAgainIfOutdated,
+  confirmIfDue,
   dropRevertedDeploy,
   dropUndoneRotations,
   // After the steps that can close the question, so that their notice stays.

@@ -192,6 +192,17 @@ describe(':deploy', () => {
     })
   }
 
+  for (const [name, change, plans] of changes) {
+    test(`${plans === 1 ? 'runs' : 'plans again'} if only the reading after the yes shows ${name}`, () => {
+      const session = new Session().enter('deploy shop stack.yml').plan(GOOD)
+      session.on.pass(3)
+      change(session.swarm)
+      session.on.press('y')
+      assert.equal(session.commands('plan-command').length, plans)
+      assert.equal(session.commands('run-command').length, plans === 1 ? 1 : 0)
+    })
+  }
+
   test('ends the plan when its question is closed', () => {
     const session = new Session().enter('deploy shop stack.yml')
     session.on.press('esc')
