@@ -37,7 +37,7 @@ import { cancelUnwantedLookup, onImageLookedUp } from './features/operations/res
 import { onMembershipAnswered } from './features/operations/send-membership.ts'
 import { onOperationAnswered, onOperationFailed } from './features/operations/send-operation.ts'
 import { advanceSequences } from './features/operations/sequences.ts'
-import { followInventory, onPlanFailed, onPlanReceived } from './features/operations/update-question.ts'
+import { addInventoryToQuestion, onPlanFailed, onPlanReceived } from './features/operations/update-question.ts'
 import { ringIfWorse } from './features/readings/bell.ts'
 import { followReading } from './features/readings/follow-reading.ts'
 import { freeMemory } from './features/readings/free-memory.ts'
@@ -178,10 +178,10 @@ function handleEvent(state: State, event: AppEvent): Step {
       )
     case 'node-answered':
       return andThen(onNodeAnswered(state, event.requestId, event.nodeId, event.result), next =>
-        followInventory(shareInventoryWithWhatIf(next), state),
+        addInventoryToQuestion(shareInventoryWithWhatIf(next), state),
       )
     case 'image-checked':
-      return followInventory(shareInventoryWithWhatIf(onImageChecked(state, event)), state)
+      return addInventoryToQuestion(shareInventoryWithWhatIf(onImageChecked(state, event)), state)
     case 'task-reached':
       return onTaskReached(state, event.requestId, event.result)
     case 'images-listed':

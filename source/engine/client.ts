@@ -79,7 +79,7 @@ export function createEngineClient(endpoint: Endpoint, agent: EngineAgent): Engi
   return { address: formatEndpointAddress(endpoint), send, sendTyped }
 }
 
-/** docker-modem reads the whole body of a status that is not listed here, without a size limit. */
+/** Accepts every status, because docker-modem reads the body of any other one without a size limit. */
 const EVERY_STATUS = Object.fromEntries(Array.from({ length: 500 }, (_, index) => [100 + index, true]))
 
 /**

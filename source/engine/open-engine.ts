@@ -54,7 +54,7 @@ export function openEngine(
   const tailAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect, logins)
   const closed = new AbortController()
   const plainClient = createEngineClient(endpoint, callAgent)
-  // Over ssh the search includes the login, which may take long.
+  // Over ssh, the search for the API version has no time limit, because it includes the login.
   const negotiation = new VersionNegotiation(
     { client: plainClient, limit: isSsh ? null : { clock, ms: VERSION_CALL_LIMIT_MS } },
     apiVersion,
@@ -64,7 +64,7 @@ export function openEngine(
   const eventClient = negotiation.addVersionTo(createEngineClient(endpoint, eventAgent))
   const logClient = negotiation.addVersionTo(createEngineClient(endpoint, logAgent))
   const tailClient = negotiation.addVersionTo(createEngineClient(endpoint, tailAgent))
-  // Only an agent can add a header that docker-modem must not print. A docker CLI has few different credentials.
+  // One agent for each of the few registry logins. It adds their header itself, so that docker-modem never prints it.
   const registryAgents = new Map<string, EngineAgent>()
   const openRegistryClient = (credentials: string): EngineClient => {
     const headers = { ...endpoint.headers, ...(credentials !== '' && { 'X-Registry-Auth': credentials }) }
@@ -91,13 +91,10 @@ export function openEngine(
     },
     ping: signal => ping(pingClient, signal, clock),
     watchEvents: (signal, onEvent, onEnd) => void watchEvents(eventClient, events, signal, onEvent, onEnd),
-    performOperation: (operation, signal, credentials) =>
-      performOperation(
-        credentials === undefined ? callClient : openRegistryClient(credentials),
-        operation,
-        signal,
-        clock,
-      ),
+    performOperation: (operation, signal, credentials) => {
+      const client = credentials === undefined ? callClient : openRegistryClient(credentials)
+      return performOperation(client, operation, signal, clock)
+    },
     fetchResource: createResourceFetcher(callClient, tailClient, clock),
     listIds: (kind, signal) => listIds(callClient, kind, signal),
     hasContent: (secret, signal) => hasContent(callClient, secret, signal),
@@ -137,7 +134,7 @@ async function ping(
     isLocked = swarm === 'locked'
   }
   const answer = await requestTyped(client, { path: '/_ping', run: docker => docker.ping(), signal, onHeaders })
-  // An answered ping counts as a sign of an election, which would never end here.
+  // The ping of a locked engine must fail, because an answered ping would make it look like an endless election.
   if (isLocked) return failedResult({ kind: 'locked', node: '' })
   return answer.ok ? okResult({ roundTripMs: clock.monotonicNow() - startedAt }) : answer
 }

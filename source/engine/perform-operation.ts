@@ -19,17 +19,14 @@ export async function performOperation(
 ): Promise<EngineResult<Outcome>> {
   const calls = createCalls(operation)
   let hasSentChange = false
-  for (let step = calls.next(); ; ) {
-    if (step.done) return okResult(step.value)
+  let step = calls.next()
+  while (!step.done) {
     if (step.value.kind === 'call' && step.value.method !== 'GET') hasSentChange = true
     const reply = await makeCall(client, step.value, signal, clock)
-    if (reply.ok) {
-      step = calls.next(reply.value)
-      continue
-    }
-    if (hasSentChange) return reply
-    return okResult(refusedOutcome({ kind: 'not-sent', problem: reply.problem }))
+    if (!reply.ok) return hasSentChange ? reply : okResult(refusedOutcome({ kind: 'not-sent', problem: reply.problem }))
+    step = calls.next(reply.value)
   }
+  return okResult(step.value)
 }
 
 async function makeCall(

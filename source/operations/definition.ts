@@ -16,7 +16,7 @@ import type { TypedValue } from './values/typed-value.ts'
  * called.
  */
 export type OperationDefinition<Operation, Subject = SubjectOf<Operation>> = {
-  /** The fields of the operation, each with its type in recordings. By the type, scrubbing replaces the names. */
+  /** The fields of the operation, each with its type in recordings. Scrubbing uses the types to find names. */
   readonly fields: RecordedFields<Operation>
   /** `scale api to 5`. Left out if the kind and the name are enough: `drain w1`. */
   readonly format?: (operation: Operation) => string

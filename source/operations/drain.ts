@@ -32,7 +32,7 @@ export const drain: OperationDefinition<Drain> = {
   closesNode: true,
 }
 
-/** The plan shows which node gets which task. */
+/** The consequences that the reading shows. The plan adds which node gets which task. */
 export function explainDrains(nodes: readonly ClusterNode[], cluster: Cluster): readonly Consequence[] {
   const tasks = nodes.map(node => tasksOnNode(node, cluster))
   const nextRuns = nodes.flatMap(node => findNextRuns(node, cluster))
@@ -66,7 +66,7 @@ export function explainDrains(nodes: readonly ClusterNode[], cluster: Cluster): 
   ]
 }
 
-/** A plan ends before these runs are due, so it does not show them. */
+/** Explains the next runs of timers on this node, because a plan ends before they are due. */
 function explainNextRuns(node: ClusterNode, closed: ReadonlySet<string>, cluster: Cluster): readonly Consequence[] {
   const nextRuns = findNextRuns(node, cluster)
   const tied = nextRuns.filter(({ service }) => checkOtherNodes(service.service, closed, cluster) === 'none')

@@ -10,7 +10,7 @@ import { placePanels } from '../screens/place-panels.ts'
 import { findScreen } from '../screens/registry.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import type { AppEvent } from '../state/event.ts'
-import { listNodesToLocate } from '../state/lost-address.ts'
+import { listNodesForAddressCheck } from '../state/lost-address.ts'
 import { isMeasuring } from '../state/node-reports.ts'
 import { MAX_READ_NODES, type NodeNeeds, type NodeTopic } from '../state/node-requests.ts'
 import { currentView } from '../state/screen.ts'
@@ -59,7 +59,7 @@ const isChecking = ({
 
 function findNodeNeeds(state: State, inventory: readonly string[]): NodeNeeds {
   const all = [
-    { usage: listNodesOfEdit(state), health: listNodesToLocate(state), inventory },
+    { usage: listNodesOfEdit(state), health: listNodesForAddressCheck(state), inventory },
     ...(isChecking(state) ? [{ health: listNodesToCheck(state) }] : []),
     ...findNeedsOfPanels(state),
   ]

@@ -30,7 +30,7 @@ import { runTypedCommand } from './run-command.ts'
 import { reopenPrompt, searchHelp } from './search.ts'
 
 /**
- * Sends a key to the top layer: the question, the prompt, the help, the recovery card, or the screen. A key that has no
+ * Sends a key to the top layer: the question, the help, the prompt, the recovery card, or the screen. A key that has no
  * meaning there never reaches the layer below, where it could change a hidden node.
  */
 export function pressKey(before: State, key: string, isBatched = false): Step {
@@ -153,28 +153,22 @@ export function onPasted(state: State, text: string): Step {
   const { prompt } = state.ui.navigation
   if (state.swarm.operations.question !== null) return stay(pasteIntoQuestion(state, text))
   if (prompt !== null) return typeIntoPrompt(state, prompt, text)
-  return stay(
-    notifyNoEffect(
-      state,
-      `Pasted text is ignored here${keyHint(state, 'filter', key => `; press ${key} first to filter by it`)}`,
-    ),
-  )
+  const hint = keyHint(state, 'filter', key => `; press ${key} first to filter by it`)
+  return stay(notifyNoEffect(state, `Pasted text is ignored here${hint}`))
 }
 
-function pressBoundKey(before: State, key: string): Step {
-  const binding = findActiveBinding(before, key)
-  const state = binding?.group === 'maintenance' ? before : withdrawAbort(before)
-  if (state !== before) return stay(notify(state, 'info', 'The maintenance was not aborted'))
+/** Runs the action that the key has on this screen. */
+function pressBoundKey(state: State, key: string): Step {
+  const binding = findActiveBinding(state, key)
+  // While an abort waits for its confirmation, keys of other groups only cancel it.
+  const withoutAbort = binding?.group === 'maintenance' ? state : withdrawAbort(state)
+  if (withoutAbort !== state) return stay(notify(withoutAbort, 'info', 'The maintenance was not aborted'))
   const action = binding === null ? findForeignAction(state, key) : actionOf(binding)
   if (action === null) return stay(notifyNoEffect(state, explainUnboundKey(state, key)))
-  const next = run(state, action)
-  // Users press Esc several times to get home.
+  const reason = action.whyNot?.(state) ?? null
+  const next = reason === null ? action.run(state) : stay(notify(state, 'warning', reason))
+  // Esc gets no notice, because users press it several times to reach the overview.
   if (next.state === state && next.effects.length === 0 && action.name !== 'back')
     return stay(notify(state, 'info', formatNoEffect(state, key)))
   return { ...next, state: addOtherMeaning(next.state, key, action) }
-}
-
-function run(state: State, action: Action): Step {
-  const reason = action.whyNot?.(state) ?? null
-  return reason === null ? action.run(state) : stay(notify(state, 'warning', reason))
 }

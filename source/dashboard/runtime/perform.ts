@@ -31,13 +31,11 @@ import type { ProgramTerminal } from './terminal-port.ts'
 
 type Dispatch = (event: Event) => void
 
-/**
- * `timeline`: for looking at the past. `connect`, `startPlanWorker`: for a program that runs in one thread with its
- * simulated swarm.
- */
 export type PerformDependencies = {
   readonly clock?: Clock
+  /** For looking at the past. */
   readonly timeline?: SeekableTimeline
+  /** This and `startPlanWorker` are for a program that runs in one thread with its simulated swarm. */
   readonly connect?: ConnectUnixSocket
   readonly startPlanWorker?: StartPlanWorker
   /** For the commands that the user runs. */
@@ -95,13 +93,15 @@ export function createPerform(
     }
     switch (effect.kind) {
       case 'read':
-        return runAbortable(effect.requestId, signal => read(engineOf(effect.host), effect, signal, dispatch))
+        return runAbortable(effect.requestId, signal => read(effect, signal, dispatch))
       case 'ping':
-        return runAbortable(effect.requestId, signal => ping(engineOf(effect.host), effect.requestId, signal, dispatch))
+        return runAbortable(effect.requestId, signal =>
+          ping(engines.at(effect.host), effect.requestId, signal, dispatch),
+        )
       case 'abandon':
         return abandon(effect.requestId)
       case 'probe':
-        return probe(engineOf(effect.host), effect.requestId, dispatch, clock)
+        return probe(engines.at(effect.host), effect.requestId, dispatch, clock)
       case 'find-hosts':
         engines.findHosts(effect.host, effect.managers, effect.isSimulated)
         return dispatch({ kind: 'hosts-found', connection: engines.connectionSettings() })
@@ -110,7 +110,7 @@ export function createPerform(
       case 'look-up-image':
         return askRegistry(effect, dispatch)
       case 'check-images':
-        return askRegistries(engineOf(effect.host), effect.images, clock, (image, status) =>
+        return askRegistries(engines.at(effect.host), effect.images, clock, (image, status) =>
           dispatch({ kind: 'image-checked', image, status }),
         )
       case 'cancel-image-lookup':
@@ -145,7 +145,7 @@ export function createPerform(
       case 'watch':
         eventWatch?.abort()
         eventWatch = new AbortController()
-        return watch(engineOf(effect.host), eventWatch.signal, dispatch)
+        return watch(engines.at(effect.host), eventWatch.signal, dispatch)
       case 'unwatch':
         eventWatch?.abort()
         eventWatch = null
@@ -156,7 +156,7 @@ export function createPerform(
       case 'force-new-cluster':
         return performControl(effect, dispatch, clock, connect)
       case 'fetch':
-        return fetchResource(engineOf(effect.host), effect, dispatch, clock)
+        return fetchResource(engines.at(effect.host), effect, dispatch, clock)
       case 'read-usage':
       case 'read-health':
       case 'read-inventory':
@@ -182,7 +182,7 @@ export function createPerform(
         if (!(await terminal.logIn?.(engines.listTerminalLogins()))) engines.allowLogins()
         return dispatch({ kind: 'login-ended' })
       case 'follow-logs':
-        return logs.follow(engineOf(effect.host), effect, dispatch)
+        return logs.follow(engines.at(effect.host), effect, dispatch)
       case 'unfollow-logs':
         return logs.unfollow()
       case 'save-file': {
@@ -230,7 +230,7 @@ export function createPerform(
         return dispatch({ kind: 'spec-edited', ...(await editSpec(effect, terminal)) })
       }
       case 'look-up-references': {
-        const result = await lookUpReferences(engineOf(effect.host), effect.edit, clock)
+        const result = await lookUpReferences(engines.at(effect.host), effect.edit, clock)
         return dispatch({ kind: 'references-looked-up', requestId: effect.requestId, result })
       }
       case 'read-content':
@@ -272,10 +272,6 @@ export function createPerform(
     })
     const { createNodePerformer } = await import('./perform-nodes.ts')
     return createNodePerformer(engines, terminal, { rules, environment }, { clock, connect, warnAtExit })
-  }
-
-  function engineOf(host: number): Engine {
-    return engines.at(host)
   }
 
   async function planCommand(effect: Effect & { kind: 'plan-command' }, dispatch: Dispatch): Promise<void> {
@@ -321,25 +317,14 @@ export function createPerform(
   }
 
   function abandon(requestId: number): void {
-    // Without a reason, each reading would create an exception with its stack.
+    // The reason saves time: without one, `abort` creates an exception with a stack for each reading.
     pendingCalls.get(requestId)?.abort('abandoned')
     pendingCalls.delete(requestId)
   }
 
-  async function read(
-    engine: Engine,
-    {
-      requestId,
-      host,
-      scope,
-      clusterOptions,
-      sharedPaths,
-      restartedTaskIds,
-      wantsEarlyReading,
-    }: Effect & { kind: 'read' },
-    signal: AbortSignal,
-    dispatch: Dispatch,
-  ): Promise<void> {
+  async function read(effect: Effect & { kind: 'read' }, signal: AbortSignal, dispatch: Dispatch): Promise<void> {
+    const { requestId, host, scope, clusterOptions, sharedPaths, restartedTaskIds, wantsEarlyReading } = effect
+    const engine = engines.at(host)
     const startedAt = clock.monotonicNow()
     const showEarlyReading = (reading: ApiReading) =>
       dispatch({

@@ -33,7 +33,7 @@ export type Observe = (event: AppEvent, before: State, after: State) => void
 /** The screen shows ages in whole seconds, so the state needs the time every second. */
 const TICK_EVERY_MS = 1000
 
-/** Requests the first reading at once. */
+/** Starts the loop. Its first tick requests the first reading at once. */
 export function startProgram(options: {
   readonly logic: Logic
   readonly state: State
@@ -51,7 +51,7 @@ export function startProgram(options: {
   let knownPausedMs = clock.pausedMs()
   let timer = clock.after(0, tick)
 
-  /** A pause is reported before any other event, which would take it for a time without answers. */
+  /** Reports a pause of this process first. Otherwise the pause would count as time without answers. */
   function dispatch(event: Event): void {
     const pausedMs = clock.pausedMs() - knownPausedMs
     knownPausedMs += pausedMs

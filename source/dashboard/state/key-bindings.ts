@@ -20,15 +20,12 @@ export type KeyBinding = {
   readonly overviewKeys?: readonly string[]
 }
 
-/**
- * The binding of a key in these groups. Earlier groups take precedence, and `group` does over `alsoIn`. `isWidened`:
- * whether the `overviewKeys` of a binding work here.
- */
+/** The binding of a key. Earlier groups win. `group` comes before `alsoIn`, and `overviewKeys` come last. */
 export function findKeyBinding(
   bindings: readonly KeyBinding[],
   key: string,
   groups: readonly KeyGroup[],
-  isWidened: (binding: KeyBinding) => boolean = () => false,
+  hasOverviewKeysHere: (binding: KeyBinding) => boolean = () => false,
 ): KeyBinding | null {
   const candidates = bindingsByKey(bindings).get(key) ?? []
   for (const field of ['group', 'alsoIn'] as const) {
@@ -39,10 +36,10 @@ export function findKeyBinding(
       if (found !== undefined) return found
     }
   }
-  return candidates.find(binding => binding.overviewKeys?.includes(key) && isWidened(binding)) ?? null
+  return candidates.find(binding => binding.overviewKeys?.includes(key) && hasOverviewKeysHere(binding)) ?? null
 }
 
-/** The key bar looks up the key of every action for each frame. */
+/** Memoized, because the key bar looks up the key of every action for each frame. */
 const bindingsByKey = memoize((bindings: readonly KeyBinding[]): ReadonlyMap<string, readonly KeyBinding[]> => {
   const byKey = new Map<string, readonly KeyBinding[]>()
   for (const binding of bindings) for (const key of binding.keys) byKey.set(key, [...(byKey.get(key) ?? []), binding])

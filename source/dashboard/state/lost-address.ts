@@ -10,7 +10,7 @@ import type { State } from './state.ts'
  * address, Swarm keeps advertising the old one, even after `--force-new-cluster`. `null` if the machine has the
  * address, if its addresses have not been read, or if other managers reach it.
  */
-export function findLostAddress(state: State): Risk | null {
+export function findLostAddressRisk(state: State): Risk | null {
   const cluster = state.swarm.reading?.cluster
   const entry = cluster?.nodeById.get(cluster.snapshot.self.nodeId)
   if (entry === undefined || !isAddressUnproven(state)) return null
@@ -22,8 +22,8 @@ export function findLostAddress(state: State): Risk | null {
   return warning('lost-address', entry, text)
 }
 
-/** Lists the node whose addresses must be read for `findLostAddress`, during a join, a promotion or a lost quorum. */
-export function listNodesToLocate(state: State): readonly string[] {
+/** Lists the node whose addresses must be read for `findLostAddressRisk`, during a join, a promotion or a lost quorum. */
+export function listNodesForAddressCheck(state: State): readonly string[] {
   const { reading, operations } = state.swarm
   const { question } = operations
   const form = state.ui.navigation.prompt?.form?.kind

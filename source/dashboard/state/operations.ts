@@ -121,12 +121,12 @@ export type RejectedKey = {
   readonly key: string
 }
 
-/** `isHighlighted`: the user had read the question before, so the card highlights the new risks. */
 type NewRisks = {
   readonly at: number
   readonly risks: readonly Risk[]
-  /** The news apart from the risks, as clauses. */
+  /** Other changes, as clauses: `someone else changed api`. */
   readonly texts: readonly string[]
+  /** The user had read the question before, so the card highlights the new risks. */
   readonly isHighlighted: boolean
 }
 
@@ -157,8 +157,8 @@ export type ChangeRequest =
   | { readonly kind: 'graceful-drain'; readonly nodeId: string; readonly name: string }
   /** Likewise for the services of the stacks. */
   | { readonly kind: 'stacks'; readonly action: 'stop' | 'start'; readonly stacks: readonly string[] }
-  | { readonly kind: 'fault'; readonly fault: Fault }
-  | { readonly kind: 'new-cluster'; readonly newCluster: NewCluster }
+  | Fault
+  | NewCluster
   | { readonly kind: 'membership'; readonly change: InitSwarm | LeaveSwarm }
   /** The open risks of the maintenance on the screen. */
   | { readonly kind: 'maintenance' }
@@ -232,8 +232,5 @@ export type RunningOperation = {
   readonly sequenceId: number | null
 }
 
-/**
- * The specs of the targets of operations as texts, by `targetOf`. A different text means that someone changed the
- * target.
- */
+/** The specs of the targets as texts, by `targetKeyOf`. A different text means that someone changed the target. */
 export type SpecFingerprints = Readonly<Record<string, string>>

@@ -3,7 +3,7 @@ import { keyHint } from './key-hints.ts'
 import { lacksTasks } from './live-state.ts'
 import type { State } from './state.ts'
 
-/** Explains why the data on the screen is no basis for a change of the swarm. `null` if it is. */
+/** Why nothing can be changed: the screen shows the past, or its tasks are not read yet. Otherwise `null`. */
 export const explainNoChangeNow = (state: State): string | null =>
   explainReadOnlyPast(state) ?? explainMissingTasks(state)
 

@@ -1,4 +1,4 @@
-import { isArmed } from '../features/operations/answer-question.ts'
+import { isReadyForAnswer } from '../features/operations/answer-question.ts'
 import { isPlanAwaited } from '../features/operations/plan-question.ts'
 import { diagnosisOf } from '../screens/doctor/diagnosis.ts'
 import { problemsOf } from '../screens/problems/problems.ts'
@@ -34,7 +34,7 @@ function isExpectedByUser(drawn: State, state: State, event: AppEvent): boolean 
     case 'moment-found':
       return state.past?.isPlaying !== true
     case 'ticked':
-      return isArmed(drawn) !== isArmed(state) || isPlanAwaited(drawn) !== isPlanAwaited(state)
+      return isReadyForAnswer(drawn) !== isReadyForAnswer(state) || isPlanAwaited(drawn) !== isPlanAwaited(state)
     default:
       return false
   }

@@ -75,7 +75,7 @@ export function filterInput(
 const isWheel = (input: string | MouseAction | undefined): input is MouseAction & { readonly kind: 'wheel' } =>
   typeof input === 'object' && input.kind === 'wheel'
 
-/** Releases, movements and buttons with a modifier are no actions. */
+/** `null` for other input, and for releases, movements and buttons with a modifier. */
 function parseMouseReport(token: string): MouseAction | null {
   const [, button = '', column, row] = MOUSE_REPORT.exec(token) ?? []
   const action = BUTTONS[button]

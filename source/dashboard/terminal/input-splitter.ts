@@ -103,7 +103,7 @@ const isUnfinished = (input: string): boolean =>
     ? !PASTE.test(input)
     : UNFINISHED_SEQUENCE.test(input) || UNFINISHED_ANSWER.test(input)
 
-/** The first two characters of an answer can time out as keys. Its rest must not follow them. */
+/** Restores the first two characters of a terminal's answer if they have timed out, so that the rest is not typed. */
 function restoreAnswerStart(chunk: string): string {
   if (chunk.startsWith('11;rgb')) return `${ESC}]${chunk}`
   return /^\?\d+;[\d;]*c/.test(chunk) ? `${ESC}[${chunk}` : chunk
@@ -125,7 +125,7 @@ const LATE_SEQUENCE = /^\u001b(?:[[\]O]$|\]1|\[[\d<?[A-Z]|O[A-Z])/
 /** Alt with a character, Backspace, Left, Right or Delete. Before any other key, Esc is a key of its own. */
 const ALT_KEY = /^\u001b(?:[\P{Cc}\b\u007f]|\u001b(?:[[O][CD]|\[3~))/u
 
-/** These keys look like the start of a sequence. Ink also reads the keyboard protocol of kitty, where they do not. */
+/** Esc, Alt+[ and Alt+O look like the start of a sequence. Ink gets them in kitty's protocol, which is unambiguous. */
 const ESC_KEY = `${ESC}[27u`
 const AMBIGUOUS_ALT_KEYS: Readonly<Record<string, string>> = {
   [`${ESC}[`]: `${ESC}[91;3u`,

@@ -68,7 +68,7 @@ function nameSpecialKey(key: Key): string | null {
   return key.delete ? `${byWord}delete` : null
 }
 
-/** On a slow connection, several keys arrive as one text, and an Esc before them looks like Alt. */
+/** Also names control characters, because a slow connection delivers several keys as one text. */
 function nameCharacter(character: string): string {
   const code = character.codePointAt(0) ?? 0
   return CONTROL_NAMES[character] ?? (code < 0x20 ? `ctrl+${String.fromCharCode(code + 0x60)}` : character)

@@ -152,8 +152,8 @@ const SUSPEND_KEY = 'ctrl+z'
 const isBound = ({ settings }: State, key: string): boolean => settings.bindings.some(({ keys }) => keys.includes(key))
 
 /**
- * In tmux, the last frame would appear among the lines of the shell if the window has grown meanwhile. While another
- * program uses the terminal, its output stays.
+ * Erases the last frame, which tmux would show among the lines of the shell if the window has grown. Does nothing while
+ * another program uses the terminal.
  */
 function clearScreen(externalPrograms: ExternalPrograms): void {
   if (!externalPrograms.isOpen()) process.stdout.write('\u001b[H\u001b[2J')

@@ -58,7 +58,7 @@ export type SpecChange =
 /**
  * Reads an object, changes its spec and sends it with the version that was read. Tries again once if someone else has
  * changed the object in between.
- * Source of the words: moby/swarmkit manager/state/store/memory.go (ErrSequenceConflict)
+ * Source of the error text: moby/swarmkit manager/state/store/memory.go (ErrSequenceConflict)
  */
 export function* updateSpec(path: string, change: (spec: object) => SpecChange): Calls {
   const outcome = yield* trySpecUpdate(path, change)
@@ -92,9 +92,9 @@ export function* readObject(path: string): Calls<CallReply> {
 
 type Accepted = Omit<Extract<Outcome, { readonly kind: 'accepted' }>, 'kind'>
 
-export const acceptedOutcome = (result: Accepted = REMOVED): Outcome => ({ kind: 'accepted', ...result })
+export const acceptedOutcome = (result: Accepted = WITHOUT_SPEC_CHANGE): Outcome => ({ kind: 'accepted', ...result })
 
-const REMOVED: Accepted = { version: 0, forceUpdate: null, warnings: [] }
+const WITHOUT_SPEC_CHANGE: Accepted = { version: 0, forceUpdate: null, warnings: [] }
 
 export const refusedOutcome = (detail: ResultDetail): Outcome => ({ kind: 'refused', detail })
 

@@ -13,7 +13,7 @@ export const nodePath = ({ nodeId }: OnNode): string => `/nodes/${encodeURICompo
 export const updateNode = (operation: OnNode, change: (spec: ApiNodeSpec) => ApiNodeSpec): Calls =>
   updateSpec(nodePath(operation), spec => ({ body: change(spec as ApiNodeSpec) }))
 
-/** `follow` gets the node as soon as a reading shows the change. Its success waits for the tasks that the change moves. */
+/** Calls `follow` when a reading shows the change. The operation ends only when its tasks have moved too. */
 export function followNode(
   { nodeId, name }: OnNode,
   watch: WatchedOperation,

@@ -20,15 +20,15 @@ export function decideConfirmation(
   if (wrongKey !== undefined) return { kind: 'type', name: wrongKey.name }
   const after = toleranceNow(operations.reduce((changed, one) => predictCluster(one, changed), cluster).quorum).canLose
   if (cluster.quorum.hasQuorum && after < 0) return confirmByTypedName(operations)
-  const isGrave =
-    risks.some(({ weight, kind }) => weight === 'danger' || GRAVE_KINDS.includes(kind)) ||
+  const isSerious =
+    risks.some(({ weight, kind }) => weight === 'danger' || QUORUM_RISKS.includes(kind)) ||
     operations.some(operation => mayStopTasks(operation, cluster)) ||
     after < toleranceNow(cluster.quorum).canLose
-  return { kind: isGrave ? 'default-no' : 'enter' }
+  return { kind: isSerious ? 'default-no' : 'enter' }
 }
 
-/** The quorum is one step from its end, so Enter does not confirm these at any weight. */
-const GRAVE_KINDS: readonly Risk['kind'][] = ['quorum-if-off', 'still-no-spare-manager']
+/** One more failure loses the quorum, so Enter never confirms these risks, even if they are only notes. */
+const QUORUM_RISKS: readonly Risk['kind'][] = ['quorum-if-off', 'still-no-spare-manager']
 
 export function mayStopTasks(operation: Operation, cluster: Cluster): boolean {
   const subject = findSubject(operation, cluster)
@@ -42,9 +42,7 @@ export function stricterConfirmation(before: Confirmation, now: Confirmation): C
 
 const strictnessOf = ({ kind }: Confirmation): number => ['enter', 'default-no', 'type'].indexOf(kind)
 
-/**
- * The user types the name of a single object. For several objects, the kind of operation and their number: `demote 2`.
- */
+/** The user types the name of a single object, or else the kind of operation and the number: `demote 2`. */
 export function confirmByTypedName(operations: readonly Operation[], verb?: string): Confirmation {
   const [operation] = operations
   const isOne = operation !== undefined && operations.length === 1

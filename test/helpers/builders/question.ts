@@ -26,9 +26,8 @@ export function askedOf(question: Question, openedAt: number, change: Partial<Op
 function requestOf(wish: Question['action']): OpenQuestion['request'] {
   switch (wish.kind) {
     case 'fault':
-      return { kind: 'fault', fault: wish }
     case 'new-cluster':
-      return { kind: 'new-cluster', newCluster: wish }
+      return wish
     case 'membership':
       return { kind: 'membership', change: wish }
     case 'sequence':

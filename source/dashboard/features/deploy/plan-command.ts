@@ -21,6 +21,7 @@ import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts
 import type { State } from '../../state/state.ts'
 import { replaceQuestion } from '../operations/ask-question.ts'
 
+/** `:deploy` and `:plan` run a command on a copy of the swarm, and open a question with the result. */
 export const PLAN_COMMANDS: readonly PromptCommand[] = [
   {
     name: 'deploy',
@@ -111,15 +112,17 @@ export function cancelUnwantedPlan(state: State): Step {
   return { state: withOperations(state, { commandPlanId: null }), effects: [{ kind: 'cancel-command-plan' }] }
 }
 
-/** Runs after every reading. */
+/** Replaces the plan of the open question if one of its services or nodes has changed. */
 export function planAgainIfOutdated(state: State): Step {
   const request = findOpenRequest(state)
   const cluster = state.swarm.reading?.cluster
   if (request?.result?.kind !== 'plan' || cluster === undefined) return stay(state)
   const { command, result } = request
-  const [before, now] = [request.cluster, cluster].map(one => fingerprintObjects(command, result.plan, one))
-  const names = [...new Set([...(before?.keys() ?? []), ...(now?.keys() ?? [])])]
-  const changedNames = names.filter(name => before?.get(name) !== now?.get(name))
+  const before = fingerprintObjects(command, result.plan, request.cluster)
+  const now = fingerprintObjects(command, result.plan, cluster)
+  const changedNames = [...new Set([...before.keys(), ...now.keys()])].filter(
+    name => before.get(name) !== now.get(name),
+  )
   return changedNames.length === 0 ? stay(state) : startPlan(state, command, changedNames)
 }
 

@@ -25,8 +25,8 @@ import type { State } from '../../state/state.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { findByName } from '../navigation/find-by-name.ts'
 import { goTo, push } from '../navigation/views.ts'
-import { isArmed, isTypedInto } from '../operations/answer-question.ts'
-import { decline } from '../operations/ask-question.ts'
+import { hasStrayText, isReadyForAnswer } from '../operations/answer-question.ts'
+import { closeQuestion } from '../operations/ask-question.ts'
 import { targetNodes } from '../operations/targets.ts'
 import { maintainedNodeNames } from './maintenance-journal.ts'
 import { createMaintenanceRun, setMaintenanceRun } from './maintenance-run.ts'
@@ -55,12 +55,12 @@ export const OPEN_MAINTENANCE: Action = {
 /** Leaves the question of a drain for the maintenance that it offers. `null` for other keys, and for typed text. */
 export function pressMaintenanceKey(state: State, key: string, isBatched: boolean): Step | null {
   const open = state.swarm.operations.question
-  if (open === null || open.isConfirmed || isBatched || isTypedInto(open) || !isArmed(state)) return null
+  if (open === null || open.isConfirmed || isBatched || hasStrayText(open) || !isReadyForAnswer(state)) return null
   const { risks, action } = open.question
   const isOffered = risks.some(({ kind }) => kind === 'stays-manager')
   if (!isOffered || findKeyBinding(state.settings.bindings, key, ['node'])?.name !== OPEN_MAINTENANCE.name) return null
   const nodeIds = listOperations(action).flatMap(operation => (operation.kind === 'drain' ? operation.nodeId : []))
-  return openMaintenance(decline(state), nodeIds)
+  return openMaintenance(closeQuestion(state), nodeIds)
 }
 
 function hasMaintenance(state: State): boolean {

@@ -8,7 +8,7 @@ import type { Action } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues } from '../../state/form.ts'
-import { findLostAddress } from '../../state/lost-address.ts'
+import { findLostAddressRisk } from '../../state/lost-address.ts'
 import { explainNoChangeNow, explainNoReading } from '../../state/read-only-reason.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
@@ -72,7 +72,7 @@ export const JOIN_FORM: FormDefinition = {
   },
   warn: (state, values) => {
     const { reading } = state.swarm
-    const lost = findLostAddress(state)
+    const lost = findLostAddressRisk(state)
     if (lost !== null) return lost.text
     if (reading === null || roleOf(values) !== 'manager') return ''
     return explainManagerCount(toleranceWithNewMember(reading.cluster.quorum))[0]?.text ?? ''

@@ -31,9 +31,9 @@ function panelKeyGroups(state: State): readonly KeyGroup[] {
 export function findActiveBinding(state: State, key: string): KeyBinding | null {
   const { kind } = currentView(state).screen
   const canReturn = kind !== 'maintenance' && isUnderWay(state.swarm.maintenance.run)
-  const isWidened = ({ name }: KeyBinding) =>
+  const hasOverviewKeysHere = ({ name }: KeyBinding) =>
     kind === 'overview' || (canReturn && name === 'maintenance') || findAdvisedNodeIds(state, name) !== null
-  return findKeyBinding(state.settings.bindings, key, activeKeyGroups(state), isWidened)
+  return findKeyBinding(state.settings.bindings, key, activeKeyGroups(state), hasOverviewKeysHere)
 }
 
 /** The first key of an action to which this screen gives no other meaning. */

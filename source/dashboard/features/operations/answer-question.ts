@@ -10,21 +10,21 @@ import { readForDecision } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { type EditLine, editLine, insertText } from '../navigation/line-edit.ts'
 import { pageStep } from '../navigation/page-step.ts'
-import { decline, findOtherDrain, refuse, replaceQuestion } from './ask-question.ts'
-import { isLookupAwaited, isPlanAwaited, planTimeoutAt } from './plan-question.ts'
-import { READ_NODES_KEY, waitForRegistryUntil } from './question-inventory.ts'
+import { closeAsImpossible, closeQuestion, findOtherDrain, replaceQuestion } from './ask-question.ts'
+import { findEndOfPlanWait, isLookupAwaited, isPlanAwaited } from './plan-question.ts'
+import { findEndOfRegistryWait, READ_NODES_KEY } from './question-inventory.ts'
 import { reviewRequest } from './review-request.ts'
 import { scrollQuestion } from './scroll-question.ts'
-import { execute } from './send-action.ts'
+import { sendAction } from './send-action.ts'
 import { sendCommand } from './send-operation.ts'
 
 /**
  * Handles a key while a question is open. Only a deliberate answer confirms, because a user who has not noticed the
  * question may be typing the next command. Esc always closes the question.
- * `isTogether`: the key arrived together with others. Typed text does that over a slow connection, and so does a paste
+ * `isBatched`: the key arrived together with others. Typed text does that over a slow connection, and so does a paste
  * from a terminal that does not mark pastes.
  */
-export function answerQuestion(state: State, key: string, isTogether = false): Step {
+export function answerQuestion(state: State, key: string, isBatched = false): Step {
   const openQuestion = state.swarm.operations.question
   if (openQuestion === null) return stay(state)
   if (key === 'esc') return stay(returnToForm(cancelQuestion(state, openQuestion), openQuestion))
@@ -33,36 +33,37 @@ export function answerQuestion(state: State, key: string, isTogether = false): S
   if (isDetailsKey(openQuestion, key))
     return stay(withQuestion(state, { ...openQuestion, hasDetails: !openQuestion.hasDetails, scrollOffset: 0 }))
   if (key === READ_NODES_KEY) return stay(withQuestion(state, { ...openQuestion, mayLogIn: true }))
-  const isName = openQuestion.question.confirmation.kind === 'type'
-  if (!isArmed(state))
-    return stay(rejectKey(state, openQuestion, isName || isAnswer(key) ? 'early' : classifyRejectedKey(key), key))
+  const needsName = openQuestion.question.confirmation.kind === 'type'
+  if (!isReadyForAnswer(state))
+    return stay(rejectKey(state, openQuestion, needsName || isAnswer(key) ? 'early' : classifyRejectedKey(key), key))
   if (openQuestion.isConfirmed) return stay(pressKeyAfterYes(state, openQuestion, key))
-  const otherWay = isName || isTogether || isTypedInto(openQuestion) ? null : findOtherDrain(openQuestion.request)
-  if (key === 'g' && otherWay !== null) return replaceQuestion(state, otherWay)
-  const scrolled = scrollQuestion(state, revealQuestion(openQuestion), key, isName)
+  const otherDrain = key === 'g' ? findOtherDrain(openQuestion.request) : null
+  const isText = needsName || isBatched || hasStrayText(openQuestion)
+  if (otherDrain !== null && !isText) return replaceQuestion(state, otherDrain)
+  const scrolled = scrollQuestion(state, revealQuestion(openQuestion), key, needsName)
   if (scrolled !== null) return stay(withQuestion(state, { ...openQuestion, hasDetails: true, scrollOffset: scrolled }))
   const { obstacle } = openQuestion.question
   if (obstacle !== undefined) {
-    if (key === 'n' || key === 'q') return stay(decline(state))
+    if (key === 'n' || key === 'q') return stay(closeQuestion(state))
     return stay(notify(state, 'info', isNonLatinKey(key) ? LAYOUT_NOTICE : `${obstacle}. Esc closes this.`))
   }
-  if (isName) return pressNameKey(state, openQuestion, key)
-  return isTogether ? stay(rejectKey(state, openQuestion, 'typed', key)) : pressAnswerKey(state, openQuestion, key)
+  if (needsName) return pressNameKey(state, openQuestion, key)
+  return isBatched ? stay(rejectKey(state, openQuestion, 'typed', key)) : pressAnswerKey(state, openQuestion, key)
 }
 
-/** Executes the request, or lets it wait. Guards run again on a full reading, because the swarm may have changed. */
+/** Sends the change, or stores the yes until `confirmIfDue`. The guards run again on a full reading first. */
 function confirm(state: State, openQuestion: OpenQuestion): Step {
   if (mustWait(state, openQuestion) || isFullReadingAwaited(state))
     return confirmIfDue(withQuestion(state, { ...openQuestion, isConfirmed: true, rejectedKey: null }))
   const { request, question } = openQuestion
   const review = reviewRequest(state, request)
-  if (review.kind === 'refused') return stay(refuse(state, review.reason))
-  if (request.kind === 'command') return sendCommand(decline(state), request)
+  if (review.kind === 'refused') return stay(closeAsImpossible(state, review.reason))
+  if (request.kind === 'command') return sendCommand(closeQuestion(state), request)
   const usesMarks = request.kind === 'operations' || request.kind === 'image'
-  return execute(usesMarks ? clearMarks(decline(state)) : decline(state), question.action)
+  return sendAction(usesMarks ? clearMarks(closeQuestion(state)) : closeQuestion(state), question.action)
 }
 
-/** Executes a yes that waited for the plan or the swarm, as soon as the wait is over. */
+/** Sends the change of a stored yes when its wait is over. Runs after each reading, plan, inventory and tick. */
 export function confirmIfDue(state: State): Step {
   const openQuestion = state.swarm.operations.question
   if (openQuestion?.isConfirmed !== true || mustWait(state, openQuestion)) return stay(state)
@@ -72,20 +73,17 @@ export function confirmIfDue(state: State): Step {
 const mustWait = (state: State, openQuestion: OpenQuestion): boolean =>
   isLookupAwaited(openQuestion) ||
   isPlanAwaited(state) ||
-  waitForRegistryUntil(state, openQuestion) !== null ||
-  waitForSwarmUntil(state, openQuestion) !== null
+  findEndOfRegistryWait(state, openQuestion) !== null ||
+  findEndOfSwarmWait(state, openQuestion) !== null
 
-/**
- * A yes survives a short gap in the readings, such as the change to another manager. The next reading reviews the
- * question again. Returns the end of that wait, in milliseconds since 1970; null if the yes does not wait. A command
- * never waits, because its plan may be outdated afterwards.
- */
-function waitForSwarmUntil({ swarm: { polling }, now }: State, { request }: OpenQuestion): number | null {
+/** A yes waits through a short gap in the readings, such as a change of the manager. `null` if it does not wait. */
+function findEndOfSwarmWait({ swarm: { polling }, now }: State, { request }: OpenQuestion): number | null {
   if (polling.link.kind === 'live' || !WAITING_REQUESTS.includes(request.kind)) return null
   const until = polling.link.since + MAX_GAP_MS
   return now < until ? until : null
 }
 
+/** A command is not among them, because its plan may be outdated after the gap. */
 const WAITING_REQUESTS: readonly ChangeRequest['kind'][] = [
   'operations',
   'sequence',
@@ -95,31 +93,27 @@ const WAITING_REQUESTS: readonly ChangeRequest['kind'][] = [
 ]
 const MAX_GAP_MS = 10_000
 
-/**
- * When the question starts to accept answers or stops waiting for its plan, in milliseconds since 1970. Infinity if
- * neither is pending.
- */
+/** When the question starts to accept answers or ends a wait, in milliseconds since 1970; otherwise infinity. */
 export function questionDueAt(state: State): number {
   const { question } = state.swarm.operations
-  const armed = question === null || isArmed(state) ? Number.POSITIVE_INFINITY : question.openedAt + MIN_ANSWER_DELAY_MS
-  const heldUntil =
-    question?.isConfirmed === true
-      ? (waitForRegistryUntil(state, question) ?? waitForSwarmUntil(state, question))
-      : null
-  return Math.min(armed, planTimeoutAt(state), heldUntil ?? Number.POSITIVE_INFINITY)
+  if (question === null) return Number.POSITIVE_INFINITY
+  const readyAt = isReadyForAnswer(state) ? null : question.openedAt + MIN_ANSWER_DELAY_MS
+  const endOfWait = question.isConfirmed
+    ? (findEndOfRegistryWait(state, question) ?? findEndOfSwarmWait(state, question))
+    : null
+  return Math.min(...[readyAt, findEndOfPlanWait(state), endOfWait].filter(time => time !== null))
 }
 
 /** Whether the question accepts answers. Earlier keys were typed before it was on the screen. */
-export function isArmed({ swarm: { operations }, now }: State): boolean {
+export function isReadyForAnswer({ swarm: { operations }, now }: State): boolean {
   return operations.question === null || now >= operations.question.openedAt + MIN_ANSWER_DELAY_MS
 }
 
-/**
- * Less time than anyone needs to read and answer. Over a slow connection, keys that were typed ahead arrive together.
- */
+/** Too short to read and answer, but long enough for keys that were typed ahead on a slow connection. */
 const MIN_ANSWER_DELAY_MS = 200
 
-export const isTypedInto = ({ rejectedKey }: OpenQuestion): boolean =>
+/** Whether the user has typed text, probably without seeing the question. A yes then needs `y` twice. */
+export const hasStrayText = ({ rejectedKey }: OpenQuestion): boolean =>
   rejectedKey?.kind === 'typed' || rejectedKey?.kind === 'repeat'
 
 /** Clears the marks of the panel in focus, because the operation on the marked items has started. */
@@ -128,7 +122,7 @@ function clearMarks(state: State): State {
   return (marks[focus] ?? []).length === 0 ? state : withView(state, { marks: { ...marks, [focus]: [] } })
 }
 
-/** Without its form, the correction that the user types next would run as keys. */
+/** Opens the question's form again. Otherwise the correction that the user types next would run as keys. */
 const returnToForm = (state: State, { form }: OpenQuestion): State =>
   form === undefined
     ? state
@@ -143,52 +137,43 @@ export function revealQuestion(open: OpenQuestion): OpenQuestion {
   return { ...open, question: rewordQuestion(open.question, ({ revealed }) => revealed) }
 }
 
-/** `?` is typed only if the required name continues with it. */
+/** `?` shows the details, unless it is the next character of the required name. */
 const isDetailsKey = ({ question: { confirmation }, typedName }: OpenQuestion, key: string): boolean =>
   key === '?' && !(confirmation.kind === 'type' && confirmation.name.startsWith(typedName + key))
 
 function pressAnswerKey(state: State, openQuestion: OpenQuestion, key: string): Step {
-  const isTyping = isTypedInto(openQuestion)
+  const isTyping = hasStrayText(openQuestion)
+  const isYesSelected = openQuestion.selectedAnswer === 'yes'
   switch (key) {
     case 'y':
-      if (isOvertaken(state, openQuestion))
+      if (hasJustGotWorse(state, openQuestion))
         return stay(rejectKey(state, { ...openQuestion, selectedAnswer: 'no' }, 'overtaken', key))
       return openQuestion.rejectedKey?.kind === 'typed'
         ? stay(withQuestion(state, { ...openQuestion, rejectedKey: { kind: 'repeat', key } }))
         : confirm(state, openQuestion)
     case 'enter':
       if (isTyping) return stay(rejectKey(state, openQuestion, 'typed', key))
-      if (openQuestion.selectedAnswer === 'no')
-        return stay(returnToForm(notify(decline(state), 'info', 'Cancelled (No was selected)'), openQuestion))
+      if (!isYesSelected)
+        return stay(returnToForm(notify(closeQuestion(state), 'info', 'Cancelled (No was selected)'), openQuestion))
       return canConfirmWithEnter(openQuestion)
         ? confirm(state, openQuestion)
         : stay(rejectKey(state, openQuestion, 'other', key))
     case 'n':
     case 'q':
-      return stay(
-        isTyping && isWithinText(openQuestion, key) ? rejectKey(state, openQuestion, 'typed', key) : decline(state),
-      )
+      if (isTyping && isWithinText(openQuestion, key)) return stay(rejectKey(state, openQuestion, 'typed', key))
+      return stay(closeQuestion(state))
     case 'left':
     case 'right':
     case 'tab':
     case 'shift+tab':
-      return stay(
-        isTyping
-          ? rejectKey(state, openQuestion, 'typed', key)
-          : withQuestion(state, {
-              ...openQuestion,
-              selectedAnswer: openQuestion.selectedAnswer === 'yes' ? 'no' : 'yes',
-            }),
-      )
+      if (isTyping) return stay(rejectKey(state, openQuestion, 'typed', key))
+      return stay(withQuestion(state, { ...openQuestion, selectedAnswer: isYesSelected ? 'no' : 'yes' }))
     default:
       return stay(rejectKey(state, openQuestion, classifyRejectedKey(key), key))
   }
 }
 
-/**
- * A key after a yes that waits for the plan. A plain no cancels, as Esc does. Other answers and typed text change
- * nothing.
- */
+/** While a yes waits, `n` and `q` cancel it, as Esc does. Other answers and typed text change nothing. */
 function pressKeyAfterYes(state: State, openQuestion: OpenQuestion, key: string): State {
   if ((key === 'n' || key === 'q') && !isWithinText(openQuestion, key)) return cancelQuestion(state, openQuestion)
   return isAnswer(key) ? state : rejectKey(state, openQuestion, classifyRejectedKey(key), key)
@@ -214,21 +199,21 @@ const isCharacter = (key: string): boolean => [...key].length === 1 || key === '
 function rejectKey(state: State, openQuestion: OpenQuestion, kind: RejectedKey['kind'], key: string): State {
   return withQuestion(state, {
     ...openQuestion,
-    rejectedKey: { kind: isTypedInto(openQuestion) ? 'typed' : kind, key },
+    rejectedKey: { kind: hasStrayText(openQuestion) ? 'typed' : kind, key },
   })
 }
 
 /** Whether the question became more serious a moment ago: the answer was meant for the earlier text. */
-const isOvertaken = ({ now }: State, { newRisks }: OpenQuestion): boolean =>
+const hasJustGotWorse = ({ now }: State, { newRisks }: OpenQuestion): boolean =>
   newRisks !== null && now < newRisks.at + MIN_TIME_TO_READ_MS
 
 const MIN_TIME_TO_READ_MS = 1000
 
 function cancelQuestion(state: State, { isConfirmed, question }: OpenQuestion): State {
-  return isConfirmed ? notify(decline(state), 'info', `Cancelled: ${question.title}`) : decline(state)
+  return isConfirmed ? notify(closeQuestion(state), 'info', `Cancelled: ${question.title}`) : closeQuestion(state)
 }
 
-/** Letters are part of the name, also `y`, `n` and `q`. */
+/** Handles a key while the user must type a name. `y`, `n` and `q` are ordinary letters then. */
 function pressNameKey(state: State, openQuestion: OpenQuestion, key: string): Step {
   const { confirmation } = openQuestion.question
   const name = confirmation.kind === 'type' ? confirmation.name : ''
@@ -252,7 +237,7 @@ export function pasteIntoQuestion(state: State, text: string): State {
   if (openQuestion.question.confirmation.kind !== 'type') {
     return notify(state, 'warning', 'Pasted text is ignored here. Press y or n.')
   }
-  if (!isArmed(state)) return rejectKey(state, openQuestion, 'early', 'Pasted text')
+  if (!isReadyForAnswer(state)) return rejectKey(state, openQuestion, 'early', 'Pasted text')
   return setTypedName(state, openQuestion, insertText(typedLineOf(openQuestion), text.trim()))
 }
 

@@ -3,7 +3,7 @@ import type { Consequence } from '../../../operations/consequences/consequence.t
 import type { Operation } from '../../../operations/operation.ts'
 import { listOperations } from '../../../operations/plan/explain-plan.ts'
 import { stricterConfirmation } from '../../../operations/questions/confirmation.ts'
-import type { Fault, NewCluster, Question } from '../../../operations/questions/question.ts'
+import type { Question } from '../../../operations/questions/question.ts'
 import type { Sequence } from '../../../operations/sequence.ts'
 import { notify, notifyNotDone, withQuestion } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
@@ -13,12 +13,9 @@ import { readForDecision } from '../connection/polling.ts'
 import { requestPlan } from './plan-question.ts'
 import { findRisksOnNodes } from './question-inventory.ts'
 import { addRisks, fingerprintSpecs, reviewRequest } from './review-request.ts'
-import { execute } from './send-action.ts'
+import { sendAction } from './send-action.ts'
 
-/**
- * Opens the question about these operations, or shows why none of them is possible. Impossible ones are left out, and
- * the question lists them.
- */
+/** Opens the question about these operations. It lists the impossible ones, and leaves them out. */
 export function askForOperations(state: State, operations: readonly Operation[]): Step {
   return requestChange(state, { kind: 'operations', operations })
 }
@@ -31,21 +28,6 @@ export function askForSequence(state: State, sequence: Sequence, extraConsequenc
   return requestChange(state, { kind: 'sequence', sequence, extraConsequences })
 }
 
-/** Asks to drain a node by updating its services, as far as that is possible. */
-export function askForGracefulDrain(state: State, nodeId: string, name: string): Step {
-  return requestChange(state, { kind: 'graceful-drain', nodeId, name })
-}
-
-/** Asks about a fault in a machine of a simulation. A harmless fault is injected at once. */
-export function askForFault(state: State, fault: Fault): Step {
-  return requestChange(state, { kind: 'fault', fault })
-}
-
-/** Asks to force a new cluster from one manager of a simulation. */
-export function askForNewCluster(state: State, newCluster: NewCluster): Step {
-  return requestChange(state, { kind: 'new-cluster', newCluster })
-}
-
 /** Reviews a request. Opens a question, runs the change without one, or shows why it is impossible. */
 export function requestChange(state: State, request: ChangeRequest): Step {
   const review = reviewRequest(state, request)
@@ -53,7 +35,7 @@ export function requestChange(state: State, request: ChangeRequest): Step {
     case 'refused':
       return stay(notify(state, 'warning', review.reason))
     case 'no-question':
-      return execute(state, review.action)
+      return sendAction(state, review.action)
     case 'question':
       return andThen(requestPlan(showQuestion(state, request, review.question)), readForDecision)
     default:
@@ -61,19 +43,22 @@ export function requestChange(state: State, request: ChangeRequest): Step {
   }
 }
 
-/** A late answer must not take the keys that are meant for something else. */
+/** Whether a prompt or a question has the keys. A late result must not open another one then. */
 export const isUserBusy = ({ ui, swarm }: State): boolean =>
   ui.navigation.prompt !== null || swarm.operations.question !== null
 
 /** Replaces the open question. The details stay open if the user was reading them. */
 export function replaceQuestion(state: State, request: ChangeRequest): Step {
   const { hasDetails = false, isNoPreselected = false, mayLogIn, form } = state.swarm.operations.question ?? {}
-  return andThen(requestChange(decline(state), request), asked => {
+  return andThen(requestChange(closeQuestion(state), request), asked => {
     const { question } = asked.swarm.operations
-    const replaced =
-      question === null
-        ? asked
-        : withQuestion(asked, { ...question, hasDetails, ...(mayLogIn && { mayLogIn }), ...(form && { form }) })
+    if (question === null) return stay(asked)
+    const replaced = withQuestion(asked, {
+      ...question,
+      hasDetails,
+      ...(mayLogIn && { mayLogIn }),
+      ...(form && { form }),
+    })
     return stay(isNoPreselected ? preselectNo(replaced) : replaced)
   })
 }
@@ -91,10 +76,7 @@ export function preselectNo(state: State): State {
   })
 }
 
-/**
- * The other way to drain the same node: graceful instead of plain, or plain instead of graceful. Null if the request is
- * not the drain of one node.
- */
+/** The graceful drain for a plain one, and the reverse. `null` unless the request drains one node. */
 export function findOtherDrain(
   request: ChangeRequest,
 ): (ChangeRequest & { readonly kind: 'operations' | 'graceful-drain' }) | null {
@@ -130,10 +112,7 @@ function showQuestion(state: State, request: ChangeRequest, baseQuestion: Questi
   })
 }
 
-export const refuse = (state: State, reason: string): State =>
-  notifyNotDone(decline(state), 'warning', `Not done. ${reason}`)
+export const closeAsImpossible = (state: State, reason: string): State =>
+  notifyNotDone(closeQuestion(state), 'warning', `Not done. ${reason}`)
 
-/** Closes the question without doing anything. */
-export function decline(state: State): State {
-  return withQuestion(state, null)
-}
+export const closeQuestion = (state: State): State => withQuestion(state, null)

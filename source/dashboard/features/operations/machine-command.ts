@@ -15,7 +15,7 @@ import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { SIMULATION_NOT_RESPONDING } from '../connection/simulation.ts'
-import { askForFault } from './ask-question.ts'
+import { requestChange } from './ask-question.ts'
 
 /** `swarmtop machine` in the dashboard. Unlike the keys, it also reaches machines that are in no swarm. */
 export const MACHINE_COMMAND: PromptCommand = {
@@ -64,7 +64,7 @@ function changeMachine(state: State, action: MachineAction, name: string): Step 
   // A machine that has joined again has several nodes.
   const own = nodes.filter(({ hostname }) => hostname === machine)
   const nodeId = (own.find(node => node.state === 'ready') ?? own[0])?.id ?? ''
-  return askForFault(state, { kind: 'fault', action, nodeId, machine })
+  return requestChange(state, { kind: 'fault', action, nodeId, machine })
 }
 
 /** The machines in trouble come first, because the line may be cut. */

@@ -7,7 +7,7 @@ import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { askForFault } from './ask-question.ts'
+import { requestChange } from './ask-question.ts'
 
 const isOn = (state: State): boolean => (findMachine(state)?.power ?? 'off') !== 'off'
 const isOff = (state: State): boolean => findMachine(state)?.power === 'off'
@@ -74,7 +74,7 @@ function injectFault(state: State, chooseAction: (state: State, machine: string)
   const nodeId = findShownNodeId(state) ?? ''
   const machine = state.swarm.reading?.cluster.nodeById.get(nodeId)?.node.hostname
   if (machine === undefined) return stay(notify(state, 'warning', 'Nothing is selected here'))
-  return askForFault(state, { kind: 'fault', action: chooseAction(state, machine), nodeId, machine })
+  return requestChange(state, { kind: 'fault', action: chooseAction(state, machine), nodeId, machine })
 }
 
 /** The machine of the selected node, if the user may change it. */

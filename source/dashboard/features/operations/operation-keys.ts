@@ -17,7 +17,7 @@ import type { State } from '../../state/state.ts'
 import { toggleMasks } from '../inspect/reveal-values.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { listNamed } from '../navigation/find-by-name.ts'
-import { askForGracefulDrain, askForOperations, preselectNo } from './ask-question.ts'
+import { askForOperations, preselectNo, requestChange } from './ask-question.ts'
 import { askForValueOfTargets } from './ask-value.ts'
 import { findObstacle } from './send-operation.ts'
 import { extendToStacks } from './stack-commands.ts'
@@ -291,6 +291,7 @@ function valueKey(kind: ValueOperationKind, { command, ...key }: ValueKey): Acti
   }
 }
 
+/** The action that opens the question for its targets. `create` makes the operation for one of them. */
 function operationKey(
   group: KeyGroup,
   kind: CommandObjectKind,
@@ -303,7 +304,7 @@ function operationKey(
     group,
     run: state => {
       const step = askForAll(state, findTargets(state), id => create(state, id))
-      // The user looks at another panel, and may have meant its row.
+      // Enter must not confirm if another panel has the focus, because the user may have meant its row.
       const isElsewhere = currentView(state).screen.kind === 'overview' && currentView(state).focus !== `${kind}s`
       return isElsewhere ? { ...step, state: preselectNo(step.state) } : step
     },
@@ -364,5 +365,5 @@ function drainGracefully(state: State, nodeId: string | null): Step {
   if (nodeId === null) {
     return stay(notify(state, 'warning', 'Select a node, or name one: :drain-gracefully w1'))
   }
-  return askForGracefulDrain(state, nodeId, nodeTarget(state, nodeId).name)
+  return requestChange(state, { kind: 'graceful-drain', ...nodeTarget(state, nodeId) })
 }

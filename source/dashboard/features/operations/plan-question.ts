@@ -52,17 +52,14 @@ export const isLookupAwaited = ({ request }: OpenQuestion): boolean =>
   request.kind === 'image' && request.lookup === null
 
 /** Whether an answer has to wait for the plan. */
-export function isPlanAwaited({ swarm: { operations }, now }: State): boolean {
-  const planRequest = operations.question?.planRequest ?? null
-  return planRequest !== null && planRequest.result === null && now < planRequest.firstRequestedAt + MAX_PLAN_WAIT_MS
-}
+export const isPlanAwaited = (state: State): boolean => findEndOfPlanWait(state) !== null
 
-/** When the question stops waiting for its plan, in milliseconds since 1970. Infinity if it does not wait. */
-export function planTimeoutAt(state: State): number {
-  const planRequest = state.swarm.operations.question?.planRequest ?? null
-  return planRequest === null || !isPlanAwaited(state)
-    ? Number.POSITIVE_INFINITY
-    : planRequest.firstRequestedAt + MAX_PLAN_WAIT_MS
+/** In milliseconds since 1970; `null` if the question does not wait for its plan. */
+export function findEndOfPlanWait({ swarm: { operations }, now }: State): number | null {
+  const planRequest = operations.question?.planRequest ?? null
+  if (planRequest === null || planRequest.result !== null) return null
+  const until = planRequest.firstRequestedAt + MAX_PLAN_WAIT_MS
+  return now < until ? until : null
 }
 
 export function explainWithPlan(base: Question, planRequest: QuestionPlanRequest | null, cluster: Cluster): Question {
@@ -70,7 +67,7 @@ export function explainWithPlan(base: Question, planRequest: QuestionPlanRequest
 }
 
 /** Whether the question on the screen requested this plan. Plans for earlier questions are dropped. */
-export function isWaitingForPlan(
+export function hasRequestedPlan(
   openQuestion: OpenQuestion | null,
   requestId: number,
 ): openQuestion is OpenQuestion & { readonly planRequest: QuestionPlanRequest } {

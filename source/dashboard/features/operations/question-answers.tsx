@@ -10,7 +10,7 @@ import { REVEAL_KEY } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { EditLine } from '../navigation/line-edit.ts'
-import { canConfirmWithEnter, hasMaskedValues, isArmed, isTypedInto, typedLineOf } from './answer-question.ts'
+import { canConfirmWithEnter, hasMaskedValues, hasStrayText, isReadyForAnswer, typedLineOf } from './answer-question.ts'
 import { findOtherDrain } from './ask-question.ts'
 import { fitsNameInRow } from './scroll-question.ts'
 
@@ -44,7 +44,7 @@ export function Answers({ openQuestion }: Props): ReactNode {
   return (
     <Indented>
       {confirmation.kind === 'type' && <TypedName name={confirmation.name} typed={typedLineOf(openQuestion)} />}
-      {isArmed(state) ? (
+      {isReadyForAnswer(state) ? (
         <KeyHints
           hints={[...listAnswerKeys(openQuestion), ...(hasMaskedValues(openQuestion) ? [reveal] : []), details]}
           gap={GAP}
@@ -83,7 +83,7 @@ function listAnswerKeys(openQuestion: OpenQuestion): readonly KeyHint[] {
   const { request, question, selectedAnswer } = openQuestion
   const verb = formatVerb(question.action)
   if (question.confirmation.kind === 'type') return [['Enter', verb], CANCEL]
-  if (isTypedInto(openQuestion)) return [['y twice', verb], CANCEL]
+  if (hasStrayText(openQuestion)) return [['y twice', verb], CANCEL]
   const other = findOtherDrain(request)
   return [
     ['y', verb, selectedAnswer === 'yes' && canConfirmWithEnter(openQuestion)],

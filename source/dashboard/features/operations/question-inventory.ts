@@ -20,7 +20,7 @@ import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 
-/** A letter would be part of a name that the user has to type. */
+/** Allows logins to the nodes. It needs Ctrl, because a letter may be part of a name that the user has to type. */
 export const READ_NODES_KEY = 'ctrl+n'
 
 type QuestionParts = Pick<OpenQuestion, 'request' | 'baseQuestion' | 'planRequest'>
@@ -64,7 +64,7 @@ export function listQuestionNeeds(state: State): InventoryNeeds {
 const MAX_REGISTRY_WAIT_MS = 2000
 
 /** The end of that wait, in milliseconds since 1970; `null` if a yes does not wait. */
-export function waitForRegistryUntil(state: State, { openedAt }: OpenQuestion): number | null {
+export function findEndOfRegistryWait(state: State, { openedAt }: OpenQuestion): number | null {
   const until = openedAt + MAX_REGISTRY_WAIT_MS
   const { now, swarm } = state
   return now < until && lacksRegistryAnswer(swarm.inventory, listAllNeeds(state).images) ? until : null

@@ -9,7 +9,7 @@ import type { ImageRequest } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { askForOperations, replaceQuestion } from './ask-question.ts'
 import { isLookupAwaited } from './plan-question.ts'
-import { completeRequest } from './update-question.ts'
+import { addLookupToQuestion } from './update-question.ts'
 
 /**
  * Asks about operations that the user has typed. The question about a new image opens at once, and a yes waits for
@@ -37,7 +37,7 @@ function startLookup(state: State, operation: ImageOperation, sendsLogin: boolea
 export function onImageLookedUp(state: State, requestId: number, lookup: ImageLookup): Step {
   const request = state.swarm.operations.question?.request
   return request?.kind === 'image' && request.requestId === requestId
-    ? completeRequest(state, { ...request, lookup })
+    ? addLookupToQuestion(state, { ...request, lookup })
     : stay(state)
 }
 

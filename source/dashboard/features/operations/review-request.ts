@@ -26,7 +26,7 @@ import { createSequence, type Sequence } from '../../../operations/sequence.ts'
 import { createStackStart } from '../../../operations/stacks/start-stack.ts'
 import { createStackStop } from '../../../operations/stacks/stop-stack.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { findLostAddress, isPromotion } from '../../state/lost-address.ts'
+import { findLostAddressRisk, isPromotion } from '../../state/lost-address.ts'
 import { findManagerMachines, isQuorumLost } from '../../state/lost-quorum.ts'
 import type { ChangeRequest, CommandRequest, OperationsState, SpecFingerprints } from '../../state/operations.ts'
 import { canChangeSwarm, explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
@@ -37,28 +37,24 @@ import { reviewMaintenance } from './review-maintenance.ts'
 import { reviewMembership } from './review-membership.ts'
 import { findObstacle } from './send-operation.ts'
 
-/**
- * The question about a request in the present swarm, or why the request is impossible. `no-question`: it runs without
- * one.
- */
+/** The question about a request, or why it is impossible. `no-question`: it is harmless, and runs at once. */
 export type Review =
   | { readonly kind: 'question'; readonly question: Question }
   | { readonly kind: 'refused'; readonly reason: string }
   | { readonly kind: 'no-question'; readonly action: RequestedAction }
 
-/**
- * Reviews a request when the user makes it, with each reading while the question is open, and when the user confirms.
- */
+/** Reviews a request when the user makes it, after each reading, and when the user confirms. */
 export function reviewRequest(state: State, request: ChangeRequest): Review {
   const review = reviewByKind(state, request)
   if (review.kind !== 'question' || state.swarm.reading === null) return review
   const { question } = review
   const { apiVersion: asked = null } = state.settings
   const engine = state.swarm.reading.cluster.snapshot.apiVersion
+  const lostAddress = isPromotion(request) ? findLostAddressRisk(state) : null
   const added = [
     ...(asked === null ? [] : explainOldApiVersion(listOperations(question.action), { asked, engine })),
     ...findEditRisks(state, request),
-    ...(isPromotion(request) ? [findLostAddress(state) ?? []].flat() : []),
+    ...(lostAddress === null ? [] : [lostAddress]),
   ]
   return { kind: 'question', question: addRisks(question, added) }
 }
@@ -80,8 +76,8 @@ export function addRisks(question: Question, added: readonly Risk[]): Question {
 }
 
 function reviewByKind(state: State, request: ChangeRequest): Review {
-  const past = explainNoChangeNow(state)
-  if (past !== null) return refused(past)
+  const refusal = explainNoChangeNow(state)
+  if (refusal !== null) return refused(refusal)
   switch (request.kind) {
     case 'operations':
       return reviewOperations(state, request.operations)
@@ -92,17 +88,15 @@ function reviewByKind(state: State, request: ChangeRequest): Review {
     case 'stacks':
       return reviewStacks(state, request)
     case 'fault':
-      return reviewFault(state, request.fault)
+      return reviewFault(state, request)
     case 'new-cluster':
-      return reviewNewCluster(state, request.newCluster)
-    case 'membership': {
-      const question = reviewMembership(state, request.change)
-      return typeof question === 'string' ? refused(question) : { kind: 'question', question }
-    }
+      return reviewNewCluster(state, request)
+    case 'membership':
+      return askOrRefuse(reviewMembership(state, request.change))
     case 'maintenance': {
       const question = reviewMaintenance(state)
       if (question === null) return { kind: 'no-question', action: { kind: 'maintenance', action: 'start', risks: [] } }
-      return typeof question === 'string' ? refused(question) : { kind: 'question', question }
+      return askOrRefuse(question)
     }
     case 'probes':
       return reviewProbes(state, request)
@@ -115,14 +109,9 @@ function reviewByKind(state: State, request: ChangeRequest): Review {
   }
 }
 
-type Candidate = { readonly operation: Operation; readonly reason: string | null }
-
 function reviewOperations(state: State, operations: readonly Operation[]): Review {
   const { reading } = state.swarm
-  const candidates: readonly Candidate[] = operations.map(operation => ({
-    operation,
-    reason: findSkipReason(state, operation),
-  }))
+  const candidates = operations.map(operation => ({ operation, reason: findSkipReason(state, operation) }))
   const [first, ...others] = candidates.flatMap(({ operation, reason }) => (reason === null ? [operation] : []))
   const reasons = [...new Set(candidates.flatMap(({ reason }) => reason ?? []))]
   if (first === undefined || reading === null) return refused(listReasons(reasons))
@@ -158,7 +147,7 @@ function reviewSequence(state: State, sequence: Sequence, extraConsequences: rea
   if (reading === null) return refused(findSkipReason(state, sequence.operations[0]) ?? '')
   const remaining = sequence.operations.filter(operation => !isAlreadyDone(operation, reading.cluster))
   const reason = remaining.map(operation => findSkipReason(state, operation)).find(reason => reason !== null)
-  if (reason !== undefined && reason !== null) return refused(reason)
+  if (reason !== undefined) return refused(reason)
   return { kind: 'question', question: createQuestion(sequence, reading.cluster, extraConsequences) }
 }
 
@@ -171,10 +160,7 @@ function reviewGracefulDrain(state: State, drain: OperationOf<'drain'>): Review 
   return { kind: 'question', question: createQuestion(gracefulDrain(entry, cluster).sequence, cluster) }
 }
 
-/**
- * A fault needs no reading, so it can be injected while the swarm does not respond. It may even be what makes the swarm
- * respond again.
- */
+/** A fault needs no reading, so the user can start a machine while the swarm does not respond. */
 function reviewFault({ settings, swarm: { simulation, reading } }: State, fault: Fault): Review {
   if (settings.isReadOnly) return refused(READ_ONLY)
   if (simulation === null || simulation.status === null) return refused(SIMULATION_NOT_RESPONDING)
@@ -220,6 +206,9 @@ function reviewCommand(state: State, { command, result, isSlow }: CommandRequest
 }
 
 const refused = (reason: string): Review => ({ kind: 'refused', reason })
+
+const askOrRefuse = (result: Question | string): Review =>
+  typeof result === 'string' ? refused(result) : { kind: 'question', question: result }
 
 /** Why an operation is left out. A renamed node is left out too, so that the question always names the right one. */
 function findSkipReason(state: State, operation: Operation): string | null {

@@ -13,7 +13,8 @@ import { sendMembership } from './send-membership.ts'
 import { sendOperation } from './send-operation.ts'
 import { startSequence } from './sequences.ts'
 
-export function execute(state: State, action: RequestedAction): Step {
+/** Starts a change that is confirmed, or needs no confirmation. */
+export function sendAction(state: State, action: RequestedAction): Step {
   switch (action.kind) {
     case 'fault':
       return sendFault(state, action)
@@ -28,15 +29,15 @@ export function execute(state: State, action: RequestedAction): Step {
     case 'sequence':
       return startSequence(state, action)
     default:
-      return sendOperation(selectWithdrawnNode(state, action), action)
+      return sendOperation(selectClosedNode(state, action), action)
   }
 }
 
-/** A command can drain or pause any node. Selecting that node lets one key undo the change. */
-function selectWithdrawnNode(state: State, operation: Operation): State {
+/** Selects the node of a drain or a pause, so that one key undoes it. A command may have named any node. */
+function selectClosedNode(state: State, operation: Operation): State {
   const { screen, selection } = currentView(state)
-  const isWithdrawn = operation.kind === 'drain' || operation.kind === 'pause'
-  return isWithdrawn && screen.kind === 'overview'
+  const closesNode = operation.kind === 'drain' || operation.kind === 'pause'
+  return closesNode && screen.kind === 'overview'
     ? withView(state, { selection: { ...selection, nodes: operation.nodeId } })
     : state
 }

@@ -25,7 +25,7 @@ import { addToJournal } from '../../state/add-to-journal.ts'
 import { withOperations, withSwarm } from '../../state/change-state.ts'
 import { measureDisplayMs } from '../../state/clock.ts'
 import { keepLoginSwitch } from '../../state/deploy-logins.ts'
-import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
+import { type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import type { MaintenanceState } from '../../state/maintenance.ts'
 import type { CommandRequest, RunningOperation } from '../../state/operations.ts'
@@ -33,13 +33,10 @@ import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts
 import type { State } from '../../state/state.ts'
 import { readNow } from '../connection/polling.ts'
 
-/**
- * Sends an operation to the engine and tracks its progress. `sequenceId`: the sequence that the operation belongs to.
- * The sequence receives the result.
- */
+/** Sends an operation and tracks its progress. `sequenceId`: the sequence that receives the result. */
 export function sendOperation(state: State, operation: Operation, sequenceId: number | null = null): Step {
-  if (operation.kind !== 'prune' && operation.kind !== 'restart-task')
-    return startTracking(state, operation, sequenceId, sent => ({ kind: 'operate', ...sent }))
+  const isForManager = operation.kind !== 'prune' && operation.kind !== 'restart-task'
+  if (isForManager) return startTracking(state, operation, sequenceId, sent => ({ kind: 'operate', ...sent }))
   const cluster = state.swarm.reading?.cluster
   const place =
     operation.kind === 'prune' ? operation : findRunningTask(operation, cluster?.serviceById.get(operation.serviceId))
@@ -54,7 +51,7 @@ export function sendOperation(state: State, operation: Operation, sequenceId: nu
   }))
 }
 
-/** A reading may show the end of a restarted task before its node answers. After a failed call, a later end is a failure again. */
+/** Marks the end of a restarted task as intended, because a reading may show it before the node answers. */
 function expectTaskEnd(state: State, operation: Operation, isExpected: boolean): State {
   if (operation.kind !== 'restart-task') return state
   const others = state.swarm.operations.restartedTaskIds?.filter(id => id !== operation.taskId) ?? []
@@ -78,6 +75,7 @@ export function sendCommand(state: State, { command, result }: CommandRequest): 
   )
 }
 
+/** Stores the operation as running, in place of an earlier one on its target, and returns the effect that sends it. */
 function startTracking(
   state: State,
   operation: Operation,
@@ -86,7 +84,7 @@ function startTracking(
   typedCommand: string | null = null,
 ): Step {
   if (state.swarm.reading === null) return stay(state)
-  // The guards and the question used this host's reading. The next reading may already be asked of another host.
+  // Uses the host whose reading the guards have checked. Polling may have moved on to another one.
   const { host } = state.swarm.reading
   const id = state.swarm.operations.lastId + 1
   const stored = withoutSecrets(operation)
@@ -108,17 +106,17 @@ function startTracking(
     sequenceId,
   }
   const superseded = state.swarm.operations.running.filter(other => isSameTarget(other.operation, operation))
-  const current = superseded.reduce((rest, other) => finish(rest, other, { kind: 'left' }), state)
+  const current = superseded.reduce((rest, other) => finishOperation(rest, other, { kind: 'left' }), state)
   const reviewed = current.swarm.operations.reviewed.filter(({ failed }) => !isSameTarget(failed.operation, operation))
   const sent = withOperations(current, {
     lastId: id,
     running: [...current.swarm.operations.running, running],
     reviewed,
   })
-  return andThen(stay(addOperationEntry(sent, running, { kind: 'asked' })), next => ({
-    state: next,
+  return {
+    state: addOperationEntry(sent, running, { kind: 'asked' }),
     effects: [createEffect({ requestId: id, host, operation })],
-  }))
+  }
 }
 
 /** The engine has answered. A refused operation ends here; an accepted one is tracked until it converges. */
@@ -143,14 +141,14 @@ export function onOperationFailed(state: State, requestId: number, problem: Engi
 }
 
 const failCall = (state: State, running: RunningOperation, detail: ResultDetail): State =>
-  finish(expectTaskEnd(state, running.operation, false), running, { kind: 'failed', detail })
+  finishOperation(expectTaskEnd(state, running.operation, false), running, { kind: 'failed', detail })
 
 /** Stops tracking an accepted operation, which continues in the swarm. */
 export function stopTrackingOperation(state: State, requestId: number): State {
   const tracked = state.swarm.operations.running.find(
     running => running.id === requestId && running.phase === 'watched',
   )
-  return tracked === undefined ? state : finish(state, tracked, { kind: 'left' })
+  return tracked === undefined ? state : finishOperation(state, tracked, { kind: 'left' })
 }
 
 /** Updates the progress of all operations after a reading. */
@@ -166,21 +164,21 @@ function followRunning(state: State, running: RunningOperation): State {
   const { detail } = progress
   if (progress.kind === 'converged') {
     const portPlaces = findPortPlaces(running.operation, watch.before, watch.after)
-    return finish(state, running, {
+    return finishOperation(state, running, {
       kind: 'converged',
       detail,
       afterMs: measureDisplayMs(state, running.startedAt),
       ...(portPlaces.length > 0 && { portPlaces }),
     })
   }
-  const ended = finish(state, running, { kind: 'failed', detail })
+  const ended = finishOperation(state, running, { kind: 'failed', detail })
   const review = startReview(running.operation, detail, watch)
   if (review === null) return ended
   const reviewed = [...ended.swarm.operations.reviewed, { failed: running, review }]
   return withOperations(ended, { reviewed: reviewed.slice(-MAX_REVIEWED) })
 }
 
-/** Ends the step of a service that was broken before if its update waits for a node. Its sequence would never go on. */
+/** Fails the step of an already broken service if no node takes its task. Otherwise its sequence would wait forever. */
 function findBlockedStep(
   state: State,
   { operation, sequenceId }: RunningOperation,
@@ -205,10 +203,7 @@ export const watchOperation = (running: RunningOperation, after: Cluster, now: n
   previous: running.progress,
 })
 
-/**
- * Why the operation is impossible now, or `null`. Checked at the key and again when the user confirms, because the
- * swarm may have changed.
- */
+/** Why the operation is impossible now, or `null`. */
 export function findObstacle(state: State, operation: Operation): string | null {
   const reason = findReasonToWait(state, operation)
   if (reason !== null || state.swarm.reading === null) return reason
@@ -220,28 +215,24 @@ export function findObstacle(state: State, operation: Operation): string | null 
  * or an earlier operation on the same target has no answer.
  */
 export function findReasonToWait(state: State, operation: Operation): string | null {
-  const past = explainNoChangeNow(state)
-  if (past !== null) return past
-  if (state.swarm.reading === null) return NO_DATA_YET
-  if (state.swarm.polling.link.kind !== 'live' || state.now - state.swarm.reading.receivedAt > staleAfterMs(state)) {
-    return "The swarm isn't responding, so you can't change it now"
-  }
+  const { reading, polling } = state.swarm
+  const refusal = explainNoChangeNow(state)
+  if (refusal !== null) return refusal
+  if (reading === null) return NO_DATA_YET
+  const isStale = state.now - reading.receivedAt > state.settings.intervalMs + MAX_READING_DELAY_MS
+  if (polling.link.kind !== 'live' || isStale) return "The swarm isn't responding, so you can't change it now"
   const sent = state.swarm.operations.running.find(
     ({ phase, operation: other }) => phase === 'sent' && isSameTarget(other, operation),
   )
   return sent === undefined ? null : `${formatOperation(sent.operation)} is still waiting for an answer`
 }
 
-/** The age at which a reading is stale. Several later readings are missing by then. */
-function staleAfterMs(state: State): number {
-  return state.settings.intervalMs + 10_000
-}
+const MAX_READING_DELAY_MS = 10_000
 
-function isSameTarget(one: Operation, other: Operation): boolean {
-  return targetKeyOf(one) === targetKeyOf(other)
-}
+const isSameTarget = (one: Operation, other: Operation): boolean => targetKeyOf(one) === targetKeyOf(other)
 
-function finish(state: State, running: RunningOperation, result: OperationResult): State {
+/** Passes the result to the journal, and to the sequence or maintenance that waits for it. */
+function finishOperation(state: State, running: RunningOperation, result: OperationResult): State {
   const rest = state.swarm.operations.running.filter(other => other.id !== running.id)
   const sequences = state.swarm.operations.sequences.map(sequence =>
     sequence.operationId === running.id ? { ...sequence, operationResult: result } : sequence,

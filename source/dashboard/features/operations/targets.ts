@@ -22,7 +22,7 @@ export function targetServices(state: State): readonly string[] {
   return markedOrShown(state, ['services', 'matrix'], idsOf(listMarkedSubjects(state), 'service'), service?.id ?? null)
 }
 
-/** The key bar asks once for each service key, and the list can have 100,000 tasks. */
+/** Memoized, because the key bar asks once for each service key, and the list can have 100,000 tasks. */
 const servicesOfTasks = memoize((state: State): readonly string[] => {
   const marked = new Set(currentView(state).marks.tasks)
   const tasks =
@@ -37,7 +37,7 @@ const idsOf = (subjects: readonly Subject[], kind: 'node' | 'service'): readonly
   ...new Set(subjects.flatMap(subject => (subject.kind === kind ? [subject.id] : []))),
 ]
 
-/** Services without a stack have a row with an empty name, which is not a stack. */
+/** The same for stacks, without the row for the services that have no stack. */
 export function targetStacks(state: State): readonly string[] {
   const { focus } = currentView(state)
   return markedOrShown(state, ['stacks'], [], focus === 'stacks' ? selectedId(state, focus) : null).filter(

@@ -10,12 +10,12 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
 import { notifyNotDone, withQuestion } from '../../state/change-state.ts'
 import type { Step } from '../../state/effect.ts'
-import { andThen, stay } from '../../state/effect.ts'
+import { stay } from '../../state/effect.ts'
 import type { ImageRequest, OpenQuestion } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
-import { confirmIfDue, isTypedInto } from './answer-question.ts'
-import { decline, refuse } from './ask-question.ts'
-import { explainWithPlan, isPlanAwaited, isWaitingForPlan, requestPlan } from './plan-question.ts'
+import { confirmIfDue, hasStrayText } from './answer-question.ts'
+import { closeAsImpossible, closeQuestion } from './ask-question.ts'
+import { explainWithPlan, hasRequestedPlan, isPlanAwaited, requestPlan } from './plan-question.ts'
 import { findRisksOnNodes } from './question-inventory.ts'
 import { addRisks, findOutsideChanges, fingerprintSpecs, reviewRequest } from './review-request.ts'
 import { findReasonToWait } from './send-operation.ts'
@@ -29,10 +29,14 @@ export function refreshQuestion(state: State, before: State): Step {
   const openQuestion = state.swarm.operations.question
   if (openQuestion === null || state.swarm.reading === null) return stay(state)
   const review = reviewRequest(state, openQuestion.request)
-  if (review.kind === 'refused') return stay(refuse(state, review.reason))
+  if (review.kind === 'refused') return stay(closeAsImpossible(state, review.reason))
   if (review.kind === 'no-question') {
     return stay(
-      notifyNotDone(decline(state), 'info', 'The swarm changed and the confirmation was closed. Nothing was done.'),
+      notifyNotDone(
+        closeQuestion(state),
+        'info',
+        'The swarm changed and the confirmation was closed. Nothing was done.',
+      ),
     )
   }
   const baseQuestion = review.question
@@ -55,44 +59,38 @@ export function refreshQuestion(state: State, before: State): Step {
     ...(changedNames === '' ? [] : [`someone else changed ${changedNames}`]),
     ...added.map(operation => `Also does this: ${formatOperation(operation)}`),
   ]
-  return andThen(
-    stay(updateQuestion(state, updated, state.swarm.reading.cluster, { changes, isRead: true })),
-    requestPlan,
-  )
+  return requestPlan(updateQuestion(state, updated, state.swarm.reading.cluster, { changes, wasSeen: true }))
 }
 
 /**
  * Adds the registry's answer to the open question. An earlier yes stays unless there are new risks. The guards are left
  * to the next reading if the swarm does not respond, as for every open question.
  */
-export function completeRequest(state: State, request: ImageRequest): Step {
+export function addLookupToQuestion(state: State, request: ImageRequest): Step {
   const { reading, operations } = state.swarm
   if (operations.question === null || reading === null) return stay(state)
   const review = reviewRequest(state, request)
   if (review.kind === 'refused' && findReasonToWait(state, request.operation) === null)
-    return stay(refuse(state, review.reason))
+    return stay(closeAsImpossible(state, review.reason))
   const baseQuestion = review.kind === 'question' ? review.question : askAboutImage(request, reading.cluster)
   const updated = { ...operations.question, request, baseQuestion }
-  return requestPlan(updateQuestion(state, updated, reading.cluster, { changes: [], isRead: false }))
+  return requestPlan(updateQuestion(state, updated, reading.cluster, { changes: [], wasSeen: false }))
 }
 
-/**
- * Adds the plan to the question. An earlier yes is executed if the plan shows no new risks; otherwise the question is
- * asked again.
- */
+/** Adds the plan to the question. An earlier yes is executed, unless the plan shows new risks. */
 export function onPlanReceived(state: State, requestId: number, plan: Plan): Step {
   const openQuestion = state.swarm.operations.question
-  if (!isWaitingForPlan(openQuestion, requestId) || state.swarm.reading === null) return stay(state)
+  if (!hasRequestedPlan(openQuestion, requestId) || state.swarm.reading === null) return stay(state)
   const planRequest = { ...openQuestion.planRequest, requestId: null, result: { kind: 'plan', plan } as const }
-  const isRead = openQuestion.planRequest.result !== null || !isPlanAwaited(state)
+  const wasSeen = openQuestion.planRequest.result !== null || !isPlanAwaited(state)
   const { cluster } = state.swarm.reading
-  return confirmIfDue(updateQuestion(state, { ...openQuestion, planRequest }, cluster, { changes: [], isRead }))
+  return confirmIfDue(updateQuestion(state, { ...openQuestion, planRequest }, cluster, { changes: [], wasSeen }))
 }
 
 /** Leaves the question without a plan. An earlier yes is executed. */
 export function onPlanFailed(state: State, requestId: number, text: string): Step {
   const openQuestion = state.swarm.operations.question
-  if (!isWaitingForPlan(openQuestion, requestId)) return stay(state)
+  if (!hasRequestedPlan(openQuestion, requestId)) return stay(state)
   const { planRequest } = openQuestion
   const result = planRequest.result ?? { kind: 'failed', text }
   return confirmIfDue(
@@ -101,53 +99,53 @@ export function onPlanFailed(state: State, requestId: number, text: string): Ste
 }
 
 /** Adds an answer of a registry or a node to the open question. An earlier yes stays unless there are new risks. */
-export function followInventory(state: State, before: State): Step {
+export function addInventoryToQuestion(state: State, before: State): Step {
   const { reading, operations, inventory } = state.swarm
   const open = operations.question
   if (open === null || reading === null || inventory === before.swarm.inventory) return stay(state)
   const review = reviewRequest(state, open.request)
   const isRenewed = review.kind === 'question' && open.request.kind === 'command'
   const updated = isRenewed ? { ...open, baseQuestion: review.question } : open
-  const isRead = state.now >= open.openedAt + UNREAD_MS
-  return confirmIfDue(updateQuestion(state, updated, reading.cluster, { changes: [], isRead }))
+  const wasSeen = state.now >= open.openedAt + SEEN_AFTER_MS
+  return confirmIfDue(updateQuestion(state, updated, reading.cluster, { changes: [], wasSeen }))
 }
 
-/** An answer within this time belongs to the first text of the question. */
-const UNREAD_MS = 2000
+/** Risks that arrive within this time count as part of the first text, and are not highlighted. */
+const SEEN_AFTER_MS = 2000
 
-/** `changes`: the news apart from the risks. `isRead`: the user may have read the earlier text. */
-type News = { readonly changes: readonly string[]; readonly isRead: boolean }
+/** `changes`: clauses about changes other than risks. `wasSeen`: the user may have read the earlier text. */
+type Update = { readonly changes: readonly string[]; readonly wasSeen: boolean }
 
 /** Updates the question. New risks withdraw a yes that was given or selected before. */
-function updateQuestion(state: State, updated: OpenQuestion, cluster: Cluster, { changes, isRead }: News): State {
-  const question = addPlanResult(state, updated, cluster)
+function updateQuestion(state: State, updated: OpenQuestion, cluster: Cluster, { changes, wasSeen }: Update): State {
+  const question = completeQuestion(state, updated, cluster)
   const added = findNewRisks(updated.question.risks, question.risks)
-  const newsCount = changes.length + summariseRisks(added).length
+  const changeCount = changes.length + summariseRisks(added).length
   const { confirmation } = question
   const before = updated.question.confirmation
   const isSameName = confirmation.kind === 'type' && before.kind === 'type' && before.name === confirmation.name
   const isStricter = confirmation.kind !== before.kind
   const next = { ...updated, question, typedName: isSameName ? updated.typedName : '' }
-  if (newsCount === 0 && !isStricter) return withQuestion(state, next)
-  const texts = newsCount === 0 ? ['running tasks may be stopped or moved'] : changes
+  if (changeCount === 0 && !isStricter) return withQuestion(state, next)
+  const texts = changeCount === 0 ? ['running tasks may be stopped or moved'] : changes
   const { isConfirmed, rejectedKey } = updated
-  // The first measurement takes the place of its warning, and needs no second line.
+  // A measured lack of memory replaces the warning that it was not measured, so it needs no highlight.
   const isMeasurement =
-    newsCount === 1 &&
+    changeCount === 1 &&
     added[0]?.kind === 'out-of-memory' &&
     updated.question.risks.some(({ kind }) => kind === 'unmeasured')
-  const isHighlighted = (isRead && !isMeasurement) || isConfirmed
+  const isHighlighted = (wasSeen && !isMeasurement) || isConfirmed
   return withQuestion(state, {
     ...next,
     selectedAnswer: isHighlighted || isStricter ? 'no' : updated.selectedAnswer,
     isConfirmed: false,
-    rejectedKey: isConfirmed && !isTypedInto(updated) ? { kind: 'overtaken', key: 'y' } : rejectedKey,
+    rejectedKey: isConfirmed && !hasStrayText(updated) ? { kind: 'overtaken', key: 'y' } : rejectedKey,
     newRisks: { at: state.now, risks: added, texts, isHighlighted },
   })
 }
 
 /** The question with its plan and the inventory. The confirmation never gets easier. */
-function addPlanResult(state: State, open: OpenQuestion, cluster: Cluster): Question {
+function completeQuestion(state: State, open: OpenQuestion, cluster: Cluster): Question {
   const { baseQuestion, planRequest, question } = open
   const planned = explainWithPlan(addRisks(baseQuestion, findRisksOnNodes(state, open)), planRequest, cluster)
   return { ...planned, confirmation: stricterConfirmation(question.confirmation, planned.confirmation) }

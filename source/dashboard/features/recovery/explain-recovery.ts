@@ -3,7 +3,7 @@ import { formatLocked } from '../../../swarm/cluster/autolock.ts'
 import type { QuorumRecovery } from '../../../swarm/cluster/recovery.ts'
 import { BLANK_LINE, type Passage } from '../../../text/passage.ts'
 import { DANGER, STRONG, WARNING } from '../../../text/theme/theme.ts'
-import { findLostAddress } from '../../state/lost-address.ts'
+import { findLostAddressRisk } from '../../state/lost-address.ts'
 import type { State } from '../../state/state.ts'
 import { formatUnlockCommand, type RecoveryCardContent } from './recovery.ts'
 
@@ -22,7 +22,7 @@ export function explainRecovery(
   const onlyInWhole = (...passages: readonly Passage[]) => (detail === 'whole' ? passages : [])
   const where = survivor?.name ?? 'one running manager (replace ADDRESS with its address)'
   const lastResort = `Last resort, on ${where} only${formatCondition(recovery)}:`
-  const lostAddress = findLostAddress(state)
+  const lostAddress = findLostAddressRisk(state)
   return [
     ...(lostAddress === null
       ? []

@@ -22,7 +22,7 @@ import { readNow } from '../connection/polling.ts'
 import { formatMachineUrl } from '../connection/simulation.ts'
 import { copyText } from '../navigation/copy.ts'
 import { goTo, push } from '../navigation/views.ts'
-import { askForFault, askForNewCluster } from '../operations/ask-question.ts'
+import { requestChange } from '../operations/ask-question.ts'
 
 /** `lost`: how to restore the quorum. `remaining`: the steps that are left after a new cluster was forced. */
 export type RecoveryCardContent =
@@ -135,7 +135,7 @@ function runSelectedLine(state: State, card: RecoveryCardContent): Step {
   if (forcingOn !== null) return stay(notify(state, 'info', `Still forcing a new cluster on ${forcingOn}`))
   const action = card.choices.find(({ id }) => id === line)?.action
   if (action === undefined) return stay(state)
-  return action.kind === 'fault' ? askForFault(state, action) : askForNewCluster(state, action)
+  return requestChange(state, action)
 }
 
 /** Opens the node of the step, whose keys complete it, or the list of nodes. The banner leads back to the card. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { askForGracefulDrain, askForOperations } from '../../../../source/dashboard/features/operations/ask-question.ts'
+import { askForOperations, requestChange } from '../../../../source/dashboard/features/operations/ask-question.ts'
 import type { Settings } from '../../../../source/dashboard/state/state.ts'
 import type { Operation } from '../../../../source/operations/operation.ts'
 import { apiManager, apiNode, apiService, apiTask, nodeIdOf } from '../../../helpers/builders/api.ts'
@@ -57,7 +57,7 @@ test('the warning about a graceful drain names the services that it updates', ()
   const tasks = [apiTask({ service: 'api', slot: 1, node: 'w1' }), apiTask({ service: 'api', slot: 2, node: 'm1' })]
   const spread = { ...swarm, services: [apiService({ name: 'api', replicas: 2, updateOrder: 'start-first' })], tasks }
   const { state } = appWith(spread, { apiVersion: '1.41' })
-  const { question } = askForGracefulDrain(state, w1.nodeId, 'w1').state.swarm.operations
+  const { question } = requestChange(state, { kind: 'graceful-drain', ...w1 }).state.swarm.operations
   const texts = question?.question.consequences.map(({ text }) => text) ?? []
   assert.ok(
     texts.some(text => /or api may lose newer settings/.test(text)),

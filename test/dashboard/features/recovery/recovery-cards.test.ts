@@ -36,10 +36,7 @@ function checkCard(moment: string, reading: Partial<ApiReading>): void {
   assert.ok(card?.kind === 'lost', `${moment}: no card`)
   assert.equal(card.choices.length, members.length, `${moment}: a way back for each manager`)
   for (const { text, action } of card.choices) {
-    const review = reviewRequest(
-      state,
-      action.kind === 'fault' ? { kind: 'fault', fault: action } : { kind: 'new-cluster', newCluster: action },
-    )
+    const review = reviewRequest(state, action)
     assert.notEqual(review.kind, 'refused', `${moment}: ${text}`)
   }
   const { survivor, command } = card.recovery
