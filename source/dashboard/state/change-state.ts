@@ -66,7 +66,6 @@ export function withPolling(state: State, change: Partial<Polling>): State {
   return withSwarm(state, { polling: { ...state.swarm.polling, ...change } })
 }
 
-/** The state with changes to the operations. */
 export function withOperations(state: State, change: Partial<OperationsState>): State {
   return withSwarm(state, { operations: { ...state.swarm.operations, ...change } })
 }
@@ -75,7 +74,6 @@ export function withQuestion(state: State, question: OpenQuestion | null): State
   return withOperations(state, { question })
 }
 
-/** The state with changes to the recovery from a lost quorum. */
 export function withRecovery(state: State, change: Partial<RecoveryState>): State {
   return withSwarm(state, { recovery: { ...state.swarm.recovery, ...change } })
 }

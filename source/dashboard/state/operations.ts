@@ -80,7 +80,7 @@ export type OpenQuestion = {
   readonly selectedAnswer: 'yes' | 'no'
   /** No was preselected whatever the risks are. A question that replaces this one keeps that. */
   readonly isNoPreselected?: true
-  /** The user said yes, and the operation waits for its plan or for the next reading. */
+  /** The user said yes, and the change waits for its plan, a registry or a reading. */
   readonly isConfirmed: boolean
   /** The last key if it did not answer the question. */
   readonly rejectedKey: RejectedKey | null

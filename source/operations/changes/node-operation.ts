@@ -13,7 +13,7 @@ export const nodePath = ({ nodeId }: OnNode): string => `/nodes/${encodeURICompo
 export const updateNode = (operation: OnNode, change: (spec: ApiNodeSpec) => ApiNodeSpec): Calls =>
   updateSpec(nodePath(operation), spec => ({ body: change(spec as ApiNodeSpec) }))
 
-/** Calls `follow` when a reading shows the change. The operation ends only when its tasks have moved too. */
+/** Calls `follow` when a reading shows the change. Success also waits for tasks that constraints move away. */
 export function followNode(
   { nodeId, name }: OnNode,
   watch: WatchedOperation,

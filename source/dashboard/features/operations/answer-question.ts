@@ -51,7 +51,7 @@ export function answerQuestion(state: State, key: string, isBatched = false): St
   return isBatched ? stay(rejectKey(state, openQuestion, 'typed', key)) : pressAnswerKey(state, openQuestion, key)
 }
 
-/** Sends the change, or stores the yes until `confirmIfDue`. The guards run again on a full reading first. */
+/** Sends the change, or stores the yes for `confirmIfDue`. Before sending, the guards run again on a full reading. */
 function confirm(state: State, openQuestion: OpenQuestion): Step {
   if (mustWait(state, openQuestion) || isFullReadingAwaited(state))
     return confirmIfDue(withQuestion(state, { ...openQuestion, isConfirmed: true, rejectedKey: null }))

@@ -51,7 +51,7 @@ function isOutdated(
 export const isLookupAwaited = ({ request }: OpenQuestion): boolean =>
   request.kind === 'image' && request.lookup === null
 
-/** Whether an answer has to wait for the plan. */
+/** Whether a yes has to wait for the first plan. It never waits for a later one: a busy swarm always has one due. */
 export const isPlanAwaited = (state: State): boolean => findEndOfPlanWait(state) !== null
 
 /** In milliseconds since 1970; `null` if the question does not wait for its plan. */

@@ -51,7 +51,7 @@ export function sendOperation(state: State, operation: Operation, sequenceId: nu
   }))
 }
 
-/** Marks the end of a restarted task as intended, because a reading may show it before the node answers. */
+/** Marks the end of a restarted task as intended before its node answers. A failed call removes the mark. */
 function expectTaskEnd(state: State, operation: Operation, isExpected: boolean): State {
   if (operation.kind !== 'restart-task') return state
   const others = state.swarm.operations.restartedTaskIds?.filter(id => id !== operation.taskId) ?? []

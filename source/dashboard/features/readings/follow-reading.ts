@@ -26,10 +26,11 @@ const AFTER_EACH_READING: readonly Transition<[before: State, cluster: Cluster]>
   updateRecovery,
   // Before `followOperations`, so that the review of a new failure begins with the next reading.
   withdrawFailures,
+  // Before `confirmIfDue`, or it would restore the way back that a new rotation has just replaced.
   checkDoneSequences,
   // Before `confirmIfDue`, because a new operation would replace one that this reading completes.
   followOperations,
-  // These two come before `confirmIfDue`, because new risks or an outdated plan withdraw a yes.
+  // These two come before `confirmIfDue`, because new risks or a command's outdated plan withdraw a yes.
   refreshQuestion,
   planAgainIfOutdated,
   confirmIfDue,
