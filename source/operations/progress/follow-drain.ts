@@ -21,16 +21,16 @@ export function followDrain(
 ): Progress {
   const earlier = before.nodeById.get(node.node.id)
   const tasks = earlier === undefined ? NO_TASKS : tasksOnNode(earlier, before)
-  const present = findRemainingTasks(node, after)
-  const gone = tasks.moving.map(({ task }) => task).filter(({ id }) => !present.some(task => task.id === id))
-  const lost = gone.flatMap(task => findStoppedSlot(task, after))
-  const isFailed = present.length === 0 && lost.length > 0 && lost.every(({ urgency }) => urgency === ENDED)
+  const remaining = findRemainingTasks(node, after)
+  const gone = tasks.moving.map(({ task }) => task).filter(({ id }) => !remaining.some(task => task.id === id))
+  const stopped = gone.flatMap(task => findStoppedSlot(task, after))
+  const isFailed = remaining.length === 0 && stopped.length > 0 && stopped.every(({ urgency }) => urgency === ENDED)
 
-  const waits = [...lost, ...present.map(task => waitForStop(task, after))]
+  const waits = [...stopped, ...remaining.map(task => waitForStop(task, after))]
   const [first] = waits.toSorted((a, b) => b.urgency - a.urgency)
   if (first === undefined) return converged(describeDrained(tasks, node, after))
   if (isFailed && first.state !== null) return failed({ kind: 'tasks-lost', node: node.name, slot: first.state })
-  const total = countTasks(tasks, present)
+  const total = countTasks(tasks, remaining)
   const done = total - waits.length
   const others = waits.length > 1 ? ` and ${waits.length - 1} more` : ''
   return running(`${done} of ${formatCount(total, 'task')} ${formatMoved(tasks)}, ${first.text}${others}`, done, total)

@@ -1,7 +1,6 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
-import type { Platform } from '../../swarm/rules/platforms.ts'
-import { supportsPlatform } from '../../swarm/rules/platforms.ts'
+import { type Platform, supportsPlatform } from '../../swarm/rules/platforms.ts'
 import {
   CLI_WITHOUT_LOOKUP,
   LOGIN_SWITCH,

@@ -1,7 +1,6 @@
 import { formatAlternatives, formatNames } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import type { ApiMachine, MachineAction } from '../../swarm/api/simulation.ts'
-import { ALL_MACHINES } from '../../swarm/api/simulation.ts'
+import { ALL_MACHINES, type ApiMachine, type MachineAction } from '../../swarm/api/simulation.ts'
 import type { Cluster, QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { findMember } from '../../swarm/cluster/quorum.ts'
 import { suggestRecovery } from '../../swarm/cluster/recovery.ts'

@@ -118,7 +118,7 @@ function createWayBack(
   const own = services.toReversed().map(service => createReplacement(service, service.undo))
   const others = earlier?.operations.filter(old => !own.some(({ serviceId }) => serviceId === old.serviceId)) ?? []
   const earlierVersions = earlier?.versions ?? []
-  const coversEarlier = listVersionNames(earlierVersions).every(name => title.names.includes(name))
+  const coversEarlier = listVersionNames(earlierVersions).every(name => listVersionNames(versions).includes(name))
   const allVersions = coversEarlier ? versions : [...earlierVersions, ...versions]
   const failing = services.flatMap(({ failsSince, entry }) => (failsSince === 'before' ? entry.service.id : []))
   return {

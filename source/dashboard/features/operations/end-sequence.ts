@@ -4,9 +4,11 @@ import {
   findNewFailure,
   findStepFailure,
 } from '../../../operations/progress/finished-services.ts'
+import type { VersionChange } from '../../../operations/progress/recorded-fields.ts'
 import { hasOldVersion } from '../../../operations/secrets/replace-versions.ts'
 import { prepareWayBack } from '../../../operations/secrets/way-back.ts'
 import type { Reminder, Sequence, SequenceStop, WayBack } from '../../../operations/sequence.ts'
+import { listVersionNames } from '../../../operations/sequence.ts'
 import type { SequenceResult } from '../../../recording/entry.ts'
 import { STEADY_MS } from '../../../swarm/cluster/stability.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
@@ -136,11 +138,11 @@ export function keepWayBack(state: State, wayBack: WayBack, isStopped: boolean):
 const MAX_ROTATIONS = 10
 
 /** Drops the ended rotations that this one replaces, because they share a secret or config. */
-export function dropWayBack(state: State, { title }: WayBack): State {
-  const { rotations } = state.swarm.operations
-  return withOperations(state, {
-    rotations: rotations.filter(({ wayBack }) => !wayBack.title.names.some(name => title.names.includes(name))),
-  })
+export function dropWayBack(state: State, { versions }: WayBack): State {
+  const names = listVersionNames(versions)
+  const isShared = ({ from, to }: VersionChange): boolean => names.includes(from) || names.includes(to)
+  const rotations = state.swarm.operations.rotations.filter(({ wayBack }) => !wayBack.versions.some(isShared))
+  return withOperations(state, { rotations })
 }
 
 /** A notice has one row for its text, and one for its command. The list of operations has room for a longer reminder. */

@@ -24,7 +24,7 @@ export function requestPlan(state: State): Step {
   const operations = listOperations(openQuestion.baseQuestion.action)
   const { planRequest } = openQuestion
   const mayAffectTasks = operations.some(operation => secretKindOf(operation) === undefined)
-  if (!mayAffectTasks || (planRequest !== null && !isOutdated(planRequest, state))) return stay(state)
+  if (!mayAffectTasks || (planRequest !== null && !isNewPlanDue(planRequest, state))) return stay(state)
   const requestId = state.swarm.operations.lastId + 1
   const next: QuestionPlanRequest = {
     requestId,
@@ -39,7 +39,7 @@ export function requestPlan(state: State): Step {
   }
 }
 
-function isOutdated(
+function isNewPlanDue(
   { requestId, requestedAt, swarmFingerprint }: QuestionPlanRequest,
   { swarm: { reading }, now }: State,
 ): boolean {

@@ -2,8 +2,7 @@ import type { Operation } from '../../../operations/operation.ts'
 import type { NewCluster, RequestedAction } from '../../../operations/questions/question.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, withRecovery, withView } from '../../state/change-state.ts'
-import type { Step } from '../../state/effect.ts'
-import { stay } from '../../state/effect.ts'
+import { type Step, stay } from '../../state/effect.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { SIMULATION_NOT_RESPONDING, sendFault } from '../connection/simulation.ts'
@@ -29,12 +28,12 @@ export function sendAction(state: State, action: RequestedAction): Step {
     case 'sequence':
       return startSequence(state, action)
     default:
-      return sendOperation(selectClosedNode(state, action), action)
+      return sendOperation(selectDrainedOrPausedNode(state, action), action)
   }
 }
 
 /** Selects the node of a drain or a pause, so that one key undoes it. A command may have named any node. */
-function selectClosedNode(state: State, operation: Operation): State {
+function selectDrainedOrPausedNode(state: State, operation: Operation): State {
   const { screen, selection } = currentView(state)
   const closesNode = operation.kind === 'drain' || operation.kind === 'pause'
   return closesNode && screen.kind === 'overview'

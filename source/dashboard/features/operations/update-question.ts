@@ -9,8 +9,7 @@ import { summariseRisks } from '../../../operations/risks/summarise-risks.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
 import { notifyNotDone, withQuestion } from '../../state/change-state.ts'
-import type { Step } from '../../state/effect.ts'
-import { stay } from '../../state/effect.ts'
+import { type Step, stay } from '../../state/effect.ts'
 import type { ImageRequest, OpenQuestion } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { confirmIfDue, hasStrayText } from './answer-question.ts'
@@ -31,13 +30,8 @@ export function refreshQuestion(state: State, before: State): Step {
   const review = reviewRequest(state, openQuestion.request)
   if (review.kind === 'refused') return stay(closeAsImpossible(state, review.reason))
   if (review.kind === 'no-question') {
-    return stay(
-      notifyNotDone(
-        closeQuestion(state),
-        'info',
-        'The swarm changed and the confirmation was closed. Nothing was done.',
-      ),
-    )
+    const text = 'The swarm changed and the confirmation was closed. Nothing was done.'
+    return stay(notifyNotDone(closeQuestion(state), 'info', text))
   }
   const baseQuestion = review.question
   const isSameAction = JSON.stringify(baseQuestion.action) === JSON.stringify(openQuestion.baseQuestion.action)

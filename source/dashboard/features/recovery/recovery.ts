@@ -134,8 +134,7 @@ function runSelectedLine(state: State, card: RecoveryCardContent): Step {
   const { forcingOn } = state.swarm.recovery
   if (forcingOn !== null) return stay(notify(state, 'info', `Still forcing a new cluster on ${forcingOn}`))
   const action = card.choices.find(({ id }) => id === line)?.action
-  if (action === undefined) return stay(state)
-  return requestChange(state, action)
+  return action === undefined ? stay(state) : requestChange(state, action)
 }
 
 /** Opens the node of the step, whose keys complete it, or the list of nodes. The banner leads back to the card. */
