@@ -130,6 +130,7 @@ async function prepare(t: TestContext, size: { nodes: number; managers?: number 
           until test -f ${folder}/release; do sleep 0.2; done
           seq 50000 && echo $LAB_MACHINE >> ${folder}/runs`,
   )
+  let readScreen = () => ''
   return {
     lab,
     folder,
@@ -138,12 +139,13 @@ async function prepare(t: TestContext, size: { nodes: number; managers?: number 
       const file = within('written', randomUUID())
       const flags = ['--host', 'ssh://root@node1', '--record', `${file}.jsonl`, '--cast', `${file}.cast`]
       const dashboard = swarmtop(flags, { columns: 120, rows: 36, env }).open(t)
+      readScreen = dashboard.screen
       await dashboard.waitForScreen(expected)
       if (line !== '') dashboard.type(`${line}\r`)
       return dashboard
     },
     reboot: async (name: string, whileOff = async () => {}) => {
-      await waitFor(`the reboot command on ${name}`, () => existsSync(within(`${name}.restart`)))
+      await waitFor(`the reboot command on ${name}`, readScreen, { until: () => existsSync(within(`${name}.restart`)) })
       rmSync(within(`${name}.restart`))
       await ssh.kill(name)
       await lab.stop(name)
