@@ -85,7 +85,7 @@ export const COMMANDS = {
       codes: [
         [STATUS_EXIT_CODES.healthy, 'healthy'],
         [STATUS_EXIT_CODES.degraded, 'degraded'],
-        [STATUS_EXIT_CODES.critical, 'no quorum, or a service has no running task'],
+        [STATUS_EXIT_CODES.critical, 'no quorum, a service has no running task, or the root CA has expired'],
         [EXIT_NO_READING, 'no data, or the managers are electing a leader'],
       ],
     },
