@@ -283,6 +283,40 @@ const RECORDINGS: readonly Recording[] = [
       'edge traefik:3.4@sha256:859b9259a6e4d6d95548328d52fb85602cbe44f22058f178e9dbd857bd1278e9 2 of 4 tasks run',
     ],
   },
+  {
+    file: '217dd905/shop.jsonl',
+    segments: ['217dd905/shop.jsonl'],
+    moments: 194,
+    nodes: [
+      'm1 manager ready active 3 tasks zone=a',
+      'm2 manager ready active 2 tasks zone=a',
+      'm3 manager ready active 1 tasks zone=a',
+      'w1 worker ready active 4 tasks zone=b',
+      'w2 worker ready active 5 tasks zone=b',
+    ],
+    services: [
+      'api shop/api:1.9@sha256:884407ec9cc05d77e36e0b00b413e3e72c8a99aa91480153902666b25058f996 3 of 9 tasks run',
+      'db postgres:17@sha256:9dbb4664125bb18cc08edd4ff224909eca8e6fe074119a2c2b1451d5e19e7dbc 1 of 3 tasks run',
+      'edge traefik:3.4@sha256:859b9259a6e4d6d95548328d52fb85602cbe44f22058f178e9dbd857bd1278e9 1 of 3 tasks run',
+    ],
+  },
+  {
+    file: '217dd905/silent.jsonl',
+    segments: ['217dd905/silent.jsonl'],
+    moments: 25,
+    nodes: [
+      'm1 manager ready active 3 tasks zone=a',
+      'm2 manager ready active 2 tasks zone=a',
+      'm3 manager ready active 1 tasks zone=a',
+      'w1 worker ready active 4 tasks zone=b',
+      'w2 worker ready active 5 tasks zone=b',
+    ],
+    services: [
+      'api shop/api:1.9@sha256:884407ec9cc05d77e36e0b00b413e3e72c8a99aa91480153902666b25058f996 3 of 9 tasks run',
+      'db postgres:17@sha256:9dbb4664125bb18cc08edd4ff224909eca8e6fe074119a2c2b1451d5e19e7dbc 1 of 3 tasks run',
+      'edge traefik:3.4@sha256:859b9259a6e4d6d95548328d52fb85602cbe44f22058f178e9dbd857bd1278e9 1 of 3 tasks run',
+    ],
+  },
 ]
 
 for (const { file, segments, moments: count, nodes, services } of RECORDINGS) {
@@ -425,6 +459,7 @@ for (const [file, page] of [
   ['5b5a130e/shop.jsonl', '5b5a130e/shop.md'],
   ['960e0389/shop.jsonl', '960e0389/shop.md'],
   ['dcce0583/shop.jsonl', 'dcce0583/shop.md'],
+  ['217dd905/shop.jsonl', '217dd905/shop.md'],
 ] as const) {
   test(`the report of ${file} names at each time what it named then`, async () => {
     const reported = await reportRecording(stored(file), { from: null, to: null }, 'utc')
@@ -610,6 +645,28 @@ test('the stack that dcce0583 has stopped starts with its replicas, and names th
   assert.match(screen, /api 3 and db 1/)
   assert.match(screen, /data (?:of db )?is on w1/)
 })
+
+for (const [file, expected] of [
+  [
+    '217dd905/shop.jsonl',
+    [
+      /port 443 of edge is now on w2/,
+      /db .*w2.* w1/,
+      /connected to m3 instead of m1/,
+      /all machines killed/,
+      /m2 stopped responding/,
+    ],
+  ],
+  ['217dd905/silent.jsonl', [/23750 stopped responding/, /connected again after/]],
+]) {
+  test(`${file} has its events with their details in a replay`, async () => {
+    const opened = await openReplay(stored(file))
+    assert.ok(opened.ok)
+    const { journal } = opened.replay.timeline.seek({ kind: 'last' })
+    const events = journal.map(entry => describeEntry(entry).text).join('\n')
+    for (const event of expected) assert.match(events, event)
+  })
+}
 
 async function pagesOf(tape: string): Promise<ReadonlyMap<string, string>> {
   const rendered = await renderInMemory(stored(tape))
