@@ -3,9 +3,11 @@ import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode } from '../swarm/cluster/cluster.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
+import { explainUntriedImage } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
-import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
+import { explainExpelled, findAdmitted, hasExpelled } from './consequences/tasks-on-node.ts'
 import { findDataEffectOfNodeChange } from './data/data-effect.ts'
+import { explainWaitingTasks } from './data/shared-writes.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged } from './progress/progress.ts'
 import { warning } from './risks/risk.ts'
@@ -48,6 +50,9 @@ function explainActivation(entry: ClusterNode, cluster: Cluster): readonly Conse
         ]),
     guess(info('Missing tasks of global services start there right away')),
     ...explainExpelled(activated(node), entry, cluster),
+    ...cluster.services
+      .filter(service => findAdmitted(activated(node), entry, service, cluster).length > 0)
+      .flatMap(waiting => [...explainUntriedImage(waiting), ...explainWaitingTasks(waiting, waiting.service)]),
     info("Tasks on other nodes don't move back. A force update spreads a service again."),
   ]
 }

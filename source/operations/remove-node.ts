@@ -95,7 +95,7 @@ function explainLostData({ node, name }: ClusterNode, cluster: Cluster): readonl
     const { persistentMounts = [], nodes = [] } = findDataOfService(entry, cluster) ?? {}
     return persistentMounts.length > 0 && nodes.some(({ nodeId }) => nodeId === node.id)
   }
-  const groups = Map.groupBy(cluster.services.filter(hasDataThere), entry => hasOnlyVisited(entry, node.id))
+  const groups = Map.groupBy(cluster.services.filter(hasDataThere), entry => hasOnlyVisited(entry, node.id, cluster))
   const successor = findRejoinedNode(node.id, cluster)
   return [...groups].map(([isVisit, services]) => {
     const names = services.map(({ service }) => service.name)

@@ -17,7 +17,7 @@ import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { checkOtherNodes } from './consequences/open-nodes.ts'
 import { findRejectionAnywhere, mayReplaceTasks } from './consequences/renewal.ts'
 import type { DataEffect } from './data/data-effect.ts'
-import { formatMounts, startWithDataRemedy } from './data/explain-data-loss.ts'
+import { explainUnknownPlace, formatMounts, formatPlaces, startWithDataRemedy } from './data/explain-data-loss.ts'
 import { describeClosedPorts, guessMovedBindings } from './data/moved-bindings.ts'
 import { findDataOfService, type ServiceData } from './data/service-data.ts'
 import type { ValueOperationDefinition } from './definition.ts'
@@ -160,7 +160,9 @@ function findDataEffectOfScale(replicas: number, entry: ClusterService, cluster:
   if (before === 0) {
     if (isTied) return {}
     const text = (max: number): string =>
-      `${name} may start on a node without its data: the data is on ${formatList(names, max)} (${places(max)})`
+      data.placeIds === null
+        ? explainUnknownPlace(data, max)
+        : `${name} may start on a node without its data: the data is on ${formatPlaces(data, max)}`
     return { otherRisks: [guess({ ...danger('data-left', entry, text), ...startWithDataRemedy(data) })] }
   }
   const text = (max: number): string =>

@@ -52,7 +52,10 @@ describe('the question', () => {
   test('warns of tasks whose constraints the node no longer meets', () => {
     const services = [apiService({ name: 'db', constraints: ['node.labels.zone == a'] })]
     const lines = readQuestion(label({ zone: 'b' }), { nodes, services, tasks: apiTasks('db', ['w1']) })
-    assert.equal(lines[1], '! Stops tasks of db on w1: it no longer meets their constraints')
+    assert.deepEqual(lines.slice(1, 3), [
+      '!! db stays down: only this node can run it',
+      '! Stops tasks of db on w1: it no longer meets their constraints',
+    ])
     assert.equal(lines.at(-1), 'Enter: no')
   })
 

@@ -171,8 +171,8 @@ describe('the text of each kind of problem does not change', () => {
         'm3: down, and still counted for the majority of 2 until demoted',
       ],
     ],
-    ['an even number of managers', { nodes: managers(4) }, ['4 managers survive no more losses than 3: demote m4']],
-    ['too many managers', { nodes: managers(9) }, ['9 managers make each change slower than 7: demote 2 of them']],
+    ['an even number of managers', { nodes: managers(4) }, ['4 managers survive no more losses than 3']],
+    ['too many managers', { nodes: managers(9) }, ['9 managers make each change slower than 7']],
     [
       'a zone with too many managers',
       { nodes: managers(3, { labels: { zone: 'a' } }) },

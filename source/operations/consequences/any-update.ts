@@ -1,7 +1,8 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatCount } from '../../basics/text.ts'
-import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatImage } from '../../swarm/cluster/docker-format.ts'
+import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { explainStoppedUpdate } from '../../swarm/cluster/update-progress.ts'
 import { findRollbackTarget, isUpdateFailing, judgePausedUpdate } from '../../swarm/cluster/versions.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
@@ -47,6 +48,15 @@ export function explainRunningUpdate(
     default:
       return assertNever(update.state)
   }
+}
+
+/** For a change that lets a blocked update continue. */
+export function explainUntriedImage(entry: ClusterService): readonly Risk[] {
+  const { name, image } = entry.service
+  const isRunning = ({ runningTasks }: Slot): boolean => runningTasks.some(task => task.image === image)
+  return findBlockedSlots(entry).length === 0 || entry.slots.some(isRunning)
+    ? []
+    : [warning('may-fail', entry, `The new image of ${name} has not run yet: if it fails, ${name} may stay down`)]
 }
 
 /** Whether any change of the service stops more of its tasks, because it resumes a paused update. */

@@ -3,9 +3,10 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import { formatNamedObstacles } from '../../swarm/cluster/pending-tasks.ts'
-import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
+import { findAllowedNodes, findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { findRejectingNodes, hasUsedAllRestarts } from '../../swarm/cluster/replacement.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
+import type { Node } from '../../swarm/snapshot/node.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { describeClosedPorts } from '../data/moved-bindings.ts'
 import { dropImpliedRisks } from '../risks/find-new-risks.ts'
@@ -22,7 +23,7 @@ import {
 } from '../risks/service-risks.ts'
 import { type Consequence, guess, info } from './consequence.ts'
 import { checkOtherNodes, findRoomElsewhere } from './open-nodes.ts'
-import { hasFailingSuccessor, mayBeRunning, type TaskOnNode, tasksOnNode } from './tasks-on-node.ts'
+import { findExpelled, hasFailingSuccessor, mayBeRunning, type TaskOnNode, tasksOnNode } from './tasks-on-node.ts'
 
 /** After a `drain` the nodes take no tasks. After a `restart` they take them again. */
 type Reason = 'drain' | 'restart'
@@ -86,6 +87,24 @@ export function explainEviction(
 
 const listNames = (services: readonly ClusterService[]): readonly string[] =>
   services.map(({ service }) => service.name)
+
+/**
+ * The services that stay down or short if nodes stop meeting their constraints. The nodes count together, because one
+ * may be the only alternative to another. `changed`: the nodes as they are afterwards.
+ */
+export function explainStrandedTasks(changed: readonly Node[], cluster: Cluster): readonly Consequence[] {
+  const tasks = changed.flatMap(node => {
+    const entry = cluster.nodeById.get(node.id)
+    const { moving = [], lost = [] } = entry === undefined ? {} : findExpelled(node, entry, cluster)
+    return [...moving, ...lost]
+  })
+  return [...Map.groupBy(tasks, ({ service }) => service)].flatMap(([entry, own]) => {
+    const isExcluded = (node: Node): boolean => findAllowedNodes(entry.service, [{ node }]).length === 0
+    const closed = new Set(changed.filter(isExcluded).map(({ id }) => id))
+    const { risks } = predictOutcome(entry, own, { closed, cluster, reason: 'drain' })
+    return risks.filter(({ kind }) => kind === 'stays-down' || kind === 'stays-short').map(guess)
+  })
+}
 
 /** Covers global services that run only on these nodes, or have a host port. In a plan, their tasks end as intended. */
 function explainGlobalOutages(nodes: readonly ClusterNode[], cluster: Cluster, reason: Reason): readonly Risk[] {

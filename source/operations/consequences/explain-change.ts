@@ -3,6 +3,7 @@ import { formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-list
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { isServiceFailing, isUpdateFailing } from '../../swarm/cluster/versions.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
+import { explainNewPlacement } from '../data/new-placement.ts'
 import { explainLock } from '../maintenance/lock.ts'
 import {
   definitionOf,
@@ -19,6 +20,7 @@ import { areCounted, listExcusedServices, type Sequence } from '../sequence.ts'
 import { explainJobRestart, explainLostRollback, resumesUpdate } from './any-update.ts'
 import { type Consequence, describe, remark, toStepLine } from './consequence.ts'
 import { type EngineRestart, explainEngineRestart } from './engine-restart.ts'
+import { explainStrandedTasks } from './eviction.ts'
 import { explainServiceUpdate, type ServiceUpdate } from './service-update.ts'
 
 /** Something that swarmtop does to a swarm, or that it advises or plans. */
@@ -32,6 +34,7 @@ export const explainChange = memoizePair((change: Change, cluster: Cluster): rea
   const operations = change.kind === 'sequence' ? change.operations : [change]
   const consequences = [
     ...explainDataEffects(operations, cluster),
+    ...explainChangedNodes(operations, cluster),
     ...explainNewerManager(operations, cluster),
     ...(change.kind === 'sequence'
       ? [...explainExcused(change, cluster), ...consequencesOfSequence(change, cluster)]
@@ -39,6 +42,23 @@ export const explainChange = memoizePair((change: Change, cluster: Cluster): rea
   ]
   return isRepair(change, cluster) ? consequences.map(line => quietenFault(line, cluster)) : consequences
 })
+
+/** Takes all operations together, so that a service gets one warning for several nodes. */
+function explainChangedNodes(operations: readonly Operation[], cluster: Cluster): readonly Consequence[] {
+  const changes = operations.filter(operation => definitionOf(operation).predictNode !== undefined)
+  if (changes.length === 0) return []
+  const nodes = cluster.nodes.map(({ name, node }) => ({
+    name,
+    node: changes
+      .filter(change => 'nodeId' in change && change.nodeId === node.id)
+      .reduce((changed, change) => definitionOf(change).predictNode?.(change, changed) ?? changed, node),
+  }))
+  const changed = nodes.flatMap(({ node }, index) => (node === cluster.nodes[index]?.node ? [] : node))
+  return [
+    ...explainStrandedTasks(changed, cluster),
+    ...cluster.services.flatMap(entry => explainNewPlacement(entry, entry.service, nodes, cluster)),
+  ]
+}
 
 /** Whether the change returns to an earlier version, or replaces an image whose update fails. */
 function isRepair(change: Operation | Sequence, { serviceById, snapshot }: Cluster): boolean {

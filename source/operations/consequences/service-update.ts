@@ -5,7 +5,7 @@ import type { Service } from '../../swarm/snapshot/service.ts'
 import { findDataEffectOfUpdate } from '../data/data-effect.ts'
 import { explainDataEffect } from '../data/explain-data-effects.ts'
 import { findDataOfService } from '../data/service-data.ts'
-import { explainAnyUpdate, explainJobRestart, resumesUpdate } from './any-update.ts'
+import { explainAnyUpdate, explainJobRestart, explainUntriedImage, resumesUpdate } from './any-update.ts'
 import type { Consequence } from './consequence.ts'
 import { explainReplacement } from './renewal.ts'
 
@@ -31,6 +31,7 @@ export function explainServiceUpdate(update: ServiceUpdate, cluster: Cluster): r
   const data = findDataEffectOfUpdate(modest, findDataOfService(entry, cluster), cluster)
   return [
     ...(isRollback ? explainJobRestart(entry) : explainAnyUpdate(entry, cluster)),
+    ...(next.image === entry.service.image ? explainUntriedImage(entry) : []),
     ...(isReplacing ? explainReplacement(entry, next, cluster) : []),
     ...(isReplacing && tasks !== 'moved-to-data' ? explainDataEffect([data], cluster) : []),
   ]

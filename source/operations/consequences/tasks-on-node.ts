@@ -2,6 +2,7 @@ import { memoize } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { findPlacementObstacle, nodeMeetsConstraints } from '../../swarm/cluster/placement.ts'
+import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { findUpdateSlots } from '../../swarm/cluster/update-progress.ts'
 import { isUpdateFailing } from '../../swarm/cluster/versions.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
@@ -138,14 +139,15 @@ const waitsForNode = memoize((entry: ClusterService): boolean =>
   ),
 )
 
-/** The pending slots of a service that can start on the node once it is changed to `changed`, and could not before. */
+/** The slots of a service whose pending task can start on the node once it is changed to `changed`, and could not before. */
 export function findAdmitted(
   changed: Node,
   entry: ClusterNode,
-  { service, slots }: ClusterService,
+  waiting: ClusterService,
   cluster: Cluster,
 ): readonly Slot[] {
-  const pending = slots.filter(({ downReason }) => downReason?.kind === 'pending')
+  const { service, slots } = waiting
+  const pending = [...slots.filter(({ downReason }) => downReason?.kind === 'pending'), ...findBlockedSlots(waiting)]
   if (pending.length === 0 || findPlacementObstacle(entry, service, null, cluster) === null) return []
   return findPlacementObstacle({ ...entry, node: changed }, service, null, cluster) === null ? pending : []
 }

@@ -1,5 +1,6 @@
 import { formatList } from '../../basics/name-lists.ts'
-import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
+import { hasRun } from '../../swarm/cluster/local-data.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { guess } from '../consequences/consequence.ts'
@@ -14,6 +15,7 @@ import {
   type TasksLeavingData,
 } from './explain-data-loss.ts'
 import { findDataOfService, type ServiceData } from './service-data.ts'
+import { sharesDataOnNode } from './shared-writes.ts'
 
 /** How an operation separates services from their data, as the last reading shows it. */
 export type DataEffect = {
@@ -65,12 +67,26 @@ export const findDataEffectOfNodeChange = (changed: Node, entry: ClusterNode, co
 function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Risk[] {
   return cluster.services.flatMap(service => {
     const data = findDataOfService(service, cluster)
-    if (data === null || !data.isReplicated || data.persistentMounts.length === 0 || data.nodes.length === 0) return []
-    if (data.nodes.some(({ nodeId }) => nodeId === entry.node.id)) return []
-    const names = findAdmitted(changed, entry, service, cluster).map(({ name }) => name)
-    return names.length === 0
-      ? []
-      : [guess(explainEmptyStart(max => `${formatList(names, max)} may start`, entry.name, data))]
+    if (data === null || !data.isReplicated || data.persistentMounts.length === 0 || data.placeIds?.length === 0)
+      return []
+    // A replica may take the node that another one has left.
+    const hasDataElsewhere = ({ tasks }: Slot): boolean =>
+      data.desiredTasks === 1 ? !data.placeIds?.includes(changed.id) : tasks.find(hasRun)?.nodeId !== changed.id
+    const names = findAdmitted(changed, entry, service, cluster)
+      .filter(hasDataElsewhere)
+      .map(({ name }) => name)
+    if (names.length === 0) return []
+    const start = (max: number): string => `${formatList(names, max)} may start`
+    const isUsed = data.desiredTasks > 1 && data.nodes.some(({ nodeId }) => nodeId === changed.id)
+    return guess(
+      isUsed
+        ? danger(
+            'data-left',
+            data,
+            max => `${start(max)} without ${names.length === 1 ? 'its' : 'their'} data on ${entry.name}`,
+          )
+        : explainEmptyStart(start, entry.name, data),
+    )
   })
 }
 
@@ -81,21 +97,37 @@ function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): r
 export function findDataEffectOfUpdate(service: Service, data: ServiceData | null, cluster: Cluster): DataEffect {
   if (data === null) return {}
   const nodes = data.nodes.filter(({ tasks }) => tasks > 0)
-  if (nodes.length === 0) return { otherRisks: explainRestartElsewhere(service, data, cluster) }
+  if (nodes.length === 0 || data.placeIds === null)
+    return {
+      otherRisks: explainRestartElsewhere(service, data, cluster),
+      updatedServices: nodes.length === 0 ? [] : [data],
+    }
   const ids = new Set(nodes.map(({ nodeId }) => nodeId))
   const isTied = !data.isReplicated || checkOtherNodes(service, ids, cluster) !== 'open'
   const tasksLeaving = { data, tasks: data.desiredTasks, from: nodes.map(({ name }) => name), to: [] }
   return {
     tasksLeaving: isTied ? [] : [{ ...tasksLeaving, isCertain: false, whenTied: 'stays', next: service }],
     updatedServices: [data],
+    otherRisks: isTied ? explainExchange(data, cluster) : [],
   }
 }
 
-/** For a service without a task on a node. Its next one may not get the node of the last one. */
+/** A replica that does not run may take the node that another one leaves. */
+function explainExchange(data: ServiceData, { serviceById }: Cluster): readonly Risk[] {
+  const { id, name, isReplicated, persistentMounts, nodes, desiredTasks } = data
+  const hasReplicas = isReplicated && persistentMounts.length > 0 && desiredTasks > 1 && nodes.length > 1
+  const entry = serviceById.get(id)
+  if (!hasReplicas || !entry?.isBelowTarget) return []
+  const effect = sharesDataOnNode(entry.service) ? ', and briefly write to the same data' : ': the data stays'
+  const text = `Replicas of ${name} may exchange their nodes${effect} (${formatMounts(persistentMounts)})`
+  return [guess(danger('data-left', data, text))]
+}
+
+/** For a service without a working task on a node. Its next one may not get the node of the last one. */
 function explainRestartElsewhere(service: Service, data: ServiceData, cluster: Cluster): readonly Risk[] {
-  const ids = new Set(data.nodes.map(({ nodeId }) => nodeId))
-  const hasData = data.isReplicated && data.desiredTasks > 0 && data.persistentMounts.length > 0 && ids.size > 0
-  return hasData && checkOtherNodes(service, ids, cluster) === 'open'
+  const hasData =
+    data.isReplicated && data.desiredTasks > 0 && data.persistentMounts.length > 0 && data.placeIds?.length !== 0
+  return hasData && checkOtherNodes(service, new Set(data.placeIds), cluster) === 'open'
     ? [guess(explainEmptyStart(() => `${data.name} may start`, 'another node', data))]
     : []
 }

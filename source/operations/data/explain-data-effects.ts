@@ -5,7 +5,6 @@ import type { Risk } from '../risks/risk.ts'
 import type { DataEffect } from './data-effect.ts'
 import { explainAnonymousVolumes, explainTasksLeavingData } from './explain-data-loss.ts'
 import { guessMovedBindings } from './moved-bindings.ts'
-import { explainNewPlacement } from './new-placement.ts'
 
 /** Explains which tasks lose access to their data, by the last reading. `explainPlannedData` replaces the guesses. */
 export function explainDataEffects(operations: readonly Operation[], cluster: Cluster): readonly Risk[] {
@@ -18,20 +17,7 @@ export function explainDataEffects(operations: readonly Operation[], cluster: Cl
     const subject = findSubject(operation, cluster)
     return subject === undefined ? {} : (definitionOf(operation).data?.(operation, subject, { closed, cluster }) ?? {})
   })
-  return [...explainDataEffect(effects, cluster), ...explainChangedNodes(operations, cluster)]
-}
-
-/** Takes all operations together, so that a service gets one warning for several nodes. */
-function explainChangedNodes(operations: readonly Operation[], cluster: Cluster): readonly Risk[] {
-  const changes = operations.filter(operation => definitionOf(operation).predictNode !== undefined)
-  if (changes.length === 0) return []
-  const nodes = cluster.nodes.map(({ name, node }) => ({
-    name,
-    node: changes
-      .filter(change => 'nodeId' in change && change.nodeId === node.id)
-      .reduce((changed, change) => definitionOf(change).predictNode?.(change, changed) ?? changed, node),
-  }))
-  return cluster.services.flatMap(entry => explainNewPlacement(entry, entry.service, nodes, cluster))
+  return explainDataEffect(effects, cluster)
 }
 
 export function explainDataEffect(effects: readonly DataEffect[], cluster: Cluster): readonly Risk[] {

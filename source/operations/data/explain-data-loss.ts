@@ -32,13 +32,28 @@ export type ResultWhenTied = 'stays' | 'waits' | 'lost'
 
 /** `start`: `db.1 starts`. */
 export function explainEmptyStart(start: (max: number) => string, where: string, data: ServiceData): Risk {
-  const { name, persistentMounts, nodes } = data
-  const names = nodes.map(node => node.name)
   const explain = (max: number): string =>
-    `${start(max)} empty on ${where}: the data of ${name} is on ${formatList(names, max)} (${formatMounts(persistentMounts, max)})`
-  const isDown = nodes.every(({ tasks }) => tasks === 0)
+    data.placeIds === null
+      ? explainUnknownPlace(data, max)
+      : `${start(max)} empty on ${where}: the data of ${data.name} is on ${formatPlaces(data, max)}`
+  const isDown = data.nodes.every(({ tasks }) => tasks === 0)
   return { ...danger('data-left', data, explain), ...(isDown ? startWithDataRemedy(data) : {}) }
 }
+
+/** `w1 (dbdata)`. */
+export const formatPlaces = (data: ServiceData, max: number): string =>
+  `${formatList(listPlaceNames(data), max)} (${formatMounts(data.persistentMounts, max)})`
+
+/** Replicas also have data on the nodes of their earlier tasks. */
+export const listPlaceNames = ({ nodes, placeIds, home, desiredTasks }: ServiceData): readonly string[] =>
+  home !== null
+    ? [home]
+    : nodes.flatMap(({ nodeId, name }) => (desiredTasks > 1 || placeIds?.includes(nodeId) ? name : []))
+
+export const explainUnknownPlace = ({ name, persistentMounts }: ServiceData, max: number): string =>
+  `${name} may start without its data (${formatMounts(persistentMounts, max)}): ${UNKNOWN_PLACE}`
+
+const UNKNOWN_PLACE = "the task history doesn't show which node has it"
 
 export const startWithDataRemedy = (data: ServiceData): Pick<Consequence, 'remedy'> =>
   offerTie(data, `To start ${data.name} with its data, run this first`)
@@ -69,21 +84,29 @@ function explainLeavingTasks(group: TasksLeavingData): Risk {
   const where = to.length === 0 ? 'another node' : formatAlternatives(to.map(({ name }) => name))
   const its = isOne ? 'its' : 'their'
   const start = startsEmpty(group) ? `${verb} empty on ${where}` : `${verb} without ${its} data on ${where}`
-  const explain = (max: number): string =>
-    data.home !== null
-      ? `${data.name} ${isCertain ? 'leaves' : 'may leave'} what it has written on ${formatList(from, max)}. Its older data is on ${data.home} (${formatMounts(data.persistentMounts, max)})`
+  const explain = (max: number): string => {
+    if (data.placeIds === null) return explainUnknownPlace(data, max)
+    return data.home !== null
+      ? `${data.name} ${isCertain ? 'leaves' : 'may leave'} what it has written on ${formatList(from, max)}. Its older data is on ${formatPlaces(data, max)}`
       : `${subject} ${start}: the data stays on ${formatList(from, max)} (${formatMounts(data.persistentMounts, max)})${formatPathNote(data.persistentMounts)}`
+  }
   return {
     ...danger('data-left', data, explain),
-    clause: `${isAbandoned ? 'starts' : 'may start'} without its data: ${formatStay(data.persistentMounts, from)}`,
+    clause: formatStartWithoutData(data, from, isAbandoned),
     isCertain: isAbandoned,
     size: tasks,
     ...remedyToTie(group),
   }
 }
 
+/** `starts without its data: its volume db stays on w1`. */
+export const formatStartWithoutData = (data: ServiceData, nodes: readonly string[], isCertain: boolean): string =>
+  data.placeIds === null
+    ? `may start without its data: ${UNKNOWN_PLACE}`
+    : `${isCertain ? 'starts' : 'may start'} without its data: ${formatStay(data.persistentMounts, nodes)}`
+
 /** `its volume db stays on w1`. */
-export function formatStay(mounts: readonly Mount[], nodes: readonly string[]): string {
+function formatStay(mounts: readonly Mount[], nodes: readonly string[]): string {
   const isVolume = mounts.length === 1 && mounts[0]?.dataAfterMove === 'volume'
   return `its ${isVolume ? 'volume' : 'data in'} ${formatMounts(mounts, ALL_NAMES)} stays on ${formatList(nodes, ALL_NAMES)}${formatSharingCaveat(mounts)}`
 }

@@ -10,7 +10,8 @@ import {
   explainStay,
   explainTasksLeavingData,
   formatMounts,
-  formatStay,
+  formatStartWithoutData,
+  listPlaceNames,
   type ResultWhenTied,
   type TasksLeavingData,
 } from './explain-data-loss.ts'
@@ -126,27 +127,23 @@ function findResultWhenTied(nodeIds: readonly string[], operations: Plan['operat
 
 /** Covers new replicas and services that were not running. A global service has its own data on each node. */
 function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
-  const { name, persistentMounts, nodes } = data
+  const { name, persistentMounts, nodes, placeIds } = data
   const isDown = nodes.every(({ tasks }) => tasks === 0)
-  if (persistentMounts.length === 0 || nodes.length === 0 || (!data.isReplicated && !isDown)) return []
+  if (persistentMounts.length === 0 || placeIds?.length === 0 || (!data.isReplicated && !isDown)) return []
   const starts = moves.flatMap(({ change, to, task, ...move }) =>
     change === 'starts' && to !== null ? [{ task, to, isSure: surelyStarts(move) }] : [],
   )
   const tasksAt = new Map(nodes.map(({ nodeId, tasks }) => [nodeId, tasks]))
-  const isNew = ({ nodeId }: NodeIdentity) => !tasksAt.has(nodeId)
+  const isNew = ({ nodeId }: NodeIdentity) => (isDown ? !placeIds?.includes(nodeId) : !tasksAt.has(nodeId))
   const empty = starts.filter(({ to }) => to.some(isNew))
   const sharing = starts.filter(({ to, isSure }) => isSure && to.every(({ nodeId }) => (tasksAt.get(nodeId) ?? 0) > 0))
   const consequences: Risk[] = []
   if (empty.length > 0) {
-    const isCertain = empty.every(({ to, isSure }) => isSure && to.every(isNew))
+    const isCertain = placeIds !== null && empty.every(({ to, isSure }) => isSure && to.every(isNew))
     const verb = isCertain ? (empty.length === 1 ? 'starts' : 'start') : 'may start'
     const where = formatAlternatives([...new Set(empty.flatMap(({ to }) => to.filter(isNew)).map(node => node.name))])
     const risk = explainEmptyStart(max => `${formatList(listTasks(empty), max)} ${verb}`, where, data)
-    const stay = formatStay(
-      persistentMounts,
-      nodes.map(node => node.name),
-    )
-    const clause = `${isCertain ? 'starts' : 'may start'} without its data: ${stay}`
+    const clause = formatStartWithoutData(data, listPlaceNames(data), isCertain)
     // New replicas beside running ones have no data to lose.
     consequences.push(isDown ? { ...risk, isCertain, clause } : risk)
   }

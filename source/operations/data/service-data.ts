@@ -1,7 +1,9 @@
 import { memoize, memoizePair } from '../../basics/memoize.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findMissingData, findNodeLocalMounts, hasRun } from '../../swarm/cluster/local-data.ts'
+import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
+import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
+import { findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
 import { listKeptDataNodes } from '../../swarm/cluster/stacks.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
@@ -27,7 +29,9 @@ export type ServiceData = {
   readonly nodes: readonly DataNode[]
   /** The node of its last task. Empty if that is unknown: scaling to 0 deletes that task, and only a stop stores its node. */
   readonly lastNodes: readonly DataNode[]
-  /** The name of the node with its data, if its only task runs elsewhere. */
+  /** The IDs of the nodes with its data or its ports. `null` if its tasks don't show them, as in a long crash loop. */
+  readonly placeIds: readonly string[] | null
+  /** The name of its known home, if its only task is elsewhere. */
   readonly home: string | null
   /** Ties the service to the node with its data. `null` if that is several nodes, or if the service is already tied. */
   readonly tieCommand: string | null
@@ -58,12 +62,11 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
   const past = new Set(kept.length > 0 ? kept : tasks.filter(hasRun).map(({ nodeId }) => nodeId))
   const ids = [...present.keys(), ...[...past].filter(id => !present.has(id) && cluster.nodeById.has(id))]
   const isReplicated = service.mode.kind === 'replicated'
-  const [slot, ...otherSlots] = slots
-  const home = slot && otherSlots.length === 0 ? findMissingData(slot, cluster)?.dataNode : undefined
+  const hasSlotData = isReplicated && data.length > 0 && kept.length === 0
+  const place = hasSlotData ? findDataPlace(entry, [...present.keys()], cluster) : null
+  const placeIds = place === null ? (present.size > 0 ? [...present.keys()] : ids) : place.nodeIds
   const tie = (flags: readonly string[]): string | null =>
-    isReplicated
-      ? findKeepCommand(entry, home ? [home.node.id] : present.size > 0 ? [...present.keys()] : ids, flags, cluster)
-      : null
+    isReplicated ? findKeepCommand(entry, placeIds ?? [], flags, cluster) : null
   const nodes = ids.map(nodeId => ({
     nodeId,
     name: formatNodeName(nodeId, cluster),
@@ -80,12 +83,41 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
     desiredTasks: entry.desired,
     nodes,
     lastNodes: entry.desired > 0 || kept.length === 1 ? nodes.slice(0, 1) : [],
-    home: home?.name ?? null,
+    placeIds,
+    home: place?.home ?? null,
     tieCommand: tie([]),
     tieWithPreviousImage: previousImage === service.image ? null : tie(['--image', previousImage]),
     tieEffect: formatUpdateSideEffects(entry, cluster),
   }
 })
+
+/**
+ * Finds the node with the data of a single replica: its home, or else the node where it works or has worked last.
+ * `presentIds`: the nodes with its live tasks. Returns `null` if there is nothing to decide.
+ */
+function findDataPlace(
+  entry: ClusterService,
+  presentIds: readonly string[],
+  cluster: Cluster,
+): { readonly nodeIds: ServiceData['placeIds']; readonly home: string | null } | null {
+  const { service, slots, desired } = entry
+  const allowed = findAllowedNodes(service, cluster.nodes)
+  if (desired > 1 || slots.length === 0 || allowed.length < 2) return null
+  // A service that starts again from 0 uses its first slot.
+  const slot = slots.find(({ liveTask }) => liveTask !== null) ?? slots.find(({ number }) => number === 1)
+  if (slot === undefined) return { nodeIds: null, home: null }
+  const stays = listStaysOfSlot(slot, entry, cluster)
+  const last = stays.at(-1)
+  if (last === undefined) return null
+  const homeId = findHomeToKeep(stays)
+  const home = allowed.find(({ node }) => node.id === homeId)
+  if (home !== undefined) {
+    const isThere = presentIds.includes(home.node.id) || (presentIds.length === 0 && last.nodeId === homeId)
+    return { nodeIds: [home.node.id], home: isThere ? null : home.name }
+  }
+  const isShown = last.nodeId !== null && (presentIds.length === 0 || presentIds.includes(last.nodeId))
+  return { nodeIds: isShown ? [last.nodeId] : null, home: null }
+}
 
 const isPresent = ({ nodeId, state, desired }: Task): boolean => nodeId !== '' && isLive(desired) && !isTerminal(state)
 

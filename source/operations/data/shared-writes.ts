@@ -1,8 +1,10 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findPlacementObstacle } from '../../swarm/cluster/placement.ts'
+import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
 import { danger, type Risk } from '../risks/risk.ts'
 import { formatMounts } from './explain-data-loss.ts'
 
@@ -16,7 +18,7 @@ export function explainSharedWrites(
   cluster: Cluster,
   flag = '--update-order',
 ): readonly Risk[] {
-  if (next.settings.updateConfig.order !== 'start-first') return []
+  if (next.settings.updateConfig.order !== 'start-first') return explainWaitingTasks(entry, next)
   const { service, slots } = entry
   const written = service.mounts.filter(
     mount => isWritten(mount) && next.mounts.some(other => isWritten(other) && other.source === mount.source),
@@ -42,6 +44,30 @@ export function explainSharedWrites(
     },
   ]
 }
+
+/**
+ * A task that waits for the limit per node starts as soon as any old task is told to stop, whatever the order.
+ * Source: moby/swarmkit manager/scheduler/nodeinfo.go (addTask), which counts tasks by their desired state.
+ */
+export function explainWaitingTasks(entry: ClusterService, next: Service): readonly Risk[] {
+  const { service, slots, desired } = entry
+  const isReplaced = ({ template }: Task): boolean => template.version !== next.template.version
+  const mayTakeNode = service.maxReplicasPerNode > 0 && findBlockedSlots(entry).length > 0
+  if (!mayTakeNode || !sharesDataOnNode(service) || !slots.some(slot => slot.runningTasks.some(isReplaced))) return []
+  const mounts = formatMounts(service.mounts.filter(isWritten))
+  const exchange = desired > 1 ? '. Replicas may exchange their nodes' : ''
+  const text = `A waiting task of ${service.name} may write to the same data as one that is stopping (${mounts})`
+  return [danger('shared-writes', entry, `${text}${exchange}`)]
+}
+
+/** Whether two tasks of the service on one node write to the same local data. Start-first runs two tasks of one slot. */
+export const sharesDataOnNode = ({ mounts, settings }: Service): boolean =>
+  mounts.some(
+    mount =>
+      isWritten(mount) &&
+      !isOnEveryNode(mount) &&
+      (!/\.Task\.Slot\b/.test(mount.source) || settings.updateConfig.order === 'start-first'),
+  )
 
 /** The scheduler protects cluster volumes. A name with the ID or name of the task is a new volume for each task. */
 const isWritten = (mount: Mount): boolean =>

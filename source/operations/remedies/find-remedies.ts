@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
+import { needsLabel } from '../../swarm/cluster/placement.ts'
 import { listOverdueStops } from '../../swarm/doctor/check-extra-tasks.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
@@ -33,6 +34,7 @@ import {
 import { remediesForPendingSlot } from './remedies-for-pending.ts'
 import { listDataRecoverySteps, remediesForService } from './remedies-for-service.ts'
 import {
+  asTip,
   manualRemedy,
   operationRemedy,
   type Proposal,
@@ -45,8 +47,9 @@ import {
 /** Returns the remedies for one subject of a finding, the most likely ones first. Names in commands are quoted. */
 export function findRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
   const proposals = [...remediesForAutolock(finding, subject, cluster), ...proposeRemedies(finding, subject, cluster)]
-  const broken = finding.severity === 'advice' ? undefined : cluster.serviceById.get(serviceIdOf(subject))
-  return guardRemedies(proposals, cluster, broken)
+  return finding.severity === 'advice'
+    ? guardRemedies(proposals.map(asTip), cluster)
+    : guardRemedies(proposals, cluster, cluster.serviceById.get(serviceIdOf(subject)))
 }
 
 function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Proposal[] {
@@ -127,14 +130,13 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       const raise = { kind: 'set-history-limit', limit: DEFAULT_HISTORY_LIMIT, name } as const
       return [manualRemedy(`Raise it with :history-limit ${raise.limit}`, formatDockerCommand(raise, cluster), raise)]
     }
-    case 'no-node':
-      return [
-        manualRemedy(
-          finding.hasMatchingNodes
-            ? 'Start or activate a node that meets its constraints'
-            : 'Give a node the label that the service needs, or correct its constraints',
-        ),
-      ]
+    case 'no-node': {
+      if (finding.hasMatchingNodes) return [manualRemedy('Start or activate a node that meets its constraints')]
+      const service = cluster.serviceById.get(serviceId)?.service
+      return service !== undefined && needsLabel(service)
+        ? [manualRemedy('Give a node the label that the service needs, or correct its constraints')]
+        : [manualRemedy('Add a node that meets its constraints, or correct them')]
+    }
     case 'stuck-task':
       return [
         ...remediesForStuckTask(finding.task, finding.spec, finding.node, cluster),
@@ -146,7 +148,9 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       if (finding.missing.length > 1) return [manualRemedy('Copy the data from the old nodes, or restore a backup')]
       // Only the first command can be run now: the second one would stop the service until its old node is back.
       return listDataRecoverySteps(finding.missing[0], cluster).map((step, index) =>
-        index === 0 ? step : { ...step, instruction: `${step.instruction}: ${step.command}`, command: '' },
+        index === 0 || step.command === ''
+          ? step
+          : { ...step, instruction: `${step.instruction}: ${step.command}`, command: '' },
       )
     case 'node-down':
       if (subject.detail !== undefined) return remediesForMaintainedNode(nodeId, its, subject.detail)

@@ -85,16 +85,24 @@ function putRollbackFirst(
 
 /** Returns the remedy, or the reason why it is left out. */
 function guardRemedy(proposal: Proposal, cluster: Cluster): Remedy | string {
-  const { changes, isOptional } = proposal
+  const { changes, isOptional, isTip } = proposal
   if (changes.length === 0) return { ...proposal, risks: [] }
   const refusal = findRefusal(proposal, cluster)
   if (refusal !== null) return refusal
   const risks = findWarnings(changes, cluster)
-  const harms = isOptional ? risks.filter(outweighsImprovement) : []
+  const harms = risks.filter(
+    risk => (isOptional && outweighsImprovement(risk)) || (isTip && risk.kind === 'stays-down'),
+  )
   return harms.length === 0
     ? { ...proposal, risks }
     : `The usual fix is not safe now. ${listWarnings({ risks: harms })[0]?.text}`
 }
+
+/** Whether the changes of a remedy leave a service with too few tasks, or without its data. */
+export const harmsService = ({ changes }: Proposal, cluster: Cluster): boolean =>
+  findWarnings(changes, cluster).some(({ kind }) => LASTING_KINDS.includes(kind))
+
+const LASTING_KINDS: readonly RiskKind[] = ['stays-down', 'stays-short', 'data-left', 'data-deleted']
 
 const outweighsImprovement = ({ kind, weight }: Risk): boolean =>
   weight === 'danger' ? kind !== 'outage' && kind !== 'loses-settings' : DISTURBING_KINDS.includes(kind)

@@ -1,11 +1,13 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import { canBePromoted } from '../../swarm/cluster/quorum.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { FindingOf } from '../../swarm/doctor/finding.ts'
 import { formatNodeCommand } from '../changes/docker-command.ts'
 import { adviseTiesBeforeNewManager } from '../data/new-placement.ts'
 import { createSequence } from '../sequence.ts'
+import { harmsService } from './guard-remedies.ts'
 import { manualRemedy, operationRemedy, type Pronouns, type Proposal } from './remedy.ts'
 
 /** For a node that has the role `manager`, but is no raft member. Swarm refuses to demote such a node. */
@@ -86,20 +88,16 @@ function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readon
   ]
 }
 
-/** Suggests how to reach a recommended number of managers. */
+/** Suggests how to reach a recommended number of managers. New machines replace a promotion that harms a service. */
 export function remediesForManagers(cluster: Cluster): readonly Proposal[] {
   const { recommendedChange, members } = cluster.quorum
   if (recommendedChange === null) return []
   switch (recommendedChange.kind) {
-    case 'promote':
-      return [
-        changeRoles(
-          'promote',
-          recommendedChange.nodes,
-          `Promote ${formatList(recommendedChange.nodes.map(({ name }) => name))}`,
-          cluster,
-        ),
-      ]
+    case 'promote': {
+      const { nodes } = recommendedChange
+      const promotion = changeRoles('promote', nodes, `Promote ${formatList(nodes.map(({ name }) => name))}`, cluster)
+      return harmsService(promotion, cluster) ? listStepsToJoin(nodes.length, cluster) : [promotion]
+    }
     case 'demote': {
       const targetCount = members.length - recommendedChange.nodes.length
       const words = `Demote ${formatList(recommendedChange.nodes.map(({ name }) => name))}: ${targetCount} managers are enough`
@@ -107,16 +105,20 @@ export function remediesForManagers(cluster: Cluster): readonly Proposal[] {
     }
     case 'restore':
       return recommendedChange.nodes.flatMap(node => remediesForMissingVote(node, cluster))
-    case 'join':
-      return [...listTiesBeforeJoin(cluster), joinRemedy(recommendedChange.count, members.length)]
+    case 'join': {
+      // The count assumes that the only worker is promoted too.
+      const workers = cluster.nodes.filter(canBePromoted).map(({ node, name }) => ({ nodeId: node.id, name }))
+      const staysWorker = harmsService(changeRoles('promote', workers, '', cluster), cluster)
+      return listStepsToJoin(recommendedChange.count + (staysWorker ? workers.length : 0), cluster)
+    }
     default:
       return assertNever(recommendedChange)
   }
 }
 
-function listTiesBeforeJoin(cluster: Cluster): readonly Proposal[] {
+function listStepsToJoin(count: number, cluster: Cluster): readonly Proposal[] {
   const advice = adviseTiesBeforeNewManager(cluster)
-  return advice === null ? [] : [manualRemedy(advice)]
+  return [...(advice === null ? [] : [manualRemedy(advice)]), joinRemedy(count, cluster.quorum.members.length)]
 }
 
 /** Two managers lose the quorum if either one fails. So a single manager gets two more at the same time. */
@@ -134,13 +136,13 @@ export function remediesForZone(zone: string, cluster: Cluster): readonly Propos
   if (recommendedChange?.kind === 'restore')
     return [manualRemedy(`First bring ${formatList(recommendedChange.nodes.map(({ name }) => name))} back`)]
   const advice = cluster.quorum.advice.find(piece => piece.kind === 'one-zone')
-  if (advice?.kind !== 'one-zone' || advice.move === null) {
-    return [manualRemedy('Add a machine in another zone as a manager', 'docker swarm join-token manager')]
-  }
+  const addMachine = manualRemedy('Add a machine in another zone as a manager', 'docker swarm join-token manager')
+  if (advice?.kind !== 'one-zone' || advice.move === null) return [addMachine]
   const { promoted, demoted } = advice.move
   // One remedy, so that the demotion is not advised without the promotion.
   const instruction = `Promote ${promoted.name}, which is in another zone. Then use :demote ${demoted.name} in ${zone}`
-  return [operationRemedy(instruction, { kind: 'promote', ...promoted }, cluster)]
+  const promotion = operationRemedy(instruction, { kind: 'promote', ...promoted }, cluster)
+  return [harmsService(promotion, cluster) ? addMachine : promotion]
 }
 
 function changeRoles(

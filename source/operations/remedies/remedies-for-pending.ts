@@ -33,7 +33,8 @@ import type { Task } from '../../swarm/snapshot/task.ts'
 import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
 import { formatLock, readLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
-import { manualRemedy, operationRemedy, type Proposal, updateRemedy } from './remedy.ts'
+import { offerHigherLimit } from './remedies-for-service.ts'
+import { asAlternative, manualRemedy, operationRemedy, type Proposal, updateRemedy } from './remedy.ts'
 
 /**
  * Returns the remedies for a slot whose live task no node accepts. They are meant for all tasks of the service that are
@@ -65,17 +66,29 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
     ]
   const isBound = tasks.some(({ nodeId }) => nodeId !== '')
   const rejected = listRejectedNodes(entry.service, tasks, cluster)
-  const blocks = (isBound ? rejected : keepClosest(rejected)).flatMap(({ node, obstacles }) =>
-    obstacles.map(obstacle => ({ node, obstacle })),
-  )
-  const remedies = [...Map.groupBy(blocks, ({ obstacle }) => obstacle.kind).values()].flatMap(group =>
-    proposeForObstacle(group, { entry, tasks, isBound, cluster }).map((remedy, index) =>
-      index === 0 ? remedy : asAlternative(remedy),
-    ),
-  )
-  const isCrowded = !isBound && blocks.some(({ obstacle }) => isCrowding(obstacle))
-  return [...remedies, ...(isCrowded ? proposeFewerReplicas(entry, cluster).map(asAlternative) : [])]
+  const pending = { entry, tasks, isBound, cluster }
+  // Bringing a node back changes no service, so it comes first.
+  const absent = rejected.filter(isOnlyAbsent)
+  const others = (isBound ? rejected : keepClosest(rejected)).filter(node => !isOnlyAbsent(node))
+  const returns = proposeForNodes(absent, pending)
+  const changes = proposeForNodes(others, pending)
+  const isCrowded = !isBound && others.some(({ obstacles }) => obstacles.some(isCrowding))
+  return [
+    ...returns,
+    ...(returns.length > 0 && !isBound ? changes.map(asAlternative) : changes),
+    ...(isCrowded ? proposeFewerReplicas(entry, cluster).map(asAlternative) : []),
+  ]
 })
+
+const isOnlyAbsent = ({ obstacles }: RejectedNode): boolean =>
+  obstacles.every(({ kind }) => kind === 'state' || kind === 'availability')
+
+function proposeForNodes(rejected: readonly RejectedNode[], pending: PendingService): readonly Proposal[] {
+  const blocks = rejected.flatMap(({ node, obstacles }) => obstacles.map(obstacle => ({ node, obstacle })))
+  return [...Map.groupBy(blocks, ({ obstacle }) => obstacle.kind).values()].flatMap(group =>
+    proposeForObstacle(group, pending).map((remedy, index) => (index === 0 ? remedy : asAlternative(remedy))),
+  )
+}
 
 /** `isBound`: each of the pending `tasks` has a node of its own, so a remedy has to work on all of these nodes. */
 type PendingService = {
@@ -88,12 +101,6 @@ type PendingService = {
 type Block<Obstacle = PlacementObstacle> = { readonly node: ClusterNode; readonly obstacle: Obstacle }
 
 type ObstacleOf<Kind extends PlacementObstacle['kind']> = Extract<PlacementObstacle, { readonly kind: Kind }>
-
-/** `status` prints all instructions as one paragraph, where they would read as steps. */
-const asAlternative = (remedy: Proposal): Proposal => ({
-  ...remedy,
-  instruction: `Or ${remedy.instruction.slice(0, 1).toLowerCase()}${remedy.instruction.slice(1)}`,
-})
 
 /** Removing one obstacle does not help on a node that has a second one. */
 function keepClosest(rejected: readonly RejectedNode[]): readonly RejectedNode[] {
@@ -132,7 +139,7 @@ function proposeForObstacle(blocks: readonly Block[], pending: PendingService): 
     case 'port':
       return [proposeForPort(obstacle, blocks, pending)]
     case 'max-replicas':
-      return [proposeHigherLimit(obstacle, nodes, pending)]
+      return proposeHigherLimit(obstacle, nodes, pending)
     case 'volume':
       return proposeForVolume(obstacle, pending)
     default:
@@ -145,7 +152,7 @@ const nameNodes = (nodes: readonly ClusterNode[], { isBound }: PendingService): 
 
 /** Swarm keeps the tasks that fit if only the placement changes. */
 function proposeUpdate(instruction: string, flags: readonly string[], { entry, cluster }: PendingService): Proposal {
-  const isPlacement = /^--(?:constraint|replicas-max)-/.test(flags[0] ?? '')
+  const isPlacement = flags[0]?.startsWith('--constraint-')
   return updateRemedy(instruction, entry.service, { flags, tasks: isPlacement ? 'kept' : 'replaced' }, cluster)
 }
 
@@ -384,9 +391,10 @@ function proposeHigherLimit(
   { limit }: ObstacleOf<'max-replicas'>,
   nodes: readonly ClusterNode[],
   pending: PendingService,
-): Proposal {
+): readonly Proposal[] {
   const higher = limit + Math.ceil(pending.tasks.length / nodes.length)
-  return proposeUpdate('Raise the limit per node', ['--replicas-max-per-node', String(higher)], pending)
+  const [raise] = offerHigherLimit('Raise the limit per node', higher, pending.entry, pending.cluster)
+  return [raise ?? manualRemedy('Add a node: two replicas on one node would write to the same data')]
 }
 
 function proposeForVolume({ source, refused }: ObstacleOf<'volume'>, pending: PendingService): readonly Proposal[] {

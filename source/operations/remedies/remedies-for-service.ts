@@ -1,11 +1,23 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { lazy } from '../../basics/memoize.ts'
-import { formatNames } from '../../basics/name-lists.ts'
+import { formatList, formatNames } from '../../basics/name-lists.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/inventory.ts'
-import { findNodeLocalMounts, formatMountName, type MissingData } from '../../swarm/cluster/local-data.ts'
+import {
+  findNodeLocalMounts,
+  findPersistentMounts,
+  formatMountName,
+  type MissingData,
+} from '../../swarm/cluster/local-data.ts'
 import { findBindings, listSolePorts } from '../../swarm/cluster/node-bindings.ts'
-import { findEligibleNodes, findPlacementObstacle } from '../../swarm/cluster/placement.ts'
+import {
+  evaluatePlacement,
+  findEligibleNodes,
+  findPlacementObstacle,
+  formatUnavailability,
+  needsLabel,
+} from '../../swarm/cluster/placement.ts'
 import {
   canBeMissingNetwork,
   explainReferenceReplacement,
@@ -15,13 +27,16 @@ import {
 import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
+import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeConstraint, formatServiceCommand } from '../changes/docker-command.ts'
 import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
 import { FOLLOW_HOST_PORT } from '../data/moved-bindings.ts'
+import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { formatDockerCommand } from '../operation.ts'
 import {
+  asAlternative,
   describeUpdateOf,
   listingRemedy,
   manualRemedy,
@@ -93,7 +108,7 @@ export function remediesForService(
       return [...waysAround(), why, ...rollBack()]
     }
     case 'no-spare-node':
-      return [optional(remedyForSpareNode(finding.because, entry, data, cluster))]
+      return remediesForSpareNode(finding.because, entry, data, cluster).map(optional)
     case 'all-on-one-node':
       return [
         data === ''
@@ -151,15 +166,20 @@ export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): 
   if (slot === undefined || node === undefined) return []
   const obstacle = findPlacementObstacle(node, service, slot.liveTask, cluster)
   const stopFirst = stopFirstRemedy(entry, cluster)
+  const bringBack = service.mode.kind === 'global' ? [] : offerAbsentNodes(service, cluster)
   switch (obstacle?.kind) {
     case 'max-replicas':
-      return [raiseLimitRemedy('Raise the limit per node', obstacle.limit + 1, service, cluster), stopFirst]
+      return [
+        ...bringBack,
+        ...offerHigherLimit('Raise the limit per node', obstacle.limit + 1, entry, cluster),
+        stopFirst,
+      ]
     case 'port':
-      return obstacle.heldBy === service.name ? [stopFirst] : []
+      return obstacle.heldBy === service.name ? [...bringBack, stopFirst] : []
     case 'cpu':
     case 'memory': {
       const held = findCurrentTask(slot)?.reservation[obstacle.kind === 'cpu' ? 'nanoCpus' : 'memoryBytes'] ?? 0
-      return obstacle.wanted <= obstacle.free + held ? [stopFirst] : []
+      return obstacle.wanted <= obstacle.free + held ? [...bringBack, stopFirst] : []
     }
     default:
       return []
@@ -208,8 +228,34 @@ export const replaceReferenceRemedy = (instruction: string, command: string, ser
   replacesReference: true,
 })
 
-const raiseLimitRemedy = (instruction: string, limit: number, service: Service, cluster: Cluster): Proposal =>
-  updateRemedy(instruction, service, { flags: ['--replicas-max-per-node', String(limit)], tasks: 'kept' }, cluster)
+/** Empty if the limit keeps two replicas from writing to the same data. */
+export function offerHigherLimit(
+  instruction: string,
+  limit: number,
+  entry: ClusterService,
+  cluster: Cluster,
+): readonly Proposal[] {
+  const { service } = entry
+  if (sharesDataOnNode(service)) return []
+  const hasData = findPersistentMounts(entry).length > 0
+  const words = hasData
+    ? `${instruction}; a replica of ${service.name} that moves then starts without its data`
+    : instruction
+  return [updateRemedy(words, service, { flags: ['--replicas-max-per-node', String(limit)], tasks: 'kept' }, cluster)]
+}
+
+/** Names the nodes that would take a task of the service if they were not down, drained or paused. */
+function offerAbsentNodes(service: Service, cluster: Cluster): readonly Proposal[] {
+  const names = evaluatePlacement(service, cluster.nodes).unavailableNodes.flatMap(entry => {
+    const back = { ...entry, node: { ...entry.node, state: 'ready', availability: 'active' } } as const
+    const helps = findPlacementObstacle(back, service, null, cluster) === null
+    const isOldEntry = findRejoinedNode(entry.node.id, cluster) !== null
+    return helps && !isOldEntry ? `${entry.name} (${formatUnavailability(entry.node)})` : []
+  })
+  return names.length === 0
+    ? []
+    : [listingRemedy(names, (list, count) => manualRemedy(`Bring back ${count === 1 ? list : `one of ${list}`}`))]
+}
 
 function remedyForSecondReplica(service: Service, data: string, cluster: Cluster): Proposal {
   if (data !== '')
@@ -231,78 +277,104 @@ function remedyForSecondReplica(service: Service, data: string, cluster: Cluster
   return operationRemedy('Add a second replica if the service can run twice', operation, cluster)
 }
 
-const ON_MANAGERS = /^\s*node\.role\s*(?:==\s*manager|!=\s*worker)\s*$/i
-
-function remedyForSpareNode(
+function remediesForSpareNode(
   because: 'placement' | 'host-port' | 'max-replicas',
   entry: ClusterService,
   data: string,
   cluster: Cluster,
-): Proposal {
+): readonly Proposal[] {
   const { service } = entry
   const { id: serviceId, name, mode, maxReplicasPerNode } = service
+  const replicas = mode.kind === 'replicated' ? mode.replicas : 0
+  const bringBack = offerAbsentNodes(service, cluster)
+  const orAddNode = (changes: readonly Proposal[]): readonly Proposal[] => [
+    ...bringBack,
+    ...(changes.length > 0 ? changes : [manualRemedy('Add a node')]).map(one =>
+      bringBack.length > 0 ? asAlternative(one) : one,
+    ),
+  ]
   switch (because) {
     case 'placement':
-      if (data === '' && listSolePorts(entry, cluster).length > 0) return manualRemedy(FOLLOW_HOST_PORT)
-      if (data === '' && cluster.quorum.members.length === 1 && service.constraints.some(one => ON_MANAGERS.test(one)))
-        return manualRemedy('It must run on a manager: add two more managers, or accept the risk')
-      if (data === '' && findBindings(entry, cluster).needsManager)
-        return manualRemedy('Let a second manager run it: it uses the Docker socket')
-      return data === ''
-        ? manualRemedy('Give a second node the label that the service needs, or relax its constraints')
-        : listingRemedy([data], names =>
+      if (data !== '')
+        return [
+          listingRemedy([data], names =>
             manualRemedy(`Keep a backup of ${names}: on another node it would start without it`),
-          )
+          ),
+        ]
+      if (listSolePorts(entry, cluster).length > 0) return [manualRemedy(FOLLOW_HOST_PORT)]
+      return bringBack.length > 0 ? bringBack : [manualRemedy(adviseSecondNode(entry, cluster))]
     case 'host-port': {
-      const replicas = mode.kind === 'replicated' ? mode.replicas - 1 : 0
+      const fewer = { kind: 'scale', serviceId, name, replicas: replicas - 1 } as const
       // The port of a single replica would move with each update.
-      if (replicas < 2 || data !== '') return manualRemedy('Add a node')
-      return operationRemedy(
-        'Run one replica less, or add a node',
-        { kind: 'scale', serviceId, name, replicas },
-        cluster,
+      return orAddNode(
+        replicas < 3 || data !== '' ? [] : [operationRemedy('Run one replica less, or add a node', fewer, cluster)],
       )
     }
     case 'max-replicas': {
       const remainingNodes = Math.max(1, findEligibleNodes(service, cluster.nodes).length - 1)
-      const needed = mode.kind === 'replicated' ? Math.ceil(mode.replicas / remainingNodes) : 0
-      return raiseLimitRemedy(
-        'Raise the limit, or add a node',
-        Math.max(needed, maxReplicasPerNode + 1),
-        service,
-        cluster,
-      )
+      const limit = Math.max(Math.ceil(replicas / remainingNodes), maxReplicasPerNode + 1)
+      return orAddNode(offerHigherLimit('Raise the limit, or add a node', limit, entry, cluster))
     }
     default:
       return assertNever(because)
   }
 }
 
+/** For a service that only one node can run, also if all nodes are active. */
+function adviseSecondNode(entry: ClusterService, cluster: Cluster): string {
+  const { constraints } = entry.service
+  if (cluster.quorum.members.length === 1 && constraints.some(one => ON_MANAGERS.test(one)))
+    return 'It must run on a manager: add two more managers, or accept the risk'
+  if (findBindings(entry, cluster).needsManager) return 'Let a second manager run it: it uses the Docker socket'
+  if (needsLabel(entry.service)) return 'Give a second node the label that the service needs, or relax its constraints'
+  return constraints.length > 0 ? 'Add a node that meets its constraints, or relax them' : 'Add a node that can run it'
+}
+
+const ON_MANAGERS = /^\s*node\.role\s*(?:==\s*manager|!=\s*worker)\s*$/i
+
 /**
  * Lists the steps that bring a service back to the node with its data. With several replicas, the data has to be moved.
+ * Without a known home, the user has to find that node.
  */
-export function listDataRecoverySteps(
-  { entry, dataNode, dataNodeName }: MissingData,
-  cluster: Cluster,
-): readonly Proposal[] {
+export function listDataRecoverySteps(missing: MissingData, cluster: Cluster): readonly Proposal[] {
+  const { entry, evidence, dataNode } = missing
   const { service } = entry
-  if (service.mode.kind !== 'replicated' || service.mode.replicas !== 1) {
-    return [manualRemedy(`Copy the data from ${dataNodeName}, or restore a backup`)]
-  }
-  const { node } = dataNode
-  const activate = { kind: 'activate', nodeId: node.id, name: dataNodeName } as const
+  if (evidence !== 'home') return listComparisonSteps(missing)
+  if (entry.desired !== 1) return [manualRemedy(`Copy the data from ${dataNode.name}, or restore a backup`)]
+  const { node, name } = dataNode
+  const activate = { kind: 'activate', nodeId: node.id, name } as const
   const preparation = [
-    ...(node.state === 'down' ? [manualRemedy(`Start ${dataNodeName}`)] : []),
+    ...(node.state === 'down' ? [manualRemedy(`Start ${name}`)] : []),
     ...(node.availability === 'active'
       ? []
-      : [manualRemedy(`Activate ${dataNodeName}`, formatDockerCommand(activate, cluster), activate)]),
+      : [manualRemedy(`Activate ${name}`, formatDockerCommand(activate, cluster), activate)]),
   ]
   const limit = updateRemedy(
-    `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${dataNodeName}`,
+    `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${name}`,
     service,
     { flags: ['--constraint-add', formatNodeConstraint(node.id, cluster)], tasks: 'moved-to-data' },
     cluster,
   )
   // Before the node is back, the constraint would stop the service.
   return [...preparation, preparation.length === 0 ? limit : { ...limit, action: undefined }]
+}
+
+function listComparisonSteps({ entry, mounts, nodeNames }: MissingData): readonly Proposal[] {
+  // The name in a template is not that of a volume.
+  const folders = mounts.flatMap(({ type, source }) => {
+    if (source.includes('{{')) return []
+    const inspect = formatShellCommand(['docker', 'volume', 'inspect', '-f', '{{.Mountpoint}}'], [source])
+    return type === 'bind' ? formatShellCommand([source]) : `"$(${inspect})"`
+  })
+  return [
+    manualRemedy(
+      `On ${formatList(nodeNames)}, compare the dates and sizes of the files in ${formatNames(mounts.map(formatMountName))}`,
+      folders.length === 0 ? '' : `sudo ls -lAt ${folders.join(' ')}`,
+    ),
+    manualRemedy(
+      entry.desired === 1
+        ? `Then limit ${entry.service.name} to the node with the right data`
+        : 'Then copy the right data, or restore a backup',
+    ),
+  ]
 }

@@ -24,6 +24,8 @@ export type Proposal = {
   readonly action?: RemedyAction | undefined
   /** It improves something that works, so it is not worth a danger. */
   readonly isOptional?: true
+  /** Its finding is a tip, so it must leave no running service down. */
+  readonly isTip?: true
   /** It replaces a removed secret or config. The swarm refuses every other change of such a service. */
   readonly replacesReference?: true
   /** The names in the instruction, and the same instruction for other names. `mergeRemedies` needs them. */
@@ -130,6 +132,15 @@ export function restartRemedy(instruction: string, node: NodeIdentity, cluster: 
 }
 
 export const optional = (proposal: Proposal): Proposal => ({ ...proposal, isOptional: true })
+
+export const asTip = (proposal: Proposal): Proposal => ({ ...proposal, isTip: true })
+
+/** `status` prints all instructions as one paragraph, where they would read as steps. */
+export function asAlternative(remedy: Proposal): Proposal {
+  const { instruction } = remedy
+  if (instruction.startsWith('Or ')) return remedy
+  return { ...remedy, instruction: `Or ${instruction.slice(0, 1).toLowerCase()}${instruction.slice(1)}` }
+}
 
 /** A remedy whose instruction differs between the subjects of a finding only in these names. */
 export function listingRemedy(names: readonly string[], create: (names: string, count: number) => Proposal): Proposal {

@@ -70,10 +70,8 @@ const keepReplicas = (replicas: number, labels: Labels): Labels => ({
 
 /** A service that has recently left its data keeps that node, not the present one. */
 function keepDataNodes(entry: ClusterService, cluster: Cluster): Labels {
-  const { persistentMounts = [], nodes = [], home = null } = findDataOfService(entry, cluster) ?? {}
-  const present = nodes.filter(({ name, tasks }) => (home === null ? tasks > 0 : name === home))
-  const used = present.length > 0 ? present : nodes
-  const hostnames = used.flatMap(({ nodeId }) => cluster.nodeById.get(nodeId)?.node.hostname ?? [])
+  const { persistentMounts = [], placeIds } = findDataOfService(entry, cluster) ?? {}
+  const hostnames = (placeIds ?? []).flatMap(nodeId => cluster.nodeById.get(nodeId)?.node.hostname ?? [])
   const isBound = persistentMounts.length > 0 || listSolePorts(entry, cluster).length > 0
   return isBound && hostnames.length > 0 ? { [DATA_NODES_LABEL]: hostnames.toSorted().join() } : {}
 }

@@ -1,164 +1,143 @@
 import { memoize } from '../../basics/memoize.ts'
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
-import { parseConstraints } from '../rules/constraints.ts'
-import { isTerminal, stateRank } from '../rules/task-states.ts'
+import { formatList } from '../../basics/name-lists.ts'
+import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
+import { stateRank } from '../rules/task-states.ts'
 import type { Mount } from '../snapshot/mount.ts'
 import type { Service } from '../snapshot/service.ts'
 import { formatNodeName, formatTaskName, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterNode, ClusterService, ComparableCluster, Slot, SwarmEvent } from './cluster.ts'
-import { nodeMeetsConstraints } from './placement.ts'
-import { isStoppedWithStack, listKeptDataNodes } from './stacks.ts'
-import { readPreviousVersion } from './task-version.ts'
+import { findAllowedNodes } from './placement.ts'
+import {
+  findHome,
+  findHomeToKeep,
+  isGap,
+  listStays,
+  predatesMounts,
+  type Stay,
+  sumWorkMs,
+  wasStopped,
+} from './slot-home.ts'
 
-/** A slot that runs on one node while its data is on another. */
+/** A slot that runs on one node, and has data on another. */
 export type MissingData = {
   readonly entry: ClusterService
   readonly slot: Slot
   readonly mounts: readonly Mount[]
+  /**
+   * `home`: the slot should return to `dataNode`. `left`: it has left data there, but its home may be elsewhere.
+   * `visited`: it has worked there too, and the right data may be where it runs.
+   */
+  readonly evidence: 'home' | 'left' | 'visited'
   readonly dataNode: ClusterNode
-  /** Untrusted text. */
-  readonly dataNodeName: string
+  /** Untrusted text, like all names here. */
   readonly currentNodeName: string
-  /** When the first task on the current node was created. */
+  /** The nodes where it has worked, including the current one. */
+  readonly nodeNames: readonly string[]
+  /** When it began to work on the current node. */
   readonly movedAt: number
-  /** False if a deleted task may have run on the current node before. */
-  readonly isMoveSeen: boolean
 }
 
-type ClusterParts = Pick<Cluster, 'snapshot' | 'nodes' | 'nodeById' | 'serviceById'>
-
 /**
- * Finds the data that a running slot left on another node, judging by its old tasks. Returns `null` if the constraints
- * of the service exclude that node, because the service was then moved on purpose.
+ * Finds the data that a running slot has on another node, for a day after its move. Nodes that the constraints of the
+ * service exclude don't count, because the service was then moved on purpose.
  */
-export function findMissingData(slot: Slot, cluster: ClusterParts): MissingData | null {
+export function findMissingData(slot: Slot, cluster: Cluster): MissingData | null {
   const { liveTask, isRunning } = slot
   const entry = liveTask === null || !isRunning ? undefined : cluster.serviceById.get(liveTask.serviceId)
-  if (liveTask === null || entry?.service.mode.kind !== 'replicated') return null
-  const mounts = findPersistentMounts(entry)
-  if (mounts.length === 0) return null
-  const sinceStop = findStaysSinceStop(slot, entry, cluster)
-  const stays = sinceStop ?? findStays(slot.tasks.filter(task => !predatesMounts(task, liveTask, mounts)))
-  const last = stays.at(-1)
-  const home = cluster.nodeById.get(findDataNode(stays, cluster.snapshot.takenAt))
-  if (last === undefined || home === undefined || home.node.id === liveTask.nodeId || last.nodeId !== liveTask.nodeId)
-    return null
-  const parsed = parseConstraints(entry.service.constraints)
-  if (!parsed.ok || !nodeMeetsConstraints(home.node, parsed.constraints)) return null
+  if (liveTask === null || entry?.service.mode.kind !== 'replicated' || !mayHaveLeftData(entry)) return null
+  const { nodeId } = liveTask
+  const stays = listStaysOfSlot(slot, entry, cluster)
+  const movedAt = findArrival(stays, nodeId)
+  if (movedAt === null || cluster.snapshot.takenAt - movedAt >= DAY_MS) return null
   // Slots on one node share its volumes. If another slot ran there before, the data is already there.
   const isShared = entry.slots.some(
     other =>
-      other.key !== slot.key && other.tasks.some(task => hasRunOn(last.nodeId, task) && task.createdAt < last.since),
+      other.key !== slot.key &&
+      other.tasks.some(task => task.nodeId === nodeId && hasRun(task) && task.createdAt < movedAt),
   )
-  if (isShared) return null
-  return {
-    entry,
-    slot,
-    mounts,
-    dataNode: home,
-    dataNodeName: home.name,
-    currentNodeName: formatNodeName(last.nodeId, cluster),
-    movedAt: last.since,
-    isMoveSeen: sinceStop !== null || !(hasGapBefore(last.since, slot) || mayHaveReturned(stays, slot, entry, cluster)),
+  const workedOn = [...new Set(stays.flatMap(stay => cluster.nodeById.get(stay.nodeId ?? '') ?? []))]
+  const allowed = findAllowedNodes(entry.service, workedOn)
+  const others = allowed.filter(({ node }) => node.id !== nodeId)
+  const found = isShared ? null : chooseDataNode(stays, nodeId, others)
+  if (found === null || (found.evidence === 'visited' && entry.desired > 1)) return null
+  const [mounts, currentNodeName] = [findPersistentMounts(entry), formatNodeName(nodeId, cluster)]
+  const nodeNames = [...others.map(({ name }) => name), currentNodeName]
+  return { entry, slot, mounts, ...found, currentNodeName, nodeNames, movedAt }
+}
+
+export const listStaysOfSlot = (slot: Slot, entry: ClusterService, cluster: Cluster): readonly Stay[] =>
+  listStays(slot, entry, findPersistentMounts(entry), cluster)
+
+/** When the slot began to work on this node after its last stay elsewhere. `null` if it has not yet. */
+function findArrival(stays: readonly Stay[], nodeId: string): number | null {
+  const lastElsewhere = stays.findLastIndex(stay => !isGap(stay) && stay.nodeId !== nodeId)
+  return stays.slice(lastElsewhere + 1).find(stay => stay.nodeId === nodeId)?.since ?? null
+}
+
+/** `nodeId`: where the slot runs. `others`: the other nodes where it has worked and may run. */
+function chooseDataNode(
+  stays: readonly Stay[],
+  nodeId: string,
+  others: readonly ClusterNode[],
+): Pick<MissingData, 'evidence' | 'dataNode'> | null {
+  const homeId = findHome(stays)?.nodeId ?? null
+  const home = others.find(({ node }) => node.id === homeId)
+  if (homeId === nodeId) {
+    const dataNode = others.findLast(({ node }) => sumWorkMs(stays, node.id) > MAX_VISIT_MS)
+    return dataNode === undefined ? null : { evidence: 'visited', dataNode }
   }
+  if (homeId !== null && home === undefined) return null
+  if (home !== undefined && findHomeToKeep(stays) !== null) return { evidence: 'home', dataNode: home }
+  const leftId = findLeftNode(stays, nodeId)
+  const left = others.find(({ node }) => node.id === leftId) ?? home
+  const dataNode = left ?? others.at(-1)
+  return dataNode === undefined ? null : { evidence: left === undefined ? 'visited' : 'left', dataNode }
 }
 
-/** Whether a service with local data was stopped, or has a slot that ran on several nodes. Only then can its data be missing. */
-export const mayHaveLeftData = memoize(
-  (entry: ClusterService): boolean =>
-    findPersistentMounts(entry).length > 0 &&
-    (wasStopped(entry) || entry.slots.some(({ tasks }) => findStays(tasks).length > 1)),
-)
-
-/** Whether each slot that ran on the node has left it soon, and is back where it ran before. */
-export function hasOnlyVisited({ slots }: ClusterService, nodeId: string): boolean {
-  const histories = slots.map(({ tasks }) => findStays(tasks))
-  const visits = histories.flatMap(stays =>
-    stays.flatMap((stay, index) => (stay.nodeId === nodeId ? isVisit(stays, index) : [])),
+/** The last node where the slot has worked for over an hour, if it has then moved to `nodeId` for the first time. */
+function findLeftNode(stays: readonly Stay[], nodeId: string): string | null {
+  const index = stays.findLastIndex(
+    stay => stay.nodeId !== null && stay.nodeId !== nodeId && sumWorkMs(stays, stay.nodeId) > MAX_VISIT_MS,
   )
-  return visits.length > 0 && visits.every(Boolean)
-}
-
-function isVisit(stays: readonly Stay[], index: number): boolean {
-  const [stay, next] = stays.slice(index)
-  const isBack = stays.slice(0, index).some(({ nodeId }) => nodeId === stays.at(-1)?.nodeId)
-  return isBack && stay !== undefined && next !== undefined && next.since - stay.since < MAX_VISIT_MS
+  const [left, ...later] = index < 0 ? [] : stays.slice(index)
+  const isBack = stays.slice(0, index).some(stay => stay.nodeId === nodeId)
+  // The deleted tasks of a long gap may have worked on `nodeId`.
+  const mayBeOldMove = later.some(stay => isGap(stay) && stay.mostMs > MAX_VISIT_MS)
+  return left === undefined || isBack || mayBeOldMove ? null : left.nodeId
 }
 
 /** Enough for the maintenance of another node. */
 const MAX_VISIT_MS = HOUR_MS
 
-const hasRunOn = (nodeId: string, task: Task): boolean => task.nodeId === nodeId && hasRun(task)
+/** Whether a service with local data was stopped, or has a slot that ran on several nodes. Only then can its data be missing. */
+export const mayHaveLeftData = memoize(
+  (entry: ClusterService): boolean =>
+    findPersistentMounts(entry).length > 0 && (wasStopped(entry) || entry.slots.some(hasChangedNode)),
+)
 
-/** A period in which all tasks of a slot ran on the same node. `since`: when the first of them was created. */
-type Stay = { readonly nodeId: string; readonly since: number }
+const hasChangedNode = ({ tasks }: Slot): boolean =>
+  new Set(tasks.flatMap(task => (task.containerId === '' && !hasRun(task) ? [] : task.nodeId))).size > 1
 
-/** Oldest first. */
-function findStays(tasks: readonly Task[]): readonly Stay[] {
-  const ran = tasks.filter(hasRun).toSorted((one, other) => one.createdAt - other.createdAt)
-  return ran
-    .filter(({ nodeId }, index) => nodeId !== ran[index - 1]?.nodeId)
-    .map(({ nodeId, createdAt }) => ({ nodeId, since: createdAt }))
+/** Whether each slot that ran on the node has worked there only briefly, and is back at its known home. */
+export function hasOnlyVisited(entry: ClusterService, nodeId: string, cluster: Cluster): boolean {
+  const visitors = entry.slots.filter(({ tasks }) => tasks.some(task => task.nodeId === nodeId))
+  const isBackHome = (slot: Slot): boolean => {
+    const stays = listStaysOfSlot(slot, entry, cluster)
+    const homeId = findHome(stays)?.nodeId
+    const isBrief = stays.every(stay => stay.nodeId !== nodeId || stay.mostMs < MAX_VISIT_MS)
+    return isBrief && homeId !== undefined && homeId !== nodeId && homeId === slot.liveTask?.nodeId
+  }
+  return visitors.length > 0 && visitors.every(isBackHome)
 }
-
-const wasStopped = ({ service, desired }: ClusterService): boolean =>
-  desired === 1 && service.hasPreviousSpec && isStoppedWithStack(readPreviousVersion(service))
-
-/**
- * A stop deletes the running task, and may leave older ones. Until the next update, the previous spec has the label with
- * the node of that task. `null` without that label.
- */
-function findStaysSinceStop(
-  { tasks, liveTask }: Slot,
-  entry: ClusterService,
-  cluster: ClusterParts,
-): readonly Stay[] | null {
-  const { service } = entry
-  const [nodeId, other] = wasStopped(entry) ? listKeptDataNodes(readPreviousVersion(service), cluster) : []
-  const [first, ...later] = findStays(tasks.filter(task => task === liveTask || task.createdAt >= service.updatedAt))
-  if (first === undefined || nodeId === undefined || other !== undefined) return null
-  // Swarm may have deleted the first tasks after the start, too.
-  return [{ nodeId, since: 0 }, { ...first, since: Math.min(first.since, service.updatedAt) }, ...later]
-}
-
-/** Whether the slot seems to have had no task for a long time before this one. Scaling to 0 deletes the running task. */
-const hasGapBefore = (time: number, { tasks }: Slot): boolean =>
-  tasks.every(({ createdAt, state, stateAt }) => createdAt >= time || (isTerminal(state) && time - stateAt > HOUR_MS))
-
-/** Whether the history begins with a short stay after a stop. The slot may be back where its deleted task ran. */
-function mayHaveReturned(
-  [first, next]: readonly Stay[],
-  { tasks }: Slot,
-  { service }: ClusterService,
-  { snapshot }: ClusterParts,
-): boolean {
-  const isCutByStop =
-    tasks.length < snapshot.swarm.historyLimit &&
-    tasks.every(({ createdAt }) => createdAt - service.createdAt > MINUTE_MS)
-  return isCutByStop && first !== undefined && next !== undefined && next.since - first.since < MAX_VISIT_MS
-}
-
-/** Whether an update between the two tasks has added all these mounts. The old task has then written nothing to them. */
-const predatesMounts = (old: Task, task: Task, mounts: readonly Mount[]): boolean =>
-  mounts.every(
-    ({ source }) => task.template.mountSources.includes(source) && !old.template.mountSources.includes(source),
-  )
-
-/** The last node where the slot stayed for `SETTLED_MS`, or else its first node. */
-function findDataNode(stays: readonly Stay[], now: number): string {
-  const settled = stays.findLast(({ since }, index) => (stays[index + 1]?.since ?? now) - since >= SETTLED_MS)
-  return (settled ?? stays[0])?.nodeId ?? ''
-}
-
-/** After this time on a node, the data there counts as the data of the service. */
-const SETTLED_MS = DAY_MS
 
 /** `db runs on node4, its volume dbdata stayed on node5`. Contains untrusted text from the cluster. */
 export function explainMissingData(missing: MissingData): string {
-  const { entry, slot, dataNodeName, currentNodeName } = missing
-  const { service } = entry
-  const name = service.mode.kind === 'replicated' && service.mode.replicas === 1 ? service.name : slot.name
-  return `${name} runs on ${currentNodeName}, ${formatMissingMounts(missing)} stayed on ${dataNodeName}${formatSharingCaveat(missing.mounts)}`
+  const { entry, slot, mounts, evidence, dataNode, currentNodeName, nodeNames } = missing
+  const name = entry.desired === 1 ? entry.service.name : slot.name
+  const [data, caveat] = [formatDataInMounts(mounts), formatSharingCaveat(mounts)]
+  return evidence === 'visited'
+    ? `${name} has worked on ${formatList(nodeNames)}; each has its own ${data}${caveat}`
+    : `${name} runs on ${currentNodeName}, its ${data} stayed on ${dataNode.name}${caveat}`
 }
 
 /** `, unless the nodes share this path`, or `''` if one of the mounts is a volume of the node. */
@@ -169,10 +148,10 @@ export function formatSharingCaveat(mounts: readonly Mount[]): string {
 
 export const isPath = ({ dataAfterMove }: Mount): boolean => dataAfterMove === 'path'
 
-/** `its volume dbdata`, `its data in /srv/db`, `its 2 volumes`. Contains untrusted text from the cluster. */
-function formatMissingMounts({ mounts }: Pick<MissingData, 'mounts'>): string {
-  if (mounts.length > 1) return areVolumes(mounts) ? `its ${mounts.length} volumes` : 'its data'
-  return `its ${areVolumes(mounts) ? 'volume' : 'data in'} ${mounts.map(formatMountName).join()}`
+/** `volume dbdata`, `data in /srv/db`, `2 volumes`. Contains untrusted text from the cluster. */
+function formatDataInMounts(mounts: readonly Mount[]): string {
+  if (mounts.length > 1) return areVolumes(mounts) ? `${mounts.length} volumes` : 'data'
+  return `${areVolumes(mounts) ? 'volume' : 'data in'} ${mounts.map(formatMountName).join()}`
 }
 
 /** Returns an event if a task started on another node than its predecessor, whose local data stayed behind. */

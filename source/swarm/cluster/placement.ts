@@ -72,6 +72,10 @@ export const findAwaitedNode = memoizeLast((service: Service, nodeById: Cluster[
   return availableNodes.length === 0 && unavailableNodes.length === 1 ? (unavailableNodes[0] ?? null) : null
 })
 
+/** Whether a constraint of the service asks for a label of the node or of its engine. */
+export const needsLabel = ({ constraints }: Service): boolean =>
+  constraints.some(constraint => /^\s*(?:node|engine)\.labels\.[^!]*==/i.test(constraint))
+
 export const formatUnavailability = ({ state, availability }: Node): string =>
   state === 'down' ? 'down' : availability === 'drain' ? 'drained' : 'paused'
 

@@ -86,8 +86,10 @@ export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
     const [first, ...others] = entry.slots.flatMap(slot => findMissingData(slot, cluster) ?? [])
     if (first === undefined) return []
     return groupIntoFinding(
-      [first, ...others].map(({ slot, dataNodeName, currentNodeName }) =>
-        slotSubject(entry, slot, { detail: `on ${currentNodeName}, data on ${dataNodeName}` }),
+      [first, ...others].map(({ slot, evidence, dataNode, currentNodeName }) =>
+        slotSubject(entry, slot, {
+          detail: `on ${currentNodeName}, ${evidence === 'visited' ? 'earlier' : 'data'} on ${dataNode.name}`,
+        }),
       ),
       {
         id: `data-left ${entry.service.id}`,
@@ -100,8 +102,8 @@ export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
   })
 
 /** A path may be on shared storage, and several replicas may copy their data. Those cases stay tips. */
-function isFreshLoss({ entry, mounts, movedAt, isMoveSeen }: MissingData, { snapshot }: Cluster): boolean {
-  const isLoss = isMoveSeen && entry.kind === 'server' && entry.desired === 1 && !mounts.every(isPath)
+function isFreshLoss({ entry, mounts, movedAt, evidence }: MissingData, { snapshot }: Cluster): boolean {
+  const isLoss = evidence !== 'visited' && entry.kind === 'server' && entry.desired === 1 && !mounts.every(isPath)
   return isLoss && snapshot.takenAt - movedAt < HOUR_MS && readAcceptance(entry.service.labels) !== 'true'
 }
 
@@ -118,14 +120,18 @@ export const SERVICE_EXPLANATIONS = {
     text: `The label ${KEEPS_RUNNING_LABEL} of ${first.name} is ignored: "${value}" is not true or false`,
     why: 'The spec and the tasks decide whether the service is meant to keep running',
   }),
-  'data-left': ({ service, subjects, missing: [missing, ...others] }) => {
-    const { dataNodeName, currentNodeName } = missing
-    return {
-      text:
-        others.length === 0
-          ? explainMissingData(missing)
-          : `${formatCount(subjects.length, 'slot')} of ${service} run without data that stayed on other nodes`,
-      why: `Local data doesn't move with a task. ${others.length === 0 ? `Data that ${service} writes on ${currentNodeName} also stays there when it moves back to ${dataNodeName}` : 'Data that they write now stays on their new nodes'}`,
-    }
-  },
+  'data-left': ({ service, subjects, missing: [missing, ...others] }) =>
+    others.length === 0
+      ? { text: explainMissingData(missing), why: `${DATA_STAYS}. ${explainChoice(missing)}` }
+      : {
+          text: `${formatCount(subjects.length, 'slot')} of ${service} run without data that stayed on other nodes`,
+          why: `${DATA_STAYS}. Data that they write now stays on their new nodes`,
+        },
 } satisfies Partial<Explanations>
+
+const DATA_STAYS = "Local data doesn't move with a task"
+
+const explainChoice = ({ entry, evidence, dataNode, currentNodeName }: MissingData): string =>
+  evidence === 'home'
+    ? `Data that ${entry.service.name} writes on ${currentNodeName} also stays there when it moves back to ${dataNode.name}`
+    : "The task history doesn't show which node has the right data"

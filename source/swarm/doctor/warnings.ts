@@ -1,7 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatCount } from '../../basics/text.ts'
 import { adviseUnlock, listMaybeLocked } from '../cluster/autolock.ts'
-import type { Cluster, ClusterNode, ManagerChange, Quorum, QuorumAdvice } from '../cluster/cluster.ts'
+import type { Cluster, ClusterNode, Quorum, QuorumAdvice } from '../cluster/cluster.ts'
 import { isDraining } from '../cluster/find-activity.ts'
 import { MAX_MANAGERS } from '../rules/quorum.ts'
 
@@ -32,7 +32,7 @@ export function listNodeWarnings(entry: ClusterNode, isStateNamed: boolean): rea
 
 const toWarning = (texts: Omit<Warning, 'severity'>): Warning => ({ severity: 'advice', ...texts })
 
-function explainAdvice(advice: QuorumAdvice, { majority, recommendedChange }: Quorum): Omit<Warning, 'severity'> {
+function explainAdvice(advice: QuorumAdvice, { majority }: Quorum): Omit<Warning, 'severity'> {
   switch (advice.kind) {
     case 'single-manager':
       return {
@@ -47,15 +47,15 @@ function explainAdvice(advice: QuorumAdvice, { majority, recommendedChange }: Qu
     case 'even-managers': {
       const { members } = advice
       return {
-        text: `${members} managers are no safer than ${members - 1}${formatManagerChange(recommendedChange) || '. Use an odd number'}`,
-        jsonText: `${members} managers survive no more losses than ${members - 1}${formatManagerChange(recommendedChange)}`,
+        text: `${members} managers are no safer than ${members - 1}. Use an odd number`,
+        jsonText: `${members} managers survive no more losses than ${members - 1}`,
       }
     }
     case 'too-many-managers': {
       const { members } = advice
       return {
-        text: `${members} managers make changes slower than ${MAX_MANAGERS} do${formatManagerChange(recommendedChange)}`,
-        jsonText: `${members} managers make each change slower than ${MAX_MANAGERS}${formatManagerChange(recommendedChange)}`,
+        text: `${members} managers make changes slower than ${MAX_MANAGERS} do`,
+        jsonText: `${members} managers make each change slower than ${MAX_MANAGERS}`,
       }
     }
     case 'down-but-counted': {
@@ -78,13 +78,4 @@ function explainAdvice(advice: QuorumAdvice, { majority, recommendedChange }: Qu
     default:
       return assertNever(advice)
   }
-}
-
-/** `: promote w1`, the same change that the doctor suggests. */
-function formatManagerChange(change: ManagerChange | null): string {
-  if (change?.kind !== 'promote' && change?.kind !== 'demote') return ''
-  const [first, ...others] = change.nodes
-  return first === undefined
-    ? ''
-    : `: ${change.kind} ${others.length === 0 ? first.name : `${others.length + 1} of them`}`
 }

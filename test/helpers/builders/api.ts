@@ -98,6 +98,8 @@ type ServiceFields = {
   readonly mounts?: readonly ApiMount[]
   /** The IDs of the networks. */
   readonly networks?: readonly string[]
+  readonly createdAgoMs?: number
+  readonly updatedAgoMs?: number
   /** The previous spec. */
   readonly previous?: Omit<ServiceFields, 'name'>
 }
@@ -108,8 +110,8 @@ export function apiService(fields: ServiceFields): ApiService {
   return {
     ID: fields.id ?? serviceIdOf(name),
     Version: { Index: fields.version ?? 20 },
-    CreatedAt: timeAgo(12 * HOUR_MS),
-    UpdatedAt: timeAgo(HOUR_MS),
+    CreatedAt: timeAgo(fields.createdAgoMs ?? 12 * HOUR_MS),
+    UpdatedAt: timeAgo(fields.updatedAgoMs ?? HOUR_MS),
     Spec: serviceSpecOf(fields),
     ...(fields.previous === undefined ? {} : { PreviousSpec: serviceSpecOf({ name, ...fields.previous }) }),
     Endpoint: { Spec: {}, ...(fields.ports === undefined ? {} : { Ports: fields.ports }) },

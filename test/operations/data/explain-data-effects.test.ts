@@ -35,7 +35,7 @@ const db = (fields: ServiceFields = {}, tasks: readonly ApiTask[] = onNode5): Pa
 const pendingDb = (fields: ServiceFields = {}) =>
   db(fields, [
     apiTask({ service: 'db', slot: 1, state: 'pending', createdAgoMs: 1000 }),
-    apiTask({ service: 'db', slot: 1, node: 'node5', state: 'shutdown' }),
+    apiTask({ service: 'db', slot: 1, node: 'node5', state: 'shutdown', stateAgoMs: 1000 }),
   ])
 
 const drain = onNode('drain', 'node5')
@@ -113,10 +113,10 @@ describe('a service that loses its data is the first danger in the question, aft
         'The data of stopped replicas stays on their nodes (dbdata)',
       ],
       [
-        'one replica again, after there was none',
+        'one replica again, after a scale to 0 has deleted the last task',
         scale(1),
         db({ replicas: 0 }, [apiTask({ service: 'db', slot: 1, node: 'node5', state: 'shutdown' })]),
-        'db may start on a node without its data: the data is on node5 (dbdata)',
+        "db may start without its data (dbdata): the task history doesn't show which node has it",
       ],
       [
         'no replica',

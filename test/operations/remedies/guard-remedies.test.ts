@@ -158,7 +158,7 @@ describe('the advice to restart the engine of a manager', () => {
   })
 })
 
-test('the first screen warns of the tasks that its tip about the managers would stop', () => {
+test('the first screen names no promotion, which could stop a service', () => {
   const reading = {
     nodes: [
       apiManager('m1', { isLeader: true }),
@@ -168,10 +168,9 @@ test('the first screen warns of the tasks that its tip about the managers would 
     services: [apiService({ name: 'api', constraints: ['node.role==worker'] })],
     tasks: apiTasks('api', ['w1']),
   }
-  assert.match(
-    frameOf(stateOf({ reading, columns: 200, rows: 50 })),
-    /promote w1.*\n.*▲ Promote w1\. Warning: Stops tasks of api on w1/,
-  )
+  const frame = frameOf(stateOf({ reading, columns: 200, rows: 50 }))
+  assert.match(frame, /4 managers are no safer than 3\. Use an odd number/)
+  assert.doesNotMatch(frame, /promote w1/i)
 })
 
 test('each fix for a known error declares the restart or the update that it advises', () => {

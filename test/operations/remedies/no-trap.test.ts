@@ -1,22 +1,35 @@
 /*
- * Follows each fix of the doctor, and then force-updates every service, as a panel or a pipeline would. The same updates
- * without the fix are the control. The judge reads only the simulator's world.
+ * Follows each fix of the doctor on a copy of the swarm. A copy without the fix is the control. The judges read only the
+ * simulator's world.
  */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import fc from 'fast-check'
 import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
-import { diagnoseWithMaintenance } from '../../../source/operations/remedies/judge-cluster.ts'
+import { diagnoseWithMaintenance, judgeCluster } from '../../../source/operations/remedies/judge-cluster.ts'
+import { findRisks } from '../../../source/operations/risks/find-risks.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'
 import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { applyCommand, changesSwarm } from '../../helpers/operations/apply-command.ts'
 import { PANEL_SERVICES, panelSwarm } from '../../helpers/operations/panel-swarm.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
+import { HAS_USUAL_CASES, SEED, seeded } from '../../helpers/properties.ts'
 import { driveSwarm } from '../../helpers/simulated-swarm.ts'
 import { startScenario } from '../../helpers/simulator/scenario-run.ts'
+import {
+  findRequiredProblem,
+  hasDoubtfulReport,
+  judgeCommand,
+  judgeDataAdvice,
+  listHarms,
+  listPinnedNodes,
+  readSlot,
+} from './judge-advice.ts'
+import { playStory, story } from './play-past.ts'
 
-const SEEDS = [1, 2, 3]
+const SEEDS = [SEED, SEED + 1, SEED + 2]
 
 const SWARMS = {
   'home-lab': seed => startScenario('home-lab', seed).simulator.world,
@@ -45,7 +58,7 @@ const listNodeIds = (world, serviceId) =>
 const isLocalData = ({ Type, Source, ReadOnly, VolumeOptions }) =>
   !ReadOnly && (Type === 'bind' ? !Source.endsWith('.sock') : Type === 'volume' && !VolumeOptions?.DriverConfig)
 
-/** Returns harms such as `db data`. */
+/** Force-updates every service after the fixes, as a panel or a pipeline would. Returns harms such as `db data`. */
 function play(world, fixes) {
   const swarm = copyWorld(world)
   for (const { command } of fixes) applyCommand(swarm, command)
@@ -67,6 +80,16 @@ function play(world, fixes) {
   })
 }
 
+/** Whether the service starts on another node if its own take no tasks. Then any update may move it, without a fix too. */
+function canMove(world, name) {
+  const swarm = copyWorld(world)
+  const { ID } = swarm.call('GET', `/services/${name}`).value
+  const before = listNodeIds(world, ID)
+  for (const nodeId of before) swarm.changeNode(nodeId, { Availability: 'drain' })
+  swarm.pass(5 * MINUTE_MS)
+  return listNodeIds(swarm.simulator.world, ID).some(nodeId => !before.includes(nodeId))
+}
+
 const WARNS_OF = {
   'stays-down': ['down'],
   'may-stay-down': ['down'],
@@ -84,8 +107,11 @@ for (const [name, createWorld] of Object.entries(SWARMS)) {
     // Any fix changes Swarm's later choices, so a harm of one control counts for all seeds.
     const anyway = worlds.flatMap(world => play(world, []))
     const played = worlds.flatMap(world => listFixes(world).map(fix => ({ fix, harms: play(world, [fix]) })))
+    const isChance = harm => !harm.endsWith(' down') && canMove(worlds[0], harm.split(' ')[0])
     const unwarned = played.flatMap(({ fix, harms }) =>
-      harms.filter(harm => ![...anyway, ...listWarnedHarms(fix)].includes(harm)).map(harm => `${fix.command}: ${harm}`),
+      harms
+        .filter(harm => ![...anyway, ...listWarnedHarms(fix)].includes(harm) && !isChance(harm))
+        .map(harm => `${fix.command}: ${harm}`),
     )
     t.diagnostic(`${played.length} fixes; harms of the control: ${[...new Set(anyway)].join(', ') || 'none'}`)
     assert.ok(played.length >= SEEDS.length)
@@ -99,4 +125,76 @@ test('a promotion alone harms the services of a panel, and all steps of its tip 
     assert.ok(play(world, steps.slice(-1)).includes('proxy port'))
     assert.deepEqual(play(world, steps), [])
   }
+})
+
+/** The services with one replica and a volume. */
+const listDatabases = swarm =>
+  swarm.services().filter(({ Spec }) => Spec.TaskTemplate.ContainerSpec.Mounts && Spec.Mode.Replicated.Replicas <= 1)
+
+function judgeData(swarm, advice, count) {
+  return listDatabases(swarm).flatMap(({ Spec: { Name, Mode, TaskTemplate } }) => {
+    if (Mode.Replicated.Replicas === 0) return []
+    const found = advice.find(({ kind, subjects }) => kind === 'data-left' && subjects[0].name === `${Name}.1`)
+    const workers = swarm.nodes().flatMap(node => (node.ManagerStatus ? [] : node.Description.Hostname))
+    const isAllowed = node => !TaskTemplate.Placement.Constraints || workers.includes(node)
+    const required = findRequiredProblem(swarm, Name, isAllowed)
+    const hasConstraint = JSON.stringify(found?.steps ?? []).includes('--constraint-add')
+    const isReported = found?.severity === 'degraded' && (hasConstraint || required !== 'constraint')
+    if (required !== null) count(`required ${required}`)
+    const isExcused = required !== null && !isReported && hasDoubtfulReport(swarm, Name)
+    if (isExcused) count('exception: a node has reported its tasks again')
+    const isMissed = required !== null && !isReported && !isExcused
+    const faults = [...judgeDataAdvice(swarm, Name, found), ...(isMissed ? [`no ${required}`] : [])]
+    return faults.map(fault => `${Name}: ${fault}`)
+  })
+}
+
+/** A confirmation may also keep a service on the node where it works now, or has worked last. */
+function judgeConfirmations(swarm, cluster) {
+  return listDatabases(swarm).flatMap(({ ID: serviceId, Spec: { Name: name } }) => {
+    const { home, stored, work } = readSlot(swarm, name)
+    const last = work.findLast(({ to, ms }) => to !== null || ms > 5_000)
+    const operations = [{ kind: 'force-update' }, { kind: 'roll-back' }, { kind: 'scale', replicas: 1 }]
+    return operations
+      .flatMap(operation => findRisks([{ ...operation, serviceId, name }], cluster))
+      .flatMap(({ remedy }) => listPinnedNodes(remedy?.command ?? ''))
+      .filter(node => ![home, last?.node, ...stored].includes(node))
+      .map(node => `${name}: a confirmation has a constraint to ${node}, but the home is ${home}`)
+  })
+}
+
+function judgeCommands(swarm, advice, count) {
+  const offered = advice.flatMap(({ kind, steps }) =>
+    steps.flatMap(({ text, commands }) => commands.filter(changesSwarm).map(command => ({ kind, text, command }))),
+  )
+  const harmsAnyway = listHarms(swarm)
+  return offered.flatMap(({ kind, text, command }) => {
+    count(`command for ${kind}`)
+    return judgeCommand(swarm, command, text, harmsAnyway).map(fault => `${kind}: ${fault}`)
+  })
+}
+
+const USUAL_CASES = [
+  'required constraint',
+  'required problem',
+  ...['data-left', 'pending', 'no-spare-node', 'single-manager', 'update-paused'].map(kind => `command for ${kind}`),
+]
+
+test('on swarms with a random past, advice names the true place of the data, and no command harms without saying so', t => {
+  const counts = new Map()
+  const count = name => counts.set(name, (counts.get(name) ?? 0) + 1)
+  const faults = fc.sample(story, seeded(120)).flatMap((input, index) => {
+    const swarm = playStory(input)
+    const cluster = clusterOf(readingOf(swarm))
+    const { advice } = judgeCluster(cluster)
+    for (const kind of new Set(advice.map(({ kind }) => kind))) count(`finding ${kind}`)
+    return [
+      ...judgeData(swarm, advice, count),
+      ...judgeConfirmations(swarm, cluster),
+      ...judgeCommands(swarm, advice, count),
+    ].map(fault => `swarm ${index}: ${fault}`)
+  })
+  for (const [name, times] of [...counts].toSorted()) t.diagnostic(`${name}: ${times}`)
+  assert.deepEqual([...new Set(faults)], [])
+  if (HAS_USUAL_CASES) for (const name of USUAL_CASES) assert.ok(counts.has(name), name)
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { textOfFact } from '../../../source/dashboard/components/facts/fact.ts'
 import { slotFacts } from '../../../source/dashboard/screens/slot/why.ts'
 import { apiManager, apiNode, apiService, apiTask, serviceIdOf } from '../../helpers/builders/api.ts'
@@ -9,25 +9,47 @@ import { bind, volume } from '../../helpers/builders/mounts.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
 
-type TaskOverrides = Partial<Parameters<typeof apiTask>[0]>
 type Situation = {
   readonly service?: Partial<Parameters<typeof apiService>[0]>
   readonly node5?: Partial<Parameters<typeof apiNode>[0]>
-  readonly tasks: readonly TaskOverrides[]
+  /** The tasks of each slot, from `history`. */
+  readonly tasks: readonly object[]
 }
 
-const readingOf = ({ service = {}, node5 = {}, tasks }: Situation) => ({
-  nodes: [apiManager('node1', { isLeader: true }), apiNode({ name: 'node4' }), apiNode({ name: 'node5', ...node5 })],
-  services: [apiService({ name: 'db', mounts: [volume('dbdata')], ...service })],
-  tasks: tasks.map((overrides, index) => apiTask({ service: 'db', slot: 1, id: `task${index}`, ...overrides })),
-})
+/**
+ * The tasks of a slot, each created when the one before it ends. The last one runs. `[null, …]` is a task that Swarm has
+ * deleted.
+ */
+function history(...runs: readonly (readonly [node: string | null, lifeMs: number, fields?: object])[]) {
+  return runs.map(([node, lifeMs, fields], index) => {
+    const createdAgoMs = runs.slice(index).reduce((total, [, ms]) => total + ms, 0)
+    const end = index < runs.length - 1 && { state: 'shutdown', stateAgoMs: createdAgoMs - lifeMs }
+    return { node, createdAgoMs, ...end, ...fields }
+  })
+}
+
+function readingOf({ service = {}, node5 = {}, tasks }: Situation) {
+  const createdAgoMs = Math.max(...tasks.map(task => task.createdAgoMs))
+  const age = { createdAgoMs, updatedAgoMs: createdAgoMs }
+  return {
+    nodes: [
+      apiManager('node1', { isLeader: true, ...age }),
+      apiNode({ name: 'node4', ...age }),
+      apiNode({ name: 'node5', ...age, ...node5 }),
+    ],
+    services: [apiService({ name: 'db', mounts: [volume('dbdata')], ...age, ...service })],
+    tasks: tasks
+      .filter(({ node }) => node !== null)
+      .map((fields, index) => apiTask({ service: 'db', slot: 1, id: `task${index}`, ...fields })),
+  }
+}
 
 const findDataAdvice = (situation: Situation) =>
   reportAdvice(clusterOf(readingOf(situation))).find(({ kind }) => kind === 'data-left')
 
-const left: TaskOverrides = { node: 'node5', createdAgoMs: 2 * HOUR_MS, desired: 'shutdown' }
-const ended: TaskOverrides = { ...left, state: 'shutdown', stateAgoMs: 5 * MINUTE_MS }
-const moved: TaskOverrides = { node: 'node4', createdAgoMs: 5 * MINUTE_MS }
+const FIVE_MINUTES_MS = 5 * MINUTE_MS
+const [ended, moved] = history(['node5', 2 * HOUR_MS], ['node4', FIVE_MINUTES_MS])
+const left = { ...ended, state: 'running', desired: 'shutdown' }
 const down = { state: 'down' } as const
 const LIMIT_TO_NODE5 = 'docker service update --constraint-add node.hostname==node5 db'
 
@@ -90,27 +112,213 @@ describe('a service that runs on another node than its data', () => {
     assert.equal(both?.text, '2 slots of db run without data that stayed on other nodes')
     assert.deepEqual(both.helps, ['Copy the data from the old nodes, or restore a backup'])
   })
+})
 
-  test('after a second move, the data is on the node where the service ran for long, or on the first one', () => {
-    const between: TaskOverrides = { ...ended, node: 'node1', createdAgoMs: HOUR_MS }
-    assert.match(findDataAdvice({ tasks: [ended, between, moved] })?.text ?? '', /stayed on node5$/)
-    const long: TaskOverrides = { ...between, createdAgoMs: 48 * HOUR_MS }
-    const first: TaskOverrides = { ...ended, createdAgoMs: 49 * HOUR_MS }
-    assert.match(findDataAdvice({ tasks: [first, long, moved] })?.text ?? '', /stayed on node1$/)
+const CRASH = { state: 'failed', exitCode: 1 }
+const DELETED = [null, 3 * DAY_MS] as const
+
+/** `problem, constraint to node5`, `tip about node5`, `tip about both` or `nothing`. */
+function summarise(situation: Situation): string {
+  const advice = findDataAdvice(situation)
+  if (advice === undefined) return 'nothing'
+  const weight = advice.severity === 'advice' ? 'tip' : 'problem'
+  const [, pinned] = /node\.hostname==(\w+)/.exec([...advice.commands, ...advice.helps].join()) ?? []
+  return pinned
+    ? `${weight}, constraint to ${pinned}`
+    : `${weight} about ${/stayed on (\w+)/.exec(advice.text)?.[1] ?? 'both'}`
+}
+
+describe('the rule for where the data is', () => {
+  const cases = [
+    [
+      'has left its first node',
+      [
+        ['node5', MINUTE_MS],
+        ['node4', 59 * MINUTE_MS],
+      ],
+      'problem, constraint to node5',
+    ],
+    [
+      'has left it an hour ago',
+      [
+        ['node5', 2 * HOUR_MS],
+        ['node4', HOUR_MS],
+      ],
+      'tip, constraint to node5',
+    ],
+    [
+      'has worked longer since than at home',
+      [
+        ['node5', 2 * HOUR_MS],
+        ['node4', 3 * HOUR_MS],
+      ],
+      'tip about node5',
+    ],
+    [
+      'has worked on its new node for a day',
+      [
+        ['node5', 3 * DAY_MS],
+        ['node4', DAY_MS],
+      ],
+      'nothing',
+    ],
+    [
+      'has moved twice',
+      [
+        ['node5', 2 * HOUR_MS],
+        ['node1', HOUR_MS],
+        ['node4', MINUTE_MS],
+      ],
+      'problem, constraint to node5',
+    ],
+    [
+      'has left a second node after 23 hours',
+      [
+        ['node5', HOUR_MS],
+        ['node1', 23 * HOUR_MS],
+        ['node4', MINUTE_MS],
+      ],
+      'problem about node1',
+    ],
+    [
+      'has left a second node after 25 hours',
+      [
+        ['node5', HOUR_MS],
+        ['node1', 25 * HOUR_MS],
+        ['node4', MINUTE_MS],
+      ],
+      'problem, constraint to node1',
+    ],
+    [
+      'is back home after a visit',
+      [
+        ['node5', HOUR_MS],
+        ['node4', 50 * MINUTE_MS],
+        ['node5', MINUTE_MS],
+      ],
+      'nothing',
+    ],
+    [
+      'is back home after hours',
+      [
+        ['node5', HOUR_MS],
+        ['node4', 5 * HOUR_MS],
+        ['node5', MINUTE_MS],
+      ],
+      'tip about both',
+    ],
+    [
+      'has crashed within a minute of its first start',
+      [
+        ['node5', 50_000, CRASH],
+        ['node4', FIVE_MINUTES_MS],
+      ],
+      'nothing',
+    ],
+    [
+      'has crashed after more than a minute',
+      [
+        ['node5', 80_000, CRASH],
+        ['node4', FIVE_MINUTES_MS],
+      ],
+      'problem, constraint to node5',
+    ],
+    [
+      'has only crashed on other nodes',
+      [DELETED, ['node1', 7_000, CRASH], ['node4', 7_000, CRASH], ['node5', FIVE_MINUTES_MS]],
+      'nothing',
+    ],
+    [
+      'runs for seconds in a crash loop',
+      [
+        ['node5', DAY_MS],
+        ['node1', 7_000, CRASH],
+        ['node4', 7_000],
+      ],
+      'nothing',
+    ],
+    [
+      'has a cut history that shows a day',
+      [DELETED, ['node5', 25 * HOUR_MS], ['node4', MINUTE_MS]],
+      'problem, constraint to node5',
+    ],
+    [
+      'has a cut history that shows over an hour',
+      [DELETED, ['node5', 61 * MINUTE_MS], ['node4', MINUTE_MS]],
+      'problem about node5',
+    ],
+    ['has a cut history that shows less', [DELETED, ['node5', 59 * MINUTE_MS], ['node4', MINUTE_MS]], 'tip about both'],
+    [
+      'has a cut history, and is on an earlier node',
+      [DELETED, ['node4', MINUTE_MS], ['node5', 2 * HOUR_MS], ['node4', MINUTE_MS]],
+      'tip about both',
+    ],
+    [
+      'has lost its first task of a few seconds',
+      [
+        [null, 20_000],
+        ['node5', 55_000],
+        ['node4', MINUTE_MS],
+      ],
+      'tip about both',
+    ],
+    [
+      'has a gap of hours after its day',
+      [
+        ['node5', 2 * DAY_MS],
+        [null, 5 * HOUR_MS],
+        ['node4', MINUTE_MS],
+      ],
+      'problem, constraint to node5',
+    ],
+    ['has a gap that may hide a later day', [['node5', 2 * DAY_MS], DELETED, ['node4', MINUTE_MS]], 'tip about both'],
+  ] as const
+  for (const [name, runs, expected] of cases)
+    test(`a slot that ${name}: ${expected}`, () => assert.equal(summarise({ tasks: history(...runs) }), expected))
+
+  test('a late report of the old node counts, unless an update since may have deleted a task', () => {
+    const tasks = history(
+      ['node5', 2 * DAY_MS, { state: 'failed', exitCode: 255, stateAgoMs: MINUTE_MS }],
+      ['node4', 20 * MINUTE_MS],
+    )
+    const node5 = { updatedAgoMs: MINUTE_MS }
+    assert.equal(summarise({ node5, tasks }), 'problem, constraint to node5')
+    assert.equal(summarise({ node5, tasks, service: { updatedAgoMs: 20 * MINUTE_MS } }), 'tip about both')
+  })
+
+  test('a late report does not count if it is the oldest in a full history', () => {
+    const lost = ['node5', 2 * DAY_MS, { state: 'failed', exitCode: 255, stateAgoMs: MINUTE_MS }] as const
+    const restarts = count => Array(count).fill(['node4', FIVE_MINUTES_MS])
+    const node5 = { updatedAgoMs: MINUTE_MS }
+    assert.equal(summarise({ node5, tasks: history(lost, ...restarts(3)) }), 'problem, constraint to node5')
+    assert.equal(summarise({ node5, tasks: history(lost, ...restarts(4)) }), 'tip about both')
+  })
+
+  test('the end before a gap does not count if a restart of the node may have dated it again', () => {
+    const tasks = history(['node5', 2 * DAY_MS], [null, 10 * MINUTE_MS], ['node4', MINUTE_MS])
+    assert.equal(summarise({ tasks }), 'problem, constraint to node5')
+    assert.equal(summarise({ tasks, node5: { updatedAgoMs: 11 * MINUTE_MS } }), 'tip about both')
+  })
+
+  test('an orphaned task has not worked until it was orphaned', () => {
+    const tasks = history(['node5', 25 * HOUR_MS, { state: 'orphaned' }], [null, HOUR_MS], ['node4', MINUTE_MS])
+    assert.equal(summarise({ tasks }), 'tip about both')
+  })
+
+  test('without a known home, the steps say how to look at both volumes', () => {
+    const problem = findDataAdvice({ tasks: history(DELETED, ['node5', 2 * HOUR_MS], ['node4', MINUTE_MS]) })
+    assert.deepEqual(problem.helps, [
+      'On node5 and node4, compare the dates and sizes of the files in dbdata',
+      'Then limit db to the node with the right data',
+    ])
+    assert.deepEqual(problem.commands, [`sudo ls -lAt "$(docker volume inspect -f '{{.Mountpoint}}' dbdata)"`])
+    const tip = findDataAdvice({ tasks: history(DELETED, ['node5', MINUTE_MS], ['node4', MINUTE_MS]) })
+    assert.equal(tip.text, 'db has worked on node5 and node4; each has its own volume dbdata')
   })
 })
 
 describe('no advice about data', () => {
   const cases: Readonly<Record<string, Situation>> = {
-    'if the service has returned to its data': {
-      tasks: [ended, { ...ended, node: 'node4', createdAgoMs: HOUR_MS }, { node: 'node5', createdAgoMs: MINUTE_MS }],
-    },
-    'if the move was more than a day ago': {
-      tasks: [
-        { ...ended, createdAgoMs: 60 * HOUR_MS },
-        { ...moved, createdAgoMs: 25 * HOUR_MS },
-      ],
-    },
     'if the constraints exclude the old node': {
       service: { constraints: ['node.hostname==node4'] },
       tasks: [ended, moved],
@@ -129,20 +337,12 @@ describe('no advice about data', () => {
     test(name, () => assert.equal(findDataAdvice(situation), undefined))
 })
 
-const movedAgo = minutes => [
-  { ...ended, stateAgoMs: minutes * MINUTE_MS },
-  { ...moved, createdAgoMs: minutes * MINUTE_MS },
-]
-
-for (const [what, situation, severity] of [
-  ['in the first hour', { tasks: movedAgo(59) }, 'degraded'],
-  ['after an hour', { tasks: movedAgo(60) }, 'advice'],
-  ['with an accepted risk', { service: { labels: { 'swarmtop.accept-risk': 'true' } } }, 'advice'],
-  ['in a path, which may be shared', { service: { mounts: [bind('/srv/db')] } }, 'advice'],
-  ['of several replicas', { service: { replicas: 2 } }, 'advice'],
-  ['after a gap in the history', { tasks: [{ ...ended, stateAgoMs: 90 * MINUTE_MS }, moved] }, 'advice'],
+for (const [what, service] of [
+  ['with an accepted risk', { labels: { 'swarmtop.accept-risk': 'true' } }],
+  ['in a path, which may be shared', { mounts: [bind('/srv/db')] }],
+  ['of several replicas', { replicas: 2 }],
 ]) {
-  test(`left data ${what} has the severity ${severity}`, () => {
-    assert.equal(findDataAdvice({ tasks: movedAgo(5), ...situation }).severity, severity)
+  test(`left data ${what} is a tip`, () => {
+    assert.equal(findDataAdvice({ tasks: [ended, moved], service }).severity, 'advice')
   })
 }

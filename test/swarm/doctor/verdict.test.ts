@@ -84,7 +84,7 @@ test('advice does not change the verdict', () => {
   ])
   assert.deepEqual(problemsOf({ nodes: [...THREE, apiManager('m4')] }), [
     'healthy',
-    'advice: 4 managers are no safer than 3: demote m4',
+    'advice: 4 managers are no safer than 3. Use an odd number',
   ])
   const inZone = (name: string, zone: string) => apiManager(name, { isLeader: name === 'm1', labels: { zone } })
   assert.deepEqual(problemsOf({ nodes: [inZone('m1', 'a'), inZone('m2', 'a'), inZone('m3', 'b')] }), [

@@ -91,11 +91,13 @@ const dataKey = (service: string, { snapshot }: Cluster): string => `data ${snap
 
 /** The alert about left data ends after an hour, also if the service has not returned. */
 function explainRemainingData(findings: readonly Finding[], cluster: Cluster): ReadonlyMap<string, string> {
-  const left = findings.filter(finding => finding.kind === 'data-left')
+  const left = findings
+    .filter(finding => finding.kind === 'data-left')
+    .filter(({ missing }) => missing[0].evidence !== 'visited')
   return new Map(
     left.map(({ service, missing: [missing] }) => [
       dataKey(service, cluster),
-      `${service} still runs on ${missing.currentNodeName}, and its data is still on ${missing.dataNodeName}`,
+      `${service} still runs on ${missing.currentNodeName}, and its data is still on ${missing.dataNode.name}`,
     ]),
   )
 }

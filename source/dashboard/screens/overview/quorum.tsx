@@ -1,9 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
-import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
-import { remediesForManagers } from '../../../operations/remedies/remedies-for-managers.ts'
-import { formatRemedy } from '../../../operations/remedies/remedy.ts'
-import type { Cluster, Quorum } from '../../../swarm/cluster/cluster.ts'
+import type { Quorum } from '../../../swarm/cluster/cluster.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import { listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
 import { joinRows, type Row, span } from '../../../text/row.ts'
@@ -135,18 +132,7 @@ export function quorumAdviceRows(state: State, sign: string): readonly Row[] {
   return [
     ...lost.map(finding => [drawLevel(DANGER, explainFinding(finding, cluster.snapshot.takenAt).text)]),
     ...listQuorumWarnings(cluster).map(({ text }) => [span(`${sign} ${text}`, WARNING)]),
-    ...listRoleChangeWarnings(cluster),
   ]
-}
-
-/** The tips about the number of managers name a promotion or a demotion. */
-function listRoleChangeWarnings(cluster: Cluster): readonly Row[] {
-  const { advice, recommendedChange } = cluster.quorum
-  const isNamed = advice.some(({ kind }) => kind === 'even-managers' || kind === 'too-many-managers')
-  if (!isNamed || (recommendedChange?.kind !== 'promote' && recommendedChange?.kind !== 'demote')) return []
-  return guardRemedies(remediesForManagers(cluster), cluster).flatMap(remedy =>
-    remedy.risks.length === 0 ? [] : [[span(`▲ ${formatRemedy(remedy)}`, WARNING)]],
-  )
 }
 
 /** Many swarms have one manager on purpose, so that is no reason for a warning. */

@@ -68,7 +68,7 @@ function explainOther(state: State, finding: Finding, entry: ClusterService, nee
     case 'data-left': {
       const [missing] = finding.missing
       return {
-        text: `left its data on ${missing.dataNodeName}`,
+        text: `left its data on ${missing.dataNode.name}`,
         age: since(missing.movedAt),
       }
     }

@@ -320,12 +320,12 @@ test('left data has its own alert after an outage, and its end says where the da
     node: 'w1',
     state: 'shutdown',
     createdAgoMs: 300 * MINUTE_MS,
-    stateAgoMs: 58 * MINUTE_MS,
+    stateAgoMs: 59 * MINUTE_MS,
   })
   const dbWith = task => ({
     ...wellReading,
     services: [apiService({ name: 'db', mounts: [volume('dbdata')] })],
-    tasks: [old, apiTask({ ...slot, createdAgoMs: 58 * MINUTE_MS, ...task })],
+    tasks: [old, apiTask({ ...slot, createdAgoMs: 59 * MINUTE_MS, ...task })],
   })
   read(40, dbWith({ state: 'pending' }))
   read(60, dbWith({ node: 'w2' }))

@@ -1,0 +1,243 @@
+/* Swarms with a random past and present trouble, and a log of what their tasks have really done. */
+import fc from 'fast-check'
+import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
+import { createStackStart } from '../../../source/operations/stacks/start-stack.ts'
+import { createStackStop } from '../../../source/operations/stacks/stop-stack.ts'
+import { createSimulator } from '../../../source/simulator/simulator.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { carryOut } from '../../helpers/operations/carry-out.ts'
+import { readingOf } from '../../helpers/planning-builders.ts'
+import { driveSwarm, serviceSpec, setHistoryLimit, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+
+const exits = (code: number) => ({ exit: { chance: 1, afterMs: [2_000, 2_000], code } })
+const IMAGES = {
+  'typo:1': { isMissing: true },
+  'crash:1': exits(1),
+  'quit:1': exits(0),
+  'wiki:1': { ...exits(1), exitPattern: [true, ...Array(500).fill(false)] },
+}
+
+const START_FIRST = { Parallelism: 1, Order: 'start-first' }
+
+/** Each service is a stack of its own. wiki crashes once in its first deploy. */
+const SERVICES = {
+  db: { volume: 'db' },
+  wiki: { volume: 'uploads', image: 'wiki:1' },
+  queue: { volume: 'queue', constraints: ['node.role==worker'] },
+  once: { volume: 'once', restart: { Condition: 'on-failure', MaxAttempts: 2 } },
+  etcd: { volume: 'etcd', replicas: 3, maxReplicasPerNode: 1 },
+  pair: { volume: 'pair', replicas: 2, maxReplicasPerNode: 1, constraints: ['node.role==worker'], update: START_FIRST },
+  shard: { volume: 'shard-{{.Task.Slot}}', replicas: 3, maxReplicasPerNode: 1 },
+  api: { replicas: 3, maxReplicasPerNode: 1, update: START_FIRST },
+  front: { replicas: 2, constraints: ['node.role==worker'] },
+  panel: { constraints: ['node.hostname!=node1', 'node.role==manager'] },
+  big: { replicas: 2, memoryBytes: 3e9 },
+  agent: { replicas: 'global', constraints: ['node.role==worker'] },
+}
+
+function createSpec(name) {
+  const { volume, ...options } = SERVICES[name]
+  const spec = serviceSpec(name, { image: 'app:1', ...options })
+  spec.Labels['com.docker.stack.namespace'] = name
+  if (volume) spec.TaskTemplate.ContainerSpec.Mounts = [{ Type: 'volume', Source: volume, Target: '/data' }]
+  return spec
+}
+
+const changeTemplate = (swarm, service, change) =>
+  swarm.changeService(service, spec => ({
+    ...spec,
+    TaskTemplate: { ...spec.TaskTemplate, ...change(spec.TaskTemplate) },
+  }))
+
+const deploy =
+  Image =>
+  (swarm, { service }) =>
+    changeTemplate(swarm, service, ({ ContainerSpec }) => ({ ContainerSpec: { ...ContainerSpec, Image } }))
+
+const force = (swarm, { service }) =>
+  changeTemplate(swarm, service, ({ ForceUpdate }) => ({ ForceUpdate: Number(ForceUpdate ?? 0) + 1 }))
+
+const scale = (swarm, service, Replicas) =>
+  swarm.changeService(service, spec => (spec.Mode.Global ? spec : { ...spec, Mode: { Replicated: { Replicas } } }))
+
+const setAvailability =
+  Availability =>
+  (swarm, { node }) =>
+    swarm.changeNode(node, { Availability })
+const [drain, pause, activate] = ['drain', 'pause', 'active'].map(setAvailability)
+
+function crash(swarm, { service }) {
+  const task = swarm.tasks(service).find(({ Status }) => Status.State === 'running')
+  if (task) swarm.simulator.inject({ kind: 'kill-container', taskId: task.ID, exitCode: 1 })
+}
+
+/** node1 answers the readings. The other managers stay on if the quorum needs them. */
+function switchOff(swarm, { node }) {
+  const managers = swarm.nodes().filter(({ ManagerStatus }) => ManagerStatus)
+  const isManager = managers.some(({ Description }) => Description.Hostname === node)
+  const reachable = managers.filter(({ ManagerStatus }) => ManagerStatus.Reachability === 'reachable').length
+  if (node === 'node1' || (isManager && reachable - 1 <= managers.length / 2)) return
+  swarm.switchOff(node)
+  swarm.pass(MINUTE_MS)
+}
+
+function switchOn(swarm, { node }) {
+  swarm.simulator.inject({ kind: 'machine', machine: node, action: 'start' })
+  swarm.pass(2 * MINUTE_MS)
+}
+
+function deployOften(swarm, event) {
+  for (let round = 0; round < 4; round++) {
+    force(swarm, event)
+    swarm.pass(MINUTE_MS / 2)
+  }
+}
+
+/** Does `begin`, waits for the duration of the event, and does `end`. */
+const between = (begin, end) => (swarm, event) => {
+  begin(swarm, event)
+  swarm.pass(event.durationMs)
+  end(swarm, event)
+}
+
+const readCluster = swarm => clusterOf(readingOf(swarm))
+
+/** Events that end by themselves, or are repaired. */
+const PAST = {
+  'repaired loop': (swarm, event) => {
+    deploy(event.durationMs > HOUR_MS ? 'quit:1' : 'crash:1')(swarm, event)
+    swarm.pass(event.durationMs > MINUTE_MS ? 2 * MINUTE_MS : 12_000)
+    const { Version, Spec } = swarm.call('GET', `/services/${event.service}`).value
+    swarm.call('POST', `/services/${event.service}/update?version=${Version.Index}&rollback=previous`, Spec)
+  },
+  visit: between(drain, (swarm, event) => {
+    const others = swarm.nodes().flatMap(({ ID, Spec }) => (Spec.Availability === 'active' ? { node: ID } : []))
+    activate(swarm, event)
+    for (const other of others) pause(swarm, other)
+    force(swarm, event)
+    swarm.pass(MINUTE_MS / 2)
+    for (const other of others) activate(swarm, other)
+  }),
+  maintenance: between(drain, activate),
+  outage: between(switchOff, switchOn),
+  'deploys during an outage': between(switchOff, (swarm, event) => {
+    deployOften(swarm, event)
+    switchOn(swarm, event)
+  }),
+  'full history': deployOften,
+  'scale to 0': between(
+    (swarm, { service }) => scale(swarm, service, 0),
+    (swarm, { service }) => scale(swarm, service, SERVICES[service].replicas ?? 1),
+  ),
+  'stop and start': between(
+    (swarm, { service }) => swarm.stopStack(service),
+    (swarm, { service }) => carryOut(swarm, createStackStart(service, readCluster(swarm))),
+  ),
+  force,
+  crash,
+}
+
+const TROUBLE = {
+  drain,
+  pause,
+  'dead node': switchOff,
+  loop: deploy('crash:1'),
+  'missing image': deploy('typo:1'),
+  'second build': deploy(`app:1@sha256:${'a'.repeat(64)}`),
+  'more replicas': (swarm, { service }) => scale(swarm, service, 5),
+  'scaled to 0': (swarm, { service }) => scale(swarm, service, 0),
+  promote: (swarm, { node }) => swarm.changeNode(node, { Role: 'manager' }),
+  force,
+  crash,
+}
+
+/** The rule about data counts in minutes, hours and days. These durations lie between its limits. */
+const duration = fc.constantFrom(40_000, 5 * MINUTE_MS, 20 * MINUTE_MS, 3 * HOUR_MS, 14 * HOUR_MS, 30 * HOUR_MS)
+
+/** `node`: `null` for the node of the service's first slot. */
+const eventOf = (kinds: object) => ({
+  kind: fc.constantFrom(...Object.keys(kinds)),
+  service: fc.constantFrom(0, 0, 0, 1, 2),
+  node: fc.constantFrom(null, null, null, 'node2', 'node3'),
+})
+
+const STATEFUL = ['db', 'wiki', 'queue', 'once', 'etcd', 'pair', 'shard']
+
+export const story = fc.record({
+  seed: fc.nat(),
+  nodes: fc.constantFrom([1, 2], [1, 2], [1, 3], [2, 1], [3, 0], [3, 2], [4, 0]),
+  historyLimit: fc.constantFrom(5, 5, 5, 2, 20),
+  first: fc.constantFrom('db', 'db', 'wiki', ...STATEFUL, 'api'),
+  others: fc.shuffledSubarray(Object.keys(SERVICES), { minLength: 2, maxLength: 2 }),
+  ageMs: duration,
+  past: fc.array(fc.record({ ...eventOf(PAST), durationMs: duration, quietMs: duration }), { maxLength: 3 }),
+  trouble: fc.array(fc.record(eventOf(TROUBLE)), { maxLength: 2 }),
+})
+
+export function playStory({ seed, nodes: [managers, workers], historyLimit, first, others, ageMs, past, trouble }) {
+  const swarm = watchWorld(simulatedSwarm({ seed, managers, workers, images: IMAGES }).simulator.world)
+  const services = [...new Set([first, ...others])]
+  const resolve = event => {
+    const service = services[event.service % services.length]
+    const task = swarm.tasks(service).find(({ Status }) => Status.State === 'running')
+    return { ...event, service, node: event.node ?? (task ? swarm.hostnameOf(task.NodeID) : 'node2') }
+  }
+  setHistoryLimit(swarm, historyLimit)
+  for (const name of services) swarm.create(createSpec(name))
+  swarm.pass(ageMs)
+  for (const event of past) {
+    PAST[event.kind](swarm, resolve(event))
+    swarm.pass(event.quietMs)
+  }
+  for (const event of trouble) {
+    TROUBLE[event.kind](swarm, resolve(event))
+    swarm.pass(2 * MINUTE_MS)
+  }
+  return swarm
+}
+
+/**
+ * Drives a world, and logs its tasks, also those that Swarm deletes. `log.tasks`, by ID: each task with the times `from`
+ * and `to` of its run, which are `null` until they have come. `log.stops`, by service: the last stop of its stack.
+ */
+export function watchWorld(world, log = { tasks: new Map(), stops: new Map() }) {
+  const hostnameOf = id => world.swarms.s0.nodes[id]?.description.hostname
+  const endRun = task => {
+    if (task.from !== null) task.to ??= world.now
+  }
+  const logTask = ({ before, after }) => {
+    const { id, serviceName, slot, spec, status, nodeId } = after ?? before
+    const volume = spec.ContainerSpec.Mounts?.[0].Source.replace('{{.Task.Slot}}', slot)
+    const task = log.tasks.get(id) ?? { service: serviceName, slot, volume, createdAt: world.now, from: null, to: null }
+    log.tasks.set(id, task)
+    task.node ??= hostnameOf(nodeId)
+    task.isListed = after !== null
+    if (after?.status.state === 'running') task.from ??= world.now
+    else if (task.from !== null && task.to === null) task.hasFailed = ['failed', 'complete'].includes(status.state)
+    if (after?.status.state !== 'running') endRun(task)
+  }
+  const swarm = driveSwarm(
+    createSimulator(world, (_, changes) => {
+      for (const change of changes) if (change.kind === 'task') logTask(change)
+    }),
+  )
+  return {
+    ...swarm,
+    log,
+    hostnameOf,
+    copy: () => watchWorld(structuredClone(world), structuredClone(log)),
+    switchOff: machine => {
+      swarm.simulator.inject({ kind: 'machine', machine, action: 'poweroff' })
+      for (const task of log.tasks.values()) {
+        if (task.node !== machine) continue
+        task.hasLostNode = true
+        endRun(task)
+      }
+    },
+    stopStack: name => {
+      carryOut(swarm, createStackStop(name, readCluster(swarm)))
+      const { Labels } = swarm.call('GET', `/services/${name}`).value.Spec
+      log.stops.set(name, { at: world.now, nodes: Labels['swarmtop.data-nodes']?.split(',') ?? [] })
+    },
+  }
+}
