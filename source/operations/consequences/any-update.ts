@@ -2,7 +2,6 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatImage } from '../../swarm/cluster/docker-format.ts'
-import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { explainStoppedUpdate } from '../../swarm/cluster/update-progress.ts'
 import { findRollbackTarget, isUpdateFailing, judgePausedUpdate } from '../../swarm/cluster/versions.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
@@ -50,11 +49,12 @@ export function explainRunningUpdate(
   }
 }
 
-/** For a change that lets a blocked update continue. */
+/** For a change that lets an update continue whose first task has found no node. */
 export function explainUntriedImage(entry: ClusterService): readonly Risk[] {
   const { name, image } = entry.service
   const isRunning = ({ runningTasks }: Slot): boolean => runningTasks.some(task => task.image === image)
-  return findBlockedSlots(entry).length === 0 || entry.slots.some(isRunning)
+  const isWaiting = entry.running > 0 && entry.slots.some(({ liveTask }) => liveTask?.state === 'pending')
+  return !isWaiting || entry.slots.some(isRunning)
     ? []
     : [warning('may-fail', entry, `The new image of ${name} has not run yet: if it fails, ${name} may stay down`)]
 }

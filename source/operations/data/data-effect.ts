@@ -108,16 +108,16 @@ export function findDataEffectOfUpdate(service: Service, data: ServiceData | nul
   return {
     tasksLeaving: isTied ? [] : [{ ...tasksLeaving, isCertain: false, whenTied: 'stays', next: service }],
     updatedServices: [data],
-    otherRisks: isTied ? explainExchange(data, cluster) : [],
+    otherRisks: explainExchange(data, isTied && nodes.length > 1, cluster),
   }
 }
 
-/** A replica that does not run may take the node that another one leaves. */
-function explainExchange(data: ServiceData, { serviceById }: Cluster): readonly Risk[] {
-  const { id, name, isReplicated, persistentMounts, nodes, desiredTasks } = data
-  const hasReplicas = isReplicated && persistentMounts.length > 0 && desiredTasks > 1 && nodes.length > 1
+/** A replica that does not run may take the node that another one leaves. `hasAllNodes`: no other node is open. */
+function explainExchange(data: ServiceData, hasAllNodes: boolean, { serviceById }: Cluster): readonly Risk[] {
+  const { id, name, isReplicated, persistentMounts, desiredTasks } = data
   const entry = serviceById.get(id)
-  if (!hasReplicas || !entry?.isBelowTarget) return []
+  if (!entry?.isBelowTarget || !isReplicated || persistentMounts.length === 0 || desiredTasks < 2) return []
+  if (!hasAllNodes && entry.service.maxReplicasPerNode === 0) return []
   const effect = sharesDataOnNode(entry.service) ? ', and briefly write to the same data' : ': the data stays'
   const text = `Replicas of ${name} may exchange their nodes${effect} (${formatMounts(persistentMounts)})`
   return [guess(danger('data-left', data, text))]

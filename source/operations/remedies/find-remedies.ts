@@ -93,7 +93,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'manager-down': {
       const demotion = { kind: 'demote', nodeId, name } as const
       if (finding.vote === 'kept') return [manualRemedy(`Check docker info and the engine's log on ${it}`)]
-      if (findRejoinedNode(nodeId, cluster) !== null)
+      if (finding.vote === 'lost')
         return [operationRemedy(`Demote ${it}: its machine joined again as another node`, demotion, cluster)]
       if (subject.detail !== undefined) return remediesForMaintainedNode(nodeId, its, subject.detail)
       return [

@@ -6,7 +6,7 @@ import { formatShellCommand } from '../../basics/shell-command.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../swarm/cluster/format-obstacle.ts'
-import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { findNodeLocalMounts, findPersistentMounts } from '../../swarm/cluster/local-data.ts'
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import {
   findUnusedNode,
@@ -169,6 +169,14 @@ function proposeForDownNodes(nodes: readonly ClusterNode[], pending: PendingServ
   const [old] = nodes
   const successor = old && findRejoinedNode(old.node.id, cluster)
   if (absent.length > 0 || !successor) return [manualRemedy(`Bring ${nameNodes(absent, pending)} back`)]
+  // Cloned machines share a hostname too.
+  if (successor.node.address !== old.node.address)
+    return [
+      manualRemedy(`Bring ${old.name} back`),
+      manualRemedy(
+        `If its machine is now ${successor.name} at ${successor.node.address}, let that node meet the constraints`,
+      ),
+    ]
   const { constraints } = evaluatePlacement(entry.service, [successor])
   const unmet = constraints.flatMap(({ text, met }) => (met.length === 0 ? text : []))
   const pin = unmet.find(text => /^\s*node\.id\s*==/i.test(text))
@@ -177,9 +185,11 @@ function proposeForDownNodes(nodes: readonly ClusterNode[], pending: PendingServ
       manualRemedy(`Make ${successor.name}, the new entry of its machine, meet ${formatList(unmet) || 'its needs'}`),
     ]
   const flags = ['--constraint-rm', pin, '--constraint-add', `node.id==${successor.node.id}`]
+  const doubt =
+    findPersistentMounts(entry).length > 0 ? `. ${entry.service.name} starts empty if the machine was reinstalled` : ''
   return [
     proposeUpdate(
-      `Replace the ID in its constraint: the machine has joined again as ${successor.name}`,
+      `Replace the ID in its constraint: the machine has joined again as ${successor.name}${doubt}`,
       flags,
       pending,
     ),

@@ -194,14 +194,14 @@ test('each fix for a known error declares the restart or the update that it advi
 })
 
 describe('a service that is tied to the old entry of a node', () => {
-  const readingWith = (constraint: string) => ({
+  const readingWith = (constraint: string, address = '10.0.0.1') => ({
     nodes: [
       apiManager('m1', { isLeader: true }),
       {
         ...apiNode({ name: 'w1', id: 'old', state: 'down', labels: { disk: 'ssd' } }),
         CreatedAt: timeAgo(999 * HOUR_MS),
       },
-      { ...apiNode({ name: 'w1', id: 'new' }), CreatedAt: timeAgo(HOUR_MS) },
+      { ...apiNode({ name: 'w1', id: 'new', address }), CreatedAt: timeAgo(HOUR_MS) },
     ],
     services: [apiService({ name: 'wiki', constraints: [constraint], mounts: [volume('data')] })],
     tasks: [apiTask({ service: 'wiki', slot: 1, state: 'pending', error: 'no suitable node' })],
@@ -213,7 +213,14 @@ describe('a service that is tied to the old entry of a node', () => {
       adviceFor('pending', reading).commands.at(-1),
       "docker service update --constraint-rm 'node.id == old' --constraint-add node.id==new wiki",
     )
+    assert.match(adviceFor('pending', reading).helps.at(-1), /starts empty if the machine was reinstalled/)
     assert.doesNotMatch(printStatus(reading), /Bring/)
+  })
+
+  test('gets no command if only the hostname of the new node is the same', () => {
+    const { helps, commands } = adviceFor('pending', readingWith('node.id == old', '10.0.0.7'))
+    assert.match(helps.slice(1).join('. '), /^Bring w1#\w+ back\. Or if its machine is now w1#\w+ at 10\.0\.0\.7, /)
+    assert.doesNotMatch(commands.join(), /constraint/)
   })
 
   test('by a label needs that label on the new entry', () => {
@@ -222,6 +229,17 @@ describe('a service that is tied to the old entry of a node', () => {
       /^Make w1#.* meet node\.labels\.disk==ssd$/,
     )
   })
+})
+
+test('a manager that is down has not joined again because a newer node has its hostname', () => {
+  const nodes = [
+    ...['m1', 'm2'].map((name, index) => apiManager(name, { isLeader: index === 0, address: `10.0.0.${index + 1}` })),
+    apiManager('ubuntu', { id: 'old', state: 'down', reachability: 'unreachable', address: '10.0.0.3' }),
+    apiNode({ name: 'ubuntu', id: 'new', address: '10.0.0.4', createdAgoMs: HOUR_MS }),
+  ]
+  const [first, second] = adviceFor('manager-down', { nodes }).helps
+  assert.match(first, /^Start /)
+  assert.match(second, /^Demote .* if it doesn't come back soon/)
 })
 
 test('a pending task that Swarm has dropped starts after the advised force update', () => {

@@ -83,7 +83,7 @@ export function hasDoubtfulReport(swarm, service) {
 const WORDS_OF_HARM = {
   'shares a volume': /same data/,
   'leaves its home': /without (?:its|their) data|empty|what it has written|exchange their nodes/,
-  'is down': /stays? down|failing tasks may replace those that run|previous version may fail too/,
+  'is down': /stays? down|failing tasks may replace those that run|previous version may fail too|which does not run/,
 }
 
 /** Follows a step on a copy of the swarm. Returns the harms that its text does not name, unless they happen anyway. */

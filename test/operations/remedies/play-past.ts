@@ -24,7 +24,7 @@ const SERVICES = {
   db: { volume: 'db' },
   wiki: { volume: 'uploads', image: 'wiki:1' },
   queue: { volume: 'queue', constraints: ['node.role==worker'] },
-  once: { volume: 'once', restart: { Condition: 'on-failure', MaxAttempts: 2 } },
+  once: { volume: 'once', restart: { Condition: 'any', MaxAttempts: 2 } },
   etcd: { volume: 'etcd', replicas: 3, maxReplicasPerNode: 1 },
   pair: { volume: 'pair', replicas: 2, maxReplicasPerNode: 1, constraints: ['node.role==worker'], update: START_FIRST },
   shard: { volume: 'shard-{{.Task.Slot}}', replicas: 3, maxReplicasPerNode: 1 },

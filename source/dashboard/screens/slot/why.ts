@@ -285,7 +285,11 @@ function missingDataFacts({ slot, cluster }: SlotContext): readonly Fact[] {
   const missing = findMissingData(slot, cluster)
   if (missing === null) return []
   return [
-    { id: 'data', label: 'data', parts: [span(explainMissingData(missing), WARNING)] },
+    {
+      id: 'data',
+      label: 'data',
+      parts: [span(explainMissingData(missing), missing.evidence === 'visited' ? PLAIN : WARNING)],
+    },
     ...remedyFacts(guardRemedies(listDataRecoverySteps(missing, cluster), cluster)),
   ]
 }
