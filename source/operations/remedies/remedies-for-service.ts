@@ -29,6 +29,7 @@ import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
+import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeConstraint, formatServiceCommand } from '../changes/docker-command.ts'
 import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
@@ -360,16 +361,10 @@ export function listDataRecoverySteps(missing: MissingData, cluster: Cluster): r
 }
 
 function listComparisonSteps({ entry, mounts, nodeNames }: MissingData): readonly Proposal[] {
-  // The name in a template is not that of a volume.
-  const folders = mounts.flatMap(({ type, source }) => {
-    if (source.includes('{{')) return []
-    const inspect = formatShellCommand(['docker', 'volume', 'inspect', '-f', '{{.Mountpoint}}'], [source])
-    return type === 'bind' ? formatShellCommand([source]) : `"$(${inspect})"`
-  })
   return [
     manualRemedy(
       `On ${formatList(nodeNames)}, compare the dates and sizes of the files in ${formatNames(mounts.map(formatMountName))}`,
-      folders.length === 0 ? '' : `sudo ls -lAt ${folders.join(' ')}`,
+      formatListFilesCommand(mounts),
     ),
     manualRemedy(
       entry.desired === 1
@@ -377,4 +372,15 @@ function listComparisonSteps({ entry, mounts, nodeNames }: MissingData): readonl
         : 'Then copy the right data, or restore a backup',
     ),
   ]
+}
+
+/** Lists the files of the volumes, or else of the paths. `''` for templates, which are not the names of volumes. */
+function formatListFilesCommand(mounts: readonly Mount[]): string {
+  const list = ['sudo', 'ls', '-lAt']
+  const sources = mounts.map(({ source }) => source)
+  const volumes = mounts.flatMap(({ type, source }) => (type === 'volume' ? source : []))
+  if (sources.some(source => source.includes('{{'))) return ''
+  if (volumes.length === 0) return formatShellCommand(list, sources)
+  const findFolders = formatShellCommand(['docker', 'volume', 'inspect', '-f', '{{.Mountpoint}}'], volumes)
+  return `${findFolders} | xargs ${formatShellCommand(list)}`
 }

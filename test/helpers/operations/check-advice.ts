@@ -23,7 +23,7 @@ const HARMLESS: readonly (readonly [command: RegExp, reason: string])[] = [
   ],
   [/^docker stop \w+$/, 'stops a container that Swarm has told to stop'],
   [/^docker inspect /, 'only shows something'],
-  [/^sudo ls /, 'only shows something'],
+  [/^(?:docker volume inspect .* \| xargs )?sudo ls /, 'only shows something'],
   [/^docker service update --update-order stop-first (--update-parallelism 0 )?\S+$/, 'continues an update that waits'],
   [/^docker service update --restart-condition any \S+$/, 'starts a service that is down'],
   [/^(?:journalctl|docker network (?:ls|inspect))\b/, 'only shows something'],

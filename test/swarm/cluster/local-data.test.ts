@@ -311,7 +311,7 @@ describe('the rule for where the data is', () => {
       'On node5 and node4, compare the dates and sizes of the files in dbdata',
       'Then limit db to the node with the right data',
     ])
-    assert.deepEqual(problem.commands, [`sudo ls -lAt "$(docker volume inspect -f '{{.Mountpoint}}' dbdata)"`])
+    assert.deepEqual(problem.commands, ["docker volume inspect -f '{{.Mountpoint}}' dbdata | xargs sudo ls -lAt"])
     const tip = findDataAdvice({ tasks: history(DELETED, ['node5', MINUTE_MS], ['node4', MINUTE_MS]) })
     assert.equal(tip.text, 'db has worked on node5 and node4; each has its own volume dbdata')
   })
