@@ -49,7 +49,7 @@ export function explainRunningUpdate(
   }
 }
 
-/** For a change that lets an update continue whose first task has found no node. */
+/** Warns if a task waits for a node, and no running task has the image of the service yet. */
 export function explainUntriedImage(entry: ClusterService): readonly Risk[] {
   const { name, image } = entry.service
   const isRunning = ({ runningTasks }: Slot): boolean => runningTasks.some(task => task.image === image)

@@ -106,7 +106,7 @@ export function remediesForManagers(cluster: Cluster): readonly Proposal[] {
     case 'restore':
       return recommendedChange.nodes.flatMap(node => remediesForMissingVote(node, cluster))
     case 'join': {
-      // The count assumes that the only worker is promoted too.
+      // The recommended count assumes that the only worker is promoted. If it must stay a worker, one more machine is needed.
       const workers = cluster.nodes.filter(canBePromoted).map(({ node, name }) => ({ nodeId: node.id, name }))
       const staysWorker = harmsService(changeRoles('promote', workers, '', cluster), cluster)
       return listStepsToJoin(recommendedChange.count + (staysWorker ? workers.length : 0), cluster)

@@ -68,7 +68,7 @@ const keepReplicas = (replicas: number, labels: Labels): Labels => ({
   [REPLICAS_LABEL]: String(readKeptReplicas(labels) ?? replicas),
 })
 
-/** A service that has recently left its data keeps that node, not the present one. */
+/** Stores the nodes with the data or the port. For a service that has left its home, that is the home. */
 function keepDataNodes(entry: ClusterService, cluster: Cluster): Labels {
   const { persistentMounts = [], placeIds } = findDataOfService(entry, cluster) ?? {}
   const hostnames = (placeIds ?? []).flatMap(nodeId => cluster.nodeById.get(nodeId)?.node.hostname ?? [])
