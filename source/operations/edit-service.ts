@@ -1,6 +1,6 @@
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
-import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { findEligibleNodes } from '../swarm/cluster/placement.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
+import { canTakeTasks, findAllowedNodes, findEligibleNodes } from '../swarm/cluster/placement.ts'
 import { haveSameTasks } from '../swarm/cluster/task-version.ts'
 import { looksLikePassword } from '../swarm/masking/find-passwords.ts'
 import { MASK } from '../swarm/masking/masking.ts'
@@ -16,14 +16,15 @@ import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.t
 import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainPace, explainReplacement, mayReplaceTasks } from './consequences/renewal.ts'
 import { explainTypedChange, listSettingChanges } from './consequences/setting-changes.ts'
+import { explainChangedMounts } from './data/changed-mounts.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
-import { explainDroppedMounts } from './data/explain-data-loss.ts'
 import { explainNewPlacement } from './data/new-placement.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
 import { pairOptions } from './new-service/service-options.ts'
 import { converged, describeReplicas, type Progress, type WatchedOperation } from './progress/progress.ts'
 import { warning } from './risks/risk.ts'
+import { describeLastingShortage } from './risks/service-risks.ts'
 import { explainDataOfScaled, explainFewReplicas } from './scale.ts'
 import { findEditConflict } from './service-edit/check-edit.ts'
 import { listChangedPaths, type MergedSpec, mergeEdit, type SpecEdit, specOf } from './service-edit/merge-specs.ts'
@@ -73,16 +74,10 @@ export const editService: OperationDefinition<EditService> = {
   },
   data: (operation, entry, { cluster }) => {
     const next = predictService(operation, entry)
-    const scaled = explainDataOfScaled(countReplicas(next, entry), entry, cluster)
+    const scaled = explainDataOfScaled(countReplicas(next, entry), entry, cluster, next)
     if (countReplacedTasks(entry, next, cluster) === 0) return scaled
-    const data = findDataOfService(entry, cluster)
-    const updated = findDataEffectOfUpdate(next, data, cluster)
-    const dropped = data === null ? [] : explainDroppedMounts(data, next.mounts)
-    return {
-      ...scaled,
-      ...updated,
-      otherRisks: [...dropped, ...(scaled.otherRisks ?? []), ...(updated.otherRisks ?? [])],
-    }
+    const updated = findDataEffectOfUpdate(next, findDataOfService(entry, cluster), cluster)
+    return { ...scaled, ...updated, otherRisks: [...(scaled.otherRisks ?? []), ...(updated.otherRisks ?? [])] }
   },
   mayStopTasks: (operation, entry) => {
     const next = predictService(operation, entry)
@@ -172,18 +167,31 @@ function explainEdit(operation: EditService, entry: ClusterService, cluster: Clu
       : [info('Only an order, an empty field or a default value differs')]
   const replaced = countReplacedTasks(entry, next, cluster)
   const replicas = countReplicas(next, entry)
+  const hasSameProgram = haveSameTasks(service, next) || changesOnlyPlacement(service, next)
   return [
     ...settings.map(setting => ({ ...setting, isEffect: false, isSetting: true })),
     ...explainOddVariables(operation.edit ?? NO_EDIT).map(text => warning('odd-variable', entry, text)),
     ...(entry.kind === 'job'
       ? []
       : explainPace({ ...entry, service: next }, replaced, { keepsSome: false }).map(guess)),
+    ...explainLastNode(entry, next, cluster),
+    ...explainChangedMounts(entry, next, cluster),
     ...explainNewPlacement(entry, next, cluster.nodes, cluster),
     ...explainOtherImage(entry, next.image),
     ...(replaced === 0 ? [] : [...explainReplacement(entry, next, cluster), ...explainFailureAction(entry, next)]),
     ...(replicas === entry.desired ? [] : explainFewReplicas(replicas, entry)),
-    ...explainRunningUpdate(entry, cluster, haveSameTasks(service, next) ? 'Resumes' : 'Replaces'),
+    ...explainRunningUpdate(entry, cluster, hasSameProgram ? 'Resumes' : 'Replaces'),
   ]
+}
+
+/** A plan does not warn of this, because the tasks of a global service end as intended. */
+function explainLastNode(entry: ClusterService, next: Service, { nodes }: Cluster): readonly Consequence[] {
+  const isGlobalServer = entry.service.mode.kind === 'global' && entry.kind === 'server' && entry.running > 0
+  const keepsTask = ({ node }: ClusterNode): boolean =>
+    canTakeTasks(node) || entry.slots.some(({ isRunning, key }) => isRunning && key === node.id)
+  if (!isGlobalServer || findAllowedNodes(next, nodes).some(keepsTask)) return []
+  const cause = 'no available node meets its constraints'
+  return [describeLastingShortage(entry.service, { running: 0, desired: entry.desired }, { one: cause, many: cause })]
 }
 
 const countReplicas = ({ mode }: Service, { desired }: ClusterService): number =>
@@ -196,15 +204,19 @@ const countReplicas = ({ mode }: Service, { desired }: ClusterService): number =
 function countReplacedTasks(entry: ClusterService, next: Service, { nodes }: Cluster): number {
   if (haveSameTasks(entry.service, next)) return 0
   const remaining = Math.min(entry.desired, countReplicas(next, entry))
-  const paths = listChangedPaths(specOf(entry.service), specOf(next))
-  if (paths.some(([part, inner]) => part === 'EndpointSpec' || (part === 'TaskTemplate' && inner !== 'Placement')))
-    return remaining
+  if (!changesOnlyPlacement(entry.service, next)) return remaining
   const allowed = new Set(findEligibleNodes(next, nodes).map(({ node }) => node.id))
   return Math.min(
     remaining,
     entry.slots.filter(({ liveTask }) => liveTask !== null && !allowed.has(liveTask.nodeId)).length,
   )
 }
+
+/** Settings outside the tasks don't count. */
+const changesOnlyPlacement = (service: Service, next: Service): boolean =>
+  !listChangedPaths(specOf(service), specOf(next)).some(
+    ([part, inner]) => part === 'EndpointSpec' || (part === 'TaskTemplate' && inner !== 'Placement'),
+  )
 
 export function followEdit(entry: ClusterService, watch: WatchedOperation): Progress {
   const progress = RUNS_COMMAND.follow({ services: [entry.service.name] }, watch)

@@ -14,7 +14,7 @@ import { describeFailedTask } from './commands/follow-services.ts'
 import { type Consequence, guess, info, remark, toStepLine } from './consequences/consequence.ts'
 import { checkOtherNodes } from './consequences/open-nodes.ts'
 import { type DataEffect, findDataEffectOfUpdate } from './data/data-effect.ts'
-import { findDataOfService } from './data/service-data.ts'
+import { findDataOfService, listVolumesOfSlots } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
 import {
   AWAITING_READING,
@@ -124,10 +124,11 @@ function explainRestart(operation: RestartTask, entry: ClusterService, cluster: 
 function findDataEffect(operation: RestartTask, entry: ClusterService, cluster: Cluster): DataEffect {
   const data = findDataOfService(entry, cluster)
   if (data === null) return {}
-  const { nodeId } = findRunningTask(operation, entry) ?? {}
+  const { nodeId, slot = 0 } = findRunningTask(operation, entry) ?? {}
   const nodes = data.nodes.map(node => ({ ...node, tasks: Number(node.nodeId === nodeId) }))
   const { tasksLeaving = [] } = findDataEffectOfUpdate(entry.service, { ...data, nodes }, cluster)
-  return { tasksLeaving: tasksLeaving.map(group => ({ ...group, tasks: 1 })), updatedServices: [data] }
+  const left = listVolumesOfSlots(data, [slot])
+  return { tasksLeaving: tasksLeaving.map(group => ({ ...group, tasks: 1, left })), updatedServices: [data] }
 }
 
 function* calls({ containerId, graceSeconds }: RestartTask): Calls {

@@ -14,6 +14,7 @@ import { explainRunningUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainNewRun, mayReplaceTasks } from './consequences/renewal.ts'
 import { explainSettingChange, listSettingChanges } from './consequences/setting-changes.ts'
+import { explainChangedMounts } from './data/changed-mounts.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { explainNewPlacement } from './data/new-placement.ts'
 import { findDataOfService } from './data/service-data.ts'
@@ -32,6 +33,7 @@ export const rollBack: OperationDefinition<RollBack> = {
     (service.hasPreviousSpec ? null : `${service.name} has no previous version to roll back to`),
   consequences: (_, entry, cluster) => [
     ...explainRollback(entry, cluster),
+    ...explainChangedMounts(entry, readPreviousVersion(entry.service), cluster),
     ...explainNewPlacement(entry, readPreviousVersion(entry.service), cluster.nodes, cluster),
   ],
   keepsWayBack: () => true,

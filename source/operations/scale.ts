@@ -8,18 +8,26 @@ import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
 import { isUnlikelyToRun } from '../swarm/cluster/down-reason.ts'
 import { findBindings } from '../swarm/cluster/node-bindings.ts'
 import type { SteadyTime } from '../swarm/cluster/stability.ts'
+import type { Service } from '../swarm/snapshot/service.ts'
 import { formatTaskName } from '../swarm/snapshot/task.ts'
 import type { SpecChange } from './changes/calls.ts'
 import { formatServiceArgument } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
-import { checkOtherNodes } from './consequences/open-nodes.ts'
+import { checkOtherNodes, listNodesWithRoom } from './consequences/open-nodes.ts'
 import { findRejectionAnywhere, mayReplaceTasks } from './consequences/renewal.ts'
 import type { DataEffect } from './data/data-effect.ts'
-import { explainUnknownPlace, formatMounts, formatPlaces, startWithDataRemedy } from './data/explain-data-loss.ts'
+import {
+  explainMixedSlots,
+  explainUnknownPlace,
+  formatMounts,
+  formatPlaces,
+  startWithDataRemedy,
+} from './data/explain-data-loss.ts'
 import { describeClosedPorts, guessMovedBindings } from './data/moved-bindings.ts'
-import { findDataOfService, type ServiceData } from './data/service-data.ts'
+import { findDataOfService, hasSlotVolumes, type ServiceData } from './data/service-data.ts'
+import { isWrittenByAll } from './data/shared-writes.ts'
 import type { ValueOperationDefinition } from './definition.ts'
 import { followJob, isReadingFinal } from './progress/follow-update.ts'
 import {
@@ -125,8 +133,14 @@ export function explainFewReplicas(replicas: number, entry: ClusterService): rea
   ]
 }
 
-export function explainDataOfScaled(replicas: number, entry: ClusterService, cluster: Cluster): DataEffect {
-  const effect = findDataEffectOfScale(replicas, entry, cluster)
+/** `next`: the service afterwards, if its placement changes too. */
+export function explainDataOfScaled(
+  replicas: number,
+  entry: ClusterService,
+  cluster: Cluster,
+  next = entry.service,
+): DataEffect {
+  const effect = findDataEffectOfScale(replicas, entry, next, cluster)
   return { ...effect, otherRisks: [...(effect.otherRisks ?? []), ...explainPortsOfScaled(replicas, entry, cluster)] }
 }
 
@@ -137,11 +151,11 @@ function explainPortsOfScaled(replicas: number, entry: ClusterService, cluster: 
   const present = data.nodes.flatMap(({ name, tasks }) => (tasks > 0 ? name : []))
   if (replicas < present.length) return [describeClosedPorts(data, ports, present, false)]
   const from = data.lastNodes.map(({ name }) => name)
-  const start = { data, tasks: 1, from, to: [], isCertain: false, whenTied: 'stays' } as const
+  const start = { data, tasks: 1, left: [], from, to: [], isCertain: false, whenTied: 'stays' } as const
   return entry.desired === 0 && replicas === 1 ? guessMovedBindings([start], cluster) : []
 }
 
-function findDataEffectOfScale(replicas: number, entry: ClusterService, cluster: Cluster): DataEffect {
+function findDataEffectOfScale(replicas: number, entry: ClusterService, next: Service, cluster: Cluster): DataEffect {
   const { service } = entry
   const data = findDataOfService(entry, cluster)
   if (data === null || !data.isReplicated) return {}
@@ -149,27 +163,47 @@ function findDataEffectOfScale(replicas: number, entry: ClusterService, cluster:
   const { name, persistentMounts, nodes } = data
   const present = nodes.filter(({ tasks }) => tasks > 0)
   const names = (before === 0 ? nodes : present).map(node => node.name)
-  const places = (max: number): string => formatMounts(persistentMounts, max)
   if (names.length === 0 || replicas === before) return {}
   if (persistentMounts.length === 0) return replicas < before ? { updatedServices: [data] } : {}
+  if (before > 0 && replicas > before) return { otherRisks: explainNewReplicas(next, data, cluster).map(guess) }
   const isAlone = checkOtherNodes(service, new Set(nodes.map(({ nodeId }) => nodeId)), cluster) === 'none'
+  if (hasSlotVolumes(data) && (replicas === 0 || before === 0)) {
+    const isOnOneNode = names.length === 1 && checkOtherNodes(service, new Set(data.placeIds), cluster) === 'none'
+    if (replicas > 0) return isOnOneNode ? {} : { otherRisks: [guess(explainMixedSlots(data))] }
+    return { updatedServices: [data], otherRisks: isOnOneNode ? [] : [explainMixedSlots(data, 'may start again')] }
+  }
   // A service that stops or starts on all of its possible nodes finds data on each.
   const usedNodes = replicas === 0 ? present.length : before === 0 ? replicas : 1
   const isTied = isAlone && nodes.length <= usedNodes
   if (replicas < before) return { updatedServices: [data], otherRisks: isTied ? [] : explainUnusedData(replicas, data) }
-  if (before === 0) {
-    if (isTied) return {}
-    const text = (max: number): string =>
-      data.placeIds === null
-        ? explainUnknownPlace(data, max)
-        : `${name} may start on a node without its data: the data is on ${formatPlaces(data, max)}`
-    return { otherRisks: [guess({ ...danger('data-left', entry, text), ...startWithDataRemedy(data) })] }
-  }
+  if (isTied) return {}
   const text = (max: number): string =>
-    isAlone
-      ? `All replicas of ${name} write to the same data on ${formatList(names, max)} at the same time (${places(max)})`
-      : `New replicas of ${name} start empty on other nodes: they don't share the data on ${formatList(names, max)} (${places(max)})`
-  return { otherRisks: [guess(danger(isAlone ? 'shared-writes' : 'data-left', entry, text))] }
+    data.placeIds === null
+      ? explainUnknownPlace(data, max)
+      : `${name} may start on a node without its data: the data is on ${formatPlaces(data, max)}`
+  return { otherRisks: [guess({ ...danger('data-left', entry, text), ...startWithDataRemedy(data) })] }
+}
+
+/** A new slot with its own volume neither lacks data nor shares it. The scheduler prefers a node without a replica. */
+function explainNewReplicas(next: Service, data: ServiceData, cluster: Cluster): readonly Risk[] {
+  const { name, persistentMounts, nodes } = data
+  const present = nodes.filter(({ tasks }) => tasks > 0)
+  const open = listNodesWithRoom(next, new Set(), cluster)
+  const hasFreeNode = open.some(({ node }) => !present.some(({ nodeId }) => nodeId === node.id))
+  const volumes = persistentMounts.filter(volume => (hasFreeNode ? !volume.isPerSlot : isWrittenByAll(volume)))
+  if (open.length === 0 || volumes.length === 0) return []
+  const where = (max: number): string =>
+    formatList(
+      present.map(node => node.name),
+      max,
+    )
+  const text = (max: number): string =>
+    hasFreeNode
+      ? `New replicas of ${name} start empty on other nodes: they don't share the data on ${where(max)}`
+      : `${present.length === 1 ? 'All' : 'Some'} replicas of ${name} write to the same data on ${where(max)} at the same time`
+  return [
+    danger(hasFreeNode ? 'data-left' : 'shared-writes', data, max => `${text(max)} (${formatMounts(volumes, max)})`),
+  ]
 }
 
 function explainUnusedData(replicas: number, data: ServiceData): readonly Risk[] {
@@ -177,7 +211,7 @@ function explainUnusedData(replicas: number, data: ServiceData): readonly Risk[]
   const present = nodes.filter(({ tasks }) => tasks > 0)
   const places = formatMounts(persistentMounts)
   if (replicas > 0) {
-    const isShared = present.length === 1
+    const isShared = present.length === 1 && !hasSlotVolumes(data)
     return isShared
       ? []
       : [guess(danger('data-unused', data, `The data of stopped replicas stays on their nodes (${places})`))]

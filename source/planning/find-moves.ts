@@ -75,14 +75,19 @@ export function findMoves(
 
 /**
  * Returns the changes of the first run. Adds the starts of services that only another run changes: their pending tasks
- * may take the room that the operations free.
+ * may take the room that the operations free. Also adds the moves of services whose tasks the first run does not stop,
+ * because an update without room stops at a random slot.
  */
 function listShownChanges([first, ...others]: readonly SlotChanges[]): readonly SlotChange[] {
   const shown = [...(first?.values() ?? [])]
   for (const changes of others) {
     const shownIds = new Set(shown.map(({ slot }) => slot.serviceId))
-    for (const one of changes.values())
-      if (one.change === 'starts' && !shownIds.has(one.slot.serviceId)) shown.push(one)
+    const stops = shown.filter(({ change }) => change !== null && change !== 'starts')
+    const stoppedIds = new Set(stops.map(({ slot }) => slot.serviceId))
+    for (const one of changes.values()) {
+      const knownIds = one.change === 'starts' ? shownIds : stoppedIds
+      if ((one.change === 'starts' || one.change === 'moves') && !knownIds.has(one.slot.serviceId)) shown.push(one)
+    }
   }
   return shown
 }

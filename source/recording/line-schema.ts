@@ -128,6 +128,7 @@ const happening = unionOf<SwarmEvent>({
     to: text,
     what: oneOf({ volume: true, data: true }),
     isBack: z.boolean(),
+    isOfOtherSlot: z.boolean().exactOptional(),
   },
 })
 

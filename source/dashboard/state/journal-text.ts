@@ -278,7 +278,16 @@ const formatNodes = (nodes: readonly string[]): string =>
 const MAX_NAMED_NODES = 4
 
 /** `db moved to node1, its volume stayed on node5` */
-function describeDataLeft({ task, from, to, what, isBack }: SwarmEvent & { kind: 'data-left' }): EntryText {
+function describeDataLeft({
+  task,
+  from,
+  to,
+  what,
+  isBack,
+  isOfOtherSlot,
+}: SwarmEvent & { kind: 'data-left' }): EntryText {
+  if (isOfOtherSlot)
+    return warning(`${task} moved from ${from} to ${to}, and uses the ${what} of another replica there`)
   if (what === 'data')
     return warning(
       `${task} moved ${isBack ? 'back ' : ''}to ${to}, its ${isBack ? 'newer ' : ''}data stayed on ${from}, unless the nodes share this path`,

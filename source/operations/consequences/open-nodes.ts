@@ -74,6 +74,16 @@ export function findRoomElsewhere(
   return { nodes, room: Math.min(sum(open.map(countRoom)), countVolumeRoom(needs, view, open)) }
 }
 
+/** The nodes outside `closed` on which a task of the service can start now. */
+export const listNodesWithRoom = (
+  service: Service,
+  closed: ReadonlySet<string>,
+  cluster: Cluster,
+): readonly ClusterNode[] =>
+  findRoomElsewhere(service, closed, 'stop-first', cluster).nodes.flatMap(({ node, obstacle }) =>
+    obstacle === null ? node : [],
+  )
+
 /** The swarm after the tasks on these nodes have released their cluster volumes. */
 function viewAfterLeaving(nodeIds: ReadonlySet<string>, cluster: Cluster): SchedulerView<ClusterNode> {
   const view = viewCluster(cluster)

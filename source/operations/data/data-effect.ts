@@ -4,18 +4,19 @@ import { hasRun } from '../../swarm/cluster/local-data.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { guess } from '../consequences/consequence.ts'
-import { checkOtherNodes } from '../consequences/open-nodes.ts'
+import { checkOtherNodes, listNodesWithRoom } from '../consequences/open-nodes.ts'
 import { findAdmitted, findExpelled, type TaskOnNode } from '../consequences/tasks-on-node.ts'
 import { danger, type Risk } from '../risks/risk.ts'
 import {
   explainAnonymousVolumes,
   explainEmptyStart,
+  explainMixedSlots,
   formatMounts,
   type ResultWhenTied,
   type TasksLeavingData,
 } from './explain-data-loss.ts'
-import { findDataOfService, type ServiceData } from './service-data.ts'
-import { sharesDataOnNode } from './shared-writes.ts'
+import { findDataOfService, hasSlotVolumes, listVolumesOfSlots, type ServiceData } from './service-data.ts'
+import { explainJoiningTasks, isWrittenByAll } from './shared-writes.ts'
 
 /** How an operation separates services from their data, as the last reading shows it. */
 export type DataEffect = {
@@ -50,12 +51,30 @@ export function findTasksLeavingData(
   return [...Map.groupBy(tasks, ({ service }) => service)].flatMap(([service, tasksOfService]) => {
     const data = findDataOfService(service, cluster)
     if (data === null || !data.isReplicated) return []
-    const places = checkOtherNodes(service.service, closedAfterwards, cluster)
-    if (places === 'none') return []
-    const isCertain = places === 'open'
-    return [{ data, tasks: tasksOfService.length, from: [entry.name], to: [], isCertain, whenTied: 'waits' }]
+    const open = listNodesWithRoom(service.service, closedAfterwards, cluster)
+    const used = new Set(data.nodes.flatMap(({ nodeId, tasks }) => (tasks > 0 ? nodeId : [])))
+    // Another service may free its room, but a replica keeps its own.
+    const mayGetRoom = checkOtherNodes(service.service, new Set([...closedAfterwards, ...used]), cluster) !== 'none'
+    if (open.length === 0 && !mayGetRoom) return []
+    const slots = tasksOfService.map(({ task }) => task.slot)
+    const volumes = listVolumesOfSlots(data, slots)
+    // The scheduler prefers a node without a task of the service.
+    const joinsReplica = !data.isSharing && open.length > 0 && open.every(({ node }) => used.has(node.id))
+    const { joined = [], left = [] } = Object.groupBy(volumes, volume =>
+      joinsReplica && isWrittenByAll(volume) ? 'joined' : 'left',
+    )
+    const places = { from: [entry.name], to: [], isCertain: open.length > 0 }
+    return [{ data, tasks: slots.length, left, joined: { slots, volumes: joined }, ...places, whenTied: 'waits' }]
   })
 }
+
+/** Explains the tasks that leave their node for one with another replica. */
+export const explainJoinedVolumes = (groups: readonly TasksLeavingData[]): readonly Risk[] =>
+  groups.flatMap(({ data, joined, isCertain }) => {
+    if (joined === undefined || joined.volumes.length === 0) return []
+    const names = joined.slots.map(slot => `${data.name}.${slot}`)
+    return explainJoiningTasks(data, names, joined.volumes, isCertain)
+  })
 
 /** Finds the effect of changing a node to `changed`. Other tasks than before may meet its constraints. */
 export const findDataEffectOfNodeChange = (changed: Node, entry: ClusterNode, context: Context): DataEffect => ({
@@ -69,15 +88,17 @@ function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): r
     const data = findDataOfService(service, cluster)
     if (data === null || !data.isReplicated || data.persistentMounts.length === 0 || data.placeIds?.length === 0)
       return []
-    // A replica may take the node that another one has left.
-    const hasDataElsewhere = ({ tasks }: Slot): boolean =>
-      data.desiredTasks === 1 ? !data.placeIds?.includes(changed.id) : tasks.find(hasRun)?.nodeId !== changed.id
+    const isUsed = data.desiredTasks > 1 && data.nodes.some(({ nodeId }) => nodeId === changed.id)
+    const hasDataElsewhere = ({ tasks }: Slot): boolean => {
+      if (data.desiredTasks === 1) return !data.placeIds?.includes(changed.id)
+      // With one volume name, a replica may take the node that another one has left.
+      return hasSlotVolumes(data) ? (tasks.find(hasRun)?.nodeId ?? changed.id) !== changed.id : !isUsed
+    }
     const names = findAdmitted(changed, entry, service, cluster)
       .filter(hasDataElsewhere)
       .map(({ name }) => name)
     if (names.length === 0) return []
     const start = (max: number): string => `${formatList(names, max)} may start`
-    const isUsed = data.desiredTasks > 1 && data.nodes.some(({ nodeId }) => nodeId === changed.id)
     return guess(
       isUsed
         ? danger(
@@ -104,23 +125,29 @@ export function findDataEffectOfUpdate(service: Service, data: ServiceData | nul
     }
   const ids = new Set(nodes.map(({ nodeId }) => nodeId))
   const isTied = !data.isReplicated || checkOtherNodes(service, ids, cluster) !== 'open'
-  const tasksLeaving = { data, tasks: data.desiredTasks, from: nodes.map(({ name }) => name), to: [] }
+  const tasksLeaving = {
+    data,
+    tasks: data.desiredTasks,
+    left: data.persistentMounts,
+    from: nodes.map(({ name }) => name),
+    to: [],
+  }
   return {
     tasksLeaving: isTied ? [] : [{ ...tasksLeaving, isCertain: false, whenTied: 'stays', next: service }],
     updatedServices: [data],
-    otherRisks: explainExchange(data, isTied && nodes.length > 1, cluster),
+    otherRisks: isTied && data.nodes.length > 1 ? explainExchange(service, data) : [],
   }
 }
 
-/** A replica that does not run may take the node that another one leaves. `hasAllNodes`: no other node is open. */
-function explainExchange(data: ServiceData, hasAllNodes: boolean, { serviceById }: Cluster): readonly Risk[] {
-  const { id, name, isReplicated, persistentMounts, desiredTasks } = data
-  const entry = serviceById.get(id)
-  if (!entry?.isBelowTarget || !isReplicated || persistentMounts.length === 0 || desiredTasks < 2) return []
-  if (!hasAllNodes && entry.service.maxReplicasPerNode === 0) return []
-  const effect = sharesDataOnNode(entry.service) ? ', and briefly write to the same data' : ': the data stays'
-  const text = `Replicas of ${name} may exchange their nodes${effect} (${formatMounts(persistentMounts)})`
-  return [guess(danger('data-left', data, text))]
+/**
+ * For replicas that no other node can run. A new task returns to its node if only that one has no task of the service at
+ * that moment. Replicas with one volume name find data on each of the nodes.
+ */
+function explainExchange({ settings }: Service, data: ServiceData): readonly Risk[] {
+  const { order, parallelism } = settings.updateConfig
+  const hasOwnNodes = data.nodes.filter(({ tasks }) => tasks === 1).length === data.desiredTasks
+  const keepsNodes = hasOwnNodes && order === 'stop-first' && parallelism === 1
+  return hasSlotVolumes(data) && !keepsNodes ? [guess(explainMixedSlots(data))] : []
 }
 
 /** For a service without a working task on a node. Its next one may not get the node of the last one. */

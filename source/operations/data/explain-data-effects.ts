@@ -2,7 +2,7 @@ import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { guess } from '../consequences/consequence.ts'
 import { definitionOf, findSubject, type Operation } from '../operation.ts'
 import type { Risk } from '../risks/risk.ts'
-import type { DataEffect } from './data-effect.ts'
+import { type DataEffect, explainJoinedVolumes } from './data-effect.ts'
 import { explainAnonymousVolumes, explainTasksLeavingData } from './explain-data-loss.ts'
 import { guessMovedBindings } from './moved-bindings.ts'
 
@@ -25,6 +25,7 @@ export function explainDataEffect(effects: readonly DataEffect[], cluster: Clust
   const updatedServices = new Set(effects.flatMap(effect => effect.updatedServices ?? []))
   return [
     ...explainTasksLeavingData(tasksLeaving).map(guess),
+    ...explainJoinedVolumes(tasksLeaving).map(guess),
     ...guessMovedBindings(tasksLeaving, cluster),
     ...explainAnonymousVolumes([...updatedServices]).map(guess),
     ...effects.flatMap(effect => effect.otherRisks ?? []),

@@ -1,4 +1,4 @@
-import { ALL_NAMES, formatAlternatives, formatList, formatNames } from '../../basics/name-lists.ts'
+import { ALL_NAMES, formatAlternatives, formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { formatMountName, formatSharingCaveat, isPath } from '../../swarm/cluster/local-data.ts'
@@ -6,12 +6,17 @@ import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import { createClauseRisk, danger, type Risk, warning } from '../risks/risk.ts'
-import type { ServiceData } from './service-data.ts'
+import type { RiskKind } from '../risks/risk-kinds.ts'
+import { hasSlotVolumes, type ServiceData } from './service-data.ts'
 
 /** Tasks of one service that start on other nodes than those with their data. */
 export type TasksLeavingData = {
   readonly data: ServiceData
   readonly tasks: number
+  /** The volumes whose data the tasks lose. Empty if they get the volumes of other replicas. */
+  readonly left: readonly Mount[]
+  /** Those volumes, and the slots of the tasks. Left out in a plan, which judges all moves of the service together. */
+  readonly joined?: { readonly slots: readonly number[]; readonly volumes: readonly Mount[] }
   /** Names of the nodes with the data. */
   readonly from: readonly string[]
   /** Nodes on which the tasks may start; empty if they are unknown. */
@@ -38,6 +43,17 @@ export function explainEmptyStart(start: (max: number) => string, where: string,
       : `${start(max)} empty on ${where}: the data of ${data.name} is on ${formatPlaces(data, max)}`
   const isDown = data.nodes.every(({ tasks }) => tasks === 0)
   return { ...danger('data-left', data, explain), ...(isDown ? startWithDataRemedy(data) : {}) }
+}
+
+/** For replicas with a volume each, if Swarm may give them each other's nodes. `start`: `may start`. */
+export function explainMixedSlots(data: ServiceData, start = 'may start'): Risk {
+  const explain = (max: number): string =>
+    `${start} without their data: each slot has its own volume on one node (${formatMounts(data.persistentMounts, max)})`
+  return {
+    ...danger('data-left', data, max => `Replicas of ${data.name} ${explain(max)}`),
+    clause: `replicas ${explain(MAX_SHOWN_NAMES)}`,
+    isCertain: false,
+  }
 }
 
 /** `w1 (dbdata)`. */
@@ -72,27 +88,28 @@ function offerTie(data: ServiceData, text: string): Pick<Consequence, 'remedy'> 
 
 /** `db starts empty on node1: the data stays on node5 (dbdata)`. Contains names from the cluster: untrusted. */
 export const explainTasksLeavingData = (groups: readonly TasksLeavingData[]): readonly Risk[] => [
-  ...groups.filter(({ data }) => data.persistentMounts.length > 0).map(explainLeavingTasks),
+  ...groups.filter(({ left }) => left.length > 0).map(explainLeavingTasks),
   ...groups.flatMap(explainMissingFiles),
 ]
 
 function explainLeavingTasks(group: TasksLeavingData): Risk {
-  const { data, tasks, from, to, isCertain, isAbandoned = isCertain } = group
+  const { data, tasks, left, from, to, isCertain, isAbandoned = isCertain } = group
   const isOne = tasks === 1
   const subject = isOne && data.desiredTasks <= 1 ? data.name : `${formatCount(tasks, 'task')} of ${data.name}`
   const verb = isCertain ? (isOne ? 'starts' : 'start') : 'may start'
-  const where = to.length === 0 ? 'another node' : formatAlternatives(to.map(({ name }) => name))
+  const isExchange = to.some(({ name }) => from.includes(name))
+  const where = to.length === 0 || isExchange ? 'another node' : formatAlternatives(to.map(({ name }) => name))
   const its = isOne ? 'its' : 'their'
   const start = startsEmpty(group) ? `${verb} empty on ${where}` : `${verb} without ${its} data on ${where}`
   const explain = (max: number): string => {
     if (data.placeIds === null) return explainUnknownPlace(data, max)
     return data.home !== null
       ? `${data.name} ${isCertain ? 'leaves' : 'may leave'} what it has written on ${formatList(from, max)}. Its older data is on ${formatPlaces(data, max)}`
-      : `${subject} ${start}: the data stays on ${formatList(from, max)} (${formatMounts(data.persistentMounts, max)})${formatPathNote(data.persistentMounts)}`
+      : `${subject} ${start}: the data stays on ${formatList(from, max)} (${formatMounts(left, max)})${formatPathNote(left)}`
   }
   return {
     ...danger('data-left', data, explain),
-    clause: formatStartWithoutData(data, from, isAbandoned),
+    clause: formatStartWithoutData(data, left, from, isAbandoned),
     isCertain: isAbandoned,
     size: tasks,
     ...remedyToTie(group),
@@ -100,10 +117,15 @@ function explainLeavingTasks(group: TasksLeavingData): Risk {
 }
 
 /** `starts without its data: its volume db stays on w1`. */
-export const formatStartWithoutData = (data: ServiceData, nodes: readonly string[], isCertain: boolean): string =>
+export const formatStartWithoutData = (
+  data: ServiceData,
+  mounts: readonly Mount[],
+  nodes: readonly string[],
+  isCertain: boolean,
+): string =>
   data.placeIds === null
     ? `may start without its data: ${UNKNOWN_PLACE}`
-    : `${isCertain ? 'starts' : 'may start'} without its data: ${formatStay(data.persistentMounts, nodes)}`
+    : `${isCertain ? 'starts' : 'may start'} without its data: ${formatStay(mounts, nodes)}`
 
 /** `its volume db stays on w1`. */
 function formatStay(mounts: readonly Mount[], nodes: readonly string[]): string {
@@ -127,11 +149,13 @@ function explainMissingFiles({ data, to }: TasksLeavingData): readonly Risk[] {
   ]
 }
 
-/** On a node where the service runs or has run, the volume already has other data. */
-function startsEmpty({ data, from, to }: TasksLeavingData): boolean {
-  if (data.persistentMounts.some(isPath)) return false
+/** On a node where the service runs or has run, the volume may already have other data. */
+function startsEmpty({ data, left, from, to }: TasksLeavingData): boolean {
+  if (left.some(isPath) || (hasSlotVolumes(data) && to.length === 0)) return false
   const others = data.nodes.filter(({ name }) => !from.includes(name))
-  return to.length === 0 ? others.length === 0 : !others.some(({ nodeId }) => to.some(node => node.nodeId === nodeId))
+  return to.length === 0
+    ? others.length === 0
+    : !data.nodes.some(({ nodeId }) => to.some(node => node.nodeId === nodeId))
 }
 
 export const formatMounts = (mounts: readonly Mount[], max?: number): string =>
@@ -155,29 +179,23 @@ export function remedyToTie({
   return offerTie(data, `To keep ${data.name} ${place}, run this first${wait}`)
 }
 
-/** Anonymous volumes are deleted with their task, even if the next task starts on the same node. */
-export const explainAnonymousVolumes = (services: readonly ServiceData[]): readonly Risk[] =>
+/** The next task gets a new volume, even on the same node. */
+export const explainAnonymousVolumes = (services: readonly ServiceData[], isCertain = true): readonly Risk[] =>
   services.flatMap(data => {
     const targets = data.anonymousVolumes.map(({ target }) => target)
+    const isDeleted = data.anonymousVolumes.some(({ source }) => source === '')
+    const cause = isDeleted ? 'an anonymous volume is deleted with its task' : 'each task gets a new volume'
     const explain = (max: number): string =>
-      `${data.name} loses its data at ${formatNames(targets, max)}: an anonymous volume is deleted with its task`
-    const clause = `its data at ${formatNames(targets, ALL_NAMES)} is deleted with the tasks`
+      `${data.name} ${isCertain ? 'loses' : 'may lose'} its data at ${formatNames(targets, max)}: ${cause}`
+    const clause = `its data at ${formatNames(targets, ALL_NAMES)} ${isCertain ? 'is' : 'may be'} ${isDeleted ? 'deleted with the tasks' : `lost: ${cause}`}`
     return targets.length === 0 ? [] : { ...danger('data-deleted', data, explain), clause }
   })
 
-/** The data stays behind because the service no longer mounts it. A removed service keeps no mounts. */
-export function explainDroppedMounts(data: ServiceData, kept: readonly Mount[]): readonly Risk[] {
-  const dropped = data.persistentMounts.filter(({ source }) => !kept.some(mount => mount.source === source))
-  return explainStay(data, dropped, () => true).map(risk => ({ ...risk, kind: 'data-abandoned' }))
-}
-
-/** `isLeft`: whether no task uses these mounts on the node afterwards. */
-export function explainStay(
+/** For volumes that no task uses on these nodes afterwards. `nodes`: their names. */
+export const explainStay = (
+  kind: RiskKind,
   data: ServiceData,
   mounts: readonly Mount[],
-  isLeft: (nodeId: string) => boolean,
-): readonly Risk[] {
-  const nodes = data.nodes.flatMap(({ nodeId, name, tasks }) => (tasks > 0 && isLeft(nodeId) ? name : []))
-  if (mounts.length === 0 || nodes.length === 0) return []
-  return [createClauseRisk('danger', 'data-unused', data, formatStay(mounts, nodes))]
-}
+  nodes: readonly string[],
+): readonly Risk[] =>
+  mounts.length === 0 || nodes.length === 0 ? [] : [createClauseRisk('danger', kind, data, formatStay(mounts, nodes))]

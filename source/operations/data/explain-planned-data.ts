@@ -1,12 +1,14 @@
 import { sum } from '../../basics/amounts.ts'
-import { ALL_NAMES, formatAlternatives, formatList } from '../../basics/name-lists.ts'
+import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
 import { danger, type Risk } from '../risks/risk.ts'
 import {
   explainAnonymousVolumes,
   explainEmptyStart,
+  explainMixedSlots,
   explainStay,
   explainTasksLeavingData,
   formatMounts,
@@ -16,8 +18,8 @@ import {
   type TasksLeavingData,
 } from './explain-data-loss.ts'
 import { explainMovedBindings } from './moved-bindings.ts'
-import type { ServiceData } from './service-data.ts'
-import { findDataOfAllServices } from './service-data.ts'
+import { findDataOfAllServices, hasSlotVolumes, listVolumesOfSlots, type ServiceData } from './service-data.ts'
+import { explainJoiningTasks, isWrittenByAll } from './shared-writes.ts'
 
 /** Explains which tasks leave their data, ports or socket. Tasks that stay on their node or stay pending are left out. */
 export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[] {
@@ -35,17 +37,33 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
   return [
     ...explainTasksLeavingData(planned.flatMap(({ data, moves }) => findTasksLeavingData(data, moves, plan))),
     ...planned.flatMap(({ data, moves }) => explainNewTasks(data, moves)),
+    ...planned.flatMap(({ data, moves }) => explainPlannedSharing(data, moves, plan, cluster)),
     ...planned.flatMap(({ data, moves }) => explainPlannedBindings(data, moves, plan, cluster)),
     ...scaledDown.flatMap(({ data, moves }) => explainRemovedReplicas(data, moves)),
-    ...explainAnonymousVolumes(
-      planned.flatMap(({ data, moves }) => (moves.some(({ from }) => from !== null) ? [data] : [])),
-    ),
+    ...planned.flatMap(({ data, moves }) => {
+      const stops = moves.filter(({ from }) => from !== null)
+      return stops.length === 0
+        ? []
+        : explainAnonymousVolumes(
+            [data],
+            stops.some(({ count }) => count?.least !== 0),
+          )
+    }),
   ]
 }
 
 /** The data stays behind on nodes that have no task of the service after its moves. */
-export const explainEmptiedNodes = (data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] =>
-  explainStay(data, data.persistentMounts, nodeId => isEmptied(nodeId, data, moves))
+export function explainEmptiedNodes(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
+  const nodes = data.nodes.filter(({ nodeId, tasks }) => tasks > 0 && isEmptied(nodeId, data, moves))
+  const slots = data.slots.filter(({ nodeIds }) => nodes.some(({ nodeId }) => nodeIds.includes(nodeId)))
+  const volumes = dropRepeatedVolumes(slots.flatMap(slot => slot.volumes))
+  return explainStay(
+    'data-unused',
+    data,
+    volumes,
+    nodes.map(({ name }) => name),
+  )
+}
 
 /** A service without a running task leaves the node of its last one. */
 function explainPlannedBindings(
@@ -84,25 +102,38 @@ function findTasksLeavingData(
 ): readonly TasksLeavingData[] {
   const leaving = moves.flatMap(({ from, to, ...move }) =>
     from !== null && to?.some(({ nodeId }) => from.some(node => node.nodeId !== nodeId))
-      ? [{ from, to, isSure: surelyStarts(move) }]
+      ? [{ from, to, slot: Number(move.slot), isSure: surelyStarts(move) }]
       : [],
   )
-  const dataIds = new Set(data.nodes.flatMap(({ nodeId, tasks }) => (tasks > 0 ? nodeId : [])))
+  const dataIds = new Set([
+    ...data.nodes.flatMap(({ nodeId, tasks }) => (tasks > 0 ? nodeId : [])),
+    ...leaving.flatMap(({ from }) => from.map(({ nodeId }) => nodeId)),
+  ])
   const isElsewhere = ({ nodeId }: NodeIdentity): boolean => !dataIds.has(nodeId)
   const groups = Map.groupBy(leaving, ({ to }) => to.map(({ nodeId }) => nodeId).join(' '))
   return [...groups.values()].map(group => {
     const from = new Map(group.flatMap(task => task.from.map(({ nodeId, name }) => [nodeId, name] as const)))
-    const to = new Map(group.flatMap(task => task.to.map(node => [node.nodeId, node] as const)))
+    const to = [...new Map(group.flatMap(task => task.to.map(node => [node.nodeId, node] as const))).values()]
+    const leavesNode = [...from.keys()].some(id => isEmptied(id, data, moves))
+    // On the node of another replica, a volume with one name has data. If both write to it, `explainPlannedSharing` warns.
+    const isLeftAnywhere = (volume: OpenedVolume): boolean =>
+      volume.isPerSlot || (leavesNode && (data.isSharing || !isWrittenByAll(volume)))
+    const volumes = listVolumesOfSlots(
+      data,
+      group.map(({ slot }) => slot),
+    )
+    const lacksData = (node: NodeIdentity, task: (typeof group)[number]): boolean =>
+      volumes.some(isLeftAnywhere) ? task.from.every(({ nodeId }) => nodeId !== node.nodeId) : isElsewhere(node)
+    const isCertain = group.every(task => task.isSure && task.to.every(node => lacksData(node, task)))
+    const leavesSlotVolume = isCertain && volumes.some(({ isPerSlot }) => isPerSlot)
     return {
       data,
       tasks: group.length,
+      left: to.some(isElsewhere) ? volumes : volumes.filter(isLeftAnywhere),
       from: [...from.values()],
-      to: [...to.values()].filter(({ nodeId }) => group.length > 1 || !from.has(nodeId)),
-      isCertain: group.every(
-        task => task.isSure && task.to.every(({ nodeId }) => task.from.every(node => node.nodeId !== nodeId)),
-      ),
-      isAbandoned:
-        group.some(task => task.to.every(isElsewhere)) && [...from.keys()].some(id => isEmptied(id, data, moves)),
+      to: to.filter(node => group.some(task => lacksData(node, task))),
+      isCertain,
+      isAbandoned: leavesSlotVolume || (leavesNode && group.some(task => task.to.every(isElsewhere))),
       whenTied: findResultWhenTied([...from.keys()], operations),
     }
   })
@@ -115,9 +146,12 @@ const surelyStarts = ({ fails, count }: Pick<PlannedMove, 'fails' | 'count'>): b
 /** Whether no task of the service runs on the node after its moves. */
 function isEmptied(nodeId: string, { nodes }: ServiceData, moves: readonly PlannedMove[]): boolean {
   const isThere = (node: NodeIdentity): boolean => node.nodeId === nodeId
-  const stopped = moves.filter(({ from }) => from?.some(isThere)).length
-  return stopped >= (nodes.find(isThere)?.tasks ?? 0) && !moves.some(({ to }) => to?.some(isThere))
+  return countLeaving(nodeId, moves) >= (nodes.find(isThere)?.tasks ?? 0) && !moves.some(({ to }) => to?.some(isThere))
 }
+
+/** The number of tasks that may stop on the node. */
+const countLeaving = (nodeId: string, moves: readonly PlannedMove[]): number =>
+  moves.filter(({ from }) => from?.some(node => node.nodeId === nodeId)).length
 
 function findResultWhenTied(nodeIds: readonly string[], operations: Plan['operations']): ResultWhenTied {
   const ofNodes = operations.filter(operation => 'nodeId' in operation && nodeIds.includes(operation.nodeId))
@@ -125,36 +159,74 @@ function findResultWhenTied(nodeIds: readonly string[], operations: Plan['operat
   return ofNodes.some(({ kind }) => kind === 'drain') ? 'waits' : 'lost'
 }
 
+/** A task that gets one of these nodes. `isSure`: it starts in every run. */
+type Arrival = {
+  readonly task: string
+  readonly slot: number
+  readonly to: readonly NodeIdentity[]
+  readonly isSure: boolean
+}
+
+const listArrivals = (moves: readonly PlannedMove[]): readonly Arrival[] =>
+  moves.flatMap(({ task, slot, to, ...move }) =>
+    to === null ? [] : { task, slot: Number(slot), to, isSure: surelyStarts(move) },
+  )
+
 /** Covers new replicas and services that were not running. A global service has its own data on each node. */
 function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
-  const { name, persistentMounts, nodes, placeIds } = data
+  const { persistentMounts, nodes, placeIds, slots } = data
   const isDown = nodes.every(({ tasks }) => tasks === 0)
   if (persistentMounts.length === 0 || placeIds?.length === 0 || (!data.isReplicated && !isDown)) return []
-  const starts = moves.flatMap(({ change, to, task, ...move }) =>
-    change === 'starts' && to !== null ? [{ task, to, isSure: surelyStarts(move) }] : [],
+  const starts = listArrivals(moves.filter(({ change }) => change === 'starts'))
+  const listOwnNodeIds = ({ slot }: Arrival): readonly string[] => slots.find(one => one.slot === slot)?.nodeIds ?? []
+  const mayMissOwnNode = (start: Arrival): boolean =>
+    listOwnNodeIds(start).some(id => start.to.some(({ nodeId }) => nodeId !== id))
+  if (hasSlotVolumes(data) && nodes.length > 1 && starts.some(mayMissOwnNode)) return [explainMixedSlots(data)]
+  const isNew = ({ nodeId }: NodeIdentity): boolean =>
+    isDown ? !placeIds?.includes(nodeId) : !nodes.some(node => node.nodeId === nodeId)
+  // A new slot with its own volume has no data to lack.
+  const hasData = (start: Arrival): boolean =>
+    !data.isReplicated || persistentMounts.some(({ isPerSlot }) => !isPerSlot) || listOwnNodeIds(start).length > 0
+  const empty = starts.filter(start => hasData(start) && start.to.some(isNew))
+  if (empty.length === 0) return []
+  const isCertain = placeIds !== null && empty.every(({ to, isSure }) => isSure && to.every(isNew))
+  const verb = isCertain ? (empty.length === 1 ? 'starts' : 'start') : 'may start'
+  const where = formatAlternatives([...new Set(empty.flatMap(({ to }) => to.filter(isNew)).map(node => node.name))])
+  const risk = explainEmptyStart(max => `${formatList(listTasks(empty), max)} ${verb}`, where, data)
+  const clause = formatStartWithoutData(data, persistentMounts, listPlaceNames(data), isCertain)
+  // New replicas beside running ones have no data to lose.
+  return [isDown ? { ...risk, isCertain, clause } : risk]
+}
+
+/**
+ * Covers tasks that get the node of another replica, and open its volumes. Replicas that already share a volume are meant
+ * to, so only their additional slots count.
+ */
+function explainPlannedSharing(
+  data: ServiceData,
+  moves: readonly PlannedMove[],
+  plan: Plan,
+  cluster: Cluster,
+): readonly Risk[] {
+  const { id, nodes, slots, isSharing } = data
+  const mounts = plan.newSettings?.get(id)?.mounts ?? cluster.serviceById.get(id)?.service.mounts ?? []
+  const keptIds = new Set(nodes.flatMap(({ nodeId, tasks }) => (tasks > countLeaving(nodeId, moves) ? nodeId : [])))
+  const isKept = ({ nodeId }: NodeIdentity): boolean => keptIds.has(nodeId)
+  const wasShared = isSharing && data.persistentMounts.some(isWrittenByAll)
+  const arrivals = listArrivals(moves).filter(({ slot }) => !wasShared || !slots.some(one => one.slot === slot))
+  const sure = arrivals.filter(({ isSure }) => isSure)
+  const freeIds = new Set(sure.flatMap(({ to }) => to.flatMap(node => (isKept(node) ? [] : node.nodeId))))
+  const isCrowded = sure.length > freeIds.size
+  const certain = sure.filter(({ to }) => to.every(isKept))
+  const possible = isCrowded ? sure : arrivals.filter(({ to }) => to.some(isKept))
+  const joining = certain.length > 0 ? certain : possible
+  const volumes = joining.flatMap(({ slot, to }) =>
+    to.flatMap(({ nodeId }) =>
+      listOpenedVolumes({ ...data, mounts }, { slot, nodeId }, cluster).filter(isWrittenByAll),
+    ),
   )
-  const tasksAt = new Map(nodes.map(({ nodeId, tasks }) => [nodeId, tasks]))
-  const isNew = ({ nodeId }: NodeIdentity) => (isDown ? !placeIds?.includes(nodeId) : !tasksAt.has(nodeId))
-  const empty = starts.filter(({ to }) => to.some(isNew))
-  const sharing = starts.filter(({ to, isSure }) => isSure && to.every(({ nodeId }) => (tasksAt.get(nodeId) ?? 0) > 0))
-  const consequences: Risk[] = []
-  if (empty.length > 0) {
-    const isCertain = placeIds !== null && empty.every(({ to, isSure }) => isSure && to.every(isNew))
-    const verb = isCertain ? (empty.length === 1 ? 'starts' : 'start') : 'may start'
-    const where = formatAlternatives([...new Set(empty.flatMap(({ to }) => to.filter(isNew)).map(node => node.name))])
-    const risk = explainEmptyStart(max => `${formatList(listTasks(empty), max)} ${verb}`, where, data)
-    const clause = formatStartWithoutData(data, listPlaceNames(data), isCertain)
-    // New replicas beside running ones have no data to lose.
-    consequences.push(isDown ? { ...risk, isCertain, clause } : risk)
-  }
-  if (sharing.length > 0) {
-    const write = (max: number): string =>
-      `write to the same data at the same time (${formatMounts(persistentMounts, max)})`
-    const explain = (max: number): string =>
-      `${formatList(listTasks(sharing), max)} and other tasks of ${name} ${write(max)}`
-    consequences.push({ ...danger('shared-writes', data, explain), clause: `several tasks ${write(ALL_NAMES)}` })
-  }
-  return consequences
+  if (!data.isReplicated || volumes.length === 0) return []
+  return [explainJoiningTasks(data, listTasks(joining), dropRepeatedVolumes(volumes), certain.length > 0 || isCrowded)]
 }
 
 const listTasks = (moves: readonly { readonly task: string }[]): readonly string[] => moves.map(({ task }) => task)
@@ -169,13 +241,18 @@ function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]
   const certain = ends.filter(({ from }) => from.length === 1)
   const lines = [...Map.groupBy(certain, ({ from }) => from[0].nodeId)].flatMap(([nodeId, group]) => {
     const before = nodes.find(node => node.nodeId === nodeId)
-    if (before === undefined || !isEmptied(nodeId, data, group)) return []
+    const volumes = listVolumesOfSlots(
+      data,
+      group.map(({ slot }) => Number(slot)),
+    )
+    const unused = volumes.filter(({ isPerSlot }) => isPerSlot || isEmptied(nodeId, data, group))
+    if (before === undefined || unused.length === 0) return []
     return [
       danger(
         'data-unused',
         data,
         max =>
-          `The data of ${formatList(listTasks(group), max)} stays on ${before.name}, unused (${formatMounts(persistentMounts, max)})`,
+          `The data of ${formatList(listTasks(group), max)} stays on ${before.name}, unused (${formatMounts(unused, max)})`,
       ),
     ]
   })
@@ -187,7 +264,8 @@ function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]
 function explainUncertainRemovals(data: ServiceData, ends: readonly PlannedMove[]): readonly Risk[] {
   const { name, persistentMounts, nodes } = data
   const left = new Set(ends.flatMap(({ from }) => from?.map(({ nodeId }) => nodeId) ?? []))
-  if (!nodes.some(({ nodeId }) => left.has(nodeId) && isEmptied(nodeId, data, ends))) return []
+  const isUnused = (nodeId: string): boolean => hasSlotVolumes(data) || isEmptied(nodeId, data, ends)
+  if (!nodes.some(({ nodeId }) => left.has(nodeId) && isUnused(nodeId))) return []
   const where = ends.length === 1 ? 'its node' : 'their nodes'
   return [
     danger(

@@ -15,7 +15,7 @@ import { explainWorkerSocket } from './moved-bindings.ts'
 type ChangedNode = { readonly name: string; readonly node: Node }
 
 /**
- * Explains the harm that a change allows later, because other nodes meet the constraints afterwards. Pipelines and crashes
+ * Explains the harm that a change allows later, because the constraints allow other nodes afterwards. Pipelines and crashes
  * move tasks without a confirmation. `nodes`: all nodes afterwards. `next`: the service afterwards.
  */
 export function explainNewPlacement(
@@ -36,6 +36,8 @@ type UntiedService = Pick<NodeBindings, 'data' | 'ports'> & {
   readonly entry: ClusterService
   readonly home: ClusterNode
   readonly others: readonly string[]
+  /** Its constraints change, not only the nodes. */
+  readonly isByEdit: boolean
 }
 
 function findUntied(
@@ -52,21 +54,30 @@ function findUntied(
   if (!isBound || entry.kind === 'job') return null
   const [home, second] = findAllowedNodes(entry.service, cluster.nodes)
   if (home === undefined || second !== undefined) return null
-  // Only the change of the nodes counts: a user who removes a constraint asks for more nodes.
-  const allowed = findAllowedNodes(next, findAllowedNodes(entry.service, nodes))
+  // More tasks are the purpose of a new placement for a global service, or for more replicas with a host port.
+  const wantsNodes = next.mode.kind !== 'replicated' || (data.length === 0 && next.mode.replicas > 1)
+  const allowedAsBefore = findAllowedNodes(entry.service, nodes)
+  const allowed = findAllowedNodes(next, wantsNodes ? allowedAsBefore : nodes)
   const others = allowed.filter(({ node }) => node.id !== home.node.id).map(({ name }) => name)
-  return others.length > 0 && others.length < allowed.length ? { entry, home, others, data, ports } : null
+  const isByEdit = allowed.some(node => !allowedAsBefore.includes(node))
+  return others.length > 0 && others.length < allowed.length ? { entry, home, others, isByEdit, data, ports } : null
 }
 
 function explainUntied(untied: UntiedService, cluster: Cluster): Risk {
   const { entry, home, others } = untied
   const { id, name } = entry.service
   const allow = `constraints then also allow ${formatList(others)}`
+  const [harm, constraint] = [formatLaterHarm(untied), formatNodeConstraint(home.node.id, cluster)]
+  const risk = {
+    ...warning('untied', entry, `${name} ${harm}: its ${allow}`),
+    cause: { one: `its ${allow}`, many: `their ${allow}` },
+  }
+  // The edit would remove a constraint that is added first.
+  if (untied.isByEdit) return { ...risk, clause: `${harm}: the new spec needs the constraint ${constraint}` }
   const effects = formatUpdateSideEffects(entry, cluster)
   return {
-    ...warning('untied', entry, `${name} ${formatLaterHarm(untied)}: its ${allow}`),
-    clause: `${formatLaterHarm(untied)}: first add the constraint ${formatNodeConstraint(home.node.id, cluster)}, ${ALSO_AT_SOURCE}`,
-    cause: { one: `its ${allow}`, many: `their ${allow}` },
+    ...risk,
+    clause: `${harm}: first add the constraint ${constraint}, ${ALSO_AT_SOURCE}`,
     remedy: {
       text: `To keep ${name} on ${home.name}, first add this constraint, ${ALSO_AT_SOURCE}${effects && `. ${effects}`}:`,
       command: formatKeepOnNodeCommand(id, home.node.id, cluster),

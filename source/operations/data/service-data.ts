@@ -4,8 +4,9 @@ import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluste
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
-import { listKeptDataNodes } from '../../swarm/cluster/stacks.ts'
+import { listKeptDataNodes, readKeptReplicas } from '../../swarm/cluster/stacks.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
+import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
@@ -16,9 +17,13 @@ import { formatUpdateSideEffects } from '../consequences/any-update.ts'
 export type ServiceData = {
   readonly id: string
   readonly name: string
-  /** Volumes and paths that outlive a task. */
-  readonly persistentMounts: readonly Mount[]
-  /** Volumes without a name: each task has its own. */
+  /** The volumes and paths of all its slots that outlive a task. */
+  readonly persistentMounts: readonly OpenedVolume[]
+  /** Its present slots, or those that it had before a stop. */
+  readonly slots: readonly SlotData[]
+  /** Two of its replicas have worked on one node, and so share the volumes that have one name for all slots. */
+  readonly isSharing: boolean
+  /** The volumes of its running tasks that have no name, or a new one for each task. */
   readonly anonymousVolumes: readonly Mount[]
   /** Paths that the service only reads. */
   readonly readOnlyPaths: readonly Mount[]
@@ -41,6 +46,14 @@ export type ServiceData = {
   readonly tieWithPreviousImage: string | null
   /** A rollback would undo `tieCommand` instead of the last update. */
   readonly isRolledBack?: true
+}
+
+export type SlotData = {
+  /** 0 for a global service. */
+  readonly slot: number
+  /** The node where it works or has worked last. Empty if it has never run. Several after a stop of several replicas. */
+  readonly nodeIds: readonly string[]
+  readonly volumes: readonly OpenedVolume[]
 }
 
 type DataNode = { readonly nodeId: string; readonly name: string; readonly tasks: number }
@@ -73,11 +86,15 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
     tasks: present.get(nodeId)?.length ?? 0,
   }))
   const previousImage = service.hasPreviousSpec ? readPreviousVersion(service).image : service.image
+  const slotData = data.length === 0 ? [] : listSlotData(entry, ids, cluster)
+  const working = slotData.filter(({ nodeIds }) => nodeIds.length > 0)
   return {
     id: service.id,
     name: service.name,
-    persistentMounts: data,
-    anonymousVolumes: mounts.filter(({ dataAfterMove }) => dataAfterMove === 'task-volume'),
+    persistentMounts: dropRepeatedVolumes(slotData.flatMap(({ volumes }) => volumes)),
+    slots: slotData,
+    isSharing: working.length > new Set(working.flatMap(({ nodeIds }) => nodeIds)).size,
+    anonymousVolumes: entry.running === 0 ? [] : mounts.filter(({ dataAfterMove }) => dataAfterMove === 'task-volume'),
     readOnlyPaths,
     isReplicated,
     desiredTasks: entry.desired,
@@ -90,6 +107,36 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
     tieEffect: formatUpdateSideEffects(entry, cluster),
   }
 })
+
+/** Each volume of these slots once. */
+export const listVolumesOfSlots = ({ slots }: ServiceData, numbers: readonly number[]): readonly OpenedVolume[] =>
+  dropRepeatedVolumes(slots.flatMap(({ slot, volumes }) => (numbers.includes(slot) ? volumes : [])))
+
+/** Whether it has several slots, and each has its own volume. They then can't take each other's nodes. */
+export const hasSlotVolumes = ({ isReplicated, slots, persistentMounts }: ServiceData): boolean =>
+  isReplicated && slots.length > 1 && persistentMounts.some(({ isPerSlot }) => isPerSlot)
+
+/** `nodeIds`: all nodes with its data. A scale to 0 deletes the tasks that show which slot had which of them. */
+function listSlotData(entry: ClusterService, nodeIds: readonly string[], cluster: Cluster): readonly SlotData[] {
+  const { service, slots, desired } = entry
+  const live = slots.filter(({ liveTask }) => liveTask !== null)
+  const known = (live.length > 0 ? live : slots).map(({ number, tasks }) => {
+    const last = tasks.find(isPresent) ?? tasks.find(hasRun)
+    return { slot: number, nodeIds: last === undefined ? [] : [last.nodeId] }
+  })
+  const count = readKeptReplicas(service.labels) ?? Math.max(1, slots.length)
+  const stopped = Array.from({ length: Math.min(count, MAX_STOPPED_SLOTS) }, (_, index) => ({
+    slot: index + 1,
+    nodeIds,
+  }))
+  return (desired > 0 && known.length > 0 ? known : stopped).map(one => ({
+    ...one,
+    volumes: listOpenedVolumes(service, { slot: one.slot, nodeId: one.nodeIds[0] ?? '' }, cluster),
+  }))
+}
+
+/** The label may have any number. */
+const MAX_STOPPED_SLOTS = 1_000
 
 /**
  * Finds the node with the data of a single replica: its home, or else the node where it works or has worked last.

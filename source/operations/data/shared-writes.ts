@@ -1,10 +1,13 @@
+import { ALL_NAMES, formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findPlacementObstacle } from '../../swarm/cluster/placement.ts'
 import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
-import type { Mount } from '../../swarm/snapshot/mount.ts'
+import { fillForTasks, isPerSlot, isPersistent, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
+import { hasNameOfTask, type Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
+import type { RiskSubject } from '../consequences/consequence.ts'
 import { danger, type Risk } from '../risks/risk.ts'
 import { formatMounts } from './explain-data-loss.ts'
 
@@ -18,7 +21,7 @@ export function explainSharedWrites(
   cluster: Cluster,
   flag = '--update-order',
 ): readonly Risk[] {
-  if (next.settings.updateConfig.order !== 'start-first') return explainWaitingTasks(entry, next)
+  if (next.settings.updateConfig.order !== 'start-first') return explainWaitingTasks(entry, next, cluster)
   const { service, slots } = entry
   const written = service.mounts.filter(
     mount => isWritten(mount) && next.mounts.some(other => isWritten(other) && other.source === mount.source),
@@ -35,8 +38,9 @@ export function explainSharedWrites(
     isOnEveryNode(mount) ? entry.desired === 1 && nodeIds.length > 0 : mayMeetOnNode,
   )
   if (mounts.length === 0) return []
+  const volumes = fillForTasks(mounts, entry, cluster)
   const explain = (tasks: string, max?: number): string =>
-    `${tasks} may write to the same data at once (${formatMounts(mounts, max)}): use ${flag} stop-first`
+    `${tasks} may write to the same data at once (${formatMounts(volumes, max)}): use ${flag} stop-first`
   return [
     {
       ...danger('shared-writes', entry, max => explain(`Two tasks of ${service.name}`, max)),
@@ -49,31 +53,43 @@ export function explainSharedWrites(
  * A task that waits for the limit per node starts as soon as any old task is told to stop, whatever the order.
  * Source: moby/swarmkit manager/scheduler/nodeinfo.go (addTask), which counts tasks by their desired state.
  */
-export function explainWaitingTasks(entry: ClusterService, next: Service): readonly Risk[] {
+export function explainWaitingTasks(entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] {
   const { service, slots, desired } = entry
   const isReplaced = ({ template }: Task): boolean => template.version !== next.template.version
   const mayTakeNode = service.maxReplicasPerNode > 0 && findBlockedSlots(entry).length > 0
   if (!mayTakeNode || !sharesDataOnNode(service) || !slots.some(slot => slot.runningTasks.some(isReplaced))) return []
-  const mounts = formatMounts(service.mounts.filter(isWritten))
+  const mounts = formatMounts(fillForTasks(service.mounts.filter(isWritten), entry, cluster))
   const exchange = desired > 1 ? '. Replicas may exchange their nodes' : ''
   const text = `A waiting task of ${service.name} may write to the same data as one that is stopping (${mounts})`
   return [danger('shared-writes', entry, `${text}${exchange}`)]
 }
 
+/** For tasks that start on a node with another replica, and open its volumes. `tasks`: their names. */
+export function explainJoiningTasks(
+  service: RiskSubject,
+  tasks: readonly string[],
+  volumes: readonly Mount[],
+  isCertain: boolean,
+): Risk {
+  const write = (max: number): string =>
+    `${isCertain ? '' : 'may '}write to the same data at the same time (${formatMounts(volumes, max)})`
+  const explain = (max: number): string => `${formatList(tasks, max)} and other tasks of ${service.name} ${write(max)}`
+  return { ...danger('shared-writes', service, explain), clause: `several tasks ${write(ALL_NAMES)}` }
+}
+
+/** Whether all replicas on a node write to this volume. */
+export const isWrittenByAll = ({ isPerSlot, isReadOnly }: OpenedVolume): boolean => !isPerSlot && !isReadOnly
+
 /** Whether two tasks of the service on one node write to the same local data. Start-first runs two tasks of one slot. */
 export const sharesDataOnNode = ({ mounts, settings }: Service): boolean =>
   mounts.some(
     mount =>
-      isWritten(mount) &&
-      !isOnEveryNode(mount) &&
-      (!/\.Task\.Slot\b/.test(mount.source) || settings.updateConfig.order === 'start-first'),
+      isWritten(mount) && !isOnEveryNode(mount) && (!isPerSlot(mount) || settings.updateConfig.order === 'start-first'),
   )
 
-/** The scheduler protects cluster volumes. A name with the ID or name of the task is a new volume for each task. */
-const isWritten = (mount: Mount): boolean =>
-  !mount.isReadOnly &&
-  !/\.Task\.(?:ID|Name)\b/.test(mount.source) &&
-  (mount.dataAfterMove === 'volume' || mount.dataAfterMove === 'path' || isOnEveryNode(mount))
+/** The scheduler protects cluster volumes. */
+export const isWritten = (mount: Mount): boolean =>
+  !mount.isReadOnly && (isPersistent(mount) || (isOnEveryNode(mount) && !hasNameOfTask(mount)))
 
 /** A shared path, a network share, or a volume of a plugin. */
 const isOnEveryNode = ({ type, source, dataAfterMove }: Mount): boolean =>

@@ -32,7 +32,9 @@ export function listOpenChecks(
 
 /** Stores the data of the risks, without their texts. */
 export function acceptRisks(maintenance: Maintenance, risks: readonly KnownRisk[]): Maintenance {
-  const known = risks.map(({ kind, subjects, weight, size, isCertain, isGuess }) => ({
+  // A replica that joins another one leaves its own data, also when a later drain sends it to an empty node.
+  const left = risks.flatMap(risk => (risk.kind === 'shared-writes' ? { ...risk, kind: 'data-left' as const } : []))
+  const known = [...risks, ...left].map(({ kind, subjects, weight, size, isCertain, isGuess }) => ({
     kind,
     subjects,
     weight,

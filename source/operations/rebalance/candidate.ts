@@ -1,8 +1,9 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { mayKeepDataInTasks } from '../../swarm/cluster/inventory.ts'
 import { findNodeLocalMounts, formatMountName } from '../../swarm/cluster/local-data.ts'
+import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
+import { fillForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { hasClusterMounts, type Service, type ServiceUpdateStatus } from '../../swarm/snapshot/service.ts'
 import { simulateForceUpdate } from './simulate-force-update.ts'
 import {
@@ -41,12 +42,12 @@ export function createCandidate(entry: ClusterService, cluster: Cluster, occupan
   if (!needsRoomCheck(service)) {
     const nodes = findNodesForService(service, cluster)
     const difference = findTaskCountDifference(nodes, spread)
-    return { entry, taskNodeIds, spread, nodes, difference, eligibility: checkEligibility(entry, nodes) }
+    return { entry, taskNodeIds, spread, nodes, difference, eligibility: checkEligibility(entry, nodes, cluster) }
   }
   const rooms = findRoomsForService(service, cluster, occupancy, spread)
   const nodes = rooms.map(({ node }) => node)
   const difference = Math.max(...measureUnevenness(groupRoomsByPreferences(service, rooms), spread))
-  return { entry, taskNodeIds, spread, nodes, difference, eligibility: checkEligibility(entry, nodes) }
+  return { entry, taskNodeIds, spread, nodes, difference, eligibility: checkEligibility(entry, nodes, cluster) }
 }
 
 export type PredictedUpdate = {
@@ -102,18 +103,20 @@ export type RebalanceEligibility =
   | { readonly kind: 'unless-chosen'; readonly reason: string }
   | { readonly kind: 'open' }
 
-export function checkEligibility(entry: ClusterService, nodes: readonly ClusterNode[]): RebalanceEligibility {
+export function checkEligibility(
+  entry: ClusterService,
+  nodes: readonly ClusterNode[],
+  cluster: Cluster,
+): RebalanceEligibility {
   const { service } = entry
-  const obstacle = explainNever(entry, nodes)
+  const obstacle = explainNever(entry, nodes, cluster)
   if (obstacle !== null) return { kind: 'never', reason: obstacle }
   const reason = explainUnlessChosen(service)
   return reason === null ? { kind: 'open' } : { kind: 'unless-chosen', reason }
 }
 
-function explainNever(
-  { service, kind, running, desired, isBelowTarget }: ClusterService,
-  nodes: readonly ClusterNode[],
-): string | null {
+function explainNever(entry: ClusterService, nodes: readonly ClusterNode[], cluster: Cluster): string | null {
+  const { service, kind, running, desired, isBelowTarget } = entry
   switch (service.mode.kind) {
     case 'global':
       return 'global: one per node'
@@ -127,7 +130,7 @@ function explainNever(
   }
   if (service.mode.replicas === 0) return 'scaled to 0'
   if (kind !== 'server') return 'not meant to keep running: an update would run it again'
-  const data = findNodeLocalMounts(service)
+  const data = fillForTasks(findNodeLocalMounts(service), entry, cluster)
   if (data.length > 0) return `its data would stay behind: ${formatNames(data.map(formatMountName))}`
   if (mayKeepDataInTasks(service)) return 'it probably keeps data without a named volume'
   const busy = explainUpdate(service.update)

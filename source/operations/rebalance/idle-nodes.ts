@@ -90,7 +90,8 @@ function chooseSample(
   const movable = services.flatMap(entry => {
     const nodes = findNodesForService(entry.service, cluster)
     const nodeIds = collectNodeIds(nodes)
-    if (!idle.some(({ node }) => nodeIds.has(node.id)) || checkEligibility(entry, nodes).kind !== 'open') return []
+    if (!idle.some(({ node }) => nodeIds.has(node.id)) || checkEligibility(entry, nodes, cluster).kind !== 'open')
+      return []
     return { entry, difference: findTaskCountDifference(nodes, countTasksByNode(listTaskNodeIds(entry))) }
   })
   const sample: ClusterService[] = []

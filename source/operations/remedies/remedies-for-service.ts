@@ -3,7 +3,6 @@ import { lazy } from '../../basics/memoize.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { mayKeepDataInTasks } from '../../swarm/cluster/inventory.ts'
 import {
   findNodeLocalMounts,
   findPersistentMounts,
@@ -26,6 +25,8 @@ import {
 } from '../../swarm/cluster/removed-references.ts'
 import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
+import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
+import { fillForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
@@ -66,7 +67,7 @@ export function remediesForService(
 ): readonly Proposal[] {
   const { service } = entry
   const target = { serviceId: service.id, name: service.name }
-  const data = formatNames(findNodeLocalMounts(service).map(formatMountName))
+  const data = formatNames(fillForTasks(findNodeLocalMounts(service), entry, cluster).map(formatMountName))
   const canMove = data !== '' && findEligibleNodes(service, cluster.nodes).length > 1
   const waysAround = lazy(() => listWaysAroundOldTask(entry, cluster))
   const rollBack = (words = 'Roll back to the previous version'): readonly Proposal[] =>
@@ -133,7 +134,7 @@ export function remediesForService(
             ),
       ]
     case 'single-replica':
-      return [optional(remedyForSecondReplica(service, data, cluster))]
+      return [optional(remedyForSecondReplica(entry, data, cluster))]
     case 'moved-tag':
       return [
         canMove
@@ -258,7 +259,8 @@ function offerAbsentNodes(service: Service, cluster: Cluster): readonly Proposal
     : [listingRemedy(names, (list, count) => manualRemedy(`Bring back ${count === 1 ? list : `one of ${list}`}`))]
 }
 
-function remedyForSecondReplica(service: Service, data: string, cluster: Cluster): Proposal {
+function remedyForSecondReplica(entry: ClusterService, data: string, cluster: Cluster): Proposal {
+  const { service } = entry
   if (data !== '')
     return listingRemedy([data], names =>
       manualRemedy(`Keep a backup of ${names}: a second replica would start without it`),
@@ -270,7 +272,7 @@ function remedyForSecondReplica(service: Service, data: string, cluster: Cluster
       !isReadOnly && (type === 'volume' || type === 'cluster' || dataAfterMove === 'shared'),
   )
   if (shared.length > 0) {
-    return listingRemedy(shared.map(formatMountName), names =>
+    return listingRemedy(fillForTasks(shared, entry, cluster).map(formatMountName), names =>
       manualRemedy(`Run two replicas only if both can write to ${names} at the same time`),
     )
   }
@@ -361,10 +363,11 @@ export function listDataRecoverySteps(missing: MissingData, cluster: Cluster): r
 }
 
 function listComparisonSteps({ entry, mounts, nodeNames }: MissingData): readonly Proposal[] {
+  const differsByNode = findPersistentMounts(entry).some(({ source }) => source.includes('.Node.'))
   return [
     manualRemedy(
       `On ${formatList(nodeNames)}, compare the dates and sizes of the files in ${formatNames(mounts.map(formatMountName))}`,
-      formatListFilesCommand(mounts),
+      differsByNode ? '' : formatListFilesCommand(mounts),
     ),
     manualRemedy(
       entry.desired === 1
@@ -374,7 +377,7 @@ function listComparisonSteps({ entry, mounts, nodeNames }: MissingData): readonl
   ]
 }
 
-/** Lists the files of the volumes, or else of the paths. `''` for templates, which are not the names of volumes. */
+/** Lists the files of the volumes, or else of the paths. `''` for a template that is not filled in. */
 function formatListFilesCommand(mounts: readonly Mount[]): string {
   const list = ['sudo', 'ls', '-lAt']
   const sources = mounts.map(({ source }) => source)

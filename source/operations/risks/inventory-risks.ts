@@ -1,14 +1,7 @@
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import {
-  findImageVolumes,
-  guessContainerData,
-  hasImage,
-  type Inventory,
-  isPrivateImage,
-  isPullFailing,
-  runsImage,
-} from '../../swarm/cluster/inventory.ts'
+import { hasImage, type Inventory, isPrivateImage, isPullFailing, runsImage } from '../../swarm/cluster/inventory.ts'
+import { findTaskData } from '../../swarm/cluster/store-data.ts'
 import { danger, listSubjects, type Risk, warning } from './risk.ts'
 import type { RiskKind } from './risk-kinds.ts'
 import { hasDigest, type ServiceMove } from './service-moves.ts'
@@ -104,20 +97,20 @@ function checkImage({ entry, to, fallback, keepsTask }: LinkedMove, inventory: I
 }
 
 function checkData({ entry, from }: LinkedMove, inventory: Inventory): readonly Risk[] {
-  if (!stopsServer({ entry, from })) return []
-  const { folders, isSeen } = findImageVolumes(entry.service, inventory)
-  if (folders.length === 0) return checkContainerData(entry)
+  const data = stopsServer({ entry, from }) ? findTaskData(entry.service, inventory) : null
+  if (data === null) return []
+  const { folders, place, isSeen } = data
   const [where, probably] = [formatNames(folders), isSeen ? '' : 'probably ']
-  const text = `${entry.service.name} ${probably}loses its data at ${where}: its image declares an anonymous volume there`
-  const clause = `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`
-  return [{ ...(isSeen ? danger('data-deleted', entry, text) : warning('image-volume', entry, text)), clause }]
-}
-
-function checkContainerData(entry: ClusterService): readonly Risk[] {
-  const folder = guessContainerData(entry.service)
-  if (folder === null) return []
-  const clause = `probably loses its data at ${folder}: it has no volume there`
-  return [{ ...warning('no-volume', entry, `${entry.service.name} ${clause}`), clause }]
+  const loss = `${probably}loses its data at ${where}`
+  const describe = (kind: RiskKind, text: string, clause = text): readonly Risk[] => [
+    { ...(isSeen ? danger : warning)(isSeen ? 'data-deleted' : kind, entry, `${entry.service.name} ${text}`), clause },
+  ]
+  if (place === 'container') return describe('no-volume', `${loss}: it has no volume there`)
+  return describe(
+    'image-volume',
+    `${loss}: its image declares an anonymous volume there`,
+    `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`,
+  )
 }
 
 /** A task that is meant to end leaves no data that the next one needs. */

@@ -26,6 +26,8 @@ export const RISK_COLOURS = {
   'may-stay-down': 'red',
   /** An anonymous volume is deleted with its task. */
   'data-deleted': 'red',
+  /** A well-known store looks for its data at another place than where its volume has it. */
+  'data-misplaced': 'red',
   'shared-writes': 'red',
   /** A task starts on a node without its data. */
   'data-left': 'red',
@@ -52,6 +54,8 @@ export const RISK_COLOURS = {
   'image-volume': 'yellow',
   /** The name of the image suggests that it keeps its data in the container. */
   'no-volume': 'yellow',
+  /** A volume gets another path in the container, and the program may not follow. */
+  'mount-moved': 'yellow',
   /** Constraints that kept a service with its data or its host port allow more nodes afterwards. */
   untied: 'yellow',
   /** A service gets the Docker socket of a worker instead of a manager's. */
@@ -188,7 +192,8 @@ const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = 
   'may-stay-down': ['rejected', 'local-image', 'needs-login', 'long-outage', 'outage', 'shortage'],
   rejected: ['local-image', 'needs-login'],
   'local-image': ['needs-login'],
-  'data-deleted': ['image-volume'],
+  'data-deleted': ['image-volume', 'no-volume'],
+  'image-volume': ['no-volume'],
   'stays-short': MISSING_TASKS,
   'long-outage': ['outage', 'shortage'],
   outage: ['shortage'],

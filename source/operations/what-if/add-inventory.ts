@@ -2,7 +2,8 @@ import { memoizeLast } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { isLossAccepted } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findImageVolumes, guessContainerData, type Inventory, isPullFailing } from '../../swarm/cluster/inventory.ts'
+import { type Inventory, isPullFailing } from '../../swarm/cluster/inventory.ts'
+import { findTaskData } from '../../swarm/cluster/store-data.ts'
 import { LOGIN_SWITCH } from '../changes/image-resolution.ts'
 import { findInventoryRisks, isConfirmedByNodes } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
@@ -43,12 +44,7 @@ export function addInventoryToCases(
 
 /** Most swarms have none, and a large one has a thousand cases. */
 const hasAnyRisk = ({ services }: Cluster, inventory: Inventory): boolean =>
-  services.some(
-    ({ service }) =>
-      isPullFailing(service.image, inventory) ||
-      findImageVolumes(service, inventory).folders.length > 0 ||
-      guessContainerData(service) !== null,
-  )
+  services.some(({ service }) => isPullFailing(service.image, inventory) || findTaskData(service, inventory) !== null)
 
 const correctCase = memoizeLast(
   (found: WhatIfCase, nodes: Outage['nodes'], cluster: Cluster, inventory: Inventory): WhatIfCase => {
@@ -86,10 +82,15 @@ function describeHarm(risks: readonly Risk[], { service }: ClusterService, inven
   const cause = risks.find(({ kind }) => kind === 'may-stay-down')?.cause?.one
   if (cause !== undefined)
     return { effect: 'stays-down', after: 0, downMs: null, isCertain: false, cause, remedy: SHARE_IMAGE }
-  if (!risks.some(({ kind }) => kind === 'data-deleted')) return null
+  const data = risks.some(({ kind }) => kind === 'data-deleted') ? findTaskData(service, inventory) : null
+  if (data === null) return null
+  const folders = formatNames(data.folders)
   return {
     effect: 'without-data',
-    cause: `its image keeps ${formatNames(findImageVolumes(service, inventory).folders)} in an anonymous volume`,
+    cause:
+      data.place === 'container'
+        ? `it has no volume at ${folders}`
+        : `its image keeps ${folders} in an anonymous volume`,
     remedy: MOUNT_VOLUME,
   }
 }

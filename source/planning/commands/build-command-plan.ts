@@ -2,6 +2,7 @@ import { formatList, formatOneOf } from '../../basics/name-lists.ts'
 import type { CommandPlan, PlannedObject, PlannedProblem } from '../../operations/commands/command-plan.ts'
 import type { ServiceUpdate } from '../../operations/consequences/service-update.ts'
 import { explainNextLoss } from '../../operations/consequences/tolerance.ts'
+import { explainOtherPaths } from '../../operations/data/changed-mounts.ts'
 import { explainNewPlacement } from '../../operations/data/new-placement.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import { findRisks } from '../../operations/risks/find-risks.ts'
@@ -160,7 +161,9 @@ function findLaterRisks(
     const { id } = entry.service
     const after = copy.swarm.services[id]
     if (after === undefined) return []
-    return explainNewPlacement(entry, changedServiceIds.has(id) ? readSpec(after.spec) : entry.service, nodes, cluster)
+    if (!changedServiceIds.has(id)) return explainNewPlacement(entry, entry.service, nodes, cluster)
+    const next = readSpec(after.spec)
+    return [...explainOtherPaths(entry, next, cluster), ...explainNewPlacement(entry, next, nodes, cluster)]
   })
 }
 

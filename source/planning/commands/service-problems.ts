@@ -4,7 +4,7 @@ import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { PlannedProblem } from '../../operations/commands/command-plan.ts'
 import { explainRollbackOfRun } from '../../operations/consequences/renewal.ts'
-import { explainDroppedMounts } from '../../operations/data/explain-data-loss.ts'
+import { explainDroppedMounts } from '../../operations/data/changed-mounts.ts'
 import { explainEmptiedNodes } from '../../operations/data/explain-planned-data.ts'
 import { findDataOfService } from '../../operations/data/service-data.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
@@ -62,7 +62,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ),
     ...describe('may-stay-down', 'rejected', 'long-outage', 'outage'),
     ...findRepeatedFailure(effects, context.run),
-    ...describe('loses-rollback', 'data-deleted', 'shared-writes'),
+    ...describe('loses-rollback', 'data-misplaced', 'mount-moved', 'data-deleted', 'shared-writes'),
     ...data.slice(0, 1),
     ...describe('port-moves', 'untied', 'worker-socket'),
     ...findUndoneRotations(effects),
@@ -132,6 +132,9 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
     case 'data-left':
       // New replicas beside running ones have no data to lose.
       return risk.isCertain === undefined ? null : (risk.isCertain ? error : warning)('data', clause)
+    case 'data-misplaced':
+      return error('data', clause)
+    case 'mount-moved':
     case 'data-deleted':
     case 'data-abandoned':
     case 'data-unused':
@@ -255,9 +258,9 @@ function listDataRisks({ id, after, moves, risks }: ServiceEffects, cluster: Clu
   const left = risks
     .filter(({ kind }) => kind === 'data-left')
     .toSorted((one, other) => Number(other.isCertain === true) - Number(one.isCertain === true))
-  if (data === null || moves.length === 0) return left
+  if (entry === undefined || data === null) return left
   const mounts = after === undefined ? [] : readSpec(after.spec).mounts
-  return [...explainDroppedMounts(data, mounts), ...left, ...explainEmptiedNodes(data, moves)]
+  return [...explainDroppedMounts(entry, mounts, cluster), ...left, ...explainEmptiedNodes(data, moves)]
 }
 
 /**

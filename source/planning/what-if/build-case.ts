@@ -171,7 +171,7 @@ function explainEffect(
 ): CauseAndRemedy {
   const fate = fates.reduce((worst, other) => (worst.kind === 'replaced' ? other : worst))
   if (effect !== 'without-data') return explainFate(fate, context)
-  const { cause, remedy } = explainLeftData(context)
+  const { cause, remedy } = explainLeftData(fates, context)
   return { cause: fate.kind === 'replaced' ? cause : `${cause}; ${explainFate(fate, context).cause}`, remedy }
 }
 

@@ -4,6 +4,8 @@ import { memoizePair } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { formatMounts } from '../../operations/data/explain-data-loss.ts'
 import { FOLLOW_HOST_PORT, formatPortsWithVerb, WORKER_SOCKET } from '../../operations/data/moved-bindings.ts'
+import { findDataOfService } from '../../operations/data/service-data.ts'
+import { isWrittenByAll } from '../../operations/data/shared-writes.ts'
 import { createCandidate } from '../../operations/rebalance/candidate.ts'
 import { measureOccupancy } from '../../operations/rebalance/spread.ts'
 import type { Outage } from '../../operations/what-if/outage.ts'
@@ -13,10 +15,11 @@ import type { StoredTask } from '../../simulator/state/objects.ts'
 import { listObjects } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { mayKeepDataInTasks } from '../../swarm/cluster/inventory.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { listSolePorts, mayLoseManager } from '../../swarm/cluster/node-bindings.ts'
 import { formatNamedObstacles } from '../../swarm/cluster/pending-tasks.ts'
+import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
+import { dropRepeatedVolumes, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
 import { maskMessage } from '../../swarm/masking/mask-message.ts'
 import type { PlacementObstacle } from '../../swarm/rules/scheduler-filters.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
@@ -61,13 +64,22 @@ export function explainFate(fate: SlotFate, context: FateContext): CauseAndRemed
   }
 }
 
-export function explainLeftData({ entry: { service }, lostOn }: FateContext): CauseAndRemedy {
-  const mounts = findNodeLocalMounts(service)
+/** `fates`: those of the lost tasks. The successor of one may open the volumes of another replica. */
+export function explainLeftData(fates: readonly SlotFate[], { entry, cluster, lostOn }: FateContext): CauseAndRemedy {
+  const { service, slots } = entry
+  const { anonymousVolumes = [], isSharing = false } = findDataOfService(entry, cluster) ?? {}
+  const left = dropRepeatedVolumes(fates.flatMap(({ lost }) => listOpenedVolumes(service, lost, cluster)))
+  const mounts = [...left, ...anonymousVolumes]
   const mayBeShared = mounts.every(({ dataAfterMove }) => dataAfterMove === 'path')
-  return {
-    cause: `${formatMounts(mounts)} ${mounts.length === 1 ? 'stays' : 'stay'} on ${formatList(lostOn)}${mayBeShared ? ', unless the nodes share it' : ''}`,
-    remedy: `${SHARE_DATA}, or tie the service to its node so that it never starts empty`,
-  }
+  const cause = `${formatMounts(mounts)} ${mounts.length === 1 ? 'stays' : 'stay'} on ${formatList(lostOn)}${mayBeShared ? ', unless the nodes share it' : ''}`
+  const meetsReplica = (fate: SlotFate): boolean =>
+    fate.kind === 'replaced' && slots.some(({ liveTask }) => liveTask?.nodeId === fate.successor.nodeId)
+  if (!isSharing && left.some(isWrittenByAll) && fates.some(meetsReplica))
+    return {
+      cause: `${cause}, and two replicas then write to the same data`,
+      remedy: 'Allow one replica for each node with --replicas-max-per-node 1',
+    }
+  return { cause, remedy: `${SHARE_DATA}, or tie the service to its node so that it never starts empty` }
 }
 
 /** Warns of the services that run again, but not at their address or not on a manager. */

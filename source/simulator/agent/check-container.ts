@@ -42,7 +42,10 @@ export function listContainerErrors(
   const mounts = container.Mounts ?? []
   if (stage === 'accept') return mounts.flatMap(mount => checkMountPaths(mount) ?? [])
   const networks = (spec.Networks ?? []).flatMap(({ Target = '' }) => swarmOf(world, machine)?.networks[Target] ?? [])
-  const values = listTemplateValues(world, machine, task)
+  const values = listTemplateValues(
+    task,
+    swarmOf(world, machine)?.nodes[task.nodeId]?.description.hostname ?? machine.name,
+  )
   if (stage === 'start') return [...checkStart(task, networks, values)]
   return [
     ...networks.flatMap(
@@ -55,12 +58,12 @@ export function listContainerErrors(
   ]
 }
 
-function listTemplateValues(world: World, machine: Machine, task: CheckedTask): TemplateValues {
+export function listTemplateValues(task: CheckedTask, hostname: string): TemplateValues {
   return {
     '.Service.ID': task.serviceId,
     '.Service.Name': task.serviceName,
     '.Node.ID': task.nodeId,
-    '.Node.Hostname': swarmOf(world, machine)?.nodes[task.nodeId]?.description.hostname ?? machine.name,
+    '.Node.Hostname': hostname,
     '.Task.ID': task.id,
     '.Task.Name': formatFullTaskName(task),
     '.Task.Slot': String(task.slot || task.nodeId),

@@ -68,7 +68,7 @@ export function createContainer(
     createdAt,
     ...NOT_STARTED,
   }
-  createVolumes(world, machine, container, spec)
+  createVolumes(world, machine, container, assigned)
   machine.containers[container.id] = container
   emitContainerEvent(world, machine, container, 'create')
   return container

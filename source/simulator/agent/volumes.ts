@@ -1,16 +1,18 @@
 import { getField, setField } from '../../basics/objects.ts'
 import type { ApiMount } from '../../swarm/api/task.ts'
 import { guessDataFolder } from '../../swarm/rules/data-folders.ts'
+import { expandFields } from '../../swarm/rules/templates.ts'
 import { emitVolumeEvent } from '../events/local-events.ts'
 import type { Container } from '../state/container.ts'
 import type { Machine } from '../state/machine.ts'
-import type { ContainerSpec, LocalVolume } from '../state/objects.ts'
+import type { LocalVolume, StoredTask } from '../state/objects.ts'
 import { deriveHexId } from '../state/random.ts'
 import type { World } from '../state/world.ts'
+import { listTemplateValues } from './check-container.ts'
 
 /** Creates the volumes that a new container mounts and that the machine does not have yet. */
-export function createVolumes(world: World, machine: Machine, { id }: Container, spec: ContainerSpec): void {
-  for (const mount of listMounts(spec)) {
+export function createVolumes(world: World, machine: Machine, { id }: Container, task: StoredTask): void {
+  for (const mount of listMounts(task, machine)) {
     const name = volumeName(id, mount)
     if (name === null || findVolume(machine, name) !== undefined) continue
     const { DriverConfig, Labels = null } = mount.VolumeOptions ?? {}
@@ -29,12 +31,17 @@ export function createVolumes(world: World, machine: Machine, { id }: Container,
 }
 
 /**
- * The mounts of the spec, and the anonymous volume that the image of a well-known database declares.
+ * The mounts of the spec with their templates filled in, and the anonymous volume that the image of a well-known database declares.
  * Source: moby/moby daemon/create_unix.go (createContainerOSSpecificSettings)
  */
-function listMounts({ Image = '', Mounts }: ContainerSpec): readonly ApiMount[] {
+function listMounts(task: StoredTask, machine: Machine): readonly ApiMount[] {
+  const { Image = '', Mounts } = task.spec.ContainerSpec ?? {}
   const folder = guessDataFolder(Image)
-  const mounts = Mounts ?? []
+  const mounts = (Mounts ?? []).map(mount =>
+    mount.Source?.includes('{{')
+      ? { ...mount, Source: expandFields(mount.Source, listTemplateValues(task, machine.name)) ?? mount.Source }
+      : mount,
+  )
   const isMounted = mounts.some(({ Target = '' }) => Target.replace(/\/$/, '') === folder)
   return folder === null || isMounted ? mounts : [...mounts, { Type: 'volume', Target: folder }]
 }
@@ -75,7 +82,8 @@ type MountPoint = {
 
 /** Source: moby/moby volume/mounts/linux_parser.go (parseMountSpec), daemon/volumes.go (registerMountPoints) */
 export function mountPointsOf(machine: Machine, { id, taskId }: Container): readonly MountPoint[] {
-  const mounts = listMounts(machine.tasks[taskId]?.assigned.spec.ContainerSpec ?? {})
+  const task = machine.tasks[taskId]?.assigned
+  const mounts = task === undefined ? [] : listMounts(task, machine)
   return mounts.map(mount => {
     const { Type = 'bind', Source = '', Target = '', ReadOnly = false, BindOptions } = mount
     const name = volumeName(id, mount)

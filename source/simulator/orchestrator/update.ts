@@ -71,7 +71,10 @@ export function startUpdate(
     isMonitoring: false,
   }
   leaderMemory.updates[service.id] = update
-  if (leaderMemory.isResuming && isUpdatingState(state)) awaitBegunSlots(swarm, service, slots, update)
+  if (leaderMemory.isResuming && isUpdatingState(state)) {
+    awaitBegunSlots(swarm, service, slots, update)
+    awaitSecondTasks(swarm, service, dirty, update)
+  }
   markUpdateStarted(world, swarm, service.id)
   startNextSlots(world, swarm, service.id, update)
 }
@@ -84,6 +87,20 @@ function awaitBegunSlots(swarm: Swarm, service: StoredService, slots: readonly T
     if (previous === undefined || !isTaskDirty(service, previous, swarm.nodes[previous.nodeId])) continue
     update.awaitedTasks[task.id] = 'running'
     update.newTasks[task.id] = { oldTaskIds: [], noticedAt: null, hasFailed: false }
+    update.busyWorkers++
+  }
+}
+
+/** Gives a worker to each slot of a start-first update whose old task runs until its new task has started. */
+function awaitSecondTasks(swarm: Swarm, service: StoredService, slots: readonly TaskSlot[], update: Update): void {
+  if (readUpdateConfig(service.spec, update.isRollback).order !== 'start-first') return
+  for (const { tasks } of slots) {
+    const task = findCleanTask(swarm, service, tasks)
+    if (task === undefined || !isTaskBefore(task, 'running')) continue
+    const oldTaskIds = tasks.flatMap(other => (other !== task && isLiveTask(other) ? other.id : []))
+    update.waitingSlots = update.waitingSlots.filter(slot => !slot.tasks.includes(task.id))
+    update.awaitedTasks[task.id] = 'running'
+    update.newTasks[task.id] = { oldTaskIds, noticedAt: null, hasFailed: false }
     update.busyWorkers++
   }
 }

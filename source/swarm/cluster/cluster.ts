@@ -303,7 +303,7 @@ export type SwarmEvent = { readonly at: number } & (
     }
   /**
    * A task runs on another node than its predecessor, and the data of the predecessor stayed there. `task`: `api.3`, or
-   * the name of a service with one replica. `isBack`: the service ran on this node before and finds its old data there.
+   * the name of a service with one replica. `isBack`: the slot ran on this node before and finds its old data there.
    * `what`: `data` if the service has only paths, which the nodes may share.
    */
   | {
@@ -313,5 +313,7 @@ export type SwarmEvent = { readonly at: number } & (
       readonly to: string
       readonly what: 'volume' | 'data'
       readonly isBack: boolean
+      /** The task opens the data that another slot has written on this node. */
+      readonly isOfOtherSlot?: boolean
     }
 )

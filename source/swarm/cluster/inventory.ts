@@ -1,12 +1,6 @@
 import { memoize, memoizeText } from '../../basics/memoize.ts'
-import type { ApiServiceSpec } from '../api/service.ts'
 import { createImageMatcher, mayBeLocal, type NodeImage } from '../nodes/unused-images.ts'
-import { guessDataFolder, guessUndeclaredFolder } from '../rules/data-folders.ts'
 import { normaliseImage, registryOf } from '../rules/images.ts'
-import type { Mount } from '../snapshot/mount.ts'
-import { isWithinPath } from '../snapshot/mount.ts'
-import { asTexts } from '../snapshot/read-field.ts'
-import type { Service } from '../snapshot/service.ts'
 import { hasContainer, type Task } from '../snapshot/task.ts'
 import type { ClusterNode } from './cluster.ts'
 
@@ -68,47 +62,6 @@ const listRunningImages = memoize(
 const createImageSearch = memoize(({ images }: NodeInventory) =>
   memoizeText(image => images.some(createImageMatcher([image]))),
 )
-
-/** `isSeen`: a container shows them. Otherwise they follow from the name of the image. */
-export type ImageVolumes = { readonly folders: readonly string[]; readonly isSeen: boolean }
-
-/** The data folders that are in anonymous volumes because the image declares them, and the spec has no mount for them. */
-export function findImageVolumes(service: Service, { nodes }: Inventory): ImageVolumes {
-  const seen = [...nodes.values()].find(({ volumes }) => volumes.has(service.id))?.volumes.get(service.id)
-  const declared = seen ?? [guessDataFolder(service.image) ?? []].flat()
-  return { folders: declared.filter(folder => !hasOwnStorage(service, folder)), isSeen: seen !== undefined }
-}
-
-/** A mount above the folder does not help, because the volume of the image hides it. */
-function hasOwnStorage(service: Service, folder: string): boolean {
-  const dataPath = folder.includes('postgresql') ? findPostgresPath(service) : undefined
-  if (dataPath !== undefined && !isWithinPath(dataPath, folder)) return true
-  return service.mounts.some(
-    ({ target, isReadOnly, dataAfterMove }) =>
-      isWithinPath(target, folder) && (isWithinPath(folder, target) || !(isReadOnly || dataAfterMove === 'files')),
-  )
-}
-
-const findPostgresPath = ({ specs }: Service): string | undefined =>
-  asTexts((specs.present as ApiServiceSpec | undefined)?.TaskTemplate?.ContainerSpec?.Env)
-    .findLast(variable => variable.startsWith('PGDATA=/'))
-    ?.slice('PGDATA='.length)
-
-/** The folder in which a well-known store probably writes to its container. No node shows that. */
-export function guessContainerData({ image, mounts, specs }: Service): string | null {
-  const folder = guessUndeclaredFolder(image)
-  if (folder === null) return null
-  const { Env, Command, Args } = (specs.present as ApiServiceSpec | undefined)?.TaskTemplate?.ContainerSpec ?? {}
-  const settings = [Env, Command, Args].flatMap(asTexts)
-  // A setting that names a mount probably moves the data there.
-  const hasData = ({ target }: Mount): boolean =>
-    isWithinPath(folder, target) || isWithinPath(target, folder) || settings.some(text => text.includes(target))
-  return mounts.some(mount => !mount.isReadOnly && hasData(mount)) ? null : folder
-}
-
-/** Whether the name of its image suggests that a service has data which each of its tasks deletes. */
-export const mayKeepDataInTasks = (service: Service): boolean =>
-  findImageVolumes(service, NO_INVENTORY).folders.length > 0 || guessContainerData(service) !== null
 
 export const listTaskContainers = ({
   tasks,

@@ -17,11 +17,13 @@ import {
   sumWorkMs,
   wasStopped,
 } from './slot-home.ts'
+import { isPersistent, listOpenedVolumes } from './task-volumes.ts'
 
 /** A slot that runs on one node, and has data on another. */
 export type MissingData = {
   readonly entry: ClusterService
   readonly slot: Slot
+  /** The volumes and paths that the slot has left, by their names on `dataNode`. */
   readonly mounts: readonly Mount[]
   /**
    * `home`: the slot should return to `dataNode`. `left`: it has left data there, but its home may be elsewhere.
@@ -49,8 +51,7 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   const stays = listStaysOfSlot(slot, entry, cluster)
   const movedAt = findArrival(stays, nodeId)
   if (movedAt === null || cluster.snapshot.takenAt - movedAt >= DAY_MS) return null
-  // Slots on one node share its volumes. If another slot ran there before, the data is already there.
-  const isShared = entry.slots.some(
+  const isUsed = entry.slots.some(
     other =>
       other.key !== slot.key &&
       other.tasks.some(task => task.nodeId === nodeId && hasRun(task) && task.createdAt < movedAt),
@@ -58,9 +59,16 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   const workedOn = [...new Set(stays.flatMap(stay => cluster.nodeById.get(stay.nodeId ?? '') ?? []))]
   const allowed = findAllowedNodes(entry.service, workedOn)
   const others = allowed.filter(({ node }) => node.id !== nodeId)
-  const found = isShared ? null : chooseDataNode(stays, nodeId, others)
+  const found = chooseDataNode(stays, nodeId, others)
   if (found === null || (found.evidence === 'visited' && entry.desired > 1)) return null
-  const [mounts, currentNodeName] = [findPersistentMounts(entry), formatNodeName(nodeId, cluster)]
+  // If another slot ran on this node before, the volumes that they share already have data.
+  const mounts = listOpenedVolumes(
+    entry.service,
+    { slot: slot.number, nodeId: found.dataNode.node.id },
+    cluster,
+  ).filter(({ isPerSlot }) => isPerSlot || !isUsed)
+  if (mounts.length === 0) return null
+  const currentNodeName = formatNodeName(nodeId, cluster)
   const nodeNames = [...others.map(({ name }) => name), currentNodeName]
   return { entry, slot, mounts, ...found, currentNodeName, nodeNames, movedAt }
 }
@@ -174,6 +182,10 @@ export function findDataLeftEvents(
   if (previous === undefined || previous.nodeId === nodeId || predatesMounts(previous, task, mounts)) return []
   // The stop has deleted the real predecessor.
   if (wasStopped(entry) && previous.createdAt < entry.service.updatedAt) return []
+  const ranHere = (other: Task): boolean => other.nodeId === nodeId && other.createdAt < createdAt
+  const isUsed = histories.some(({ firstOnNode }) => (firstOnNode.get(nodeId) ?? createdAt) < createdAt)
+  const isBack = histories.some(({ tasksInSlot }) => tasksInSlot.get(slot)?.some(ranHere))
+  const hasSlotVolume = listOpenedVolumes(entry.service, task, after).some(({ isPerSlot }) => isPerSlot)
   return [
     {
       at: stateAt,
@@ -182,7 +194,8 @@ export function findDataLeftEvents(
       from: formatNodeName(previous.nodeId, after),
       to: formatNodeName(nodeId, after),
       what: mounts.every(isPath) ? 'data' : 'volume',
-      isBack: histories.some(({ firstOnNode }) => (firstOnNode.get(nodeId) ?? createdAt) < createdAt),
+      isBack,
+      ...(isUsed && !isBack && !hasSlotVolume && { isOfOtherSlot: true }),
     },
   ]
 }
@@ -200,10 +213,8 @@ const findRuns = memoize(({ slots }: ClusterService) => {
 export const hasRun = ({ nodeId, state }: Task): boolean =>
   nodeId !== '' && state !== 'rejected' && stateRank(state) >= stateRank('running')
 
-/** Local data that outlives the task. */
-export const findPersistentMounts = memoize(({ service }: ClusterService) =>
-  findNodeLocalMounts(service).filter(({ dataAfterMove }) => dataAfterMove !== 'task-volume'),
-)
+/** The mounts of the spec with local data that outlives a task. `listOpenedVolumes` has their names on a node. */
+export const findPersistentMounts = memoize(({ service }: ClusterService) => service.mounts.filter(isPersistent))
 
 const areVolumes = (mounts: readonly Mount[]): boolean =>
   mounts.every(({ dataAfterMove }) => dataAfterMove === 'volume')
@@ -215,6 +226,6 @@ const areVolumes = (mounts: readonly Mount[]): boolean =>
 export const findNodeLocalMounts = ({ mounts }: Pick<Service, 'mounts'>): readonly Mount[] =>
   mounts.filter(({ dataAfterMove }) => ['volume', 'task-volume', 'path'].includes(dataAfterMove))
 
-/** `dbdata`, `/srv/db`, or `the volume at /data` if it has no name. Contains untrusted text from the cluster. */
-export const formatMountName = ({ source, target }: Mount): string =>
-  source === '' ? `the volume at ${target}` : source
+/** `dbdata`, `/srv/db`, or `the volume at /data` if each task has its own. Contains untrusted text from the cluster. */
+export const formatMountName = ({ source, target, dataAfterMove }: Mount): string =>
+  source === '' || dataAfterMove === 'task-volume' ? `the volume at ${target}` : source

@@ -1,26 +1,54 @@
 import { repositoryOf } from './images.ts'
 
-type Store = { readonly names: readonly string[]; readonly tag?: RegExp; readonly folder: string }
+/** A well-known program that stores data. */
+export type Store = {
+  readonly names: readonly string[]
+  readonly tag?: RegExp
+  /** It keeps its data here by default. */
+  readonly folder: string
+  /** Finds another folder in its variables, which have a line each, or in its command. */
+  readonly setting?: RegExp
+}
+
+const PATH = String.raw`["']?(/[^\s"';]*)`
+const matchOption = (name: string): RegExp => new RegExp(`--${name}[= ]+${PATH}`, 'g')
+const matchVariable = (name: string): RegExp => new RegExp(`^(?:${name})=${PATH}`, 'gm')
+
+/** The options of `minio server`, with the values of those that have one. */
+const MINIO_OPTIONS = String.raw`(?: +(?:-\S*(?:address|dir|config|ftp) +\S+|-\S+))*`
+/** The first drive, as in `server /export` or `server http://minio{1...4}/data{1...2}`. */
+const MINIO_DRIVE = new RegExp(
+  String.raw`(?:^MINIO_VOLUMES=|(?<!\S)server${MINIO_OPTIONS} +)["']?(?:https?://[^/\s]+)?${PATH}`,
+  'gm',
+)
+
+const POSTGRES = { names: ['postgres', 'postgis'], setting: matchVariable('PGDATA') }
 
 /**
- * The folders for which the images of well-known databases declare a volume. Many other images declare volumes that
- * hold nothing of value, such as caches.
+ * The images of these stores declare a volume for their folder. Many other images declare volumes that hold nothing of
+ * value, such as caches.
  */
 const DATABASES: readonly Store[] = [
-  { names: ['postgres', 'postgis'], tag: /:(?:9|1[0-7])\b/, folder: '/var/lib/postgresql/data' },
-  { names: ['postgres', 'postgis'], folder: '/var/lib/postgresql' },
-  { names: ['mysql', 'mariadb'], folder: '/var/lib/mysql' },
-  { names: ['mongo'], folder: '/data/db' },
-  { names: ['redis', 'valkey', 'neo4j', 'minio'], folder: '/data' },
-  { names: ['rabbitmq'], folder: '/var/lib/rabbitmq' },
+  { ...POSTGRES, tag: /:(?:9|1[0-7])\b/, folder: '/var/lib/postgresql/data' },
+  { ...POSTGRES, folder: '/var/lib/postgresql' },
+  { names: ['mysql', 'mariadb'], folder: '/var/lib/mysql', setting: matchOption('datadir') },
+  { names: ['mongo'], folder: '/data/db', setting: matchOption('dbpath') },
+  { names: ['redis', 'valkey'], folder: '/data', setting: matchOption('dir') },
+  { names: ['neo4j'], folder: '/data', setting: matchVariable('NEO4J_(?:server|dbms)_directories_data') },
+  { names: ['minio'], folder: '/data', setting: MINIO_DRIVE },
+  { names: ['rabbitmq'], folder: '/var/lib/rabbitmq', setting: matchVariable('RABBITMQ_MNESIA_(?:BASE|DIR)') },
   { names: ['cassandra'], folder: '/var/lib/cassandra' },
   { names: ['couchdb'], folder: '/opt/couchdb/data' },
   { names: ['clickhouse-server'], folder: '/var/lib/clickhouse' },
-  { names: ['prometheus'], folder: '/prometheus' },
+  { names: ['prometheus'], folder: '/prometheus', setting: matchOption(String.raw`storage\.tsdb\.path`) },
 ]
 
-/** These images declare no volume. Without a mount, their data is in the container. */
-const STORES_WITHOUT_VOLUME: readonly Store[] = [
+/**
+ * No node shows the data of these stores. Their images declare no volume, or one at `/config`, as many images without
+ * data do.
+ */
+const OTHER_STORES: readonly Store[] = [
+  { names: ['linuxserver/mariadb'], folder: '/config' },
   { names: ['elasticsearch', 'elasticsearch-oss'], folder: '/usr/share/elasticsearch/data' },
   { names: ['opensearch'], folder: '/usr/share/opensearch/data' },
   { names: ['meilisearch'], folder: '/meili_data' },
@@ -30,19 +58,32 @@ const STORES_WITHOUT_VOLUME: readonly Store[] = [
   { names: ['mssql/server'], folder: '/var/opt/mssql' },
 ]
 
-export const DATA_FOLDERS: readonly string[] = DATABASES.map(({ folder }) => folder)
+export const DATA_FOLDERS: readonly string[] = [...new Set(DATABASES.map(({ folder }) => folder))]
 
-/** The volume that an image probably declares, judging by its name. */
-export const guessDataFolder = (image: string): string | null => findFolder(DATABASES, image)
-
-/** The same for an image that declares none. */
-export const guessUndeclaredFolder = (image: string): string | null => findFolder(STORES_WITHOUT_VOLUME, image)
-
-/** Bitnami's images have other folders. */
-function findFolder(stores: readonly Store[], image: string): string | null {
+/** Judges by the name of the image. Bitnami's images have other folders. */
+export function guessStore(image: string): Store | null {
   const [name = '', owner = ''] = repositoryOf(image).split('/').toReversed()
   if (owner.startsWith('bitnami')) return null
-  const version = image.slice(repositoryOf(image).length).split('@', 1)[0] ?? ''
-  const named = stores.filter(({ names }) => names.includes(name) || names.includes(`${owner}/${name}`))
-  return named.find(({ tag }) => tag?.test(version) ?? true)?.folder ?? null
+  const named = [...OTHER_STORES, ...DATABASES].filter(
+    ({ names }) => names.includes(name) || names.includes(`${owner}/${name}`),
+  )
+  return named.find(({ tag }) => tag?.test(readTag(image)) ?? true) ?? null
+}
+
+/** `:15-alpine`, or `''`. */
+const readTag = (image: string): string => image.slice(repositoryOf(image).length).split('@', 1)[0] ?? ''
+
+/** The volume that an image probably declares. */
+export function guessDataFolder(image: string): string | null {
+  const store = guessStore(image)
+  return store !== null && DATABASES.includes(store) ? store.folder : null
+}
+
+/** The stores whose images declare this volume. An image with an unknown name may be built on one of them. */
+export const listStoresAt = (folder: string): readonly Store[] => DATABASES.filter(store => store.folder === folder)
+
+/** Since version 18, PostgreSQL keeps its data in a folder for the major version. */
+export function findDefaultDataPath({ folder }: Store, image: string): string {
+  const [, major] = /^:(\d+)/.exec(readTag(image)) ?? []
+  return folder === '/var/lib/postgresql' && major !== undefined ? `${folder}/${major}/docker` : folder
 }

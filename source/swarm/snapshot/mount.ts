@@ -14,6 +14,8 @@ export type Mount = {
   readonly sizeBytes: number
   /** The driver of a volume. `''` if the mount names none. */
   readonly driver: string
+  /** The folder of the volume that is mounted. Left out for the whole volume. */
+  readonly subpath?: string
   readonly dataAfterMove: DataAfterMove
 }
 
@@ -23,7 +25,8 @@ export type Mount = {
  * - `volume`: an empty volume, or an old one where the service ran before. The data stays in the volume of the first
  *   node.
  * - `path`: the data of that node at this path. If the path does not exist, the engine rejects the task.
- * - `task-volume`: an empty volume, even on the same node. The engine deletes the volume together with the old task.
+ * - `task-volume`: an empty volume, even on the same node. The engine deletes an anonymous volume with the old task,
+ *   and a name with the ID of the task is never used again.
  * - `files`: like `path`, but the service only reads it: the mount is read-only, or is a configuration file.
  * - `shared`: the same data as before, because the user has named the path as shared by all nodes.
  * - `none`: the same data as before, or nothing that a service stores: network shares, plugin volumes, tmpfs, sockets,
@@ -37,6 +40,7 @@ export const readMounts = (
 ): readonly Mount[] =>
   asList(raw).map(element => {
     const mount = asObject(element)
+    const subpath = asText(asObject(mount.VolumeOptions).Subpath)
     return {
       type: asText(mount.Type),
       source: asText(mount.Source),
@@ -44,6 +48,7 @@ export const readMounts = (
       isReadOnly: mount.ReadOnly === true,
       sizeBytes: asCount(asObject(mount.TmpfsOptions).SizeBytes),
       driver: asText(asObject(asObject(mount.VolumeOptions).DriverConfig).Name),
+      ...(subpath !== '' && { subpath }),
       dataAfterMove: readMountData(mount, sharedPaths),
     }
   })
@@ -67,9 +72,12 @@ export function readMountData(mount: Partial<ApiMount>, sharedPaths: readonly st
   if (IN_MEMORY.test(type) || isNetworkShare(type, o, device)) return 'none'
   if (device.startsWith('/dev/')) return isReadOnly ? 'files' : 'path'
   if (device !== '') return dataOfPath(device, isReadOnly, sharedPaths)
-  if (source !== '') return 'volume'
+  if (source !== '' && !hasNameOfTask({ source })) return 'volume'
   return isReadOnly ? 'none' : 'task-volume'
 }
+
+/** Whether a template gives each task a new volume. The name of a task contains its ID. */
+export const hasNameOfTask = ({ source }: Pick<Mount, 'source'>): boolean => /\.Task\.(?:ID|Name)\b/.test(source)
 
 function dataOfPath(path: string, isReadOnly: boolean, sharedPaths: readonly string[]): DataAfterMove {
   if (BELONGS_TO_NODE.test(path) || (isReadOnly && EXISTS_ON_EVERY_NODE.test(path))) return 'none'

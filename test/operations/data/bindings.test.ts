@@ -32,6 +32,35 @@ function edit(swarm, change) {
   return createEditOperation({ serviceId: ID, name: Spec.Name }, Spec, { spec: change(Spec), flags: [] }, { image: '' })
 }
 
+describe('an update that removes a constraint', () => {
+  const untie = withTaskSettings({ Placement: {} })
+  const cause = 'its constraints then also allow node2 and node3'
+
+  for (const [what, settings, harm] of [
+    ['a volume', { hasVolume: true }, 'may later leave its data on node1'],
+    ['a host port', { port: 443 }, 'may later take port 443 away from node1'],
+  ])
+    test(`of a service with ${what} gets a yellow note, and no other exit code`, () => {
+      const swarm = panelSwarm({ app: { ...settings, constraints: TIED } })
+      assert.deepEqual(ask(swarm, edit(swarm, untie)), [`yellow app ${harm}: ${cause}`])
+      assert.equal(askWithPlan(swarm, edit(swarm, untie)).risks[0].remedy, undefined)
+      const plan = planRequests(swarm, ({ changeService }) => changeService('app', untie))
+      assert.ok(printPlan(plan).includes(`! app: ${harm}: the new spec needs the constraint node.hostname==node1`))
+      assert.equal(judgePlan(plan), 'changes')
+    })
+
+  for (const [what, settings, Mode] of [
+    ['is not bound to its node', {}],
+    ['is global', { hasVolume: true, replicas: 'global' }],
+    ['gets more replicas for its host port', { port: 443 }, { Replicated: { Replicas: 2 } }],
+  ])
+    test(`gets no note if the service ${what}`, () => {
+      const swarm = panelSwarm({ app: { ...settings, constraints: TIED } })
+      const change = edit(swarm, spec => ({ ...untie(spec), ...(Mode && { Mode }) }))
+      assert.deepEqual(ask(swarm, change), [])
+    })
+})
+
 describe('constraints that allow more nodes afterwards', () => {
   for (const [what, settings, harm] of [
     ['a volume', { hasVolume: true }, 'may later leave its data on node1'],

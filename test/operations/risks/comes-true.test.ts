@@ -68,13 +68,48 @@ test('a new node lets a waiting update move tasks away from their data', () => {
       constraint: 'node.role==manager',
       limit: 'memory',
       order: 'start-first',
-      hasVolume: true,
+      volume: 'one name',
     },
   ]
   assert.match(
     readNotes(playConfirmation({ action: 'promote', choice: 0, services }).question),
     /^red: .*api.* the data stays/,
   )
+})
+
+test('a demotion lets a start-first update continue that waits for its limit per node', () => {
+  const services = [
+    {
+      past: 'force update',
+      replicas: 2,
+      constraint: 'node.role==worker',
+      limit: 'one per node',
+      order: 'start-first',
+      volume: 'one name',
+    },
+  ]
+  assert.match(
+    readNotes(playConfirmation({ action: 'demote', choice: 2, services }).question),
+    /^red: .*api.* the data stays/m,
+  )
+})
+
+test('an update without room may stop at either slot', () => {
+  const services = [{ ...TIED, replicas: 2, limit: 'one per node', order: 'start-first', volume: 'for each slot' }]
+  assert.match(
+    readNotes(playConfirmation({ action: 'constraint', choice: 3, services }).question),
+    /^red: .*api may start empty/m,
+  )
+})
+
+test('a global service stays down if its new constraint allows only a dead node', () => {
+  const given = { action: 'constraint', choice: 3, deadNode: 'node5', services: [{ replicas: 'global' }] }
+  assert.match(readNotes(playConfirmation(given).question), /^red: api stays down: no available node/)
+})
+
+test('a new constraint alone resumes a failing update', () => {
+  const given = { action: 'constraint', choice: 2, services: [{ replicas: 'global', past: 'typo' }] }
+  assert.match(readNotes(playConfirmation(given).question), /^red: Resumes the paused update of api/m)
 })
 
 function swarmWithProxy() {
@@ -117,7 +152,7 @@ for (const [what, stayMs, expected] of [
   ['two hours', 7_200_000, /^red: The data of api stays on node\d/m],
 ])
   test(`the removal of a node from which a service has returned after ${what}`, () => {
-    const { swarm } = playPast({ services: [{ constraint: 'node.role==worker', hasVolume: true }] })
+    const { swarm } = playPast({ services: [{ constraint: 'node.role==worker', volume: 'one name' }] })
     const home = findNodeName(swarm)
     const askRemoval = name =>
       readNotes(createQuestion({ kind: 'remove-node', ...nodeOn(swarm, name) }, readCluster(swarm)))
@@ -165,7 +200,6 @@ test('an update that waits for a node does not hide the loss of the last task', 
         limit: 'one per node',
         order: 'stop-first',
         stopsSlowly: true,
-        hasVolume: false,
       },
       {
         past: 'rejected',
@@ -174,7 +208,6 @@ test('an update that waits for a node does not hide the loss of the last task', 
         limit: '',
         order: 'stop-first',
         stopsSlowly: true,
-        hasVolume: false,
       },
       {
         past: 'loop',
@@ -183,7 +216,6 @@ test('an update that waits for a node does not hide the loss of the last task', 
         limit: '',
         order: 'start-first',
         stopsSlowly: true,
-        hasVolume: false,
       },
     ],
   })

@@ -184,7 +184,12 @@ describe('a volume that the image declares', () => {
     ['redis:8', [], null, ['warning image-volume']],
     [`mirror.example.com:5000/library/mongo:7${DIGEST}`, [], null, ['warning image-volume']],
     ['redis:8', [], ['/data'], ['danger data-deleted']],
-    ['redis:8', [], [], []],
+    ['redis:8', [], [], ['warning no-volume']],
+    ['valkey/valkey:9', [at('/data')], [], []],
+    ['queue:1', [], [], []],
+    ['redis:8', [at('/data/backups')], ['/data'], ['danger data-deleted']],
+    ['linuxserver/mariadb:11', [at('/config')], null, []],
+    ['lscr.io/linuxserver/mariadb', [], null, ['warning no-volume']],
     ['queue:1', [], null, []],
     ['queue:1', [], ['/data'], ['danger data-deleted']],
     ['bitnami/redis:8', [], null, []],
@@ -207,6 +212,37 @@ describe('a volume that the image declares', () => {
       assert.deepEqual(judge(listExpectedMoves([onNode('drain', 'w2')], cluster), cluster, inventory), [])
     })
   }
+
+  for (const [image, settings, target, folder, expected] of [
+    ['minio/minio', 'server /export', '/export', '/data', null],
+    ['minio/minio', 'server --console-address :9001 --quiet /export', '/export', '/data', null],
+    ['minio/minio', 'server http://minio{1...4}/disk{1...2}', '/disk1', '/data', null],
+    ['minio/minio', 'MINIO_VOLUMES=/mnt/s3/one', '/mnt/s3', '/data', null],
+    ['minio/minio', 'server --certs-dir /certs /data', '/certs', '/data', '/data: its image declares'],
+    ['minio/minio', 'server /export', '/backups', '/data', '/export: it has no volume there'],
+    ['prom/prometheus', '--storage.tsdb.path=/data', '/data', '/prometheus', null],
+    ['prom/prometheus', '--config.file=/etc/prom/a.yml', '/etc/prom', '/prometheus', '/prometheus: its image'],
+    ['redis:7', 'redis-server --dir /store', '/store', '/data', null],
+    ['redis:7', 'redis-server /etc/redis/redis.conf', '/etc/redis', '/data', '/data: its image declares'],
+    ['mongo:7', 'mongod --dbpath "/srv/db"', '/srv', '/data/db', null],
+    ['mongo:7', 'mongod --dbpath /data/db', '/data', '/data/db', '/data/db: its image declares'],
+    ['mysql:8', '--datadir=/srv/mysql', '/srv/mysql', '/var/lib/mysql', null],
+    ['shop/timescale:1', 'PGDATA=/pg', '/pg', OLD, null],
+    ['postgres:17', 'PGDATA=/pg', '/docker-entrypoint-initdb.d', OLD, '/pg: it has no volume there'],
+  ])
+    test(`${image} with ${settings} and a mount at ${target} ${expected === null ? 'keeps' : 'loses'} its data`, () => {
+      const words = /^[A-Z]/.test(settings) ? { Env: [settings] } : { Args: settings.split(' ') }
+      const ContainerSpec = { Image: image, ...words, Mounts: [at(target)] }
+      const cluster = clusterOf({
+        nodes: [apiNode({ name: 'w1' }), apiNode({ name: 'w2' })],
+        services: [withTemplate(apiService({ name: 'db' }), { ContainerSpec })],
+        tasks: [apiTask({ service: 'db', slot: 1, node: 'w1', image })],
+      })
+      const node = { images: [], volumes: new Map([[serviceIdOf('db'), [folder]]]) }
+      const inventory = { ...NO_INVENTORY, nodes: new Map([[nodeIdOf('w1'), node]]) }
+      const notes = findInventoryRisks(drainMoves(cluster), cluster, inventory).map(one => `${one.weight} ${one.text}`)
+      assert.match(notes.join(), expected === null ? /^$/ : new RegExp(`^danger db loses its data at ${expected}`))
+    })
 
   test('PostgreSQL has its data where PGDATA points', () => {
     const judgeWith = path => {

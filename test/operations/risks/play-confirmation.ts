@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { colourOf } from '../../../source/operations/consequences/consequence.ts'
+import { createEditOperation } from '../../../source/operations/edit-service.ts'
 import { guardOperations } from '../../../source/operations/guard-operation.ts'
 import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.ts'
 import { createQuestion } from '../../../source/operations/questions/create-question.ts'
@@ -16,6 +17,15 @@ import { carryOut } from '../../helpers/operations/carry-out.ts'
 import { forceUpdate, onNode, readingOf, rehearseOn, scale } from '../../helpers/planning-builders.ts'
 import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { setImageBehaviour } from '../../helpers/simulator/ending-services.ts'
+import {
+  DATA_FOLDER,
+  DATA_HARMS,
+  DATA_NOTES,
+  listNewTasks,
+  listWorking,
+  mayShareVolume,
+  VOLUME_NAMES,
+} from './judge-volumes.ts'
 
 const NAMES = ['api', 'db', 'proxy']
 const HEALTHY_PASTS = ['nothing', 'force update', 'undone typo', 'repaired loop', 'one crash']
@@ -23,18 +33,39 @@ const BROKEN_PASTS = ['typo', 'loop', 'rejected']
 
 const SERVICES = fc.record({
   past: fc.constantFrom(...HEALTHY_PASTS, ...HEALTHY_PASTS, ...BROKEN_PASTS),
-  replicas: fc.constantFrom(1, 1, 1, 2, 3, 'global'),
+  replicas: fc.constantFrom(1, 1, 1, 2, 2, 3, 3, 'global'),
   constraint: fc.constantFrom('', '', 'node.role==manager', 'node.role==worker', 'node.hostname==node4'),
-  limit: fc.constantFrom('', '', 'host port', 'memory', 'one per node'),
+  limit: fc.constantFrom('', '', 'host port', 'memory', 'one per node', 'one per node'),
   order: fc.constantFrom('stop-first', 'stop-first', 'start-first'),
   stopsSlowly: fc.boolean(),
-  hasVolume: fc.boolean(),
+  volume: fc.constantFrom(
+    '',
+    '',
+    'one name',
+    'one name',
+    'one name',
+    'for each slot',
+    'for each slot',
+    'for each task',
+  ),
+  isDatabase: fc.boolean(),
 })
 
 export const CASES = fc.record({
   seed: fc.integer({ min: 1, max: 1_000_000 }),
-  action: fc.constantFrom('drain', 'activate', 'promote', 'demote', 'force', 'scale', 'stop', 'start'),
-  /** Chooses the node, or the new number of replicas. Operations on a service change the first one. */
+  action: fc.constantFrom(
+    'drain',
+    'activate',
+    'promote',
+    'demote',
+    'force',
+    'scale',
+    'stop',
+    'start',
+    'mount',
+    'constraint',
+  ),
+  /** Chooses the node, the new number of replicas, or the edit. Operations on a service change the first one. */
   choice: fc.constantFrom(0, 1, 2, 3),
   deadNode: fc.constantFrom('', '', '', 'node3', 'node5'),
   /** The age of the last event. */
@@ -70,8 +101,40 @@ function createOperation(swarm, { action, choice }) {
   if (action === 'scale') return scale(swarm, 'api', [0, 1, 2, 4][choice])
   if (action === 'stop') return createStackStop('shop', readCluster(swarm))
   if (action === 'start') return createStackStart('shop', readCluster(swarm))
+  if (action in EDITS) return editService(swarm, 'api', EDITS[action][choice])
   const numbers = { promote: [4, 5, 4, 5], demote: [1, 2, 3, 2] }[action] ?? [4, 5, 1, 2]
   return onNode(swarm, action, `node${numbers[choice]}`)
+}
+
+const changeMounts = change => task => {
+  task.ContainerSpec.Mounts = (task.ContainerSpec.Mounts ?? []).flatMap(change)
+}
+
+const changeConstraints = change => task => {
+  task.Placement.Constraints = change(task.Placement.Constraints ?? [])
+}
+
+const EDITS = {
+  mount: [
+    changeMounts(mount => ({ ...mount, Target: '/var/lib/postgresql' })),
+    changeMounts(mount => ({ ...mount, Source: `new-${mount.Source}` })),
+    changeMounts(mount => ({ ...mount, Source: mount.Source === 'api' ? 'api-{{.Task.Slot}}' : 'api' })),
+    changeMounts(() => []),
+  ],
+  constraint: [
+    changeConstraints(() => []),
+    changeConstraints(old => [...old, 'node.role!=manager']),
+    changeConstraints(old => [...old, 'node.hostname!=node4']),
+    changeConstraints(() => ['node.hostname==node5']),
+  ],
+}
+
+/** `change` alters the template of the tasks in place. */
+export function editService(swarm, name, change) {
+  const { ID, Spec } = swarm.services().find(service => service.Spec.Name === name)
+  const spec = structuredClone(Spec)
+  change(spec.TaskTemplate)
+  return createEditOperation({ serviceId: ID, name }, Spec, { spec, flags: [] }, { image: '' })
 }
 
 const CRASHES = { exit: { chance: 1, afterMs: [1000, 3000], code: 1 } }
@@ -79,7 +142,12 @@ const CRASHES = { exit: { chance: 1, afterMs: [1000, 3000], code: 1 } }
 /** `moments`: the running tasks of each second. */
 export function playPast(given) {
   const { seed = 1, action, deadNode = '', secondsAgo = 45 } = given
-  const services = given.services.map((service, index) => ({ ...service, name: NAMES[index], port: 8080 + index }))
+  const services = given.services.map((service, index) => ({
+    ...service,
+    name: NAMES[index],
+    image: service.isDatabase ? `${NAMES[index]}/postgres:15` : `${NAMES[index]}:1`,
+    port: 8080 + index,
+  }))
   const swarm = simulatedSwarm({ seed })
   const moments = []
   const pass = seconds => {
@@ -89,8 +157,8 @@ export function playPast(given) {
     }
   }
   const having = (...pasts) => services.filter(({ past }) => pasts.includes(past))
-  const behave = ({ name, stopsSlowly }, behaviour) =>
-    setImageBehaviour(swarm, `${name}:1`, { ...behaviour, ...(stopsSlowly && { stopMs: 'ignores-signal' }) })
+  const behave = ({ image, stopsSlowly }, behaviour) =>
+    setImageBehaviour(swarm, image, { ...behaviour, ...(stopsSlowly && { stopMs: 'ignores-signal' }) })
   for (const service of services) {
     behave(service, {})
     swarm.create(createSpec(service))
@@ -114,16 +182,19 @@ export function playPast(given) {
   return { swarm, moments, pass }
 }
 
-const createSpec = ({ name, port, replicas = 1, constraint, limit, order = 'stop-first', hasVolume }, Env = []) => ({
+const createSpec = (
+  { name, image, port, replicas = 1, constraint, limit, order = 'stop-first', volume },
+  Env = [],
+) => ({
   Name: name,
   Labels: { 'com.docker.stack.namespace': 'shop' },
   Mode: replicas === 'global' ? { Global: {} } : { Replicated: { Replicas: replicas } },
   UpdateConfig: { Parallelism: 1, Order: order },
   TaskTemplate: {
     ContainerSpec: {
-      Image: `${name}:1`,
+      Image: image,
       Env,
-      Mounts: hasVolume ? [{ Type: 'volume', Source: name, Target: '/srv' }] : [],
+      Mounts: volume ? [{ Type: 'volume', Source: name + VOLUME_NAMES[volume], Target: DATA_FOLDER }] : [],
     },
     Resources: { Reservations: { MemoryBytes: limit === 'memory' ? 5e9 : 0 } },
     Placement: {
@@ -157,17 +228,21 @@ export function judgeConfirmation(played) {
   const notes = certain.flatMap(({ kind, subjects, text }) =>
     subjects.map(({ name }) => {
       const facts = observe(played, name)
-      if (COMES_TRUE[kind](facts)) return kind
+      if (COMES_TRUE[kind](facts, text)) return kind
       if (kind === 'data-left' && hidesDataNode(facts)) return `${kind}, first node not in the reading`
       assert.ok(['stays-down', 'failing'].includes(kind) && hidesRepair(facts), `False alarm: ${text}`)
       return `${kind}, repair not in the reading`
     }),
   )
+  for (const { subjects, text } of red.filter(({ text }) => text.includes('the same data')))
+    for (const { name } of subjects) assert.ok(mayShareVolume(observe(played, name)), `Impossible: ${text}`)
   const harms = NAMES.slice(0, given.services.length).flatMap(name =>
-    Object.entries(HARMS).flatMap(([harm, { happens, kinds, isVisible }]) => {
+    Object.entries(HARMS).flatMap(([harm, { happens, kinds, isVisible = () => true, isYellow = false }]) => {
       const facts = observe(played, name)
       if (!happens(facts)) return []
-      const isNamed = red.some(({ kind, subjects }) => kinds.includes(kind) && subjects.some(one => one.name === name))
+      const isNamed = (isYellow ? question.risks : red).some(
+        ({ kind, subjects }) => kinds.includes(kind) && subjects.some(one => one.name === name),
+      )
       if (!isNamed && !isVisible(facts)) return `${harm}, not in the reading`
       assert.ok(isNamed, `No warning: ${name} ${harm}`)
       return harm
@@ -180,15 +255,22 @@ export function judgeConfirmation(played) {
 const hidesDataNode = ({ past, action, before, listed }) =>
   past === 'repaired loop' && action === 'start' && before[0].some(({ id }) => listed.every(({ ID }) => ID !== id))
 
-/** Failed tasks don't show how long they waited for a node. They seem to have lived as long as the one that worked. */
-const hidesRepair = ({ past, action, limit, replicas, before }) =>
-  past === 'repaired loop' && ['start', 'activate'].includes(action) && limit !== '' && before[0].length < replicas
+/**
+ * Failed tasks don't show how long they waited for a node. They seem to have lived as long as the one that worked, if a
+ * stop, a drain or a dead node has soon ended that one.
+ */
+const hidesRepair = ({ past, action, limit, replicas, before, given }) =>
+  past === 'repaired loop' &&
+  limit !== '' &&
+  ((given.deadNode !== '' && before.at(-1).length === 0) ||
+    (['start', 'activate'].includes(action) && before[0].length < replicas))
 
 function observe({ given, reading, before, after, anyway, store, refusal }, name) {
   const select = moments => moments.map(tasks => tasks.filter(({ serviceName }) => serviceName === name))
   const service = Object.values(store.services).find(({ spec }) => spec.Name === name)
   return {
     ...given.services[NAMES.indexOf(name)],
+    given,
     action: given.action,
     refusal,
     store,
@@ -199,9 +281,6 @@ function observe({ given, reading, before, after, anyway, store, refusal }, name
     anyway: select(anyway),
   }
 }
-
-/** The tasks that have run for the last half minute. */
-const listWorking = moments => moments.at(-1).filter(({ id }) => moments.at(-30).some(task => task.id === id))
 
 const listNodeIds = moments => new Set(moments.flat().map(({ nodeId }) => nodeId))
 
@@ -221,17 +300,11 @@ const COMES_TRUE = {
         listed.every(({ ID }) => ID !== id),
     ),
   'update-fails': ({ service }) => /paused|rollback/.test(service.updateStatus?.state),
-  // A slot that has moved has data on its first node and on its last one.
-  'data-left': ({ before, after }) =>
-    after.flat().some(({ slot, nodeId }) => {
-      const earlier = before.flat().filter(task => task.slot === slot)
-      return earlier.at(0)?.nodeId !== nodeId || earlier.at(-1)?.nodeId !== nodeId
-    }),
-  'port-moves': ({ before, after }) => {
-    const [old, now] = [before, after].map(moments => moments.findLast(tasks => tasks.length > 0) ?? [])
-    return old.some(({ nodeId }) => now.some(task => task.nodeId !== nodeId))
-  },
-  'shared-writes': ({ after }) => after.some(tasks => listNodeIds([tasks]).size < tasks.length),
+  'port-moves': facts =>
+    facts.before
+      .findLast(tasks => tasks.length > 0)
+      ?.some(old => listNewTasks(facts).some(task => task.nodeId !== old.nodeId)),
+  ...DATA_NOTES,
   'no-spare-manager': ({ store }) => countSpareManagers(store) === 0,
   'quorum-lost': ({ store }) => countSpareManagers(store) < 0,
   refused: ({ refusal }) => refusal !== '',
@@ -239,7 +312,7 @@ const COMES_TRUE = {
 
 const HARMS = {
   'stays down': {
-    kinds: ['stays-down', 'may-stay-down'],
+    kinds: ['stays-down', 'may-stay-down', 'resumes-failure'],
     happens: ({ service, action, replicas, after, anyway }) =>
       service.spec.Mode.Replicated?.Replicas !== 0 &&
       listWorking(after).length === 0 &&
@@ -260,19 +333,6 @@ const HARMS = {
         listWorking(after).some(({ nodeId }) => !known.has(nodeId))
       )
     },
-    isVisible: () => true,
   },
-  'starts without its data': {
-    kinds: ['data-left'],
-    happens: ({ hasVolume, replicas, before, after, anyway }) => {
-      const known = listNodeIds([...before, ...anyway])
-      return (
-        hasVolume &&
-        replicas !== 'global' &&
-        known.size > 0 &&
-        listWorking(after).some(({ nodeId }) => !known.has(nodeId))
-      )
-    },
-    isVisible: () => true,
-  },
+  ...DATA_HARMS,
 }

@@ -1,9 +1,8 @@
 import { memoize } from '../../../basics/memoize.ts'
-import { getField } from '../../../basics/objects.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { fillMountSource } from '../../../swarm/cluster/task-volumes.ts'
 import { matchesMountSource } from '../../../swarm/rules/cluster-volumes.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
-import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { Volume } from '../../../swarm/snapshot/volume.ts'
 
@@ -48,35 +47,12 @@ function listUsesByTasks(cluster: Cluster, isWanted: (task: Task) => boolean): r
     return tasks
       .filter(task => isWanted(task) && !isTerminal(task.state))
       .flatMap(task =>
-        service.mounts.map(({ type, source }) => ({
+        service.mounts.map(mount => ({
           service: service.name,
           nodeId: task.nodeId,
-          type,
-          source: expandTemplate(source, task, service, cluster),
+          type: mount.type,
+          source: fillMountSource(mount, service, task, cluster),
         })),
       )
   })
-}
-
-/**
- * Fills in the placeholders of a mount's source, as in `data-{{.Task.Slot}}`.
- * Source: moby/swarmkit template/context.go
- * Leaves out: labels, the platform, and functions.
- */
-function expandTemplate(source: string, task: Task, service: Service, { nodeById }: Cluster): string {
-  if (!source.includes('{{')) return source
-  const slot = task.slot === 0 ? task.nodeId : String(task.slot)
-  const values: Readonly<Record<string, string>> = {
-    'Service.ID': service.id,
-    'Service.Name': service.name,
-    'Node.ID': task.nodeId,
-    'Node.Hostname': nodeById.get(task.nodeId)?.node.hostname ?? '',
-    'Task.ID': task.id,
-    'Task.Slot': slot,
-    'Task.Name': `${service.name}.${slot}.${task.id}`,
-  }
-  return source.replaceAll(
-    /\{\{ *\.([\w.]+) *\}\}/g,
-    (placeholder, name: string) => getField(values, name) ?? placeholder,
-  )
 }
