@@ -52,7 +52,10 @@ function explainActivation(entry: ClusterNode, cluster: Cluster): readonly Conse
     ...explainExpelled(activated(node), entry, cluster),
     ...cluster.services
       .filter(service => findAdmitted(activated(node), entry, service, cluster).length > 0)
-      .flatMap(waiting => [...explainUntriedImage(waiting), ...explainWaitingTasks(waiting, waiting.service, cluster)]),
+      .flatMap(waiting => [
+        ...explainUntriedImage(waiting),
+        ...explainWaitingTasks(waiting, waiting.service.template.version, cluster),
+      ]),
     info("Tasks on other nodes don't move back. A force update spreads a service again."),
   ]
 }

@@ -92,7 +92,8 @@ function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): r
     const hasDataElsewhere = ({ tasks }: Slot): boolean => {
       if (data.desiredTasks === 1) return !data.placeIds?.includes(changed.id)
       // With one volume name, a replica may take the node that another one has left.
-      return hasSlotVolumes(data) ? (tasks.find(hasRun)?.nodeId ?? changed.id) !== changed.id : !isUsed
+      if (!hasSlotVolumes(data)) return !data.slots.some(({ nodeIds }) => nodeIds.includes(changed.id))
+      return (tasks.find(hasRun)?.nodeId ?? changed.id) !== changed.id
     }
     const names = findAdmitted(changed, entry, service, cluster)
       .filter(hasDataElsewhere)

@@ -40,15 +40,7 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
     ...planned.flatMap(({ data, moves }) => explainPlannedSharing(data, moves, plan, cluster)),
     ...planned.flatMap(({ data, moves }) => explainPlannedBindings(data, moves, plan, cluster)),
     ...scaledDown.flatMap(({ data, moves }) => explainRemovedReplicas(data, moves)),
-    ...planned.flatMap(({ data, moves }) => {
-      const stops = moves.filter(({ from }) => from !== null)
-      return stops.length === 0
-        ? []
-        : explainAnonymousVolumes(
-            [data],
-            stops.some(({ count }) => count?.least !== 0),
-          )
-    }),
+    ...planned.flatMap(({ data, moves }) => explainStoppedTasks(data, moves, plan)),
   ]
 }
 
@@ -63,6 +55,14 @@ export function explainEmptiedNodes(data: ServiceData, moves: readonly PlannedMo
     volumes,
     nodes.map(({ name }) => name),
   )
+}
+
+/** An update that finds no room stops at a random slot, so it may replace no running task. */
+function explainStoppedTasks(data: ServiceData, moves: readonly PlannedMove[], { updates }: Plan): readonly Risk[] {
+  const stops = moves.filter(({ from }) => from !== null)
+  const isStuck = updates.some(({ serviceId, state }) => serviceId === data.id && state === 'unfinished')
+  const isCertain = !isStuck && stops.some(({ count }) => count?.least !== 0)
+  return stops.length === 0 ? [] : explainAnonymousVolumes([data], isCertain)
 }
 
 /** A service without a running task leaves the node of its last one. */
@@ -102,7 +102,7 @@ function findTasksLeavingData(
 ): readonly TasksLeavingData[] {
   const leaving = moves.flatMap(({ from, to, ...move }) =>
     from !== null && to?.some(({ nodeId }) => from.some(node => node.nodeId !== nodeId))
-      ? [{ from, to, slot: Number(move.slot), isSure: surelyStarts(move) }]
+      ? [{ from, to, slot: Number(move.slot), isSure: surelyStarts(move) && move.fails === 'never' }]
       : [],
   )
   const dataIds = new Set([

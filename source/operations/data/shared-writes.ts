@@ -1,7 +1,6 @@
 import { ALL_NAMES, formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findPlacementObstacle } from '../../swarm/cluster/placement.ts'
-import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { fillForTasks, isPerSlot, isPersistent, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
 import { hasNameOfTask, type Mount } from '../../swarm/snapshot/mount.ts'
@@ -21,8 +20,10 @@ export function explainSharedWrites(
   cluster: Cluster,
   flag = '--update-order',
 ): readonly Risk[] {
-  if (next.settings.updateConfig.order !== 'start-first') return explainWaitingTasks(entry, next, cluster)
   const { service, slots } = entry
+  // With the same version, the update is forced and replaces all tasks.
+  const keptVersion = next.template.version === service.template.version ? null : next.template.version
+  if (next.settings.updateConfig.order !== 'start-first') return explainWaitingTasks(entry, keptVersion, cluster)
   const written = service.mounts.filter(
     mount => isWritten(mount) && next.mounts.some(other => isWritten(other) && other.source === mount.source),
   )
@@ -51,17 +52,22 @@ export function explainSharedWrites(
 
 /**
  * A task that waits for the limit per node starts as soon as any old task is told to stop, whatever the order.
+ * `keptVersion`: the update does not replace the tasks with this version.
  * Source: moby/swarmkit manager/scheduler/nodeinfo.go (addTask), which counts tasks by their desired state.
  */
-export function explainWaitingTasks(entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] {
-  const { service, slots, desired } = entry
-  const isReplaced = ({ template }: Task): boolean => template.version !== next.template.version
-  const mayTakeNode = service.maxReplicasPerNode > 0 && findBlockedSlots(entry).length > 0
+export function explainWaitingTasks(
+  entry: ClusterService,
+  keptVersion: string | null,
+  cluster: Cluster,
+): readonly Risk[] {
+  const { service, slots } = entry
+  const isReplaced = ({ template }: Task): boolean => template.version !== keptVersion
+  // With a higher limit, the replicas already share their volumes.
+  const mayTakeNode = service.maxReplicasPerNode === 1 && slots.some(({ liveTask }) => liveTask?.state === 'pending')
   if (!mayTakeNode || !sharesDataOnNode(service) || !slots.some(slot => slot.runningTasks.some(isReplaced))) return []
   const mounts = formatMounts(fillForTasks(service.mounts.filter(isWritten), entry, cluster))
-  const exchange = desired > 1 ? '. Replicas may exchange their nodes' : ''
   const text = `A waiting task of ${service.name} may write to the same data as one that is stopping (${mounts})`
-  return [danger('shared-writes', entry, `${text}${exchange}`)]
+  return [danger('shared-writes', entry, text)]
 }
 
 /** For tasks that start on a node with another replica, and open its volumes. `tasks`: their names. */

@@ -8,6 +8,7 @@ import { isInvalidNode, isLiveTask, type StoredService } from '../../simulator/s
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { isPerSlot } from '../../swarm/cluster/task-volumes.ts'
 import { isSecretName } from '../../swarm/masking/masking.ts'
 import { readSpec } from '../service-kinds.ts'
 import type { ServiceEffects } from './service-problems.ts'
@@ -137,11 +138,12 @@ function findLoweredLimit({ service, cluster }: Pick<Subject, 'service' | 'clust
   return entry !== undefined && entry.running > 0 && lowersMemoryLimit(edited, entry) ? [edited] : []
 }
 
-/** Constraints that leave one node for each replica count as a pin. */
+/** Constraints that leave one node for each replica count as a pin, unless each slot has its own volume. */
 function findUnpinnedVolumes({ service: { spec }, swarm }: Subject): readonly string[] {
   const { mounts, constraints, mode } = readSpec(spec)
   const volumes = mounts.filter(({ dataAfterMove }) => dataAfterMove === 'volume')
   if (mode.kind !== 'replicated' || mode.replicas === 0 || volumes.length === 0) return []
   const nodes = Object.values(swarm.nodes).filter(node => matchesConstraints(spec.TaskTemplate, node))
-  return nodes.length > (constraints.length === 0 ? 1 : mode.replicas) ? volumes.map(({ source }) => source) : []
+  const mayExchangeNodes = constraints.length > 0 && !volumes.some(isPerSlot)
+  return nodes.length > (mayExchangeNodes ? mode.replicas : 1) ? volumes.map(({ source }) => source) : []
 }

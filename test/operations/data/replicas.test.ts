@@ -232,6 +232,17 @@ describe('at most one replica on each node', () => {
     })
 })
 
+describe('a replica that waits for the limit per node', () => {
+  for (const [maxReplicasPerNode, replicas, expected] of [
+    [1, 4, /^red A waiting task of db may write to the same data as one that is stopping \(db\)/],
+    [2, 7, /^$/],
+  ])
+    test(`is named in a force update only if the replicas don't share their volume yet: limit ${maxReplicasPerNode}`, () => {
+      const swarm = swarmWith('db', { maxReplicasPerNode, replicas })
+      assert.match(ask(swarm, forceUpdate(swarm, 'db')).join('\n'), expected)
+    })
+})
+
 describe('templates', () => {
   for (const source of ['db-{{.Task.ID}}', '{{ .Task.Name }}'])
     test(`${source} counts as an anonymous volume`, () => {

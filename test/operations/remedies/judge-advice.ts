@@ -82,7 +82,7 @@ export function hasDoubtfulReport(swarm, service) {
 
 const WORDS_OF_HARM = {
   'shares a volume': /same data/,
-  'leaves its home': /without (?:its|their) data|empty|what it has written|exchange their nodes/,
+  'leaves its home': /without (?:its|their) data|empty|what it has written/,
   'is down': /stays? down|failing tasks may replace those that run|previous version may fail too|which does not run/,
 }
 
@@ -114,7 +114,7 @@ export function listHarms(before, command = '') {
         started.some(task => runs.some(other => isSharing(task, other))) || allowsSharing(oldSpec, spec),
       'leaves its home': started.some(task => {
         const { home, stored, work } = readSlot(before, service, task.slot)
-        const isAway = task.node !== home && !stored.includes(task.node)
+        const isAway = task.node !== home && !stored.includes(task.node) && !hasDataOfReplica(before, oldSpec, task)
         return isAway && isWorking(after.simulator.world.now)(task) && work.length > 0 && work.at(-1).node === home
       }),
       'is down': runs.some(isWorking(now)) && !runs.some(isWorking(after.simulator.world.now)),
@@ -126,6 +126,16 @@ export function listHarms(before, command = '') {
 /** Several replicas with one volume name and no limit per node share volumes whatever swarmtop advises. */
 const isMeantToShare = ({ Mode, TaskTemplate: { Placement, ContainerSpec } }) =>
   Mode.Replicated?.Replicas > 1 && !Placement.MaxReplicas && hasOneVolumeName(ContainerSpec)
+
+/** Replicas with one volume name may exchange their nodes. */
+function hasDataOfReplica(swarm, { Name, Mode, TaskTemplate }, { node }) {
+  const slots = Array.from({ length: Mode.Replicated?.Replicas ?? 0 }, (_, index) => readSlot(swarm, Name, index + 1))
+  return (
+    slots.length > 1 &&
+    hasOneVolumeName(TaskTemplate.ContainerSpec) &&
+    slots.some(({ work }) => work.at(-1)?.node === node)
+  )
+}
 
 const hasOneVolumeName = ({ Mounts = [] }) => Mounts.some(({ Source }) => !Source.includes('{{'))
 

@@ -20,6 +20,22 @@ test('red notes come true, and lasting harms are named, whatever the past of the
   )
 })
 
+const REPLICAS = { past: 'one crash', replicas: 2, constraint: 'node.role==worker', isDatabase: true }
+
+for (const [action, volume, kind] of [
+  ['drain', 'one name', 'shared-writes'],
+  ['drain', 'for each slot', 'data-left'],
+  ['force', 'for each task', 'data-deleted'],
+  ['mount', 'one name', 'data-misplaced'],
+])
+  test(`${kind} comes true after the operation, and not without it: ${action}, ${volume}`, () => {
+    const played = playConfirmation({ action, choice: 0, services: [{ ...REPLICAS, volume }] })
+    assert.ok(judgeConfirmation(played).includes(kind))
+    const store = playPast(played.given).swarm.simulator.world.swarms.s0
+    assert.throws(() => judgeConfirmation({ ...played, after: played.anyway, store }), /False alarm/)
+    assert.throws(() => judgeConfirmation({ ...played, question: { risks: [] } }), /No warning/)
+  })
+
 const TIED = { constraint: 'node.hostname==node4' }
 const readNotes = question =>
   summariseQuestion(question)

@@ -88,10 +88,22 @@ export function playConfirmation(given) {
   fc.pre(guardOperations([operation], readCluster(swarm), { isReadOnly: false }) === null)
   const question = askWithPlan(swarm, operation)
   const [reading, before] = [swarm.tasks(), [...played.moments]]
+  const { leaderId } = swarm.simulator.world.swarms.s0.raft
   const { refusal } = carryOut(swarm, operation)
   for (const { pass } of [played, twin]) pass(WATCHED_SECONDS)
   const [after, anyway] = [played, twin].map(({ moments }) => moments.slice(before.length))
-  return { given, question, reading, refusal, before, after, anyway, store: swarm.simulator.world.swarms.s0 }
+  const store = swarm.simulator.world.swarms.s0
+  return {
+    given,
+    question,
+    reading,
+    refusal,
+    before,
+    after,
+    anyway,
+    store,
+    hasNewLeader: store.raft.leaderId !== leaderId,
+  }
 }
 
 const WATCHED_SECONDS = 240
@@ -224,7 +236,7 @@ function killTasks(swarm, name) {
 export function judgeConfirmation(played) {
   const { question, given } = played
   const red = question.risks.filter(risk => colourOf(risk) === 'red')
-  const certain = red.filter(({ text }) => !/\b(may|probably)\b/.test(text))
+  const certain = red.filter(({ text }) => !/\b(may|probably|at most)\b/.test(text))
   const notes = certain.flatMap(({ kind, subjects, text }) =>
     subjects.map(({ name }) => {
       const facts = observe(played, name)
@@ -244,6 +256,7 @@ export function judgeConfirmation(played) {
         ({ kind, subjects }) => kinds.includes(kind) && subjects.some(one => one.name === name),
       )
       if (!isNamed && !isVisible(facts)) return `${harm}, not in the reading`
+      if (!isNamed && played.hasNewLeader && restartsUpdate(facts)) return `${harm}, after a new leader`
       assert.ok(isNamed, `No warning: ${name} ${harm}`)
       return harm
     }),
@@ -255,22 +268,22 @@ export function judgeConfirmation(played) {
 const hidesDataNode = ({ past, action, before, listed }) =>
   past === 'repaired loop' && action === 'start' && before[0].some(({ id }) => listed.every(({ ID }) => ID !== id))
 
-/**
- * Failed tasks don't show how long they waited for a node. They seem to have lived as long as the one that worked, if a
- * stop, a drain or a dead node has soon ended that one.
- */
-const hidesRepair = ({ past, action, limit, replicas, before, given }) =>
-  past === 'repaired loop' &&
+/** Failed tasks don't show how long they waited for a node. They seem to have lived as long as the one that worked. */
+const hidesRepair = ({ past, action, limit, replicas, before }) =>
+  past === 'repaired loop' && ['start', 'activate'].includes(action) && limit !== '' && before[0].length < replicas
+
+/** A new leader starts an update again that has found no room, at a random slot. The plan does not play that. */
+const restartsUpdate = ({ action, limit, past, listed }) =>
+  action === 'demote' &&
   limit !== '' &&
-  ((given.deadNode !== '' && before.at(-1).length === 0) ||
-    (['start', 'activate'].includes(action) && before[0].length < replicas))
+  /typo|force update/.test(past) &&
+  listed.some(({ Status }) => Status.State === 'pending')
 
 function observe({ given, reading, before, after, anyway, store, refusal }, name) {
   const select = moments => moments.map(tasks => tasks.filter(({ serviceName }) => serviceName === name))
   const service = Object.values(store.services).find(({ spec }) => spec.Name === name)
   return {
     ...given.services[NAMES.indexOf(name)],
-    given,
     action: given.action,
     refusal,
     store,
