@@ -192,15 +192,11 @@ function explainNewReplicas(next: Service, data: ServiceData, cluster: Cluster):
   const hasFreeNode = open.some(({ node }) => !present.some(({ nodeId }) => nodeId === node.id))
   const volumes = persistentMounts.filter(volume => (hasFreeNode ? !volume.isPerSlot : isWrittenByAll(volume)))
   if (open.length === 0 || volumes.length === 0) return []
-  const where = (max: number): string =>
-    formatList(
-      present.map(node => node.name),
-      max,
-    )
+  const names = present.map(node => node.name)
   const text = (max: number): string =>
     hasFreeNode
-      ? `New replicas of ${name} start empty on other nodes: they don't share the data on ${where(max)}`
-      : `${present.length === 1 ? 'All' : 'Some'} replicas of ${name} write to the same data on ${where(max)} at the same time`
+      ? `New replicas of ${name} start empty on other nodes: they don't share the data on ${formatList(names, max)}`
+      : `${present.length === 1 ? 'All' : 'Some'} replicas of ${name} write to the same data on ${formatList(names, max)} at the same time`
   return [
     danger(hasFreeNode ? 'data-left' : 'shared-writes', data, max => `${text(max)} (${formatMounts(volumes, max)})`),
   ]

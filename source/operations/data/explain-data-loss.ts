@@ -15,7 +15,7 @@ export type TasksLeavingData = {
   readonly tasks: number
   /** The volumes whose data the tasks lose. Empty if they get the volumes of other replicas. */
   readonly left: readonly Mount[]
-  /** Those volumes, and the slots of the tasks. Left out in a plan, which judges all moves of the service together. */
+  /** The volumes of other replicas that these slots open. Left out in a plan, which judges all moves together. */
   readonly joined?: { readonly slots: readonly number[]; readonly volumes: readonly Mount[] }
   /** Names of the nodes with the data. */
   readonly from: readonly string[]
@@ -152,10 +152,8 @@ function explainMissingFiles({ data, to }: TasksLeavingData): readonly Risk[] {
 /** On a node where the service runs or has run, the volume may already have other data. */
 function startsEmpty({ data, left, from, to }: TasksLeavingData): boolean {
   if (left.some(isPath) || (hasSlotVolumes(data) && to.length === 0)) return false
-  const others = data.nodes.filter(({ name }) => !from.includes(name))
-  return to.length === 0
-    ? others.length === 0
-    : !data.nodes.some(({ nodeId }) => to.some(node => node.nodeId === nodeId))
+  if (to.length === 0) return data.nodes.every(({ name }) => from.includes(name))
+  return !data.nodes.some(({ nodeId }) => to.some(node => node.nodeId === nodeId))
 }
 
 export const formatMounts = (mounts: readonly Mount[], max?: number): string =>
@@ -187,7 +185,8 @@ export const explainAnonymousVolumes = (services: readonly ServiceData[], isCert
     const cause = isDeleted ? 'an anonymous volume is deleted with its task' : 'each task gets a new volume'
     const explain = (max: number): string =>
       `${data.name} ${isCertain ? 'loses' : 'may lose'} its data at ${formatNames(targets, max)}: ${cause}`
-    const clause = `its data at ${formatNames(targets, ALL_NAMES)} ${isCertain ? 'is' : 'may be'} ${isDeleted ? 'deleted with the tasks' : `lost: ${cause}`}`
+    const fate = isDeleted ? 'deleted with the tasks' : `lost: ${cause}`
+    const clause = `its data at ${formatNames(targets, ALL_NAMES)} ${isCertain ? 'is' : 'may be'} ${fate}`
     return targets.length === 0 ? [] : { ...danger('data-deleted', data, explain), clause }
   })
 

@@ -2,7 +2,7 @@ import { sum } from '../../basics/amounts.ts'
 import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
+import { dropRepeatedVolumes, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
 import { danger, type Risk } from '../risks/risk.ts'
 import {
@@ -49,12 +49,8 @@ export function explainEmptiedNodes(data: ServiceData, moves: readonly PlannedMo
   const nodes = data.nodes.filter(({ nodeId, tasks }) => tasks > 0 && isEmptied(nodeId, data, moves))
   const slots = data.slots.filter(({ nodeIds }) => nodes.some(({ nodeId }) => nodeIds.includes(nodeId)))
   const volumes = dropRepeatedVolumes(slots.flatMap(slot => slot.volumes))
-  return explainStay(
-    'data-unused',
-    data,
-    volumes,
-    nodes.map(({ name }) => name),
-  )
+  const names = nodes.map(({ name }) => name)
+  return explainStay('data-unused', data, volumes, names)
 }
 
 /** An update that finds no room stops at a random slot, so it may replace no running task. */
@@ -94,49 +90,62 @@ function explainPlannedBindings(
 const countKeptTasks = ({ nodes }: ServiceData, moves: readonly PlannedMove[]): number =>
   Math.max(0, sum(nodes.map(({ tasks }) => tasks)) - moves.filter(({ from }) => from !== null).length)
 
+/** A task that may get another node than the one in `from`. */
+type Departure = Arrival & { readonly from: readonly NodeIdentity[] }
+
 /** Groups tasks that may start on the same nodes. */
 function findTasksLeavingData(
   data: ServiceData,
   moves: readonly PlannedMove[],
   { operations }: Plan,
 ): readonly TasksLeavingData[] {
-  const leaving = moves.flatMap(({ from, to, ...move }) =>
+  const departures = moves.flatMap(({ task, slot, from, to, fails, count }): readonly Departure[] =>
     from !== null && to?.some(({ nodeId }) => from.some(node => node.nodeId !== nodeId))
-      ? [{ from, to, slot: Number(move.slot), isSure: surelyStarts(move) && move.fails === 'never' }]
+      ? [{ task, slot: Number(slot), from, to, isSure: fails === 'never' && count?.least !== 0 }]
       : [],
   )
-  const dataIds = new Set([
-    ...data.nodes.flatMap(({ nodeId, tasks }) => (tasks > 0 ? nodeId : [])),
-    ...leaving.flatMap(({ from }) => from.map(({ nodeId }) => nodeId)),
-  ])
-  const isElsewhere = ({ nodeId }: NodeIdentity): boolean => !dataIds.has(nodeId)
-  const groups = Map.groupBy(leaving, ({ to }) => to.map(({ nodeId }) => nodeId).join(' '))
+  const usedNodes = [...data.nodes.filter(({ tasks }) => tasks > 0), ...departures.flatMap(({ from }) => from)]
+  const usedIds = new Set(usedNodes.map(({ nodeId }) => nodeId))
+  const groups = Map.groupBy(departures, ({ to }) => to.map(({ nodeId }) => nodeId).join(' '))
   return [...groups.values()].map(group => {
     const from = new Map(group.flatMap(task => task.from.map(({ nodeId, name }) => [nodeId, name] as const)))
-    const to = [...new Map(group.flatMap(task => task.to.map(node => [node.nodeId, node] as const))).values()]
-    const leavesNode = [...from.keys()].some(id => isEmptied(id, data, moves))
-    // On the node of another replica, a volume with one name has data. If both write to it, `explainPlannedSharing` warns.
-    const isLeftAnywhere = (volume: OpenedVolume): boolean =>
-      volume.isPerSlot || (leavesNode && (data.isSharing || !isWrittenByAll(volume)))
-    const volumes = listVolumesOfSlots(
-      data,
-      group.map(({ slot }) => slot),
-    )
-    const lacksData = (node: NodeIdentity, task: (typeof group)[number]): boolean =>
-      volumes.some(isLeftAnywhere) ? task.from.every(({ nodeId }) => nodeId !== node.nodeId) : isElsewhere(node)
-    const isCertain = group.every(task => task.isSure && task.to.every(node => lacksData(node, task)))
-    const leavesSlotVolume = isCertain && volumes.some(({ isPerSlot }) => isPerSlot)
+    const emptiesNode = [...from.keys()].some(id => isEmptied(id, data, moves))
     return {
       data,
       tasks: group.length,
-      left: to.some(isElsewhere) ? volumes : volumes.filter(isLeftAnywhere),
       from: [...from.values()],
-      to: to.filter(node => group.some(task => lacksData(node, task))),
-      isCertain,
-      isAbandoned: leavesSlotVolume || (leavesNode && group.some(task => task.to.every(isElsewhere))),
+      ...findLeftVolumes(data, group, usedIds, emptiesNode),
       whenTied: findResultWhenTied([...from.keys()], operations),
     }
   })
+}
+
+/**
+ * A volume with one name also has data on the nodes of the other replicas, which `usedIds` has. A task that starts there
+ * leaves it only if no task stays on its old node, and `explainPlannedSharing` does not warn instead.
+ */
+function findLeftVolumes(
+  data: ServiceData,
+  group: readonly Departure[],
+  usedIds: ReadonlySet<string>,
+  emptiesNode: boolean,
+): Pick<TasksLeavingData, 'left' | 'to' | 'isCertain' | 'isAbandoned'> {
+  const slots = group.map(({ slot }) => slot)
+  const volumes = listVolumesOfSlots(data, slots)
+  const leftByAnyMove = volumes.filter(
+    volume => volume.isPerSlot || (emptiesNode && (data.isSharing || !isWrittenByAll(volume))),
+  )
+  const isUnused = ({ nodeId }: NodeIdentity): boolean => !usedIds.has(nodeId)
+  const lacksData = (node: NodeIdentity, { from }: Departure): boolean =>
+    leftByAnyMove.length > 0 ? from.every(({ nodeId }) => nodeId !== node.nodeId) : isUnused(node)
+  const to = group[0]?.to ?? []
+  const isCertain = group.every(task => task.isSure && to.every(node => lacksData(node, task)))
+  return {
+    left: to.some(isUnused) ? volumes : leftByAnyMove,
+    to: to.filter(node => group.some(task => lacksData(node, task))),
+    isCertain,
+    isAbandoned: (emptiesNode && to.every(isUnused)) || (isCertain && volumes.some(({ isPerSlot }) => isPerSlot)),
+  }
 }
 
 /** A task that keeps failing may never reach its data, and another service may get the room first. */
@@ -216,17 +225,19 @@ function explainPlannedSharing(
   const arrivals = listArrivals(moves).filter(({ slot }) => !wasShared || !slots.some(one => one.slot === slot))
   const sure = arrivals.filter(({ isSure }) => isSure)
   const freeIds = new Set(sure.flatMap(({ to }) => to.flatMap(node => (isKept(node) ? [] : node.nodeId))))
+  // Some tasks get one node if there are more of them than nodes without a replica.
   const isCrowded = sure.length > freeIds.size
   const certain = sure.filter(({ to }) => to.every(isKept))
   const possible = isCrowded ? sure : arrivals.filter(({ to }) => to.some(isKept))
   const joining = certain.length > 0 ? certain : possible
-  const volumes = joining.flatMap(({ slot, to }) =>
-    to.flatMap(({ nodeId }) =>
-      listOpenedVolumes({ ...data, mounts }, { slot, nodeId }, cluster).filter(isWrittenByAll),
-    ),
-  )
+  const volumes = joining
+    .slice(0, 1)
+    .flatMap(({ slot, to }) =>
+      to.flatMap(({ nodeId }) => listOpenedVolumes({ ...data, mounts }, { slot, nodeId }, cluster)),
+    )
+    .filter(isWrittenByAll)
   if (!data.isReplicated || volumes.length === 0) return []
-  return [explainJoiningTasks(data, listTasks(joining), dropRepeatedVolumes(volumes), certain.length > 0 || isCrowded)]
+  return [explainJoiningTasks(data, listTasks(joining), dropRepeatedVolumes(volumes), isCrowded || certain.length > 0)]
 }
 
 const listTasks = (moves: readonly { readonly task: string }[]): readonly string[] => moves.map(({ task }) => task)
@@ -241,11 +252,10 @@ function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]
   const certain = ends.filter(({ from }) => from.length === 1)
   const lines = [...Map.groupBy(certain, ({ from }) => from[0].nodeId)].flatMap(([nodeId, group]) => {
     const before = nodes.find(node => node.nodeId === nodeId)
-    const volumes = listVolumesOfSlots(
-      data,
-      group.map(({ slot }) => Number(slot)),
+    const slots = group.map(({ slot }) => Number(slot))
+    const unused = listVolumesOfSlots(data, slots).filter(
+      ({ isPerSlot }) => isPerSlot || isEmptied(nodeId, data, group),
     )
-    const unused = volumes.filter(({ isPerSlot }) => isPerSlot || isEmptied(nodeId, data, group))
     if (before === undefined || unused.length === 0) return []
     return [
       danger(

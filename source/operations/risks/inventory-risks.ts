@@ -101,16 +101,14 @@ function checkData({ entry, from }: LinkedMove, inventory: Inventory): readonly 
   if (data === null) return []
   const { folders, place, isSeen } = data
   const [where, probably] = [formatNames(folders), isSeen ? '' : 'probably ']
-  const loss = `${probably}loses its data at ${where}`
-  const describe = (kind: RiskKind, text: string, clause = text): readonly Risk[] => [
-    { ...(isSeen ? danger : warning)(isSeen ? 'data-deleted' : kind, entry, `${entry.service.name} ${text}`), clause },
-  ]
-  if (place === 'container') return describe('no-volume', `${loss}: it has no volume there`)
-  return describe(
-    'image-volume',
-    `${loss}: its image declares an anonymous volume there`,
-    `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`,
-  )
+  const isInVolume = place === 'image-volume'
+  const loss = `${probably}loses its data at ${where}: ${isInVolume ? 'its image declares an anonymous volume there' : 'it has no volume there'}`
+  const text = `${entry.service.name} ${loss}`
+  const risk = isSeen
+    ? danger('data-deleted', entry, text)
+    : warning(isInVolume ? 'image-volume' : 'no-volume', entry, text)
+  const deletion = `its data at ${where} is ${probably}deleted with the tasks: the image declares an anonymous volume there`
+  return [{ ...risk, clause: isInVolume ? deletion : loss }]
 }
 
 /** A task that is meant to end leaves no data that the next one needs. */

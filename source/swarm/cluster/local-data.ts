@@ -61,12 +61,9 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   const others = allowed.filter(({ node }) => node.id !== nodeId)
   const found = chooseDataNode(stays, nodeId, others)
   if (found === null || (found.evidence === 'visited' && entry.desired > 1)) return null
+  const left = listOpenedVolumes(entry.service, { slot: slot.number, nodeId: found.dataNode.node.id }, cluster)
   // If another slot ran on this node before, the volumes that they share already have data.
-  const mounts = listOpenedVolumes(
-    entry.service,
-    { slot: slot.number, nodeId: found.dataNode.node.id },
-    cluster,
-  ).filter(({ isPerSlot }) => isPerSlot || !isUsed)
+  const mounts = left.filter(({ isPerSlot }) => isPerSlot || !isUsed)
   if (mounts.length === 0) return null
   const currentNodeName = formatNodeName(nodeId, cluster)
   const nodeNames = [...others.map(({ name }) => name), currentNodeName]

@@ -15,7 +15,7 @@ const matchOption = (name: string): RegExp => new RegExp(`--${name}[= ]+${PATH}`
 const matchVariable = (name: string): RegExp => new RegExp(`^(?:${name})=${PATH}`, 'gm')
 
 /** The options of `minio server`, with the values of those that have one. */
-const MINIO_OPTIONS = String.raw`(?: +(?:-\S*(?:address|dir|config|ftp) +\S+|-\S+))*`
+const MINIO_OPTIONS = String.raw`(?: +(?:-\S*(?:address|dir|config|ftp) +[^-\s]\S*|-\S+))*`
 /** The first drive, as in `server /export` or `server http://minio{1...4}/data{1...2}`. */
 const MINIO_DRIVE = new RegExp(
   String.raw`(?:^MINIO_VOLUMES=|(?<!\S)server${MINIO_OPTIONS} +)["']?(?:https?://[^/\s]+)?${PATH}`,

@@ -83,11 +83,11 @@ export const DATA_NOTES = {
     volume === 'for each task' && before.at(-1).some(old => !listVolumes(after.at(-1)).has(volumeOf(old))),
 }
 
-/** Even a note with "may" needs a volume that two tasks can open. */
-export const mayShareVolume = ({ service, order, limit }) => {
+/** Even a note with "may" needs a volume that two tasks can open. A task that waits for a node may have the old mounts. */
+export function mayShareVolume({ service, volume, order, limit }) {
   const { Source = '' } = mountOf({ spec: service.spec.TaskTemplate }) ?? {}
-  const overlaps = order === 'start-first' || limit === 'one per node'
-  return Source !== '' && !Source.includes('.Task.ID') && (!Source.includes('.Task.Slot') || overlaps)
+  if (volume === 'one name' && limit === 'one per node') return true
+  return Source !== '' && !Source.includes('.Task.ID') && (!Source.includes('.Task.Slot') || order === 'start-first')
 }
 
 /** Whether a working task has a volume that no task had before, and that none opens without the operation. */

@@ -330,9 +330,10 @@ const HARMS = {
       service.spec.Mode.Replicated?.Replicas !== 0 &&
       listWorking(after).length === 0 &&
       (listWorking(anyway).length > 0 || (action === 'start' && replicas !== 'global')),
-    // A stop deletes the failed tasks, and an update without room has never tried its version.
-    isVisible: ({ past, listed }) =>
-      !BROKEN_PASTS.includes(past) || listed.filter(({ Status }) => /failed|rejected/.test(Status.State)).length > 1,
+    // A stop deletes the failed tasks, an update without room has never tried its version, and a new mount may be the repair.
+    isVisible: ({ past, action, listed }) =>
+      !BROKEN_PASTS.includes(past) ||
+      (action !== 'mount' && listed.filter(({ Status }) => /failed|rejected/.test(Status.State)).length > 1),
   },
   'moves its only host port': {
     kinds: ['port-moves'],
