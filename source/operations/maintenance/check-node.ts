@@ -153,7 +153,7 @@ function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']
   const change = { kind: isDrained ? 'drain' : 'restart-engine', nodeId: entry.node.id, name: entry.name } as const
   // Earlier drains may bring any number of a service's tasks to this node, so all of them count.
   const risks = findRisks([change], cluster, drainPlan).map(risk =>
-    risk.kind === 'data-left'
+    risk.kind === 'data-left' || risk.kind === 'shared-writes'
       ? { ...risk, size: cluster.serviceById.get(risk.subjects[0]?.id ?? '')?.desired ?? 1 }
       : risk,
   )
