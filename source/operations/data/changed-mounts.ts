@@ -54,11 +54,12 @@ export function explainOtherPaths(entry: ClusterService, next: Service, cluster:
 }
 
 function listKeptMounts(entry: ClusterService, next: Service, cluster: Cluster): readonly KeptMount[] {
-  const formatName = (mount: Mount): string => formatMounts(fillForTasks([mount], entry, cluster))
+  const fill = (mount: Mount): readonly Mount[] => fillForTasks([mount], entry, cluster)
   return entry.service.mounts.filter(isWritten).flatMap(old => {
-    const name = formatName(old)
-    const [first, ...others] = next.mounts.filter(mount => formatName(mount) === name)
-    return first === undefined ? [] : { old, successors: [first, ...others], name }
+    const volumes = fill(old)
+    const isOld = ({ source }: Mount, index: number): boolean => source === volumes[index]?.source
+    const [first, ...others] = next.mounts.filter(mount => fill(mount).every(isOld))
+    return first === undefined ? [] : { old, successors: [first, ...others], name: formatMounts(volumes) }
   })
 }
 

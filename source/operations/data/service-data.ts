@@ -48,7 +48,7 @@ export type ServiceData = {
   readonly isRolledBack?: true
 }
 
-export type SlotData = {
+type SlotData = {
   /** 0 for a global service. */
   readonly slot: number
   /** The node where it works or has worked last. Empty if it has never run. Several after a stop of several replicas. */

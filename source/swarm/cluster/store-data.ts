@@ -9,7 +9,7 @@ import type { Service } from '../snapshot/service.ts'
 import { type Inventory, NO_INVENTORY } from './inventory.ts'
 
 /** Data that is deleted with each task. */
-export type TaskData = {
+type TaskData = {
   readonly folders: readonly string[]
   /** `image-volume`: the image declares an anonymous volume there. */
   readonly place: 'image-volume' | 'container'

@@ -10,7 +10,7 @@ import type { Service } from '../snapshot/service.ts'
 import type { ClusterService, NodeIndex } from './cluster.ts'
 
 /** A task that exists, or one that may start. */
-export type TaskPlace = {
+type TaskPlace = {
   /** 0 for a global service. */
   readonly slot: number
   readonly nodeId: string
