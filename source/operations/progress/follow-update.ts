@@ -4,6 +4,7 @@ import { isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
 import { findPendingCause } from '../../swarm/cluster/pending-tasks.ts'
 import { isAlwaysServer } from '../../swarm/cluster/service-kind.ts'
+import { isRecycling } from '../../swarm/cluster/stability.ts'
 import { findTaskThatStoppedUpdate, findUpdateStop } from '../../swarm/cluster/update-progress.ts'
 import { hasEndedByItself, hasFailedOrWasLost } from '../../swarm/life/outcome.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
@@ -53,7 +54,7 @@ export function followUpdate(entry: ClusterService, after: Cluster, requested: R
     case 'running':
       return reportReplacing(replacement, after, requested)
     case 'completed':
-      return followCompletedUpdate(replacement, update, after, requested)
+      return followCompletedUpdate(entry.service, replacement, update, after, requested)
     case 'paused':
       return mayPauseBeHarmless(entry, after)
         ? reportReplacing(replacement, after, requested)
@@ -168,6 +169,7 @@ function isSkipped(
  * the service.
  */
 function followCompletedUpdate(
+  service: Service,
   replacement: Replacement,
   update: ServiceUpdateStatus,
   after: Cluster,
@@ -176,7 +178,9 @@ function followCompletedUpdate(
   if (replacement.open.length === 0) return reportReplaced(replacement)
   if (after.snapshot.takenAt - (update.completedAt ?? 0) < SETTLES_MS)
     return reportReplacing(replacement, after, requested)
-  const obstacle = replacement.open.find(slot => isUnlikelyToRun(slot) && !isRetried(slot, update))
+  const obstacle = replacement.open.find(
+    slot => isUnlikelyToRun(slot) && !isRetried(slot, update) && !isRecycling(slot, service),
+  )
   const slot = obstacle === undefined ? null : describeSlot(obstacle, after)
   return slot === null
     ? reportReplacing(replacement, after, requested)

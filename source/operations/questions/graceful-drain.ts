@@ -4,6 +4,7 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { formatPlacementObstacle } from '../../swarm/cluster/format-obstacle.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { isRecycling } from '../../swarm/cluster/stability.ts'
 import { hasClusterMounts } from '../../swarm/snapshot/service.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
 import { findRoomElsewhere } from '../consequences/open-nodes.ts'
@@ -182,7 +183,7 @@ function findUpdateObstacle({ service, slots }: ClusterService): string | null {
     case 'rollback_paused':
       return 'its update is paused, and a force update would resume it'
     default: {
-      const failing = slots.find(({ downReason }) => downReason?.kind === 'failing')
+      const failing = slots.find(slot => slot.downReason?.kind === 'failing' && !isRecycling(slot, service))
       return failing === undefined ? null : `${failing.name} keeps crashing, and an update would fail too`
     }
   }

@@ -119,8 +119,14 @@ export function isLikelyToFailAgain({ isRunning, tasks }: Slot, now: number): bo
 export function isServiceBroken(entry: ClusterService, cluster: Cluster): boolean {
   const isRestarting = (slot: Slot): boolean =>
     slot.downReason?.kind === 'failing' && slot.tasks.some(task => hasJustWorked(task, slot, entry, cluster))
-  return entry.slots.some(slot => isInCrashLoop(entry, slot, cluster) || (isUnlikelyToRun(slot) && !isRestarting(slot)))
+  return entry.slots
+    .filter(slot => !isRecycling(slot, entry.service))
+    .some(slot => isInCrashLoop(entry, slot, cluster) || (isUnlikelyToRun(slot) && !isRestarting(slot)))
 }
+
+/** Whether the slot is down only until the successor of a task that has recycled itself runs. */
+export const isRecycling = ({ downReason, tasks: [, last] }: Slot, service: Service): boolean =>
+  downReason?.kind === 'failing' && last !== undefined && hasRecycledItself(last, service)
 
 /** Whether the slot has had no recent crash. */
 export const isCrashFree = ({ tasks }: Slot, { kind }: ClusterService, now: number): boolean =>
@@ -248,7 +254,7 @@ function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rul
 }
 
 /** Many workers exit with 0 after some minutes, to be restarted with fresh memory. */
-const hasRecycledItself = (task: Task, service: Service): boolean =>
+export const hasRecycledItself = (task: Task, service: Service): boolean =>
   task.state === 'complete' &&
   lifetimeOf(task) >= MIN_WORK_MS + service.settings.restart.delayMs &&
   describeTaskEnd(task, service).isProbablyUnhealthy !== true
