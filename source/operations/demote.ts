@@ -1,3 +1,4 @@
+import { formatList } from '../basics/name-lists.ts'
 import type { Cluster, ClusterNode, QuorumMember } from '../swarm/cluster/cluster.ts'
 import { findMember, listMissingManagers, listOldEntries } from '../swarm/cluster/quorum.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
@@ -12,14 +13,16 @@ import {
   explainRoleChanges,
   explainToleranceChange,
   formatOneOfMembers,
+  formatTolerance,
   toleranceNow,
   toleranceOf,
   toleranceWithoutMember,
 } from './consequences/tolerance.ts'
 import { findDataEffectOfNodeChange } from './data/data-effect.ts'
 import type { OperationDefinition } from './definition.ts'
+import { listMaintainedManagers } from './maintenance/lock.ts'
 import { converged, failed, running } from './progress/progress.ts'
-import { danger, warning } from './risks/risk.ts'
+import { danger, type Risk, SWARM, warning } from './risks/risk.ts'
 
 export type Demote = { readonly kind: 'demote' } & OnNode
 
@@ -122,6 +125,10 @@ export function explainDemotion(entry: ClusterNode, cluster: Cluster): readonly 
           ),
         ]
       : []),
+    ...explainMaintainedManagers(
+      quorum.members.filter(other => other !== member),
+      cluster,
+    ),
     ...explainRepeatedJobs(member.nodeId, cluster),
     ...(entry.isSelf
       ? [
@@ -141,9 +148,22 @@ function explainDemotions(nodes: readonly ClusterNode[], cluster: Cluster): read
   const { quorum } = cluster
   const remaining = quorum.members.filter(({ nodeId }) => !nodes.some(({ node }) => node.id === nodeId))
   const after = toleranceOf(remaining.length, remaining.filter(({ canVote }) => canVote).length)
-  return explainRoleChanges(
-    nodes.flatMap(node => explainDemotion(node, cluster)),
-    toleranceNow(quorum),
-    after,
-  )
+  const each = nodes.flatMap(node => explainDemotion(node, cluster)).filter(({ kind }) => kind !== 'quorum-if-off')
+  return [...explainRoleChanges(each, toleranceNow(quorum), after), ...explainMaintainedManagers(remaining, cluster)]
+}
+
+/** Warns if some of the remaining managers are in maintenance, and still vote. */
+function explainMaintainedManagers(remaining: readonly QuorumMember[], cluster: Cluster): readonly Risk[] {
+  const voters = remaining.filter(({ canVote }) => canVote)
+  const locked = listMaintainedManagers(voters, cluster)
+  if (locked.length === 0) return []
+  const after = toleranceOf(remaining.length, voters.length - locked.length)
+  const names = formatList(locked.map(({ name, lock }) => `${name} (by ${lock.by})`))
+  const cause =
+    locked.length === 1
+      ? `${names} is in maintenance. While it is off`
+      : `${names} are in maintenance. While they are off`
+  return after.canLose < 0
+    ? [danger('quorum-if-off', SWARM, `${cause}, the quorum is lost`)]
+    : [warning('quorum-if-off', SWARM, `${cause}: ${formatTolerance(after)}`)]
 }

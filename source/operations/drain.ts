@@ -11,6 +11,7 @@ import { findNextRuns, listAllTasks, type TaskOnNode, tasksOnNode } from './cons
 import { formatTolerance, toleranceWithoutHosts } from './consequences/tolerance.ts'
 import { findDataLeftBehind } from './data/data-effect.ts'
 import type { OperationDefinition } from './definition.ts'
+import { listMaintainedManagers } from './maintenance/lock.ts'
 import { followDrain } from './progress/follow-drain.ts'
 import { danger, isRisk, note, SWARM, sideNote, warning } from './risks/risk.ts'
 
@@ -132,7 +133,9 @@ function explainShutdown(nodes: readonly ClusterNode[], cluster: Cluster): reado
   ]
 }
 
-function explainMembers(members: readonly QuorumMember[], { quorum }: Cluster): readonly Consequence[] {
+/** Other managers in maintenance count as off. */
+function explainMembers(members: readonly QuorumMember[], cluster: Cluster): readonly Consequence[] {
+  const { quorum } = cluster
   const [first, ...others] = members
   if (first === undefined) return []
   const isOne = others.length === 0
@@ -142,13 +145,19 @@ function explainMembers(members: readonly QuorumMember[], { quorum }: Cluster): 
       warning('quorum-if-off', SWARM, `${stays}, the only one: while it is off, you can't see or change the swarm`),
     ]
   }
-  const after = toleranceWithoutHosts(quorum, members)
-  const them = isOne ? 'it' : 'them all'
+  const maintained = listMaintainedManagers(
+    quorum.members.filter(member => !members.includes(member)),
+    cluster,
+  )
+  const after = toleranceWithoutHosts(quorum, [...members, ...maintained])
+  const during =
+    maintained.length === 0 ? '' : ` during the maintenance of ${formatList(maintained.map(({ name }) => name))}`
+  const switched = `${isOne ? 'it' : 'them all'} off${during}`
   if (after.canLose < 0)
     return [
-      warning('quorum-if-off', SWARM, `${stays}. Switching ${them} off loses the quorum: ${formatTolerance(after)}`),
+      warning('quorum-if-off', SWARM, `${stays}. Switching ${switched} loses the quorum: ${formatTolerance(after)}`),
     ]
-  const tolerance = `If you switch ${them} off: ${formatTolerance(after)}`
+  const tolerance = `If you switch ${switched}: ${formatTolerance(after)}`
   return [
     note(
       'stays-manager',

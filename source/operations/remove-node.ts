@@ -13,7 +13,7 @@ import { findDataLeftBehind } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
 import { demoteNode, explainDemotion, guardDemotion } from './demote.ts'
-import { LOCK_LABEL } from './maintenance/lock.ts'
+import { MAINTENANCE_LABELS } from './maintenance/lock.ts'
 import { AWAITING_READING, converged } from './progress/progress.ts'
 import { danger, note, type Risk, warning } from './risks/risk.ts'
 
@@ -70,7 +70,7 @@ const explainLeaving = (isManager: boolean): string =>
 function explainRemoval({ isForced }: RemoveNode, entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
   const { node, name } = entry
   const isMember = isRaftMember(entry, cluster)
-  const labels = Object.keys(node.labels).filter(label => label !== LOCK_LABEL)
+  const labels = Object.keys(node.labels).filter(label => !MAINTENANCE_LABELS.includes(label))
   return [
     danger('removal', entry, `Removes ${name}. To return, it must join again.`),
     ...(isForced && node.state === 'ready'

@@ -12,14 +12,14 @@ import {
   updatesService,
 } from './operation.ts'
 import type { VersionChange } from './progress/recorded-fields.ts'
-import { formatResultDetail, type ResultDetail } from './progress/result-detail.ts'
+import { formatNamedDetail, type ResultDetail } from './progress/result-detail.ts'
 
 /** Operations that are done one after another, each when the previous one has converged. */
 export type Sequence = {
   readonly kind: 'sequence'
   readonly title: SequenceTitle
   readonly operations: readonly [Operation, ...Operation[]]
-  /** The operations that restore the previous state if the sequence stops early. Usually empty. */
+  /** The operations that restore the previous state if the sequence stops early. Each is for one node. Usually empty. */
   readonly undo: readonly Operation[]
   readonly rotation?: RotationDetails
 }
@@ -32,8 +32,6 @@ export type RotationDetails = {
   readonly repairs: readonly string[]
   /** The IDs of the services that an interrupted run has finished. They are watched like those of this run. */
   readonly finishedEarlier: readonly string[]
-  /** The names of the jobs that keep their old version, for the result. */
-  readonly leftOut: readonly string[]
   readonly reminder: Reminder | null
 }
 
@@ -135,7 +133,7 @@ export type SequenceStop =
 export function formatSequenceStop(stop: SequenceStop): string {
   switch (stop.kind) {
     case 'failed':
-      return `${stop.name}: ${formatResultDetail(stop.detail)}`
+      return formatNamedDetail(stop.name, stop.detail)
     case 'untracked':
       return `${stop.name} is no longer tracked`
     case 'requested':

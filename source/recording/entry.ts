@@ -25,24 +25,33 @@ export type OperationResult =
   | { readonly kind: 'left' }
 
 /**
- * `failing`: services that failed before the sequence, and still do. `leftOut`: those that keep an old version. `done`,
- * `of`: numbers of operations. `isAfterDone`: the result replaces the last success of the same sequence.
+ * `failing`: services that failed before the sequence, and still do. `done`, `of`: numbers of operations. `isAfterDone`: the
+ * result replaces the last success of the same sequence.
  */
-export type SequenceResult =
-  | {
-      readonly kind: 'converged'
-      readonly afterMs: number
-      readonly failing?: readonly string[]
-      readonly leftOut?: readonly string[]
-      readonly reminder?: Reminder
-    }
-  | {
-      readonly kind: 'broken-off'
-      readonly stop: SequenceStop
-      readonly done: number
-      readonly of: number
-      readonly isAfterDone?: true
-    }
+export type SequenceResult = SequenceLeftovers &
+  (
+    | {
+        readonly kind: 'converged'
+        readonly afterMs: number
+        readonly failing?: readonly string[]
+        readonly reminder?: Reminder
+      }
+    | {
+        readonly kind: 'broken-off'
+        readonly stop: SequenceStop
+        readonly done: number
+        readonly of: number
+        readonly isAfterDone?: true
+      }
+  )
+
+/** Names of services. An empty list is left out. */
+export type SequenceLeftovers = {
+  /** They keep an old version after a rotation. */
+  readonly leftOut?: readonly string[]
+  /** The sequence has overwritten the spec from before someone else's deploy. */
+  readonly lostRollbacks?: readonly string[]
+}
 
 /**
  * `skipped`: nodes that a finished maintenance has left out. `reason`: why it is on hold, or the versions of a finished node; otherwise `''`. `cause`: the

@@ -370,6 +370,7 @@ const currentEntry = unionOf<RecordedEntry>({
         afterMs: span,
         failing: texts.exactOptional(),
         leftOut: texts.exactOptional(),
+        lostRollbacks: texts.exactOptional(),
         reminder: z.object({ text, command: text }).exactOptional(),
       },
       'broken-off': {
@@ -383,6 +384,8 @@ const currentEntry = unionOf<RecordedEntry>({
         done: count,
         of: count,
         isAfterDone: z.literal(true).exactOptional(),
+        leftOut: texts.exactOptional(),
+        lostRollbacks: texts.exactOptional(),
       },
     }),
   },

@@ -12,6 +12,7 @@ import { checkAdvice, refusalOf } from '../helpers/operations/check-advice.ts'
 import { planRequests, printPlan } from '../helpers/operations/command-plans.ts'
 import { onNode, readingOf, rehearseOn } from '../helpers/planning-builders.ts'
 import { members } from '../helpers/simulator/membership.ts'
+import { BY } from './maintenance/maintenance-builders.ts'
 
 /** node3 leaves without a demotion, and joins again. */
 function rejoin({ role = 'manager', managers = 3, seconds = 60 } = {}) {
@@ -83,9 +84,9 @@ test('after the demotion and removal of the old entry, the swarm is healthy and 
 
 test('a maintenance refuses all managers and the old entry, but no worker', () => {
   const { cluster, old } = rejoin()
-  const verdicts = cluster.nodes.map(entry => checkQuorumWithoutNode(entry, cluster).verdict)
+  const verdicts = cluster.nodes.map(entry => checkQuorumWithoutNode(entry, BY, cluster).verdict)
   assert.deepEqual(verdicts, ['refused', 'refused', 'refused', 'refused', 'good'])
-  assert.ok(checkQuorumWithoutNode(nodeNamed(cluster, 'node2'), cluster).text.endsWith(`demote ${old.name} first`))
+  assert.ok(checkQuorumWithoutNode(nodeNamed(cluster, 'node2'), BY, cluster).text.endsWith(`demote ${old.name} first`))
 })
 
 test('demotions that leave too few votes are refused, although the engine would accept them', () => {

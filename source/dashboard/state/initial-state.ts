@@ -62,6 +62,7 @@ export function createInitialState(options: {
         nextReadingAt: now,
         lastStartedAt: now,
         fullReadingAt: 0,
+        outdatedRequestId: null,
         fullReadingMs: 0,
         needsFullReading: false,
         needsAnotherReading: false,

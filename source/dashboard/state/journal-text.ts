@@ -119,26 +119,25 @@ export function formatOperationResult(result: OperationResult & { readonly kind:
 
 function describeSequence({ title, result }: RecordedEntry & { kind: 'sequence' }): EntryText {
   const name = formatSequence(title)
+  const exceptions = listExceptions(result)
   if (result.kind === 'converged') {
-    const text = [`${name}: done in ${formatShortDuration(result.afterMs)}`, ...listExceptions(result)].join('; ')
-    return result.failing === undefined ? good(text) : warning(text)
+    const text = [`${name}: done in ${formatShortDuration(result.afterMs)}`, ...exceptions].join('; ')
+    return exceptions.length === 0 ? good(text) : warning(text)
   }
-  const reason = formatSequenceStop(result.stop)
+  const reason = [formatSequenceStop(result.stop), ...exceptions].join('; ')
   return result.done < result.of
     ? warning(`${name} stopped after ${result.done} of ${result.of}: ${reason}`)
     : danger(`${name} failed after its last step: ${reason}`)
 }
 
-/** The services for which a finished sequence has not reached its goal, as clauses. */
-export function listExceptions({
-  failing = [],
-  leftOut = [],
-}: SequenceResult & { kind: 'converged' }): readonly string[] {
-  const format = (names: readonly string[], one: string, many: string) =>
-    names.length === 0 ? [] : [`${formatList(names)} ${names.length === 1 ? one : many}`]
+/** The services that need the user after a sequence, as clauses. */
+export function listExceptions(result: SequenceResult): readonly string[] {
+  const format = (names: readonly string[] | undefined, one: string, many: string) =>
+    names?.length ? [`${formatList(names)} ${names.length === 1 ? one : many}`] : []
   return [
-    ...format(failing, 'still fails', 'still fail'),
-    ...format(leftOut, 'keeps the old version', 'keep the old version'),
+    ...format(result.kind === 'converged' ? result.failing : [], 'still fails', 'still fail'),
+    ...format(result.leftOut, 'keeps the old version', 'keep the old version'),
+    ...format(result.lostRollbacks, 'lost the rollback of a new deploy', 'lost the rollbacks of new deploys'),
   ]
 }
 

@@ -187,8 +187,12 @@ export type RunningSequence = {
   readonly id: number
   readonly sequence: Sequence
   readonly startedAt: number
-  /** The engine version of the manager that was connected at the start. */
-  readonly engineVersion: string
+  /** The cluster that the confirmation has described. */
+  readonly confirmed: Cluster
+  /** Set for the undo of a stopped sequence: the operations that it takes back. */
+  readonly undoes?: readonly Operation[]
+  /** The operations that were sent. */
+  readonly sent: readonly Operation[]
   /** The index of the current or next operation. At the end, the number of operations. */
   readonly operationIndex: number
   /** The ID of the current operation; `null` before the next one is sent. */
@@ -207,6 +211,8 @@ export type RunningSequence = {
   readonly finished: readonly FinishedService[]
   /** The IDs of the finished services whose operation has failed, in this run or in an interrupted one. */
   readonly stillFailing: readonly string[]
+  /** The names of the services that others have deployed since the confirmation, and that were updated after that. */
+  readonly lostRollbacks: readonly string[]
 }
 
 /** `until`: by the swarm's clock. */

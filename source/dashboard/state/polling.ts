@@ -14,6 +14,8 @@ export type Polling = {
   /** How long it took. */
   readonly fullReadingMs: number
   readonly needsFullReading: boolean
+  /** The last request before an operation was answered, or lost its answer. `null` once a later full reading has arrived. */
+  readonly outdatedRequestId: number | null
   /** The swarm changed while a reading was in flight, so the next one starts sooner. */
   readonly needsAnotherReading: boolean
   readonly link: ConnectionStatus

@@ -126,6 +126,7 @@ const HIDDEN_POLLING_FIELDS = [
   'fullReadingAt',
   'fullReadingMs',
   'needsFullReading',
+  'outdatedRequestId',
   'consecutiveFailures',
   'maybeSlowHosts',
   'isWatching',

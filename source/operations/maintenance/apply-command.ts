@@ -21,6 +21,7 @@ import {
  * - `skip-check`: skips the checks that have failed or are not finished.
  * - `skip`: leaves out a node and restores its previous availability.
  * - `take-over`: continues although another user has the node in maintenance.
+ * - `keep-availability`: answers a hold by `availability`: the node ends with the one that it has now.
  * - `give-up`: ends the maintenance, and either restores the previous availability or leaves the node as it is.
  */
 export type MaintenanceCommand =
@@ -30,6 +31,7 @@ export type MaintenanceCommand =
   | { readonly kind: 'skip'; readonly nodeId: string }
   | { readonly kind: 'change-manner' }
   | { readonly kind: 'take-over' }
+  | { readonly kind: 'keep-availability' }
   | { readonly kind: 'give-up'; readonly isAvailabilityRestored: boolean }
 
 /** Returns the changed maintenance, or a sentence that says why the command is not possible now. */
@@ -51,6 +53,8 @@ export function applyMaintenanceCommand(
       return { ...maintenance, manner: maintenance.manner === 'plain' ? 'graceful' : 'plain' }
     case 'take-over':
       return takeOver(maintenance, cluster)
+    case 'keep-availability':
+      return keepAvailability(maintenance, cluster)
     case 'give-up':
       return endMaintenance(maintenance, command.isAvailabilityRestored, cluster)
     default:
@@ -80,6 +84,8 @@ function continueMaintenance(maintenance: Maintenance, cluster: Cluster): Mainte
   const { held, work } = maintenance
   if (held?.by === 'command') return changeWorkProgress({ ...maintenance, held: null }, node, { attempt: null })
   if (held?.by === 'rejection') return dropOpenRejections({ ...maintenance, held: null })
+  if (held?.by === 'availability')
+    return changeMaintainedNode({ ...maintenance, held: null }, node.nodeId, { before: 'active' })
   if (held !== null) return { ...maintenance, held: null }
   switch (node.step) {
     case 'confirming':
@@ -165,7 +171,10 @@ const RESTORED_STEPS: ReadonlySet<MaintainedNode['step']> = new Set(['recovering
 
 /** Nothing is restored on a removed node. As long as `before` is `null`, nothing was changed. */
 const endEarly = (node: MaintainedNode, { nodeById }: Cluster): Partial<MaintainedNode> => ({
-  step: node.before === null || RESTORED_STEPS.has(node.step) || !nodeById.has(node.nodeId) ? 'over' : 'activating',
+  step:
+    node.before === null || node.step === 'spreading' || RESTORED_STEPS.has(node.step) || !nodeById.has(node.nodeId)
+      ? 'over'
+      : 'activating',
   outcome:
     node.step === 'spreading' || node.step === 'activating' || RESTORED_STEPS.has(node.step) ? node.outcome : 'skipped',
   renewing: null,
@@ -180,19 +189,19 @@ function takeOver(maintenance: Maintenance, cluster: Cluster): Maintenance | str
   return changeMaintainedNode({ ...maintenance, held: null }, node.nodeId, addSkippedChecks(node, ['lock']))
 }
 
-/**
- * To leave a node as it is, its current availability becomes the one to restore. The step `activating` still runs,
- * because it removes the lock.
- */
+function keepAvailability(maintenance: Maintenance, cluster: Cluster): Maintenance {
+  const nodeId = findCurrentNode(maintenance, cluster)?.nodeId ?? ''
+  const before = cluster.nodeById.get(nodeId)?.node.availability ?? null
+  return changeMaintainedNode({ ...maintenance, held: null }, nodeId, { before })
+}
+
+/** To leave a node as it is, no availability counts as the maintenance's own. The step `activating` still removes the lock. */
 function endMaintenance(maintenance: Maintenance, isAvailabilityRestored: boolean, cluster: Cluster): Maintenance {
-  const nodes = maintenance.nodes.map((node): MaintainedNode => {
-    if (node.step === 'over') return node
-    const before = isAvailabilityRestored
-      ? node.before
-      : node.before === null
-        ? null
-        : (cluster.nodeById.get(node.nodeId)?.node.availability ?? null)
-    return { ...node, ...endEarly(node, cluster), before }
-  })
+  const nodes = maintenance.nodes.map(
+    (node): MaintainedNode =>
+      node.step === 'over'
+        ? node
+        : { ...node, ...endEarly(node, cluster), ...(!isAvailabilityRestored && { own: [] }) },
+  )
   return { ...maintenance, nodes, held: null }
 }

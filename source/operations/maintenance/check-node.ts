@@ -1,5 +1,5 @@
 import { memoizeLast } from '../../basics/memoize.ts'
-import { formatNames } from '../../basics/name-lists.ts'
+import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
@@ -20,7 +20,7 @@ import { failCheck, listOpenChecks } from './accepted-risks.ts'
 import { checkBusyManagers, type FindMachineStatus } from './check-access.ts'
 import { type CheckedHealth, checkNodeHealth } from './check-health.ts'
 import { type CheckedInventory, checkInventory } from './check-inventory.ts'
-import { findForeignLock, formatLock } from './lock.ts'
+import { findForeignLock, formatLock, LOCK_LABEL, listMaintainedManagers } from './lock.ts'
 import type { MaintainedNode, Maintenance, NodeCheck } from './maintenance.ts'
 
 export type CheckInput = {
@@ -66,8 +66,7 @@ const listChecks = memoizeLast(
     apiVersion: string | undefined,
   ): readonly NodeCheck[] => [
     ...checkLock(entry, maintenance),
-    ...checkOtherManager(entry, maintenance, cluster),
-    checkQuorumWithoutNode(entry, cluster),
+    checkQuorumWithoutNode(entry, maintenance, cluster),
     ...checkRisks(entry, cluster, plan),
     checkServices(entry, cluster),
     checkUpdates(entry, cluster),
@@ -83,20 +82,11 @@ function checkLock({ node, name }: ClusterNode, maintenance: Maintenance): reado
   return [{ kind: 'lock', verdict: 'refused', text: `${name} is in maintenance ${formatLock(lock)}` }]
 }
 
-/** The lock of the other one of two managers means that it may be switched off at any moment. */
-function checkOtherManager(entry: ClusterNode, maintenance: Maintenance, cluster: Cluster): readonly NodeCheck[] {
-  const others = isNeededForQuorum(entry, cluster) ? cluster.quorum.members : []
-  return others.flatMap(({ nodeId, name }) => {
-    const other = nodeId === entry.node.id ? undefined : cluster.nodeById.get(nodeId)
-    const lock = other === undefined ? null : findForeignLock(other.node, maintenance)
-    if (lock === null) return []
-    const text = `${name}, the other manager, is in maintenance ${formatLock(lock)}: wait for that, or take it over`
-    return { kind: 'quorum', verdict: 'refused', text }
-  })
-}
-
-/** Checks whether the node can be switched off. A drain alone does not affect the quorum. */
-export function checkQuorumWithoutNode(entry: ClusterNode, cluster: Cluster): NodeCheck {
+/**
+ * Checks whether the node can be switched off. A drain alone does not affect the quorum. A manager in someone else's
+ * maintenance counts as off.
+ */
+export function checkQuorumWithoutNode(entry: ClusterNode, maintenance: Maintenance, cluster: Cluster): NodeCheck {
   const { node, name } = entry
   const { quorum } = cluster
   const check = (verdict: NodeCheck['verdict'], text: string): NodeCheck => ({ kind: 'quorum', verdict, text })
@@ -105,11 +95,19 @@ export function checkQuorumWithoutNode(entry: ClusterNode, cluster: Cluster): No
   if (member === undefined) return check('good', formatTolerance(toleranceNow(quorum)))
   if (member.successor !== null)
     return check('refused', `${name} is an old entry of ${member.successor.name}: demote and remove it`)
+  const locked = listMaintainedManagers(quorum.members, cluster, maintenance).filter(({ nodeId }) => nodeId !== node.id)
+  const remaining = toleranceWithoutHosts(quorum, [member, ...locked])
+  const [other] = locked
+  if (other !== undefined && member.canVote && remaining.canLose < 0) {
+    const cause = `${other.name} is in maintenance ${formatLock(other.lock)}, so the quorum needs ${name}`
+    const oldLock = `take it over with :maintenance ${other.name}, or remove it with :label ${other.name} ${LOCK_LABEL}-`
+    return check('refused', `${cause}. If that lock is old, ${oldLock}`)
+  }
   if (isNeededForQuorum(entry, cluster)) return failCheck('quorum', [explainPlannedOutage(entry, cluster)])
   const [risk] = explainMissingVote(entry, cluster)
-  return risk === undefined
-    ? check('good', `While ${name} is off: ${formatTolerance(toleranceWithoutHosts(quorum, [member]))}`)
-    : check('refused', risk.text)
+  if (risk !== undefined) return check('refused', risk.text)
+  const names = formatList([name, ...locked.map(one => `${one.name} (${one.lock.by})`)])
+  return check('good', `While ${names} ${other === undefined ? 'is' : 'are'} off: ${formatTolerance(remaining)}`)
 }
 
 /** One of two managers, or the only one: no order of steps keeps the quorum while it is off. */
@@ -143,7 +141,8 @@ export const findQuorumObstacle = (
   node: MaintainedNode,
   entry: ClusterNode,
   cluster: Cluster,
-): NodeCheck | null => listOpenChecks([checkQuorumWithoutNode(entry, cluster)], maintenance, node)[0] ?? null
+): NodeCheck | null =>
+  listOpenChecks([checkQuorumWithoutNode(entry, maintenance, cluster)], maintenance, node)[0] ?? null
 
 /** The checks of `CHECKED_RISKS`, and `socket`. A graceful drain ends with the same tasks on the same nodes as a plain one. */
 function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']): readonly NodeCheck[] {

@@ -1,6 +1,7 @@
 import { isInteger } from '../../basics/exact-json.ts'
 import { isJsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import { NODE_AVAILABILITIES } from '../../swarm/rules/node-spec.ts'
 import {
   CHECK_KINDS,
   MAINTENANCE_STEPS,
@@ -77,15 +78,14 @@ const oneOf =
   (value: unknown): boolean =>
     words.includes(value)
 
-const AVAILABILITIES = ['active', 'pause', 'drain']
-
 const SYSTEM: Shape = { orMissing: { kernel: string, engine: string, isRebootDue: boolean } }
 
 const NODE: Readonly<Record<keyof MaintainedNode, Shape>> = {
   nodeId: string,
   name: string,
   step: oneOf(MAINTENANCE_STEPS),
-  before: oneOf([...AVAILABILITIES, null]),
+  before: oneOf([...NODE_AVAILABILITIES, null]),
+  own: { orMissing: [oneOf(NODE_AVAILABILITIES)] },
   isUndrained: { orMissing: boolean },
   accepted: [oneOf(CHECK_KINDS)],
   renewing: { orNull: { serviceId: string, name: string, forceUpdate: isInteger } },
@@ -115,7 +115,7 @@ const MAINTENANCE: Readonly<Record<keyof Maintenance, Shape>> = {
   nodes: [NODE],
   held: {
     orNull: {
-      by: oneOf(['person', 'check', 'failure', 'access', 'command', 'turn', 'rejection']),
+      by: oneOf(['person', 'check', 'failure', 'access', 'command', 'turn', 'rejection', 'availability']),
       reason: string,
       accepts: [oneOf(CHECK_KINDS)],
     },
@@ -151,7 +151,7 @@ const MAINTENANCE: Readonly<Record<keyof Maintenance, Shape>> = {
           nodeId: string,
           name: string,
           role: oneOf(['worker', 'manager']),
-          availability: oneOf(AVAILABILITIES),
+          availability: oneOf(NODE_AVAILABILITIES),
           isUp: boolean,
         },
       ],

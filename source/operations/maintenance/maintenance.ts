@@ -2,7 +2,7 @@ import type { Integer } from '../../basics/exact-json.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
 import type { CommandRemedy } from '../consequences/consequence.ts'
-import { formatResultDetail, type ResultDetail } from '../progress/result-detail.ts'
+import { formatNamedDetail, type ResultDetail } from '../progress/result-detail.ts'
 import type { KnownRisk, Risk } from '../risks/risk.ts'
 import { NO_WORK_PROGRESS, type NodeWork, type WorkProgress } from './node-work.ts'
 
@@ -49,8 +49,10 @@ export type MaintainedNode = {
   readonly nodeId: string
   readonly name: string
   readonly step: MaintenanceStep
-  /** The availability before the maintenance, restored at the end; `null` until the checks have passed. */
+  /** The availability that is restored at the end; `null` until the checks have passed. See `earlier-availability.ts`. */
   readonly before: NodeAvailability | null
+  /** The availabilities that the maintenance may take back. Each is stored before it is sent. Older versions have left it out. */
+  readonly own?: readonly NodeAvailability[]
   /** No other node could take its tasks, so the node keeps its availability. */
   readonly isUndrained?: true
   /** Checks that the user has skipped. */
@@ -134,10 +136,11 @@ export type Handover = {
 /**
  * `by`: what has put the maintenance on hold. `accepts`: the checks that the user may skip to continue. `cause`: the
  * cause as data, for the journal. `risks`: those of the checks. The file has neither. Only the end of a hold by
- * `command` repeats a command. `turn`: the next node needs the user, who may have left.
+ * `command` repeats a command. `turn`: the next node needs the user, who may have left. `availability`: the user must say
+ * which one a node gets at the end.
  */
 export type Hold = {
-  readonly by: 'person' | 'check' | 'failure' | 'access' | 'command' | 'turn' | 'rejection'
+  readonly by: 'person' | 'check' | 'failure' | 'access' | 'command' | 'turn' | 'rejection' | 'availability'
   readonly reason: string
   readonly accepts: readonly CheckKind[]
   readonly cause?: HoldCause
@@ -147,11 +150,7 @@ export type Hold = {
 /** `name`: the node or service of the failed operation; `null` if another user has changed the node. */
 export type HoldCause = { readonly name: string | null; readonly detail: ResultDetail }
 
-export function formatHoldCause({ name, detail }: HoldCause): string {
-  const text = formatResultDetail(detail)
-  const isNamed = ('node' in detail && detail.node === name) || ('service' in detail && detail.service === name)
-  return name === null || isNamed ? text : `${name}: ${text}`
-}
+export const formatHoldCause = ({ name, detail }: HoldCause): string => formatNamedDetail(name, detail)
 
 /**
  * `waits`: the check will probably pass by itself soon. `bad`: the user may skip it. `refused`: it cannot be skipped.

@@ -10,8 +10,8 @@ import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findNextRuns, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import type { Operation } from '../operation.ts'
-import { followUpdate } from '../progress/follow-update.ts'
-import { formatResultDetail, type ResultDetail } from '../progress/result-detail.ts'
+import { followUpdate, mayUpdateBegin } from '../progress/follow-update.ts'
+import type { ResultDetail } from '../progress/result-detail.ts'
 import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { gracefulDrain, type LeftToDrain } from '../questions/graceful-drain.ts'
 import { findUnevenServices } from '../rebalance/suggest-rebalance.ts'
@@ -20,8 +20,9 @@ import { changeStep, holdForChecks, keepWaiting, type MaintenanceInput, type Nex
 import { awaitRecovery, limitWait, listMissingTasks } from './await-recovery.ts'
 import { checkBusyManagers } from './check-access.ts'
 import { checkNode, findQuorumObstacle, isNeededForQuorum, isOnlyNode } from './check-node.ts'
+import { findEarlierAvailability } from './earlier-availability.ts'
 import { findEarlierRejections, watchFinishedNodes } from './finished-nodes.ts'
-import { addLockLabel, findForeignLock, formatLockLabel, REMOVE_LOCK_LABEL, readLock } from './lock.ts'
+import { addLockLabels, findForeignLock, hasOwnLock, readAvailabilityLabel, removeLockLabels } from './lock.ts'
 import {
   changeMaintainedNode,
   findCurrentNode,
@@ -38,6 +39,7 @@ import {
   workProgressOf,
 } from './maintenance.ts'
 import { MASKED_WORK } from './node-work.ts'
+import { adoptAvailability, endTakeover, holdIfChangedByOthers } from './watch-other-users.ts'
 import { AWAITED_READING, awaitAccess, awaitEngine, testCondition, type WorkTurn, workOnNode } from './work-steps.ts'
 
 /** The same input always gives the same result. A new session can therefore continue a maintenance from its file. */
@@ -52,6 +54,8 @@ export function decideNextAction(maintenance: Maintenance, input: MaintenanceInp
   }
   const { work } = maintenance
   const next =
+    adoptAvailability(maintenance, node, entry) ??
+    endTakeover(maintenance, node, entry) ??
     watchFinishedNodes(maintenance, input) ??
     (work === undefined ? null : advanceWork({ maintenance, work, node, entry, input }))
   return limitWait(maintenance, input, next ?? advanceNode(maintenance, node, entry, input))
@@ -74,7 +78,11 @@ export function holdAfterFailure(
     accepts: isForceUpdate ? ['graceful'] : [],
     cause,
   }
-  return { ...changeMaintainedNode(maintenance, node.nodeId, { renewing: null }), held }
+  const isOverruled = detail.kind === 'availability-changed'
+  return {
+    ...changeMaintainedNode(maintenance, node.nodeId, { renewing: null, ...(isOverruled && { own: [] }) }),
+    held,
+  }
 }
 
 const DRAIN_MOVES_IT = 'if you continue, the drain moves it'
@@ -164,14 +172,22 @@ function runChecks(
   if (failed.length > 0) return holdForChecks(maintenance, failed)
   const [waiting] = open
   if (waiting !== undefined) return keepWaiting(waiting.text)
-  const isUndrained = isOnlyNode(entry, input.cluster)
+  const before = node.before ?? findEarlierAvailability(entry.node)
+  if (before === null)
+    return putOnHold(
+      maintenance,
+      'availability',
+      `the availability of ${entry.name} before its first maintenance is unknown`,
+    )
+  const isUndrained = isOnlyNode(entry, input.cluster) && entry.node.availability === before
   const isGraceful = maintenance.manner === 'graceful' && entry.node.availability !== 'drain' && !isUndrained
   // The later steps don't ask about these again.
   const passed = checks.flatMap(({ kind, verdict }) => (verdict === 'bad' && kind !== 'quorum' ? kind : []))
   const rejections = findEarlierRejections(node, input.cluster)
   return changeStep(maintenance, node, {
     step: isGraceful ? 'moving' : 'draining',
-    before: node.before ?? entry.node.availability,
+    before,
+    own: [],
     accepted: [...new Set([...node.accepted, ...passed])],
     ...(isUndrained && { isUndrained }),
     ...(rejections.length > 0 && { rejections }),
@@ -193,21 +209,6 @@ function holdIfUnsafe(
 }
 
 /**
- * If another user changed or locked the drained node, the node is drained again once the user continues. After the work
- * on the machine, that would only stop its tasks once more.
- */
-function holdIfChangedByOthers(maintenance: Maintenance, node: MaintainedNode, entry: ClusterNode): NextAction | null {
-  const { availability } = entry.node
-  const lock = findForeignLock(entry.node, maintenance)
-  if ((availability === 'drain' || node.isUndrained) && lock === null) return null
-  const isBack = lock === null && node.step === 'returning' && isNodeUp(entry)
-  const next = changeMaintainedNode(maintenance, node.nodeId, { step: isBack ? 'activating' : 'draining' })
-  if (lock !== null) return putOnHold(next, 'check', `${entry.name} was taken over by ${lock.by}`)
-  const detail = { kind: 'availability-changed', node: entry.name, availability } as const
-  return putOnHold(next, 'check', formatResultDetail(detail), [], { name: null, detail })
-}
-
-/**
  * Force updates one service after another. The service and its `ForceUpdate` counter are stored before the update is
  * sent. By the counter, a later session can see whether it was sent.
  */
@@ -222,13 +223,12 @@ function moveNextService(
   if (maintenance.manner === 'plain' || entry.node.availability === 'drain') {
     return changeStep(maintenance, node, { step: 'draining', renewing: null })
   }
-  if (renewing !== null) return forceUpdateService(maintenance, node, renewing, cluster)
+  if (renewing !== null) return forceUpdateService(maintenance, node, renewing, entry, cluster)
   const { moved, left } = gracefulDrain(entry, cluster)
   const [next] = moved
   if (next === undefined) return startDrain(maintenance, node, left)
-  if (entry.node.availability === 'active' || !hasOurLock(entry, maintenance)) {
-    return startOperation({ kind: 'pause', nodeId: node.nodeId, name: entry.name, labels: addLockLabel(maintenance) })
-  }
+  if (entry.node.availability === 'active' || !hasLockLabels(maintenance, node, entry))
+    return closeNode(maintenance, node, entry, 'pause')
   const { id: serviceId, name, forceUpdate } = next.service
   return changeStep(maintenance, node, { renewing: { serviceId, name, forceUpdate } })
 }
@@ -251,6 +251,7 @@ function forceUpdateService(
   maintenance: Maintenance,
   node: MaintainedNode,
   renewing: NonNullable<MaintainedNode['renewing']>,
+  entry: ClusterNode,
   cluster: Cluster,
 ): NextAction {
   const service = cluster.serviceById.get(renewing.serviceId)
@@ -258,6 +259,9 @@ function forceUpdateService(
   const { forceUpdate } = service.service
   const operation = { kind: 'force-update', serviceId: renewing.serviceId, name: renewing.name } as const
   if (forceUpdate <= renewing.forceUpdate) {
+    // Someone else may have deployed the service since it was stored.
+    if (!gracefulDrain(entry, cluster).moved.includes(service)) return changeStep(maintenance, node, { renewing: null })
+    if (mayUpdateBegin(service.service, cluster)) return keepWaiting(`${renewing.name} has just been changed`)
     // Since the checks, swarmtop may have changed to an older manager.
     const [risk] = node.accepted.includes('api-version') ? [] : explainNewerManager([operation], cluster)
     return risk?.weight === 'danger'
@@ -278,13 +282,23 @@ function forceUpdateService(
 
 /** A node that is not drained gets only the lock. */
 function drainNode(maintenance: Maintenance, node: MaintainedNode, entry: ClusterNode): NextAction {
-  if ((entry.node.availability === 'drain' || node.isUndrained) && hasOurLock(entry, maintenance))
-    return changeStep(maintenance, node, { step: 'emptying' })
-  const target = { nodeId: node.nodeId, name: entry.name }
-  const labels = addLockLabel(maintenance)
-  return startOperation(
-    node.isUndrained ? { kind: 'label-node', ...target, ...labels } : { kind: 'drain', ...target, labels },
-  )
+  if ((entry.node.availability === 'drain' || node.isUndrained) && hasLockLabels(maintenance, node, entry))
+    return changeStep(maintenance, node, { step: 'emptying', own: node.isUndrained ? [] : ['drain'] })
+  return node.isUndrained
+    ? startOperation({ kind: 'label-node', nodeId: node.nodeId, name: entry.name, ...addLockLabels(maintenance, node) })
+    : closeNode(maintenance, node, entry, 'drain')
+}
+
+/** Stores the availability as the maintenance's own, and then sets it together with the lock. */
+function closeNode(
+  maintenance: Maintenance,
+  node: MaintainedNode,
+  { name }: ClusterNode,
+  kind: 'pause' | 'drain',
+): NextAction {
+  const { nodeId, own } = node
+  if (own !== undefined && !own.includes(kind)) return changeStep(maintenance, node, { own: [...own, kind] })
+  return startOperation({ kind, nodeId, name, labels: addLockLabels(maintenance, node) })
 }
 
 /** A drain does not stop tasks of jobs. They end when the machine is switched off. The next run of a timer starts elsewhere. */
@@ -390,17 +404,20 @@ function waitUntilSteady(
     : keepWaiting(`${entry.name} is back, ${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`)
 }
 
-/** Restores the previous availability and removes the lock in one update of the node. */
+/** Restores the previous availability and removes the lock in one update. A node that was taken over is left alone. */
 function restoreNode(maintenance: Maintenance, node: MaintainedNode, entry: ClusterNode, cluster: Cluster): NextAction {
+  const hasForeignLock = findForeignLock(entry.node, maintenance) !== null
   const before = node.before ?? 'active'
-  const isOurs = hasOurLock(entry, maintenance)
-  if (node.isUndrained && isOurs)
-    return startOperation({ kind: 'label-node', nodeId: node.nodeId, name: entry.name, ...REMOVE_LOCK_LABEL })
-  if (!node.isUndrained && (entry.node.availability !== before || isOurs)) {
-    const labels = isOurs ? REMOVE_LOCK_LABEL : { set: {}, unset: [] }
-    return startOperation({ kind: OPERATION_FOR_AVAILABILITY[before], nodeId: node.nodeId, name: entry.name, labels })
-  }
-  return changeStep(maintenance, node, { step: chooseLastStep(maintenance, node, cluster), steadySince: null })
+  const target = { nodeId: node.nodeId, name: entry.name }
+  const labels = removeLockLabels(entry.node)
+  const hasLabels = labels.unset.length > 0
+  if (!hasForeignLock && node.isUndrained && hasLabels)
+    return startOperation({ kind: 'label-node', ...target, ...labels })
+  if (!hasForeignLock && !node.isUndrained && (entry.node.availability !== before || hasLabels))
+    return startOperation({ kind: OPERATION_FOR_AVAILABILITY[before], ...target, labels })
+  const outcome = hasForeignLock ? 'skipped' : node.outcome
+  const step = chooseLastStep(maintenance, { ...node, outcome }, cluster)
+  return changeStep(maintenance, node, { step, outcome, steadySince: null })
 }
 
 /** The drain of a skipped node has moved tasks too, so the next node waits for them. */
@@ -415,7 +432,8 @@ function chooseLastStep(
 
 const needsRebalance = (cluster: Cluster): boolean => findUnevenServices(cluster).length > 0
 
-const hasOurLock = ({ node }: ClusterNode, maintenance: Maintenance): boolean =>
-  readLock(node)?.text === formatLockLabel(maintenance)
+/** Whether the node has the own lock, and no outdated availability beside it. Older versions have set only the lock. */
+const hasLockLabels = (maintenance: Maintenance, { before }: MaintainedNode, { node }: ClusterNode): boolean =>
+  hasOwnLock(node, maintenance) && (readAvailabilityLabel(node) ?? before) === before
 
 const startOperation = (operation: Operation): NextAction => ({ kind: 'do', operation })

@@ -35,6 +35,10 @@ export const hasBegun = ({ elapsedMs }: Pick<WatchedOperation, 'elapsedMs'>): bo
 
 const BEGINS_WITHIN_MS = 2_000
 
+/** Whether the service has changed so recently that its update may have no status yet. */
+export const mayUpdateBegin = ({ update, updatedAt }: Service, { snapshot }: Cluster): boolean =>
+  update === null && !hasBegun({ elapsedMs: Math.abs(snapshot.takenAt - updatedAt) })
+
 /**
  * An update has converged when Swarm reports it as completed and every slot runs a new task. Swarm reports this after
  * it has monitored the last new task. There is no status if nothing had to be changed, or if the service was updated

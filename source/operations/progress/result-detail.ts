@@ -114,6 +114,13 @@ export const RESULT_DETAILS = {
   ),
 
   // Reasons why an operation was not carried out
+  'node-locked': detail({ node: 'node' }, ({ node }) => `a maintenance of ${node} has begun`),
+  'service-changed': detail({}, () => 'changed by someone else since the confirmation'),
+  'other-update-paused': detail(
+    { stop: 'update-stop' },
+    ({ stop }) => `another update is paused: ${formatUpdateStop(stop)}`,
+  ),
+  'other-update-fails': detail({}, () => 'its tasks fail since another update'),
   refused: detail({ text: 'engine-text' }, ({ text }) => explainRefusal(text)),
   'refused-after-demotion': detail(
     { reason: 'call-refusal', node: 'node' },
@@ -167,6 +174,13 @@ export type ResultDetail = {
 export function formatResultDetail(detail: ResultDetail): string {
   const { format } = RESULT_DETAILS[detail.kind] as { readonly format: (data: ResultDetail) => string }
   return format(detail)
+}
+
+/** `web: replaced by another update`. Leaves out the name if the sentence has it. */
+export function formatNamedDetail(name: string | null, detail: ResultDetail): string {
+  const text = formatResultDetail(detail)
+  const isNamed = ('node' in detail && detail.node === name) || ('service' in detail && detail.service === name)
+  return name === null || isNamed ? text : `${name}: ${text}`
 }
 
 const formatCallRefusal = (reason: CallRefusal): string =>

@@ -76,9 +76,9 @@ export const CATCH_UP_MS = 10_000
 function isChangedAgain({ specs, failedAt }: FailureReview, { before, after }: WatchedOperation): boolean {
   const isCatchingUp = after.snapshot.takenAt - failedAt < CATCH_UP_MS
   return [...specs].some(([id, spec]) => {
-    const present = findSpec(after.serviceById.get(id))
+    const present = findUserSpec(after.serviceById.get(id))
     if (isSameSpec(present, spec)) return false
-    return present === undefined || !isCatchingUp || !isSameSpec(spec, findSpec(before.serviceById.get(id)))
+    return present === undefined || !isCatchingUp || !isSameSpec(spec, findUserSpec(before.serviceById.get(id)))
   })
 }
 
@@ -89,10 +89,10 @@ function findServices(operation: Operation, watch: WatchedOperation): readonly C
 }
 
 const mapSpecs = (entries: readonly ClusterService[]): FailureReview['specs'] =>
-  new Map(entries.map(entry => [entry.service.id, findSpec(entry)]))
+  new Map(entries.map(entry => [entry.service.id, findUserSpec(entry)]))
 
-/** The scheduler of a cron service updates it for each run, but leaves the settings of its container. */
-function findSpec(entry: ClusterService | undefined): unknown {
+/** The part of a spec that only users change. The scheduler of a cron service updates all but its container for each run. */
+export function findUserSpec(entry: ClusterService | undefined): unknown {
   const spec = entry?.service.specs.present
   return entry?.kind === 'cron' ? asObject(asObject(spec as ApiServiceSpec).TaskTemplate).ContainerSpec : spec
 }

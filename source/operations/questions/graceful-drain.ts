@@ -5,6 +5,7 @@ import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/c
 import { formatPlacementObstacle } from '../../swarm/cluster/format-obstacle.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { isRecycling } from '../../swarm/cluster/stability.ts'
+import { findRollbackTarget, isServiceFailing } from '../../swarm/cluster/versions.ts'
 import { hasClusterMounts } from '../../swarm/snapshot/service.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
 import { findRoomElsewhere } from '../consequences/open-nodes.ts'
@@ -161,7 +162,7 @@ function findReasonToLeave(
   // The tasks that an update has not reached yet can keep the volume from the new ones.
   if (hasClusterMounts(service)) return { isObstacle: false, reason: 'an update could wait for its cluster volume' }
   if (!canForceUpdates(cluster)) return { isObstacle: true, reason: 'force updates need Docker 1.13' }
-  const reason = findUpdateObstacle(entry) ?? findLackOfRoom(entry, tasks, node, cluster)
+  const reason = findUpdateObstacle(entry, cluster) ?? findLackOfRoom(entry, tasks, node, cluster)
   return reason === null ? null : { isObstacle: true, reason }
 }
 
@@ -174,7 +175,8 @@ const explainNoBenefit = ({ desired }: ClusterService, tasks: number): string =>
 const atOnce = ({ service, desired }: ClusterService): number => service.settings.updateConfig.parallelism || desired
 
 /** Returns why an update of the service would fail, independently of the nodes of its tasks. */
-function findUpdateObstacle({ service, slots }: ClusterService): string | null {
+function findUpdateObstacle(entry: ClusterService, cluster: Cluster): string | null {
+  const { service, slots } = entry
   switch (service.update?.state) {
     case 'updating':
     case 'rollback_started':
@@ -184,7 +186,10 @@ function findUpdateObstacle({ service, slots }: ClusterService): string | null {
       return 'its update is paused, and a force update would resume it'
     default: {
       const failing = slots.find(slot => slot.downReason?.kind === 'failing' && !isRecycling(slot, service))
-      return failing === undefined ? null : `${failing.name} keeps crashing, and an update would fail too`
+      if (failing !== undefined) return `${failing.name} keeps crashing, and an update would fail too`
+      const needsRollback =
+        findRollbackTarget(entry, cluster.snapshot.takenAt) !== null && isServiceFailing(entry, cluster)
+      return needsRollback ? 'its new version fails, and a force update would lose the rollback' : null
     }
   }
 }

@@ -3,9 +3,10 @@ import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
 import { needsLabel } from '../../swarm/cluster/placement.ts'
+import { isServiceFailing } from '../../swarm/cluster/versions.ts'
 import { listOverdueStops } from '../../swarm/doctor/check-extra-tasks.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
-import type { Finding } from '../../swarm/doctor/finding.ts'
+import type { Finding, FindingOf } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import { DEFAULT_HISTORY_LIMIT } from '../../swarm/rules/history-limit.ts'
 import { formatNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
@@ -126,6 +127,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [operationRemedy('Start it now', { kind: 'force-update', serviceId, name: finding.service }, cluster)]
     case 'invalid-label':
       return [manualRemedy('Set the label to true or false, or remove it')]
+    case 'mixed-versions':
+      return [remedyForOldVersion(finding, subject, cluster)]
     case 'short-history': {
       const raise = { kind: 'set-history-limit', limit: DEFAULT_HISTORY_LIMIT, name } as const
       return [manualRemedy(`Raise it with :history-limit ${raise.limit}`, formatDockerCommand(raise, cluster), raise)]
@@ -267,6 +270,22 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     default:
       return assertNever(finding)
   }
+}
+
+/** The new version may be the reason why the rotation has stopped. */
+function remedyForOldVersion(
+  { newVersion, renewed }: FindingOf<'mixed-versions'>,
+  { detail }: Subject,
+  cluster: Cluster,
+): Proposal {
+  const failing = cluster.services.find(
+    entry => renewed.includes(entry.service.name) && isServiceFailing(entry, cluster),
+  )
+  return manualRemedy(
+    failing === undefined
+      ? `Continue with :rotate ${detail} FILE, where FILE has the content of ${newVersion}`
+      : `First find out why ${failing.service.name} fails with ${newVersion}`,
+  )
 }
 
 const continueMaintenance = (nodeId: string): Proposal => ({

@@ -8,6 +8,7 @@ import type { Node } from '../../swarm/snapshot/node.ts'
 import type { AdviceReport } from '../../swarm/status-report.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { checkIdleNodes } from '../rebalance/idle-nodes.ts'
+import { checkMixedVersions } from '../secrets/mixed-versions.ts'
 import { findRemedies } from './find-remedies.ts'
 import { formatRemedy, mergeRemedies } from './remedy.ts'
 
@@ -57,14 +58,15 @@ function reportFinding(finding: Finding, cluster: Cluster): Advice {
 
 /**
  * Calls `diagnose` with the operators of all nodes in maintenance, which it reads from the labels of the nodes. Adds the
- * tip to rebalance, unless a maintenance is about to move the tasks again.
+ * tip about versions of secrets, and the tip to rebalance, unless a maintenance is about to move the tasks again.
  */
 export function diagnoseWithMaintenance(
   cluster: Cluster,
   context: Omit<DiagnosisContext, 'maintainedBy'>,
 ): readonly Finding[] {
   const maintainedBy = findOperators(cluster.snapshot.nodes)
-  return diagnose(cluster, { ...context, maintainedBy }, maintainedBy.size > 0 ? [] : checkIdleNodes(cluster))
+  const tips = [...checkMixedVersions(cluster), ...(maintainedBy.size > 0 ? [] : checkIdleNodes(cluster))]
+  return diagnose(cluster, { ...context, maintainedBy }, tips)
 }
 
 const findOperators = memoize(

@@ -60,7 +60,6 @@ export function prepareRotation(
     wayBack,
     repairs: broken.flatMap(({ stage, entry }) => (stage === 'old' ? entry.service.id : [])),
     finishedEarlier: services.flatMap(({ stage, entry }) => (stage === 'done' ? entry.service.id : [])),
-    leftOut: services.flatMap(({ stage, entry }) => (stage === 'finished-job' ? entry.service.name : [])),
     reminder,
   }
   return {

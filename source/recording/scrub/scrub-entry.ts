@@ -7,7 +7,7 @@ import { RESULT_DETAILS, type ResultDetail } from '../../operations/progress/res
 import type { SequenceStop, SequenceTitle } from '../../operations/sequence.ts'
 import { ALL_MACHINES } from '../../swarm/api/simulation.ts'
 import type { Cluster, SwarmEvent } from '../../swarm/cluster/cluster.ts'
-import type { ConnectionStatus, OperationResult, SequenceResult } from '../entry.ts'
+import type { ConnectionStatus, OperationResult, SequenceLeftovers, SequenceResult } from '../entry.ts'
 import type { RecordedEntry } from '../line.ts'
 import { replaceLabelName, replaceLabelValue } from './labels.ts'
 import type { Replacers } from './rules.ts'
@@ -117,7 +117,11 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
         const replace = findReplacer(title)
         const replaced =
           'stop' in result ? { ...result, stop: replaceStop(result.stop, replace, cluster) } : replaceSuccess(result)
-        return { ...entry, title: { ...title, names: title.names.map(replace) }, result: replaced }
+        return {
+          ...entry,
+          title: { ...title, names: title.names.map(replace) },
+          result: { ...replaced, ...replaceLeftovers(result) },
+        }
       }
       case 'maintenance': {
         const { nodes, skipped, reason, cause } = entry
@@ -218,12 +222,14 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
   }
 
   /** The reminder is a sentence with names, and is left out. */
-  function replaceSuccess({ kind, afterMs, failing, leftOut }: SequenceResult & { kind: 'converged' }): SequenceResult {
+  function replaceSuccess({ kind, afterMs, failing }: SequenceResult & { kind: 'converged' }): SequenceResult {
+    return { kind, afterMs, ...(failing && { failing: failing.map(replaceService) }) }
+  }
+
+  function replaceLeftovers({ leftOut, lostRollbacks }: SequenceLeftovers): SequenceLeftovers {
     return {
-      kind,
-      afterMs,
-      ...(failing !== undefined && { failing: failing.map(replaceService) }),
-      ...(leftOut !== undefined && { leftOut: leftOut.map(replaceService) }),
+      ...(leftOut && { leftOut: leftOut.map(replaceService) }),
+      ...(lostRollbacks && { lostRollbacks: lostRollbacks.map(replaceService) }),
     }
   }
 

@@ -1,5 +1,5 @@
 import type { ApiNodeSpec } from '../../swarm/api/node.ts'
-import type { NodeAvailability, NodeRole } from '../../swarm/rules/node-spec.ts'
+import { NODE_AVAILABILITIES, type NodeRole } from '../../swarm/rules/node-spec.ts'
 import { applyAssignment } from '../agent/agent.ts'
 import { checkDemotion } from '../membership/roles.ts'
 import { type Answer, granted, refused, refusedBySwarm } from '../state/answer.ts'
@@ -88,7 +88,7 @@ function clearAgentTasks(world: World, machine: Machine): void {
 function convertNodeSpec(body: ApiNodeSpec): Answer<NodeSpec> {
   const role = ROLES.find(word => word === (body.Role ?? '').toLowerCase())
   if (role === undefined) return refused(400, `invalid Role: ${JSON.stringify(body.Role ?? '')}`)
-  const availability = AVAILABILITIES.find(word => word === (body.Availability ?? '').toLowerCase())
+  const availability = NODE_AVAILABILITIES.find(word => word === (body.Availability ?? '').toLowerCase())
   if (availability === undefined) {
     return refused(400, `invalid Availability: ${JSON.stringify(body.Availability ?? '')}`)
   }
@@ -102,4 +102,3 @@ function convertNodeSpec(body: ApiNodeSpec): Answer<NodeSpec> {
 }
 
 const ROLES: readonly NodeRole[] = ['manager', 'worker']
-const AVAILABILITIES: readonly NodeAvailability[] = ['active', 'pause', 'drain']

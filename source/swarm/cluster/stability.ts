@@ -125,8 +125,8 @@ export function isServiceBroken(entry: ClusterService, cluster: Cluster): boolea
 }
 
 /** Whether the slot is down only until the successor of a task that has recycled itself runs. */
-export const isRecycling = ({ downReason, tasks: [, last] }: Slot, service: Service): boolean =>
-  downReason?.kind === 'failing' && last !== undefined && hasRecycledItself(last, service)
+export const isRecycling = ({ downReason, tasks: [, previous] }: Slot, service: Service): boolean =>
+  downReason?.kind === 'failing' && previous !== undefined && hasRecycledItself(previous, service)
 
 /** Whether the slot has had no recent crash. */
 export const isCrashFree = ({ tasks }: Slot, { kind }: ClusterService, now: number): boolean =>

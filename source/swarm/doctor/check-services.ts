@@ -1,4 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
+import { formatNames } from '../../basics/name-lists.ts'
 import { getField } from '../../basics/objects.ts'
 import { formatCount } from '../../basics/text.ts'
 import { HOUR_MS } from '../../basics/time-units.ts'
@@ -10,7 +11,7 @@ import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
 import { findTroubledServices } from '../cluster/troubled.ts'
 import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
 import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
-import { serviceSubject, slotSubject } from './subject.ts'
+import { formatSubjects, serviceSubject, slotSubject } from './subject.ts'
 
 /**
  * Finds image tags that run with several digests. The docker CLI stores the digest of a tag when a service is created
@@ -115,6 +116,10 @@ export const SERVICE_EXPLANATIONS = {
   'mixed-digests': ({ image, subjects }) => ({
     text: `${formatCount(subjects.length, 'slot')} run different builds of ${image}`,
     why: "The tag changed between their starts, so the replicas of this service don't run the same code",
+  }),
+  'mixed-versions': ({ subjects, newVersion, renewed }) => ({
+    text: `${formatSubjects(subjects, 'service', 'has', 'have')} an older version than ${newVersion}`,
+    why: `${newVersion} is in use in ${formatNames(renewed)}, so a rotation may be unfinished. Keep the old content valid until it is done`,
   }),
   'invalid-label': ({ value, subjects: [first] }) => ({
     text: `The label ${KEEPS_RUNNING_LABEL} of ${first.name} is ignored: "${value}" is not true or false`,

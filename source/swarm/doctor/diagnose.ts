@@ -164,6 +164,7 @@ const RANKS = [
   ],
   ['node-down', 'network-fault'],
   ['node-flapping', 'engine-restarted', 'agent-stuck', 'agent-was-stuck', 'data-left', 'low-disk', 'rotation-waits'],
+  ['mixed-versions'],
   // The overview often has one row for tips, and the tips below about the managers can stay for years.
   ['no-tolerance', 'idle-node'],
   ['single-manager'],

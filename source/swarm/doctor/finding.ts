@@ -176,6 +176,8 @@ type FindingData =
   /** `docker service ls` counts tasks of removed nodes, which an old engine has left. The subjects are the services. */
   | { readonly kind: 'removed-counted' }
   | { readonly kind: 'mixed-digests'; readonly service: string; readonly image: string }
+  /** The subjects use the older version of a secret or config in their `detail`. `renewed`: the names of the other services. */
+  | { readonly kind: 'mixed-versions'; readonly newVersion: string; readonly renewed: readonly string[] }
   | { readonly kind: 'moved-tag'; readonly image: string }
   /** The task history limit is too low to show a crash loop. */
   | { readonly kind: 'short-history'; readonly limit: number }

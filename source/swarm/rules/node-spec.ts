@@ -1,2 +1,3 @@
 export type NodeRole = 'manager' | 'worker'
-export type NodeAvailability = 'active' | 'pause' | 'drain'
+export const NODE_AVAILABILITIES = ['active', 'pause', 'drain'] as const
+export type NodeAvailability = (typeof NODE_AVAILABILITIES)[number]

@@ -4,6 +4,7 @@ import type { StoredMaintenance } from '../../../source/dashboard/state/maintena
 import { resourceKey } from '../../../source/dashboard/state/resource.ts'
 import type { Settings } from '../../../source/dashboard/state/state.ts'
 import type { Maintenance } from '../../../source/operations/maintenance/maintenance.ts'
+import type { Operation } from '../../../source/operations/operation.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ResourceRef } from '../../../source/swarm/api/references.ts'
 import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
@@ -37,12 +38,17 @@ export class AppOnSwarm {
   trouble: string | null = null
   /** The error of a host that can't answer. `null`: the host sends no answer, not even to a ping. */
   refusal: EngineProblem | null = GONE
+  /** No reading arrives before this time of the program. */
+  cutOffUntil = 0
   /** Changes a reading before the program receives it. */
   adapt: (reading: ApiReading) => ApiReading = reading => reading
   /** The health of nodes, by name. The engines of other nodes cannot be reached. */
   health: Readonly<Record<string, NodeHealth>> = {}
   /** The session crashes after the first step for which this returns true. */
   dieAt: (done: CompletedStep) => boolean = () => false
+  /** Called before each operation. It can lose the request, or the answer to a request that the engine has carried out.
+   * `silence`: that answer neither arrives nor times out. */
+  onRequest: (operation: Operation) => 'request' | 'answer' | 'silence' | null = () => null
   /** Receives the effects that this class does not carry out. */
   onOtherEffect: (effect: Effect) => void = () => {}
   isDead = false
@@ -159,14 +165,16 @@ export class AppOnSwarm {
         return
       case 'operate': {
         const { requestId, operation, host } = effect
-        if (readInFull(this.#hosts[host] ?? this.swarm) === null) {
+        const lost = this.onRequest(operation)
+        if (lost === 'request' || readInFull(this.#hosts[host] ?? this.swarm) === null) {
           this.app.happen({ kind: 'operation-failed', requestId, operation, problem: GONE })
           return
         }
         this.sent.push(`${operation.kind} ${operation.name}`)
         const { outcome } = carryOut(this.#hosts[host] ?? this.swarm, operation)
         if (this.#dies({ sent: operation.kind })) return
-        this.app.happen({ kind: 'operation-answered', requestId, operation, outcome })
+        if (lost === 'answer') this.app.happen({ kind: 'operation-failed', requestId, operation, problem: GONE })
+        if (!lost) this.app.happen({ kind: 'operation-answered', requestId, operation, outcome })
         return
       }
       case 'look-up-image':
@@ -220,7 +228,7 @@ export class AppOnSwarm {
   }
 
   #answer(requestId: number, host: number, scope: ReadingScope): void {
-    const reading = this.#readers[host]?.read(scope) ?? null
+    const reading = this.app.now < this.cutOffUntil ? null : (this.#readers[host]?.read(scope) ?? null)
     if (reading !== null) {
       this.app.happen({ kind: 'reading-received', requestId, host, reading: this.adapt(reading), roundTripMs: 5 })
     } else if (this.refusal !== null) {

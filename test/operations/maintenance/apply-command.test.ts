@@ -78,7 +78,8 @@ describe('commands of the user', () => {
     const cluster = withW1(drained)
     const left = applyMaintenanceCommand(inHand, { kind: 'give-up', isAvailabilityRestored: false }, cluster)
     assert.ok(typeof left === 'object')
-    assert.equal(formatNextAction(left, cluster), 'do drain w1 -lock')
+    const { maintenance } = decideNextAction(left, createInput(cluster))
+    assert.equal(formatNextAction(maintenance, cluster), 'do drain w1 -lock')
   })
 
   test('hold and continue', () => {

@@ -62,7 +62,7 @@ describe('the checks', () => {
     const withWorker = state =>
       clusterOf({ nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', state })] })
     const cluster = withWorker('ready')
-    const { risks } = checkQuorumWithoutNode(cluster.nodeById.get(nodeIdOf('m1')), cluster)
+    const { risks } = checkQuorumWithoutNode(cluster.nodeById.get(nodeIdOf('m1')), createMaintenance(['m1']), cluster)
     const accepted = acceptRisks(createMaintenance(['m1'], { step: 'checks' }), risks)
     assert.equal(formatNextAction(accepted, cluster), 'm1 draining')
     assert.match(formatNextAction(accepted, withWorker('down')), /^held m1 is the only node that is up/)

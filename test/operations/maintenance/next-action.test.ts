@@ -110,10 +110,10 @@ describe('the next action of a maintenance', () => {
       'do pause w1 -lock',
     ],
     [
-      "keeps another user's lock",
+      'leaves a node alone that another user has locked',
       { step: 'activating', before: 'active' },
       withW1({ availability: 'drain', labels: OTHER_LOCK_LABEL }),
-      'do activate w1',
+      'w1 over',
     ],
     ['offers a rebalance once the node is active', { step: 'activating', before: 'active' }, uneven, 'w1 spreading'],
     ['offers no rebalance if no service needs one', { step: 'activating', before: 'active' }, healthy, 'w1 over'],

@@ -48,6 +48,10 @@ export function readNow(before: State): Step {
   return stay(inFlight.isFull ? state : withPolling(state, { needsAnotherReading: true }))
 }
 
+/** Reads everything after a request that may have changed the swarm. No reading that began earlier counts for a decision. */
+export const readAfterRequest = (state: State): Step =>
+  readNow(withPolling(state, { outdatedRequestId: state.swarm.polling.lastRequestId }))
+
 /** Requests the full reading that a decision waits for, unless the last one is fresh or the next one is in flight. */
 export function readForDecision(state: State): Step {
   const { inFlight } = state.swarm.polling
@@ -159,6 +163,7 @@ export function finishReading(state: State): State {
       fullReadingAt: state.now,
       fullReadingMs: state.swarm.reading?.roundTripMs ?? 0,
       needsFullReading: false,
+      ...(polling.inFlight.requestId > (polling.outdatedRequestId ?? 0) && { outdatedRequestId: null }),
     }),
     needsAnotherReading: false,
     nextReadingAt: polling.needsAnotherReading

@@ -15,7 +15,8 @@ const FULL: ReadingScope = { kind: 'full' }
 
 /** Whether a decision has to wait for a full reading. While the swarm does not answer, the guards refuse on their own. */
 export function isFullReadingAwaited({ swarm: { reading, polling }, now }: State): boolean {
-  return reading !== null && polling.link.kind === 'live' && polling.fullReadingAt < now - FRESH_MS
+  const isOutdated = polling.outdatedRequestId !== null || polling.fullReadingAt < now - FRESH_MS
+  return reading !== null && polling.link.kind === 'live' && isOutdated
 }
 
 const FRESH_MS = 1_000

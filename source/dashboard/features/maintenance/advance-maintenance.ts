@@ -5,7 +5,8 @@ import { createSwarmBaseline } from '../../../operations/maintenance/find-change
 import { watchFinishedNodes } from '../../../operations/maintenance/finished-nodes.ts'
 import { findCurrentNode, isMaintenanceOver, type Maintenance } from '../../../operations/maintenance/maintenance.ts'
 import { decideNextAction, holdAfterFailure } from '../../../operations/maintenance/next-action.ts'
-import type { Operation } from '../../../operations/operation.ts'
+import { AWAITED_READING } from '../../../operations/maintenance/work-steps.ts'
+import { type Operation, targetKeyOf } from '../../../operations/operation.ts'
 import { maintenanceInputOf } from '../../screens/maintenance/maintenance-inputs.ts'
 import { findNodeInTurn } from '../../screens/maintenance/maintenance-rows.ts'
 import { describeWait, isOperationWatched } from '../../screens/maintenance/maintenance-wait.ts'
@@ -97,6 +98,7 @@ function takeNextAction(state: State, run: MaintenanceRun, reading: Reading): St
   const waitReason = next.kind === 'do' ? findReasonToWait(state, next.operation) : null
   if (waitReason !== null) return stay(setWaitReason(state, run, waitReason))
   if (next.kind !== 'waits' && isFullReadingAwaited(state)) return readForDecision(state)
+  if (next.kind !== 'waits' && mayLackOwnChange(state, run)) return stay(setWaitReason(state, run, AWAITED_READING))
   switch (next.kind) {
     case 'changed':
       return changeMaintenance(state, permitCommand(run, next.permittedNodeId), next.maintenance)
@@ -110,6 +112,14 @@ function takeNextAction(state: State, run: MaintenanceRun, reading: Reading): St
       return assertNever(next)
   }
 }
+
+/** Whether the last reading is older than a request. After an abort, the request for a node may still be under way. */
+const mayLackOwnChange = ({ swarm: { polling, operations } }: State, { maintenance }: MaintenanceRun): boolean =>
+  polling.outdatedRequestId !== null ||
+  operations.running.some(
+    ({ phase, operation }) =>
+      phase === 'sent' && maintenance.nodes.some(({ nodeId }) => nodeId === targetKeyOf(operation)),
+  )
 
 const permitCommand = (run: MaintenanceRun, nodeId: string | undefined): MaintenanceRun =>
   nodeId === undefined ? run : { ...run, session: { ...run.session, command: { nodeId, requestId: null } } }

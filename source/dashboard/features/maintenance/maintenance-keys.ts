@@ -97,7 +97,7 @@ export const MAINTENANCE_KEYS: readonly Action[] = [
     name: 'leave-as-is',
     menuLabel: 'leave as it is',
     keys: ['L'],
-    description: 'while aborting: leave the node as it is',
+    description: 'when asked: leave the node as it is',
   }),
 ]
 
@@ -262,8 +262,11 @@ function pressGoing(state: State, run: MaintenanceRun, action: MaintenanceAction
         ? sendCommand(state, run, { kind: 'take-over' })
         : stay(setMaintenanceRun(state, { ...run, failedSave: null, saved: null }))
     case 'give-up':
-    case 'leave':
       return abort(state, run, action)
+    case 'leave':
+      return run.maintenance.held?.by === 'availability' && !run.isConfirmingAbort
+        ? sendCommand(state, run, { kind: 'keep-availability' })
+        : abort(state, run, action)
     default:
       return assertNever(action)
   }

@@ -1,19 +1,23 @@
 import { textWidth } from '../../../basics/cells.ts'
+import { isStopByOthers } from '../../../operations/progress/changes-by-others.ts'
 import {
   type FinishedService,
   findNewFailure,
   findStepFailure,
 } from '../../../operations/progress/finished-services.ts'
 import type { VersionChange } from '../../../operations/progress/recorded-fields.ts'
-import { hasOldVersion } from '../../../operations/secrets/replace-versions.ts'
+import { usesSecret } from '../../../operations/secrets/secret-versions.ts'
 import { prepareWayBack } from '../../../operations/secrets/way-back.ts'
 import type { Reminder, Sequence, SequenceStop, WayBack } from '../../../operations/sequence.ts'
-import { listVersionNames } from '../../../operations/sequence.ts'
-import type { SequenceResult } from '../../../recording/entry.ts'
+import { findUpdatedServiceId, formatSequenceStop, listVersionNames } from '../../../operations/sequence.ts'
+import type { SequenceLeftovers, SequenceResult } from '../../../recording/entry.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { STEADY_MS } from '../../../swarm/cluster/stability.ts'
+import type { Service } from '../../../swarm/snapshot/service.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, notifyNotDone, withOperations } from '../../state/change-state.ts'
 import { measureDisplayMs } from '../../state/clock.ts'
+import { listExceptions } from '../../state/journal-text.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { RunningSequence, WatchedSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
@@ -22,7 +26,6 @@ import type { State } from '../../state/state.ts'
 export function reportDone(state: State, running: RunningSequence): State {
   const { sequence, finished, stillFailing } = running
   const { title, rotation } = sequence
-  const leftOut = rotation === undefined ? [] : listLeftOut(state, running)
   const cluster = state.swarm.reading?.cluster
   const failing = finished
     .filter(
@@ -34,29 +37,48 @@ export function reportDone(state: State, running: RunningSequence): State {
     kind: 'converged',
     afterMs: measureDisplayMs(state, running.startedAt),
     ...(failing.length > 0 && { failing }),
-    ...(leftOut.length > 0 && { leftOut }),
+    ...listLeftovers(state, running),
     ...(rotation?.reminder && { reminder: rotation.reminder }),
   }
   const done = addToJournal(watchSequence(state, running), [{ kind: 'sequence', title, result }])
-  if (rotation === undefined) return done
-  const { wayBack, reminder } = rotation
-  const kept = keepWayBack(done, wayBack, false)
-  if (reminder !== null) return remind(kept, reminder)
-  return canUndo(state, wayBack)
+  const kept = rotation === undefined ? done : keepWayBack(done, rotation.wayBack, false)
+  if (rotation?.reminder) return remind(kept, rotation.reminder)
+  if (result.lostRollbacks) return notifyNotDone(kept, 'warning', listExceptions(result).join('; '))
+  return rotation !== undefined && canUndo(state, rotation.wayBack)
     ? notify(kept, 'info', `If something is wrong, ${formatUndoKey(state)} undoes the rotation`)
     : kept
 }
 
-/** The services that keep an old version: finished jobs, and those whose failed update Swarm rolls back. */
-function listLeftOut({ swarm: { reading } }: State, { sequence, stillFailing }: RunningSequence): readonly string[] {
-  const unchanged = sequence.operations.filter(operation => {
-    if (operation.kind !== 'replace-versions') return false
-    const { service } = reading?.cluster.serviceById.get(operation.serviceId) ?? {}
-    if (service === undefined) return false
-    const isRolledBack = stillFailing.includes(service.id) && service.settings.updateConfig.failureAction === 'rollback'
-    return isRolledBack || hasOldVersion(operation.changes, service)
-  })
-  return [...(sequence.rotation?.leftOut ?? []), ...unchanged.map(({ name }) => name)]
+/** The services that need the user after a sequence. After a lost answer, the last reading may be outdated for its service. */
+export function listLeftovers(
+  { swarm: { reading } }: State,
+  running: RunningSequence,
+  stop?: SequenceStop,
+): SequenceLeftovers {
+  const { lostRollbacks } = running
+  const isAnswerLost = stop?.kind === 'failed' && stop.detail.kind === 'no-answer'
+  const leftOut = (reading === null ? [] : listLeftOut(running, reading.cluster)).filter(
+    name => !isAnswerLost || name !== stop.name,
+  )
+  return { ...(leftOut.length > 0 && { leftOut }), ...(lostRollbacks.length > 0 && { lostRollbacks }) }
+}
+
+/** All services that keep an old version of a rotation, including those whose failed update Swarm rolls back. */
+function listLeftOut(
+  { sequence: { rotation }, stillFailing, sent }: RunningSequence,
+  { services }: Cluster,
+): readonly string[] {
+  if (rotation === undefined) return []
+  const { versions, operations } = rotation.wayBack
+  const undone = operations.flatMap(({ changes }) => changes)
+  const changes = [...versions, ...undone.map(({ kind, from, to }) => ({ kind, from: to, to: from }))]
+  const hasOnlyOld = (service: Service): boolean =>
+    changes.some(({ kind, from, to }) => usesSecret(service, kind, from) && !usesSecret(service, kind, to))
+  const isRolledBack = ({ id, settings }: Service): boolean =>
+    stillFailing.includes(id) &&
+    settings.updateConfig.failureAction === 'rollback' &&
+    sent.some(operation => findUpdatedServiceId(operation) === id)
+  return services.flatMap(({ service }) => (hasOnlyOld(service) || isRolledBack(service) ? service.name : []))
 }
 
 function watchSequence(state: State, running: RunningSequence): State {
@@ -113,7 +135,11 @@ export function reportStop(
       'warning',
       `The undo has stopped: ${key} continues with the other services`,
     )
-  if (rotation === undefined) return ended
+  // The event strip has no room for the reason, and the screen shows no failure of the user's own.
+  if (rotation === undefined)
+    return isStopByOthers(result.stop)
+      ? notifyNotDone(ended, 'warning', `Stopped: ${formatSequenceStop(result.stop)}`)
+      : ended
   const { wayBack } = rotation
   const verb = result.done < result.of ? 'stopped' : 'failed'
   const advice = isInterruption(result.stop) ? 'the same command continues it' : 'the cause is in :operations'

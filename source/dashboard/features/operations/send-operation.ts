@@ -31,7 +31,7 @@ import type { MaintenanceState } from '../../state/maintenance.ts'
 import type { CommandRequest, RunningOperation } from '../../state/operations.ts'
 import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
-import { readNow } from '../connection/polling.ts'
+import { readAfterRequest } from '../connection/polling.ts'
 
 /** Sends an operation and tracks its progress. `sequenceId`: the sequence that receives the result. */
 export function sendOperation(state: State, operation: Operation, sequenceId: number | null = null): Step {
@@ -123,21 +123,21 @@ function startTracking(
 export function onOperationAnswered(state: State, requestId: number, outcome: Outcome): Step {
   const running = state.swarm.operations.running.find(candidate => candidate.id === requestId)
   if (running === undefined) return stay(state)
-  if (outcome.kind === 'refused') return stay(failCall(state, running, outcome.detail))
+  if (outcome.kind === 'refused') return readAfterRequest(failCall(state, running, outcome.detail))
   const watched: RunningOperation = {
     ...running,
     phase: 'watched',
     version: outcome.version,
     forceUpdate: outcome.forceUpdate,
   }
-  return readNow(replaceRunning(state, watched))
+  return readAfterRequest(replaceRunning(state, watched))
 }
 
 /** The engine did not answer. It may have executed the operation anyway, so the swarm is read again. */
 export function onOperationFailed(state: State, requestId: number, problem: EngineProblem): Step {
   const running = state.swarm.operations.running.find(candidate => candidate.id === requestId)
   if (running === undefined) return stay(state)
-  return readNow(failCall(state, running, { kind: 'no-answer', problem }))
+  return readAfterRequest(failCall(state, running, { kind: 'no-answer', problem }))
 }
 
 const failCall = (state: State, running: RunningOperation, detail: ResultDetail): State =>

@@ -1,5 +1,12 @@
 import { guardOperation } from '../../../operations/guard-operation.ts'
-import { isAlreadyDone, type Operation, withoutSecrets } from '../../../operations/operation.ts'
+import { isAlreadyDone, type Operation, targetKeyOf, withoutSecrets } from '../../../operations/operation.ts'
+import {
+  explainAwaitedUpdate,
+  findStopByOthers,
+  findStopOfUndo,
+  isRolledBackByOthers,
+  listLostRollbacks,
+} from '../../../operations/progress/changes-by-others.ts'
 import { checkKeptTasks, toFinishedService } from '../../../operations/progress/finished-services.ts'
 import { isFailureOfTasks } from '../../../operations/progress/review-failure.ts'
 import { explainNewerManager } from '../../../operations/questions/api-version-consequences.ts'
@@ -19,13 +26,16 @@ import type { RunningSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { readForDecision } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
-import { dropWayBack, findLateFailure, reportDone, reportStop } from './end-sequence.ts'
+import { dropWayBack, findLateFailure, listLeftovers, reportDone, reportStop } from './end-sequence.ts'
 import { findReasonToWait, sendOperation } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
 export function startSequence(state: State, sequence: Sequence): Step {
   const { rotation } = sequence
-  return advanceSequences(addSequence(rotation === undefined ? state : dropWayBack(state, rotation.wayBack), sequence))
+  const confirmed = state.swarm.reading?.cluster
+  if (confirmed === undefined) return stay(state)
+  const started = rotation === undefined ? state : dropWayBack(state, rotation.wayBack)
+  return advanceSequences(addSequence(started, { sequence, confirmed }))
 }
 
 /** Stops a sequence after the current operation. */
@@ -45,10 +55,11 @@ export function advanceSequences(state: State): Step {
 }
 
 function advanceSequence(state: State, id: number): Step {
-  const running = state.swarm.operations.sequences.find(candidate => candidate.id === id)
-  if (running === undefined) return stay(state)
-  const { operationResult, clusterBefore } = running
-  if (operationResult === null) return running.operationId === null ? startNextOperation(state, running) : stay(state)
+  const found = state.swarm.operations.sequences.find(candidate => candidate.id === id)
+  if (found === undefined) return stay(state)
+  const { operationResult, clusterBefore } = found
+  if (operationResult === null) return found.operationId === null ? startNextOperation(state, found) : stay(state)
+  const running = addLostRollbacks(found, operationResult)
   const serviceId = findUpdatedServiceId(running.sequence.operations[running.operationIndex]) ?? ''
   const isExcused = running.excused.includes(serviceId)
   const failsAsBefore = isExcused && operationResult.kind === 'failed' && isFailureOfTasks(operationResult.detail)
@@ -66,6 +77,14 @@ function advanceSequence(state: State, id: number): Step {
     finished: [...running.finished, ...finished],
     stillFailing: [...running.stillFailing, ...(failsAsBefore ? finished.map(({ id }) => id) : [])],
   })
+}
+
+function addLostRollbacks(running: RunningSequence, result: OperationResult): RunningSequence {
+  const { confirmed, clusterBefore: present, sent, lostRollbacks } = running
+  const operation = sent.at(-1)
+  const wasAccepted = result.kind !== 'failed' || isFailureOfTasks(result.detail)
+  if (operation === undefined || present === null || !wasAccepted) return running
+  return { ...running, lostRollbacks: [...lostRollbacks, ...listLostRollbacks(operation, { confirmed, present })] }
 }
 
 /**
@@ -87,16 +106,32 @@ function startNextOperation(state: State, running: RunningSequence): Step {
   const waitReason = findReasonToWait(state, operation)
   if (waitReason !== null || state.swarm.reading === null)
     return stay(updateSequence(state, { ...running, waitReason }))
-  if (isFullReadingAwaited(state)) return readFirst()
   const { cluster } = state.swarm.reading
-  if (isAlreadyDone(operation, cluster))
+  const readings = { confirmed: running.confirmed, present: cluster }
+  const awaitedUpdate = explainAwaitedUpdate(operation, readings)
+  if (awaitedUpdate !== null) return stay(updateSequence(state, { ...running, waitReason: awaitedUpdate }))
+  if (isFullReadingAwaited(state)) return readFirst()
+  if (isAlreadyDone(operation, cluster) || isRolledBackByOthers(operation, readings))
     return startNextOperation(state, { ...running, operationIndex: operationIndex + 1 })
-  const reason =
-    guardOperation(operation, cluster, { isReadOnly: state.settings.isReadOnly }) ??
-    explainOlderManager(running, operation, cluster)
-  return reason === null
+  const stop = findStopBeforeOperation(state, running, operation, cluster)
+  return stop === null
     ? sendNextOperation(state, { ...running, clusterBefore: cluster }, operation)
-    : abortSequence(state, running, { kind: 'impossible', operation: withoutSecrets(operation), text: reason })
+    : abortSequence(state, running, stop)
+}
+
+function findStopBeforeOperation(
+  { settings }: State,
+  running: RunningSequence,
+  operation: Operation,
+  cluster: Cluster,
+): SequenceStop | null {
+  const { sequence, confirmed, undoes } = running
+  const text = guardOperation(operation, cluster, settings) ?? explainOlderManager(running, operation, cluster)
+  if (text !== null) return { kind: 'impossible', operation: withoutSecrets(operation), text }
+  return (
+    findStopByOthers(operation, { confirmed, present: cluster }, sequence.title.isUndo) ??
+    (undoes === undefined ? null : findStopOfUndo(operation, undoes, cluster))
+  )
 }
 
 function explainAwaitedTasks({ swarm: { reading } }: State, { finished }: RunningSequence): string | null {
@@ -105,33 +140,30 @@ function explainAwaitedTasks({ swarm: { reading } }: State, { finished }: Runnin
 }
 
 /** The user confirmed the sequence on a newer manager, so the question did not warn of lost settings. */
-function explainOlderManager(
-  { engineVersion }: RunningSequence,
-  operation: Operation,
-  cluster: Cluster,
-): string | null {
-  if (compareEngineVersions(cluster.snapshot.engineVersion, engineVersion) >= 0) return null
+function explainOlderManager({ confirmed }: RunningSequence, operation: Operation, cluster: Cluster): string | null {
+  if (compareEngineVersions(cluster.snapshot.engineVersion, confirmed.snapshot.engineVersion) >= 0) return null
   return explainNewerManager([operation], cluster).find(({ weight }) => weight === 'danger')?.text ?? null
 }
 
 function sendNextOperation(state: State, running: RunningSequence, operation: Operation): Step {
   const operationId = state.swarm.operations.lastId + 1
-  return sendOperation(updateSequence(state, { ...running, operationId, waitReason: null }), operation, running.id)
+  const next = { ...running, operationId, waitReason: null, sent: [...running.sent, operation] }
+  return sendOperation(updateSequence(state, next), operation, running.id)
 }
 
-/** Undoes the finished steps in a new sequence, which may have to wait for the swarm too. */
+/** Ends a sequence early. A new sequence undoes the operations that it has sent, and may have to wait for the swarm too. */
 function abortSequence(state: State, running: RunningSequence, stop: SequenceStop): Step {
-  const { sequence, operationIndex: done } = running
-  const result = { kind: 'broken-off', stop, done, of: sequence.operations.length } as const
+  const { sequence, confirmed, operationIndex: done } = running
+  const leftovers = listLeftovers(state, running, stop)
+  const result = { kind: 'broken-off', stop, done, of: sequence.operations.length, ...leftovers } as const
   const ended = reportStop(removeSequence(state, running), sequence, result)
   const [first, ...rest] = sequence.undo
-  if (first === undefined) return stay(ended)
-  return startSequence(ended, {
-    kind: 'sequence',
-    title: { ...sequence.title, isUndo: true },
-    operations: [first, ...rest],
-    undo: [],
-  })
+  const undoes = running.sent.filter(sent => sequence.undo.some(undo => targetKeyOf(undo) === targetKeyOf(sent)))
+  const isOverruled = stop.kind === 'failed' && stop.detail.kind === 'availability-changed'
+  if (first === undefined || undoes.length === 0 || isOverruled) return stay(ended)
+  const title = { ...sequence.title, isUndo: true }
+  const undo: Sequence = { kind: 'sequence', title, operations: [first, ...rest], undo: [] }
+  return advanceSequences(addSequence(ended, { sequence: undo, confirmed, undoes }))
 }
 
 function findStopReason({ sequence, operationIndex }: RunningSequence, result: OperationResult): SequenceStop {
@@ -142,29 +174,29 @@ function findStopReason({ sequence, operationIndex }: RunningSequence, result: O
 const removeSequence = (state: State, { id }: RunningSequence): State =>
   withOperations(state, { sequences: state.swarm.operations.sequences.filter(other => other.id !== id) })
 
-function addSequence(state: State, sequence: Sequence): State {
+function addSequence(state: State, start: Pick<RunningSequence, 'sequence' | 'confirmed' | 'undoes'>): State {
   const id = state.swarm.operations.lastId + 1
   const running: RunningSequence = {
     id,
-    sequence,
+    ...start,
     startedAt: state.now,
-    engineVersion: state.swarm.reading?.cluster.snapshot.engineVersion ?? '',
+    sent: [],
     operationIndex: 0,
     operationId: null,
     operationResult: null,
     phase: 'going-on',
     waitReason: null,
     clusterBefore: null,
-    ...classifyServices(sequence, state.swarm.reading?.cluster),
+    lostRollbacks: [],
+    ...classifyServices(start.sequence, start.confirmed),
   }
   return withOperations(state, { lastId: id, sequences: [...state.swarm.operations.sequences, running] })
 }
 
 function classifyServices(
   sequence: Sequence,
-  cluster: Cluster | undefined,
+  cluster: Cluster,
 ): Pick<RunningSequence, 'excused' | 'finished' | 'stillFailing'> {
-  if (cluster === undefined) return { excused: [], finished: [], stillFailing: [] }
   const excused = listExcusedServices(sequence, cluster)
   const earlier = sequence.rotation?.finishedEarlier.flatMap(id => cluster.serviceById.get(id) ?? []) ?? []
   return {

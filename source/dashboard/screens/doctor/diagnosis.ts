@@ -20,6 +20,7 @@ export const diagnosisOf = memoize((state: State): readonly Finding[] => {
     knownNetworksOf(state),
     findAllHealth(state),
     listFaultsUntil(liveStateOf(state).swarm.networkFaults, state.past && reading.cluster.snapshot.takenAt),
+    state.swarm.operations.sequences.some(({ sequence }) => sequence.title.action.startsWith('rotate-')),
   )
 })
 
@@ -38,9 +39,12 @@ const diagnoseCached = memoizeLast(
     networks: DiagnosisContext['networks'],
     health: DiagnosisContext['health'],
     networkFaults: DiagnosisContext['networkFaults'],
+    isRotating: boolean,
   ) => {
     const findings = diagnoseWithMaintenance(cluster, { ...observed, addressUse, networks, health, networkFaults })
-    return reuserOf(cluster)(findings.filter(({ phase }) => phase !== 'starting'))
+    const isExpected = ({ kind, phase }: Finding): boolean =>
+      phase === 'starting' || (isRotating && kind === 'mixed-versions')
+    return reuserOf(cluster)(findings.filter(finding => !isExpected(finding)))
   },
 )
 

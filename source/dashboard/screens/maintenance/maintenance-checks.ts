@@ -34,7 +34,9 @@ export function findMaintenanceChecks(state: State, node: MaintainedNode, waitsF
       ? [checkAccess(node.name, findMachineStatus(run, node.nodeId))]
       : []
   if (!isBeforeDrain(node))
-    return findAwaitedManager(state) === null ? [...access, checkQuorumWithoutNode(entry, reading.cluster)] : access
+    return findAwaitedManager(state) === null
+      ? [...access, checkQuorumWithoutNode(entry, run.maintenance, reading.cluster)]
+      : access
   const input = maintenanceInputOf(state, reading)
   const nodePlan = input.nodePlan?.plan === 'awaited' && !waitsForPlan ? null : input.nodePlan
   return [...access, ...checkNode(entry, run.maintenance, reading.cluster, { ...input, nodePlan })]

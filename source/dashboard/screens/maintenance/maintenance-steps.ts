@@ -67,9 +67,10 @@ export function listMaintenanceSteps(
   const entry = cluster.nodeById.get(node.nodeId)
   const isDrained = node.before === null ? entry === undefined || !isOnlyNode(entry, cluster) : !node.isUndrained
   const drain = [maintenance.manner === 'graceful' && 'move services', 'drain', 'empty']
+  const restore = (node.before ?? 'active') === 'active' ? 'activate' : 'restore'
   const steps = (
     work === null
-      ? ['checks', ...(isDrained ? drain : []), 'your turn', 'back', isDrained && 'activate']
+      ? ['checks', ...(isDrained ? drain : []), 'your turn', 'back', isDrained && restore]
       : [
           work.condition !== '' && 'if',
           'checks',
@@ -88,12 +89,12 @@ export function listMaintenanceSteps(
     emptying: 'empty',
     'in-hand': 'your turn',
     returning: 'back',
-    activating: 'activate',
-    spreading: 'activate',
+    activating: restore,
+    spreading: restore,
     over: '',
     testing: 'if',
     working: workProgressOf(node).stage === 'command' ? 'run' : 'reboot',
-    recovering: 'activate',
+    recovering: restore,
     confirming: '',
     // With a word for each of these, the line would not fit into 80 columns.
     ...(work && { moving: 'drain', emptying: 'drain', activating: 'recover', recovering: 'recover' }),

@@ -7,12 +7,14 @@ import { colourOf } from '../../../operations/consequences/consequence.ts'
 import { UPGRADE_ALL_NODES } from '../../../operations/maintenance/built-in-commands.ts'
 import { checkBusyManagers } from '../../../operations/maintenance/check-access.ts'
 import { findQuorumObstacle } from '../../../operations/maintenance/check-node.ts'
+import { findAvailabilityOfOthers } from '../../../operations/maintenance/earlier-availability.ts'
 import { findChangesMeanwhile } from '../../../operations/maintenance/find-changes.ts'
 import { formatOpenRejections } from '../../../operations/maintenance/finished-nodes.ts'
 import { findForeignLock } from '../../../operations/maintenance/lock.ts'
 import {
   findCurrentNode,
   findNodeWork,
+  type Hold,
   isLocalNode,
   type MaintainedNode,
   type Maintenance,
@@ -33,7 +35,7 @@ import { MAX_CHECKED_NODES, maintenanceInputOf } from './maintenance-inputs.ts'
 import { keyLine, type MaintenanceLine, riskLine, weightedLine } from './maintenance-line.ts'
 import { formatMaintenanceStep } from './maintenance-steps.ts'
 import { canSkipCheck, describeWait } from './maintenance-wait.ts'
-import { summariseResult } from './result-text.ts'
+import { listUnrestoredNodes, summariseResult } from './result-text.ts'
 import {
   formatCommandActivity,
   isAskingToContinue,
@@ -274,8 +276,9 @@ function heldLines(state: State, run: MaintenanceRun, node: MaintainedNode): rea
   const { held } = maintenance
   if (held === null) return []
   const entry = state.swarm.reading?.cluster.nodeById.get(node.nodeId)
+  if (held.by === 'availability') return availabilityLines(state, node, held)
   // The lock of another user stays on the node until the drain replaces it.
-  const isTakenOver = node.accepted.includes('lock') && node.before === null
+  const isTakenOver = node.accepted.includes('lock')
   const isLocked = entry !== undefined && !isTakenOver && findForeignLock(entry.node, maintenance) !== null
   const isDrainedAgain = node.step === 'draining' && held.cause?.detail.kind === 'availability-changed'
   return [
@@ -295,6 +298,11 @@ function heldLines(state: State, run: MaintenanceRun, node: MaintainedNode): rea
     ),
   ]
 }
+
+const availabilityLines = (state: State, { name }: MaintainedNode, { reason }: Hold): readonly MaintenanceLine[] => [
+  weightedLine('warning', `On hold: ${reason}. Activate ${name} at the end?`),
+  keyLine(state, ['go-on', 'activate it'], ['leave-as-is', 'leave it as it is'], ['give-up', 'abort']),
+]
 
 const RETRY_LABELS = {
   person: 'continue',
@@ -329,15 +337,23 @@ function handedOverLines(state: State, { handedOver, nodeId }: MaintainedNode): 
 }
 
 function abortLines(state: State, run: MaintenanceRun, node: MaintainedNode | null): readonly MaintenanceLine[] {
+  const present = state.swarm.reading?.cluster.nodeById.get(node?.nodeId ?? '')?.node
+  const aborted = node && ({ ...node, outcome: 'skipped' } as const)
+  const isLeftAlone =
+    aborted &&
+    present &&
+    (findForeignLock(present, run.maintenance) ?? findAvailabilityOfOthers(run.maintenance, aborted, present))
   const hasStarted =
     node !== null &&
     node.before !== null &&
+    !isLeftAlone &&
     !node.isUndrained &&
     node.step !== 'recovering' &&
     node.step !== 'confirming'
   return [
     weightedLine('danger', `Abort the maintenance of ${formatCount(run.maintenance.nodes.length, 'node')}?`),
     weightedLine('warning', node === null ? '' : formatCommandActivity(run, node)),
+    ...listUnrestoredNodes(state, run.maintenance, isLeftAlone ? [{ ...aborted, before: present.availability }] : []),
     keyLine(
       state,
       ['give-up', hasStarted ? `abort and set ${node.name} to ${node.before}` : 'abort'],
@@ -384,6 +400,7 @@ function resultLines(state: State, run: MaintenanceRun): readonly MaintenanceLin
   const uneven = maintenance.work === undefined || reading === null ? [] : findUnevenServices(reading.cluster)
   return [
     ...summariseResult(run),
+    ...listUnrestoredNodes(state, maintenance, maintenance.nodes),
     weightedLine('plain', uneven.length === 0 ? '' : `Now unbalanced: ${formatNames(uneven)}`),
     keyLine(state, ['go-on', 'close'], uneven.length > 0 && ['rebalance', 'rebalance']),
   ]

@@ -1,13 +1,15 @@
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { formatRejections } from '../../../operations/maintenance/finished-nodes.ts'
-import { type MaintainedNode, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
+import { findForeignLock } from '../../../operations/maintenance/lock.ts'
+import { type MaintainedNode, type Maintenance, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
 import {
   findUnusualExitCode,
   formatSystemChange,
   isRebootStillDue,
 } from '../../../operations/maintenance/work-result.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
+import type { State } from '../../state/state.ts'
 import { type MaintenanceLine, weightedLine } from './maintenance-line.ts'
 
 /** The result of the whole maintenance, and then all that needs the user. */
@@ -33,6 +35,19 @@ function formatCounts(nodes: readonly MaintainedNode[]): string {
     ? `Stopped: no nodes done${others}`
     : `Finished: ${formatCount(done, 'node')}${others}`
 }
+
+/** The nodes that the maintenance has begun, and does not leave active. */
+export const listUnrestoredNodes = (
+  { swarm: { reading } }: State,
+  maintenance: Maintenance,
+  nodes: readonly MaintainedNode[],
+): readonly MaintenanceLine[] =>
+  groupNodes(nodes, 'plain', ({ nodeId, before, outcome }) => {
+    const node = before !== null && outcome === 'skipped' ? reading?.cluster.nodeById.get(nodeId)?.node : undefined
+    const lock = node && findForeignLock(node, maintenance)
+    if (lock) return `left as it is, in maintenance by ${lock.by}`
+    return { active: '', pause: 'left paused', drain: 'left drained' }[before ?? 'active']
+  })
 
 /** The kernels and engines of the nodes that are back from their commands. */
 export const listSystemChanges = (nodes: readonly MaintainedNode[]): readonly MaintenanceLine[] =>

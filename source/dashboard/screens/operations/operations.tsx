@@ -170,7 +170,8 @@ function describeSequenceResult(result: SequenceResult): Pick<OperationRow, 'sta
     const text = [...listExceptions(result), ...(reminder === undefined ? [] : [reminder.text])].join('. ')
     return { state: 'done', text, command: reminder?.command ?? '' }
   }
-  const text = `after ${result.done} of ${formatCount(result.of, 'operation')}: ${formatSequenceStop(result.stop)}`
+  const reason = [formatSequenceStop(result.stop), ...listExceptions(result)].join('; ')
+  const text = `after ${result.done} of ${formatCount(result.of, 'operation')}: ${reason}`
   return { state: result.done < result.of ? 'stopped' : 'failed', text, command: '' }
 }
 

@@ -219,7 +219,10 @@ describe('while one of two managers is off', () => {
     const world = createWorld({ managers: 2, workers: 1 })
     untilUser(typeName(propose(world.open(), 'node2').press('enter')))
     const other = propose(world.open({ files: new Map(), session: 'two' }), 'node1').press('enter')
-    assert.match(untilUser(typeName(other)).held, /^node2, the other manager, is in maintenance by ops@one/)
+    assert.match(
+      untilUser(other.pass(1).press('y')).held,
+      /^node2 is in maintenance by ops@one .* so the quorum needs node1/,
+    )
     assert.deepEqual(other.sent, [])
   })
 

@@ -30,9 +30,9 @@ for (const action of ['rotate', 'force']) {
     ['fast loop', 'as before', /: done in .*; api and web still fail$/],
     ['no room', 'as before', /: done in .*; api and web still fail$/],
     ['rejected', 'exit', /: done in .*; api and web still fail$/],
-    ['slow loop', 'rejected', /stopped after \d of \d: api: its working tasks fell from 2 to 0$/],
-    ['slow loop', 'exit', /stopped after \d of \d: api: its working tasks fell from 2 to 0$/],
-    ['no room', 'exit', /stopped after \d of \d: api: its working tasks fell from 2 to 0$/],
+    ['slow loop', 'rejected', /stopped after \d of \d: api: its working tasks fell from 2 to 0(;|$)/],
+    ['slow loop', 'exit', /stopped after \d of \d: api: its working tasks fell from 2 to 0(;|$)/],
+    ['no room', 'exit', /stopped after \d of \d: api: its working tasks fell from 2 to 0(;|$)/],
   ])
     test(`:${action} names services with the problem "${past}". New tasks: ${newTasks}`, async t => {
       const services = Array(2).fill(service(past, newTasks, { update: { Parallelism: 0 } }))

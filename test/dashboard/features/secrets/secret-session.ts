@@ -49,12 +49,16 @@ export function addSecret(swarm, SecretName, services, more = {}) {
 }
 
 /** The dashboard at 80x24. `~/new.pem` exists. `saves`: what the user does each time that the editor opens. */
-export function startSecretSession(t: TestContext, { swarm = swarmWithSecrets(), isReadOnly = false } = {}) {
+export function startSecretSession(
+  t: TestContext,
+  { swarm = swarmWithSecrets(), isReadOnly = false, options = {} } = {},
+) {
   const homeFolder = temporaryFolder(t)
   const write = (name, content) => writeFileSync(join(homeFolder, name), content)
   write('new.pem', 'correct-horse')
   const [recorded, effects, saves, opened] = [[], [], [], []]
   const session = new AppOnSwarm(swarm, {
+    ...options,
     settings: { homeFolder, isReadOnly },
     observe: (...step) => void recorded.push(...(observeStep(...step)?.entries ?? [])),
   })

@@ -1,0 +1,128 @@
+/*
+ * Colleagues and pipelines change the swarm after a confirmation too. These rules compare the reading before each step of a
+ * sequence with the reading that the user has confirmed.
+ */
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
+import { findRollbackTarget, hasVersionToReturnTo, isServiceFailing } from '../../swarm/cluster/versions.ts'
+import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { resumesUpdate } from '../consequences/any-update.ts'
+import { readLock } from '../maintenance/lock.ts'
+import { definitionOf, isAlreadyDone, listTargetServices, type Operation, updatesService } from '../operation.ts'
+import type { SequenceStop } from '../sequence.ts'
+import { mayPauseBeHarmless, mayUpdateBegin } from './follow-update.ts'
+import type { ResultDetail } from './result-detail.ts'
+import { findUserSpec } from './review-failure.ts'
+
+export type ComparedReadings = { readonly confirmed: Cluster; readonly present: Cluster }
+
+/** Why the operation waits: an update that the confirmation has not named is running. `null` if there is none. */
+export function explainAwaitedUpdate(operation: Operation, readings: ComparedReadings): string | null {
+  const { present } = readings
+  const isUnderWay = ({ service }: ClusterService): boolean =>
+    isUpdateRunning(service) || mayUpdateBegin(service, present)
+  const mayComplete = (entry: ClusterService): boolean => resumesUpdate(entry) && mayPauseBeHarmless(entry, present)
+  const awaited = listTargets(operation, readings).find(target =>
+    isChanged(target)
+      ? isUnderWay(target.entry) || mayComplete(target.entry)
+      : wasUpdating(target) && mayComplete(target.entry),
+  )
+  return awaited === undefined ? null : `waiting for another update of ${awaited.entry.service.name}`
+}
+
+/** Why the operation must not be sent after the changes of others, or `null`. `isUndo`: its sequence is an undo. */
+export function findStopByOthers(
+  operation: Operation,
+  readings: ComparedReadings,
+  isUndo: boolean,
+): SequenceStop | null {
+  if ('nodeId' in operation) return findNewLock(operation, readings)
+  for (const target of listTargets(operation, readings)) {
+    const detail = judgeTarget(operation, target, readings, isUndo)
+    if (detail !== null) return { kind: 'failed', name: target.entry.service.name, detail }
+  }
+  return null
+}
+
+export const isStopByOthers = (stop: SequenceStop): boolean =>
+  stop.kind === 'failed' && STOPS_BY_OTHERS.includes(stop.detail.kind)
+
+const STOPS_BY_OTHERS: readonly ResultDetail['kind'][] = [
+  'node-locked',
+  'availability-changed',
+  'service-changed',
+  'other-update-paused',
+  'other-update-fails',
+]
+
+function findNewLock(
+  { nodeId, name }: Operation & { readonly nodeId: string },
+  { confirmed, present }: ComparedReadings,
+): SequenceStop | null {
+  const [known, lock] = [confirmed, present].map(({ nodeById }) => {
+    const node = nodeById.get(nodeId)?.node
+    return node && readLock(node)?.text
+  })
+  const isNew = lock !== undefined && lock !== known
+  return isNew ? { kind: 'failed', name, detail: { kind: 'node-locked', node: name } } : null
+}
+
+/** An update that ran at the confirmation may have failed since. A way back is meant for that case, so it continues. */
+function judgeTarget(
+  operation: Operation,
+  target: Target,
+  { confirmed, present }: ComparedReadings,
+  isUndo: boolean,
+): ResultDetail | null {
+  const { known, entry } = target
+  // A rollback would undo the other change, and return to the spec that the user wants to leave.
+  if (operation.kind === 'roll-back') return isChanged(target) ? { kind: 'service-changed' } : null
+  const wasFailing = isServiceFailing(known, confirmed)
+  const mayHaveFailedSince = isChanged(target) || (wasUpdating(target) && !wasFailing && !isUndo)
+  if (!mayHaveFailedSince) return null
+  if (resumesUpdate(entry)) return { kind: 'other-update-paused', stop: findUpdateStop(entry, present) }
+  const isNewFailure = !wasFailing || findRollbackTarget(entry, present.snapshot.takenAt) !== null
+  return isServiceFailing(entry, present) && isNewFailure ? { kind: 'other-update-fails' } : null
+}
+
+/** Whether Swarm or another user has made the rollback that this operation is for. */
+export const isRolledBackByOthers = (operation: Operation, readings: ComparedReadings): boolean =>
+  operation.kind === 'roll-back' &&
+  listTargets(operation, readings).some(
+    target =>
+      isChanged(target) &&
+      !resumesUpdate(target.entry) &&
+      isSameSpec(target.entry.service.specs.present, target.known.service.specs.previous),
+  )
+
+/** The names of the services whose new deploy can't be rolled back after the operation, which overwrites the previous spec. */
+export const listLostRollbacks = (operation: Operation, readings: ComparedReadings): readonly string[] =>
+  listTargets(operation, readings)
+    .filter(target => isChanged(target) && hasVersionToReturnTo(target.entry.service))
+    .filter(({ entry }) => definitionOf(operation).keepsWayBack?.(operation, entry) !== true)
+    .map(({ entry }) => entry.service.name)
+
+/** Why an undo must leave its node alone: the node is not as any of the `sent` operations has set it. Otherwise `null`. */
+export function findStopOfUndo(undo: Operation, sent: readonly Operation[], present: Cluster): SequenceStop | null {
+  const entry = 'nodeId' in undo ? present.nodeById.get(undo.nodeId) : undefined
+  if (entry === undefined || sent.some(operation => isAlreadyDone(operation, present))) return null
+  const { node, name } = entry
+  return { kind: 'failed', name, detail: { kind: 'availability-changed', node: name, availability: node.availability } }
+}
+
+/** A service that an operation updates. `known`: as it was at the confirmation. */
+type Target = { readonly known: ClusterService; readonly entry: ClusterService }
+
+const listTargets = (operation: Operation, { confirmed, present }: ComparedReadings): readonly Target[] =>
+  (updatesService(operation) ? listTargetServices(operation) : []).flatMap(({ serviceId }) => {
+    const [known, entry] = [confirmed.serviceById.get(serviceId), present.serviceById.get(serviceId)]
+    return known === undefined || entry === undefined ? [] : { known, entry }
+  })
+
+const wasUpdating = ({ known }: Target): boolean => known.kind !== 'cron' && isUpdateRunning(known.service)
+
+/** After a deploy and its rollback the spec is the same, but the update is another one. A scheduler starts each run by an update. */
+const isChanged = ({ known, entry }: Target): boolean =>
+  entry.service.version !== known.service.version &&
+  (!isSameSpec(findUserSpec(known), findUserSpec(entry)) ||
+    (entry.kind !== 'cron' && entry.service.update?.startedAt !== known.service.update?.startedAt))
