@@ -18,7 +18,7 @@ import { nodeStates } from './lab/swarm.ts'
 /* The machines share the kernel of this computer. So the reboot command only writes a file, and the test acts on it. */
 
 test('three locked managers and a worker restart behind one jump host, and three replicas never drop below two', async t => {
-  const { lab, folder, open, reboot, readRuns, readWrittenFiles } = await prepare(t)
+  const { lab, folder, open, rebootNext, readRuns, readWrittenFiles } = await prepare(t)
   await lab.docker('node1', 'swarm', 'update', '--autolock')
   const key = await lab.docker('node1', 'swarm', 'unlock-key', '--quiet')
   const counts = watchContainers(t, lab)
@@ -26,21 +26,22 @@ test('three locked managers and a worker restart behind one jump host, and three
   await dashboard.waitForScreen(allShown(/web will be short \(2\/3\) for/, 'Ready. 4 nodes', /reboot +touch /))
   await pressUntilShown(dashboard, 'enter', 'Output of node4', 'unpacked-42 ␛[31m')
   writeFileSync(join(folder, 'release'), '')
-  await reboot('node4')
+  assert.equal(await rebootNext(), 'node4')
   await dashboard.waitForScreen('Go on with 3 more nodes')
   await pressUntilShown(dashboard, 'enter', /node4 .* finished/)
-  for (const name of ['node2', 'node3', 'node1']) {
-    await reboot(name)
+  // An election changes the order of the managers.
+  for (const index of [1, 2, 3]) {
+    const name = await rebootNext()
     await dashboard.waitForScreen(allShown(`${name} is locked`, 'Unlock key'))
-    if (name === 'node2') {
+    if (index === 1) {
       dashboard.type(`SWMKEY-1-${'A'.repeat(43)}\r`)
-      await dashboard.waitForScreen("Can't unlock node2")
+      await dashboard.waitForScreen(`Can't unlock ${name}`)
     }
     dashboard.type(`${key}\r`)
   }
   await dashboard.waitForScreen('Finished: 4 nodes')
 
-  assert.deepEqual(readRuns(), ['node4', 'node2', 'node3', 'node1'])
+  assert.deepEqual(readRuns().toSorted(), ['node1', 'node2', 'node3', 'node4'])
   assert.ok(counts.length > 100)
   assert.equal(Math.min(...counts), 2)
   const states = await nodeStates(lab, 'node1')
@@ -71,7 +72,7 @@ test('after kill -9, the command finishes on its node and is not run again', asy
 })
 
 test('one manager and two workers restart after one confirmation, and kill -9 in between loses nothing', async t => {
-  const { lab, folder, open, reboot, readRuns, readWrittenFiles } = await prepare(t, { nodes: 3, managers: 1 })
+  const { lab, folder, open, rebootNext, readRuns, readWrittenFiles } = await prepare(t, { nodes: 3, managers: 1 })
   const create = ['service', 'create', '--no-resolve-image', '--name', 'proxy', '--constraint', 'node.role==manager']
   await lab.docker('node1', ...create, '--detach', 'swarmtop-lab:1')
   await lab.docker('node2', 'run', '--detach', '--rm', '--network', 'none', '--name', 'books-db', 'swarmtop-lab:1')
@@ -82,13 +83,13 @@ test('one manager and two workers restart after one confirmation, and kill -9 in
   await pressUntilShown(first, 'enter', 'node1 is the only manager', 'proxy stays down', 'y start')
   await first.waitForScreen('? summary')
   first.type('node1\r')
-  await reboot('node2')
+  await rebootNext()
   await first.waitForScreen('Go on with 2 more nodes')
   await pressUntilShown(first, 'enter', /node2 .* finished/)
-  await reboot('node3')
+  await rebootNext()
   await first.waitForScreen(/node3 .* finished/)
   let second = first
-  await reboot('node1', async () => {
+  await rebootNext(async () => {
     await first.waitForScreen('waiting for node1, which is in maintenance')
     const containers = await Promise.all(['node2', 'node3'].map(name => lab.docker(name, 'ps')))
     assert.equal(containers.join().match(/ web\.\d/g)?.length, 3)
@@ -144,8 +145,11 @@ async function prepare(t: TestContext, size: { nodes: number; managers?: number 
       if (line !== '') dashboard.type(`${line}\r`)
       return dashboard
     },
-    reboot: async (name: string, whileOff = async () => {}) => {
-      await waitFor(`the reboot command on ${name}`, readScreen, { until: () => existsSync(within(`${name}.restart`)) })
+    /** Restarts the machine that gets the next reboot command, and returns its name. */
+    rebootNext: async (whileOff = async () => {}) => {
+      const findMachine = () => lab.machines.find(({ name }) => existsSync(within(`${name}.restart`)))
+      await waitFor('a reboot command', readScreen, { until: () => findMachine() !== undefined })
+      const { name } = findMachine()
       rmSync(within(`${name}.restart`))
       await ssh.kill(name)
       await lab.stop(name)
@@ -153,6 +157,7 @@ async function prepare(t: TestContext, size: { nodes: number; managers?: number 
       writeFileSync(within(`${name}.boot`), randomUUID())
       await lab.start(name)
       await ssh.start(name)
+      return name
     },
     readRuns: () => readFileSync(within('runs'), 'utf8').trim().split('\n'),
     readWrittenFiles: () =>
