@@ -8,16 +8,39 @@ import { findRollbackTarget, hasVersionToReturnTo, isServiceFailing } from '../.
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'
 import { readLock } from '../maintenance/lock.ts'
-import { definitionOf, isAlreadyDone, listTargetServices, type Operation, updatesService } from '../operation.ts'
+import {
+  definitionOf,
+  isAlreadyDone,
+  listTargetServices,
+  type Operation,
+  type OperationOf,
+  updatesService,
+} from '../operation.ts'
 import type { SequenceStop } from '../sequence.ts'
+import { followDrain } from './follow-drain.ts'
 import { mayPauseBeHarmless, mayUpdateBegin } from './follow-update.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { findUserSpec } from './review-failure.ts'
 
 export type ComparedReadings = { readonly confirmed: Cluster; readonly present: Cluster }
 
-/** Why the operation waits: an update that the confirmation has not named is running. `null` if there is none. */
-export function explainAwaitedUpdate(operation: Operation, readings: ComparedReadings): string | null {
+/** Why the operation waits for a change by others, or `null`. */
+export const explainWaitForOthers = (operation: Operation, readings: ComparedReadings): string | null =>
+  operation.kind === 'drain' ? explainAwaitedDrain(operation, readings) : explainAwaitedUpdate(operation, readings)
+
+/** Someone else's drain replaces the step, but only once it has moved the tasks. */
+function explainAwaitedDrain(
+  { nodeId, name }: OperationOf<'drain'>,
+  { confirmed, present }: ComparedReadings,
+): string | null {
+  const entry = present.nodeById.get(nodeId)
+  const progress =
+    entry?.node.availability === 'drain' ? followDrain(entry, { before: confirmed, after: present }) : null
+  return progress?.kind === 'running' ? `waiting for another drain of ${name}: ${progress.text}` : null
+}
+
+/** Only an update that the confirmation has not named is awaited. */
+function explainAwaitedUpdate(operation: Operation, readings: ComparedReadings): string | null {
   const { present } = readings
   const isUnderWay = ({ service }: ClusterService): boolean =>
     isUpdateRunning(service) || mayUpdateBegin(service, present)

@@ -1,7 +1,7 @@
 import { guardOperation } from '../../../operations/guard-operation.ts'
 import { isAlreadyDone, type Operation, targetKeyOf, withoutSecrets } from '../../../operations/operation.ts'
 import {
-  explainAwaitedUpdate,
+  explainWaitForOthers,
   findStopByOthers,
   findStopOfUndo,
   isRolledBackByOthers,
@@ -108,8 +108,8 @@ function startNextOperation(state: State, running: RunningSequence): Step {
     return stay(updateSequence(state, { ...running, waitReason }))
   const { cluster } = state.swarm.reading
   const readings = { confirmed: running.confirmed, present: cluster }
-  const awaitedUpdate = explainAwaitedUpdate(operation, readings)
-  if (awaitedUpdate !== null) return stay(updateSequence(state, { ...running, waitReason: awaitedUpdate }))
+  const awaitedChange = explainWaitForOthers(operation, readings)
+  if (awaitedChange !== null) return stay(updateSequence(state, { ...running, waitReason: awaitedChange }))
   if (isFullReadingAwaited(state)) return readFirst()
   if (isAlreadyDone(operation, cluster) || isRolledBackByOthers(operation, readings))
     return startNextOperation(state, { ...running, operationIndex: operationIndex + 1 })

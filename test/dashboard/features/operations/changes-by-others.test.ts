@@ -112,6 +112,19 @@ describe('a force update of a stack', () => {
   })
 })
 
+test('a graceful drain is not done before the drain of a colleague has moved its tasks', async t => {
+  const shared = createSharedSwarm(t, { updates: [{}, { Order: 'stop-first' }, { Order: 'stop-first' }] })
+  const user = shared.open('first')
+  await user.run('drain-gracefully node4')
+  await user.confirm()
+  const isUpdated = () => shared.swarm.call('GET', '/services/api').value.UpdateStatus?.State === 'completed'
+  shared.passUntil(() => user.session.sent.includes('force-update api'))
+  while (!isUpdated()) shared.swarm.pass(100)
+  shared.setAvailability('node4', 'drain')
+  assert.match(finish(shared, user), /^drain node4 gracefully: done/)
+  assert.deepEqual(user.session.sent, ['pause node4', 'force-update api'])
+})
+
 describe('the undo of a graceful drain', () => {
   const stop = async user => {
     await user.run('operations')
