@@ -47,7 +47,7 @@ export type SequenceResult = SequenceLeftovers &
 
 /** Names of services. An empty list is left out. */
 export type SequenceLeftovers = {
-  /** They keep an old version after a rotation. */
+  /** They keep an old version after a rotation, or the new one after its undo. */
   readonly leftOut?: readonly string[]
   /** The sequence has overwritten the spec from before someone else's deploy. */
   readonly lostRollbacks?: readonly string[]

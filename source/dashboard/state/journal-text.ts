@@ -7,7 +7,7 @@ import { formatOperation } from '../../operations/operation.ts'
 import { formatPortPlace } from '../../operations/progress/port-places.ts'
 import { formatResultDetail } from '../../operations/progress/result-detail.ts'
 import type { Fault } from '../../operations/questions/question.ts'
-import { formatSequence, formatSequenceStop } from '../../operations/sequence.ts'
+import { formatSequence, formatSequenceStop, type SequenceTitle } from '../../operations/sequence.ts'
 import type { OperationResult, RecordedEntry, SequenceResult } from '../../recording/entry.ts'
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import { ALL_MACHINES } from '../../swarm/api/simulation.ts'
@@ -119,7 +119,7 @@ export function formatOperationResult(result: OperationResult & { readonly kind:
 
 function describeSequence({ title, result }: RecordedEntry & { kind: 'sequence' }): EntryText {
   const name = formatSequence(title)
-  const exceptions = listExceptions(result)
+  const exceptions = listExceptions(result, title)
   if (result.kind === 'converged') {
     const text = [`${name}: done in ${formatShortDuration(result.afterMs)}`, ...exceptions].join('; ')
     return exceptions.length === 0 ? good(text) : warning(text)
@@ -131,12 +131,13 @@ function describeSequence({ title, result }: RecordedEntry & { kind: 'sequence' 
 }
 
 /** The services that need the user after a sequence, as clauses. */
-export function listExceptions(result: SequenceResult): readonly string[] {
+export function listExceptions(result: SequenceResult, { isUndo }: SequenceTitle): readonly string[] {
+  const version = `the ${isUndo ? 'new' : 'old'} version`
   const format = (names: readonly string[] | undefined, one: string, many: string) =>
     names?.length ? [`${formatList(names)} ${names.length === 1 ? one : many}`] : []
   return [
     ...format(result.kind === 'converged' ? result.failing : [], 'still fails', 'still fail'),
-    ...format(result.leftOut, 'keeps the old version', 'keep the old version'),
+    ...format(result.leftOut, `keeps ${version}`, `keep ${version}`),
     ...format(result.lostRollbacks, 'lost the rollback of a new deploy', 'lost the rollbacks of new deploys'),
   ]
 }

@@ -43,7 +43,7 @@ export function reportDone(state: State, running: RunningSequence): State {
   const done = addToJournal(watchSequence(state, running), [{ kind: 'sequence', title, result }])
   const kept = rotation === undefined ? done : keepWayBack(done, rotation.wayBack, false)
   if (rotation?.reminder) return remind(kept, rotation.reminder)
-  if (result.lostRollbacks) return notifyNotDone(kept, 'warning', listExceptions(result).join('; '))
+  if (result.lostRollbacks) return notifyNotDone(kept, 'warning', listExceptions(result, title).join('; '))
   return rotation !== undefined && canUndo(state, rotation.wayBack)
     ? notify(kept, 'info', `If something is wrong, ${formatUndoKey(state)} undoes the rotation`)
     : kept
@@ -63,15 +63,10 @@ export function listLeftovers(
   return { ...(leftOut.length > 0 && { leftOut }), ...(lostRollbacks.length > 0 && { lostRollbacks }) }
 }
 
-/** All services that keep an old version of a rotation, including those whose failed update Swarm rolls back. */
-function listLeftOut(
-  { sequence: { rotation }, stillFailing, sent }: RunningSequence,
-  { services }: Cluster,
-): readonly string[] {
-  if (rotation === undefined) return []
-  const { versions, operations } = rotation.wayBack
-  const undone = operations.flatMap(({ changes }) => changes)
-  const changes = [...versions, ...undone.map(({ kind, from, to }) => ({ kind, from: to, to: from }))]
+/** The services that keep a version which the sequence replaces, including those whose failed update Swarm rolls back. */
+function listLeftOut({ sequence, stillFailing, sent }: RunningSequence, { services }: Cluster): readonly string[] {
+  const changes = listVersionChanges(sequence)
+  if (changes.length === 0) return []
   const hasOnlyOld = (service: Service): boolean =>
     changes.some(({ kind, from, to }) => usesSecret(service, kind, from) && !usesSecret(service, kind, to))
   const isRolledBack = ({ id, settings }: Service): boolean =>
@@ -79,6 +74,14 @@ function listLeftOut(
     settings.updateConfig.failureAction === 'rollback' &&
     sent.some(operation => findUpdatedServiceId(operation) === id)
   return services.flatMap(({ service }) => (hasOnlyOld(service) || isRolledBack(service) ? service.name : []))
+}
+
+/** The way back of a rotation also has the services that it need not update. An undo has only its operations. */
+function listVersionChanges({ rotation, operations }: Sequence): readonly VersionChange[] {
+  if (rotation === undefined)
+    return operations.flatMap(operation => (operation.kind === 'replace-versions' ? operation.changes : []))
+  const undone = rotation.wayBack.operations.flatMap(({ changes }) => changes)
+  return [...rotation.wayBack.versions, ...undone.map(({ kind, from, to }) => ({ kind, from: to, to: from }))]
 }
 
 function watchSequence(state: State, running: RunningSequence): State {

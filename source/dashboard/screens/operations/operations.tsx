@@ -4,7 +4,6 @@ import { formatList } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { formatOperation, type Operation } from '../../../operations/operation.ts'
 import { formatSequence, formatSequenceStop } from '../../../operations/sequence.ts'
-import type { SequenceResult } from '../../../recording/entry.ts'
 import { cutRows } from '../../../text/command.ts'
 import { BLANK_LINE, type Passage } from '../../../text/passage.ts'
 import { type Span, span } from '../../../text/row.ts'
@@ -156,7 +155,7 @@ function formatStep({ sequence }: TrackedOperation): string {
 function createEndedRows(entry: JournalEntry): readonly OperationRow[] {
   const shared = { id: `ended ${entry.number}`, at: entry.at, tracked: null }
   if (entry.kind === 'sequence')
-    return [{ ...shared, name: formatSequence(entry.title), operation: null, ...describeSequenceResult(entry.result) }]
+    return [{ ...shared, name: formatSequence(entry.title), operation: null, ...describeSequenceResult(entry) }]
   if (entry.kind !== 'operation' || entry.result.kind === 'asked') return []
   const { operation, command, result } = entry
   const row = { ...shared, name: formatOperation(operation), command, operation }
@@ -164,13 +163,16 @@ function createEndedRows(entry: JournalEntry): readonly OperationRow[] {
   return [{ ...row, state: result.kind === 'converged' ? 'done' : 'failed', text: formatOperationResult(result) }]
 }
 
-function describeSequenceResult(result: SequenceResult): Pick<OperationRow, 'state' | 'text' | 'command'> {
+function describeSequenceResult({
+  result,
+  title,
+}: JournalEntry & { readonly kind: 'sequence' }): Pick<OperationRow, 'state' | 'text' | 'command'> {
   if (result.kind === 'converged') {
     const { reminder } = result
-    const text = [...listExceptions(result), ...(reminder === undefined ? [] : [reminder.text])].join('. ')
+    const text = [...listExceptions(result, title), ...(reminder === undefined ? [] : [reminder.text])].join('. ')
     return { state: 'done', text, command: reminder?.command ?? '' }
   }
-  const reason = [formatSequenceStop(result.stop), ...listExceptions(result)].join('; ')
+  const reason = [formatSequenceStop(result.stop), ...listExceptions(result, title)].join('; ')
   const text = `after ${result.done} of ${formatCount(result.of, 'operation')}: ${reason}`
   return { state: result.done < result.of ? 'stopped' : 'failed', text, command: '' }
 }

@@ -226,6 +226,19 @@ describe('half a rotation', () => {
     assert.match(finish(shared, user), /api: no answer.*; web and worker keep the old version$/)
   })
 
+  test('is in the result of an undo that Swarm rolls back', async t => {
+    const shared = createSharedSwarm(t, { updates: [{ FailureAction: 'rollback', Parallelism: 1 }] })
+    const user = shared.open('first')
+    await user.run('rotate cert ~/new.pem')
+    await user.confirm()
+    shared.pass(2)
+    shared.deploy('api', 'exits')
+    finish(shared, user)
+    await user.run('revert')
+    await user.confirm()
+    assert.match(finish(shared, user), /^undo the rotation of cert.*; api keeps the new version$/m)
+  })
+
   test('is in the result if a finished service has its old secret back', async t => {
     const { shared, user, finish } = await start(t, 'rotate cert ~/new.pem')
     shared.passUntil(() => user.session.sent.at(-1).endsWith(' web'))

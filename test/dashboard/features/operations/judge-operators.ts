@@ -88,7 +88,8 @@ export function createJudge({ world }) {
         for (const [name, { secret }] of services)
           assert.equal(listNamed('old version').includes(name), secret === 'cert', `${name} has ${secret}: ${text}`)
       if (text.startsWith('undo the rotation'))
-        for (const [name, { secret }] of services) assert.equal(secret, 'cert', `${name}: ${text}`)
+        for (const [name, { secret }] of services)
+          assert.ok(secret === 'cert' || listNamed('new version').includes(name), `${name}: ${text}`)
       if (text.startsWith('undo drain')) assert.equal(seen.nodes[node].availability, 'active', text)
       if (text.startsWith('drain')) {
         assert.ok(seen.nodes[node].availability === 'drain' && seen.nodes[node].isEmpty, text)
