@@ -105,8 +105,8 @@ function Body({ body }: { readonly body: Area }): ReactNode {
   const { prompt } = state.ui.navigation
   const { question } = state.swarm.operations
   const hasScreen = state.swarm.reading !== null || currentView(state).screen.kind === 'contexts'
-  if (!hasScreen && question === null && !isFormPrompt(prompt)) return <NoDataCard body={body} />
   const recovery = visibleRecoveryCard(state)
+  if (!hasScreen && recovery === null && question === null && !isFormPrompt(prompt)) return <NoDataCard body={body} />
   return (
     <>
       {hasScreen && <Screen body={body} />}

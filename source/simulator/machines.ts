@@ -118,6 +118,8 @@ function switchOff(world: World, machine: Machine, how: 'killed' | 'stopped'): v
   machine.events = []
   delete machine.bridge
   closeStreamsOfMachine(world, machine)
+  machine.membership ??= machine.unusedMembership ?? null
+  delete machine.unusedMembership
   const swarm = swarmOf(world, machine)
   const { membership } = machine
   if (swarm === undefined || membership === null) return

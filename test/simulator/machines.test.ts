@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import type { MachineAction } from '../../source/swarm/api/simulation.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 import { listNodes, secondsUntil } from '../helpers/simulator/list-nodes.ts'
@@ -39,6 +39,63 @@ test('a restarted manager stays locked until it receives the key', () => {
   swarm.wait(10)
   assert.equal(swarm.table()[2], 'node3 ready manager reachable')
   assert.equal(swarm.info('node3').LocalNodeState, 'active')
+})
+
+/** The answers are those of Engine 28.5.2. */
+describe('with autolock, a forced new cluster', () => {
+  const FORCE = { ForceNewCluster: true }
+  const REFUSED = { status: 503, text: LOCKED, seconds: 0 }
+
+  function forceWithoutQuorum() {
+    const swarm = members({ managers: 3, workers: 0 })
+    enableAutolock(swarm)
+    swarm.create(serviceSpec('web', { replicas: 'global' }))
+    swarm.wait(10)
+    const [key, token] = [unlockKeyOf(swarm), swarm.token('worker')]
+    for (const name of ['node2', 'node3']) swarm.strike(name, 'kill')
+    swarm.wait(30)
+    assert.deepEqual(swarm.init('node1', FORCE), REFUSED)
+    return { swarm, key, token }
+  }
+
+  function restart(swarm, name) {
+    swarm.strike(name, 'stop')
+    swarm.strike(name, 'start')
+    swarm.wait(10)
+  }
+
+  test('is refused, and the engine reports no swarm while its containers run', () => {
+    const { swarm, key } = forceWithoutQuorum()
+    assert.equal(swarm.info('node1').LocalNodeState, 'inactive')
+    assert.equal(swarm.call('GET', '/containers/json', undefined, 'node1').value.length, 1)
+    assert.match(String(tryUnlock(swarm, 'node1', key)[1]), /Use "docker swarm init"/)
+    assert.equal(swarm.leave('node1', true).text, 'This node is not part of a swarm')
+  })
+
+  test('keeps the swarm for a restart, and the unlock waits for a second manager', () => {
+    const { swarm, key } = forceWithoutQuorum()
+    assert.deepEqual(swarm.init('node1', FORCE), REFUSED)
+    restart(swarm, 'node1')
+    assert.partialDeepStrictEqual(swarm.info('node1'), { LocalNodeState: 'locked', NodeAddr: '10.0.1.1' })
+    swarm.strike('node2', 'start')
+    const unlock = swarm.begin('POST', '/swarm/unlock', { UnlockKey: key }, 'node1')
+    swarm.wait(10)
+    assert.equal(unlock(), null)
+    assert.equal(tryUnlock(swarm, 'node2', key)[0], 200)
+    swarm.wait(30)
+    assert.equal(unlock()?.status, 200)
+    assert.equal(swarm.call('GET', '/services').value.length, 1)
+  })
+
+  for (const change of ['init', 'join']) {
+    test(`loses the swarm with the next ${change}, which fails too`, () => {
+      const { swarm, token } = forceWithoutQuorum()
+      assert.deepEqual(change === 'init' ? swarm.init('node1') : swarm.join('node1', token), REFUSED)
+      restart(swarm, 'node1')
+      assert.equal(swarm.info('node1').LocalNodeState, 'inactive')
+      assert.equal(swarm.init('node1').status, 200)
+    })
+  }
 })
 
 test('only a locked manager can be unlocked', () => {

@@ -6,8 +6,10 @@ import {
   explainEngineProblem,
   isCountedLogin,
   needsTerminalLogin,
+  RESCUE_MANAGER,
 } from '../../swarm/connection/engine-problem.ts'
 import { measureDisplayMs } from './clock.ts'
+import { findDroppedManager } from './dropped-managers.ts'
 import { isDiscoveredHost, listManagers, listUsableHosts, nameHost } from './hosts.ts'
 import { machineOfSocket } from './journal-text.ts'
 import { keyHint } from './key-hints.ts'
@@ -22,6 +24,11 @@ export type FailureExplanation = {
 
 /** Why the last host gave no reading. In a simulation, the simulation may have stopped, or a machine may be off. */
 export function describeFailure(state: State, problem: EngineProblem): FailureExplanation {
+  const dropped = findDroppedManager(state, problem)
+  if (dropped !== null)
+    return {
+      text: `${dropped.name} reports no swarm, but may have the last copy; don't init or join there: ${RESCUE_MANAGER}`,
+    }
   return explainSimulationFailure(state, problem) ?? { text: explainEngineProblem(problem) }
 }
 

@@ -81,6 +81,8 @@ export function createInitialState(options: {
         lockedHosts: {},
         hostProblems: {},
         hostConditions: {},
+        leaderlessHosts: [],
+        droppedManagers: {},
         knownManagers: '',
       },
       reading: null,
@@ -142,4 +144,5 @@ export const NO_RECOVERY: RecoveryState = {
   selectedLine: null,
   isCardClosed: false,
   isCardRequested: false,
+  hasDetails: false,
 }

@@ -11,6 +11,16 @@ export function isQuorumLost({ swarm: { polling, reading } }: State): boolean {
   return link.kind === 'no-leader' && link.phase === 'no-quorum' && reading !== null
 }
 
+/**
+ * The managers that an engine without a quorum lists, for a recovery before the first reading. Empty in the program's own
+ * simulation, which shows the commands for its machines instead.
+ */
+export function listAddressesForRecovery({ past, settings, swarm: { polling } }: State): readonly string[] {
+  const { link } = polling
+  if (past !== null || settings.source.kind === 'simulator') return []
+  return link.kind === 'no-leader' && link.phase === 'no-quorum' ? (link.problem?.managers ?? []) : []
+}
+
 /** The majority of the managers while they have no leader. `unknown`: they may be electing one. */
 export type Majority = 'up' | 'lost' | 'unknown'
 

@@ -45,6 +45,10 @@ export type Polling = {
   readonly hostProblems: Readonly<Record<number, EngineProblem>>
   /** By host: its manager has answered without a leader, has not answered, or is in no swarm. A reading clears them. */
   readonly hostConditions: Readonly<Record<number, 'up' | 'unreachable' | 'left'>>
+  /** The hosts that were managers without a leader, or locked. A reading clears them. */
+  readonly leaderlessHosts: readonly number[]
+  /** The names of those that have reported no swarm since, by their host. Each stays until its host is in a swarm. */
+  readonly droppedManagers: Readonly<Record<number, string>>
   /** The managers at the last search for hosts, as a key: hosts are searched again when it changes. */
   readonly knownManagers: string
 }

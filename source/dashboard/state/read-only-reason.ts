@@ -1,4 +1,5 @@
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { findDroppedManager } from './dropped-managers.ts'
 import { keyHint } from './key-hints.ts'
 import { lacksTasks } from './live-state.ts'
 import type { State } from './state.ts'
@@ -32,8 +33,14 @@ export const NO_DATA_YET = 'No data from the swarm yet'
 /** Why there is no reading; `null` if there is one. */
 export function explainNoReading(state: State): string | null {
   if (state.swarm.reading !== null) return null
-  if (findLinkProblem(state)?.kind !== 'not-a-swarm') return NO_DATA_YET
+  if (!isInitSuggested(state)) return NO_DATA_YET
   return `There is no swarm yet${keyHint(state, 'init', key => `: ${key} creates one`)}`
+}
+
+/** Whether the engine is in no swarm, and is not known to have the files of one. */
+export function isInitSuggested(state: State): boolean {
+  const problem = findLinkProblem(state)
+  return problem?.kind === 'not-a-swarm' && findDroppedManager(state, problem) === null
 }
 
 /** Why the last host gave no reading. */

@@ -171,6 +171,8 @@ export type RecoveryState = {
   readonly isCardClosed: boolean
   /** Whether the user has opened the card since the last reading. */
   readonly isCardRequested: boolean
+  /** Whether the card shows the details of a forced new cluster instead of the steps. */
+  readonly hasDetails: boolean
 }
 
 export type Navigation = {

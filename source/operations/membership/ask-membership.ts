@@ -1,37 +1,59 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, QuorumMember } from '../../swarm/cluster/cluster.ts'
+import { RESCUE_MANAGER } from '../../swarm/connection/engine-problem.ts'
 import { type Consequence, effect, info } from '../consequences/consequence.ts'
 import { listAllTasks, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { formatTolerance, toleranceWithoutHosts } from '../consequences/tolerance.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
 import { listConsequences } from '../questions/create-question.ts'
 import type { Question } from '../questions/question.ts'
-import { danger, SWARM, warning } from '../risks/risk.ts'
+import { danger, type Risk, SWARM, warning } from '../risks/risk.ts'
 import { formatMembershipCommand, type InitSwarm, type LeaveSwarm } from './membership-change.ts'
 
-/** `engine`: as in `formatMembershipCommand`. `hadSwarm`: the dashboard has shown a swarm, which no longer answers. */
-export function askBeforeInit(action: InitSwarm, engine: string, hadSwarm: boolean): Question {
+/**
+ * The swarm that an engine had before. `shown`: the dashboard has shown one, which no longer answers. `dropped`: this
+ * engine was one of its managers, without a quorum.
+ */
+export type FormerSwarm = 'none' | 'unknown' | 'shown' | 'dropped'
+
+/** `engine`: as in `formatMembershipCommand`. */
+export function askBeforeInit(action: InitSwarm, engine: string, former: FormerSwarm): Question {
   return {
     action,
     title: `Create a swarm on ${action.name}?`,
     ...listConsequences([
-      ...(hadSwarm
-        ? [
-            warning(
-              'needless',
-              SWARM,
-              "The new swarm is empty. It doesn't bring back the nodes and services of the old one.",
-            ),
-          ]
-        : []),
+      ...explainFormerSwarm(action, former),
       info(`${action.name} becomes the only manager. Its containers keep running.`),
       info('Opens the ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp for other nodes'),
     ]),
     commands: [formatMembershipCommand(action, engine)],
-    confirmation: { kind: hadSwarm ? 'default-no' : 'enter' },
+    confirmation:
+      former === 'dropped' ? confirmByName(action.name, 'init') : { kind: former === 'shown' ? 'default-no' : 'enter' },
   }
 }
+
+function explainFormerSwarm({ name }: InitSwarm, former: FormerSwarm): readonly Consequence[] {
+  if (former === 'none') return []
+  if (former === 'dropped') return [explainDeletedCopy(name, 'An init')]
+  const rescue = info(`If ${name} was a manager, first ${RESCUE_MANAGER}`)
+  const empty = "The new swarm is empty. It doesn't bring back the nodes and services of the old one."
+  return former === 'shown' ? [warning('needless', SWARM, empty), rescue] : [rescue]
+}
+
+/** For a manager that had no quorum, and then reported no swarm. */
+export const explainDeletedCopy = (name: string, change: 'An init' | 'A join'): Risk =>
+  danger(
+    'removal',
+    SWARM,
+    `${change} on ${name} deletes what may be the last copy of the swarm: ${name} was a manager without a quorum. First ${RESCUE_MANAGER}.`,
+  )
+
+/** `fallback`: the word to type instead of a name that is hard to type. */
+const confirmByName = (name: string, fallback: string): Question['confirmation'] => ({
+  kind: 'type',
+  name: /^[!-~]{1,64}$/.test(name) ? name : fallback,
+})
 
 /** The last reading. `hasQuorum`: the swarm can be changed now, which an old reading does not show. */
 type KnownNode = { readonly entry: ClusterNode; readonly cluster: Cluster; readonly hasQuorum: boolean }
@@ -55,7 +77,7 @@ export function askBeforeLeave(
     title: `Let ${name} leave the swarm?`,
     ...listConsequences([...(engine === null ? [ONLY_ON_NODE] : []), ...consequences]),
     commands: [formatMembershipCommand(action, engine ?? '')],
-    confirmation: { kind: 'type', name: /^[!-~]{1,64}$/.test(name) ? name : 'leave' },
+    confirmation: confirmByName(name, 'leave'),
   }
 }
 

@@ -18,7 +18,8 @@ type ClusterInfo = ApiCluster & Readonly<Record<string, unknown>>
  */
 export function renderSwarmInfo(world: World, machine: Machine, answer: FinalLeaderAnswer | null): SwarmInfo {
   const { membership, pendingJoin } = machine
-  if (membership?.state === 'locked') return { ...INACTIVE_SWARM, LocalNodeState: 'locked', Error: SWARM_LOCKED }
+  if (membership?.state === 'locked')
+    return { ...INACTIVE_SWARM, NodeAddr: advertisedAddress(machine), LocalNodeState: 'locked', Error: SWARM_LOCKED }
   const swarm = swarmOf(world, machine)
   if (membership === null || swarm === undefined) {
     if (pendingJoin === undefined) return INACTIVE_SWARM

@@ -11,14 +11,15 @@ import {
 } from '../membership/addresses.ts'
 import { forkSwarm, longestStopMs } from '../membership/force-new-cluster.ts'
 import { type InitSwarmOptions, initSwarm } from '../membership/join.ts'
-import { leaveSwarm } from '../membership/leave.ts'
-import { reachLeader } from '../raft.ts'
+import { deleteUnusedMembership, failLockedRestart, leaveSwarm } from '../membership/leave.ts'
+import { canCommit, reachLeader } from '../raft.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
 import type { Machine } from '../state/machine.ts'
 import { DEFAULT_CLUSTER_SPEC, DEFAULT_SUBNET_SIZE, readTokenDigest } from '../state/new-swarm.ts'
+import { swarmOf } from '../state/world.ts'
 import { beginJoin } from './join.ts'
-import { checkManager, isManagerReady, NOT_A_MANAGER } from './leader.ts'
+import { checkManager, isManagerReady, NOT_A_MANAGER, SWARM_LOCKED } from './leader.ts'
 import { type Call, type ClusterCall, readBody, readBoolean, readLooseBoolean, readVersion } from './request.ts'
 import { clusterSpecShape, initRequestShape, joinRequestShape, unlockRequestShape } from './request-shapes.ts'
 import { EMPTY_RESULT, errorResult, jsonResult, toResult } from './result.ts'
@@ -67,6 +68,12 @@ export function postSwarmInit(call: Call): RouteResult {
   if (isForced && !isManagerReady(machine)) return errorResult(503, NOT_A_MANAGER)
   const options = readInitOptions(machine, body.value)
   if (!options.ok) return toResult(options)
+  if (machine.unusedMembership !== undefined) return refuseLockedFiles(call, body.value.ForceNewCluster === true)
+  const swarm = swarmOf(world, machine)
+  if (isForced && swarm !== undefined && swarm.cluster.unlockKey !== '') {
+    failLockedRestart(world, swarm, machine)
+    return errorResult(503, SWARM_LOCKED)
+  }
   if (isForced) {
     const nodeId = machine.membership?.nodeId
     return { kind: 'delayed', delayMs: forkSwarm(world, machine), result: jsonResult(nodeId) }
@@ -89,6 +96,7 @@ export function postSwarmJoin(call: Call): RouteResult {
   const availability = readAvailability(Availability)
   if (!availability.ok) return toResult(availability)
   if (readTokenDigest(JoinToken) === null) return errorResult(500, 'invalid join token')
+  if (machine.unusedMembership !== undefined) return refuseLockedFiles(call, false)
   // Without a valid address to advertise, the managers use the address that the connection comes from.
   const advertised = chooseAdvertiseAddress(machine, AdvertiseAddr)
   return beginJoin(world, machine, {
@@ -98,6 +106,12 @@ export function postSwarmJoin(call: Call): RouteResult {
     advertiseAddress: advertised.ok ? advertised.value : '',
     managerPort: chooseManagerPort(ListenAddr, AdvertiseAddr),
   })
+}
+
+/** The engine finds the encrypted files of its former swarm. It keeps them only for a forced new cluster. */
+function refuseLockedFiles({ world, machine }: Call, isForced: boolean): RouteResult {
+  if (!isForced) deleteUnusedMembership(world, machine)
+  return errorResult(503, SWARM_LOCKED)
 }
 
 /**
@@ -113,8 +127,10 @@ export function postSwarmLeave(call: Call): RouteResult {
   return hasNoLeader ? { kind: 'delayed', delayMs: COUNT_TIMEOUT_MS, result: toResult(answer) } : toResult(answer)
 }
 
+/** The call ends when the manager has a leader. Leaves out: a real engine waits for that without a time limit. */
 export function postSwarmUnlock(call: Call): RouteResult {
-  const { world, machine } = call
+  const { world, machine, waitPhase } = call
+  if (waitPhase !== 'fresh') return waitPhase === 'over' ? EMPTY_RESULT : awaitLeader(call)
   const body = readBody(call, 'UnlockRequest', unlockRequestShape)
   if (!body.ok) return toResult(body)
   if (machine.membership?.state !== 'locked') {
@@ -122,7 +138,14 @@ export function postSwarmUnlock(call: Call): RouteResult {
     return toResult(manager.ok ? refused(409, 'swarm is not locked') : manager)
   }
   const unlocked = unlockSwarm(world, machine, body.value.UnlockKey ?? '')
-  return toResult(unlocked, () => ({ kind: 'delayed', delayMs: UNLOCK_MS, result: EMPTY_RESULT }))
+  return toResult(unlocked, () => awaitLeader(call))
+}
+
+function awaitLeader({ world, machine }: Call): RouteResult {
+  const swarm = swarmOf(world, machine)
+  return swarm !== undefined && canCommit(world, swarm)
+    ? { kind: 'delayed', delayMs: UNLOCK_MS, result: EMPTY_RESULT }
+    : { kind: 'wait', waitsFor: { kind: 'leader' } }
 }
 
 function readRotation(call: Call): Answer<KeyRotation> {

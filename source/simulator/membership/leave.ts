@@ -31,16 +31,44 @@ export function leaveSwarm(world: World, machine: Machine, isForced: boolean): A
   if (objection !== null) return refused(503, objection)
 
   resetAgent(world, machine)
+  stopSwarmNode(world, swarm, machine)
+  return granted(null)
+}
+
+/**
+ * A forced new cluster restarts the swarm node without the unlock key, which fails under autolock. The engine then
+ * reports no swarm, but its files and its containers stay.
+ *
+ * Source: moby/moby daemon/cluster/swarm.go (Init)
+ */
+export function failLockedRestart(world: World, swarm: Swarm, machine: Machine): void {
+  const { membership } = machine
+  if (membership?.manager == null) return
+  membership.manager.lastLogIndex ??= swarm.commitIndex
+  machine.unusedMembership = membership
+  stopSwarmNode(world, swarm, machine)
+}
+
+/** An init or a join that fails empties the swarm's folder. Source: moby/moby daemon/cluster/utils.go (clearPersistentState) */
+export function deleteUnusedMembership(world: World, machine: Machine): void {
+  const swarm = world.swarms[machine.unusedMembership?.swarm ?? '']
+  delete machine.unusedMembership
+  resetAgent(world, machine)
+  if (swarm !== undefined && hasNoMachines(world, swarm)) delete world.swarms[swarm.key]
+}
+
+function stopSwarmNode(world: World, swarm: Swarm, machine: Machine): void {
+  if (swarm.raft.leaderId === machine.membership?.nodeId) swarm.raft.leaderId = ''
   machine.membership = null
-  if (swarm.raft.leaderId === membership.nodeId) swarm.raft.leaderId = ''
   if (hasNoMachines(world, swarm)) delete world.swarms[swarm.key]
   else updateLeadership(world, swarm)
-  return granted(null)
 }
 
 /** Machines that are off still belong to their swarm. */
 export function hasNoMachines(world: World, swarm: Swarm): boolean {
-  return !Object.values(world.machines).some(({ membership }) => membership?.swarm === swarm.key)
+  return !Object.values(world.machines).some(
+    ({ membership, unusedMembership }) => (membership ?? unusedMembership)?.swarm === swarm.key,
+  )
 }
 
 function findObjection(world: World, swarm: Swarm, { membership }: Machine): string | null {

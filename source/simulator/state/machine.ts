@@ -35,6 +35,8 @@ export type Machine = MachineHealth & {
   isNetworkCut: boolean
   /** `null` if the machine is in no swarm. Stored on disk, so it survives while the machine is off. */
   membership: Membership | null
+  /** A membership that is only on disk, because its swarm node has failed to start. The next boot uses it. */
+  unusedMembership?: Membership
   /** Missing if the machine is not joining a swarm. */
   pendingJoin?: PendingJoin
   /**

@@ -1,5 +1,6 @@
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { formatCount } from '../../basics/text.ts'
+import { majorityOf } from '../rules/quorum.ts'
 import { removePort } from '../rules/subnets.ts'
 import { locksOnRestart } from './autolock.ts'
 import type { Cluster, NodeIdentity, QuorumMember } from './cluster.ts'
@@ -21,9 +22,11 @@ export type QuorumRecovery = {
   /** The manager on which `command` has to run. `null` if none is known to run. */
   readonly survivor: Manager | null
   readonly otherManagers: readonly Manager[]
-  /** With autolock: the managers that are known to be locked. `null` without autolock. */
-  readonly locked: readonly string[] | null
-  /** The last resort: a shell command for the survivor. */
+  /** `unknown`: no engine has reported the swarm's settings. Without a leader, none does. */
+  readonly autolock: 'on' | 'off' | 'unknown'
+  /** The names of the managers that are known to be locked. */
+  readonly locked: readonly string[]
+  /** The last resort: a shell command for the survivor. With autolock, Docker refuses it. */
   readonly command: string
 }
 
@@ -68,17 +71,38 @@ export function suggestRecovery(
     neededCount: Math.min(missing.length, Math.max(1, majority - up.length)),
     survivor: survivor === undefined ? null : toManager(survivor),
     otherManagers: machines.filter(member => member !== survivor).map(toManager),
-    locked: cluster.snapshot.swarm.isAutolocked || lockedNames.length > 0 ? lockedNames : null,
-    command: formatShellCommand([
-      'docker',
-      'swarm',
-      'init',
-      '--force-new-cluster',
-      '--advertise-addr',
-      findAdvertiseAddress(cluster, survivor),
-    ]),
+    autolock: lockedNames.length > 0 ? 'on' : readAutolock(cluster),
+    locked: lockedNames,
+    command: formatForceCommand(findAdvertiseAddress(cluster, survivor)),
   }
 }
+
+/** Suggests the recovery before the first reading. `addresses`: of all managers, as an engine without a leader lists them. */
+export function suggestRecoveryByAddresses(addresses: readonly string[], locked: readonly string[]): QuorumRecovery {
+  const managers = addresses.map(address => ({ name: address, address: '' }))
+  const majority = majorityOf(managers.length)
+  return {
+    members: managers.length,
+    majority,
+    up: [],
+    missing: managers,
+    left: [],
+    neededCount: majority,
+    survivor: null,
+    otherManagers: managers,
+    autolock: locked.length > 0 ? 'on' : 'unknown',
+    locked,
+    command: formatForceCommand(ADDRESS_PLACEHOLDER),
+  }
+}
+
+function readAutolock({ snapshot }: Cluster): QuorumRecovery['autolock'] {
+  if (snapshot.swarm.isAutolocked) return 'on'
+  return snapshot.clusterId === '' ? 'unknown' : 'off'
+}
+
+const formatForceCommand = (address: string): string =>
+  formatShellCommand(['docker', 'swarm', 'init', '--force-new-cluster', '--advertise-addr', address])
 
 const toManager = ({ name, address }: QuorumMember): Manager => ({ name, address: removePort(address) })
 

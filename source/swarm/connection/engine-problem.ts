@@ -136,7 +136,7 @@ export function explainEngineProblem(problem: EngineProblem): string {
       return `The login shell of ${problem.target} prints text before the engine's answer: "${shorten(problem.text)}"; print it only in interactive shells, see .bashrc and .profile there`
     }
     case 'not-a-swarm':
-      return `${formatEngineAtStart(problem)} is not in a swarm; run docker swarm init there, or connect to a manager with --host`
+      return `${formatEngineAtStart(problem)} is not in a swarm; if it was a manager, first ${RESCUE_MANAGER}; otherwise run docker swarm init there, or connect to a manager with --host`
     case 'worker':
       return `${formatEngineAtStart(problem)} is a worker; connect to a manager${formatManagers(problem.managers)}`
     case 'locked':
@@ -179,6 +179,12 @@ export function explainEngineProblem(problem: EngineProblem): string {
       return assertNever(problem)
   }
 }
+
+/**
+ * A manager whose swarm node has failed to start reports no swarm, although its files are there. An init or a join then
+ * deletes them. Source: moby/moby daemon/cluster/swarm.go (Init, Join)
+ */
+export const RESCUE_MANAGER = 'copy /var/lib/docker/swarm and restart its engine'
 
 /** Whether an ssh server has refused the user or the key. ssh exits with 255 for its own errors. */
 export const isRefusedLogin = ({ stderr, exitCode }: Pick<ProblemOf<'ssh'>, 'stderr' | 'exitCode'>): boolean =>

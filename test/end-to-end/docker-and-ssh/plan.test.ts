@@ -127,7 +127,7 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
     const { pathOf } = await serveShop(t)
     for (const [machine, sentence] of [
       ['node4', /is a worker; connect to a manager/],
-      ['node6', /is not in a swarm; run docker swarm init/],
+      ['node6', /is not in a swarm; .* run docker swarm init/],
     ] as const) {
       const { code, out, error } = await swarmtop([
         'plan',

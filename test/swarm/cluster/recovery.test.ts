@@ -34,7 +34,8 @@ test('of three managers that were all reachable, two are missing and one has to 
     neededCount: 1,
     survivor: m1,
     otherManagers: [m2, m3],
-    locked: null,
+    autolock: 'off',
+    locked: [],
     command: 'docker swarm init --force-new-cluster --advertise-addr 10.0.0.1',
   })
 })

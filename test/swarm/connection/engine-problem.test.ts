@@ -83,7 +83,7 @@ const sentences: readonly (readonly [EngineProblem, string])[] = [
   ],
   [
     { kind: 'not-a-swarm', node: 'm1' },
-    'm1 is not in a swarm; run docker swarm init there, or connect to a manager with --host',
+    'm1 is not in a swarm; if it was a manager, first copy /var/lib/docker/swarm and restart its engine; otherwise run docker swarm init there, or connect to a manager with --host',
   ],
   [
     { kind: 'worker', node: 'w1', managers: ['10.0.0.1', '10.0.0.2'] },

@@ -16,8 +16,9 @@ import { formatTimeSince } from '../../state/clock.ts'
 import { describeFailure, formatRetry, RESTART_REQUEST } from '../../state/explain-failure.ts'
 import { hostUrl } from '../../state/hosts.ts'
 import { keyHint } from '../../state/key-hints.ts'
-import { listLockedManagers } from '../../state/lost-quorum.ts'
+import { listAddressesForRecovery, listLockedManagers } from '../../state/lost-quorum.ts'
 import { isMajorityMissing } from '../../state/manager-states.ts'
+import { isInitSuggested } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { isLoginOffered } from './ssh-login.ts'
 
@@ -57,14 +58,11 @@ function explainMaintenanceWait({ swarm: { maintenance } }: State): readonly Pas
 
 function listKeys(state: State): readonly KeyHint[] {
   const hint = (action: string, label: string): KeyHint => [keyHint(state, action, key => key), label]
-  const init = canInit(state) ? [hint('init', 'create a swarm')] : []
+  const init = !state.settings.isReadOnly && isInitSuggested(state) ? [hint('init', 'create a swarm')] : []
   return [...init, hint('read-now', isLoginOffered(state) ? 'log in' : 'retry now'), hint('leave', 'quit')].filter(
     ([key]) => key !== '',
   )
 }
-
-const canInit = ({ settings, swarm: { polling } }: State): boolean =>
-  !settings.isReadOnly && polling.link.kind === 'failed' && polling.link.problem.kind === 'not-a-swarm'
 
 const explainNoMoment = (state: State): string =>
   state.past?.moment == null
@@ -80,11 +78,7 @@ function linkParagraphs(link: ConnectionStatus, state: State): readonly Passage[
     case 'late':
       return [{ text: `${host} hasn't answered for ${formatTimeSince(state, link.since)}` }]
     case 'no-leader':
-      return [
-        ...lockedParagraphs(state),
-        ...noLeaderParagraphs(link, host, isMajorityMissing(state)),
-        ...machineCommands(state),
-      ]
+      return [...lockedParagraphs(state), ...noLeaderParagraphs(link, host, state), ...machineCommands(state)]
     case 'failed': {
       const { text, remedy } = describeFailure(state, link.problem)
       return [
@@ -112,9 +106,10 @@ function explainWait({ now, swarm: { polling } }: State): readonly Passage[] {
 function noLeaderParagraphs(
   { phase, problem }: ConnectionStatus & { readonly kind: 'no-leader' },
   host: string,
-  lacksMajority: boolean,
+  state: State,
 ): readonly Passage[] {
-  if (phase === 'election' && !lacksMajority) {
+  const hasRecovery = listAddressesForRecovery(state).length > 0
+  if (phase === 'election' && !isMajorityMissing(state)) {
     return [
       { text: `${host} answers. Its swarm is electing a leader.`, look: WARNING },
       { text: 'This usually takes 10 to 20 s, and up to 90 s after a network fault.' },
@@ -130,6 +125,7 @@ function noLeaderParagraphs(
     { text: `Start or reconnect more than half of ${which}. The swarm then recovers automatically.` },
     // Without a leader, no engine reports whether autolock is on.
     { text: `With autolock, a restarted manager also needs ${UNLOCK_COMMAND}.` },
+    ...(hasRecovery ? [{ text: 'If they are lost for good, :recovery shows the last resort.' }] : []),
   ]
 }
 

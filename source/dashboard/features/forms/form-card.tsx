@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { BLANK_LINE, type Passage } from '../../../text/passage.ts'
 import { joinRows, type Row, span } from '../../../text/row.ts'
-import { KEY, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
+import { DANGER, KEY, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
 import { cardTextWidth } from '../../components/card-size.ts'
@@ -31,7 +31,11 @@ export function FormCard({ body, prompt, definition }: FormCardProps): ReactNode
   const { hint = '', cover: text = prompt.text, isItem, isChanged } = focused ?? {}
   // A long text leaves no room for its hint. A long item is repeated in full, until the command has it.
   const overflow = measure(text + hint) + GAP < room ? '' : hint || (isItem && !isChanged ? text : '')
-  const status = describeStatus(prompt, definition.warn?.(state, values) ?? '')
+  const danger = definition.warnOfDanger?.(state, values) ?? ''
+  const status =
+    danger === '' || prompt.error !== undefined
+      ? describeStatus(prompt, definition.warn?.(state, values) ?? '')
+      : { text: danger, look: DANGER, sign: '✗ ' }
   const passages = [
     status ?? (overflow === '' ? BLANK_LINE : toRemark(overflow)),
     typeof preview === 'string' ? toRemark(preview === prompt.error ? '' : preview) : preview,

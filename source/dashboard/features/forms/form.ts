@@ -21,6 +21,8 @@ export type FormDefinition = {
   readonly explain?: (state: State) => string
   /** A warning that no question will show; `''` if there is none. */
   readonly warn?: (state: State, values: FormValues) => string
+  /** A lasting harm that no question will show; `''` if there is none. It hides the warning. */
+  readonly warnOfDanger?: (state: State, values: FormValues) => string
   /** Whether Enter copies the command instead of calling `submit`. */
   readonly isCopyOnly?: (state: State) => boolean
   /** Handles a key that only this form has. `null` for other keys. */

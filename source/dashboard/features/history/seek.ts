@@ -221,6 +221,7 @@ export function showMoment(state: State, moment: PastMoment, at: number): State 
         leaderless: null,
         lockedHosts: {},
         hostConditions: {},
+        droppedManagers: {},
       },
       reading,
       statusTimes,

@@ -9,7 +9,7 @@ import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues } from '../../state/form.ts'
 import { isDiscoveredHost } from '../../state/hosts.ts'
 import { machineOfSocket } from '../../state/journal-text.ts'
-import { findLinkProblem } from '../../state/read-only-reason.ts'
+import { findLinkProblem, isInitSuggested } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { type FormDefinition, showForm } from '../forms/form.ts'
 import { requestChange } from '../operations/ask-question.ts'
@@ -24,6 +24,7 @@ export const INIT_SWARM: Action = {
   barLabel: 'create a swarm',
   run: state => stay(showForm(state, { kind: 'init', focus: 'address', values: {} })),
   whyNot: explainNoInit,
+  isUseful: isInitSuggested,
   command: {
     name: 'init',
     argument: 'text',

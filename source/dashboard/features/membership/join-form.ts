@@ -1,4 +1,5 @@
 import { explainManagerCount, toleranceWithNewMember } from '../../../operations/consequences/tolerance.ts'
+import { explainDeletedCopy } from '../../../operations/membership/ask-membership.ts'
 import { findJoinAddress, formatJoinCommand } from '../../../operations/membership/membership-change.ts'
 import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import type { NodeRole } from '../../../swarm/rules/node-spec.ts'
@@ -6,6 +7,7 @@ import { readSwarmSettings } from '../../../swarm/snapshot/swarm-settings.ts'
 import { objectOf } from '../../screens/inspect/inspected-document.ts'
 import type { Action } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
+import { listDroppedManagers } from '../../state/dropped-managers.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues } from '../../state/form.ts'
 import { findLostAddressRisk } from '../../state/lost-address.ts'
@@ -76,6 +78,11 @@ export const JOIN_FORM: FormDefinition = {
     if (lost !== null) return lost.text
     if (reading === null || roleOf(values) !== 'manager') return ''
     return explainManagerCount(toleranceWithNewMember(reading.cluster.quorum))[0]?.text ?? ''
+  },
+  warnOfDanger: (state, { machine }) => {
+    // A copied command may run on any machine.
+    const dropped = listDroppedManagers(state).find(({ name }) => name === (machine || name))
+    return dropped === undefined ? '' : explainDeletedCopy(dropped.name, 'A join').text
   },
   isCopyOnly: state => listJoinable(state).length === 0,
   submit: (state, values) => {

@@ -1,11 +1,12 @@
 import { READ_ONLY } from '../../../operations/guard-operation.ts'
-import { askBeforeInit, askBeforeLeave } from '../../../operations/membership/ask-membership.ts'
+import { askBeforeInit, askBeforeLeave, type FormerSwarm } from '../../../operations/membership/ask-membership.ts'
 import type { InitSwarm, LeaveSwarm } from '../../../operations/membership/membership-change.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import type { ApiMachine } from '../../../swarm/api/simulation.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { findMember } from '../../../swarm/cluster/quorum.ts'
 import { isPlainHostname } from '../../../swarm/nodes/node-problem.ts'
+import { listDroppedManagers } from '../../state/dropped-managers.ts'
 import { hostUrl } from '../../state/hosts.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { explainNoChangeNow, findLinkProblem, NO_DATA_YET } from '../../state/read-only-reason.ts'
@@ -15,7 +16,13 @@ import { formatMachineUrl } from '../connection/simulation.ts'
 /** The question before an engine creates or leaves a swarm, or the reason why it can't. */
 export function reviewMembership(state: State, change: InitSwarm | LeaveSwarm): Question | string {
   if (change.action === 'leave') return explainNoChange(state) ?? reviewLeave(state, change)
-  return explainNoInit(state) ?? askBeforeInit(change, formatHost(state, change.host), state.swarm.reading !== null)
+  return explainNoInit(state) ?? askBeforeInit(change, formatHost(state, change.host), findFormerSwarm(state, change))
+}
+
+function findFormerSwarm(state: State, { host }: InitSwarm): FormerSwarm {
+  if (listDroppedManagers(state).some(dropped => dropped.host === host)) return 'dropped'
+  if (state.swarm.reading !== null) return 'shown'
+  return state.swarm.simulation === null ? 'unknown' : 'none'
 }
 
 /** Why no engine can create, join or leave a swarm now; `null` if one can. */

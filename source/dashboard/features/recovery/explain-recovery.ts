@@ -1,8 +1,11 @@
-import { formatAlternatives, formatNames } from '../../../basics/name-lists.ts'
+import { formatAlternatives, formatList, formatNames } from '../../../basics/name-lists.ts'
 import { formatLocked } from '../../../swarm/cluster/autolock.ts'
 import type { QuorumRecovery } from '../../../swarm/cluster/recovery.ts'
-import { BLANK_LINE, type Passage } from '../../../text/passage.ts'
+import { RESCUE_MANAGER } from '../../../swarm/connection/engine-problem.ts'
+import { BLANK_LINE, type Passage, type Prose } from '../../../text/passage.ts'
+import { span } from '../../../text/row.ts'
 import { DANGER, STRONG, WARNING } from '../../../text/theme/theme.ts'
+import { listDroppedManagers } from '../../state/dropped-managers.ts'
 import { findLostAddressRisk } from '../../state/lost-address.ts'
 import type { State } from '../../state/state.ts'
 import { formatUnlockCommand, type RecoveryCardContent } from './recovery.ts'
@@ -11,103 +14,141 @@ import { formatUnlockCommand, type RecoveryCardContent } from './recovery.ts'
 export const DETAILS = ['whole', 'brief', 'minimal'] as const
 export type RecoveryDetail = (typeof DETAILS)[number]
 
-/** The text of the card about a lost quorum. It begins with the danger, or with the unlock if autolock is on. */
+/** The numbered steps of the card about a lost quorum, the safest first. */
 export function explainRecovery(
   state: State,
-  { recovery, choices }: LostContent,
+  { recovery, choices }: RecoveryCardContent & { readonly kind: 'lost' },
   detail: RecoveryDetail,
 ): readonly Passage[] {
-  const { command, survivor, locked, left } = recovery
-  const isTight = detail === 'minimal' && choices.length > 0
-  const onlyInWhole = (...passages: readonly Passage[]) => (detail === 'whole' ? passages : [])
-  const where = survivor?.name ?? 'one running manager (replace ADDRESS with its address)'
-  const lastResort = `Last resort, on ${where} only${formatCondition(recovery)}:`
-  const lostAddress = findLostAddressRisk(state)
+  // If machines can be started from the card, its choices say so in fewer lines.
+  const isReturnImplied = detail === 'minimal' && choices.length > 0 && recovery.autolock !== 'on'
+  const dropped = listDroppedManagers(state).map(({ name }) => name)
+  const steps = [
+    ...(dropped.length > 0 ? [explainRescue(dropped)] : explainCheck(recovery, detail)),
+    ...(isReturnImplied ? [] : [explainReturn(state, recovery, detail)]),
+    recovery.autolock === 'on' ? explainRestore(recovery) : explainNewCluster(state, recovery),
+  ]
+  return [...recovery.left.map(({ name }) => toWarning(`${name} has left the swarm.`)), ...numberSteps(steps, detail)]
+}
+
+/** The second page of the card: what a forced new cluster does, and the steps after it. */
+export function explainAfterNewCluster(
+  { survivor, otherManagers }: QuorumRecovery,
+  detail: RecoveryDetail,
+): readonly Passage[] {
+  const name = survivor?.name ?? 'that manager'
+  const others = survivor === null ? 'the lost managers' : formatList(otherManagers.map(({ name }) => name))
+  const returning =
+    otherManagers.length === 1
+      ? 'If it returns before that, it joins again.'
+      : "Until then, don't start them together: they can form a second swarm."
+  const remove: RecoveryAdvice = { action: `Remove ${others}`, rest: ` with docker node rm. ${returning}` }
+  const promote: RecoveryAdvice = { action: 'Promote workers', rest: ' until you have three managers.' }
   return [
-    ...(lostAddress === null
-      ? []
-      : [{ text: `${lostAddress.text}. The command below keeps the old one.`, look: WARNING }]),
-    ...(locked === null
-      ? []
-      : [
-          { text: explainUnlock(recovery, locked), look: STRONG },
-          { command: formatUnlockCommand(state, locked) },
-          ...onlyInWhole(BLANK_LINE),
-        ]),
-    ...left.map(({ name }) => ({ text: `${name} has left the swarm.`, look: WARNING })),
-    { text: formatDanger(recovery, detail), look: DANGER },
-    ...(canQuorumReturn(recovery)
-      ? onlyInWhole(BLANK_LINE, { text: `${locked === null ? 'First' : 'Then'}: bring managers back`, look: STRONG })
-      : []),
-    // If machines can be started from the card, its choices say so in fewer lines.
-    ...(isTight
-      ? []
-      : [{ text: explainReturn(recovery) }, ...onlyInWhole(BLANK_LINE), { text: lastResort, look: STRONG }]),
-    { command },
-    ...onlyInWhole({
-      text: 'It keeps services, networks, secrets, configs and workers. Tasks on this manager restart.',
-    }),
-    ...(detail === 'minimal' ? [] : [{ text: explainFollowUp(recovery), look: WARNING }]),
-    ...onlyInWhole(BLANK_LINE),
+    { text: `Services, networks, secrets, configs and workers stay. Tasks on ${name} restart.` },
+    toWarning(`The command drops --data-path-addr. If ${name} uses that option, add it again.`),
+    ...(detail === 'whole' ? [BLANK_LINE] : []),
+    ...numberSteps(otherManagers.length === 0 ? [promote] : [remove, promote], detail),
   ]
 }
 
-type LostContent = RecoveryCardContent & { readonly kind: 'lost' }
+/** One step. Its sentence is `action`, which is emphasised, and `rest`. */
+type RecoveryAdvice = { readonly action: string; readonly rest: string; readonly below?: readonly Passage[] }
 
-const canQuorumReturn = ({ up, missing, majority }: QuorumRecovery): boolean => up.length + missing.length >= majority
+const numberSteps = (steps: readonly RecoveryAdvice[], detail: RecoveryDetail): readonly Passage[] =>
+  steps.flatMap(({ action, rest, below = [] }, index) => [
+    { sign: `${index + 1}. `, signLook: STRONG, text: [span(action, STRONG), span(rest)] },
+    ...below,
+    ...(detail === 'whole' ? [BLANK_LINE] : []),
+  ])
 
-function explainUnlock({ missing }: QuorumRecovery, locked: readonly string[]): string {
-  if (locked.length > 0) return `First: unlock. ${formatLocked(locked)}. Run there, and enter the key:`
-  const where = missing.length === 0 ? 'there' : `on ${formatNames(missing.map(({ name }) => name))}`
-  return `First: unlock. With autolock, a restarted manager waits for its key. Run ${where}:`
-}
+const toWarning = (text: string): Prose => ({ sign: '▲ ', signLook: WARNING, text })
 
-function formatCondition({ otherManagers: [first, ...more] }: QuorumRecovery): string {
-  if (first === undefined) return ''
-  return more.length === 0 ? `, if you can't bring ${first.name} back` : ", if you can't bring the others back"
-}
+const explainRescue = (dropped: readonly string[]): RecoveryAdvice => ({
+  action: `On ${formatList(dropped)}, ${RESCUE_MANAGER}`,
+  rest: '. It reports no swarm, but may have the last copy.',
+  below: [{ sign: '✗ ', text: 'An init or a join there deletes that copy.', look: DANGER }],
+})
 
-/** A manager that is cut off looks exactly like the only one left. */
-function formatDanger({ survivor, otherManagers }: QuorumRecovery, detail: RecoveryDetail): string {
-  const only = `Maybe only ${survivor?.name ?? 'one manager'} is cut off.`
-  if (otherManagers.length === 0)
-    return `${survivor?.name ?? 'This node'} is the only manager, but it isn't the leader.`
-  const named = otherManagers
-    .slice(0, MAX_NAMED[detail])
-    .map(({ name, address }) => `${name}${address && ` (${address})`}`)
-  const more = otherManagers.length > named.length ? ` or ${otherManagers.length - named.length} more` : ''
-  return detail === 'minimal'
-    ? `${only} Run docker node ls on ${named.join(', ')}${more} first. If it works, the command below deletes what the swarm has done since.`
-    : `${only} To check, run docker node ls on another manager: ${named.join(', ')}${more}. If it works, don't run the command below: it deletes what the swarm has done since.`
+/** A manager that is cut off looks exactly like the only one left. A locked manager can't answer. */
+function explainCheck(
+  { survivor, otherManagers, locked }: QuorumRecovery,
+  detail: RecoveryDetail,
+): readonly RecoveryAdvice[] {
+  const others = otherManagers
+    .filter(({ name }) => !locked.includes(name))
+    .map(({ name, address }) => (address === '' || detail === 'minimal' ? name : `${name} (${address})`))
+  if (others.length === 0) return []
+  const result =
+    survivor === null
+      ? 'the swarm runs: connect to that manager, and'
+      : `only ${survivor.name} is cut off: fix its network, and`
+  return [
+    {
+      action: 'Run docker node ls',
+      rest: ` on ${formatList(others, MAX_NAMED[detail])}. If one answers, ${result} stop here.`,
+    },
+  ]
 }
 
 const MAX_NAMED: Readonly<Record<RecoveryDetail, number>> = { whole: 6, brief: 4, minimal: 2 }
 
-function explainReturn(recovery: QuorumRecovery): string {
-  const { members, majority, up, missing, neededCount, locked } = recovery
-  if (!canQuorumReturn(recovery))
-    return `Too few machines are left: ${majority} of ${members} managers are needed, and one that has left never votes again.`
-  if (missing.length === 0) return 'Restart its engine.'
-  const names = missing.map(({ name }) => name)
-  const which =
-    neededCount === names.length
-      ? names.join(' and ')
-      : neededCount === 1
-        ? formatAlternatives(names)
-        : `${neededCount} of ${names.join(', ')}`
-  const runningText =
-    up.length === 0 ? '' : ` (${up.map(({ name }) => name).join(', ')} ${up.length === 1 ? 'is' : 'are'} up)`
-  const areAllLocked = names.every(name => locked?.includes(name))
-  const verb = areAllLocked ? 'Unlock' : locked === null ? 'Start or reconnect' : 'Start, reconnect or unlock'
-  return `${verb} ${which}. The swarm recovers automatically when ${majority} of ${members} managers are connected${runningText}.`
+function explainReturn(state: State, recovery: QuorumRecovery, detail: RecoveryDetail): RecoveryAdvice {
+  const { members, majority, up, missing, autolock, locked } = recovery
+  if (up.length + missing.length < majority)
+    return { action: 'Too few managers are left', rest: `: ${majority} of ${members} are needed.` }
+  if (missing.length === 0) return { action: 'Restart the engine', rest: ': its manager runs, but is not the leader.' }
+  const which = formatReturning(recovery)
+  const goal =
+    detail === 'minimal' ? '.' : `. The swarm recovers when ${majority} of ${members} managers are connected.`
+  if (autolock === 'off') return { action: `Start or reconnect ${which}`, rest: goal }
+  if (autolock === 'unknown') return { action: `Start, reconnect or unlock ${which}`, rest: goal }
+  const areAllLocked = missing.every(({ name }) => locked.includes(name))
+  const known = locked.length === 0 || areAllLocked ? '' : ` ${formatLocked(locked)}.`
+  return {
+    action: `${areAllLocked ? 'Unlock' : 'Start and unlock'} ${which}`,
+    rest: `.${known} This command waits there until ${majority} of ${members} managers are unlocked:`,
+    below: [{ command: formatUnlockCommand(state, locked) }],
+  }
 }
 
-function explainFollowUp({ otherManagers, survivor }: QuorumRecovery): string {
-  const only = `After that, ${survivor?.name ?? 'it'} is the only manager.`
-  if (otherManagers.length === 0) return `${only} Promote nodes until you have three.`
-  const returning =
-    otherManagers.length === 1
-      ? 'The old manager joins again when it returns. If it is lost, remove it'
-      : "Don't start several old managers together: they can form a second swarm. Remove lost ones"
-  return `${only} ${returning} with docker node rm. Promote nodes until you have three managers.`
+/** `m2 or m3`, `m2 and m3`, `2 of m2, m3, m4, m5`. */
+function formatReturning({ missing, neededCount, survivor }: QuorumRecovery): string {
+  const names = missing.map(({ name }) => name)
+  if (survivor === null) return 'managers'
+  if (neededCount === names.length) return formatList(names)
+  return neededCount === 1 ? formatAlternatives(names) : `${neededCount} of ${formatNames(names)}`
+}
+
+function explainNewCluster(state: State, recovery: QuorumRecovery): RecoveryAdvice {
+  const { survivor, otherManagers, autolock, command } = recovery
+  const lostAddress = findLostAddressRisk(state)
+  const danger =
+    otherManagers.length === 0
+      ? `Restarts all tasks on ${survivor?.name ?? 'it'}.`
+      : 'If the other managers still work, this deletes their recent changes.'
+  return {
+    action: 'Last resort',
+    rest: `, on ${survivor === null ? 'one manager, with its address' : `${survivor.name} only`}${formatCondition(recovery)}:`,
+    below: [
+      ...(lostAddress === null ? [] : [toWarning(`${lostAddress.text}. The command keeps the old one.`)]),
+      ...(autolock === 'unknown' ? [toWarning(AUTOLOCK_WARNING)] : []),
+      { command },
+      { sign: '✗ ', text: danger, look: DANGER },
+    ],
+  }
+}
+
+const AUTOLOCK_WARNING =
+  'Not with autolock, which is on if this file says ENCRYPTED: /var/lib/docker/swarm/certificates/swarm-node.key'
+
+const explainRestore = (recovery: QuorumRecovery): RecoveryAdvice => ({
+  action: 'Last resort',
+  rest: `${formatCondition(recovery)}: restore a backup that was made without autolock. See swarmtop manual troubleshooting.`,
+  below: [toWarning("Don't force a new cluster: with autolock, Docker refuses and stops the manager.")],
+})
+
+function formatCondition({ otherManagers: [first, ...more] }: QuorumRecovery): string {
+  if (first === undefined) return ''
+  return more.length === 0 ? `, if ${first.name} is lost for good` : ', if the others are lost for good'
 }

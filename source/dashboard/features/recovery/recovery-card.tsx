@@ -11,8 +11,8 @@ import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
 import { Line } from '../../components/line.tsx'
 import { Paragraph, Passages, useCountRows } from '../../components/passages.tsx'
 import { measureLeaderlessMs } from '../../state/lost-quorum.ts'
-import { DETAILS, explainRecovery, type RecoveryDetail } from './explain-recovery.ts'
-import { type RecoveryCardContent, type RecoveryChoice, selectedCardLine } from './recovery.ts'
+import { DETAILS, explainAfterNewCluster, explainRecovery, type RecoveryDetail } from './explain-recovery.ts'
+import { offersNewCluster, type RecoveryCardContent, type RecoveryChoice, selectedCardLine } from './recovery.ts'
 
 type Props<Kind = RecoveryCardContent['kind']> = {
   readonly body: Area
@@ -32,12 +32,15 @@ function LostQuorum({ body, content }: Props<'lost'>): ReactNode {
   const state = useDashboardState()
   const countRows = useCountRows(cardTextWidth(body))
   const { forcingOn } = state.swarm.recovery
-  const choices = forcingOn === null ? content.choices : []
+  const canForce = offersNewCluster(content)
+  const hasDetails = canForce && state.swarm.recovery.hasDetails
+  const choices = forcingOn === null && !hasDetails ? content.choices : []
   const height = body.height - BORDER_ROWS
+  const explain = (detail: RecoveryDetail) =>
+    hasDetails ? explainAfterNewCluster(content.recovery, detail) : explainRecovery(state, content, detail)
   const fits = (detail: RecoveryDetail) => {
-    const textRows = countRows(...explainRecovery(state, content, detail))
     const lowerRows = forcingOn === null ? countChoiceRows(choices, detail) : 1
-    return textRows + lowerRows + KEY_ROWS <= height
+    return countRows(...explain(detail)) + lowerRows + KEY_ROWS <= height
   }
   const detail = DETAILS.find(fits) ?? 'minimal'
   const isLeaderless = state.swarm.polling.link.kind === 'no-leader'
@@ -45,11 +48,12 @@ function LostQuorum({ body, content }: Props<'lost'>): ReactNode {
   const keys: readonly KeyHint[] = [
     ...(choices.length > 0 ? [['Enter', 'run'] as const] : []),
     ['Esc', 'close'],
-    ['c', content.recovery.locked === null ? 'copy the command' : 'copy the unlock command'],
+    ['c', canForce ? 'copy the command' : 'copy the unlock command'],
+    ...(canForce ? [['Tab', hasDetails ? 'back' : 'what to do after it'] as const] : []),
   ]
   return (
-    <Card body={body} title={title}>
-      <Passages passages={explainRecovery(state, content, detail)} maxRows={height} />
+    <Card body={body} title={hasDetails ? `${title}: after a forced new cluster` : title}>
+      <Passages passages={explain(detail)} maxRows={height} />
       {forcingOn !== null && <Line look={STRONG}>{formatForcing(forcingOn)}</Line>}
       {choices.length > 0 && <Choices choices={choices} chosen={selectedCardLine(state, content)} detail={detail} />}
       <KeyHints hints={keys} labelLook={QUIET} />

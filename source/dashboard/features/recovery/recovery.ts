@@ -8,12 +8,21 @@ import {
   type QuorumRecovery,
   type RecoveryStep,
   suggestRecovery,
+  suggestRecoveryByAddresses,
 } from '../../../swarm/cluster/recovery.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, notifyNoEffect, notifyNotDone, withRecovery } from '../../state/change-state.ts'
+import { listDroppedManagers } from '../../state/dropped-managers.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import { findManagerMachines, isQuorumLost, listLockedManagers, type ManagerMachine } from '../../state/lost-quorum.ts'
+import { findManagerOfHost } from '../../state/hosts.ts'
+import {
+  findManagerMachines,
+  isQuorumLost,
+  listAddressesForRecovery,
+  listLockedManagers,
+  type ManagerMachine,
+} from '../../state/lost-quorum.ts'
 import { explainMissingMajority, isMajorityMissing, listKnownManagers } from '../../state/manager-states.ts'
 import { findAwaitedManager } from '../../state/planned-outage.ts'
 import { screenOf } from '../../state/screen.ts'
@@ -42,17 +51,21 @@ export function visibleRecoveryCard(state: State): RecoveryCardContent | null {
 /** The card, even if the user has closed it. */
 export function findRecoveryCard(state: State): RecoveryCardContent | null {
   const { reading, polling, recovery: recoveryState } = state.swarm
-  if (reading === null) return null
-  if (isQuorumLost(state) || (recoveryState.forcingOn !== null && polling.link.kind !== 'live')) {
+  if (reading === null) return findCardWithoutReading(state)
+  if (
+    isQuorumLost(state) ||
+    isSurvivorStopped(state) ||
+    (recoveryState.forcingOn !== null && polling.link.kind !== 'live')
+  ) {
     const { present, absent } = findManagerMachines(state)
     const upIds = present.length + absent.length === 0 ? null : present.map(({ nodeId }) => nodeId)
     const recovery = suggestRecovery(reading.cluster, {
       survivorId: findSurvivor(state),
       upIds,
-      leftIds: listKnownManagers(state).flatMap(({ nodeId, condition }) => (condition === 'left' ? nodeId : [])),
+      leftIds: listLeftManagers(state),
       lockedNames: listLockedManagers(state),
     })
-    return { kind: 'lost', recovery, choices: listChoices(state) }
+    return { kind: 'lost', recovery, choices: listChoices(state, recovery) }
   }
   const { forcedCluster } = recoveryState
   if (forcedCluster === null || polling.link.kind !== 'live') return null
@@ -63,6 +76,27 @@ export function findRecoveryCard(state: State): RecoveryCardContent | null {
   }
 }
 
+/** Whether the manager without a quorum has stopped answering as one: it reports no swarm, or waits for its key. */
+function isSurvivorStopped(state: State): boolean {
+  const { link, leaderless } = state.swarm.polling
+  if (link.kind !== 'failed') return false
+  return listDroppedManagers(state).length > 0 || (link.problem.kind === 'locked' && leaderless?.phase === 'no-quorum')
+}
+
+function findCardWithoutReading(state: State): RecoveryCardContent | null {
+  const addresses = listAddressesForRecovery(state)
+  if (addresses.length === 0) return null
+  return { kind: 'lost', recovery: suggestRecoveryByAddresses(addresses, listLockedManagers(state)), choices: [] }
+}
+
+/** The node IDs of the managers that can never vote again. A dropped manager may return with a restart. */
+function listLeftManagers(state: State): readonly string[] {
+  const dropped = listDroppedManagers(state).map(({ host }) => findManagerOfHost(state, host)?.id)
+  return listKnownManagers(state).flatMap(({ nodeId, condition }) =>
+    condition === 'left' && !dropped.includes(nodeId) ? nodeId : [],
+  )
+}
+
 /**
  * The node on which a new cluster would be forced: a manager that is known to run, preferably the one we are connected
  * to.
@@ -70,16 +104,14 @@ export function findRecoveryCard(state: State): RecoveryCardContent | null {
 function findSurvivor(state: State): string | null {
   const { reading, polling } = state.swarm
   const { present } = findManagerMachines(state)
-  const self = polling.host === reading?.host ? reading.cluster.snapshot.self.nodeId : null
+  const self = polling.host === reading?.host && !isSurvivorStopped(state) ? reading.cluster.snapshot.self.nodeId : null
   return present.find(({ nodeId }) => nodeId === self)?.nodeId ?? present[0]?.nodeId ?? self
 }
 
-function listChoices(state: State): readonly RecoveryChoice[] {
+function listChoices(state: State, { autolock }: QuorumRecovery): readonly RecoveryChoice[] {
   if (state.settings.isReadOnly) return []
   const { present, absent } = findManagerMachines(state)
-  // Enter must not offer a new cluster while an unlock is enough.
-  const canForce = !absent.some(({ state }) => state === 'locked')
-  return [...absent.flatMap(choicesForAbsent), ...(canForce ? present.map(choiceForPresent) : [])]
+  return [...absent.flatMap(choicesForAbsent), ...(autolock === 'on' ? [] : present.map(choiceForPresent))]
 }
 
 function choicesForAbsent({ nodeId, machine, state }: ManagerMachine): readonly RecoveryChoice[] {
@@ -107,12 +139,18 @@ const selectableLines = (card: RecoveryCardContent): readonly string[] =>
     ? card.choices.map(({ id }) => id)
     : card.steps.filter(({ isDone }) => !isDone).map(({ id }) => id)
 
+/** With autolock, Docker refuses a forced new cluster. */
+export const offersNewCluster = (card: RecoveryCardContent): boolean =>
+  card.kind === 'lost' && card.recovery.autolock !== 'on'
+
 /** Handles a key while the card is on the screen; `null` if the key belongs to the screen below. */
 export function pressRecoveryKey(state: State, card: RecoveryCardContent, key: string): Step | null {
-  if (key === 'esc') return stay(withRecovery(state, { isCardClosed: true }))
+  if (key === 'esc') return stay(withRecovery(state, { isCardClosed: true, hasDetails: false }))
   if (key === 'c') return card.kind === 'lost' ? copyCommand(state, card.recovery) : null
+  const { hasDetails } = state.swarm.recovery
+  if (key === 'tab' && offersNewCluster(card)) return stay(withRecovery(state, { hasDetails: !hasDetails }))
   const ids = selectableLines(card)
-  if (ids.length === 0) return null
+  if (ids.length === 0 || (hasDetails && offersNewCluster(card))) return null
   const index = ids.indexOf(selectedCardLine(state, card) ?? '')
   switch (key) {
     case 'up':
@@ -145,12 +183,13 @@ function openStep(state: State, step: RecoveryStep | null): State {
 }
 
 /** The notice repeats the condition: it may be all that is left on the screen when the user pastes the command. */
-function copyCommand(state: State, { command, survivor, otherManagers, locked }: QuorumRecovery): Step {
-  if (locked !== null) {
+function copyCommand(state: State, { command, survivor, otherManagers, autolock, locked }: QuorumRecovery): Step {
+  if (autolock === 'on') {
     const unlock = formatUnlockCommand(state, locked)
     return copyText(state, unlock, `. Run it for each manager that has restarted: ${unlock}`)
   }
-  const condition = otherManagers.length === 0 ? 'it' : 'only if docker node ls fails on all managers, and'
+  const unlocked = autolock === 'unknown' ? 'autolock is off and ' : ''
+  const condition = otherManagers.length === 0 ? 'it' : `only if ${unlocked}docker node ls fails on all managers, and`
   return copyText(
     state,
     command,
@@ -210,10 +249,10 @@ export function updateRecovery(state: State, before: State, after: Cluster): Sta
     const logged = addToJournal(state, [{ kind: 'new-cluster', name: found.survivor.name, result: { kind: 'seen' } }])
     return withRecovery(logged, { forcedCluster: found, selectedLine: null, isCardClosed: false })
   }
-  const { forcedCluster, isCardClosed, isCardRequested } = state.swarm.recovery
+  const { forcedCluster, isCardClosed, isCardRequested, hasDetails } = state.swarm.recovery
   if (forcedCluster === null)
-    return isCardClosed || isCardRequested
-      ? withRecovery(state, { isCardClosed: false, isCardRequested: false })
+    return isCardClosed || isCardRequested || hasDetails
+      ? withRecovery(state, { isCardClosed: false, isCardRequested: false, hasDetails: false })
       : state
   if (listRecoverySteps(forcedCluster, after).some(({ isDone }) => !isDone)) return state
   const { name } = forcedCluster.survivor

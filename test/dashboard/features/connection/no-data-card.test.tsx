@@ -13,8 +13,9 @@ test('the card without data names the host while it connects', () => {
 test('the card offers to create a swarm, unless swarmtop is read-only', () => {
   const fail = (app: App) => app.pass(0).fail({ kind: 'not-a-swarm', address: 'm1', detail: '' })
   assert.deepEqual(cardOf(fail(new App())).slice(1), [
-    'This engine is not in a swarm; run docker swarm init there, or',
-    'connect to a manager with --host',
+    'This engine is not in a swarm; if it was a manager, first copy',
+    '/var/lib/docker/swarm and restart its engine; otherwise run docker',
+    'swarm init there, or connect to a manager with --host',
     'Retry in 1 s',
     '',
     'I create a swarm   R retry now   q quit',

@@ -23,7 +23,7 @@ test('a manager that has left counts as lost, also before the first reading', as
 
 test('neither the card nor its confirmation advises to start a manager that has left', async t => {
   const { text, press } = await loseQuorum(t, 'tutorial')
-  assert.match(text(), /node2 has left the swarm.*Too few machines are left/)
+  assert.match(text(), /node2 has left the swarm.*Too few managers are left/)
   assert.doesNotMatch(text(), /reconnect|bring .*back|docker node ls|joins again/)
   await press('enter')
   assert.match(text(), /Force a new cluster on node1\?/)

@@ -8,6 +8,7 @@ import { apiManager, apiNode, nodeIdOf } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/builders/simulation.ts'
 import { App, appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 const SIMULATION_SETTINGS: Partial<Settings> = { hosts: ['unix:///sim/m1.sock'], controlSockets: ['/sim/control.sock'] }
 
@@ -59,6 +60,13 @@ describe('the card about a lost quorum', () => {
     )
   })
 
+  test('shows what to do after a new cluster with Tab, where Enter runs nothing', () => {
+    const app = loseSimulatedQuorum().press('tab')
+    assert.match(frameOf(app.state), /drops --data-path-addr.*1\. Remove m2 and m3.*2\. Promote workers/s)
+    assert.deepEqual(app.press('enter').effects, [])
+    assert.match(frameOf(app.press('tab').state), /1\. Run docker node ls/)
+  })
+
   test('offers to start or reconnect managers in a simulation, or to force a new cluster', () => {
     const machines = [on('m1'), off('m2'), apiMachine({ name: 'm3', isCut: true })]
     assert.deepEqual(listChoices(loseSimulatedQuorum(machines)), [
@@ -107,7 +115,7 @@ describe('the card about a lost quorum', () => {
 
   test('blocks the keys of the screen below', () => {
     const app = loseSimulatedQuorum().press('2')
-    for (const key of ['K', 'S', 'X', 'd', 'ctrl+d', 'tab', '3', 'q']) {
+    for (const key of ['K', 'S', 'X', 'd', 'ctrl+d', 'shift+tab', '3', 'q']) {
       app.press(key)
       assert.match(app.notice, /does nothing here. Esc closes this card, Ctrl\+C quits.$/, key)
     }
