@@ -52,6 +52,10 @@ export function formatList(names: readonly string[], max = MAX_SHOWN_NAMES): str
     : `${names.slice(0, -1).join(', ')} and ${last}`
 }
 
+/** `api stays down`, `api and db stay down`. Empty without names. */
+export const formatClause = (names: readonly string[] | undefined, one: string, many: string): readonly string[] =>
+  names?.length ? [`${formatList(names)} ${names.length === 1 ? one : many}`] : []
+
 /** Longer lists of names are cut. */
 export const MAX_SHOWN_NAMES = 5
 

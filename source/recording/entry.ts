@@ -2,7 +2,7 @@ import type { HoldCause } from '../operations/maintenance/maintenance.ts'
 import type { MembershipChange } from '../operations/membership/membership-change.ts'
 import type { Operation } from '../operations/operation.ts'
 import type { PortPlace } from '../operations/progress/port-places.ts'
-import type { ResultDetail } from '../operations/progress/result-detail.ts'
+import type { HaltedServices, ResultDetail } from '../operations/progress/result-detail.ts'
 import type { Fault } from '../operations/questions/question.ts'
 import type { Reminder, SequenceStop, SequenceTitle } from '../operations/sequence.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
@@ -51,6 +51,8 @@ export type SequenceLeftovers = {
   readonly leftOut?: readonly string[]
   /** The sequence has overwritten the spec from before someone else's deploy. */
   readonly lostRollbacks?: readonly string[]
+  /** The drains of the sequence have left them without their tasks. */
+  readonly halted?: HaltedServices
 }
 
 /**

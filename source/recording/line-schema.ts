@@ -219,6 +219,7 @@ const slotState: z.ZodType<SlotState> = z.object({
 
 const callRefusal = unionOf<CallRefusal>({ refused: { text }, forbidden: { problem } })
 
+const haltedServices = z.object({ down: texts, short: texts, failing: texts })
 const labelChange = z.object({ set: z.custom<LabelChange['set']>(isTexts, 'should be texts by name'), unset: texts })
 
 /** The schema of each type that a field of an operation or of a result can have. */
@@ -371,6 +372,7 @@ const currentEntry = unionOf<RecordedEntry>({
         failing: texts.exactOptional(),
         leftOut: texts.exactOptional(),
         lostRollbacks: texts.exactOptional(),
+        halted: haltedServices.exactOptional(),
         reminder: z.object({ text, command: text }).exactOptional(),
       },
       'broken-off': {
@@ -386,6 +388,7 @@ const currentEntry = unionOf<RecordedEntry>({
         isAfterDone: z.literal(true).exactOptional(),
         leftOut: texts.exactOptional(),
         lostRollbacks: texts.exactOptional(),
+        halted: haltedServices.exactOptional(),
       },
     }),
   },

@@ -1,11 +1,11 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatDuration, formatShortDuration } from '../../basics/durations.ts'
-import { formatList, formatNames, listNames } from '../../basics/name-lists.ts'
+import { formatClause, formatNames, listNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { formatOperation } from '../../operations/operation.ts'
 import { formatPortPlace } from '../../operations/progress/port-places.ts'
-import { formatResultDetail } from '../../operations/progress/result-detail.ts'
+import { formatHaltedServices, formatResultDetail } from '../../operations/progress/result-detail.ts'
 import type { Fault } from '../../operations/questions/question.ts'
 import { formatSequence, formatSequenceStop, type SequenceTitle } from '../../operations/sequence.ts'
 import type { OperationResult, RecordedEntry, SequenceResult } from '../../recording/entry.ts'
@@ -96,7 +96,7 @@ function describeOperation(entry: RecordedEntry & { kind: 'operation' }): EntryT
       return info(entry.command)
     case 'converged': {
       const text = `${formatOperation(entry.operation)}${result.isAfterFailure ? ' ' : ': '}${formatOperationResult(result)}`
-      return result.portPlaces?.some(({ hasMoved }) => hasMoved) ? warning(text) : good(text)
+      return needsAttention(result) ? warning(text) : good(text)
     }
     case 'failed':
       return danger(`${formatOperation(entry.operation)} failed: ${formatResultDetail(result.detail)}`)
@@ -106,6 +106,10 @@ function describeOperation(entry: RecordedEntry & { kind: 'operation' }): EntryT
       return assertNever(result)
   }
 }
+
+/** Whether a finished operation has left something for the user: a host port has moved, or services lack tasks. */
+const needsAttention = ({ detail, portPlaces = [] }: OperationResult & { readonly kind: 'converged' }): boolean =>
+  detail.kind === 'node-emptied' || portPlaces.some(({ hasMoved }) => hasMoved)
 
 const AFTER_ALL = 'succeeded after all'
 
@@ -133,12 +137,11 @@ function describeSequence({ title, result }: RecordedEntry & { kind: 'sequence' 
 /** The services that need the user after a sequence, as clauses. */
 export function listExceptions(result: SequenceResult, { isUndo }: SequenceTitle): readonly string[] {
   const version = `the ${isUndo ? 'new' : 'old'} version`
-  const format = (names: readonly string[] | undefined, one: string, many: string) =>
-    names?.length ? [`${formatList(names)} ${names.length === 1 ? one : many}`] : []
   return [
-    ...format(result.kind === 'converged' ? result.failing : [], 'still fails', 'still fail'),
-    ...format(result.leftOut, `keeps ${version}`, `keep ${version}`),
-    ...format(result.lostRollbacks, 'lost the rollback of a new deploy', 'lost the rollbacks of new deploys'),
+    ...formatClause(result.kind === 'converged' ? result.failing : [], 'still fails', 'still fail'),
+    ...(result.halted === undefined ? [] : formatHaltedServices(result.halted)),
+    ...formatClause(result.leftOut, `keeps ${version}`, `keep ${version}`),
+    ...formatClause(result.lostRollbacks, 'lost the rollback of a new deploy', 'lost the rollbacks of new deploys'),
   ]
 }
 

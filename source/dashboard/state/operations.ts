@@ -7,6 +7,7 @@ import type { Operation, OperationOf } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { FinishedService } from '../../operations/progress/finished-services.ts'
 import type { Progress } from '../../operations/progress/progress.ts'
+import type { HaltedServices } from '../../operations/progress/result-detail.ts'
 import type { FailureReview } from '../../operations/progress/review-failure.ts'
 import type { ImageChange } from '../../operations/questions/image-question.ts'
 import type { Fault, NewCluster, Question, SendProbes } from '../../operations/questions/question.ts'
@@ -213,6 +214,8 @@ export type RunningSequence = {
   readonly stillFailing: readonly string[]
   /** The names of the services that others have deployed since the confirmation, and that were updated after that. */
   readonly lostRollbacks: readonly string[]
+  /** The services that its drains have left without their tasks; `null` if there are none. */
+  readonly halted: HaltedServices | null
 }
 
 /** `until`: by the swarm's clock. */

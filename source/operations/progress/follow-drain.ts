@@ -1,8 +1,10 @@
 import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
-import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { isStartingNormally, isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
 import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
+import { mayGetNodeSoon } from '../../swarm/cluster/pending-tasks.ts'
+import { isRecycling } from '../../swarm/cluster/stability.ts'
 import { hasEndedByItself } from '../../swarm/life/outcome.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findExpelled, findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
@@ -13,7 +15,7 @@ import { describeSlot, formatSlotState, hasEnded } from './slot-state.ts'
 
 /**
  * A drain has converged when only tasks of jobs and next runs of timers are left on the node, and every slot that ran
- * there runs again or has completed. A slot that did not run before only has to leave the node.
+ * there runs again, has completed, has no node or keeps failing. A slot that did not run before only has to leave the node.
  */
 export function followDrain(
   node: ClusterNode,
@@ -30,6 +32,8 @@ export function followDrain(
   const [first] = waits.toSorted((a, b) => b.urgency - a.urgency)
   if (first === undefined) return converged(describeDrained(tasks, node, after))
   if (isFailed && first.state !== null) return failed({ kind: 'tasks-lost', node: node.name, slot: first.state })
+  const halts = stopped.flatMap(({ halt }) => halt ?? [])
+  if (halts.length === waits.length) return converged(describeEmptied(node, halts))
   const total = countTasks(tasks, remaining)
   const done = total - waits.length
   const others = waits.length > 1 ? ` and ${waits.length - 1} more` : ''
@@ -63,7 +67,15 @@ function awaitsSuccessor(task: Task, after: Cluster): boolean {
 const NO_TASKS: TasksOnNode = { moving: [], lost: [], global: [], jobs: [] }
 
 /** One of the tasks that the drain waits for. The progress shows the one with the highest urgency. */
-type Wait = { readonly text: string; readonly urgency: number; readonly state: SlotState | null }
+type Wait = {
+  readonly text: string
+  readonly urgency: number
+  readonly state: SlotState | null
+  readonly halt: Halt | null
+}
+
+/** A slot that will not run by itself. */
+type Halt = { readonly entry: ClusterService; readonly isFailing: boolean }
 
 /** The values of `urgency`. */
 const NEEDS_TIME = 0
@@ -80,6 +92,7 @@ const waitForStop = (task: Task, after: Cluster): Wait => ({
   text: `${formatTaskName(task, after)} ${findActivity(task, after) === 'stopping' ? 'is stopping' : 'is still there'}`,
   urgency: NEEDS_TIME,
   state: null,
+  halt: null,
 })
 
 /** Empty if the slot runs again, or if its service was scaled down or removed in the meantime. */
@@ -92,8 +105,34 @@ function findStoppedSlot(task: Task, after: Cluster): readonly Wait[] {
       text: formatSlotState(state),
       urgency: hasEnded(slot) ? ENDED : isUnlikelyToRun(slot) ? UNLIKELY_TO_RUN : NEEDS_TIME,
       state,
+      halt: findHalt(slot, after.serviceById.get(task.serviceId), after),
     },
   ]
+}
+
+function findHalt(slot: Slot, entry: ClusterService | undefined, after: Cluster): Halt | null {
+  const { downReason, liveTask, tasks } = slot
+  if (entry === undefined) return null
+  if (downReason?.kind === 'failing') {
+    const keepsFailing = downReason.times > 1 && !isRecycling(slot, entry.service)
+    return keepsFailing ? { entry, isFailing: true } : null
+  }
+  const isRefused = downReason?.kind === 'pending' && downReason.error !== ''
+  const hasNoNode = isRefused && liveTask !== null && !mayGetNodeSoon(liveTask, tasks, entry.service, after)
+  return hasNoNode || hasEnded(slot) ? { entry, isFailing: false } : null
+}
+
+function describeEmptied({ name }: ClusterNode, halts: readonly Halt[]): ResultDetail {
+  const listNames = (isMeant: (halt: Halt) => boolean): readonly string[] => [
+    ...new Set(halts.filter(isMeant).map(({ entry }) => entry.service.name)),
+  ]
+  return {
+    kind: 'node-emptied',
+    node: name,
+    down: listNames(({ entry, isFailing }) => !isFailing && entry.running === 0),
+    short: listNames(({ entry, isFailing }) => !isFailing && entry.running > 0),
+    failing: listNames(({ isFailing }) => isFailing),
+  }
 }
 
 /** The tasks at the time of the request, and those that started on the node before the drain took effect. */

@@ -1,4 +1,4 @@
-import { formatAlternatives, formatList, formatNameCounts } from '../../basics/name-lists.ts'
+import { formatAlternatives, formatClause, formatList, formatNameCounts } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { formatPinnedImage } from '../../swarm/cluster/docker-format.ts'
 import { formatUpdateStop } from '../../swarm/cluster/update-progress.ts'
@@ -49,6 +49,11 @@ export const RESULT_DETAILS = {
       : `${formatCount(running, 'service')} ${running === 1 ? 'runs' : 'run'} as planned, ${completed} completed`,
   ),
   'node-drained': detail({ moved: 'count', places: 'places', stopped: 'count', jobs: 'count' }, formatDrained),
+  /** A drain is over, but services lack tasks. `down`: all of them. `short`: some of them. */
+  'node-emptied': detail(
+    { node: 'node', down: 'services', short: 'services', failing: 'services' },
+    ({ node, ...services }) => [`${node} is empty`, ...formatHaltedServices(services)].join('; '),
+  ),
   managers: detail({ members: 'count', reachable: 'count' }, ({ members, reachable }) =>
     formatTolerance(toleranceOf(members, reachable)),
   ),
@@ -195,6 +200,15 @@ export function formatReplaced(
   const reason = slot === null ? '' : `, ${formatSlotState(slot)}`
   return `${done} of ${formatCount(total, 'task')} ${verb}${reason}`
 }
+
+/** The names of the services that a drain has left without their tasks. */
+export type HaltedServices = Readonly<Record<'down' | 'short' | 'failing', readonly string[]>>
+
+export const formatHaltedServices = ({ down, short, failing }: HaltedServices): readonly string[] => [
+  ...formatClause(down, 'stays down', 'stay down'),
+  ...formatClause(failing, 'keeps failing', 'keep failing'),
+  ...formatClause(short, 'runs with fewer tasks', 'run with fewer tasks'),
+]
 
 function formatDrained({
   moved,

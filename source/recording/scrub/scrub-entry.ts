@@ -226,10 +226,17 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
     return { kind, afterMs, ...(failing && { failing: failing.map(replaceService) }) }
   }
 
-  function replaceLeftovers({ leftOut, lostRollbacks }: SequenceLeftovers): SequenceLeftovers {
+  function replaceLeftovers({ leftOut, lostRollbacks, halted }: SequenceLeftovers): SequenceLeftovers {
     return {
       ...(leftOut && { leftOut: leftOut.map(replaceService) }),
       ...(lostRollbacks && { lostRollbacks: lostRollbacks.map(replaceService) }),
+      ...(halted && {
+        halted: {
+          down: halted.down.map(replaceService),
+          short: halted.short.map(replaceService),
+          failing: halted.failing.map(replaceService),
+        },
+      }),
     }
   }
 

@@ -100,6 +100,23 @@ export function findUnusedNode(task: Task, service: Service, cluster: Cluster): 
   return cluster.nodes.find(node => findObstacle(node) === null && isSettled(node)) ?? null
 }
 
+/**
+ * Whether a pending task probably gets a node without help: a stopping task holds the room that it needs, or the room has
+ * just become free. `slotTasks`: the tasks of its slot.
+ */
+export function mayGetNodeSoon(task: Task, slotTasks: readonly Task[], service: Service, cluster: Cluster): boolean {
+  const { listObstacles } = preparePipeline(readTaskNeeds(service, task, cluster), viewCluster(cluster))
+  const hasJustChanged = ({ stateAt }: Task): boolean => stateAt > cluster.snapshot.takenAt - SCHEDULED_WITHIN_MS
+  return cluster.nodes.some(node => {
+    const obstacles = listObstacles(node)
+    return obstacles.length === 0
+      ? slotTasks.some(hasJustChanged) || node.tasks.some(hasJustChanged)
+      : node.stopping > 0 && obstacles.every(({ kind }) => HELD_BY_TASKS.includes(kind))
+  })
+}
+
+const HELD_BY_TASKS: readonly PlacementObstacle['kind'][] = ['cpu', 'memory', 'generic', 'port', 'volume']
+
 /** The scheduler needs about a second. */
 const SCHEDULED_WITHIN_MS = 10_000
 

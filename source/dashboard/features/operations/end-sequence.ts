@@ -55,12 +55,16 @@ export function listLeftovers(
   running: RunningSequence,
   stop?: SequenceStop,
 ): SequenceLeftovers {
-  const { lostRollbacks } = running
+  const { lostRollbacks, halted } = running
   const isAnswerLost = stop?.kind === 'failed' && stop.detail.kind === 'no-answer'
   const leftOut = (reading === null ? [] : listLeftOut(running, reading.cluster)).filter(
     name => !isAnswerLost || name !== stop.name,
   )
-  return { ...(leftOut.length > 0 && { leftOut }), ...(lostRollbacks.length > 0 && { lostRollbacks }) }
+  return {
+    ...(leftOut.length > 0 && { leftOut }),
+    ...(lostRollbacks.length > 0 && { lostRollbacks }),
+    ...(halted && { halted }),
+  }
 }
 
 /** The services that keep a version which the sequence replaces, including those whose failed update Swarm rolls back. */

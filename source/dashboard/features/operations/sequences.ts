@@ -8,6 +8,7 @@ import {
   listLostRollbacks,
 } from '../../../operations/progress/changes-by-others.ts'
 import { checkKeptTasks, toFinishedService } from '../../../operations/progress/finished-services.ts'
+import { addHaltedServices, explainHarmfulDrain } from '../../../operations/progress/halted-services.ts'
 import { isFailureOfTasks } from '../../../operations/progress/review-failure.ts'
 import { explainNewerManager } from '../../../operations/questions/api-version-consequences.ts'
 import {
@@ -74,6 +75,7 @@ function advanceSequence(state: State, id: number): Step {
     operationIndex: running.operationIndex + 1,
     operationId: null,
     operationResult: null,
+    halted: addHaltedServices(running.halted, operationResult.detail),
     finished: [...running.finished, ...finished],
     stillFailing: [...running.stillFailing, ...(failsAsBefore ? finished.map(({ id }) => id) : [])],
   })
@@ -126,7 +128,10 @@ function findStopBeforeOperation(
   cluster: Cluster,
 ): SequenceStop | null {
   const { sequence, confirmed, undoes } = running
-  const text = guardOperation(operation, cluster, settings) ?? explainOlderManager(running, operation, cluster)
+  const text =
+    guardOperation(operation, cluster, settings) ??
+    explainOlderManager(running, operation, cluster) ??
+    explainHarmfulDrain(operation, running.halted, { confirmed, present: cluster })
   if (text !== null) return { kind: 'impossible', operation: withoutSecrets(operation), text }
   return (
     findStopByOthers(operation, { confirmed, present: cluster }, sequence.title.isUndo) ??
@@ -188,6 +193,7 @@ function addSequence(state: State, start: Pick<RunningSequence, 'sequence' | 'co
     waitReason: null,
     clusterBefore: null,
     lostRollbacks: [],
+    halted: null,
     ...classifyServices(start.sequence, start.confirmed),
   }
   return withOperations(state, { lastId: id, sequences: [...state.swarm.operations.sequences, running] })

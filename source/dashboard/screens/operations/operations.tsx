@@ -30,7 +30,8 @@ import { formatTrackedProgress, type TrackedOperation, trackedOperations } from 
 export type OperationRow = {
   readonly id: string
   readonly name: string
-  readonly state: 'running' | 'stopping' | 'done' | 'failed' | 'untracked' | 'stopped'
+  /** `ended`: done, but it has left something for the user. */
+  readonly state: 'running' | 'stopping' | 'done' | 'ended' | 'failed' | 'untracked' | 'stopped'
   /** Its progress or its result. Untrusted. */
   readonly text: string
   readonly command: string
@@ -160,7 +161,9 @@ function createEndedRows(entry: JournalEntry): readonly OperationRow[] {
   const { operation, command, result } = entry
   const row = { ...shared, name: formatOperation(operation), command, operation }
   if (result.kind === 'left') return [{ ...row, state: 'untracked', text: 'no longer tracked' }]
-  return [{ ...row, state: result.kind === 'converged' ? 'done' : 'failed', text: formatOperationResult(result) }]
+  const text = formatOperationResult(result)
+  if (result.kind === 'failed') return [{ ...row, state: 'failed', text }]
+  return [{ ...row, state: result.detail.kind === 'node-emptied' ? 'ended' : 'done', text }]
 }
 
 function describeSequenceResult({
@@ -170,7 +173,7 @@ function describeSequenceResult({
   if (result.kind === 'converged') {
     const { reminder } = result
     const text = [...listExceptions(result, title), ...(reminder === undefined ? [] : [reminder.text])].join('. ')
-    return { state: 'done', text, command: reminder?.command ?? '' }
+    return { state: result.halted === undefined ? 'done' : 'ended', text, command: reminder?.command ?? '' }
   }
   const reason = [formatSequenceStop(result.stop), ...listExceptions(result, title)].join('; ')
   const text = `after ${result.done} of ${formatCount(result.of, 'operation')}: ${reason}`
@@ -199,6 +202,7 @@ const STATE_LOOKS: Readonly<Record<OperationRow['state'], Look>> = {
   running: WARNING,
   stopping: WARNING,
   done: GOOD,
+  ended: WARNING,
   failed: DANGER,
   untracked: QUIET,
   stopped: WARNING,
