@@ -68,7 +68,9 @@ async function applyRule(
 
 /** Whether the user's `ProxyJump` for the node is this manager. */
 async function isBehind(node: SshEndpoint, manager: SshEndpoint): Promise<boolean> {
-  const { proxyjump: [jump] = [] } = await readSshConfiguration(node)
+  const { proxyjump: [printed] = [] } = await readSshConfiguration(node)
+  // ssh prints IPv4 addresses in brackets too.
+  const jump = printed?.replace(/\[([\d.]+)\]/, '$1')
   return jump === formatJump(manager) || jump === formatJump({ ...manager, user: '' })
 }
 

@@ -13,7 +13,7 @@ import { runSshTool } from './ssh-connection.ts'
 export const completeFoundHost = async (endpoint: SshEndpoint): Promise<SshEndpoint> =>
   addKeyAlias(await inheritIdentity(endpoint))
 
-/** Adds the user and the keys of `foundThrough`. */
+/** Adds the user, the keys and the route of `foundThrough`. */
 async function inheritIdentity({ foundThrough, ...endpoint }: SshEndpoint): Promise<SshEndpoint> {
   if (foundThrough === undefined) return endpoint
   const [named, own] = await Promise.all([readSshConfiguration(foundThrough), readSshConfiguration(endpoint)])
@@ -28,8 +28,47 @@ async function inheritIdentity({ foundThrough, ...endpoint }: SshEndpoint): Prom
     ...listMissing('IdentityAgent'),
     ...(named.identitiesonly?.[0] === 'yes' ? listMissing('IdentitiesOnly') : []),
   ]
-  return { ...endpoint, user: endpoint.user || findSshUser(hasDefaultUser(own) ? named : own), settings }
+  const user = endpoint.user || findSshUser(hasDefaultUser(own) ? named : own)
+  // A node behind swarmtop's own jump host is in the swarm's network, and the manager's port may be a forwarded one.
+  return endpoint.jump === undefined
+    ? inheritRoute({ ...endpoint, user, settings }, own, named)
+    : { ...endpoint, user, settings }
 }
+
+/**
+ * Adds the port and the jump host, unless the configuration has them for the address. A rule for the node's hostname comes
+ * before those of the `named` host. ssh prints its defaults like rules, so `Port 22` counts only with a `HostName`.
+ */
+async function inheritRoute(
+  endpoint: SshEndpoint,
+  own: SshConfiguration,
+  named: SshConfiguration,
+): Promise<SshEndpoint> {
+  const { nodeHostname = '', settings = [] } = endpoint
+  const byName = isPlainHostname(nodeHostname) ? await readSshConfiguration({ ...endpoint, host: nodeHostname }) : {}
+  const hasHostName = byName.hostname?.some(name => name !== nodeHostname.toLowerCase()) === true
+  const rules = (hasHostName ? [byName] : [byName, named]).filter(rule => !isTunnel(rule))
+  const port = readPort(own) === null ? rules.map(readPort).find(found => found !== null) : null
+  const hasOwnJump = own.proxyjump !== undefined || own.proxycommand !== undefined
+  const jump = hasOwnJump ? [] : rules.map(listJumpSettings).find(found => found.length > 0)
+  return { ...endpoint, port: endpoint.port ?? port ?? null, settings: [...settings, ...(jump ?? [])] }
+}
+
+/** `null` for the default port. */
+const readPort = ({ port: [port = '22'] = [] }: SshConfiguration): number | null =>
+  port === '22' ? null : Number(port)
+
+/** A command without `%h` leads to one host only. */
+function listJumpSettings({ proxyjump = [], proxycommand = [] }: SshConfiguration): readonly string[] {
+  const [jump] = proxyjump
+  const [command] = proxycommand
+  if (jump !== undefined) return [`ProxyJump=${jump}`]
+  return command?.includes('%h') ? [`ProxyCommand=${command}`] : []
+}
+
+/** The port of a tunnel says nothing about the machine at its end. */
+const isTunnel = ({ hostname: [name = ''] = [] }: SshConfiguration): boolean =>
+  /^(?:localhost|127\.[\d.]+|::1)$/.test(name)
 
 const listConfigured = (configuration: SshConfiguration, name: string): readonly string[] =>
   name === 'identityfile' && hasDefaultKeys(configuration) ? [] : (configuration[name] ?? [])
