@@ -3,6 +3,7 @@ import type { CallReply, OperationCall, Outcome } from '../operations/changes/ca
 import { resolvedImageOf } from '../operations/changes/image-resolution.ts'
 import type { EditService } from '../operations/edit-service.ts'
 import { createCalls, type Operation } from '../operations/operation.ts'
+import { isManagerRunning } from '../simulator/raft.ts'
 import { nextAdvanceAt, type Simulator } from '../simulator/simulator.ts'
 import { isVersionBelow } from '../simulator/state/engine-version.ts'
 import type { StoredService, StoredTask } from '../simulator/state/objects.ts'
@@ -77,9 +78,7 @@ export function performOnSimulator(
 
   /** Prefers the leader, unless its engine is older than another manager's: it would drop newer settings of a service. */
   function findManager(): string | null {
-    const managers = Object.values(world.machines).filter(
-      ({ power, membership }) => power === 'on' && membership?.manager != null,
-    )
+    const managers = Object.values(world.machines).filter(isManagerRunning)
     const newest = managers.filter(
       ({ engine }) => !managers.some(other => isVersionBelow(engine.apiVersion, other.engine.apiVersion)),
     )

@@ -25,7 +25,8 @@ export const SWARM_KEY = 's0'
 
 /**
  * Copies the nodes, and creates a machine for each, except for the old entry of a manager. The machine is off if a worker
- * is Down, or if a manager can't vote. Two machines are always on: the leader's, and the one whose engine sent the
+ * is Down, or if a manager can't vote and is not Ready. A Ready one has no vote, but runs its tasks, as for up to 70 s after
+ * its start. Two machines are always on: the leader's, and the one whose engine sent the
  * reading. The order in which raft members joined is unknown, so it is the order of the reading.
  */
 export function copyNodes(
@@ -74,11 +75,13 @@ function copyNode(
   const { Leader, Reachability, Addr } = asObject(apiNode.ManagerStatus)
   const isMember = apiNode.ManagerStatus != null
   const isRunning = Leader === true || isAnswering
-  const isOff = !isRunning && (vote === undefined ? node.status.state === 'down' : !vote.canVote)
+  const hasNoVote = !isRunning && vote?.canVote === false
+  const isOff =
+    !isRunning && (vote === undefined ? node.status.state === 'down' : hasNoVote && node.status.state !== 'ready')
   if (isMember) raft.members[node.id] = { address: asText(Addr) }
-  if (isMember && isOff && Reachability !== 'reachable') raft.unreachableNoticedAt[node.id] = 0
+  if (hasNoVote && Reachability !== 'reachable') raft.unreachableNoticedAt[node.id] = 0
   if (Leader === true) raft.leaderId = node.id
-  if (isOff && vote?.successorId) return
+  if (hasNoVote && vote?.successorId) return
   const machine = createMachine(
     node,
     nameMachine(node, name => machines[name] !== undefined),
@@ -86,6 +89,7 @@ function copyNode(
     isOff,
     isMember,
   )
+  if (hasNoVote && !isOff && machine.membership !== null) machine.membership.isManagerLost = true
   machines[machine.name] = machine
   if (machine.name !== node.description.hostname) machineNameByNodeId[node.id] = machine.name
 }

@@ -200,6 +200,7 @@ function startSwarmNode(world: World, swarm: Swarm, machine: Machine): void {
   membership.state = 'pending'
   membership.session = null
   membership.isAgentLost = false
+  delete membership.isManagerLost
   if (membership.manager !== null) membership.manager = restartManager(world, swarm, machine, membership.manager)
   resumeAgent(world, machine)
   updateLeadership(world, swarm)

@@ -36,7 +36,7 @@ export function canReachManager(from: Machine, to: Machine): boolean {
 }
 
 export function isManagerRunning({ power, membership }: Machine): boolean {
-  return power === 'on' && membership?.manager != null && membership.state !== 'locked'
+  return power === 'on' && membership?.manager != null && membership.state !== 'locked' && !membership.isManagerLost
 }
 
 /** After a long partition the managers reconnect only at their next retry, not when the network is back. */

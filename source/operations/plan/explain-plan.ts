@@ -6,7 +6,7 @@ import { confirmByTypedName } from '../questions/confirmation.ts'
 import type { Confirmation, Question, RequestedAction } from '../questions/question.ts'
 import { findEffects } from '../questions/summary.ts'
 import { findRisks, outlastsPlan } from '../risks/find-risks.ts'
-import { findPlannedRejections } from '../risks/planned-risks.ts'
+import { findDoubtfulManagers, findPlannedRejections } from '../risks/planned-risks.ts'
 import { isRisk, type Risk } from '../risks/risk.ts'
 import { countWorstRisks, summariseRisks } from '../risks/summarise-risks.ts'
 import { explainDuration, explainLimits, explainObstacles, explainQuorum, losesQuorum } from './explain-obstacles.ts'
@@ -28,7 +28,14 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
   const mayAffectTasks = kept.some(({ hasUnplannedTasks }) => hasUnplannedTasks)
   const isShown = (consequence: Consequence): boolean => !mayAffectTasks || consequence !== NO_TASKS_AFFECTED
   const data = explainPlannedData(plan, cluster)
-  const consequences = [...countWorstRisks(risks), ...data, ...rejections, ...kept, ...explainPlan(credible)]
+  const consequences = [
+    ...countWorstRisks(risks),
+    ...data,
+    ...rejections,
+    ...findDoubtfulManagers(plan, cluster),
+    ...kept,
+    ...explainPlan(credible),
+  ]
   return {
     ...question,
     risks,

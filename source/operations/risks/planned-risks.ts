@@ -1,5 +1,6 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { listMissingManagers } from '../../swarm/cluster/quorum.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
 import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import { explainPlannedData } from '../data/explain-planned-data.ts'
@@ -7,7 +8,7 @@ import { explainLimits, explainObstacles } from '../plan/explain-obstacles.ts'
 import { listHarms } from '../plan/explain-planned-services.ts'
 import type { Plan } from '../plan/plan.ts'
 import { findShortageRisk, groupByService, type PlannedService } from '../plan/planned-service.ts'
-import { createClauseRisk, isRisk, type Risk, type RiskCause } from './risk.ts'
+import { createClauseRisk, isRisk, type Risk, type RiskCause, warning } from './risk.ts'
 import {
   describeLastingShortage,
   describeOutage,
@@ -28,8 +29,26 @@ export function findPlannedRisks(plan: Plan, cluster: Cluster): readonly Risk[] 
       ...listHarms(service).map(({ weight, kind, clause }) => createClauseRisk(weight, kind, service, clause)),
     ]),
     ...findPlannedRejections(plan, cluster),
+    ...findDoubtfulManagers(plan, cluster),
     ...explainLimits(plan).filter(isRisk),
   ]
+}
+
+/**
+ * A plan assumes that a manager which is Ready but unreachable runs its tasks. One that has just died looks the same for
+ * some seconds. That matters if the plan starts a task there, or if a service that loses tasks has others there.
+ */
+export function findDoubtfulManagers({ moves, shortages }: Plan, { quorum, nodeById }: Cluster): readonly Risk[] {
+  return listMissingManagers(quorum).flatMap(({ nodeId }) => {
+    const entry = nodeById.get(nodeId)
+    if (entry?.node.state !== 'ready') return []
+    const isTarget = moves.some(({ to }) => to?.some(node => node.nodeId === nodeId))
+    const isReserve = shortages.some(({ serviceId, lowestRunning }) =>
+      entry.tasks.some(task => lowestRunning > 0 && task.serviceId === serviceId && task.state === 'running'),
+    )
+    const text = `${entry.name} may be down: the other managers can't reach it. This plan assumes that it runs tasks.`
+    return isTarget || isReserve ? [warning('node-down', entry, text)] : []
+  })
 }
 
 function findShortage(service: PlannedService, drained: ReadonlySet<string>, cluster: Cluster): readonly Risk[] {

@@ -1,5 +1,5 @@
 import { stateRank } from '../../swarm/rules/task-states.ts'
-import { canReachManager, canReachMember, findLeader } from '../raft.ts'
+import { canReachManager, canReachMember, findLeader, isManagerRunning } from '../raft.ts'
 import type { Machine } from '../state/machine.ts'
 import type { TaskStatus } from '../state/objects.ts'
 import type { Swarm, TaskReport } from '../state/swarm.ts'
@@ -50,7 +50,7 @@ export function canAgentReachLeader(world: World, swarm: Swarm, machine: Machine
   const leader = findLeader(world, swarm)
   if (leader === undefined || power !== 'on' || membership === null || membership.state === 'locked') return false
   if (membership.isAgentLost === true) return false
-  if (membership.manager !== null && swarm.raft.members[membership.nodeId] !== undefined) {
+  if (isManagerRunning(machine) && swarm.raft.members[membership.nodeId] !== undefined) {
     return canReachMember(world, swarm, leader, membership.nodeId)
   }
   for (const id in swarm.raft.members) {

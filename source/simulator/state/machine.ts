@@ -111,6 +111,11 @@ type Membership = {
    * this.
    */
   isAgentLost?: boolean
+  /**
+   * In copied swarms only: the other managers cannot reach this manager, but its agent works through them. A restart of the
+   * engine ends this.
+   */
+  isManagerLost?: boolean
 }
 
 /** A machine's request to join a swarm. It is repeated if it is refused or gets no answer. */
