@@ -68,16 +68,27 @@ function UsefulKeys(): ReactNode {
 
 /**
  * As many of `keys` as fit at the left. `back` and the fixed keys are at the right, and give way only to pinned keys.
- * The overview acts on a node and on a service, so a wide bar names both before their keys.
+ * The overview acts on a node and on a service, so a wide bar names both before their keys. A narrow one names only the node.
  */
-function Keys({ keys, back }: { readonly keys: readonly BarKey[]; readonly back: readonly KeyHint[] }): ReactNode {
+function Keys({
+  keys: given,
+  back,
+}: {
+  readonly keys: readonly BarKey[]
+  readonly back: readonly KeyHint[]
+}): ReactNode {
   const state = useDashboardState()
   const { measure, countFitting } = useTypesetter()
   const width = useWidth() - 1
+  const keys = width < MIN_WIDTH_WITH_NAMES && width >= MIN_WIDTH_WITH_NODE ? addNodeName(state, given) : given
   const pinned = keys.filter(({ isPinned }) => isPinned)
   const fixed = [...back, ...listFixedKeys(state)]
   const rights = fixed.map((_, dropped) => [GAP, ...keyHintsRow(fixed.slice(dropped))])
-  const right = rights.find(row => measure(row) + measure(joinRows(pinned.map(drawKey), GAP)) <= width) ?? []
+  // The node's name takes its room from the filter, and not from an urgent key.
+  const urgent = keys === given || back.length > 0 ? [] : keys.filter(({ isUrgent }) => isUrgent).slice(0, 1)
+  const findRight = (left: readonly BarKey[], rows: readonly Row[]): Row | undefined =>
+    rows.find(row => measure(row) + measure(joinRows(left.map(drawKey), GAP)) <= width)
+  const right = findRight([...pinned, ...urgent], rights.slice(0, 2)) ?? findRight(pinned, rights) ?? []
   const hasNames = pinned.length > 0 && width >= MIN_WIDTH_WITH_NAMES
   const kept = keys.slice(0, keys.findLastIndex(outranksNames) + 1)
   const nameRoom = width - measure(right) - measure(joinRows(kept.map(drawKey), GAP))
@@ -108,22 +119,43 @@ const drawKey = ({ hint, isPossible }: BarKey): Row =>
   isPossible ? keyHintsRow([hint]) : [span(hint.join(' '), QUIET)]
 
 const MIN_WIDTH_WITH_NAMES = 110
+const MIN_WIDTH_WITH_NODE = 70
 const MAX_NAME_WIDTH = 18
 const MIN_NAME_WIDTH = 9
 const AFTER_NAME = ': '
 
+/** Adds the node to its first pinned key: `d drain w1`. The focus is usually in another list. */
+function addNodeName(state: State, keys: readonly BarKey[]): readonly BarKey[] {
+  const first = keys.find(({ isPinned, subject }) => isPinned && subject === 'node')
+  const name = shortenSubject(state, nameNodes(state), NARROW_NAME_WIDTH)
+  if (first === undefined || name === '') return keys
+  const [key, label] = first.hint
+  return keys.with(keys.indexOf(first), { ...first, hint: [key, `${label} ${name}`] })
+}
+
+const NARROW_NAME_WIDTH = 13
+
+const formatTargets = (names: readonly string[], noun: string): string =>
+  names.length > 1 ? formatCount(names.length, noun) : (names[0] ?? '')
+
+const nameNodes = (state: State): string =>
+  formatTargets(
+    targetNodes(state).map(id => nodeTarget(state, id).name),
+    'node',
+  )
+
+const shortenSubject = (state: State, name: string, width: number): string =>
+  dropDomain(shortenName(state, name, width), typesetterOf(state).domain)
+
 /** Each name gets half of `width`, and the room that the other one leaves. */
 function nameSubjects(state: State, width: number): Readonly<Record<'node' | 'service', Row>> {
   const { domain, measure } = typesetterOf(state)
-  const format = (names: readonly string[], noun: string): string =>
-    names.length > 1 ? formatCount(names.length, noun) : (names[0] ?? '')
-  const nodes = targetNodes(state).map(id => nodeTarget(state, id).name)
   const services = targetServices(state).map(id => serviceTarget(state, id).name)
-  const [node, service] = [format(nodes, 'node'), format(services, 'service')]
+  const [node, service] = [nameNodes(state), formatTargets(services, 'service')]
   const room = width - 2 * AFTER_NAME.length
   const draw = (name: string, other: string): Row => {
     const own = Math.max(MIN_NAME_WIDTH, Math.floor(room / 2), room - measure(dropDomain(other, domain)))
-    const short = dropDomain(shortenName(state, name, Math.min(MAX_NAME_WIDTH, own)), domain)
+    const short = shortenSubject(state, name, Math.min(MAX_NAME_WIDTH, own))
     return name === '' ? [] : [span(short + AFTER_NAME, STRONG)]
   }
   return { node: draw(node, service), service: draw(service, node) }

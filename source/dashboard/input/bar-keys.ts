@@ -15,6 +15,7 @@ export type BarKey = {
   readonly subject: 'node' | 'service' | null
   readonly isPinned: boolean
   readonly isPossible: boolean
+  readonly isUrgent?: boolean
   /** Long names are cut to make room for this key. */
   readonly cutsNames?: boolean
 }
@@ -28,7 +29,7 @@ export function listBarKeys(state: State, maxWidth = Number.POSITIVE_INFINITY): 
   const keys = listPastKeys(state).map(toBarKey)
   let width = 0
   let hasTimeKey = false
-  for (const { binding, key, isPinned } of listCandidates(state)) {
+  for (const { binding, key, isPinned, rank } of listCandidates(state)) {
     // Finding out whether a key is useful can take as long as running it.
     if (width > maxWidth) break
     if (binding.group === 'time' && hasTimeKey && !isClockPaused(state)) continue
@@ -40,6 +41,7 @@ export function listBarKeys(state: State, maxWidth = Number.POSITIVE_INFINITY): 
       subject: SUBJECTS[binding.group] ?? null,
       isPinned,
       isPossible,
+      isUrgent: rank === URGENT_RANK,
       cutsNames: binding.name === EDIT,
     })
     hasTimeKey ||= binding.group === 'time'
@@ -48,7 +50,12 @@ export function listBarKeys(state: State, maxWidth = Number.POSITIVE_INFINITY): 
   return keys
 }
 
-type Candidate = { readonly binding: KeyBinding; readonly key: string; readonly isPinned: boolean }
+type Candidate = {
+  readonly binding: KeyBinding
+  readonly key: string
+  readonly isPinned: boolean
+  readonly rank: number
+}
 
 /** The bindings with a label whose keys work here, in the order of the bar. */
 function listCandidates(state: State): readonly Candidate[] {
@@ -81,6 +88,7 @@ export const toBarKey = (hint: KeyHint): BarKey => ({ hint, subject: null, isPin
 
 const EDIT = 'change-image'
 const PINNED_RANK = -3
+const URGENT_RANK = -2
 const SUBJECTS: Readonly<Partial<Record<KeyGroup, BarKey['subject']>>> = {
   node: 'node',
   machine: 'node',
@@ -89,7 +97,7 @@ const SUBJECTS: Readonly<Partial<Record<KeyGroup, BarKey['subject']>>> = {
 
 /** Urgent keys come first, then those of the screen or the node, then the keys of `COMMON_ORDER`. */
 function rankInBar(state: State, binding: KeyBinding, isOverview: boolean): number {
-  if (actionOf(binding).isUrgent?.(state) === true) return -2
+  if (actionOf(binding).isUrgent?.(state) === true) return URGENT_RANK
   // The names in the overview's bar leave less room, so the edit takes the rank of the force update, which is pinned there.
   return COMMON_ORDER.indexOf(isOverview && binding.name === EDIT ? 'force-update' : binding.name)
 }

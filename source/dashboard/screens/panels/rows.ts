@@ -47,8 +47,32 @@ const findRow = memoizeLast((rows: readonly unknown[], panel: PanelDefinition, i
 /** An empty list says if that is because of the filter. */
 export function emptyText<T>(state: State, { name, empty }: PanelDefinition<T>): string {
   const filter = findFilter(state, name)
-  if (filter.text !== '') return `Nothing matches </${filter.text}>: Esc clears the filter`
-  return typeof empty === 'string' ? empty : empty(state)
+  if (filter.text === '') return typeof empty === 'string' ? empty : empty(state)
+  return `${formatOtherMatches(state, name, filter) ?? `Nothing matches </${filter.text}>`}: Esc clears the filter`
+}
+
+/** `Only the node w1 matches`. Searches the names of the nodes and services, unless the list has those. */
+function formatOtherMatches({ swarm: { reading } }: State, panel: string, filter: Filter): string | null {
+  const isText = filter.terms.length > 0 && filter.terms.every(({ key, isNegated }) => key === '' && !isNegated)
+  if (reading === null || !isText) return null
+  const { nodes, services } = reading.cluster
+  const search = (noun: string, names: readonly string[]) => ({
+    noun,
+    found: panel === `${noun}s` ? [] : names.filter(name => passesFilter(filter, { name })),
+  })
+  const { noun, found = [] } =
+    [
+      search(
+        'node',
+        nodes.map(({ name }) => name),
+      ),
+      search(
+        'service',
+        services.map(({ service }) => service.name),
+      ),
+    ].find(({ found }) => found.length > 0) ?? {}
+  if (noun === undefined) return null
+  return found.length === 1 ? `Only the ${noun} ${found[0]} matches` : `Only ${found.length} ${noun}s match`
 }
 
 function arrangeRows<T>(

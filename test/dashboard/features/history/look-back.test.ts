@@ -149,7 +149,7 @@ describe('looking back', () => {
     })
     const { kind } = app.view.screen
     assert.notEqual(visibleRecoveryCard(app.state), null)
-    for (const key of ['2', '3', 'down', 'tab']) {
+    for (const key of ['2', '3', 'down', 'shift+tab']) {
       assert.equal(app.press(key).view.screen.kind, kind, key)
       assert.match(app.notice, /does nothing here. Esc closes this card, Ctrl\+C quits.$/, key)
     }

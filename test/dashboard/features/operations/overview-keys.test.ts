@@ -58,10 +58,10 @@ describe('on the overview', () => {
       apiNode({ name: 'w5', availability: 'pause' }),
     ]
     for (const [name, key, bar, text] of [
-      ['w4', 'a', /^ a activate {2}p promote /, /Activate w4\?/],
-      ['w5', 'a', /^ a activate {2}p promote /, /Activate w5\?/],
-      ['m2', 'm', /^ d drain {2}p promote /, /Demote m2 /],
-      ['w2', 'M', /^ d drain {2}p promote /, /Maintenance.*› .{0,4}w2/s],
+      ['w4', 'a', /^ a activate w4 {2}p promote /, /Activate w4\?/],
+      ['w5', 'a', /^ a activate w5 {2}p promote /, /Activate w5\?/],
+      ['m2', 'm', /^ d drain m2 {2}p promote /, /Demote m2 /],
+      ['w2', 'M', /^ d drain w2 {2}p promote /, /Maintenance.*› .{0,4}w2/s],
     ] as const) {
       for (const focus of PANELS) {
         const app = appWith({ ...reading, nodes }).happen({ kind: 'resized', columns: 80, rows: 24 })
@@ -70,6 +70,18 @@ describe('on the overview', () => {
         assert.match(frameOf(app.press(key).state), text, focus)
       }
     }
+  })
+
+  test('an empty filter says where its text matches', () => {
+    const filter = (focus, text) => {
+      const app = appWith(reading).happen({ kind: 'resized', columns: 160, rows: 40 })
+      app.state = withView(app.state, { focus })
+      return frameOf(app.type(`/${text}`).press('enter').state)
+    }
+    assert.match(filter('services', 'w2'), /Only the node w2 matches: Esc clears/)
+    assert.match(filter('nodes', 'api'), /Only the service api matches: Esc clears/)
+    assert.match(filter('services', 'nowhere'), /Nothing matches/)
+    assert.match(filter('services', 'name:w2'), /Nothing matches/)
   })
 
   test('L and Ctrl+D stay with the panel in focus', () => {
