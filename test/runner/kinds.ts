@@ -48,6 +48,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/features/nodes/usage',
     'dashboard/features/operations/changes-by-others',
     'dashboard/features/operations/disturbances',
+    'dashboard/features/operations/drain-to-the-end',
     'dashboard/features/operations/finished-services',
     'dashboard/features/operations/first-failure',
     'dashboard/features/operations/question-inventory',

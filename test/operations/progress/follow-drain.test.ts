@@ -42,7 +42,7 @@ describe('a drain waits', () => {
     })
   })
 
-  test('for a task without a suitable node, which is shown first', () => {
+  test('for a task that has just been refused although a node fits, which is shown first', () => {
     const pending = newTask(2, {
       state: 'pending',
       error: 'no suitable node (2 nodes not available for new tasks)',
@@ -133,6 +133,37 @@ describe('a drain does not wait', () => {
 
   test('if the node had no tasks', () => {
     assert.deepEqual(follow({ tasks: [] }, []), { kind: 'converged', text: 'no tasks to move' })
+  })
+})
+
+describe('a drain of an empty node', () => {
+  const NO_NODE = 'no suitable node (insufficient resources on 2 nodes)'
+  const GIB = 2 ** 30
+  const pending = (slot, fields = {}) =>
+    newTask(slot, { state: 'pending', error: NO_NODE, reservations: { MemoryBytes: 999 * GIB }, ...fields })
+  const stopped = [oldTask(1, 'shutdown'), oldTask(2, 'shutdown')]
+  const crash = createdAgoMs => newTask(2, { node: 'w2', state: 'failed', exitCode: 1, error: 'exit', createdAgoMs })
+  const restart = newTask(2, { node: 'w2', state: 'ready', desired: 'ready', createdAgoMs: SECOND_MS })
+  const moved = newTask(1, { node: 'w2' })
+  const ended = text => ({ kind: 'converged', text })
+
+  test('ends if tasks have no node', () => {
+    assert.deepEqual(follow({ tasks: [...stopped, pending(1), pending(2)] }), ended('w1 is empty; api stays down'))
+    const tasks = [...stopped, moved, pending(2), staying]
+    assert.deepEqual(follow({ tasks }), ended('w1 is empty; api runs with fewer tasks'))
+  })
+
+  test('waits while another task starts, or while a stopping task holds memory', () => {
+    const starting = newTask(1, { node: 'w2', state: 'starting' })
+    assert.equal(follow({ tasks: [...stopped, starting, pending(2), staying] }).kind, 'running')
+    const stopping = apiTask({ service: 'agent', node: 'w2', desired: 'shutdown' })
+    assert.equal(follow({ tasks: [...stopped, moved, pending(2), staying, stopping] }).kind, 'running')
+  })
+
+  test('ends after the second failure of a task, not after the first', () => {
+    const tasks = [...stopped, moved, staying, restart, crash(5 * SECOND_MS)]
+    assert.equal(follow({ tasks }).kind, 'running')
+    assert.deepEqual(follow({ tasks: [...tasks, crash(10 * SECOND_MS)] }), ended('w1 is empty; api keeps failing'))
   })
 })
 
