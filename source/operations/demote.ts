@@ -6,6 +6,7 @@ import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainRepeatedJobs } from './consequences/new-leader.ts'
+import { explainNextStep, findReplacement } from './consequences/replace-manager.ts'
 import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import {
   explainManagerCount,
@@ -96,6 +97,7 @@ export function explainDemotion(entry: ClusterNode, cluster: Cluster): readonly 
   const member = findMember(quorum, entry.node.id)
   if (member === undefined) return [info(`${entry.name} has not joined the managers, so their number stays the same`)]
   const after = toleranceWithoutMember(quorum, member)
+  const replacement = findReplacement(member, cluster)
   return [
     guess(explainToleranceChange(toleranceNow(quorum), after)),
     ...(member.canVote
@@ -139,7 +141,7 @@ export function explainDemotion(entry: ClusterNode, cluster: Cluster): readonly 
           ),
         ]
       : []),
-    ...explainManagerCount(after),
+    ...(replacement === null ? explainManagerCount(after) : [explainNextStep('Next,', replacement)]),
     ...explainExpelled(demoted(entry.node), entry, cluster),
   ]
 }
@@ -148,7 +150,9 @@ function explainDemotions(nodes: readonly ClusterNode[], cluster: Cluster): read
   const { quorum } = cluster
   const remaining = quorum.members.filter(({ nodeId }) => !nodes.some(({ node }) => node.id === nodeId))
   const after = toleranceOf(remaining.length, remaining.filter(({ canVote }) => canVote).length)
-  const each = nodes.flatMap(node => explainDemotion(node, cluster)).filter(({ kind }) => kind !== 'quorum-if-off')
+  const each = nodes
+    .flatMap(node => explainDemotion(node, cluster))
+    .filter(({ kind }) => kind !== 'quorum-if-off' && kind !== 'next-step')
   return [...explainRoleChanges(each, toleranceNow(quorum), after), ...explainMaintainedManagers(remaining, cluster)]
 }
 

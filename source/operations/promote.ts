@@ -6,6 +6,7 @@ import type { Node } from '../swarm/snapshot/node.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
+import { explainNextStep, findStepBeforePromotion } from './consequences/replace-manager.ts'
 import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import {
   explainManagerCount,
@@ -20,7 +21,7 @@ import {
 import { findDataEffectOfNodeChange } from './data/data-effect.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged, failed, type Progress, running } from './progress/progress.ts'
-import { danger, SWARM, warning } from './risks/risk.ts'
+import { danger, note, SWARM, warning } from './risks/risk.ts'
 
 export type Promote = { readonly kind: 'promote' } & OnNode
 
@@ -66,12 +67,14 @@ function explainPromotion(entry: ClusterNode, cluster: Cluster): readonly Conseq
   const isUp = node.state !== 'down'
   const after = toleranceWithNewMember(cluster.quorum)
   const before = toleranceNow(cluster.quorum)
+  const firstStep = findStepBeforePromotion(cluster.quorum)
   return [
     ...explainMovedManager(cluster),
     ...explainBlockedPromotion(entry, cluster),
     ...(isUp ? [] : [warning('node-down', entry, `${name} is Down: it becomes a manager when it is back`)]),
     isUp ? guess(explainToleranceChange(before, after)) : info(`After that: ${formatToleranceChange(before, after)}`),
-    ...explainManagerCount(after),
+    ...(firstStep === null ? explainManagerCount(after) : [explainNextStep('First', firstStep)]),
+    ...explainLostWayIn(entry, cluster),
     ...explainExpelled(promoted(node), entry, cluster),
     info(`${name} gets full control of the swarm, including its secrets`),
   ]
@@ -104,18 +107,28 @@ function explainMovedManager({ nodes, quorum }: Cluster): readonly Consequence[]
   ]
 }
 
+/**
+ * A demoted manager that is Down blocks a promotion as an unreachable one does. A reading does not show that a node was a
+ * manager, but an even number of managers suggests it. Seen on engine 28.
+ */
+function explainLostWayIn(entry: ClusterNode, { nodes, quorum }: Cluster): readonly Consequence[] {
+  const down = nodes.filter(other => other !== entry && other.node.state === 'down').map(({ name }) => name)
+  if (down.length === 0 || quorum.members.length % 2 === 1 || quorum.reachable < quorum.members.length) return []
+  const text = `If ${entry.name} joined the swarm through ${formatAlternatives(down)}, restart its engine afterwards`
+  return [note('next-step', entry, text)]
+}
+
 function explainBlockedPromotion(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
   const blocked = predictBlockedPromotion(entry, cluster.quorum)
   if (blocked === null) return []
   const { name, running } = entry
   const managers = formatAlternatives(blocked.managers)
-  const advice = `Bring ${managers} back first.`
   if (!blocked.goesDown) {
     return [
       danger(
         'blocked-promotion',
         entry,
-        `This can fail without notice if ${name} joined through ${managers}, which is unreachable. ${advice}`,
+        `This can fail without notice if ${name} joined through ${managers}, which is unreachable`,
       ),
     ]
   }
@@ -125,7 +138,7 @@ function explainBlockedPromotion(entry: ClusterNode, cluster: Cluster): readonly
     danger(
       'blocked-promotion',
       entry,
-      `If ${name} joined through ${managers}, which is unreachable, it goes Down after a few seconds${tasks}. ${advice}`,
+      `If ${name} joined through ${managers}, which is unreachable, it goes Down after a few seconds${tasks}`,
     ),
   ]
 }

@@ -92,7 +92,7 @@ describe('the question', () => {
       'Demote m3 to worker?',
       "! Managers 3 → 2, majority 2 → 2, can lose 0 → 0: if one fails, you can't change the swarm",
       'm3 is unreachable. Once demoted, it no longer counts.',
-      '2 managers are no safer than 1. Use an odd number.',
+      'Next, add a machine as a manager',
       'Enter: no',
     ])
   })

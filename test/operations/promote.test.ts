@@ -120,14 +120,14 @@ describe('the question while a manager is unreachable', () => {
   test('warns that a node with an engine before 23 may go Down', () => {
     assert.match(
       ask('20.10.24+dfsg1'),
-      /If w1 joined through m3, which is unreachable, it goes Down after a few seconds, and its 2 tasks are replaced elsewhere\. Bring m3 back first\./,
+      /If w1 joined through m3, which is unreachable, it goes Down after a few seconds, and its 2 tasks are replaced elsewhere\n.*First bring m3 back\. If it is lost for good, select and demote it/s,
     )
   })
 
   test('warns that the promotion of a node with a later engine may fail without notice', () => {
     assert.match(
       ask('28.2.2'),
-      /This can fail without notice if w1 joined through m3, which is unreachable\. Bring m3 back first\./,
+      /This can fail without notice if w1 joined through m3, which is unreachable\n.*First bring m3 back/s,
     )
   })
 
@@ -135,7 +135,10 @@ describe('the question while a manager is unreachable', () => {
     for (const version of ['20.10.24', '28.2.2']) {
       const { confirmation, consequences } = createQuestion(promote, clusterOf({ ...readingOf(version), tasks: [] }))
       assert.deepEqual([confirmation.kind, consequences[0]?.weight], ['default-no', 'danger'], version)
-      assert.match(consequences[0]?.text ?? '', /Bring m3 back first\.$/)
+      assert.match(
+        consequences[0]?.text ?? '',
+        /w1 joined through m3, which is unreachable(, it goes Down after a few seconds)?$/,
+      )
     }
   })
 })

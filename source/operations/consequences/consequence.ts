@@ -37,6 +37,8 @@ export type Consequence = {
   readonly isNew?: boolean
   /** Tasks may start or stop, although the plan shows none. */
   readonly hasUnplannedTasks?: boolean
+  /** For a note with a next step: the name of the key binding that takes the step. */
+  readonly keyAction?: string
   /** How to prevent it. */
   readonly remedy?: CommandRemedy
 }

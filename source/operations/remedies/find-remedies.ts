@@ -15,6 +15,7 @@ import { formatDockerCommand } from '../operation.ts'
 import { guardRemedies } from './guard-remedies.ts'
 import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
+  remediesForDeadManager,
   remediesForDemoted,
   remediesForManagers,
   remediesForUnjoined,
@@ -97,10 +98,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       if (finding.vote === 'lost')
         return [operationRemedy(`Demote ${it}: its machine joined again as another node`, demotion, cluster)]
       if (subject.detail !== undefined) return remediesForMaintainedNode(nodeId, its, subject.detail)
-      return [
-        manualRemedy(`Start ${its} machine`),
-        operationRemedy(`Demote ${it} if it doesn't come back soon`, demotion, cluster),
-      ]
+      return [manualRemedy(`Start ${its} machine`), ...remediesForDeadManager({ nodeId, name }, it, cluster)]
     }
     case 'agent-stuck':
       return [restartRemedy(`Restart the engine on ${name}`, { nodeId, name }, cluster)]

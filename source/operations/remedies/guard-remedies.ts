@@ -143,7 +143,13 @@ function findSuspicions(changes: readonly Change[], cluster: Cluster): readonly 
 const warningsIn = memoize((_: Cluster) => new Map<string, readonly Risk[]>())
 
 /** The finding or the instruction says these already. */
-const EVIDENT_KINDS: readonly RiskKind[] = ['below-target', 'removal', 'still-no-spare-manager', 'manager-count']
+const EVIDENT_KINDS: readonly RiskKind[] = [
+  'next-step',
+  'below-target',
+  'removal',
+  'still-no-spare-manager',
+  'manager-count',
+]
 
 function findRefusal({ changes, replacesReference }: Proposal, cluster: Cluster): string | null {
   const operations = listChangeOperations(changes)

@@ -1,10 +1,11 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import { canBePromoted } from '../../swarm/cluster/quorum.ts'
+import { canBePromoted, findMember } from '../../swarm/cluster/quorum.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { FindingOf } from '../../swarm/doctor/finding.ts'
 import { formatNodeCommand } from '../changes/docker-command.ts'
+import { findReplacement } from '../consequences/replace-manager.ts'
 import { adviseTiesBeforeNewManager } from '../data/new-placement.ts'
 import { createSequence } from '../sequence.ts'
 import { harmsService } from './guard-remedies.ts'
@@ -82,9 +83,16 @@ function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readon
     return [
       manualRemedy(node.state === 'down' ? `Bring ${name} back` : `Check why ${name} has not joined the managers`),
     ]
+  return [manualRemedy(`Bring ${name} back`), ...remediesForDeadManager(missing, name, cluster)]
+}
+
+/** The demotion, and the step that restores the number of managers. `it`: the word for the node. */
+export function remediesForDeadManager(node: NodeIdentity, it: string, cluster: Cluster): readonly Proposal[] {
+  const member = findMember(cluster.quorum, node.nodeId)
+  const next = member === undefined ? null : findReplacement(member, cluster)
   return [
-    manualRemedy(`Bring ${name} back`),
-    operationRemedy(`Demote ${name} if it doesn't come back soon`, { kind: 'demote', ...missing }, cluster),
+    operationRemedy(`Demote ${it} if it doesn't come back soon`, { kind: 'demote', ...node }, cluster),
+    ...(next === null ? [] : [{ ...manualRemedy(`After the demotion, ${next.text}`), keyAction: next.keyAction }]),
   ]
 }
 

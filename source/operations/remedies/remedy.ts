@@ -32,7 +32,7 @@ export type Proposal = {
   readonly listing?: { readonly names: readonly string[]; readonly format: (names: readonly string[]) => string }
 }
 
-type ViewAction = 'open' | 'why' | 'logs' | 'maintenance' | 'rebalance'
+type ViewAction = 'open' | 'why' | 'logs' | 'maintenance' | 'rebalance' | 'join'
 
 /** The step that swarmtop takes when the user chooses a remedy. It always asks before a change. */
 export type RemedyAction =

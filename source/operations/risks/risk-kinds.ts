@@ -138,6 +138,8 @@ export const RISK_COLOURS = {
   /** The managers could not lose one before, either. */
   'still-no-spare-manager': 'yellow',
   'manager-count': 'yellow',
+  /** Another step belongs before or after this one. */
+  'next-step': 'plain',
   /** A drained manager keeps its vote, and the quorum survives its reboot. */
   'stays-manager': 'plain',
   'leader-change': 'yellow',

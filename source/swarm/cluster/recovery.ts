@@ -195,11 +195,9 @@ function createManagerCountStep({ quorum }: Cluster): RecoveryStep {
   if (recommendedChange === null) return step(true, summary)
   if (recommendedChange.kind === 'join')
     return step(false, `${summary}: join more managers, see docker swarm join-token manager`)
-  const names = recommendedChange.nodes.map(({ name }) => name).join(' and ')
-  return step(
-    false,
-    recommendedChange.kind === 'restore'
-      ? `${summary}: wait for ${names}`
-      : `${summary}: ${recommendedChange.kind} ${names}`,
-  )
+  const { kind, nodes } = recommendedChange
+  if (kind === 'restore') return step(false, `${summary}: wait for ${nodes.map(({ name }) => name).join(' and ')}`)
+  // Only the doctor checks which nodes can change their role without harm to a service.
+  const which = formatCount(nodes.length, kind === 'promote' ? 'worker' : 'manager')
+  return step(false, `${summary}: ${kind} ${which}; :doctor suggests which`)
 }

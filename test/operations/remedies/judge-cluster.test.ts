@@ -8,7 +8,6 @@ import { largeReading, troubledReading } from '../../helpers/builders/readings.t
 import { reportedCluster } from '../../helpers/builders/reported-swarm.ts'
 import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
 import { checkAdvice, refusalOf } from '../../helpers/operations/check-advice.ts'
-import { readDockerCommand } from '../../helpers/operations/read-docker-command.ts'
 import { members } from '../../helpers/simulator/membership.ts'
 import { readScenario, SCENARIOS_WITH_A_SWARM } from '../../helpers/simulator/scenario-readings.ts'
 
@@ -99,10 +98,6 @@ test('the remaining steps after a forced new cluster are possible and agree with
         const removal = { kind: 'remove-node', nodeId: nodeId ?? '', name: text, isForced: false } as const
         assert.equal(refusalOf([removal], cluster), null)
       }
-      const [, kind, names = ''] = /: (promote|demote) (.*)$/.exec(text) ?? []
-      if (kind === undefined) continue
-      const operations = readDockerCommand(`docker node ${kind} ${names.replaceAll(' and ', ' ')}`, cluster)
-      assert.equal(refusalOf(operations ?? [], cluster), null, text)
     }
     checkAdvice('after a forced cluster', cluster)
     return listRecoverySteps(forced, cluster).at(-1)?.text
@@ -114,7 +109,7 @@ test('the remaining steps after a forced new cluster are possible and agree with
     checkSteps()
   }
   swarm.call('DELETE', `/nodes/node3`, undefined, 'node2')
-  assert.equal(checkSteps(), '2 managers, can lose 0: promote node4')
+  assert.equal(checkSteps(), '2 managers, can lose 0: promote 1 worker; :doctor suggests which')
 })
 
 test('the advice for one replica of a database without a mount has no command', () => {

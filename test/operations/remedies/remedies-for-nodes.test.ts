@@ -79,6 +79,7 @@ test('more managers are suggested unless a member is unreachable', () => {
   assert.deepEqual(listRemedies('no-tolerance', { nodes: [...managers(2), unreachable, ...workers(2)] }), [
     'Bring m3 back: ',
     'demote: docker node demote m3',
+    'promote: ',
   ])
 })
 

@@ -146,11 +146,17 @@ describe('the remaining steps after a forced new cluster', () => {
     const managers = (...namesIn: readonly string[]) =>
       namesIn.map(name => apiManager(name, { isLeader: name === 'm1' }))
     const workers = ['w1', 'w2', 'w3'].map(name => apiNode({ name }))
-    assert.equal(steps(m1, ...workers).at(-1), '  1 manager, can lose 0: promote w1 and w2')
-    assert.equal(steps(...managers('m1', 'm2'), ...workers).at(-1), '  2 managers, can lose 0: promote w1')
+    assert.equal(steps(m1, ...workers).at(-1), '  1 manager, can lose 0: promote 2 workers; :doctor suggests which')
+    assert.equal(
+      steps(...managers('m1', 'm2'), ...workers).at(-1),
+      '  2 managers, can lose 0: promote 1 worker; :doctor suggests which',
+    )
     assert.equal(steps(m1).at(-1), '  1 manager, can lose 0: join more managers, see docker swarm join-token manager')
     assert.equal(steps(...managers('m1', 'm2', 'm3')).at(-1), 'x 3 managers, can lose 1')
-    assert.equal(steps(...managers('m1', 'm2', 'm3', 'm4'), ...workers).at(-1), '  4 managers, can lose 1: promote w1')
+    assert.equal(
+      steps(...managers('m1', 'm2', 'm3', 'm4'), ...workers).at(-1),
+      '  4 managers, can lose 1: promote 1 worker; :doctor suggests which',
+    )
     assert.equal(
       steps(...managers('m1', 'm2'), apiManager('m3', { reachability: 'unreachable' })).at(-1),
       '  3 managers, can lose 0: bring back m3, or promote a replacement',

@@ -50,13 +50,14 @@ export function fitNotes(
   const notes = risks
     .filter(risk => isNote(risk) && !risk.isRemark && !risk.isNew)
     .slice(0, MAX_NOTES)
-    .map(note => ({ text: note.text + formatRebootHint(state, note), sign: INDENT }))
+    .map(note => ({ text: note.text + formatKeyHint(state, note), sign: INDENT }))
   return notes.filter((_, index) => countRows(...notes.slice(0, index + 1)) <= height)
 }
 
 const MAX_NOTES = 2
 
-function formatRebootHint(state: State, note: Consequence): string {
+function formatKeyHint(state: State, note: Consequence): string {
+  if (note.keyAction !== undefined) return keyHint(state, note.keyAction, key => ` (${key})`)
   if (!isRisk(note) || note.kind !== 'stays-manager') return ''
   return keyHint(
     state,
