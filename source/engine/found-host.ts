@@ -37,7 +37,8 @@ async function inheritIdentity({ foundThrough, ...endpoint }: SshEndpoint): Prom
 
 /**
  * Adds the port and the jump host, unless the configuration has them for the address. A rule for the node's hostname comes
- * before those of the `named` host. ssh prints its defaults like rules, so `Port 22` counts only with a `HostName`.
+ * before those of the `named` host. ssh prints its defaults like rules, so `Port 22` counts only with a `HostName`, or as an
+ * exception from `Host *`.
  */
 async function inheritRoute(
   endpoint: SshEndpoint,
@@ -45,14 +46,23 @@ async function inheritRoute(
   named: SshConfiguration,
 ): Promise<SshEndpoint> {
   const { nodeHostname = '', settings = [] } = endpoint
-  const byName = isPlainHostname(nodeHostname) ? await readSshConfiguration({ ...endpoint, host: nodeHostname }) : {}
+  const [byName, forAll] = await Promise.all([
+    isPlainHostname(nodeHostname)
+      ? readSshConfiguration({ ...endpoint, host: nodeHostname })
+      : ({} as SshConfiguration),
+    readSshConfiguration({ ...endpoint, host: UNMATCHED_HOST }),
+  ])
   const hasHostName = byName.hostname?.some(name => name !== nodeHostname.toLowerCase()) === true
   const rules = (hasHostName ? [byName] : [byName, named]).filter(rule => !isTunnel(rule))
-  const port = readPort(own) === null ? rules.map(readPort).find(found => found !== null) : null
-  const hasOwnJump = own.proxyjump !== undefined || own.proxycommand !== undefined
+  const hasOwnPort = [own, forAll].some(rule => readPort(rule) !== null)
+  const hasOwnJump = [own, forAll].some(rule => (rule.proxyjump ?? rule.proxycommand) !== undefined)
+  const port = hasOwnPort ? null : rules.map(readPort).find(found => found !== null)
   const jump = hasOwnJump ? [] : rules.map(listJumpSettings).find(found => found.length > 0)
   return { ...endpoint, port: endpoint.port ?? port ?? null, settings: [...settings, ...(jump ?? [])] }
 }
+
+/** Only `Host *` matches this address. Unlike a name, it causes no DNS lookup. */
+const UNMATCHED_HOST = '255.255.255.255'
 
 /** `null` for the default port. */
 const readPort = ({ port: [port = '22'] = [] }: SshConfiguration): number | null =>

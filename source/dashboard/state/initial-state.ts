@@ -81,6 +81,7 @@ export function createInitialState(options: {
         lockedHosts: {},
         hostProblems: {},
         hostConditions: {},
+        hasSeenLock: false,
         leaderlessHosts: [],
         droppedManagers: {},
         knownManagers: '',

@@ -216,6 +216,8 @@ export type RunningSequence = {
   readonly lostRollbacks: readonly string[]
   /** The services that its drains have left without their tasks; `null` if there are none. */
   readonly halted: HaltedServices | null
+  /** The IDs of the services for which the confirmation has announced that. */
+  readonly acceptedHalts?: readonly string[]
 }
 
 /** `until`: by the swarm's clock. */

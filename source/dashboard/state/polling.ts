@@ -41,13 +41,15 @@ export type Polling = {
   readonly nodeIdsByHost: Readonly<Record<number, string>>
   /** The names of the nodes that have reported a lock, by their host. A reading clears them. */
   readonly lockedHosts: Readonly<Record<number, string>>
+  /** Whether a host has reported a lock since the last reading. Autolock is on then, even after the unlock. */
+  readonly hasSeenLock: boolean
   /** The last problem of each host that has failed. A reading clears them. */
   readonly hostProblems: Readonly<Record<number, EngineProblem>>
   /** By host: its manager has answered without a leader, has not answered, or is in no swarm. A reading clears them. */
   readonly hostConditions: Readonly<Record<number, 'up' | 'unreachable' | 'left'>>
-  /** The hosts that were managers without a leader, or locked. A reading clears them. */
+  /** The hosts that were managers without a leader. A reading clears them. */
   readonly leaderlessHosts: readonly number[]
-  /** The names of those that have reported no swarm since, by their host. Each stays until its host is in a swarm. */
+  /** The names of those that have reported no swarm since, by their host. A reading clears them. */
   readonly droppedManagers: Readonly<Record<number, string>>
   /** The managers at the last search for hosts, as a key: hosts are searched again when it changes. */
   readonly knownManagers: string

@@ -15,8 +15,9 @@ type NextStep = { readonly text: string; readonly keyAction: 'promote' | 'demote
 /** How the managers reach an odd number again after this demotion. `null` if the member can vote, or if they need no other. */
 export function findReplacement(demoted: QuorumMember, { quorum, nodes }: Cluster): NextStep | null {
   const isGap = !demoted.canVote && checkManagerCount(quorum.members.length - 1) === 'even'
-  // With a second dead manager, its demotion also gives an odd number.
-  if (!isGap || quorum.members.some(member => member !== demoted && !member.canVote)) return null
+  if (!isGap) return null
+  const [other] = quorum.members.filter(member => member !== demoted && !member.canVote)
+  if (other !== undefined) return { text: `bring ${other.name} back, or select and demote it too`, keyAction: 'demote' }
   return nodes.some(canBePromoted)
     ? { text: 'select a worker, and promote it', keyAction: 'promote' }
     : { text: 'add a machine as a manager', keyAction: 'join' }

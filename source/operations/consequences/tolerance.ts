@@ -87,10 +87,11 @@ export function explainRoleChanges(
   before: Tolerance,
   after: Tolerance,
 ): readonly Consequence[] {
+  const others = each.filter(isRisk).filter(({ kind }) => !COUNTING_KINDS.includes(kind))
   return [
     guess(explainToleranceChange(before, after)),
     ...explainManagerCount(after),
-    ...each.filter(isRisk).filter(({ kind }) => !COUNTING_KINDS.includes(kind)),
+    ...new Map(others.map(risk => [risk.text, risk])).values(),
   ]
 }
 

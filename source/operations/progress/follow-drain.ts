@@ -1,7 +1,7 @@
 import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { isStartingNormally, isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
+import { isStartingNormally, isUnlikelyToRun, SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
 import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { mayGetNodeSoon } from '../../swarm/cluster/pending-tasks.ts'
 import { isRecycling } from '../../swarm/cluster/stability.ts'
@@ -105,21 +105,29 @@ function findStoppedSlot(task: Task, after: Cluster): readonly Wait[] {
       text: formatSlotState(state),
       urgency: hasEnded(slot) ? ENDED : isUnlikelyToRun(slot) ? UNLIKELY_TO_RUN : NEEDS_TIME,
       state,
-      halt: findHalt(slot, after.serviceById.get(task.serviceId), after),
+      halt: findHalt(slot, task, after),
     },
   ]
 }
 
-function findHalt(slot: Slot, entry: ClusterService | undefined, after: Cluster): Halt | null {
+function findHalt(slot: Slot, drained: Task, after: Cluster): Halt | null {
   const { downReason, liveTask, tasks } = slot
+  const entry = after.serviceById.get(drained.serviceId)
   if (entry === undefined) return null
-  if (downReason?.kind === 'failing') {
-    const keepsFailing = downReason.times > 1 && !isRecycling(slot, entry.service)
-    return keepsFailing ? { entry, isFailing: true } : null
-  }
+  if (keepsFailing(slot, drained, after) && !isRecycling(slot, entry.service)) return { entry, isFailing: true }
   const isRefused = downReason?.kind === 'pending' && downReason.error !== ''
   const hasNoNode = isRefused && liveTask !== null && !mayGetNodeSoon(liveTask, tasks, entry.service, after)
   return hasNoNode || hasEnded(slot) ? { entry, isFailing: false } : null
+}
+
+/** Only failures since the drain count. A history limit of 1 or 2 hides them, but not that a restart is delayed much later. */
+function keepsFailing({ downReason, liveTask, tasks }: Slot, drained: Task, { nodeById, snapshot }: Cluster): boolean {
+  const failures = tasks.filter(task => task.createdAt > drained.createdAt && hasEndedByItself(task))
+  if (downReason?.kind === 'failing' && failures.length > 1) return true
+  const drainedAt = nodeById.get(drained.nodeId)?.node.updatedAt ?? snapshot.takenAt
+  const isHistoryShort = [0, 1, 2].includes(snapshot.swarm.historyLimit)
+  const awaitsRestart = downReason?.kind === 'failing' || downReason?.kind === 'waiting-to-start'
+  return isHistoryShort && awaitsRestart && (liveTask?.createdAt ?? 0) - drainedAt > SLOW_STARTUP_MS
 }
 
 function describeEmptied({ name }: ClusterNode, halts: readonly Halt[]): ResultDetail {

@@ -1,4 +1,4 @@
-import { formatList, formatNames } from '../../basics/name-lists.ts'
+import { formatAlternatives, formatList, formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasImage, type Inventory, isPrivateImage, isPullFailing, runsImage } from '../../swarm/cluster/inventory.ts'
 import { findTaskData } from '../../swarm/cluster/store-data.ts'
@@ -65,7 +65,7 @@ const linkMoves = (moves: readonly ServiceMove[], { serviceById, nodeById }: Clu
     return entry === undefined ? [] : { entry, from: link(from), to: link(to), fallback: link(fallback), keepsTask }
   })
 
-function checkImage({ entry, to, fallback, keepsTask }: LinkedMove, inventory: Inventory): readonly Risk[] {
+function checkImage({ entry, from, to, fallback, keepsTask }: LinkedMove, inventory: Inventory): readonly Risk[] {
   const { name, image } = entry.service
   if (!isPullFailing(image, inventory)) return []
   const has = (node: ClusterNode): boolean | null => hasImage(node, image, inventory)
@@ -77,7 +77,9 @@ function checkImage({ entry, to, fallback, keepsTask }: LinkedMove, inventory: I
   }
   const isOnSomeNode = [...to, ...fallback].some(has)
   if ((isOnSomeNode ? others : [...others, ...fallback]).some(node => has(node) === null)) {
-    const clause = `may not start on another node: the manager can't pull its image ${image}`
+    // A pending task is on no node, and may return to the one that it has left.
+    const where = from.length === 0 ? formatAlternatives(others.map(node => node.name)) : 'another node'
+    const clause = `may not start on ${where}: the manager can't pull its image ${image}`
     return [{ ...warning('local-image', entry, `${name} ${clause}`), clause }]
   }
   const names = others.map(node => node.name)

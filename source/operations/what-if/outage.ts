@@ -42,10 +42,14 @@ export function selectOutages(
   return nodes.length === 0 ? `${name} is already down: name a node that is up` : [createOutage('named', name, nodes)]
 }
 
-/** A copy of the swarm starts without the other nodes: workers that are down, and managers without a vote. */
+/** A copy of the swarm starts without the other nodes: workers that are down, and managers that neither vote nor are Ready. */
 export function listWorkingNodes({ nodes, quorum }: Cluster): readonly ClusterNode[] {
-  const votes = new Map(quorum.members.map(({ nodeId, canVote }) => [nodeId, canVote]))
-  return nodes.filter(({ node }) => votes.get(node.id) ?? node.state !== 'down')
+  const members = new Map(quorum.members.map(member => [member.nodeId, member]))
+  return nodes.filter(({ node }) => {
+    const member = members.get(node.id)
+    if (member === undefined) return node.state !== 'down'
+    return member.canVote || (node.state === 'ready' && member.successor === null)
+  })
 }
 
 /**

@@ -57,6 +57,10 @@ export function listPresumptions(
       [...working].flatMap(({ node, name }) => (reconnectingIds.includes(node.id) ? name : [])),
     ),
     ...withNames(
+      'Managers that are Ready but unreachable run their tasks, although they may be down',
+      [...working].flatMap(({ node, name }) => (node.manager?.reachability === 'unreachable' ? name : [])),
+    ),
+    ...withNames(
       'Nodes that are down or unreachable now stay so',
       cluster.nodes.flatMap(entry => (working.has(entry) ? [] : entry.name)),
     ),

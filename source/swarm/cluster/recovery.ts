@@ -78,21 +78,29 @@ export function suggestRecovery(
 }
 
 /** Suggests the recovery before the first reading. `addresses`: of all managers, as an engine without a leader lists them. */
-export function suggestRecoveryByAddresses(addresses: readonly string[], locked: readonly string[]): QuorumRecovery {
+export function suggestRecoveryByAddresses(
+  addresses: readonly string[],
+  locked: readonly string[],
+  hasSeenLock: boolean,
+): QuorumRecovery {
   const managers = addresses.map(address => ({ name: address, address: '' }))
   const majority = majorityOf(managers.length)
+  // The engine does not say which of several addresses is its own.
+  const up = managers.length === 1 ? managers : []
+  const [survivor = null] = up
+  const others = survivor === null ? managers : []
   return {
     members: managers.length,
     majority,
-    up: [],
-    missing: managers,
+    up,
+    missing: others,
     left: [],
-    neededCount: majority,
-    survivor: null,
-    otherManagers: managers,
-    autolock: locked.length > 0 ? 'on' : 'unknown',
+    neededCount: majority - up.length,
+    survivor,
+    otherManagers: others,
+    autolock: hasSeenLock ? 'on' : 'unknown',
     locked,
-    command: formatForceCommand(ADDRESS_PLACEHOLDER),
+    command: formatForceCommand(ADDRESS_PATTERN.test(survivor?.name ?? '') ? addresses.join() : ADDRESS_PLACEHOLDER),
   }
 }
 

@@ -28,6 +28,11 @@ describe('another manager', { skip: findSshServerObstacle() }, () => {
       [...OF_M1, 'Port 2222', 'ProxyJump one', 'Host 192.0.2.*', 'Port 23', 'ProxyJump two'],
       '23 two',
     ],
+    [
+      'keeps an exception from the rules for all hosts',
+      [...OF_M1, 'Host 192.0.2.*', 'Port 22', 'ProxyJump none', 'Host *', 'Port 2222', 'ProxyJump gate'],
+      '22',
+    ],
     ['gets the port for its hostname', [...OF_M1, 'Port 2222', 'Host m2', 'Port 23'], '23'],
     [
       'inherits nothing if it has a HostName',

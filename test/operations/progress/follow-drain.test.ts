@@ -163,6 +163,7 @@ describe('a drain of an empty node', () => {
   test('ends after the second failure of a task, not after the first', () => {
     const tasks = [...stopped, moved, staying, restart, crash(5 * SECOND_MS)]
     assert.equal(follow({ tasks }).kind, 'running')
+    assert.equal(follow({ tasks: [...tasks, crash(3700 * SECOND_MS)] }).kind, 'running', 'before the drain')
     assert.deepEqual(follow({ tasks: [...tasks, crash(10 * SECOND_MS)] }), ended('w1 is empty; api keeps failing'))
   })
 })

@@ -5,7 +5,7 @@ import { type EngineProblem, isEngineSilent, needsUserLogin } from '../../../swa
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withPolling } from '../../state/change-state.ts'
 import { isReadFromSimulation, measureDisplayMs } from '../../state/clock.ts'
-import { trackDroppedManager, withoutDroppedManager } from '../../state/dropped-managers.ts'
+import { trackDroppedManager } from '../../state/dropped-managers.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { chooseNextHost, isDiscoveredHost, listUsableHosts, nameHost } from '../../state/hosts.ts'
 import { isResuming } from '../../state/last-known.ts'
@@ -124,6 +124,7 @@ export function noteHostProblem(state: State, host: number, problem: EngineProbl
   // Only `/info` names the node. Other calls give the same error while a manager restarts.
   const hasLeft = problem.kind === 'not-a-swarm' && problem.node !== ''
   return withPolling(trackDroppedManager(state, host, problem), {
+    ...(problem.kind === 'locked' && { hasSeenLock: true }),
     lockedHosts: problem.kind === 'locked' ? { ...others, [host]: problem.node || name } : others,
     hostProblems: { ...hostProblems, [host]: problem },
     hostConditions: {
@@ -178,7 +179,8 @@ export function finishReading(state: State): State {
     ...(Object.keys(polling.lockedHosts).length > 0 && { lockedHosts: {} }),
     ...(Object.keys(polling.hostConditions).length > 0 && { hostConditions: {} }),
     ...(polling.leaderlessHosts.length > 0 && { leaderlessHosts: [] }),
-    ...(polling.host in polling.droppedManagers && { droppedManagers: withoutDroppedManager(polling, polling.host) }),
+    ...(Object.keys(polling.droppedManagers).length > 0 && { droppedManagers: {} }),
+    hasSeenLock: false,
     ...(Object.keys(polling.hostProblems).length > 0 && { hostProblems: {} }),
     failedHost: polling.host === 0 ? null : polling.failedHost,
     probe: polling.host === 0 ? null : polling.probe,

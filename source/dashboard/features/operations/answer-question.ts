@@ -60,7 +60,11 @@ function confirm(state: State, openQuestion: OpenQuestion): Step {
   if (review.kind === 'refused') return stay(closeAsImpossible(state, review.reason))
   if (request.kind === 'command') return sendCommand(closeQuestion(state), request)
   const usesMarks = request.kind === 'operations' || request.kind === 'image'
-  return sendAction(usesMarks ? clearMarks(closeQuestion(state)) : closeQuestion(state), question.action)
+  return sendAction(
+    usesMarks ? clearMarks(closeQuestion(state)) : closeQuestion(state),
+    question.action,
+    question.risks,
+  )
 }
 
 /** Sends the change of a stored yes when its wait is over. Runs after each reading, plan, inventory and tick. */

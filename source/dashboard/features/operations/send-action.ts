@@ -1,5 +1,6 @@
 import type { Operation } from '../../../operations/operation.ts'
 import type { NewCluster, RequestedAction } from '../../../operations/questions/question.ts'
+import type { Risk } from '../../../operations/risks/risk.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, withRecovery, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
@@ -12,8 +13,8 @@ import { sendMembership } from './send-membership.ts'
 import { sendOperation } from './send-operation.ts'
 import { startSequence } from './sequences.ts'
 
-/** Starts a change that is confirmed, or needs no confirmation. */
-export function sendAction(state: State, action: RequestedAction): Step {
+/** Starts a change that is confirmed, or needs no confirmation. `risks`: those that the confirmation has shown. */
+export function sendAction(state: State, action: RequestedAction, risks: readonly Risk[] = []): Step {
   switch (action.kind) {
     case 'fault':
       return sendFault(state, action)
@@ -26,7 +27,7 @@ export function sendAction(state: State, action: RequestedAction): Step {
     case 'maintenance':
       return stay(acceptMaintenanceRisks(state, action))
     case 'sequence':
-      return startSequence(state, action)
+      return startSequence(state, action, risks)
     default:
       return sendOperation(selectDrainedOrPausedNode(state, action), action)
   }

@@ -8,9 +8,14 @@ import {
   listLostRollbacks,
 } from '../../../operations/progress/changes-by-others.ts'
 import { checkKeptTasks, toFinishedService } from '../../../operations/progress/finished-services.ts'
-import { addHaltedServices, explainHarmfulDrain } from '../../../operations/progress/halted-services.ts'
+import {
+  addHaltedServices,
+  explainHarmfulDrain,
+  listAcceptedHalts,
+} from '../../../operations/progress/halted-services.ts'
 import { isFailureOfTasks } from '../../../operations/progress/review-failure.ts'
 import { explainNewerManager } from '../../../operations/questions/api-version-consequences.ts'
+import type { Risk } from '../../../operations/risks/risk.ts'
 import {
   findUpdatedServiceId,
   listExcusedServices,
@@ -31,12 +36,12 @@ import { dropWayBack, findLateFailure, listLeftovers, reportDone, reportStop } f
 import { findReasonToWait, sendOperation } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
-export function startSequence(state: State, sequence: Sequence): Step {
+export function startSequence(state: State, sequence: Sequence, risks: readonly Risk[]): Step {
   const { rotation } = sequence
   const confirmed = state.swarm.reading?.cluster
   if (confirmed === undefined) return stay(state)
   const started = rotation === undefined ? state : dropWayBack(state, rotation.wayBack)
-  return advanceSequences(addSequence(started, { sequence, confirmed }))
+  return advanceSequences(addSequence(started, { sequence, confirmed, acceptedHalts: listAcceptedHalts(risks) }))
 }
 
 /** Stops a sequence after the current operation. */
@@ -131,7 +136,7 @@ function findStopBeforeOperation(
   const text =
     guardOperation(operation, cluster, settings) ??
     explainOlderManager(running, operation, cluster) ??
-    explainHarmfulDrain(operation, running.halted, { confirmed, present: cluster })
+    explainHarmfulDrain(operation, running, cluster)
   if (text !== null) return { kind: 'impossible', operation: withoutSecrets(operation), text }
   return (
     findStopByOthers(operation, { confirmed, present: cluster }, sequence.title.isUndo) ??
@@ -179,7 +184,10 @@ function findStopReason({ sequence, operationIndex }: RunningSequence, result: O
 const removeSequence = (state: State, { id }: RunningSequence): State =>
   withOperations(state, { sequences: state.swarm.operations.sequences.filter(other => other.id !== id) })
 
-function addSequence(state: State, start: Pick<RunningSequence, 'sequence' | 'confirmed' | 'undoes'>): State {
+function addSequence(
+  state: State,
+  start: Pick<RunningSequence, 'sequence' | 'confirmed' | 'undoes' | 'acceptedHalts'>,
+): State {
   const id = state.swarm.operations.lastId + 1
   const running: RunningSequence = {
     id,

@@ -24,9 +24,11 @@ export function explainRecovery(
   const isReturnImplied = detail === 'minimal' && choices.length > 0 && recovery.autolock !== 'on'
   const dropped = listDroppedManagers(state).map(({ name }) => name)
   const steps = [
-    ...(dropped.length > 0 ? [explainRescue(dropped)] : explainCheck(recovery, detail)),
+    ...(dropped.length > 0 ? [explainRescue(dropped)] : []),
+    // The check protects from the forced cluster, which autolock rules out.
+    ...(dropped.length > 0 && recovery.autolock === 'on' ? [] : explainCheck(recovery, dropped, detail)),
     ...(isReturnImplied ? [] : [explainReturn(state, recovery, detail)]),
-    recovery.autolock === 'on' ? explainRestore(recovery) : explainNewCluster(state, recovery),
+    recovery.autolock === 'on' ? explainRestore(recovery, detail) : explainNewCluster(state, recovery, detail),
   ]
   return [...recovery.left.map(({ name }) => toWarning(`${name} has left the swarm.`)), ...numberSteps(steps, detail)]
 }
@@ -70,13 +72,14 @@ const explainRescue = (dropped: readonly string[]): RecoveryAdvice => ({
   below: [{ sign: '✗ ', text: 'An init or a join there deletes that copy.', look: DANGER }],
 })
 
-/** A manager that is cut off looks exactly like the only one left. A locked manager can't answer. */
+/** A manager that is cut off looks exactly like the only one left. A locked or dropped manager can't answer. */
 function explainCheck(
   { survivor, otherManagers, locked }: QuorumRecovery,
+  dropped: readonly string[],
   detail: RecoveryDetail,
 ): readonly RecoveryAdvice[] {
   const others = otherManagers
-    .filter(({ name }) => !locked.includes(name))
+    .filter(({ name }) => !locked.includes(name) && !dropped.includes(name))
     .map(({ name, address }) => (address === '' || detail === 'minimal' ? name : `${name} (${address})`))
   if (others.length === 0) return []
   const result =
@@ -120,7 +123,7 @@ function formatReturning({ missing, neededCount, survivor }: QuorumRecovery): st
   return neededCount === 1 ? formatAlternatives(names) : `${neededCount} of ${formatNames(names)}`
 }
 
-function explainNewCluster(state: State, recovery: QuorumRecovery): RecoveryAdvice {
+function explainNewCluster(state: State, recovery: QuorumRecovery, detail: RecoveryDetail): RecoveryAdvice {
   const { survivor, otherManagers, autolock, command } = recovery
   const lostAddress = findLostAddressRisk(state)
   const danger =
@@ -132,7 +135,9 @@ function explainNewCluster(state: State, recovery: QuorumRecovery): RecoveryAdvi
     rest: `, on ${survivor === null ? 'one manager, with its address' : `${survivor.name} only`}${formatCondition(recovery)}:`,
     below: [
       ...(lostAddress === null ? [] : [toWarning(`${lostAddress.text}. The command keeps the old one.`)]),
-      ...(autolock === 'unknown' ? [toWarning(AUTOLOCK_WARNING)] : []),
+      ...(autolock === 'unknown'
+        ? [toWarning(detail === 'minimal' ? 'Not with autolock: Docker refuses then.' : AUTOLOCK_WARNING)]
+        : []),
       { command },
       { sign: '✗ ', text: danger, look: DANGER },
     ],
@@ -142,10 +147,14 @@ function explainNewCluster(state: State, recovery: QuorumRecovery): RecoveryAdvi
 const AUTOLOCK_WARNING =
   'Not with autolock, which is on if this file says ENCRYPTED: /var/lib/docker/swarm/certificates/swarm-node.key'
 
-const explainRestore = (recovery: QuorumRecovery): RecoveryAdvice => ({
+const explainRestore = (recovery: QuorumRecovery, detail: RecoveryDetail): RecoveryAdvice => ({
   action: 'Last resort',
   rest: `${formatCondition(recovery)}: restore a backup that was made without autolock. See swarmtop manual troubleshooting.`,
-  below: [toWarning("Don't force a new cluster: with autolock, Docker refuses and stops the manager.")],
+  below: [
+    toWarning(
+      `Don't force a new cluster${detail === 'minimal' ? '' : ': with autolock, Docker refuses and stops the manager'}.`,
+    ),
+  ],
 })
 
 function formatCondition({ otherManagers: [first, ...more] }: QuorumRecovery): string {

@@ -86,7 +86,8 @@ function isSurvivorStopped(state: State): boolean {
 function findCardWithoutReading(state: State): RecoveryCardContent | null {
   const addresses = listAddressesForRecovery(state)
   if (addresses.length === 0) return null
-  return { kind: 'lost', recovery: suggestRecoveryByAddresses(addresses, listLockedManagers(state)), choices: [] }
+  const recovery = suggestRecoveryByAddresses(addresses, listLockedManagers(state), state.swarm.polling.hasSeenLock)
+  return { kind: 'lost', recovery, choices: [] }
 }
 
 /** The node IDs of the managers that can never vote again. A dropped manager may return with a restart. */

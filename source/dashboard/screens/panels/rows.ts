@@ -48,7 +48,7 @@ const findRow = memoizeLast((rows: readonly unknown[], panel: PanelDefinition, i
 export function emptyText<T>(state: State, { name, empty }: PanelDefinition<T>): string {
   const filter = findFilter(state, name)
   if (filter.text === '') return typeof empty === 'string' ? empty : empty(state)
-  return `${formatOtherMatches(state, name, filter) ?? `Nothing matches </${filter.text}>`}: Esc clears the filter`
+  return formatOtherMatches(state, name, filter) ?? `Nothing matches </${filter.text}>: Esc clears the filter`
 }
 
 /** `Only the node w1 matches`. Searches the names of the nodes and services, unless the list has those. */

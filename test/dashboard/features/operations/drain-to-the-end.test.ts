@@ -9,10 +9,11 @@ const results = (dashboard, kind) =>
   dashboard.state().swarm.journal.filter(entry => entry.kind === kind && entry.result.kind !== 'asked')
 
 /** Confirms the open question, and returns its result. */
-async function runToEnd(dashboard, kind) {
+async function runToEnd(dashboard, kind, afterYes = () => {}) {
   const known = results(dashboard, kind).length
   await dashboard.pass(2000)
-  await dashboard.press('y')
+  await dashboard.dispatch({ kind: 'key-pressed', key: 'y' })
+  afterYes()
   for (let second = 0; results(dashboard, kind).length === known; second++) {
     assert.ok(second < 300, `No end:\n${dashboard.screen()}`)
     await dashboard.pass(1000)
@@ -77,6 +78,21 @@ for (const scenario of ['quiet-day', 'home-lab', 'real-stacks']) {
   })
 }
 
+for (const limit of [1, 2, 5]) {
+  test(`a drain whose moved task keeps failing ends with a history limit of ${limit}`, async t => {
+    const dashboard = await startDashboard(t, 'maintenance')
+    const swarm = driveSwarm(dashboard.simulator, 'node1')
+    const { Version, Spec } = swarm.call('GET', '/swarm').value
+    const Orchestration = { TaskHistoryRetentionLimit: limit }
+    swarm.call('POST', `/swarm/update?version=${Version.Index}`, { ...Spec, Orchestration })
+    swarm.create(serviceSpec('api', { image: 'api:1', replicas: 5 }))
+    await dashboard.pass(20_000)
+    dashboard.simulator.world.images['api:1'] = { ...DEFAULT_BEHAVIOUR, startError: 'no such file' }
+    await dashboard.enter(':drain node4')
+    assert.match(describeEntry(await runToEnd(dashboard, 'operation')).text, /node4 is empty; api keeps failing/)
+  })
+}
+
 describe('a sequence of drains', () => {
   async function drainWorkers(dashboard) {
     await dashboard.press('2 down down down space end space d')
@@ -93,7 +109,7 @@ describe('a sequence of drains', () => {
   test('stops before it takes the working tasks of a service whose moved tasks fail', async t => {
     const dashboard = await startDashboard(t, 'maintenance')
     const swarm = driveSwarm(dashboard.simulator, 'node1')
-    const spec = serviceSpec('api', { image: 'api:1', replicas: 2, constraints: ['node.role==worker'] })
+    const spec = serviceSpec('api', { image: 'api:1', replicas: 5 })
     swarm.create(spec)
     await dashboard.pass(20_000)
     // From now on, every new container crashes.
@@ -101,6 +117,28 @@ describe('a sequence of drains', () => {
     const entry = await drainWorkers(dashboard)
     assert.match(describeEntry(entry).text, /stopped after 1 of 2: node5 has working tasks of api; api keeps failing/)
   })
+
+  for (const [isAnnounced, result] of [
+    [false, /stopped after 1 of 2: node5 has working tasks of api; api runs with fewer tasks/],
+    [true, /done in .*; api stays down/],
+  ]) {
+    test(`after a task has found no node, ${isAnnounced ? 'goes on as announced' : 'stops'}`, async t => {
+      const dashboard = await startDashboard(t, 'maintenance')
+      const swarm = driveSwarm(dashboard.simulator, 'node1')
+      const setManagers = Availability => {
+        for (const { ID, Version, Spec } of swarm.call('GET', '/nodes').value.filter(node => node.ManagerStatus))
+          swarm.call('POST', `/nodes/${ID}/update?version=${Version.Index}`, { ...Spec, Availability })
+      }
+      setManagers('pause')
+      swarm.create(serviceSpec('api', { replicas: 2, maxReplicasPerNode: 1 }))
+      await dashboard.pass(20_000)
+      if (!isAnnounced) setManagers('active')
+      await dashboard.pass(3000)
+      await dashboard.press('2 down down down space end space d')
+      const entry = await runToEnd(dashboard, 'sequence', () => setManagers('pause'))
+      assert.match(describeEntry(entry).text, result)
+    })
+  }
 })
 
 test('a graceful drain is done without an undo, although a database stays down', async t => {

@@ -78,8 +78,8 @@ describe('on the overview', () => {
       app.state = withView(app.state, { focus })
       return frameOf(app.type(`/${text}`).press('enter').state)
     }
-    assert.match(filter('services', 'w2'), /Only the node w2 matches: Esc clears/)
-    assert.match(filter('nodes', 'api'), /Only the service api matches: Esc clears/)
+    assert.match(filter('services', 'w2'), /Only the node w2 matches/)
+    assert.match(filter('nodes', 'api'), /Only the service api matches/)
     assert.match(filter('services', 'nowhere'), /Nothing matches/)
     assert.match(filter('services', 'name:w2'), /Nothing matches/)
   })

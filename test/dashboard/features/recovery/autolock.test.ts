@@ -98,6 +98,7 @@ describe('without a quorum', () => {
     const managers = ['10.0.0.1', '10.0.0.2', '10.0.0.3']
     for (let second = 0; second < 95; second++) answerWith(app, { ...NO_LEADER, managers })
     assert.match(show(app), warning)
+    assert.match(show(app, 60, 18), /Not with autolock.*c copy/s)
     assert.match(show(app.press('esc')), /:recovery shows the last resort/)
     assert.match(
       show(app.type(':recovery').press('enter')),
@@ -149,6 +150,17 @@ describe('a manager without a quorum that reports no swarm', () => {
     assert.doesNotMatch(show(app), /last copy/)
     answerWith(app.pass(10_000).answer(wellReading), NO_SWARM)
     assert.equal(askForInit(app).confirmation.kind, 'default-no')
+  })
+
+  test('is forgotten when the swarm answers, and does not follow from a usual election', () => {
+    const recovered = drop().pass(10_000).answer(wellReading)
+    assert.doesNotMatch(show(answerWith(recovered, { kind: 'refused', address: 'm1' })), /last copy|No quorum/)
+    assert.doesNotMatch(show(answerWith(appWith(wellReading).refuse(3), NO_SWARM)), /last copy|No quorum/)
+  })
+
+  test('keeps the check of the other managers above a forced cluster', () => {
+    const screen = show(answerWith(appWith(wellReading).refuse(91), NO_SWARM))
+    assert.match(screen, /1\. On m1, copy.*2\. Run docker node ls on m2 .*--force-new-cluster.*Esc close {2}c copy/s)
   })
 
   test('an engine that was never seen as a manager only gets a hint', () => {
