@@ -184,12 +184,12 @@ function createNodeStep({ nodeId, name }: NodeIdentity, cluster: Cluster, areSev
     const how = areSeveralDown ? ' alone (several together can form a second swarm)' : whenBack
     return step(false, `${entry.name} is down: ${start} it${how}, or remove it with docker node rm`)
   }
-  if (node.state !== 'ready') return step(false, `Waiting for ${entry.name}`)
+  if (node.state !== 'ready') return step(false, `Waiting until ${entry.name} is Ready or Down`)
   if (node.role === 'worker') return step(true, `${entry.name} is a worker now`)
   return step(false, `${entry.name} is back and joins the managers automatically in about a minute`)
 }
 
-function createManagerCountStep({ quorum }: Cluster): RecoveryStep {
+function createManagerCountStep({ quorum, nodeById }: Cluster): RecoveryStep {
   const count = quorum.members.length
   const step = (isDone: boolean, text: string): RecoveryStep => ({ id: 'managers', isDone, text, nodeId: null })
   const summary = `${formatCount(count, 'manager')}, can lose ${Math.max(0, quorum.toleratedLosses)}`
@@ -204,7 +204,9 @@ function createManagerCountStep({ quorum }: Cluster): RecoveryStep {
   if (recommendedChange.kind === 'join')
     return step(false, `${summary}: join more managers, see docker swarm join-token manager`)
   const { kind, nodes } = recommendedChange
-  if (kind === 'restore') return step(false, `${summary}: wait for ${nodes.map(({ name }) => name).join(' and ')}`)
+  const names = nodes.map(({ name }) => name).join(' and ')
+  const areUp = nodes.every(({ nodeId }) => nodeById.get(nodeId)?.node.state === 'ready')
+  if (kind === 'restore') return step(false, `${summary}: ${areUp ? 'wait for' : 'first start or remove'} ${names}`)
   // Only the doctor checks which nodes can change their role without harm to a service.
   const which = formatCount(nodes.length, kind === 'promote' ? 'worker' : 'manager')
   return step(false, `${summary}: ${kind} ${which}; :doctor suggests which`)

@@ -102,7 +102,7 @@ test('the remaining steps after a forced new cluster are possible and agree with
     checkAdvice('after a forced cluster', cluster)
     return listRecoverySteps(forced, cluster).at(-1)?.text
   }
-  assert.equal(checkSteps(), '1 manager, can lose 0: wait for node1 and node3')
+  assert.equal(checkSteps(), '1 manager, can lose 0: first start or remove node1 and node3')
   swarm.strike('node1', 'start')
   for (let count = 0; count < 8; count += 1) {
     swarm.wait(10)

@@ -128,7 +128,7 @@ describe('the remaining steps after a forced new cluster', () => {
       findNodeStep(outside('m2')),
       '  m2 is down: start it (it becomes a manager again), or remove it with docker node rm',
     )
-    assert.equal(findNodeStep(outside('m2', 'unknown')), '  Waiting for m2')
+    assert.equal(findNodeStep(outside('m2', 'unknown')), '  Waiting until m2 is Ready or Down')
     assert.equal(
       findNodeStep(outside('m2', 'ready')),
       '  m2 is back and joins the managers automatically in about a minute',

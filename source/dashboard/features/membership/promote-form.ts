@@ -13,11 +13,11 @@ import { PROMOTE_NODE } from '../operations/operation-keys.ts'
 import { findObstacle } from '../operations/send-operation.ts'
 import { targetNodes } from '../operations/targets.ts'
 
-/** Promotes the selected node. On a manager, it offers the workers instead. */
+/** Promotes the selected node. On a manager, or on the dead node that a demotion has left, it offers the workers instead. */
 export const PROMOTE_OR_CHOOSE: Action = {
   ...PROMOTE_NODE,
   run: state => {
-    if (!isOnManagers(state)) return PROMOTE_NODE.run(state)
+    if (!isOnManagers(state) && !isOnDeadNode(state)) return PROMOTE_NODE.run(state)
     const refusal = explainNoChoice(state)
     return stay(
       refusal === null
@@ -42,7 +42,8 @@ export const PROMOTE_FORM: FormDefinition = {
       ? NO_WORKER
       : { command: formatDockerCommand(toPromotion(chosen), reading.cluster) }
   },
-  explain: () => 'The selected node is already a manager. Enter shows the effects first.',
+  explain: state =>
+    `The selected node is ${isOnManagers(state) ? 'already a manager' : 'Down'}. Enter shows the effects first.`,
   submit: (state, { worker }) => {
     const chosen = listWorkers(state).find(({ name }) => name === worker)
     if (chosen === undefined) return { error: NO_WORKER }
@@ -57,6 +58,15 @@ const NO_WORKER = 'No worker is Ready to be promoted'
 function isOnManagers(state: State): boolean {
   const nodes = targetNodes(state).map(id => state.swarm.reading?.cluster.nodeById.get(id)?.node)
   return nodes.length > 0 && nodes.every(node => node?.role === 'manager' && node.manager !== null)
+}
+
+/** A reading does not show that a node was a manager, but an even number of managers suggests it. */
+function isOnDeadNode(state: State): boolean {
+  const cluster = state.swarm.reading?.cluster
+  const [id = '', other] = targetNodes(state)
+  const node = cluster?.nodeById.get(id)?.node
+  const isDownWorker = other === undefined && node?.state === 'down' && node.role === 'worker'
+  return isDownWorker && (cluster?.quorum.members.length ?? 1) % 2 === 0 && listWorkers(state).length > 0
 }
 
 /** `null` if a worker can be promoted now. */

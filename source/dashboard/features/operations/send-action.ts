@@ -14,7 +14,7 @@ import { sendOperation } from './send-operation.ts'
 import { startSequence } from './sequences.ts'
 
 /** Starts a change that is confirmed, or needs no confirmation. `risks`: those that the confirmation has shown. */
-export function sendAction(state: State, action: RequestedAction, risks: readonly Risk[] = []): Step {
+export function sendAction(state: State, action: RequestedAction, risks?: readonly Risk[]): Step {
   switch (action.kind) {
     case 'fault':
       return sendFault(state, action)

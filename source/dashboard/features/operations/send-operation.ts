@@ -1,6 +1,7 @@
 import type { Outcome } from '../../../operations/changes/calls.ts'
 import { formatJournalCommand } from '../../../operations/commands/journal-command.ts'
 import { toOperation } from '../../../operations/commands/user-command.ts'
+import { findReplacement } from '../../../operations/consequences/replace-manager.ts'
 import { guardOperation } from '../../../operations/guard-operation.ts'
 import {
   followOperation,
@@ -20,13 +21,15 @@ import { findRunningTask } from '../../../operations/restart-task.ts'
 import { findUpdatedServiceId } from '../../../operations/sequence.ts'
 import type { OperationResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { findMember } from '../../../swarm/cluster/quorum.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { withOperations, withSwarm } from '../../state/change-state.ts'
+import { notify, withOperations, withSwarm } from '../../state/change-state.ts'
 import { measureDisplayMs } from '../../state/clock.ts'
 import { keepLoginSwitch } from '../../state/deploy-logins.ts'
 import { type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
+import { keyHint } from '../../state/key-hints.ts'
 import type { MaintenanceState } from '../../state/maintenance.ts'
 import type { CommandRequest, RunningOperation } from '../../state/operations.ts'
 import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
@@ -164,7 +167,7 @@ function followRunning(state: State, running: RunningOperation): State {
   const { detail } = progress
   if (progress.kind === 'converged') {
     const portPlaces = findPortPlaces(running.operation, watch.before, watch.after)
-    return finishOperation(state, running, {
+    return finishOperation(nameNextStep(state, running), running, {
       kind: 'converged',
       detail,
       afterMs: measureDisplayMs(state, running.startedAt),
@@ -176,6 +179,15 @@ function followRunning(state: State, running: RunningOperation): State {
   if (review === null) return ended
   const reviewed = [...ended.swarm.operations.reviewed, { failed: running, review }]
   return withOperations(ended, { reviewed: reviewed.slice(-MAX_REVIEWED) })
+}
+
+/** The demotion of a dead manager is half of its replacement. */
+function nameNextStep(state: State, { operation, clusterBefore, sequenceId }: RunningOperation): State {
+  const isDemotion = operation.kind === 'demote' && sequenceId === null
+  const member = isDemotion ? findMember(clusterBefore.quorum, operation.nodeId) : undefined
+  const next = member === undefined ? null : findReplacement(member, clusterBefore)
+  if (next === null) return state
+  return notify(state, 'info', `Next, ${next.text}${keyHint(state, next.keyAction, key => ` (${key})`)}`)
 }
 
 /** Fails the step of an already broken service if no node takes its task. Otherwise its sequence would wait forever. */

@@ -36,7 +36,7 @@ import { dropWayBack, findLateFailure, listLeftovers, reportDone, reportStop } f
 import { findReasonToWait, sendOperation } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
-export function startSequence(state: State, sequence: Sequence, risks: readonly Risk[]): Step {
+export function startSequence(state: State, sequence: Sequence, risks: readonly Risk[] = []): Step {
   const { rotation } = sequence
   const confirmed = state.swarm.reading?.cluster
   if (confirmed === undefined) return stay(state)

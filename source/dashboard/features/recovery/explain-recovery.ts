@@ -47,8 +47,9 @@ export function explainAfterNewCluster(
   const remove: RecoveryAdvice = { action: `Remove ${others}`, rest: ` with docker node rm. ${returning}` }
   const promote: RecoveryAdvice = { action: 'Promote workers', rest: ' until you have three managers.' }
   return [
-    { text: `Services, networks, secrets, configs and workers stay. Tasks on ${name} restart.` },
-    toWarning(`The command drops --data-path-addr. If ${name} uses that option, add it again.`),
+    { text: 'Services, networks, secrets, configs and workers stay.' },
+    { text: `The tasks on ${name} restart.` },
+    toWarning(`The command drops --data-path-addr. If you use it, add it again.`),
     ...(detail === 'whole' ? [BLANK_LINE] : []),
     ...numberSteps(otherManagers.length === 0 ? [promote] : [remove, promote], detail),
   ]
@@ -151,9 +152,7 @@ const explainRestore = (recovery: QuorumRecovery, detail: RecoveryDetail): Recov
   action: 'Last resort',
   rest: `${formatCondition(recovery)}: restore a backup that was made without autolock. See swarmtop manual troubleshooting.`,
   below: [
-    toWarning(
-      `Don't force a new cluster${detail === 'minimal' ? '' : ': with autolock, Docker refuses and stops the manager'}.`,
-    ),
+    toWarning(`Don't force a new cluster${detail === 'minimal' ? '' : ': with autolock, that stops the manager'}.`),
   ],
 })
 
