@@ -80,15 +80,13 @@ function Keys({
   const state = useDashboardState()
   const { measure, countFitting } = useTypesetter()
   const width = useWidth() - 1
-  const keys = width < MIN_WIDTH_WITH_NAMES && width >= MIN_WIDTH_WITH_NODE ? addNodeName(state, given) : given
+  const namesNode = width < MIN_WIDTH_WITH_NAMES && width >= MIN_WIDTH_WITH_NODE
+  const { keys, fixed } = namesNode
+    ? fitNodeName(state, given, back, width)
+    : { keys: given, fixed: [...back, ...listFixedKeys(state)] }
   const pinned = keys.filter(({ isPinned }) => isPinned)
-  const fixed = [...back, ...listFixedKeys(state)]
   const rights = fixed.map((_, dropped) => [GAP, ...keyHintsRow(fixed.slice(dropped))])
-  // The node's name takes its room from the filter, and not from an urgent key.
-  const urgent = keys === given || back.length > 0 ? [] : keys.filter(({ isUrgent }) => isUrgent).slice(0, 1)
-  const findRight = (left: readonly BarKey[], rows: readonly Row[]): Row | undefined =>
-    rows.find(row => measure(row) + measure(joinRows(left.map(drawKey), GAP)) <= width)
-  const right = findRight([...pinned, ...urgent], rights.slice(0, 2)) ?? findRight(pinned, rights) ?? []
+  const right = rights.find(row => measure(row) + measure(joinRows(pinned.map(drawKey), GAP)) <= width) ?? []
   const hasNames = pinned.length > 0 && width >= MIN_WIDTH_WITH_NAMES
   const kept = keys.slice(0, keys.findLastIndex(outranksNames) + 1)
   const nameRoom = width - measure(right) - measure(joinRows(kept.map(drawKey), GAP))
@@ -124,13 +122,33 @@ const MAX_NAME_WIDTH = 18
 const MIN_NAME_WIDTH = 9
 const AFTER_NAME = ': '
 
-/** Adds the node to its first pinned key: `d drain w1`. The focus is usually in another list. */
-function addNodeName(state: State, keys: readonly BarKey[]): readonly BarKey[] {
+type BarParts = { readonly keys: readonly BarKey[]; readonly fixed: readonly KeyHint[] }
+
+/**
+ * Adds the node to its first pinned key, as in `d drain w1`, because the focus is usually in another list. The name takes
+ * its room from the key of the filter, and is then cut, so that `back` and the first urgent key stay.
+ */
+function fitNodeName(state: State, keys: readonly BarKey[], back: readonly KeyHint[], width: number): BarParts {
+  const { measure } = typesetterOf(state)
+  const fixedKeys = listFixedKeys(state)
   const first = keys.find(({ isPinned, subject }) => isPinned && subject === 'node')
-  const name = shortenSubject(state, nameNodes(state), NARROW_NAME_WIDTH)
-  if (first === undefined || name === '') return keys
+  const name = first === undefined ? '' : nameNodes(state)
+  if (first === undefined || name === '') return { keys, fixed: [...back, ...fixedKeys] }
   const [key, label] = first.hint
-  return keys.with(keys.indexOf(first), { ...first, hint: [key, `${label} ${name}`] })
+  const arrange = (nameWidth: number, droppedCount: number): BarParts => ({
+    keys: keys.with(keys.indexOf(first), {
+      ...first,
+      hint: [key, `${label} ${shortenSubject(state, name, nameWidth)}`],
+    }),
+    fixed: [...back, ...fixedKeys.slice(droppedCount)],
+  })
+  const fits = ({ keys: all, fixed }: BarParts): boolean => {
+    const urgent = all.find(({ isUrgent }) => isUrgent)
+    const needed = all.filter(one => one.isPinned || one === urgent).map(drawKey)
+    return measure(joinRows([...needed, keyHintsRow(fixed)], GAP)) <= width
+  }
+  const choices = [arrange(NARROW_NAME_WIDTH, 0), arrange(NARROW_NAME_WIDTH, 1), arrange(MIN_NAME_WIDTH, 1)]
+  return choices.find(fits) ?? arrange(MIN_NAME_WIDTH, 1)
 }
 
 const NARROW_NAME_WIDTH = 13

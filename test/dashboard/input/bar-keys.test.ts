@@ -61,7 +61,9 @@ function checkKeys(state: State): void {
 
 function checkRightSide(state: State): void {
   const bar = barOf(withNavigation(state, { notice: null }))
-  assert.match(bar, /^.{50} {2}\/ (filter|search) {2}: command {2}\? help$/)
+  // On the overview, the name of the node takes the room of the filter before that of Esc.
+  if (/^ (d drain|a activate) \S+ {2}.* Esc \w+ {2}:/.test(bar)) assert.match(bar, /^.{60} {2}: command {2}\? help$/)
+  else assert.match(bar, /^.{50} {2}\/ (filter|search) {2}: command {2}\? help$/)
 }
 
 describe('the key bar has only keys that do something, and a right side that never moves', () => {
@@ -122,7 +124,7 @@ describe('the key bar', () => {
     const program = await startDashboard(t, 'quiet-day', SIZE)
     assert.doesNotMatch(barOf(program.state()), /time|Esc/)
     await program.press('\\ j')
-    assert.match(barOf(program.state()), /^ d drain {2}p promote {2}f force update {2}\\ resume time /)
+    assert.match(barOf(program.state()), /^ d drain node1 {2}p promote {2}f force update {2}\\ resume time /)
     await program.press('3')
     assert.match(barOf(program.state()), /^ \\ resume time /)
   })
