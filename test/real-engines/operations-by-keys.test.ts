@@ -88,11 +88,10 @@ test('what the recovery card prints works when it is pasted, and what remains ti
   assert.deepEqual([left.includes(gone), left.includes(back)], [false, true])
 
   await lab.start(back)
-  const proposal = /\[ \] 2 managers, can lose 0: promote (node[45])/
-  const [, worker = ''] = proposal.exec(await shows(`[x] ${back} is a manager again`, proposal)) ?? []
+  await shows(`[x] ${back} is a manager again`, '[ ] 2 managers, can lose 0: promote 1 worker')
   terminal.press('esc')
-  await onNode(worker, 'p')
-  await agree(`Promote ${worker} to manager?`, `docker node promote ${worker}`)
+  await onNode('node4', 'p')
+  await agree('Promote node4 to manager?', 'docker node promote node4')
   overview()
   await shows('3 of 3 managers', row('web', '5/5'))
 })
