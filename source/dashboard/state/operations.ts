@@ -216,7 +216,7 @@ export type RunningSequence = {
   readonly lostRollbacks: readonly string[]
   /** The services that its drains have left without their tasks; `null` if there are none. */
   readonly halted: HaltedServices | null
-  /** The IDs of the services for which the confirmation has announced that. */
+  /** The IDs of the services that the confirmation expects to end with fewer working tasks. */
   readonly acceptedHalts?: readonly string[]
 }
 

@@ -22,7 +22,7 @@ import { mayPauseBeHarmless, mayUpdateBegin } from './follow-update.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { findUserSpec } from './review-failure.ts'
 
-export type ComparedReadings = { readonly confirmed: Cluster; readonly present: Cluster }
+type ComparedReadings = { readonly confirmed: Cluster; readonly present: Cluster }
 
 /** Why the operation waits for a change by others, or `null`. */
 export const explainWaitForOthers = (operation: Operation, readings: ComparedReadings): string | null =>

@@ -120,7 +120,10 @@ function findHalt(slot: Slot, drained: Task, after: Cluster): Halt | null {
   return hasNoNode || hasEnded(slot) ? { entry, isFailing: false } : null
 }
 
-/** Only failures since the drain count. A history limit of 1 or 2 hides them, but not that a restart is delayed much later. */
+/**
+ * Whether the slot has failed twice since the drain. A short task history hides these failures. A task that was created
+ * long after the drain, and waits for its restart delay, then counts instead.
+ */
 function keepsFailing({ downReason, liveTask, tasks }: Slot, drained: Task, { nodeById, snapshot }: Cluster): boolean {
   const failures = tasks.filter(task => task.createdAt > drained.createdAt && hasEndedByItself(task))
   if (downReason?.kind === 'failing' && failures.length > 1) return true

@@ -36,7 +36,6 @@ function askEngine(dashboard, node) {
     isOnNode: NodeID === nodeId,
     isRunning: Status.State === 'running',
     isPending: Status.State === 'pending' && DesiredState !== 'shutdown',
-    isWanted: DesiredState === 'running',
   }))
   return { tasks, running: tasks.filter(({ isRunning }) => isRunning) }
 }
