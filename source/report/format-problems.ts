@@ -12,12 +12,17 @@ export function formatRecordedProblems(facts: ReportFacts, time: TimeFormat): re
   const gaps = listDataGaps(facts.visibilityPeriods).filter(
     gap => gap.cause !== 'unseen' || gap.unrecordedMs >= LONG_GAP_MS,
   )
-  const brief = facts.problems.filter(isBrief)
+  const restarts = Map.groupBy(facts.problems.filter(isRestart), ({ severity, text }) => `${severity} ${text}`)
+  const repeated = [...restarts.values()].filter(equal => equal.length > 1)
+  const folded = new Set(repeated.flat())
+  const others = facts.problems.filter(problem => !folded.has(problem))
+  const brief = others.filter(isBrief)
   const hasSummary = brief.length > 1
-  const problems = foldWaitingServices(facts.problems.filter(problem => !(hasSummary && isBrief(problem))))
+  const problems = foldWaitingServices(others.filter(problem => !(hasSummary && isBrief(problem))))
   const entries = [
     ...gaps.map(gap => describeGap(gap, facts)),
     ...problems.map(problem => ({ ...problem, text: codeSpan(problem.text) })),
+    ...repeated.flatMap(mergeRestarts),
   ].sort((one, other) => one.firstAt - other.firstAt)
   const lines = [...formatEntries(entries, time), ...(hasSummary ? [summariseBriefProblems(brief, time)] : [])]
   return lines.length === 0 ? [] : ['## Problems', '', ...lines.map(line => `- ${line}`)]
@@ -30,6 +35,8 @@ export const formatProblemObject = ({ object }: RecordedProblem): string =>
 /** `text` is Markdown. */
 type Entry = Pick<RecordedProblem, 'firstAt' | 'totalMs' | 'isOpen' | 'isMinimum' | 'maxMs' | 'text'> & {
   readonly severity: RecordedProblem['severity'] | 'unknown'
+  /** Set if the entry stands for several episodes: all of them, in order of time. */
+  readonly episodes?: readonly RecordedProblem[]
 }
 
 function describeGap(gap: DataGap, { span }: ReportFacts): Entry {
@@ -42,6 +49,17 @@ function describeGap(gap: DataGap, { span }: ReportFacts): Entry {
 /** A usual election, a change to another manager or a login takes less. */
 const LONG_GAP_MS = 30_000
 const BRIEF_MS = 5000
+
+/** Whether the episode is a short restart of a service, or one round of a slow crash loop. */
+function isRestart({ kind, severity, totalMs, isOpen, isMinimum, blocker }: RecordedProblem): boolean {
+  if (kind === 'crash-loop') return severity === 'degraded'
+  return kind === 'short' && totalMs < MAX_RESTART_MS && !isOpen && !isMinimum && blocker === undefined
+}
+
+const MAX_RESTART_MS = 30_000
+
+const mergeRestarts = (episodes: readonly RecordedProblem[]): readonly Entry[] =>
+  episodes.slice(0, 1).map(first => ({ ...first, text: codeSpan(first.text), episodes }))
 
 /** An outage that may have been longer keeps its line. */
 const isBrief = ({ totalMs, isOpen, isMinimum, severity }: RecordedProblem): boolean =>
@@ -88,11 +106,14 @@ function mergeGroup(group: readonly RecordedProblem[]): readonly RecordedProblem
 }
 
 function formatEntries(entries: readonly Entry[], time: TimeFormat): readonly string[] {
-  const all = foldEqual(entries, MAX_PROBLEMS).map(group => ({
-    ...group[0],
-    totalMs: sum(group.map(({ totalMs }) => totalMs)),
-    duration: formatDuration(group, time),
-  }))
+  const all = foldEqual(entries, MAX_PROBLEMS).map(group => {
+    const episodes = group.flatMap((entry): readonly Entry[] => entry.episodes ?? [entry])
+    return {
+      ...group[0],
+      totalMs: sum(episodes.map(({ totalMs }) => totalMs)),
+      duration: formatDuration(episodes, time),
+    }
+  })
   const isCritical = ({ severity }: Entry): number => Number(severity === 'critical')
   const shown = new Set(
     all.toSorted((a, b) => isCritical(b) - isCritical(a) || b.totalMs - a.totalMs).slice(0, MAX_PROBLEMS),

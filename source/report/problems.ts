@@ -2,10 +2,17 @@ import { lazy } from '../basics/memoize.ts'
 import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { JUST_FAILED_MS } from '../swarm/cluster/stability.ts'
+import { formatFailureReason } from '../swarm/cluster/task-end.ts'
 import { type Blocker, findBlockers } from '../swarm/doctor/blockers.ts'
 import { findBrokenObjects } from '../swarm/doctor/broken-objects.ts'
 import { diagnoseTroubles } from '../swarm/doctor/diagnose.ts'
-import { type DiagnosisContext, type Finding, type FindingKind, isLastingProblem } from '../swarm/doctor/finding.ts'
+import {
+  type DiagnosisContext,
+  type Finding,
+  type FindingKind,
+  isLastingProblem,
+  type Severity,
+} from '../swarm/doctor/finding.ts'
 import { listSwarmProblems, type SwarmProblem } from '../swarm/doctor/verdict.ts'
 import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
 import {
@@ -40,7 +47,8 @@ export function trackProblems() {
     add(cluster: Cluster, at: number, nodeOutages: DiagnosisContext['outages']): void {
       const present = new Set<Episode>()
       const news: Finding[] = []
-      for (const finding of diagnoseTroubles(cluster, nodeOutages).filter(isLastingProblem)) {
+      const findings = diagnoseTroubles(cluster, nodeOutages).filter(isLastingProblem)
+      for (const finding of findings) {
         const known = findKnownEpisode(finding, at)
         if (known === undefined) news.push(finding)
         else present.add(known)
@@ -53,6 +61,7 @@ export function trackProblems() {
           id,
           blocker: getBlockers().get(id) ?? null,
           firsts: [],
+          loopText: null,
           periods: [{ from: at, to: NOT_ENDED }],
         }
         if (episode !== latest.get(key)) episodes.push(episode)
@@ -60,6 +69,10 @@ export function trackProblems() {
         if (episode.firsts.every(({ severity }) => severity !== problem.severity))
           episode.firsts.push({ ...problem, at })
         present.add(episode)
+      }
+      for (const { kind, spec, end } of findings.filter(finding => finding.kind === 'crash-loop')) {
+        const episode = latest.get(keyOf(spec.id, kind))
+        if (episode !== undefined) episode.loopText ??= `${spec.name} keeps failing: ${formatFailureReason(end)}`
       }
       for (const episode of present) {
         const { id, periods, blocker } = episode
@@ -77,9 +90,9 @@ export function trackProblems() {
     result(periods: readonly VisibilityPeriod[], services: readonly ServiceShortage[]): readonly RecordedProblem[] {
       const seen = periods.filter(({ visibility }) => visibility === 'seen')
       const gaps = listDataGaps(periods)
-      const outagesById = new Map(services.map(({ id, outages }) => [id, outages.filter(isLong)]))
-      const outageProblems = services.flatMap(({ id, name }) =>
-        (outagesById.get(id) ?? []).map(outage => sumUpOutage(outage, { kind: 'service', id, name }, gaps)),
+      const outagesById = new Map(services.map(({ id, outages }) => [id, outages]))
+      const outageProblems = services.flatMap(({ id, name, outages }) =>
+        outages.filter(isLong).map(outage => sumUpOutage(outage, { kind: 'service', id, name }, gaps)),
       )
       const others = episodes.flatMap(
         episode => sumUpEpisode(episode, outagesById.get(episode.id) ?? [], seen, gaps) ?? [],
@@ -100,6 +113,8 @@ type Episode = {
   /** `null` unless the service has waited for this one cause all the time. */
   blocker: Blocker | null
   readonly firsts: (SwarmProblem & { readonly at: number })[]
+  /** Set once the episode has turned out to be a crash loop. */
+  loopText: string | null
   readonly periods: { readonly from: number; to: number }[]
 }
 
@@ -117,13 +132,14 @@ function sumUpOutage(outage: ServiceOutage, object: SwarmProblem['object'], gaps
   return { severity: 'critical', object, text, ...times, isOpen, isOutage: true }
 }
 
-/** The part of an episode outside the outages of its service; `null` if that is only their beginning or their end. */
+/** The part of an episode outside the long outages of its service; `null` if that is only their beginning or their end. */
 function sumUpEpisode(
-  { firsts, periods, blocker }: Episode,
-  outages: readonly TimeSpan[],
+  { firsts, periods, blocker, loopText }: Episode,
+  allOutages: readonly ServiceOutage[],
   seen: readonly VisibilityPeriod[],
   gaps: readonly DataGap[],
 ): RecordedProblem | null {
+  const outages = allOutages.filter(isLong)
   const whole = [...intersectPeriods(periods, seen)]
   const between = [...outages, null].map((outage, index) => ({
     from: outages[index - 1]?.to ?? Number.NEGATIVE_INFINITY,
@@ -140,5 +156,15 @@ function sumUpEpisode(
   const isOpen = periods.at(-1)?.to === NOT_ENDED && parts.at(-1)?.to === whole.at(-1)?.to
   const [firstAt, lastAt] = [first.from, (parts.at(-1) ?? first).to]
   const isMinimum = [firstAt, lastAt].some(at => findDataGap(gaps, at) !== undefined)
-  return { ...worst, firstAt, lastAt, totalMs, isOpen, isMinimum, ...(blocker && { blocker }) }
+  const problem = { ...worst, firstAt, lastAt, totalMs, isOpen, isMinimum, ...(blocker && { blocker }) }
+  if (loopText === null) return problem
+  const severity = rateLoop(allOutages.filter(({ from, to }) => from < lastAt && to > firstAt))
+  return { ...problem, kind: 'crash-loop', text: loopText, severity }
+}
+
+/** As in an alert, a crash loop is critical if the service runs only for a moment between two outages. */
+function rateLoop(outages: readonly TimeSpan[]): Severity {
+  const isSoonDownAgain = ({ to }: TimeSpan, index: number): boolean =>
+    (outages[index + 1]?.from ?? NOT_ENDED) - to < JUST_FAILED_MS
+  return outages.some(isSoonDownAgain) ? 'critical' : 'degraded'
 }

@@ -6,6 +6,7 @@ import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/r
 import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
 import { isStartingNormally, SLOW_STARTUP_MS } from '../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../swarm/cluster/replacement.ts'
+import { hasRecycledItself } from '../swarm/cluster/service-kind.ts'
 import { formatShortage, formatShortageCause } from '../swarm/cluster/shortage.ts'
 import { isUpdateRunning } from '../swarm/cluster/update-progress.ts'
 import { rateShortage } from '../swarm/doctor/finding.ts'
@@ -175,6 +176,7 @@ function explainEnd(task: Task | undefined, service: Service, cluster: Comparabl
   if (node === undefined) return `${name} was removed`
   if (task.lostWith === 'engine') return `the engine of ${name} restarted`
   if (node.state === 'down') return `${name} is down`
+  if (hasRecycledItself(task)) return 'its task exits with 0 and is restarted'
   return node.availability === 'drain' ? `${name} is drained` : update
 }
 

@@ -5,7 +5,18 @@ import { Onlookers } from '../helpers/dashboard/onlookers.ts'
 import { withContainer } from '../helpers/operations/command-plans.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
-const IMAGES = { 'app:1': {}, 'slow:1': { pullMs: [20_000, 20_000] as const }, 'missing:1': { isMissing: true } }
+const exitsWith = (code: number, afterMs: number) => ({
+  exit: { chance: 1, afterMs: [afterMs, afterMs] as const, code },
+})
+
+const IMAGES = {
+  'app:1': {},
+  'slow:1': { pullMs: [20_000, 20_000] as const },
+  'missing:1': { isMissing: true },
+  'recycled:1': exitsWith(0, 90_000),
+  'flaky:1': exitsWith(1, 180_000),
+  'crash:1': exitsWith(1, 3000),
+}
 const constraints = ['node.role == worker']
 
 const watch = (context: TestContext, workers = 1): Onlookers =>
@@ -65,8 +76,28 @@ test('another kind of problem of one service is another episode', async context 
   seen.swarm.create(serviceSpec('api', { image: 'app:1', replicas: 3, ports: [80] }))
   seen.pass(20, 2).swarm.changeService('api', withContainer({ Image: 'missing:1' }))
   const problems = findSection(await seen.pass(60, 2).report(), 'Problems').join('\n')
-  assert.match(problems, /`api: 2 of 3 running; No such image/)
+  assert.match(problems, /`api keeps failing: No such image/)
   assert.match(problems, /`The update of api is paused/)
+})
+
+test('a crash loop keeps failing, and is critical only if its service hardly runs', async context => {
+  const seen = watch(context)
+  seen.swarm.create(serviceSpec('mailer', { image: 'flaky:1' }))
+  const slow = findSection(await seen.pass(900, 3).report(), 'Problems')
+  assert.match(slow.join('\n'), /degraded, .*`mailer keeps failing: task: non-zero exit \(1\)`/)
+  assert.doesNotMatch(slow.join('\n'), /critical, \d+ min/)
+  assert.equal(slow.length, 2, slow.join('\n'))
+  seen.swarm.create(serviceSpec('api', { image: 'crash:1' }))
+  assert.match(await seen.pass(60, 2).report(), /critical, .*`api keeps failing/)
+})
+
+test('the restarts of a worker that exits with 0 are one line, and no failures', async context => {
+  const seen = watch(context)
+  seen.swarm.create(serviceSpec('consumer', { image: 'recycled:1' }))
+  for (let round = 0; round < 10; round++) assert.doesNotMatch(seen.pass(33, 3).screen(), /failure|failed|failing/)
+  const report = await seen.report()
+  assert.deepEqual(report.match(/^- .*exit.*/gm), ['- `consumer`: `its task exits with 0 and is restarted`'])
+  assert.doesNotMatch(report, /failure|failed|failing/)
 })
 
 test('an outage that began in a time without data has its range', async context => {

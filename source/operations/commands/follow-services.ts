@@ -3,8 +3,7 @@ import { SECOND_MS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
-import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
-import { hasRecycledItself } from '../../swarm/cluster/stability.ts'
+import { hasEndedBadly } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasFailed } from '../../swarm/life/outcome.ts'
@@ -96,7 +95,7 @@ function findFailedTask(entry: ClusterService, before: Cluster, after: Cluster):
   const isNew = createNewTaskCheck(entry, before)
   const isMakingRoom = slots.some(({ tasks }) => tasks.some(task => findActivity(task, after) === 'stopping'))
   const isFailure = (task: Task): boolean =>
-    (hasEndedUnexpectedly(task, kind) && !hasRecycledItself(task, service)) ||
+    hasEndedBadly(task, kind) ||
     (isWaiting(task) && !isMakingRoom && after.snapshot.takenAt - task.createdAt > PLACEMENT_MS)
   // An unchanged service does not get new tasks for those that have no place.
   const isUnchanged = isSameSpec(service.specs.present, old?.specs.present)

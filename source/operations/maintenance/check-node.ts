@@ -4,7 +4,6 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
 import { findMember } from '../../swarm/cluster/quorum.ts'
-import { isRecycling } from '../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { explainMissingVote } from '../consequences/engine-restart.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
@@ -201,9 +200,7 @@ function checkServices(entry: ClusterNode, cluster: Cluster): NodeCheck {
     ({ isBelowTarget }) => isBelowTarget,
   )
   if (short.length === 0) return { kind: 'services', verdict: 'good', text: 'Services on this node are complete' }
-  const isStarting = short.every(({ service, slots }) =>
-    slots.every(slot => !isUnlikelyToRun(slot) || isRecycling(slot, service)),
-  )
+  const isStarting = short.every(({ slots }) => !slots.some(isUnlikelyToRun))
   const names = short.map(({ service, running, desired }) => `${service.name} ${running}/${desired}`)
   const text = `Below target: ${formatNames(names)}`
   if (isStarting) return { kind: 'services', verdict: 'waits', text }

@@ -2,7 +2,6 @@ import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
 import {
   estimateRestartMs,
-  hasRecycledItself,
   isCrashFree,
   isLikelyToWork,
   listCrashingSlots,
@@ -84,7 +83,7 @@ export function findNewFailure(
   if (entry?.service.template.version !== version) return null
   const [first] = entry.slots
     .flatMap(slot => slot.tasks.map(task => ({ slot, task })))
-    .filter(({ task }) => hasCrashed(task, entry.kind) && !isEvicted(task) && !hasRecycledItself(task, entry.service))
+    .filter(({ task }) => hasCrashed(task, entry.kind) && !isEvicted(task))
     .filter(({ task }) => task.stateAt <= until && taskVersions.has(task.template.version) && !oldTaskIds.has(task.id))
     .toSorted((one, other) => one.task.stateAt - other.task.stateAt)
   return first === undefined ? null : describeFailedTask(first.slot, first.task, entry.service, cluster)

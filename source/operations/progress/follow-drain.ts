@@ -1,10 +1,9 @@
 import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { isStartingNormally, isUnlikelyToRun, SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
+import { isRecycling, isStartingNormally, isUnlikelyToRun, SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
 import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { mayGetNodeSoon } from '../../swarm/cluster/pending-tasks.ts'
-import { isRecycling } from '../../swarm/cluster/stability.ts'
 import { hasEndedByItself } from '../../swarm/life/outcome.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findExpelled, findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
@@ -114,7 +113,7 @@ function findHalt(slot: Slot, drained: Task, after: Cluster): Halt | null {
   const { downReason, liveTask, tasks } = slot
   const entry = after.serviceById.get(drained.serviceId)
   if (entry === undefined) return null
-  if (keepsFailing(slot, drained, after) && !isRecycling(slot, entry.service)) return { entry, isFailing: true }
+  if (keepsFailing(slot, drained, after) && !isRecycling(slot)) return { entry, isFailing: true }
   const isRefused = downReason?.kind === 'pending' && downReason.error !== ''
   const hasNoNode = isRefused && liveTask !== null && !mayGetNodeSoon(liveTask, tasks, entry.service, after)
   return hasNoNode || hasEnded(slot) ? { entry, isFailing: false } : null

@@ -4,7 +4,6 @@ import { isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
 import { findPendingCause } from '../../swarm/cluster/pending-tasks.ts'
 import { isAlwaysServer } from '../../swarm/cluster/service-kind.ts'
-import { isRecycling } from '../../swarm/cluster/stability.ts'
 import { findTaskThatStoppedUpdate, findUpdateStop } from '../../swarm/cluster/update-progress.ts'
 import { hasEndedByItself, hasFailedOrWasLost } from '../../swarm/life/outcome.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
@@ -58,7 +57,7 @@ export function followUpdate(entry: ClusterService, after: Cluster, requested: R
     case 'running':
       return reportReplacing(replacement, after, requested)
     case 'completed':
-      return followCompletedUpdate(entry.service, replacement, update, after, requested)
+      return followCompletedUpdate(replacement, update, after, requested)
     case 'paused':
       return mayPauseBeHarmless(entry, after)
         ? reportReplacing(replacement, after, requested)
@@ -173,7 +172,6 @@ function isSkipped(
  * the service.
  */
 function followCompletedUpdate(
-  service: Service,
   replacement: Replacement,
   update: ServiceUpdateStatus,
   after: Cluster,
@@ -182,9 +180,7 @@ function followCompletedUpdate(
   if (replacement.open.length === 0) return reportReplaced(replacement)
   if (after.snapshot.takenAt - (update.completedAt ?? 0) < SETTLES_MS)
     return reportReplacing(replacement, after, requested)
-  const obstacle = replacement.open.find(
-    slot => isUnlikelyToRun(slot) && !isRetried(slot, update) && !isRecycling(slot, service),
-  )
+  const obstacle = replacement.open.find(slot => isUnlikelyToRun(slot) && !isRetried(slot, update))
   const slot = obstacle === undefined ? null : describeSlot(obstacle, after)
   return slot === null
     ? reportReplacing(replacement, after, requested)

@@ -1,7 +1,7 @@
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
-import { countDownSteady, findProofMs, hasRecycledItself, STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { hasEndedBadly } from '../../swarm/cluster/service-kind.ts'
+import { countDownSteady, findProofMs, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -105,8 +105,8 @@ function findMonitorMs(entries: readonly ClusterService[], before: Cluster): num
 
 /** The tasks that were created after the operation was sent, and ended although they should not have. */
 const findFailedTasks = (entries: readonly ClusterService[], { snapshot }: Cluster): readonly Task[] =>
-  entries.flatMap(({ service, kind, slots }) =>
+  entries.flatMap(({ kind, slots }) =>
     slots
       .flatMap(({ tasks }) => tasks.filter(({ createdAt }) => createdAt >= snapshot.takenAt))
-      .filter(task => hasEndedUnexpectedly(task, kind) && !hasRecycledItself(task, service)),
+      .filter(task => hasEndedBadly(task, kind)),
   )

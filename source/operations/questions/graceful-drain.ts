@@ -4,7 +4,6 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { formatPlacementObstacle } from '../../swarm/cluster/format-obstacle.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
-import { isRecycling } from '../../swarm/cluster/stability.ts'
 import { findRollbackTarget, isServiceFailing } from '../../swarm/cluster/versions.ts'
 import { hasClusterMounts } from '../../swarm/snapshot/service.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
@@ -185,7 +184,7 @@ function findUpdateObstacle(entry: ClusterService, cluster: Cluster): string | n
     case 'rollback_paused':
       return 'its update is paused, and a force update would resume it'
     default: {
-      const failing = slots.find(slot => slot.downReason?.kind === 'failing' && !isRecycling(slot, service))
+      const failing = slots.find(slot => slot.downReason?.kind === 'failing')
       if (failing !== undefined) return `${failing.name} keeps crashing, and an update would fail too`
       const needsRollback =
         findRollbackTarget(entry, cluster.snapshot.takenAt) !== null && isServiceFailing(entry, cluster)

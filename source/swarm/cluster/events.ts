@@ -245,7 +245,7 @@ function findTaskEvents(before: ComparableCluster, after: ComparableCluster, obs
     taskEvents.push(...compareTask(previous, current, { kind, names, after, observe }))
     if (current.state === 'running' && previous?.state !== 'running') started.push(current)
     if (previous === undefined || isTerminal(previous.state)) return
-    if (current.state === 'complete' && kind !== 'server') finished.push(current)
+    if (current.state === 'complete' && !countsAsFailure(current, kind)) finished.push(current)
     if (current.state === 'shutdown' || current.state === 'remove') stopped.push(current)
   }
   for (const { before: previous, after: current } of diffTasks(before.snapshot, after.snapshot)) {

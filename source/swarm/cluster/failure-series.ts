@@ -4,7 +4,7 @@ import { mayHaveEndedWithEngine } from '../life/outcome.ts'
 import { isTerminal, type TaskState } from '../rules/task-states.ts'
 import type { Loss, Task } from '../snapshot/task.ts'
 import type { SlotOwner } from './cluster.ts'
-import { hasCrashed } from './service-kind.ts'
+import { hasCrashed, hasRecycledItself } from './service-kind.ts'
 import { isSameVersion } from './task-version.ts'
 
 /** The facts of a task, or of an event, that decide the cause. `service` and `node`: IDs or names. */
@@ -99,10 +99,20 @@ export function findFailureSeries(tasks: readonly Task[], { service, kind }: Slo
     if (current === undefined || !isTerminal(task.state) || !isSameVersion(task, current, service)) continue
     if (task.state === 'complete' && kind !== 'server') break
     const isAlike = mayHaveEndedWithEngine(task) === mayHaveEndedWithEngine(series[0] ?? task)
-    if (hasCrashed(task, kind) && isAlike) series.push(task)
+    if ((hasCrashed(task, kind) || mayHaveStayedUnhealthy(task, current)) && isAlike) series.push(task)
   }
   return series
 }
+
+/**
+ * The managers do not show a health check that only the image defines. A task that never passes it is stopped, and may exit
+ * with 0. If that task was not seen running, the only sign is a successor that is starting too.
+ */
+const mayHaveStayedUnhealthy = (task: Task, current: Task): boolean =>
+  current.state === 'starting' &&
+  task.template.healthCheck === null &&
+  task.sighting.earlier?.state !== 'running' &&
+  hasRecycledItself(task)
 
 /** The failures of a series that have the cause of the latest one. */
 export const selectLatestCause = (series: readonly Task[], span: CauseSpan): readonly Task[] =>

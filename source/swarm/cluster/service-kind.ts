@@ -2,6 +2,7 @@ import { getField } from '../../basics/objects.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
+import { hasProbablyFailedHealthCheck } from './task-end.ts'
 
 /**
  * Only a `server` is meant to keep running. The tasks of the others end by themselves: those of a `job` and a `one-shot`
@@ -85,13 +86,30 @@ const HAS_RUN: ReadonlySet<string> = new Set(['running', 'complete', 'failed', '
 export const hasEndedUnexpectedly = ({ state }: Pick<Task, 'state'>, kind: ServiceKind): boolean =>
   state === 'failed' || state === 'rejected' || (state === 'complete' && kind === 'server')
 
+/**
+ * Whether the task has exited with 0 after some work, as many workers do to be restarted with fresh memory. A task that
+ * was last seen starting has done no work: a health check of its image has probably stopped it.
+ */
+export const hasRecycledItself = (task: Task): boolean =>
+  task.state === 'complete' &&
+  task.template.isAlwaysRestarted &&
+  task.stateAt - task.createdAt >= MIN_WORK_MS + task.template.restartDelayMs &&
+  task.sighting.earlier?.state !== 'starting' &&
+  !hasProbablyFailedHealthCheck(task)
+
+const MIN_WORK_MS = MINUTE_MS
+
+/** Whether the task ended unexpectedly, and has not recycled itself. */
+export const hasEndedBadly = (task: Task, kind: ServiceKind): boolean =>
+  hasEndedUnexpectedly(task, kind) && !hasRecycledItself(task)
+
 /** Whether the task counts towards a series of failures. The loss of a node ends a run, but is no crash of a server or a job. */
 export const hasCrashed = (task: Task, kind: ServiceKind): boolean =>
-  hasEndedUnexpectedly(task, kind) && (task.lostWith === null || endsByItself(kind))
+  hasEndedBadly(task, kind) && (task.lostWith === null || endsByItself(kind))
 
-/** Whether the task ended unexpectedly, or was lost with its node. */
-export const countsAsFailure = (task: Pick<Task, 'state'>, kind: ServiceKind): boolean =>
-  hasEndedUnexpectedly(task, kind) || task.state === 'orphaned'
+/** Whether the task ended badly, or was lost with its node. */
+export const countsAsFailure = (task: Task, kind: ServiceKind): boolean =>
+  hasEndedBadly(task, kind) || task.state === 'orphaned'
 
 /** One-shot services, cron services and timers: Swarm treats them as servers, but their tasks are meant to end. */
 export const endsByItself = (kind: ServiceKind): boolean => kind !== 'server' && kind !== 'job'

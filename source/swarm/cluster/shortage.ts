@@ -6,21 +6,28 @@ import { MAX_STOP_WAIT_MS } from '../life/task-times.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, ComparableCluster, DownReason, Slot } from './cluster.ts'
-import { findCurrentDownReason, findReplacementBlocker, formatStartupState, SLOW_STARTUP_MS } from './down-reason.ts'
+import {
+  findCurrentDownReason,
+  findReplacementBlocker,
+  formatStartupState,
+  isRecycling,
+  SLOW_STARTUP_MS,
+} from './down-reason.ts'
 import { findPendingCause } from './pending-tasks.ts'
 import type { StuckSlot } from './stuck-slots.ts'
 import { formatFailureReason, type TaskEnd } from './task-end.ts'
-import { isUpdateRunning } from './update-progress.ts'
 
 /** The slots that keep a service below its target, and are not simply starting. */
 export const findBrokenSlots = (entry: ClusterService, now: number): readonly Slot[] =>
   entry.isBelowTarget ? entry.slots.filter(slot => isBroken(slot, entry, now)) : []
 
-function isBroken({ downReason, tasks }: Slot, { service, running }: ClusterService, now: number): boolean {
+function isBroken(slot: Slot, { service, running }: ClusterService, now: number): boolean {
+  const { downReason, tasks } = slot
   if (downReason === null) return false
   const downMs = now - (downReason.kind === 'no-task' ? service.updatedAt : downReason.since)
-  const isRequested = downReason.kind === 'waiting-to-start' && tasks[1]?.isRestarted === true
-  const isSlow = downMs >= SLOW_STARTUP_MS + (isRequested ? service.settings.restart.delayMs : 0)
+  const isRequested = tasks[1]?.isRestarted === true || (running > 0 && isRecycling(slot))
+  const delayMs = downReason.kind === 'waiting-to-start' && isRequested ? service.settings.restart.delayMs : 0
+  const isSlow = downMs >= SLOW_STARTUP_MS + delayMs
   switch (downReason.kind) {
     case 'under-way':
       // A pull or a health check can take minutes. `findStuckSlots` finds a task that is stuck in one of them.
@@ -29,7 +36,8 @@ function isBroken({ downReason, tasks }: Slot, { service, running }: ClusterServ
       return isSlow || downReason.error !== ''
     case 'waiting-to-start':
     case 'stopping':
-      return running > 0 && isUpdateRunning(service) ? downMs >= MAX_STOP_WAIT_MS + SLOW_STARTUP_MS : isSlow
+      // Swarm waits for the old task, and for the restart delay.
+      return running === 0 ? isSlow : downMs >= Math.max(MAX_STOP_WAIT_MS, delayMs) + SLOW_STARTUP_MS
     case 'no-task':
       return isSlow
     default:

@@ -12,7 +12,6 @@ import type { Cluster, ClusterService, Slot } from './cluster.ts'
 import { isUnlikelyToRun, SLOW_STARTUP_MS } from './down-reason.ts'
 import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from './failure-series.ts'
 import { hasCrashed, hasEndedUnexpectedly, type ServiceKind } from './service-kind.ts'
-import { describeTaskEnd } from './task-end.ts'
 import { findTroubledSlots } from './troubled.ts'
 
 /** A crash loop raises an alert, so it needs the most evidence. */
@@ -119,14 +118,8 @@ export function isLikelyToFailAgain({ isRunning, tasks }: Slot, now: number): bo
 export function isServiceBroken(entry: ClusterService, cluster: Cluster): boolean {
   const isRestarting = (slot: Slot): boolean =>
     slot.downReason?.kind === 'failing' && slot.tasks.some(task => hasJustWorked(task, slot, entry, cluster))
-  return entry.slots
-    .filter(slot => !isRecycling(slot, entry.service))
-    .some(slot => isInCrashLoop(entry, slot, cluster) || (isUnlikelyToRun(slot) && !isRestarting(slot)))
+  return entry.slots.some(slot => isInCrashLoop(entry, slot, cluster) || (isUnlikelyToRun(slot) && !isRestarting(slot)))
 }
-
-/** Whether the slot is down only until the successor of a task that has recycled itself runs. */
-export const isRecycling = ({ downReason, tasks: [, previous] }: Slot, service: Service): boolean =>
-  downReason?.kind === 'failing' && previous !== undefined && hasRecycledItself(previous, service)
 
 /** Whether the slot has had no recent crash. */
 export const isCrashFree = ({ tasks }: Slot, { kind }: ClusterService, now: number): boolean =>
@@ -199,7 +192,7 @@ const failureFinderOf = memoizeLast((service: Service, kind: ServiceKind) =>
     if (liveTask === null || slot.idleReason !== null) return null
     const series = findFailureSeries(tasks, { service, kind })
     if (series[0] !== tasks.find(task => hasEndedUnexpectedly(task, kind))) return null
-    return toFailingSlot(slot, slot.isRunning ? series.filter(task => !hasRecycledItself(task, service)) : series)
+    return toFailingSlot(slot, series)
   }),
 )
 
@@ -252,14 +245,6 @@ function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rul
   const isRecent = ({ stateAt }: Task) => isWithin(CRASH_LOOP.withinMs, stateAt)
   return failures.every(isRecent) ? failing : toFailingSlot(slot, failures.filter(isRecent))
 }
-
-/** Many workers exit with 0 after some minutes, to be restarted with fresh memory. */
-export const hasRecycledItself = (task: Task, service: Service): boolean =>
-  task.state === 'complete' &&
-  lifetimeOf(task) >= MIN_WORK_MS + service.settings.restart.delayMs &&
-  describeTaskEnd(task, service).isProbablyUnhealthy !== true
-
-const MIN_WORK_MS = MINUTE_MS
 
 /** A slot can run between two failures. Its loop is over when the task has clearly outlived the last ones. */
 function isLooping({ slot, failures }: FailingSlot, { isBefore, minFailures }: Rules): boolean {

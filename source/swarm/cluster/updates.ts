@@ -10,7 +10,7 @@ import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { formatUpdateState } from './docker-format.ts'
 import { findPendingCause } from './pending-tasks.ts'
-import { hasEndedUnexpectedly } from './service-kind.ts'
+import { hasEndedBadly } from './service-kind.ts'
 import { findBlockedSlots } from './shortage.ts'
 import { countUpdatedSlots, findUpdateSlots, isUpdateRunning, type SlotProgress } from './update-progress.ts'
 
@@ -50,8 +50,7 @@ export function isFailingAfterUpdate({ service, kind, slots, isBelowTarget }: Cl
   if (state !== 'completed' && state !== 'rollback_completed') return false
   return slots.some(
     slot =>
-      slot.downReason !== null &&
-      slot.tasks.some(task => hasEndedUnexpectedly(task, kind) && task.createdAt >= startedAt),
+      slot.downReason !== null && slot.tasks.some(task => hasEndedBadly(task, kind) && task.createdAt >= startedAt),
   )
 }
 

@@ -2,8 +2,8 @@ import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
-import { hasEndedUnexpectedly } from './service-kind.ts'
-import { findProofMs, hasRecycledItself, isServiceBroken, lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
+import { hasEndedBadly } from './service-kind.ts'
+import { findProofMs, isServiceBroken, lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
 import { haveSameTasks, readPreviousVersion } from './task-version.ts'
 import { findUpdateFailures, findUpdateSlots, hasUnfinishedUpdate } from './update-progress.ts'
 
@@ -37,9 +37,7 @@ export function isUpdateFailing(entry: ClusterService, now: number): boolean {
   if (update === null || update.state.startsWith('rollback')) return false
   if (update.state === 'paused') return judgePausedUpdate(entry, now) === 'failing'
   const tasks = listTasksSince(entry, update.startedAt ?? 0)
-  const failures = tasks.filter(
-    task => hasEndedUnexpectedly(task, entry.kind) && !hasRecycledItself(task, entry.service),
-  )
+  const failures = tasks.filter(task => hasEndedBadly(task, entry.kind))
   const hasCompleted = entry.kind !== 'server' && tasks.some(({ state }) => state === 'complete')
   return failures.length > 0 && !hasCompleted && !tasks.some(task => isProven(task, failures, now))
 }

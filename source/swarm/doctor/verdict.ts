@@ -1,5 +1,6 @@
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../cluster/cluster.ts'
+import { isRecycling } from '../cluster/down-reason.ts'
 import { findMember } from '../cluster/quorum.ts'
 import { formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
@@ -210,8 +211,10 @@ function describeShortage(entry: ClusterService, finding: Finding, cluster: Clus
 
 /** The cause in the wording of `problems` in `status --json`, which never changes. */
 function formatJsonCause(slots: readonly Slot[], cluster: Pick<Cluster, 'nodeById'>): string {
-  for (const { downReason } of slots) {
+  for (const slot of slots) {
+    const { downReason } = slot
     if (downReason === null) continue
+    if (isRecycling(slot)) return 'exit code 0'
     if (downReason.kind === 'on-down-node') return `${formatNodeName(downReason.nodeId, cluster)} is down`
     if (downReason.kind === 'unreported') return `${formatNodeName(downReason.nodeId, cluster)} does not report`
     if ('error' in downReason && downReason.error !== '') return downReason.error

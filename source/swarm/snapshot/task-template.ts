@@ -16,6 +16,8 @@ export type TaskTemplate = {
   readonly version: string
   /** Equal for equal placements. */
   readonly placement: string
+  /** Whether Swarm also restarts a task that exits with 0. */
+  readonly isAlwaysRestarted: boolean
   readonly restartDelayMs: number
   readonly stopGraceMs: number
   readonly healthCheck: HealthCheck | null
@@ -57,6 +59,7 @@ function createTemplate(spec: ApiTaskSpec): TaskTemplate {
   return {
     version: hashSettings(rest),
     placement: hashSettings(Placement),
+    isAlwaysRestarted: (asText(asObject(spec.RestartPolicy).Condition) || 'any') === 'any',
     restartDelayMs: restart.delayMs,
     stopGraceMs: stopGraceMs ?? DEFAULT_STOP_GRACE_NS / MILLISECOND_NS,
     healthCheck: healthCheck?.test[0] === 'NONE' ? null : healthCheck,

@@ -229,9 +229,11 @@ test('started, stopped and completed tasks are grouped by service', () => {
     eventsBetween({ ...running, services }, { ...completed, services }),
     groupEvent('tasks-finished', NOW - SECOND_MS),
   )
-  // The tasks of a server must not end.
+  // The tasks of a server may end only after some work.
+  assert.deepEqual(eventsBetween(running, completed), groupEvent('tasks-finished', NOW - SECOND_MS))
+  const endedEarly = both({ state: 'complete', createdAgoMs: 20 * SECOND_MS, stateAgoMs: SECOND_MS })
   assert.deepEqual(
-    eventsBetween(running, completed).map(({ kind }) => kind),
+    eventsBetween(running, endedEarly).map(({ kind }) => kind),
     ['task-ended', 'task-ended'],
   )
   assert.deepEqual(eventsBetween(running, running), [])

@@ -195,7 +195,7 @@ describe('a dashboard that starts after the event', () => {
       task({ state: 'shutdown', slot: 2, created: DAY_SECONDS, at: 20 }),
     ])
     assert.equal(measureRuntime(life)?.precision, 'at most')
-    assert.equal(draw([life]).trimEnd(), '~~~~~~~~~~~~~~~~~~~~~~~~~~x')
+    assert.equal(draw([life]).trimEnd(), '~~~~~~~~~~~~~~~~~~~~~~~~~~o')
   })
 })
 

@@ -1,6 +1,7 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { HOUR_MS } from '../../../basics/time-units.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
+import { isUnlikelyToRun } from '../../../swarm/cluster/down-reason.ts'
 import {
   createFailureKey,
   type EndedTaskGroup,
@@ -9,12 +10,12 @@ import {
   groupCompletedTasks,
   groupFailures,
 } from '../../../swarm/cluster/failures.ts'
-import { hasHealthCheck } from '../../../swarm/cluster/service-kind.ts'
+import { hasHealthCheck, hasRecycledItself } from '../../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
-import { DANGER, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
+import { DANGER, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { healthCheckFacts } from '../service/service-facts.ts'
 import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
@@ -62,13 +63,15 @@ export function completedTaskFacts(context: SlotContext): readonly Fact[] {
   const last = tasks.find(({ task }) => task.state === 'complete')?.task
   const check = last?.template.healthCheck ?? (hasHealthCheck(service) ? service.settings.healthCheck : null)
   const end = last === undefined ? group : describeTaskEnd(last, service)
+  const isRecycled = last !== undefined && hasRecycledItself(last) && !isUnlikelyToRun(slot)
+  const look = isRecycled ? PLAIN : slot.downReason === null ? WARNING : DANGER
   return [
     {
       id: 'ended',
       label: 'exited',
       parts: [
         span(`${formatFailureCount(group)}: `, STRONG),
-        span(formatFailureReason(end), slot.downReason === null ? WARNING : DANGER),
+        span(formatFailureReason(end), look),
         span(`; last ${formatShortDuration(now - group.lastAt)} ago`, QUIET),
         ...(timing === '' ? [] : [span(`, ${timing}`, QUIET)]),
       ],

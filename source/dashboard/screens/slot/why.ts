@@ -17,6 +17,7 @@ import { explainMissingData, findMissingData } from '../../../swarm/cluster/loca
 import { KEEPS_RUNNING_LABEL, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { findCurrentTask, findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { isRecentCrash } from '../../../swarm/cluster/stability.ts'
+import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
 import { checkExtraTasks } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
@@ -264,7 +265,7 @@ function explainMissingTask({ service: entry, slot, cluster, now }: SlotContext)
   const isTaskMissing = isOnEachNode(service) || isJob(service) || running < desired
   return isTaskMissing && last !== undefined && last.desired !== 'remove'
     ? `${slot.name} is not running. ${explainDownReason(createEndedReason(last, service), nodeName, now)}`
-    : `${slot.name} is not needed: ${service.name} has enough tasks`
+    : `${slot.name} is not needed: ${service.name} ${isScaledToZero(service) ? 'was scaled to 0' : 'has enough tasks'}`
 }
 
 const isOnEachNode = ({ mode }: Service): boolean => mode.kind === 'global' || mode.kind === 'global-job'

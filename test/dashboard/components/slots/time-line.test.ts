@@ -102,12 +102,14 @@ test('a failure that a node dates in the future is in the last cell', () => {
   assert.equal(draw(task({ node: 'w1', state: 'failed', stateAgoMs: -5 * MINUTE_MS })), '##############x')
 })
 
-test('a task that has completed is a failure only for a server', () => {
-  const lives = livesOf([
-    task({ node: 'w1', state: 'complete', createdAgoMs: 10.5 * MINUTE_MS, stateAgoMs: 2.5 * MINUTE_MS }),
-  ])
-  assert.equal(drawMoments(lives, 'server'), '   ########x   ')
-  assert.equal(drawMoments(lives, 'one-shot'), '   ########o   ')
+test('a task that has completed is a failure only for a server, and only without a minute of work', () => {
+  const completeAfter = (minutes: number) =>
+    livesOf([
+      task({ node: 'w1', state: 'complete', createdAgoMs: (2.5 + minutes) * MINUTE_MS, stateAgoMs: 2.5 * MINUTE_MS }),
+    ])
+  assert.equal(drawMoments(completeAfter(1), 'server'), '          #x   ')
+  assert.equal(drawMoments(completeAfter(1), 'one-shot'), '          #o   ')
+  assert.equal(drawMoments(completeAfter(8), 'server'), '   ########o   ')
 })
 
 test('a scale in the past leaves out what happened after it', () => {

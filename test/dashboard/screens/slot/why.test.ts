@@ -333,6 +333,10 @@ test('a slot without tasks, a slot that is not needed and a missing slot have di
   assert.equal(explainSlot({})[0], 'now: api.1 is not running. No task has been created yet')
   const removed = { id: 'old', slot: 2, node: 'w1', state: 'shutdown', desired: 'remove' }
   assert.match(explainSlot({ tasks: [{ node: 'w1' }, removed], slot: '2' })[0] ?? '', /^now: api\.2 is not needed/)
+  assert.equal(
+    explainSlot({ service: { replicas: 0 }, tasks: [removed], slot: '2' })[0],
+    'now: api.2 is not needed: api was scaled to 0',
+  )
   assert.equal(explainSlot({ slot: '9' })[0], "now: api doesn't have this slot")
 })
 
