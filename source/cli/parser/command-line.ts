@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { assertNever } from '../../basics/assert-never.ts'
 import { suggestWord } from '../../basics/text.ts'
-import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
+import { DAY_MS, HOUR_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { SimulationOptions, SourceOptions } from '../../connections/find-source.ts'
 import type { GivenOptions, RecordOptions } from '../../dashboard/options.ts'
 import { MAX_ELECTION_MS } from '../../dashboard/state/lost-quorum.ts'
@@ -229,9 +229,7 @@ function readLiveCommand(
   const given = readOptions(flags, environment)
   const options = command === 'watch' ? { ...given, defaultIntervalMs: WATCH_INTERVAL_MS } : given
   if (flags.printConfig) return { kind: 'print-config', options }
-  if (command === 'watch') {
-    return { kind: 'watch', command: flags.onTrouble ?? null, forMs: readMinDuration(flags), options }
-  }
+  if (command === 'watch') return readWatch(flags, options)
   return command === 'status'
     ? { kind: 'status', asJson: flags.json === true, waitMs: readWait(flags), options }
     : { kind: 'dashboard', options }
@@ -240,8 +238,13 @@ function readLiveCommand(
 /** `watch` runs for months and reports only problems that last. */
 const WATCH_INTERVAL_MS = 5000
 
-const readMinDuration = (flags: Flags): number =>
-  readDuration('--for', flags.for, { defaultMs: 30_000, minMs: 0, maxMs: DAY_MS })
+function readWatch(flags: Flags, options: GivenOptions): ParsedCommand {
+  const { onTrouble: command = null, heartbeat = null } = flags
+  const forMs = readDuration('--for', flags.for, { defaultMs: 30_000, minMs: 0, maxMs: DAY_MS })
+  const retryMs = readDuration('--retry', flags.retry, { defaultMs: 0, minMs: SECOND_MS, maxMs: DAY_MS })
+  if (retryMs > 0 && command === null) throw new UsageError(explainUse('retry'))
+  return { kind: 'watch', command, forMs, retryMs, heartbeat, options }
+}
 
 /** The default is the duration of the longest election. */
 const readWait = ({ wait }: Flags): number =>

@@ -19,6 +19,9 @@ export type ParsedCommand =
       readonly kind: 'watch'
       readonly command: string | null
       readonly forMs: number
+      /** 0: a failed command is not repeated. */
+      readonly retryMs: number
+      readonly heartbeat: string | null
       readonly options: GivenOptions
     }
   | { readonly kind: 'print-config'; readonly options: GivenOptions }

@@ -47,6 +47,8 @@ export const STEADY_MS = {
 export const PROOF = {
   /** Withdraws the failure of an operation. It is short, because the user is waiting. */
   operation: { minMs: 30 * SECOND_MS, maxMs: 10 * MINUTE_MS },
+  /** Ends the alert about a crash loop. */
+  alert: { minMs: JUST_FAILED_MS, maxMs: CRASH_LOOP.withinMs },
   /** Ends the warnings that protect a rollback. A task that fails after `maxMs` does not fail because of its version. */
   version: { minMs: 5 * MINUTE_MS, maxMs: HOUR_MS },
 } as const

@@ -7,7 +7,7 @@ import { exportRecording } from '../../../source/cli/commands/export/run-export.
 import { formatPlanAsMarkdown } from '../../../source/cli/commands/plan/format-plan.ts'
 import { reportRecording } from '../../../source/cli/commands/run-report.ts'
 import { printVerdict } from '../../../source/cli/commands/status/run-status.ts'
-import { describeChange, formatAlert } from '../../../source/cli/commands/watch/alert.ts'
+import { describeChange } from '../../../source/cli/commands/watch/alert.ts'
 import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { maskDocument } from '../../../source/dashboard/screens/inspect/mask-document.ts'
 import { explainMissingLogs } from '../../../source/dashboard/screens/logs/log-problems.ts'
@@ -333,9 +333,9 @@ test('alerts contain no passwords', () => {
     })
     const { problems } = findOpenProblems('m1', 30_000)(app.state, 0)
     assert.equal(problems.length, 1)
-    const change = { event: 'begin', problem: problems[0], since: 0, lastedMs: 0 } as const
-    const alert = describeChange(change, { source: { kind: 'engine', name: 'm1' }, time: 0 })
-    assertNoPassword(JSON.stringify(alert) + formatAlert(alert), secret, 'the alert')
+    const change = { problem: problems[0], since: 0, lastedMs: 0 }
+    for (const event of ['begin', 'end'] as const)
+      assertNoPassword(JSON.stringify(describeChange({ ...change, event }, app.state, 'm1')), secret, 'the alert')
   }
 })
 

@@ -39,3 +39,32 @@ test('the command gets the environment of the user', async context => {
   }).open(context)
   await terminal.waitForScreen('seen: *,.')
 })
+
+test('a failed command runs once and suggests --retry, and with that flag it is repeated', async context => {
+  const folder = temporaryFolder(context)
+  const watch = (command: string, ...flags: string[]) =>
+    swarmtop([
+      'watch',
+      '--host',
+      `unix://${folder}/docker.sock`,
+      '--for',
+      '0',
+      '--on-trouble',
+      command,
+      ...flags,
+    ]).spawn(context)
+  const readUntil = async (child, last: RegExp) => {
+    const lines: string[] = []
+    for await (const line of createInterface({ input: child.stderr })) if (lines.push(line) && last.test(line)) break
+    return lines.slice(1)
+  }
+  const [single, repeated] = await Promise.all([
+    readUntil(watch('exit 7'), /exit code/),
+    readUntil(watch(`mkdir ${folder}/tried 2>&- && exit 7; echo "$SWARMTOP_SUMMARY"`, '--retry', '1m'), /attempt/),
+  ])
+  const subject = 'swarmtop: The command for "engine" (begin)'
+  assert.deepEqual(single, [`${subject} failed with exit code 7. To repeat failed commands, add --retry 15m`])
+  assert.equal(repeated[0], `${subject} failed with exit code 7. It is repeated for up to 1 min`)
+  assert.match(repeated[1], /^critical \[swarm \S+\] No data\. There is no Docker socket at /)
+  assert.deepEqual(repeated.slice(2), [`${subject} succeeded at attempt 2`])
+})

@@ -1,5 +1,6 @@
 import type { TestContext } from 'node:test'
 import { printVerdict } from '../../../source/cli/commands/status/run-status.ts'
+import { describeChange, type Notice } from '../../../source/cli/commands/watch/alert.ts'
 import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { followProblems, type OpenProblem } from '../../../source/cli/commands/watch/follow-problems.ts'
 import { createReport } from '../../../source/report/report.ts'
@@ -17,6 +18,8 @@ export class Onlookers {
   readonly recording = recordingOf()
   /** `begin critical service web`. */
   readonly alerts: string[] = []
+  /** The same alerts in full, with their time. */
+  readonly notices: (Notice & { readonly seconds: number })[] = []
   /** The problems that `watch` found in the last reading. */
   watched: readonly OpenProblem[] = []
   reading: Partial<ApiReading> = {}
@@ -60,8 +63,10 @@ export class Onlookers {
     const observation = this.#observe(app.state, app.now)
     if (observation === null) return
     this.watched = observation.problems
-    for (const { event, problem } of this.#follow(observation))
-      this.alerts.push(`${event} ${problem.severity} ${problem.object}`)
+    for (const change of this.#follow(observation)) {
+      this.alerts.push(`${change.event} ${change.problem.severity} ${change.problem.object}`)
+      this.notices.push({ ...describeChange(change, app.state, 'here'), seconds: this.seconds })
+    }
   }
 
   /** The frame after these keys. The dashboard then returns to where it was. */

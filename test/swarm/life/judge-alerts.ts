@@ -18,6 +18,32 @@ function listOutages({ nodes, services, tasks }: ApiReading): readonly string[] 
 
 const isAboutData = (object: string) => object === 'engine' || object === 'quorum'
 
+/** Describes each alert of a healthy history whose service has neither lost all its tasks nor a task without a node. */
+export function findFalseAlerts({ watched, seconds }: Played): readonly string[] {
+  const begins = watched.flatMap(({ at, alerts }) =>
+    alerts.flatMap(alert => (alert.event === 'begin' ? { at, alert } : [])),
+  )
+  return begins.flatMap(({ at, alert: { object, summary, durationSeconds } }) => {
+    const name = object.replace(/^service /, '')
+    const from = at - durationSeconds - READING_AGE_S
+    const firstRunAt = [...seconds].find(([, { up }]) => up.has(name))?.[0] ?? at
+    const hasLostAll = [...seconds].some(
+      ([second, { serving }]) => second > Math.max(from, firstRunAt) && second <= at && !serving.has(name),
+    )
+    const lacksNode = watched.some(one => one.at >= from && one.at <= at && hasUnplacedTask(one.reading, name))
+    return hasLostAll || lacksNode ? [] : `a false alert in second ${at}: ${summary}`
+  })
+}
+
+const READING_AGE_S = 6
+
+function hasUnplacedTask(reading: ApiReading | null, name: string): boolean {
+  const id = reading?.services.find(({ Spec }) => Spec?.Name === name)?.ID
+  return (
+    reading?.tasks.some(({ ServiceID, Status }) => ServiceID === id && /^no suitable/.test(Status?.Err ?? '')) === true
+  )
+}
+
 /** Describes each alert that is missing, repeated or left open. */
 export function compareAlerts({ watched }: Played, counts: Record<string, number>): readonly string[] {
   const wrong = new Map<string, number>()

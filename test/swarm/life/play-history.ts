@@ -33,6 +33,15 @@ const IMAGES = {
   'missing:1': { isMissing: true },
 }
 
+/** Only the healthy histories use them. */
+const SLOW_IMAGES = {
+  'warm:1': { healthyAfterMs: [70_000, 100_000] as const },
+  'large:1': { pullMs: [70_000, 100_000] as const },
+  'recycled:1': { exit: { chance: 1, afterMs: [70_000, 100_000] as const, code: 0 } },
+}
+
+const SLOW_CHECK = { Test: ['CMD', 'true'], Interval: 5e9, StartPeriod: 120e9 }
+
 const SERVICES = [
   serviceSpec('web', {
     image: 'good:1',
@@ -81,18 +90,53 @@ const hits = (...faults: readonly WatcherFault[]) =>
 /** Over ssh, a silent manager is given up after 17 s. So a change to another one takes up to 45 s. */
 const loginS = fc.constantFrom(null, null, 1, 10, 28)
 
-/** Updates to images that work, some of them before the last one has ended. The watcher may sleep. */
+/** Updates to images that work, some of them before the last one has ended. */
+const healthyUpdate = fc.record({
+  kind: fc.constant('update' as const),
+  service,
+  image: fc.constantFrom('good:1', 'good:2'),
+})
+
+const healthySteps = <Change>(change: fc.Arbitrary<Change>, ...pausesS: number[]) =>
+  fc.record({ change, hit: hits('sleep'), pauseS: fc.constantFrom(...pausesS) })
+
 export const healthyUpdates = fc.record({
   seed: fc.nat(1000),
   clockS: fc.constant(0),
-  steps: fc.array(
-    fc.record({
-      change: fc.record({ kind: fc.constant('update' as const), service, image: fc.constantFrom('good:1', 'good:2') }),
-      hit: hits('sleep'),
-      pauseS: fc.constantFrom(10, 45),
-    }),
-    { minLength: 3, maxLength: 5 },
-  ),
+  steps: fc.array(healthySteps(healthyUpdate, 10, 45), { minLength: 3, maxLength: 5 }),
+})
+
+const NEW_SERVICES = { shop: 'warm:1', search: 'large:1', consumer: 'recycled:1' }
+
+const creations = Object.entries(NEW_SERVICES).map(([name, image]) =>
+  fc.record({
+    kind: fc.constant('create' as const),
+    service: fc.constant(name),
+    image: fc.constant(image),
+    replicas: fc.constantFrom(1, 2, 3, 3),
+  }),
+)
+
+const routineChange = fc.oneof(
+  healthyUpdate,
+  fc.record({
+    kind: fc.constant('scale' as const),
+    service: fc.constantFrom(...Object.keys(NEW_SERVICES)),
+    replicas: fc.integer({ min: 0, max: 5 }),
+  }),
+  fc.record({ kind: fc.constant('drain' as const), machine, seconds: fc.constantFrom(40, 120) }),
+)
+
+/** New services that start slowly or exit with 0, and then updates, scales and drains. Nothing fails. */
+export const healthyHistories = fc.record({
+  seed: fc.nat(1000),
+  clockS: fc.constant(0),
+  steps: fc
+    .tuple(
+      fc.tuple(...creations.map(creation => healthySteps(creation, 10, 45))),
+      fc.array(healthySteps(routineChange, 10, 80, 80), { minLength: 4, maxLength: 6 }),
+    )
+    .map(parts => parts.flat()),
 })
 
 export const histories = fc.record({
@@ -109,7 +153,9 @@ export const histories = fc.record({
   ),
 })
 
-export type History = typeof histories extends fc.Arbitrary<infer Value> ? Value : never
+type ValueOf<Arbitrary> = Arbitrary extends fc.Arbitrary<infer Value> ? Value : never
+
+export type History = ValueOf<typeof histories> | ValueOf<typeof healthyHistories>
 
 /** One second of the simulator. Slots are named `web 1`, or by the ID of the node for a global service. */
 export type Second = {
@@ -140,7 +186,7 @@ export const briefTraces = fc.record({
   restart: fc.constantFrom({ Delay: 0 }, { Delay: 0 }, { Delay: 1e9 }, { Condition: 'on-failure' }, {}),
 })
 
-type Traces = Partial<typeof briefTraces extends fc.Arbitrary<infer Value> ? Value : never>
+type Traces = Partial<ValueOf<typeof briefTraces>>
 
 export const FOR_S = 30
 /** A node that keeps failing stays a problem for half an hour. */
@@ -159,13 +205,13 @@ function collectAlerts({ app }: RemoteApp): Alert[] {
     if (event.kind === 'resumed') pausedMs += event.pausedMs
     const observation = findProblems(state, state.now - pausedMs)
     for (const change of observation === null ? [] : follow(observation))
-      alerts.push(describeChange(change, { source: state.settings.source, time: state.now }))
+      alerts.push(describeChange(change, state, 'here').alert)
   }
   return alerts
 }
 
 export function play({ seed, clockS, loginS = null, steps }: History, { historyLimit, restart }: Traces = {}) {
-  const scenario = emptyScenario({ images: IMAGES })
+  const scenario = emptyScenario({ images: { ...IMAGES, ...SLOW_IMAGES } })
   const machines = scenario.machines.map(one =>
     one.name === 'node4' ? { ...one, health: { clockOffsetMs: clockS * 1000 } } : one,
   )
@@ -272,7 +318,11 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
         TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { Image: change.image, Env: [`AT=${world.now}`] } },
       }))
     } else if (change.kind === 'scale') {
-      changeSpec('web', spec => ({ ...spec, Mode: { Replicated: { Replicas: change.replicas } } }))
+      changeSpec(change.service ?? 'web', spec => ({ ...spec, Mode: { Replicated: { Replicas: change.replicas } } }))
+    } else if (change.kind === 'create') {
+      const spec = serviceSpec(change.service, change)
+      const ContainerSpec = { Image: change.image, ...(change.image === 'warm:1' && { Healthcheck: SLOW_CHECK }) }
+      swarm.create({ ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec } })
     } else if (undo.has(change.machine)) {
       // The machine has a fault already.
     } else if (change.kind === 'prune') {

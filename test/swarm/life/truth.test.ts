@@ -4,10 +4,10 @@ import { setImmediate } from 'node:timers/promises'
 import fc from 'fast-check'
 import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import { sweepRuns } from '../../helpers/sweeps.ts'
-import { compareAlerts } from './judge-alerts.ts'
+import { compareAlerts, findFalseAlerts } from './judge-alerts.ts'
 import { compareSlots, findMissedTasks } from './judge-slots.ts'
 import { compareSummaries } from './judge-summaries.ts'
-import { briefTraces, healthyUpdates, histories, play } from './play-history.ts'
+import { briefTraces, healthyHistories, healthyUpdates, histories, play } from './play-history.ts'
 
 /** Too rare in random histories: a service is down for many seconds before that is a problem. */
 const SLOW_REPLACEMENT = {
@@ -95,5 +95,15 @@ test('healthy rolling updates raise no alert, also if the watcher sleeps', async
       assert.deepEqual([...played.watched.flatMap(({ alerts }) => alerts), ...(await compareSummaries(played, {}))], [])
     }),
     { ...seeded(sweepRuns(5)), endOnFailure: true },
+  )
+})
+
+test('new services, slow starts, scales, drains and exits with 0 raise an alert only for a service without a task or a node', async () => {
+  await fc.assert(
+    fc.asyncProperty(healthyHistories, async history => {
+      await setImmediate()
+      assert.deepEqual(findFalseAlerts(play(history)), [])
+    }),
+    { ...seeded(sweepRuns(12)), endOnFailure: true },
   )
 })

@@ -1,9 +1,12 @@
 import { createHash } from 'node:crypto'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
+import { findReadingSource } from '../../../dashboard/state/hosts.ts'
+import type { State } from '../../../dashboard/state/state.ts'
 import { maskTextStrictly } from '../../../swarm/masking/mask-text.ts'
 import type { StatusSource } from '../../../swarm/status-report.ts'
 import type { AlertSeverity, ProblemChange } from './follow-problems.ts'
+import { describeOutcome, nameSwarm } from './summary.ts'
 
 /** The input of the user's command. Its names are documented in media/docs/reference.md and do not change. */
 export type Alert = {
@@ -13,6 +16,8 @@ export type Alert = {
   readonly severity: AlertSeverity
   readonly object: string
   readonly text: string
+  /** One line for a person. Unlike `text`, its words may change. */
+  readonly summary: string
   /** ISO 8601, as are all times. */
   readonly since: string
   readonly time: string
@@ -20,31 +25,48 @@ export type Alert = {
   readonly source: StatusSource
 }
 
-export function describeChange(
-  { event, problem, since, lastedMs }: ProblemChange,
-  { source, time }: { readonly source: StatusSource; readonly time: number },
-): Alert {
-  const { key, severity, object, text } = problem
-  return {
+/** A change of a problem for the user's command, and as a `line` of the log. */
+export type Notice = {
+  readonly alert: Alert
+  /** The ID of the alert about the node that a service waits for. */
+  readonly causeId: string | null
+  /** `2026-11-21T12:01:35.000Z end critical after 95 s: api has nothing running, 3 wanted`. */
+  readonly line: string
+}
+
+/** `machine`: the name of the machine that this program runs on. */
+export function describeChange(change: ProblemChange, state: State, machine: string): Notice {
+  const { event, problem, since, lastedMs, isUnsolved } = change
+  const { key, severity, object, causeKey } = problem
+  const source = findReadingSource(state)
+  const durationSeconds = Math.round(lastedMs / SECOND_MS)
+  const after = `after ${formatShortDuration(durationSeconds * SECOND_MS)}`
+  const outcome = event === 'end' ? describeOutcome(change, state.swarm.reading?.cluster ?? null) : null
+  const status = outcome === null ? severity : `${isUnsolved ? 'closed' : 'resolved'} ${after}`
+  const summary = `${status} [swarm ${nameSwarm(state, machine)}] ${outcome?.text ?? problem.summary}`
+  const alert = {
     event,
-    id: createHash('sha256').update(key).digest('hex').slice(0, 16),
+    id: createId(key),
     severity,
     object: maskTextStrictly(object),
-    text: truncate(maskTextStrictly(text)),
+    text: truncate(maskTextStrictly(problem.text), MAX_TEXT_LENGTH),
+    summary: truncate(maskTextStrictly(summary).replace(/\s+/g, ' '), MAX_SUMMARY_LENGTH),
     since: new Date(since).toISOString(),
-    time: new Date(time).toISOString(),
-    durationSeconds: Math.round(lastedMs / SECOND_MS),
+    time: new Date(state.now).toISOString(),
+    durationSeconds,
     source: { kind: source.kind, name: maskTextStrictly(source.name) },
   }
+  const remark = outcome?.isRemark ? `; ${maskTextStrictly(outcome.text)}` : ''
+  const line = `${alert.time} ${event} ${severity}${outcome === null ? '' : ` ${after}`}: ${alert.text}${remark}`
+  return { alert, causeId: causeKey === undefined ? null : createId(causeKey), line }
 }
+
+const createId = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 16)
 
 /** Linux limits the length of an environment variable. */
 const MAX_TEXT_LENGTH = 2000
-const truncate = (text: string): string =>
-  text.length <= MAX_TEXT_LENGTH ? text : `${text.slice(0, MAX_TEXT_LENGTH - 1)}…`
+/** ntfy turns a message of more than 4 KiB into an attachment. */
+const MAX_SUMMARY_LENGTH = 1000
 
-/** One line of the log: `2026-11-21T12:01:35.000Z end critical after 95 s: api has nothing running, 3 wanted`. */
-export function formatAlert({ event, severity, text, time, durationSeconds }: Alert): string {
-  const duration = event === 'end' ? ` after ${formatShortDuration(durationSeconds * SECOND_MS)}` : ''
-  return `${time} ${event} ${severity}${duration}: ${text}`
-}
+const truncate = (text: string, maxLength: number): string =>
+  text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`

@@ -10,15 +10,16 @@ import { findAwaitedManager } from '../../../dashboard/state/planned-outage.ts'
 import type { Settings, State } from '../../../dashboard/state/state.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import { type EngineProblem, isCountedLogin, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
 import { findBlockers } from '../../../swarm/doctor/blockers.ts'
 import { findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
 import { diagnose, EMPTY_CONTEXT } from '../../../swarm/doctor/diagnose.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
-import { listSwarmProblems, type SwarmProblem, type SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
+import { listSwarmProblems, type SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
 import { createNoLeaderProblem, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
+import { followCrashLoops, isNormalStart } from './patience.ts'
+import { listNodeEffects } from './summary.ts'
 
 /**
  * The returned function finds the problems in each state of the program. It returns null for a state without new data.
@@ -29,6 +30,7 @@ export function findOpenProblems(machine: string, forMs: number): (state: State,
   let lastReading: Reading | null = null
   let silentSince = Number.POSITIVE_INFINITY
   let pausedMs = 0
+  const findUnprovenServices = followCrashLoops()
 
   return (state, now) => {
     const { reading, polling } = state.swarm
@@ -50,8 +52,13 @@ export function findOpenProblems(machine: string, forMs: number): (state: State,
       addressUse: addressUseOf(state),
       networks: knownNetworksOf(state),
     })
-    const problems = problemsIn(state, cluster, findings, machine)
-    return { now, time: state.now, data, problems, endTexts: explainRemainingData(findings, cluster) }
+    const { problems, startingKeys } = findProblems(state, cluster, findings, machine)
+    const unproven = findUnprovenServices(cluster, findings)
+    const heldKeys = new Set([
+      ...startingKeys,
+      ...unproven.map(({ service }) => nameKey('service', service.name, cluster)),
+    ])
+    return { now, time: state.now, data, problems, heldKeys, endTexts: explainRemainingData(findings, cluster) }
   }
 }
 
@@ -60,34 +67,53 @@ const MAX_SILENCE_MS = MINUTE_MS
 /** Only this much of the wait for the next reading is time without data. Otherwise a long interval would raise alerts. */
 const MAX_COUNTED_WAIT_MS = 5000
 
-/** One problem for each object, with its worst severity and all texts, and one for left data. Disks are left out, as by `status`. */
-function problemsIn(
+/**
+ * One problem for each object, with its worst severity and all texts, and one for left data. Disks are left out, as by
+ * `status`. `startingKeys`: the services whose only problem is a normal start.
+ */
+function findProblems(
   state: State,
   cluster: Cluster,
   findings: readonly Finding[],
   machine: string,
-): readonly OpenProblem[] {
+): { readonly problems: readonly OpenProblem[]; readonly startingKeys: readonly string[] } {
   const blockers = findBlockers(findBrokenObjects(cluster, findings), cluster)
-  const problems = listSwarmProblems(cluster, findings).filter(problem => !isPartOfUpdate(problem, cluster))
-  const byKey = Map.groupBy(problems, ({ object, kind }) => {
-    if (object.kind === 'quorum') return quorumKey(state, machine)
-    return kind === 'data-left' && 'name' in object ? dataKey(object.name, cluster) : keyOf(object, cluster)
-  })
-  return [...byKey].flatMap(([key, all]) => {
+  const listed = listSwarmProblems(cluster, findings)
+  const byKey = Map.groupBy(
+    listed.filter(({ severity }) => severity !== 'advice'),
+    ({ object, kind }) => {
+      if (object.kind === 'quorum') return quorumKey(state, machine)
+      return kind === 'data-left' && 'name' in object ? dataKey(object.name, cluster) : keyOf(object, cluster)
+    },
+  )
+  const { starting = [], troubled = [] } = Object.groupBy(byKey, ([, all]) =>
+    all.every(problem => isNormalStart(problem, cluster)) ? 'starting' : 'troubled',
+  )
+  const problems = troubled.flatMap(([key, all]) => {
     const [worst] = all
     if (worst === undefined || worst.severity === 'advice') return []
-    const { object } = createProblemReport(worst)
-    const id = 'id' in worst.object ? worst.object.id : ''
-    const node = object === 'quorum' ? findAwaitedManager(state) : (blockers.get(id)?.node ?? cluster.nodeById.get(id))
-    const texts = all.flatMap(problem => (problem.severity === 'advice' ? [] : createProblemReport(problem).text))
-    const text = joinClauses(...texts, explainMaintenance(node ?? null))
-    const minDurationMs = object === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0
-    return { key, severity: worst.severity, object, text, minDurationMs }
+    const { object: subject, severity } = worst
+    const id = 'id' in subject ? subject.id : ''
+    const cause = blockers.get(id)?.node
+    const node = subject.kind === 'quorum' ? findAwaitedManager(state) : (cause ?? cluster.nodeById.get(id))
+    const maintenance = explainMaintenance(node ?? null)
+    const effects = subject.kind === 'node' ? listNodeEffects(id, listed, blockers, cluster) : []
+    return {
+      key,
+      severity,
+      subject,
+      object: createProblemReport(worst).object,
+      text: joinClauses(...all.map(problem => createProblemReport(problem).text), maintenance),
+      summary: joinClauses(...all.map(({ text }) => text), ...effects, maintenance),
+      minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
+      ...(cause && { causeKey: nodeKey(cause.node.id) }),
+    }
   })
+  return { problems, startingKeys: starting.map(([key]) => key) }
 }
 
 /** Left data has its own alert. It usually follows an outage of the service, whose alert would hide it. */
-const dataKey = (service: string, { snapshot }: Cluster): string => `data ${snapshot.clusterId} ${service}`
+const dataKey = (service: string, cluster: Cluster): string => nameKey('data', service, cluster)
 
 /** The alert about left data ends after an hour, also if the service has not returned. */
 function explainRemainingData(findings: readonly Finding[], cluster: Cluster): ReadonlyMap<string, string> {
@@ -102,20 +128,18 @@ function explainRemainingData(findings: readonly Finding[], cluster: Cluster): R
   )
 }
 
-/** Some tasks are always missing while an update replaces them. */
-function isPartOfUpdate({ object, severity, isStarting }: SwarmProblem, { serviceById }: Cluster): boolean {
-  const service = object.kind === 'service' ? serviceById.get(object.id)?.service : undefined
-  return isStarting === true && severity === 'degraded' && service !== undefined && isUpdateRunning(service)
-}
-
 /**
  * A service that is removed and created again is the same one to its users. A node that joins again leaves an old entry
  * behind.
  */
-function keyOf(object: SwarmProblemObject, { snapshot }: Cluster): string {
-  if (object.kind === 'node') return `node ${object.id}`
-  return `${object.kind} ${snapshot.clusterId} ${'name' in object ? object.name : ''}`
+function keyOf(object: SwarmProblemObject, cluster: Cluster): string {
+  return object.kind === 'node'
+    ? nodeKey(object.id)
+    : nameKey(object.kind, 'name' in object ? object.name : '', cluster)
 }
+
+const nodeKey = (id: string): string => `node ${id}`
+const nameKey = (kind: string, name: string, { snapshot }: Cluster): string => `${kind} ${snapshot.clusterId} ${name}`
 
 /** Without a leader, an engine does not report the ID of its swarm. */
 function quorumKey({ swarm: { reading }, settings }: State, machine: string): string {
@@ -136,7 +160,9 @@ function findMissingData(state: State, machine: string, silentMs: number): OpenP
   const isCertain =
     (link.kind === 'failed' && haveAllHostsFailed(state)) || (link.kind === 'no-leader' && link.phase === 'no-quorum')
   if (!isCertain && silentMs < MAX_SILENCE_MS) return null
-  const problem = { severity: 'critical', text: explainMissingData(state, silentMs), lastedMs: silentMs } as const
+  const text = explainMissingData(state, silentMs)
+  const summary = link.kind === 'failed' ? `No data. ${text}` : text
+  const problem = { severity: 'critical', text, summary, lastedMs: silentMs } as const
   if (isLeaderMissing(state)) return { ...problem, object: 'quorum', key: quorumKey(state, machine) }
   const key = `engine ${nameEngine(state.settings, machine)}`
   // A stuck login outlasts the lost link, whose alert may have been sent.

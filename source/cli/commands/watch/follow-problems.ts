@@ -1,4 +1,5 @@
 import { HOUR_MS } from '../../../basics/time-units.ts'
+import type { SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
 
 export type AlertSeverity = 'critical' | 'degraded'
 
@@ -10,6 +11,12 @@ export type OpenProblem = {
   /** `service api`, as in `status --json`. Untrusted text, like `text`. */
   readonly object: string
   readonly text: string
+  /** The effect and the cause in the dashboard's words. */
+  readonly summary: string
+  /** Left out for missing data. */
+  readonly subject?: SwarmProblemObject
+  /** The key of the node that a service waits for. */
+  readonly causeKey?: string
   /** Applies even if the user chose a shorter duration. Left out: 0. */
   readonly minDurationMs?: number
   /** How long it had lasted when it was found. Left out: 0. */
@@ -27,6 +34,8 @@ export type Observation = {
   readonly problems: readonly OpenProblem[]
   /** By key: the text for the end of a problem that no longer counts, although it is not solved. */
   readonly endTexts?: ReadonlyMap<string, string>
+  /** The keys of objects that have not proven to be well. Their reported problems do not end. */
+  readonly heldKeys?: ReadonlySet<string>
   /**
    * `current`: problems that are not in the list have ended. `missing`: their state is unknown. `resumed`: like
    * `current`, after so long without data that an unreported problem may be another one.
@@ -43,6 +52,8 @@ export type ProblemChange = {
   readonly since: number
   /** For `end`: until the problem was gone. */
   readonly lastedMs: number
+  /** For `end`: the problem has an end text. */
+  readonly isUnsolved?: true
 }
 
 /**
@@ -55,7 +66,8 @@ export const MAX_QUIET_MS = HOUR_MS
 
 /**
  * Decides when to report that problems begin and end. A problem begins when it has lasted `forMs`. It ends when it has
- * been gone for `QUIET_MS`, and for twice as long each time it returns.
+ * been gone for `QUIET_MS`, and for twice as long each time it returns. A node is reported before the services that wait
+ * for it, even if their problems are older.
  */
 export function followProblems(forMs: number): (observation: Observation) => readonly ProblemChange[] {
   const followed = new Map<string, Followed>()
@@ -70,17 +82,25 @@ export function followProblems(forMs: number): (observation: Observation) => rea
   return observation => {
     const isMissing = observation.data === 'missing'
     const open = new Map(observation.problems.map(one => [isMissing ? identifyMissingData(one) : one.key, one]))
-    const keys = new Set([...open.keys(), ...(isMissing ? [] : followed.keys())])
-    return [...keys].flatMap(key => {
-      const before = followed.get(key) ?? UNKNOWN
-      const { after, change } = follow(before, open.get(key) ?? null, { ...observation, forMs })
+    const keys = [...open.keys(), ...(isMissing ? [] : followed.keys())]
+    const followKey = (key: string, neededMs: number) => {
+      const timing = { ...observation, forMs: neededMs, isHeld: observation.heldKeys?.has(key) === true }
+      return follow(followed.get(key) ?? UNKNOWN, open.get(key) ?? null, timing)
+    }
+    const causeKeys = new Set(keys.flatMap(key => findCauseKey(followKey(key, forMs).change) ?? []))
+    return [...new Set([...causeKeys, ...keys])].flatMap(key => {
+      const { after, change } = followKey(key, causeKeys.has(key) ? 0 : forMs)
       if (after.any === null) followed.delete(key)
       else followed.set(key, after)
-      const text = change?.event === 'end' ? observation.endTexts?.get(key) : undefined
-      return change === null ? [] : { ...change, problem: { ...change.problem, ...(text && { text }) } }
+      if (change === null) return []
+      const text = change.event === 'end' ? observation.endTexts?.get(key) : undefined
+      return text === undefined ? change : { ...change, problem: { ...change.problem, text }, isUnsolved: true }
     })
   }
 }
+
+const findCauseKey = (change: ProblemChange | null): string | undefined =>
+  change?.event === 'end' ? undefined : change?.problem.causeKey
 
 type Followed = {
   readonly any: Period | null
@@ -92,7 +112,7 @@ type Followed = {
 
 const UNKNOWN: Followed = { any: null, critical: null, latest: {}, reported: null }
 
-type Timing = Pick<Observation, 'now' | 'time' | 'data'> & { readonly forMs: number }
+type Timing = Pick<Observation, 'now' | 'time' | 'data'> & { readonly forMs: number; readonly isHeld: boolean }
 
 function follow(
   before: Followed,
@@ -158,10 +178,10 @@ function isContinued({ isReported, goneAt }: Period, { now, forMs, data }: Timin
   return data !== 'resumed' && (goneAt === null || now - goneAt < Math.min(forMs, QUIET_MS))
 }
 
-function interruptPeriod(before: Period, { now }: Timing): Period | null {
+function interruptPeriod(before: Period, { now, isHeld }: Timing): Period | null {
   const period = { ...before, goneAt: before.goneAt ?? now }
   const goneMs = now - period.goneAt
-  if (period.isReported && goneMs < period.quietMs) return period
+  if (period.isReported && (isHeld || goneMs < period.quietMs)) return period
   const keptMs = period.quietMs === 0 ? QUIET_MS : MAX_QUIET_MS
   return goneMs >= keptMs ? null : { ...period, isReported: false }
 }

@@ -1,55 +1,165 @@
+import type { Clock } from '../../../basics/clock.ts'
+import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import type { Alert } from './alert.ts'
 
+/** The limit for new problems. Each problem that has begun can add a `worse` and an `end`. */
 const MAX_WAITING = 100
+const FIRST_PAUSE_MS = 2 * SECOND_MS
+const MAX_PAUSE_MS = MINUTE_MS
+
+export type QueueOptions = {
+  /** Resolves with null, or with the rest of a sentence about what went wrong. */
+  readonly send: (alert: Alert) => Promise<string | null>
+  /** How long a failed message is repeated, from its first attempt. 0: not at all. */
+  readonly retryMs: number
+  readonly clock: Clock
+  readonly onAttempt: (attempt: Attempt) => void
+  /** Called for a begin if the queue is full. */
+  readonly onSkipped: (alert: Alert) => void
+}
+
+/** `number` counts from 1. `failure`: the result of `send`. `isLast`: the message has left the queue. */
+export type Attempt = {
+  readonly alert: Alert
+  readonly number: number
+  readonly failure: string | null
+  readonly isLast: boolean
+}
+
+type Message = {
+  alert: Alert
+  /** The ID of the alert about the node that this problem waits for. */
+  readonly causeId: string | null
+  attempts: number
+  /** The end of its time for retries; infinite before the first attempt. */
+  expiresAt: number
+  /** False from a failure until the next round of retries. */
+  isDue: boolean
+}
 
 /**
- * Sends alerts one after the other, critical problems first. If a problem ends before its begin was sent, neither is
- * sent. `onSkipped` is called for a begin if the queue is full.
+ * Sends alerts one after the other. Failed messages are repeated in rounds with a common pause, so that they keep their
+ * priority when the receiver returns.
  */
-export function queueAlerts(
-  send: (alert: Alert) => Promise<void>,
-  onSkipped: (alert: Alert) => void,
-): (alert: Alert) => void {
-  let waiting: readonly Alert[] = []
-  /** Problems whose begin is waiting or was skipped. */
-  const unsent = new Set<string>()
-  let isSending = false
+export class AlertQueue {
+  readonly #options: QueueOptions
+  /** In the order of their arrival, including the one that is being sent. */
+  #waiting: readonly Message[] = []
+  #sending: Message | null = null
+  /** Problems whose begin found no room. */
+  readonly #skipped = new Set<string>()
+  #pauseMs = FIRST_PAUSE_MS
+  #nextRound: ReturnType<Clock['after']> | null = null
 
-  async function sendAll(): Promise<void> {
-    isSending = true
-    for (let next = findNext(waiting); next !== undefined; next = findNext(waiting)) {
-      waiting = waiting.toSpliced(waiting.indexOf(next), 1)
-      if (next.event === 'begin') unsent.delete(next.id)
-      await send(next)
-    }
-    isSending = false
+  constructor(options: QueueOptions) {
+    this.#options = options
   }
 
-  function queueBegin(alert: Alert): void {
-    const begin: Alert = { ...alert, event: 'begin' }
-    if (waiting.some(other => isBeginOf(other, alert))) {
-      waiting = waiting.map(other => (isBeginOf(other, alert) ? begin : other))
-    } else if (waiting.length < MAX_WAITING) waiting = [...waiting, begin]
-    else if (alert.event === 'begin') onSkipped(alert)
+  get hasFailedMessage(): boolean {
+    return this.#waiting.some(({ attempts }) => attempts > 0)
   }
 
-  return alert => {
+  /** Without retries, a problem that ends before its begin was sent is not sent at all. */
+  add(alert: Alert, causeId: string | null): void {
     const { event, id } = alert
-    if (event === 'begin') unsent.add(id)
-    if (!unsent.has(id)) waiting = [...waiting, alert]
-    else if (event !== 'end') queueBegin(alert)
-    else {
-      waiting = waiting.filter(other => !isBeginOf(other, alert))
-      unsent.delete(id)
+    const last = this.#waiting.findLast(message => message.alert.id === id)
+    const isBeginWaiting = last?.alert.event === 'begin' && last !== this.#sending
+    const wasSkipped = this.#skipped.delete(id)
+    if (event === 'end' && wasSkipped) return
+    if (event === 'end' && isBeginWaiting && this.#options.retryMs === 0) this.#remove(last)
+    else if (event === 'begin' || wasSkipped) this.#begin(alert, causeId)
+    else this.#append(alert, causeId)
+  }
+
+  #begin(alert: Alert, causeId: string | null): void {
+    if (this.#waiting.length - Number(this.#sending !== null) < MAX_WAITING) {
+      this.#append({ ...alert, event: 'begin' }, causeId)
+      return
     }
-    if (!isSending) void sendAll()
+    this.#skipped.add(alert.id)
+    if (alert.event === 'begin') this.#options.onSkipped(alert)
+  }
+
+  #append(alert: Alert, causeId: string | null): void {
+    const message = { alert, causeId, attempts: 0, expiresAt: Number.POSITIVE_INFINITY, isDue: true }
+    this.#waiting = [...this.#waiting, message]
+    this.#mergeWorse(alert.id)
+    this.#wakeCause(message)
+    if (this.#sending === null) void this.#sendDue()
+  }
+
+  #remove(message: Message): void {
+    this.#waiting = this.#waiting.filter(other => other !== message)
+  }
+
+  /** A `worse` replaces the waiting message before it, whose failure would hold it up. */
+  #mergeWorse(id: string): void {
+    const own = this.#waiting.filter(({ alert }) => alert.id === id)
+    for (const [index, message] of own.entries()) {
+      const before = own[index - 1]
+      if (message.alert.event !== 'worse' || before === undefined || before === this.#sending) continue
+      message.alert = { ...message.alert, event: before.alert.event }
+      this.#remove(before)
+    }
+  }
+
+  /** A node's failed message does not wait for the next round while those of its services may arrive. */
+  #wakeCause({ causeId }: Message): void {
+    const cause = this.#waiting.find(({ alert }) => alert.id === causeId)
+    if (cause !== undefined) cause.isDue = true
+  }
+
+  async #sendDue(): Promise<void> {
+    for (let next = findNext(this.#waiting); next !== undefined; next = findNext(this.#waiting)) await this.#send(next)
+    if (this.#waiting.length > 0) this.#planRound()
+    else {
+      this.#nextRound?.cancel()
+      this.#nextRound = null
+      this.#pauseMs = FIRST_PAUSE_MS
+    }
+  }
+
+  async #send(message: Message): Promise<void> {
+    const { send, retryMs, clock, onAttempt } = this.#options
+    const { alert } = message
+    message.expiresAt = Math.min(message.expiresAt, clock.monotonicNow() + retryMs)
+    this.#sending = message
+    const failure = await send(alert)
+    this.#sending = null
+    message.attempts += 1
+    message.isDue = false
+    const isLast = failure === null || clock.monotonicNow() >= message.expiresAt
+    if (isLast) this.#remove(message)
+    else this.#mergeWorse(alert.id)
+    if (failure === null && message.attempts > 1) this.#wakeCause(message)
+    onAttempt({ alert, number: message.attempts, failure, isLast })
+  }
+
+  /** The pause is shortened so that a message has its last attempt when its time ends. */
+  #planRound(): void {
+    const { clock } = this.#options
+    const leftMs = Math.min(...this.#waiting.map(({ expiresAt }) => expiresAt)) - clock.monotonicNow()
+    this.#nextRound ??= clock.after(Math.min(this.#pauseMs, Math.max(FIRST_PAUSE_MS, leftMs)), () => {
+      this.#nextRound = null
+      this.#pauseMs = Math.min(2 * this.#pauseMs, MAX_PAUSE_MS)
+      for (const message of this.#waiting) message.isDue = true
+      if (this.#sending === null) void this.#sendDue()
+    })
   }
 }
 
-/** The messages about one problem keep their order. */
-function findNext(waiting: readonly Alert[]): Alert | undefined {
-  const urgent = waiting.find(({ event, severity }) => event !== 'end' && severity === 'critical')
-  return urgent === undefined ? waiting[0] : waiting.find(({ id }) => id === urgent.id)
+/**
+ * First attempts come before retries, then critical problems before others. The messages about one problem keep their
+ * order, and a node comes before the services that wait for it.
+ */
+function findNext(waiting: readonly Message[]): Message | undefined {
+  const byProblem = Map.groupBy(waiting, ({ alert }): string | null => alert.id)
+  const findFirst = (id: string | null): Message | undefined => byProblem.get(id)?.[0]
+  const due = waiting.filter(({ alert }) => findFirst(alert.id)?.isDue)
+  const untried = due.filter(({ alert }) => findFirst(alert.id)?.attempts === 0)
+  const candidates = untried.length > 0 ? untried : due
+  const chosen = candidates.find(({ alert }) => alert.event !== 'end' && alert.severity === 'critical') ?? candidates[0]
+  if (chosen === undefined) return undefined
+  const cause = findFirst(chosen.causeId)
+  return cause?.isDue ? cause : findFirst(chosen.alert.id)
 }
-
-const isBeginOf = (other: Alert, { id }: Alert): boolean => other.event === 'begin' && other.id === id

@@ -1,17 +1,19 @@
 import { hostname } from 'node:os'
 import { SYSTEM_CLOCK } from '../../../basics/clock.ts'
+import { formatDuration } from '../../../basics/durations.ts'
+import { formatCount } from '../../../basics/text.ts'
 import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
 import { connect } from '../../../dashboard/entry-points/connect.ts'
-import { findReadingSource } from '../../../dashboard/state/hosts.ts'
 import { watchMemory } from '../../../process/limit-memory.ts'
 import { formatMessage } from '../../../process/messages.ts'
 import type { ParsedCommand } from '../../parser/parsed-command.ts'
 import type { SourceContext } from '../../reading/open-source.ts'
-import { type Alert, describeChange, formatAlert } from './alert.ts'
+import { type Alert, describeChange } from './alert.ts'
 import { createDescriptorWriter } from './descriptor-writer.ts'
 import { findOpenProblems } from './find-open-problems.ts'
 import { followProblems } from './follow-problems.ts'
-import { queueAlerts } from './queue-alerts.ts'
+import { paceHeartbeat } from './heartbeat.ts'
+import { AlertQueue, type Attempt } from './queue-alerts.ts'
 import { runShellCommand } from './run-command.ts'
 
 /**
@@ -19,7 +21,7 @@ import { runShellCommand } from './run-command.ts'
  * ends it.
  */
 export function runWatch(
-  { command, forMs }: ParsedCommand & { kind: 'watch' },
+  { command, forMs, retryMs, heartbeat }: ParsedCommand & { kind: 'watch' },
   { options, source }: SourceContext,
 ): void {
   const write = createDescriptorWriter(1, code => {
@@ -27,8 +29,9 @@ export function runWatch(
     if (code === 'EPIPE' && command === null) process.exit()
   })
   const print = (line: string) => write(`${visibleText(line, options.isAscii)}\n`)
-  const send = command === null ? null : queueAlerts(alert => runAlertCommand(alert, command), reportSkippedAlert)
-  const observe = findOpenProblems(hostname(), forMs)
+  const queue = command === null ? null : createQueue(command, retryMs)
+  const machine = hostname()
+  const observe = findOpenProblems(machine, forMs)
   const follow = followProblems(forMs)
   let isFirst = true
 
@@ -43,24 +46,53 @@ export function runWatch(
       printError(`No data yet: ${observation.problems.map(({ text }) => text).join()}`)
     isFirst = false
     for (const change of follow(observation)) {
-      const alert = describeChange(change, { source: findReadingSource(state), time: state.now })
-      print(formatAlert(alert))
-      send?.(alert)
+      const { alert, causeId, line } = describeChange(change, state, machine)
+      print(line)
+      queue?.add(alert, causeId)
     }
   })
+  if (heartbeat === null) return
+  const pace = paceHeartbeat(
+    () => runHeartbeat(heartbeat),
+    () => queue?.hasFailedMessage === true,
+  )
+  program.subscribe(() => pace(SYSTEM_CLOCK.monotonicNow()))
 }
 
-async function runAlertCommand(alert: Alert, command: string): Promise<void> {
-  const { event, severity, object, text } = alert
+const createQueue = (command: string, retryMs: number): AlertQueue =>
+  new AlertQueue({
+    send: alert => runAlertCommand(alert, command),
+    retryMs,
+    clock: SYSTEM_CLOCK,
+    onAttempt: attempt => reportAttempt(attempt, retryMs),
+    onSkipped: reportSkippedAlert,
+  })
+
+function runAlertCommand(alert: Alert, command: string): Promise<string | null> {
   const environment = {
     ...process.env,
-    SWARMTOP_EVENT: event,
-    SWARMTOP_SEVERITY: severity,
-    SWARMTOP_TEXT: visibleText(text),
+    SWARMTOP_EVENT: alert.event,
+    SWARMTOP_SEVERITY: alert.severity,
+    SWARMTOP_TEXT: visibleText(alert.text),
+    SWARMTOP_SUMMARY: visibleText(alert.summary),
   }
   const input = `${visibleJson(JSON.stringify(alert))}\n`
-  const problem = await runShellCommand({ command, input, environment, onOutput: writeError })
-  if (problem !== null) printError(`The command for "${object}" (${event}) ${problem}`)
+  return runShellCommand({ command, input, environment, onOutput: writeError })
+}
+
+async function runHeartbeat(command: string): Promise<void> {
+  const failure = await runShellCommand({ command, input: '', environment: process.env, onOutput: writeError })
+  if (failure !== null) printError(`The heartbeat command ${failure}`)
+}
+
+/** Reports the first failure of a message, and how its retries ended. */
+function reportAttempt({ alert, number, failure, isLast }: Attempt, retryMs: number): void {
+  const subject = `The command for "${alert.object}" (${alert.event})`
+  if (failure === null) {
+    if (number > 1) printError(`${subject} succeeded at attempt ${number}`)
+  } else if (retryMs === 0) printError(`${subject} ${failure}. To repeat failed commands, add --retry 15m`)
+  else if (isLast) printError(`${subject} ${failure}. The message is dropped after ${formatCount(number, 'attempt')}`)
+  else if (number === 1) printError(`${subject} ${failure}. It is repeated for up to ${formatDuration(retryMs)}`)
 }
 
 const reportSkippedAlert = ({ object }: Alert): void =>

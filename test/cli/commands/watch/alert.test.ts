@@ -1,25 +1,28 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { describeChange, formatAlert } from '../../../../source/cli/commands/watch/alert.ts'
+import { describeChange } from '../../../../source/cli/commands/watch/alert.ts'
 import type { ProblemChange } from '../../../../source/cli/commands/watch/follow-problems.ts'
+import { App } from '../../../helpers/dashboard/app.ts'
 
 const NOON = Date.UTC(2026, 10, 21, 12)
 const source = { kind: 'engine', name: 'unix:///var/run/docker.sock' } as const
 
-const alertOf = ({
-  text = 'api has nothing running, 3 wanted',
-  ...change
-}: Partial<ProblemChange> & { text?: string } = {}) =>
-  describeChange(
-    {
-      event: 'begin',
-      problem: { key: 'service cluster api', severity: 'critical', object: 'service api', text },
-      since: NOON,
-      lastedMs: 30_400,
-      ...change,
-    },
-    { source, time: NOON + 30_400 },
-  )
+function describe(
+  { text = 'api has nothing running, 3 wanted', ...change }: Partial<ProblemChange> & { text?: string } = {},
+  settings = { source, hosts: [source.name] },
+) {
+  const problem = {
+    key: 'service cluster api',
+    severity: 'critical',
+    object: 'service api',
+    text,
+    summary: text,
+  } as const
+  const state = { ...new App(settings).state, now: NOON + 30_400 }
+  return describeChange({ event: 'begin', problem, since: NOON, lastedMs: 30_400, ...change }, state, 'm1')
+}
+
+const alertOf = (...parameters: Parameters<typeof describe>) => describe(...parameters).alert
 
 test('an alert has these fields', () => {
   assert.deepEqual(alertOf(), {
@@ -28,6 +31,7 @@ test('an alert has these fields', () => {
     severity: 'critical',
     object: 'service api',
     text: 'api has nothing running, 3 wanted',
+    summary: 'critical [swarm m1] api has nothing running, 3 wanted',
     since: '2026-11-21T12:00:00.000Z',
     time: '2026-11-21T12:00:30.400Z',
     durationSeconds: 30,
@@ -42,8 +46,31 @@ test('passwords in an alert are masked as in a recording, and the text is short 
 })
 
 test('the log has one line for each alert', () => {
-  assert.deepEqual([alertOf(), alertOf({ event: 'end', lastedMs: 300_000 })].map(formatAlert), [
-    '2026-11-21T12:00:30.400Z begin critical: api has nothing running, 3 wanted',
-    '2026-11-21T12:00:30.400Z end critical after 5 min: api has nothing running, 3 wanted',
-  ])
+  assert.deepEqual(
+    [describe().line, describe({ event: 'end', lastedMs: 300_000 }).line],
+    [
+      '2026-11-21T12:00:30.400Z begin critical: api has nothing running, 3 wanted',
+      '2026-11-21T12:00:30.400Z end critical after 5 min: api has nothing running, 3 wanted',
+    ],
+  )
+})
+
+test('a summary is one short line without passwords', () => {
+  const { summary } = alertOf({ text: 'can not pull\r\n  https://ops:tiger@registry.example.com/api' })
+  assert.ok(summary.includes('can not pull https:') && !summary.includes('tiger'), summary)
+  assert.equal(alertOf({ text: 'x'.repeat(200_000) }).summary.length, 1000)
+})
+
+test('a summary names the swarm by its context, its first host or its scenario', () => {
+  const nameOf = (named: object, ...hosts: string[]) =>
+    /\[swarm (.*)\]/.exec(alertOf({}, { source: { ...source, ...named }, hosts }).summary)?.[1]
+  assert.equal(nameOf({ context: 'prod' }, 'ssh://ops@m2'), 'prod')
+  assert.equal(nameOf({}, 'ssh://ops@m2.example.com:2222', 'ssh://ops@m3'), 'm2.example.com')
+  assert.equal(nameOf({ kind: 'simulator', name: 'storm' }, 'unix:///m1.sock'), 'storm')
+})
+
+test('the end of a problem that is not solved does not say that it is', () => {
+  const text = 'db still runs on w2, and its data is still on w1'
+  const { summary } = alertOf({ event: 'end', isUnsolved: true, text, lastedMs: 3600_000 })
+  assert.equal(summary, `closed after 60 min [swarm m1] ${text}`)
 })

@@ -34,6 +34,7 @@ function watch(hosts: readonly string[] = ['unix:///m1.sock'], { forMs = 30_000,
   return { app, changes, read }
 }
 
+/** Without an update, the missing task has waited for too long. */
 const apiWith = (
   running: number,
   update?: Parameters<typeof apiService>[0]['update'],
@@ -43,7 +44,9 @@ const apiWith = (
   services: [apiService({ name: 'api', replicas: 3, ...(update && { update }) })],
   tasks: [
     ...apiTasks('api', ['m1', 'w1', 'w2'].slice(0, running)),
-    ...(running < 3 ? [apiTask({ service: 'api', slot: 3, state: 'pending', error, createdAgoMs: 1000 })] : []),
+    ...(running < 3
+      ? [apiTask({ service: 'api', slot: 3, state: 'pending', error, createdAgoMs: update ? 1000 : 40_000 })]
+      : []),
   ],
 })
 

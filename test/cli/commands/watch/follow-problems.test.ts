@@ -16,13 +16,15 @@ const problemOf = (severity: OpenProblem['severity']): OpenProblem => ({
   severity,
   object: 'service api',
   text: `api is ${severity}`,
+  summary: '',
 })
 
 /** What each sign of a timeline stands for. */
-const OBSERVATIONS: Readonly<Record<string, Pick<Observation, 'problems' | 'data'>>> = {
+const OBSERVATIONS: Readonly<Record<string, Pick<Observation, 'problems' | 'data' | 'heldKeys'>>> = {
   '.': { problems: [], data: 'current' },
   d: { problems: [problemOf('degraded')], data: 'current' },
   C: { problems: [problemOf('critical')], data: 'current' },
+  h: { problems: [], data: 'current', heldKeys: new Set(['api']) },
   '?': { problems: [], data: 'missing' },
   r: { problems: [problemOf('degraded')], data: 'resumed' },
 }
@@ -50,6 +52,12 @@ describe('a problem is reported', () => {
       ['at once with 0 s', 'd', ['0 begin degraded'], 0],
       ['after 5 minutes with 5 min', times(61, 'd'), ['300 begin degraded'], 300],
       ['when it has been gone for 30 s', `ddddddd${times(7, '.')}`, ['30 begin degraded', '65 end degraded']],
+      [
+        'as over only when it is no longer held',
+        `ddddddd${times(20, 'h')}.`,
+        ['30 begin degraded', '135 end degraded'],
+      ],
+      ['not because it is held', `dd${times(20, 'h')}dd`, []],
       ['with its severity', 'CCCCCCC', ['30 begin critical']],
       ['again when it has been critical for as long', 'ddddddddCCCCCCCC', ['30 begin degraded', '70 worse critical']],
       [
@@ -113,4 +121,16 @@ test('a problem that can be normal for some time is reported after that time', (
   const see = (now: number) =>
     follow({ now, time: now, problems: [{ ...problemOf('critical'), minDurationMs: 20_000 }], data: 'current' }).length
   assert.deepEqual([0, 10_000, 20_000, 30_000].map(see), [0, 0, 1, 0])
+})
+
+test('a node is reported before a service that waits for it, even if the problem of the service is older', () => {
+  const follow = followProblems(30_000)
+  const node = { ...problemOf('degraded'), key: 'w1', object: 'node w1' }
+  const waiting = { ...problemOf('critical'), causeKey: 'w1' }
+  const see = (seconds: number, ...problems: OpenProblem[]) =>
+    follow({ now: seconds * 1000, time: START, problems, data: 'current' }).map(({ problem }) => problem.object)
+  assert.deepEqual(
+    [see(0, problemOf('critical')), see(20, waiting, node), see(30, waiting, node), see(60, waiting, node)],
+    [[], [], ['node w1', 'service api'], []],
+  )
 })

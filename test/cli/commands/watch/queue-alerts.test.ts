@@ -2,38 +2,32 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import type { Alert } from '../../../../source/cli/commands/watch/alert.ts'
-import { queueAlerts } from '../../../../source/cli/commands/watch/queue-alerts.ts'
+import { AlertQueue } from '../../../../source/cli/commands/watch/queue-alerts.ts'
+import { HeldClock } from '../../../helpers/held-clock.ts'
 
-/** A queue for alerts such as `begin api`. `drain` ends the running command. */
+/** A queue without retries, for alerts such as `begin api`. `drain` ends the running command. */
 function createQueue() {
   const sent: string[] = []
   const leftOut: string[] = []
   let end = () => {}
-  const queue = queueAlerts(
-    ({ event, id, severity }) => {
+  const queue = new AlertQueue({
+    send: ({ event, id, severity }) => {
       sent.push(`${event} ${id}${severity === 'critical' ? '!' : ''}`)
       return new Promise(resolve => {
-        end = resolve
+        end = () => resolve(null)
       })
     },
-    ({ id }) => leftOut.push(id),
-  )
+    retryMs: 0,
+    clock: new HeldClock(),
+    onAttempt: () => {},
+    onSkipped: ({ id }) => leftOut.push(id),
+  })
   return {
     leftOut,
     addAlerts: (...alerts: readonly string[]) => {
       for (const alert of alerts) {
-        const [event, id = ''] = alert.split(' ')
-        const severity = event === 'worse' ? 'critical' : 'degraded'
-        queue({
-          event,
-          id,
-          severity,
-          object: id,
-          text: '',
-          since: '',
-          time: '',
-          durationSeconds: 0,
-        } as unknown as Alert)
+        const [event, id] = alert.split(' ')
+        queue.add({ event, id, severity: event === 'worse' ? 'critical' : 'degraded' } as Alert, null)
       }
     },
     /** What is sent while each command ends at once. */

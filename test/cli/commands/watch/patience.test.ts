@@ -1,0 +1,109 @@
+import assert from 'node:assert/strict'
+import { describe, type TestContext, test } from 'node:test'
+import { Onlookers } from '../../../helpers/dashboard/onlookers.ts'
+import { withContainer } from '../../../helpers/operations/command-plans.ts'
+import { serviceSpec, setHistoryLimit, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+
+const crashesAfter = (ms: number) => ({ exit: { chance: 1, afterMs: [ms, ms] as const, code: 1 } })
+
+const IMAGES = {
+  'warm:1': { healthyAfterMs: [90_000, 90_000] as const },
+  'huge:1': { pullMs: [3600_000, 3600_000] as const },
+  'missing:1': { isMissing: true },
+  'crash:3m': crashesAfter(180_000),
+  'crash:3s': crashesAfter(3000),
+}
+
+const Healthcheck = { Test: ['CMD', 'true'], Interval: 5e9, StartPeriod: 120e9 }
+
+function watch(context: TestContext, image: string, replicas: number, historyLimit = 5): Onlookers {
+  const swarm = simulatedSwarm({ managers: 1, workers: 2, images: IMAGES })
+  setHistoryLimit(swarm, historyLimit)
+  const spec = serviceSpec('shop', { image, replicas, constraints: ['node.role == worker'] })
+  swarm.create(image === 'warm:1' ? withContainer({ Healthcheck })(spec) : spec)
+  return new Onlookers(context, swarm)
+}
+
+const scale = ({ swarm }: Onlookers, Replicas: number) =>
+  swarm.changeService('shop', spec => ({ ...spec, Mode: { Replicated: { Replicas } } }))
+
+function drainOneTask({ swarm }: Onlookers): void {
+  const node = swarm.nodes().find(({ ID }) => ID === swarm.tasks('shop')[0]?.NodeID)
+  swarm.changeNode(node?.Description?.Hostname ?? '', { Availability: 'drain' })
+}
+
+describe('a service that needs 90 s to become healthy', () => {
+  test('raises no alert when it is created, scaled or drained, and status keeps its exit codes', context => {
+    const seen = watch(context, 'warm:1', 2)
+    assert.equal(seen.pass(80, 5).status().code, 2)
+    scale(seen.pass(40, 5), 3)
+    assert.equal(seen.pass(80, 5).status().code, 1)
+    drainOneTask(seen.pass(40, 5))
+    assert.equal(seen.pass(80, 5).status().code, 1)
+    scale(seen.pass(40, 5), 0)
+    scale(seen.pass(40, 5), 2)
+    assert.deepEqual(seen.pass(120, 5).alerts, [])
+  })
+
+  test('raises no alert if a drain interrupts its first start', context => {
+    const seen = watch(context, 'warm:1', 1).pass(60, 5)
+    drainOneTask(seen)
+    assert.deepEqual(seen.pass(120, 5).alerts, [])
+  })
+
+  test('raises an alert when it has lost all its tasks', context => {
+    const seen = watch(context, 'warm:1', 1).pass(120, 5)
+    drainOneTask(seen)
+    assert.deepEqual(seen.pass(150, 5).alerts, ['begin critical service shop', 'end critical service shop'])
+  })
+
+  test('keeps an open alert until its tasks run', context => {
+    const seen = watch(context, 'warm:1', 2).pass(120, 5)
+    seen.swarm.changeService('shop', spec => ({
+      ...spec,
+      TaskTemplate: { ...spec.TaskTemplate, Placement: { ...spec.TaskTemplate?.Placement, MaxReplicas: 1 } },
+    }))
+    drainOneTask(seen.pass(240, 5))
+    seen.pass(60, 5)
+    for (const name of ['node2', 'node3']) seen.swarm.changeNode(name, { Availability: 'active' })
+    assert.deepEqual(seen.pass(80, 5).alerts, ['begin degraded service shop'])
+    assert.match(seen.pass(20, 5).notices[1]?.alert.summary, /shop: 2 of 2 running$/)
+  })
+
+  test('raises an alert for a replacement if Swarm keeps no history, which would hide a crash loop', context => {
+    const seen = watch(context, 'warm:1', 2, 1).pass(120, 5)
+    scale(seen, 3)
+    assert.deepEqual(seen.pass(120, 5).alerts, [])
+    drainOneTask(seen)
+    assert.deepEqual(seen.pass(60, 5).alerts, ['begin degraded service shop'])
+  })
+})
+
+test('a new service raises an alert when its task fails, or is stuck', context => {
+  assert.deepEqual(watch(context, 'missing:1', 1).pass(45, 5).alerts, ['begin critical service shop'])
+  const stuck = watch(context, 'huge:1', 1)
+  assert.deepEqual(stuck.pass(600, 20).alerts, [])
+  assert.deepEqual(stuck.pass(60, 5).alerts, ['begin critical service shop'])
+})
+
+describe('the alert of a crash loop', () => {
+  test('stays open between crashes, and ends when a task has run twice as long', context => {
+    const seen = watch(context, 'crash:3m', 1).pass(1500, 10)
+    assert.deepEqual(seen.alerts, ['begin degraded service shop'])
+    seen.swarm.changeService('shop', withContainer({ Image: 'good:1' }))
+    assert.equal(seen.pass(360, 10).alerts.length, 1)
+    assert.equal(seen.pass(30, 10).alerts.at(-1), 'end degraded service shop')
+  })
+
+  test('ends soon after the repair of a quick loop', context => {
+    const seen = watch(context, 'crash:3s', 1).pass(90, 3)
+    seen.swarm.changeService('shop', withContainer({ Image: 'good:1' }))
+    assert.match(seen.pass(60, 3).alerts.at(-1) ?? '', /^end /)
+  })
+
+  test('ends when the service is scaled to 0', context => {
+    const seen = watch(context, 'crash:3m', 1).pass(640, 10)
+    scale(seen, 0)
+    assert.deepEqual(seen.pass(50, 10).alerts, ['begin degraded service shop', 'end degraded service shop'])
+  })
+})
