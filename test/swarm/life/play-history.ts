@@ -97,13 +97,14 @@ const healthyUpdate = fc.record({
   image: fc.constantFrom('good:1', 'good:2'),
 })
 
-const healthySteps = <Change>(change: fc.Arbitrary<Change>, ...pausesS: number[]) =>
-  fc.record({ change, hit: hits('sleep'), pauseS: fc.constantFrom(...pausesS) })
-
+/** The watcher may sleep. */
 export const healthyUpdates = fc.record({
   seed: fc.nat(1000),
   clockS: fc.constant(0),
-  steps: fc.array(healthySteps(healthyUpdate, 10, 45), { minLength: 3, maxLength: 5 }),
+  steps: fc.array(fc.record({ change: healthyUpdate, hit: hits('sleep'), pauseS: fc.constantFrom(10, 45) }), {
+    minLength: 3,
+    maxLength: 5,
+  }),
 })
 
 const NEW_SERVICES = { shop: 'warm:1', search: 'large:1', consumer: 'recycled:1' }
@@ -118,7 +119,6 @@ const creations = Object.entries(NEW_SERVICES).map(([name, image]) =>
 )
 
 const routineChange = fc.oneof(
-  healthyUpdate,
   fc.record({
     kind: fc.constant('scale' as const),
     service: fc.constantFrom(...Object.keys(NEW_SERVICES)),
@@ -127,14 +127,26 @@ const routineChange = fc.oneof(
   fc.record({ kind: fc.constant('drain' as const), machine, seconds: fc.constantFrom(40, 120) }),
 )
 
-/** New services that start slowly or exit with 0, and then updates, scales and drains. Nothing fails. */
+/** An update gets the time to finish, because Swarm pauses it if a drain stops one of its new tasks. */
+const routineStep = fc.oneof(
+  { weight: 3, arbitrary: fc.record({ change: routineChange, pauseS: fc.constantFrom(10, 80, 80) }) },
+  fc.record({ change: healthyUpdate, pauseS: fc.constant(80) }),
+)
+
+/**
+ * New services that start slowly or exit with 0, and then updates, scales and drains. Nothing fails. The watcher stays
+ * awake: after a sleep, it can't tell whether a replaced task had run.
+ */
 export const healthyHistories = fc.record({
   seed: fc.nat(1000),
   clockS: fc.constant(0),
   steps: fc
     .tuple(
-      fc.tuple(...creations.map(creation => healthySteps(creation, 10, 45))),
-      fc.array(healthySteps(routineChange, 10, 80, 80), { minLength: 4, maxLength: 6 }),
+      fc.tuple(...creations.map(creation => fc.record({ change: creation, pauseS: fc.constantFrom(10, 45) }))),
+      fc.array(routineStep, {
+        minLength: 4,
+        maxLength: 6,
+      }),
     )
     .map(parts => parts.flat()),
 })
