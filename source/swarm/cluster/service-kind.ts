@@ -1,5 +1,6 @@
 import { getField } from '../../basics/objects.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
+import { measureSeenRuntime } from '../life/task-life.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { hasProbablyFailedHealthCheck } from './task-end.ts'
@@ -94,10 +95,14 @@ export const hasRecycledItself = (task: Task): boolean =>
   task.state === 'complete' &&
   task.template.isAlwaysRestarted &&
   task.stateAt - task.createdAt >= MIN_WORK_MS + task.template.restartDelayMs &&
+  (measureSeenRuntime(task) ?? MIN_SEEN_WORK_MS) >= MIN_SEEN_WORK_MS &&
   task.sighting.earlier?.state !== 'starting' &&
   !hasProbablyFailedHealthCheck(task)
 
+/** From the creation of the task, so a slow start is part of it. */
 const MIN_WORK_MS = MINUTE_MS
+/** From its start, if a reading has shown that. */
+const MIN_SEEN_WORK_MS = MINUTE_MS / 2
 
 /** Whether the task ended unexpectedly, and has not recycled itself. */
 export const hasEndedBadly = (task: Task, kind: ServiceKind): boolean =>

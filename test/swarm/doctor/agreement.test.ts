@@ -137,7 +137,6 @@ function readDelays({ reading, app }: Onlookers, name: string) {
     isUnreported: tasks.some(
       ({ NodeID }) => reading.nodes?.find(({ ID }) => ID === NodeID)?.Status?.State === 'unknown',
     ),
-    isUpdating: update === 'updating' || update === 'rollback_started',
   }
 }
 
@@ -170,15 +169,12 @@ function assertAgreement(seen: Onlookers, met: Set<string>): ReadonlyMap<string,
   for (const { name } of flapping) if (!status.has(name)) status.set(name, 'degraded')
 
   for (const name of new Set([...status.keys(), ...screen.keys(), ...watch.keys(), ...doctor.keys()])) {
-    const { isStarting, hasJustEnded, isUpdating } = readDelays(seen, name)
+    const { isStarting, hasJustEnded } = readDelays(seen, name)
     const [ofStatus, ofScreen, ofWatch, ofDoctor] = [status, screen, watch, doctor].map(one => one.get(name))
     const where = `${name} after ${seen.seconds} s: status ${ofStatus}, screen ${ofScreen}, watch ${ofWatch}, doctor ${ofDoctor}`
     assert.ok(ofStatus === ofDoctor || (isStarting && ofStatus !== undefined && ofDoctor !== 'critical'), where)
     assert.ok(ofScreen === ofDoctor || (hasJustEnded && ofDoctor === undefined), where)
-    assert.ok(
-      ofWatch === ofStatus || (isUpdating && isStarting && ofStatus === 'degraded' && ofDoctor === undefined),
-      where,
-    )
+    assert.ok(ofWatch === ofStatus || (isStarting && ofStatus === 'degraded' && ofDoctor === undefined), where)
   }
   assertCounts(seen, { nodes, services }, met)
   for (const { name, running, desired, completed } of services) {

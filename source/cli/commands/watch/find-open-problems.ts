@@ -9,7 +9,7 @@ import type { Reading } from '../../../dashboard/state/observations.ts'
 import { findAwaitedManager } from '../../../dashboard/state/planned-outage.ts'
 import type { Settings, State } from '../../../dashboard/state/state.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
-import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { type EngineProblem, isCountedLogin, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
 import { findBlockers } from '../../../swarm/doctor/blockers.ts'
 import { findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
@@ -18,8 +18,8 @@ import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { listSwarmProblems, type SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
 import { createNoLeaderProblem, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
-import { followCrashLoops, isNormalStart } from './patience.ts'
-import { listNodeEffects } from './summary.ts'
+import { followCrashLoops, isNormalStart, isOnlyRecycling } from './patience.ts'
+import { formatForPerson, listNodeEffects } from './summary.ts'
 
 /**
  * The returned function finds the problems in each state of the program. It returns null for a state without new data.
@@ -52,12 +52,9 @@ export function findOpenProblems(machine: string, forMs: number): (state: State,
       addressUse: addressUseOf(state),
       networks: knownNetworksOf(state),
     })
-    const { problems, startingKeys } = findProblems(state, cluster, findings, machine)
-    const unproven = findUnprovenServices(cluster, findings)
-    const heldKeys = new Set([
-      ...startingKeys,
-      ...unproven.map(({ service }) => nameKey('service', service.name, cluster)),
-    ])
+    const { problems, starting } = findProblems(state, cluster, findings, machine)
+    const held = [...starting.filter(entry => !isOnlyRecycling(entry)), ...findUnprovenServices(cluster, findings)]
+    const heldKeys = new Set(held.map(({ service }) => nameKey('service', service.name, cluster)))
     return { now, time: state.now, data, problems, heldKeys, endTexts: explainRemainingData(findings, cluster) }
   }
 }
@@ -69,14 +66,14 @@ const MAX_COUNTED_WAIT_MS = 5000
 
 /**
  * One problem for each object, with its worst severity and all texts, and one for left data. Disks are left out, as by
- * `status`. `startingKeys`: the services whose only problem is a normal start.
+ * `status`. `starting`: the services whose only problem is a normal start.
  */
 function findProblems(
   state: State,
   cluster: Cluster,
   findings: readonly Finding[],
   machine: string,
-): { readonly problems: readonly OpenProblem[]; readonly startingKeys: readonly string[] } {
+): { readonly problems: readonly OpenProblem[]; readonly starting: readonly ClusterService[] } {
   const blockers = findBlockers(findBrokenObjects(cluster, findings), cluster)
   const listed = listSwarmProblems(cluster, findings)
   const byKey = Map.groupBy(
@@ -86,14 +83,14 @@ function findProblems(
       return kind === 'data-left' && 'name' in object ? dataKey(object.name, cluster) : keyOf(object, cluster)
     },
   )
-  const { starting = [], troubled = [] } = Object.groupBy(byKey, ([, all]) =>
-    all.every(problem => isNormalStart(problem, cluster)) ? 'starting' : 'troubled',
+  const { starts = [], troubles = [] } = Object.groupBy(byKey, ([, all]) =>
+    all.every(problem => isNormalStart(problem, cluster)) ? 'starts' : 'troubles',
   )
-  const problems = troubled.flatMap(([key, all]) => {
+  const problems = troubles.flatMap(([key, all]) => {
     const [worst] = all
     if (worst === undefined || worst.severity === 'advice') return []
     const { object: subject, severity } = worst
-    const id = 'id' in subject ? subject.id : ''
+    const id = findObjectId(subject)
     const cause = blockers.get(id)?.node
     const node = subject.kind === 'quorum' ? findAwaitedManager(state) : (cause ?? cluster.nodeById.get(id))
     const maintenance = explainMaintenance(node ?? null)
@@ -104,13 +101,16 @@ function findProblems(
       subject,
       object: createProblemReport(worst).object,
       text: joinClauses(...all.map(problem => createProblemReport(problem).text), maintenance),
-      summary: joinClauses(...all.map(({ text }) => text), ...effects, maintenance),
+      summary: joinClauses(...all.map(formatForPerson), ...effects, maintenance),
       minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
       ...(cause && { causeKey: nodeKey(cause.node.id) }),
     }
   })
-  return { problems, startingKeys: starting.map(([key]) => key) }
+  const starting = starts.flatMap(([, [first]]) => cluster.serviceById.get(findObjectId(first?.object)) ?? [])
+  return { problems, starting }
 }
+
+const findObjectId = (object: SwarmProblemObject | undefined): string => (object && 'id' in object ? object.id : '')
 
 /** Left data has its own alert. It usually follows an outage of the service, whose alert would hide it. */
 const dataKey = (service: string, cluster: Cluster): string => nameKey('data', service, cluster)

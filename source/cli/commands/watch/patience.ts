@@ -3,9 +3,10 @@
  * that a crash loop is over.
  */
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { isStartingNormally } from '../../../swarm/cluster/down-reason.ts'
+import { isRecycling } from '../../../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
 import { hasCrashed, hasRecycledItself } from '../../../swarm/cluster/service-kind.ts'
+import { findBrokenSlots } from '../../../swarm/cluster/shortage.ts'
 import { findProofMs } from '../../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
@@ -22,30 +23,39 @@ import type { Task } from '../../../swarm/snapshot/task.ts'
 export function isNormalStart({ object, kind, severity, isStarting }: SwarmProblem, cluster: Cluster): boolean {
   const entry = object.kind === 'service' ? cluster.serviceById.get(object.id) : undefined
   if (entry === undefined || kind !== 'short') return false
-  const down = entry.slots.filter(({ downReason }) => downReason !== null)
-  const isHistoryKept = !deletesEndedTasks(cluster.snapshot.swarm.historyLimit)
-  const areTasksRequested = down.every(slot => hasRequestedTask(slot, entry))
+  const { historyLimit } = cluster.snapshot.swarm
+  const isHistoryKept = !deletesEndedTasks(historyLimit)
+  const areTasksRequested = listDownSlots(entry).every(slot => hasRequestedTask(slot, entry, historyLimit))
   // Without a history, a crash loop looks like a start.
   if (isStarting && severity === 'degraded') return isHistoryKept || areTasksRequested || isUpdateRunning(entry.service)
   const isFirstStart = !hasServiceRun(entry) || (isHistoryKept && areTasksRequested)
-  return isFirstStart && (isStarting === true || (down.length > 0 && down.every(isStartingNormally)))
+  const slow = findBrokenSlots(entry, cluster.snapshot.takenAt)
+  const isUnderWay = slow.length > 0 && slow.every(({ downReason }) => downReason?.kind === 'under-way')
+  return isFirstStart && (isStarting === true || isUnderWay)
 }
+
+/** Whether a service lacks only workers that recycle themselves. In a large pool, one of them is always starting. */
+export const isOnlyRecycling = (entry: ClusterService): boolean => listDownSlots(entry).every(isRecycling)
+
+const listDownSlots = ({ slots }: ClusterService): readonly Slot[] =>
+  slots.filter(({ downReason }) => downReason !== null)
 
 /**
  * Whether a change of the service has asked for the task of the slot, as a scale does, and the task replaces none that has
- * run. A drain or an update may have interrupted its first attempts.
+ * run. A drain or an update may have interrupted earlier attempts to start it.
  */
-function hasRequestedTask({ tasks }: Slot, { service }: ClusterService): boolean {
-  const firstIndex = tasks.findIndex((_, index) => !wasNeverRunning(tasks[index + 1]))
-  const [first, ...older] = tasks.slice(firstIndex)
-  if (first === undefined) return true
+function hasRequestedTask({ tasks }: Slot, { service }: ClusterService, historyLimit: number): boolean {
+  const oldestAttemptIndex = tasks.findIndex((_, index) => !wasInterrupted(tasks[index + 1]))
+  const [attempt, ...older] = tasks.slice(oldestAttemptIndex)
+  if (attempt === undefined) return true
+  const mayHideRun = oldestAttemptIndex > 0 && older.length === 0 && historyLimit >= 0 && tasks.length >= historyLimit
   const hasEndedBefore = ({ state, stateAt }: Task): boolean =>
-    isTerminal(state) && stateAt < first.createdAt - SLACK_MS
-  return first.createdAt <= service.updatedAt + SLACK_MS && older.every(hasEndedBefore)
+    isTerminal(state) && stateAt < attempt.createdAt - SLACK_MS
+  return !mayHideRun && attempt.createdAt <= service.updatedAt + SLACK_MS && older.every(hasEndedBefore)
 }
 
-/** An ended task has no record of that, so only earlier readings can show it. */
-function wasNeverRunning(task: Task | undefined): boolean {
+/** Whether a replaced task was last seen before it ran. The API does not report whether an ended task has run. */
+function wasInterrupted(task: Task | undefined): boolean {
   const lastLiveState = task !== undefined && isTerminal(task.state) ? task.sighting.earlier?.state : task?.state
   return lastLiveState !== undefined && lastLiveState !== 'running'
 }

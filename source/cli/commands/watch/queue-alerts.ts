@@ -35,6 +35,8 @@ type Message = {
   expiresAt: number
   /** False from a failure until the next round of retries. */
   isDue: boolean
+  /** It has had an extra attempt since the last round. One is enough, because its command may always hang. */
+  wasWoken: boolean
 }
 
 /**
@@ -81,7 +83,7 @@ export class AlertQueue {
   }
 
   #append(alert: Alert, causeId: string | null): void {
-    const message = { alert, causeId, attempts: 0, expiresAt: Number.POSITIVE_INFINITY, isDue: true }
+    const message = { alert, causeId, attempts: 0, expiresAt: Number.POSITIVE_INFINITY, isDue: true, wasWoken: false }
     this.#waiting = [...this.#waiting, message]
     this.#mergeWorse(alert.id)
     this.#wakeCause(message)
@@ -106,7 +108,9 @@ export class AlertQueue {
   /** A node's failed message does not wait for the next round while those of its services may arrive. */
   #wakeCause({ causeId }: Message): void {
     const cause = this.#waiting.find(({ alert }) => alert.id === causeId)
-    if (cause !== undefined) cause.isDue = true
+    if (cause === undefined || cause.isDue || cause.wasWoken) return
+    cause.isDue = true
+    cause.wasWoken = true
   }
 
   async #sendDue(): Promise<void> {
@@ -131,7 +135,7 @@ export class AlertQueue {
     const isLast = failure === null || clock.monotonicNow() >= message.expiresAt
     if (isLast) this.#remove(message)
     else this.#mergeWorse(alert.id)
-    if (failure === null && message.attempts > 1) this.#wakeCause(message)
+    if (failure === null) this.#wakeCause(message)
     onAttempt({ alert, number: message.attempts, failure, isLast })
   }
 
@@ -142,7 +146,10 @@ export class AlertQueue {
     this.#nextRound ??= clock.after(Math.min(this.#pauseMs, Math.max(FIRST_PAUSE_MS, leftMs)), () => {
       this.#nextRound = null
       this.#pauseMs = Math.min(2 * this.#pauseMs, MAX_PAUSE_MS)
-      for (const message of this.#waiting) message.isDue = true
+      for (const message of this.#waiting) {
+        message.isDue = true
+        message.wasWoken = false
+      }
       if (this.#sending === null) void this.#sendDue()
     })
   }

@@ -22,6 +22,10 @@ export function nameSwarm({ settings: { source, hosts }, swarm: { reading } }: S
   return parsed.ok && 'host' in parsed.address ? parsed.address.host : reading?.cluster.snapshot.self.name || machine
 }
 
+/** The dashboard names no cause for tasks that start normally. */
+export const formatForPerson = ({ text, isStarting }: SwarmProblem): string =>
+  isStarting ? `${text}; new tasks are starting` : text
+
 /** The effects of a node's problem: the services that wait for the node, and for a manager the warnings about the quorum. */
 export function listNodeEffects(
   nodeId: string,

@@ -9,6 +9,11 @@ const crashesAfter = (ms: number) => ({ exit: { chance: 1, afterMs: [ms, ms] as 
 const IMAGES = {
   'warm:1': { healthyAfterMs: [90_000, 90_000] as const },
   'huge:1': { pullMs: [3600_000, 3600_000] as const },
+  'recycled:1': {
+    startMs: [25_000, 25_000] as const,
+    exit: { chance: 1, afterMs: [70_000, 130_000] as const, code: 0 },
+  },
+  'brief:1': { startMs: [70_000, 70_000] as const, exit: { chance: 1, afterMs: [20_000, 20_000] as const, code: 0 } },
   'missing:1': { isMissing: true },
   'crash:3m': crashesAfter(180_000),
   'crash:3s': crashesAfter(3000),
@@ -27,10 +32,12 @@ function watch(context: TestContext, image: string, replicas: number, historyLim
 const scale = ({ swarm }: Onlookers, Replicas: number) =>
   swarm.changeService('shop', spec => ({ ...spec, Mode: { Replicated: { Replicas } } }))
 
-function drainOneTask({ swarm }: Onlookers): void {
-  const node = swarm.nodes().find(({ ID }) => ID === swarm.tasks('shop')[0]?.NodeID)
-  swarm.changeNode(node?.Description?.Hostname ?? '', { Availability: 'drain' })
+function findNodeOfTask({ swarm }: Onlookers): string {
+  const task = swarm.tasks('shop').find(({ DesiredState }) => DesiredState === 'running')
+  return swarm.nodes().find(({ ID }) => ID === task?.NodeID)?.Description?.Hostname ?? assert.fail('no task')
 }
+
+const drainOneTask = (seen: Onlookers) => seen.swarm.changeNode(findNodeOfTask(seen), { Availability: 'drain' })
 
 describe('a service that needs 90 s to become healthy', () => {
   test('raises no alert when it is created, scaled or drained, and status keeps its exit codes', context => {
@@ -84,6 +91,41 @@ test('a new service raises an alert when its task fails, or is stuck', context =
   const stuck = watch(context, 'huge:1', 1)
   assert.deepEqual(stuck.pass(600, 20).alerts, [])
   assert.deepEqual(stuck.pass(60, 5).alerts, ['begin critical service shop'])
+})
+
+test('a new service raises an alert if a long restart delay holds up its first start', context => {
+  const seen = watch(context, 'huge:1', 1)
+  seen.swarm.changeService('shop', spec => ({
+    ...spec,
+    TaskTemplate: { ...spec.TaskTemplate, RestartPolicy: { Delay: 1800e9 } },
+  }))
+  seen.pass(20, 5).swarm.strike(findNodeOfTask(seen), 'poweroff')
+  assert.ok(seen.pass(100, 5).alerts.includes('begin critical service shop'))
+})
+
+test('two updates in a row are no first start, even if Swarm has deleted the task that ran', context => {
+  const seen = watch(context, 'good:1', 1, 2).pass(20, 5)
+  for (const Env of [['A=1'], ['A=2']]) {
+    seen.swarm.changeService('shop', withContainer({ Image: 'huge:1', Env }))
+    seen.pass(20, 5)
+  }
+  assert.deepEqual(seen.pass(20, 5).alerts, ['begin critical service shop'])
+  assert.match(seen.notices[0].alert.summary, /shop: 0 of 1 running; new tasks are starting$/)
+})
+
+test('the alert of a pool of recycling workers ends, although one of them is always starting', context => {
+  const seen = watch(context, 'recycled:1', 20).pass(300, 10)
+  seen.swarm.changeService('shop', spec => ({
+    ...spec,
+    TaskTemplate: { ...spec.TaskTemplate, Placement: { ...spec.TaskTemplate?.Placement, MaxReplicas: 15 } },
+  }))
+  scale(seen, 31)
+  scale(seen.pass(60, 10), 20)
+  assert.deepEqual(seen.pass(120, 10).alerts, ['begin degraded service shop', 'end degraded service shop'])
+})
+
+test('tasks that exit with 0 soon after a slow start have not recycled themselves', context => {
+  assert.match(watch(context, 'brief:1', 1).pass(300, 5).notices[0]?.alert.summary, /shop: 0 of 1 running; exit code 0/)
 })
 
 describe('the alert of a crash loop', () => {

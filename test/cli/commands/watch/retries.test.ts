@@ -132,6 +132,16 @@ test('a node does not wait for the next round if the receiver is back', async ()
   assert.deepEqual(during.listArrived(), ['begin db!', 'begin w1', 'begin api!'])
 })
 
+test('a node whose command hangs is repeated once when a service arrives, not for each of them', async () => {
+  const { add, passUntil, attempts } = createQueue(message => (message === 'begin w1' ? 'hangs' : 'takes'))
+  add('begin w1', 'begin db! w1', 'begin api! w1', 'begin web! w1')
+  await passUntil(2 * HANG_S)
+  assert.deepEqual(
+    attempts.map(({ message }) => message),
+    ['begin w1', 'begin db!', 'begin w1', 'begin api!', 'begin web!'],
+  )
+})
+
 test('the queue keeps its limit while the receiver is away', async () => {
   const { add, passUntil, listArrived, skipped } = createQueue(failUntil(100))
   for (let round = 0; round < 200; round++) add('begin api', 'end api')
