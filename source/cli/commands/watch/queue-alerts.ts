@@ -7,7 +7,7 @@ const MAX_WAITING = 100
 const FIRST_PAUSE_MS = 2 * SECOND_MS
 const MAX_PAUSE_MS = MINUTE_MS
 
-export type QueueOptions = {
+type QueueOptions = {
   /** Resolves with null, or with the rest of a sentence about what went wrong. */
   readonly send: (alert: Alert) => Promise<string | null>
   /** How long a failed message is repeated, from its first attempt. 0: not at all. */
