@@ -1,6 +1,6 @@
 import type { TestContext } from 'node:test'
 import { printVerdict } from '../../../source/cli/commands/status/run-status.ts'
-import { describeChange, type Notice } from '../../../source/cli/commands/watch/alert.ts'
+import { type DescribedChange, describeChange } from '../../../source/cli/commands/watch/alert.ts'
 import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { followProblems, type OpenProblem } from '../../../source/cli/commands/watch/follow-problems.ts'
 import { createReport } from '../../../source/report/report.ts'
@@ -19,7 +19,7 @@ export class Onlookers {
   /** `begin critical service web`. */
   readonly alerts: string[] = []
   /** The same alerts in full, with their time. */
-  readonly notices: (Notice & { readonly seconds: number })[] = []
+  readonly notices: (DescribedChange & { readonly seconds: number })[] = []
   /** The problems that `watch` found in the last reading. */
   watched: readonly OpenProblem[] = []
   reading: Partial<ApiReading> = {}

@@ -6,7 +6,7 @@ import type { State } from '../../../dashboard/state/state.ts'
 import { maskTextStrictly } from '../../../swarm/masking/mask-text.ts'
 import type { StatusSource } from '../../../swarm/status-report.ts'
 import type { AlertSeverity, ProblemChange } from './follow-problems.ts'
-import { describeOutcome, nameSwarm } from './summary.ts'
+import { describeFinalState, nameSwarm } from './summary.ts'
 
 /** The input of the user's command. Its names are documented in media/docs/reference.md and do not change. */
 export type Alert = {
@@ -26,7 +26,7 @@ export type Alert = {
 }
 
 /** A change of a problem for the user's command, and as a `line` of the log. */
-export type Notice = {
+export type DescribedChange = {
   readonly alert: Alert
   /** The ID of the alert about the node that a service waits for. */
   readonly causeId: string | null
@@ -35,15 +35,15 @@ export type Notice = {
 }
 
 /** `machine`: the name of the machine that this program runs on. */
-export function describeChange(change: ProblemChange, state: State, machine: string): Notice {
+export function describeChange(change: ProblemChange, state: State, machine: string): DescribedChange {
   const { event, problem, since, lastedMs, isUnsolved } = change
   const { key, severity, object, causeKey } = problem
   const source = findReadingSource(state)
   const durationSeconds = Math.round(lastedMs / SECOND_MS)
   const after = `after ${formatShortDuration(durationSeconds * SECOND_MS)}`
-  const outcome = event === 'end' ? describeOutcome(change, state.swarm.reading?.cluster ?? null) : null
-  const status = outcome === null ? severity : `${isUnsolved ? 'closed' : 'resolved'} ${after}`
-  const summary = `${status} [swarm ${nameSwarm(state, machine)}] ${outcome?.text ?? problem.summary}`
+  const finalState = event === 'end' ? describeFinalState(change, state.swarm.reading?.cluster ?? null) : null
+  const status = finalState === null ? severity : `${isUnsolved ? 'closed' : 'resolved'} ${after}`
+  const summary = `${status} [swarm ${nameSwarm(state, machine)}] ${finalState?.text ?? problem.summary}`
   const alert = {
     event,
     id: createId(key),
@@ -56,8 +56,8 @@ export function describeChange(change: ProblemChange, state: State, machine: str
     durationSeconds,
     source: { kind: source.kind, name: maskTextStrictly(source.name) },
   }
-  const remark = outcome?.isRemark ? `; ${maskTextStrictly(outcome.text)}` : ''
-  const line = `${alert.time} ${event} ${severity}${outcome === null ? '' : ` ${after}`}: ${alert.text}${remark}`
+  const remark = finalState?.isRemark ? `; ${maskTextStrictly(finalState.text)}` : ''
+  const line = `${alert.time} ${event} ${severity}${finalState === null ? '' : ` ${after}`}: ${alert.text}${remark}`
   return { alert, causeId: causeKey === undefined ? null : createId(causeKey), line }
 }
 

@@ -42,13 +42,13 @@ export function listNodeEffects(
 }
 
 /** The state of an object at the end of its alert. */
-export type Outcome = {
+export type FinalState = {
   readonly text: string
   /** The log needs the text too, or the end would look like a recovery. */
   readonly isRemark?: boolean
 }
 
-export function describeOutcome({ problem, isUnsolved }: ProblemChange, cluster: Cluster | null): Outcome {
+export function describeFinalState({ problem, isUnsolved }: ProblemChange, cluster: Cluster | null): FinalState {
   const { subject, text, summary } = problem
   if (isUnsolved) return { text }
   if (cluster !== null && subject?.kind === 'node') return describeNode(subject.name, cluster.nodeById.get(subject.id))
@@ -56,14 +56,14 @@ export function describeOutcome({ problem, isUnsolved }: ProblemChange, cluster:
   return ofService ?? { text: `it was: ${summary}` }
 }
 
-function describeNode(name: string, entry: ClusterNode | undefined): Outcome {
+function describeNode(name: string, entry: ClusterNode | undefined): FinalState {
   if (entry === undefined) return { text: `${name} was removed`, isRemark: true }
   const { state, availability } = entry.node
   return { text: `${name} is ${state}${availability === 'drain' ? ' and drained' : ''}`, isRemark: state === 'down' }
 }
 
 /** Null if the number of its running tasks says nothing, because they are meant to end. */
-function describeService(name: string, { services }: Cluster): Outcome | null {
+function describeService(name: string, { services }: Cluster): FinalState | null {
   const entry = services.find(({ service }) => service.name === name)
   if (entry === undefined) return { text: `${name} was removed`, isRemark: true }
   // A cron service has no replicas between its runs.
