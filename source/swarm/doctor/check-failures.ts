@@ -7,7 +7,7 @@ import { type FailingSlot, findCrashLoops, findRecoveredSlots, JUST_FAILED_MS } 
 import { describeTaskEnd, formatFailureReason, type TaskEnd } from '../cluster/task-end.ts'
 import { explainError } from '../errors/explain-error.ts'
 import { hasFailedToStart } from '../life/outcome.ts'
-import { hidesCrashLoops } from '../rules/history-limit.ts'
+import { deletesEndedTasks, hidesCrashLoops } from '../rules/history-limit.ts'
 import { isJob } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { type CheckResult, type Explanations, groupIntoFinding, rateShortage } from './finding.ts'
@@ -99,10 +99,9 @@ export const FAILURE_EXPLANATIONS = {
   }),
   'short-history': ({ limit }) => ({
     text: `The task history limit of ${limit} hides crash loops`,
-    why:
-      limit > 1
-        ? 'Swarm keeps only the last failure of a slot, so a service that keeps failing looks healthy while a task runs'
-        : 'Swarm deletes a failed task at once, with its error and its log. A service that keeps failing seems to be starting or healthy, and a timer seems to be down',
+    why: deletesEndedTasks(limit)
+      ? 'Swarm deletes a failed task at once, with its error and its log. A service that keeps failing seems to be starting or healthy, and a timer seems to be down'
+      : 'Swarm keeps only the last failure of a slot, so a service that keeps failing looks healthy while a task runs',
   }),
 } satisfies Partial<Explanations>
 
