@@ -9,7 +9,7 @@ import { FOOTER_ROWS, Footer } from './cast/footer.ts'
 import { createFrameEncoder } from './cast/frame-encoder.ts'
 import { createHeadlessScreen } from './cast/headless-screen.ts'
 import { createMarkerTracker } from './cast-markers.ts'
-import { drawFrame } from './draw-frame.tsx'
+import { drawTapeFrame } from './draw-frame.tsx'
 import { isKeyStored } from './redact-prompt.ts'
 import type { Tape } from './tape/tape.ts'
 import { hasFooter } from './tape/tape-size.ts'
@@ -76,7 +76,7 @@ export async function startCast(
     const shell = program.drawShell()
     if (shell !== null) return shell
     const state = program.state()
-    if (drawn?.state !== state) drawn = { state, frame: await drawFrame(withUi(state, { terminal: capabilities })) }
+    if (drawn?.state !== state) drawn = { state, frame: await drawTapeFrame(withUi(state, { terminal: capabilities })) }
     return drawn.frame
   }
 

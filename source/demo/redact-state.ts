@@ -7,7 +7,7 @@ import type { OpenQuestion } from '../dashboard/state/operations.ts'
 import { currentView } from '../dashboard/state/screen.ts'
 import type { Navigation, State } from '../dashboard/state/state.ts'
 import type { EditService } from '../operations/edit-service.ts'
-import { mapWorkCommands } from '../operations/maintenance/node-work.ts'
+import { isOwnCommand, mapWorkCommands } from '../operations/maintenance/node-work.ts'
 import { formatDockerCommand } from '../operations/operation.ts'
 import { rewordQuestion } from '../operations/questions/summary.ts'
 import { RECORDERS } from '../recording/allowed-fields.ts'
@@ -17,7 +17,7 @@ import type { ObjectKind } from '../swarm/api/references.ts'
 import type { ApiService } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import type { LogTail } from '../swarm/logs/tail.ts'
-import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-text.ts'
+import { maskSettingStrictly, maskTextStrictly, type TextMasker } from '../swarm/masking/mask-text.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { maskVariableRows, redactArguments, redactPrompt } from './redact-prompt.ts'
@@ -47,14 +47,16 @@ const redactMaintenance = memoize((run: MaintenanceRun): MaintenanceRun => {
   const { maintenance, session } = run
   const { output } = session
   if (maintenance.work === undefined) return run
-  const runs = (output?.runs ?? []).map(one => ({ command: redactArguments(one.command), lines: hideList(one.lines) }))
+  const runs = (output?.runs ?? []).map(one => ({ command: redactCommand(one.command), lines: hideList(one.lines) }))
   const conditionErrors = new Map(Array.from(session.conditionErrors.keys(), id => [id, NOT_RECORDED]))
   return {
     ...run,
-    maintenance: { ...maintenance, work: mapWorkCommands(maintenance.work, redactArguments) },
+    maintenance: { ...maintenance, work: mapWorkCommands(maintenance.work, redactCommand) },
     session: output === null ? session : { ...session, output: { ...output, runs }, conditionErrors, scrolledRows: 0 },
   }
 })
+
+const redactCommand = (command: string): string => (isOwnCommand(command) ? command : redactArguments(command))
 
 const redactCluster = memoize((cluster: Cluster): Cluster => {
   const services = cluster.services.map(redactService)
@@ -137,16 +139,17 @@ const hasRevealedValues = ({ isRevealed, question: { action } }: OpenQuestion): 
 
 /**
  * Masks the secrets that the user has revealed or typed: join tokens, and values whose name or place shows that they
- * are secret. Returns the same object if there is nothing to mask.
+ * are secret. `maskText` masks the rest of a text. Returns the same object if there is nothing to mask.
  */
-export function maskUserSecrets(state: State): State {
+export function maskUserSecrets(state: State, maskText: TextMasker = maskTextStrictly): State {
+  const mask: TextMasker = text => maskText(maskTypedText(text))
   const { navigation } = state.ui
   const { revealedScreen, prompt, notice } = navigation
   const masked: Navigation = {
     ...navigation,
     revealedScreen: null,
-    prompt: prompt === null ? null : maskForm(maskPrompt(maskVariableRows(prompt, maskTypedText))),
-    notice: notice === null ? null : keepIfSame(notice, { ...notice, text: maskLabels(notice.text) }),
+    prompt: prompt === null ? null : maskForm(maskPrompt(maskVariableRows(prompt, mask), mask), mask),
+    notice: notice === null ? null : keepIfSame(notice, { ...notice, text: maskText(maskLabels(notice.text)) }),
   }
   const isSame = revealedScreen === null && masked.prompt === prompt && masked.notice === notice
   const { question } = state.swarm.operations
@@ -154,21 +157,23 @@ export function maskUserSecrets(state: State): State {
   return question !== null && hasRevealedValues(question) ? redactQuestion(next) : next
 }
 
+type OpenPrompt = NonNullable<Navigation['prompt']>
+
 /** Moves the caret to the end if masking changes the text, because its position belongs to the old text. */
-function maskPrompt(prompt: NonNullable<Navigation['prompt']>): NonNullable<Navigation['prompt']> {
-  const text = maskTypedText(prompt.text)
-  const error = prompt.error === undefined ? {} : { error: maskTypedText(prompt.error) }
+function maskPrompt(prompt: OpenPrompt, mask: TextMasker): OpenPrompt {
+  const text = mask(prompt.text)
+  const error = prompt.error === undefined ? {} : { error: mask(prompt.error) }
   if (text === prompt.text) return keepIfSame(prompt, { ...prompt, ...error })
   const { caret: _, selectionStart: __, ...rest } = prompt
   return { ...rest, ...error, text }
 }
 
-function maskForm(prompt: NonNullable<Navigation['prompt']>): NonNullable<Navigation['prompt']> {
+function maskForm(prompt: OpenPrompt, mask: TextMasker): OpenPrompt {
   const { form } = prompt
   if (form === undefined) return prompt
   // The form shows the length of the text.
   if ('hiddenText' in form) return { ...prompt, form: { ...form, hiddenText: '' } }
-  const values = Object.fromEntries(Object.entries(form.values).map(([name, text]) => [name, maskTypedText(text)]))
+  const values = Object.fromEntries(Object.entries(form.values).map(([name, text]) => [name, mask(text)]))
   return { ...prompt, form: { ...form, values, isMasked: true } }
 }
 
@@ -192,9 +197,7 @@ const ENVIRONMENT_OPTION = /(--env(?:-add)?[= ]+["']?[^\s=]*=)(?:[^\s"']|"[^"]*"
 
 /** Masks secret values in labels such as `zone=a password="two words"`. The closing quote may not be typed yet. */
 const maskLabels = (text: string): string =>
-  maskTextStrictly(
-    text.replace(
-      /(?<![^\s="])([^\s="]+)=((?:[^\s"]|"[^"]*"?)+)/g,
-      (_, name: string, value: string) => `${name}=${maskSettingStrictly(name, value)}`,
-    ),
+  text.replace(
+    /(?<![^\s="])([^\s="]+)=((?:[^\s"]|"[^"]*"?)+)/g,
+    (_, name: string, value: string) => `${name}=${maskSettingStrictly(name, value)}`,
   )

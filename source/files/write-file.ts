@@ -26,15 +26,15 @@ export function createFile(file: string, writeText: (append: AppendText) => Prom
 /**
  * Replaces a file atomically: readers see the old content or the new one, even after a power cut. Only the owner can read
  * a new file. An existing file keeps its mode, and its owner and group if the process may set them. `isPrivate`:
- * implies `makesFolder`, and only the owner can read the file, whatever mode it had. Resolves with null, or with a
- * clause that says why the file can't be written.
+ * implies `makesFolder`, and only the owner can read the file, whatever mode it had. `isPublic`: the umask decides the
+ * mode of a new file and its folders. Resolves with null, or with a clause that says why the file can't be written.
  */
 export function replaceFile(
   file: string,
   content: string | AsyncIterable<string | Uint8Array>,
-  { isPrivate = false, makesFolder = false } = {},
+  { isPrivate = false, isPublic = false, makesFolder = false } = {},
 ): Promise<string | null> {
-  return writeDraft(file, { makesFolder: isPrivate || makesFolder }, async (draft, handle) => {
+  return writeDraft(file, { makesFolder: isPrivate || makesFolder, isPublic }, async (draft, handle) => {
     const existing = await lstat(file).catch(() => null)
     for await (const part of typeof content === 'string' ? [content] : content) await handle.writeFile(part)
     // A symbolic link has no mode of its own. A regular file replaces it.
@@ -75,10 +75,10 @@ async function linkOrCopy(file: string, name: string): Promise<void> {
   }
 }
 
-/** Opens a private file in the folder of `file`. Removes it when `write` is done or the process exits. */
+/** Opens a new file in the folder of `file`. Removes it when `write` is done or the process exits. */
 async function writeDraft(
   file: string,
-  { makesFolder }: { readonly makesFolder: boolean },
+  { makesFolder, isPublic = false }: { readonly makesFolder: boolean; readonly isPublic?: boolean },
   write: (draft: string, handle: FileHandle) => Promise<void>,
 ): Promise<string | null> {
   // File names are limited to 255 bytes, and a UTF-16 unit can take three.
@@ -86,10 +86,10 @@ async function writeDraft(
   const removeDraft = () => rmSync(draft, { force: true })
   process.once('exit', removeDraft)
   try {
-    if (makesFolder) await mkdir(dirname(file), { recursive: true, mode: 0o700 })
+    if (makesFolder) await mkdir(dirname(file), { recursive: true, mode: isPublic ? 0o777 : 0o700 })
     // A killed process with the same ID can have left a draft with another mode.
     await rm(draft, { force: true })
-    const handle = await open(draft, 'wx', 0o600)
+    const handle = await open(draft, 'wx', isPublic ? 0o666 : 0o600)
     try {
       await write(draft, handle)
     } finally {

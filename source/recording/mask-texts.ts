@@ -1,6 +1,6 @@
 import { memoize } from '../basics/memoize.ts'
 import { isJsonObject, type JsonObject } from '../basics/objects.ts'
-import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-text.ts'
+import { maskSettingStrictly, maskTextStrictly, type TextMasker } from '../swarm/masking/mask-text.ts'
 import { MAX_TEXT_LENGTH } from './line.ts'
 
 /**
@@ -9,49 +9,58 @@ import { MAX_TEXT_LENGTH } from './line.ts'
  *
  * A value without passwords is returned as the same object, so that memoized results for it stay valid.
  */
-export const maskTexts = <Value extends object>(value: Value): Value => maskObject(value) as Value
+export const maskTexts: TextsMasker = createTextsMasker(maskTextStrictly)
 
 export const maskRecordedText = (text: string): string => limitTextLength(maskTextStrictly(text))
 
 /** Call this after masking: a truncated password would not be recognised, and masking can make a text longer. */
 export const limitTextLength = (text: string): string => text.slice(0, MAX_TEXT_LENGTH)
 
-function maskValue(value: unknown): unknown {
-  if (typeof value === 'string') return maskTextStrictly(value)
-  return typeof value === 'object' && value !== null ? maskObject(value) : value
+type TextsMasker = <Value extends object>(value: Value) => Value
+
+/** Like `maskTexts`, with another rule for plain texts. Labels, options and the names of fields are always masked strictly. */
+export function createTextsMasker(maskText: TextMasker): TextsMasker {
+  function maskValue(value: unknown): unknown {
+    if (typeof value === 'string') return maskText(value)
+    return typeof value === 'object' && value !== null ? maskObject(value) : value
+  }
+
+  const maskObject = memoize((value: object): object => {
+    if (Array.isArray(value)) {
+      const masked = value.map(maskValue)
+      return masked.every((item, index) => item === value[index]) ? value : masked
+    }
+    if (value instanceof Map) {
+      const masked = new Map([...value].map(([key, item]) => [maskValue(key), maskValue(item)]))
+      return [...value].every(([key, item]) => masked.has(key) && masked.get(key) === item) ? value : masked
+    }
+    const isPlainObject = Object.getPrototypeOf(value) === Object.prototype
+    return isPlainObject ? maskFields(value as JsonObject, maskField) : value
+  })
+
+  const maskField = (name: string, value: unknown): unknown =>
+    SETTING_FIELDS.has(name) && isJsonObject(value) ? maskSettings(value) : maskValue(value)
+
+  return <Value extends object>(value: Value) => maskObject(value) as Value
 }
-
-const maskObject = memoize((value: object): object => {
-  if (Array.isArray(value)) {
-    const masked = value.map(maskValue)
-    return masked.every((item, index) => item === value[index]) ? value : masked
-  }
-  if (value instanceof Map) {
-    const masked = new Map([...value].map(([key, item]) => [maskValue(key), maskValue(item)]))
-    return [...value].every(([key, item]) => masked.has(key) && masked.get(key) === item) ? value : masked
-  }
-  const isPlainObject = Object.getPrototypeOf(value) === Object.prototype
-  return isPlainObject ? maskFields(value as JsonObject, maskField) : value
-})
-
-const maskField = (name: string, value: unknown): unknown =>
-  SETTING_FIELDS.has(name) && isJsonObject(value) ? maskSettings(value) : maskValue(value)
 
 const maskSettings = memoize((settings: JsonObject): JsonObject => maskFields(settings, maskSettingsField))
 
 /** Masks a label or an option, or a recorded patch of them: `{ is: settings }` or `{ set: { name: { is: value } } }`. */
 function maskSettingsField(name: string, value: unknown): unknown {
   if (typeof value === 'string') return maskSettingStrictly(name, value)
-  if (name === 'is' && isJsonObject(value)) return maskSettings(value)
   if (name === 'set' && isJsonObject(value)) return maskFields(value, maskSettingPatch)
-  return maskField(name, value)
+  if ((name === 'is' || SETTING_FIELDS.has(name)) && isJsonObject(value)) return maskSettings(value)
+  return maskAnyValue(value)
 }
 
 function maskSettingPatch(name: string, patch: unknown): unknown {
-  if (!isJsonObject(patch) || typeof patch.is !== 'string') return maskValue(patch)
+  if (!isJsonObject(patch) || typeof patch.is !== 'string') return maskAnyValue(patch)
   const masked = maskSettingStrictly(name, patch.is)
   return masked === patch.is ? patch : { is: masked }
 }
+
+const maskAnyValue = (value: unknown): unknown => maskTexts([value])[0]
 
 function maskFields(fields: JsonObject, mask: (name: string, value: unknown) => unknown): JsonObject {
   const masked = Object.entries(fields).map(([name, value]) => [maskTextStrictly(name), mask(name, value)] as const)

@@ -5,6 +5,8 @@ type PackageManager = 'apt' | 'dnf'
 /** The facts about a machine that decide the text of a built-in command. */
 export type CommandSystem = { readonly isRoot: boolean; readonly packageManager: PackageManager | null }
 
+const SUDO = 'sudo -n '
+
 export const UPGRADE = '@upgrade'
 export const REBOOT_DUE = '@reboot-due'
 export const UPGRADE_ALL_NODES = `maintenance all --reboot -- ${UPGRADE}`
@@ -34,6 +36,11 @@ const BUILT_IN_COMMANDS: Readonly<Record<string, Readonly<Record<PackageManager,
 
 export const BUILT_IN_NAMES: readonly string[] = Object.keys(BUILT_IN_COMMANDS)
 
+/** The texts of all built-in commands, for all systems. */
+export const BUILT_IN_TEXTS: readonly string[] = Object.values(BUILT_IN_COMMANDS)
+  .flatMap(Object.values)
+  .flatMap(format => [format(''), format(SUDO)])
+
 /** Replaces a built-in name by its text. A machine on which root logs in may have no sudo. */
 export const expandCommand = (command: string, { isRoot, packageManager }: CommandSystem): string =>
-  getField(BUILT_IN_COMMANDS, command)?.[packageManager ?? 'apt'](isRoot ? '' : 'sudo -n ') ?? command
+  getField(BUILT_IN_COMMANDS, command)?.[packageManager ?? 'apt'](isRoot ? '' : SUDO) ?? command

@@ -2,7 +2,7 @@ import { parseDuration } from '../../basics/durations.ts'
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import { maskCommandPasswords } from '../../swarm/masking/find-passwords.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
-import { BUILT_IN_NAMES, expandCommand } from './built-in-commands.ts'
+import { BUILT_IN_NAMES, BUILT_IN_TEXTS, expandCommand } from './built-in-commands.ts'
 
 /** The commands that a maintenance runs on each node in place of the user. It is stored with the maintenance. */
 export type NodeWork = {
@@ -87,7 +87,14 @@ export const WORK_LIMIT_HINT = 'a time from 1s to 24h, like 45m'
 
 /** A machine on which root logs in may have no sudo. */
 export const chooseRebootCommand = ({ command }: RebootSettings, isRoot: boolean): string =>
-  command || (isRoot ? 'reboot' : 'sudo -n reboot')
+  command || (isRoot ? 'reboot' : SUDO_REBOOT)
+
+const SUDO_REBOOT = 'sudo -n reboot'
+
+/** Whether the text is one of swarmtop's own commands for a node. They have no password. */
+export const isOwnCommand = (text: string): boolean => OWN_COMMANDS.has(text)
+
+const OWN_COMMANDS: ReadonlySet<string> = new Set([...BUILT_IN_TEXTS, SUDO_REBOOT, `cat ${BOOT_ID_FILE}`])
 
 export function needsSudo({ condition, command, reboot }: NodeWork, isRoot: boolean): boolean {
   const ofReboot = reboot === null ? [] : [chooseRebootCommand(reboot, isRoot), reboot.bootIdCommand]

@@ -2,19 +2,19 @@ import { MASK, NOT_RECORDED } from './masking.ts'
 import { findClosingQuote, findQuotedText, type TextRange } from './quoted-text.ts'
 
 /**
- * Finds commands in a text and removes their arguments: any of them can be a password. Only the name of the program
- * stays. Commands of docker and swarmtop that have only long options are kept, since swarmtop's own journal contains
+ * Finds commands in a text and removes their arguments: any of them can be a password. The name of the program
+ * stays, with a mask after it. Commands of docker and swarmtop that have only long options are kept, since swarmtop's own journal contains
  * them.
  */
 export const removeCommandArguments = (text: string): string => shortenCommandsWithPassword(shortenFailedCommands(text))
 
-/** Returns the program's name if the value of a label is a command. Returns null for any other value. */
+/** Returns the program's name and a mask if the value of a label is a command. Returns null for any other value. */
 export function findCommandProgram(name: string, value: string): string | null {
   if (value === NOT_RECORDED || value === MASK) return null
   const isCommand = COMMAND_NAME.test(name)
     ? /\S\s+\S/.test(value) && !(MAYBE_COMMAND_NAME.test(name) && PLAIN_WORDS.test(value))
     : STARTS_AS_COMMAND.test(value) && OPTION.test(value)
-  return isCommand ? getProgramName(value) : null
+  return isCommand ? maskArguments(value) : null
 }
 
 /** Labels of cron, backup and update tools: `ofelia.job-exec.dump.command`, `docker-volume-backup.archive-pre`. */
@@ -36,7 +36,7 @@ function shortenCommandsWithPassword(text: string): string {
     PASSWORD_POSITION.lastIndex = Math.max(end, found.index + 1)
     const command = text.slice(start, end)
     if (WITHOUT_PASSWORD.test(command) && !/[;&|\n]/.test(command)) continue
-    result += text.slice(from, start) + getProgramName(command)
+    result += text.slice(from, start) + maskArguments(command)
     from = end
   }
   return from === 0 ? text : result + text.slice(from)
@@ -51,7 +51,7 @@ const PASSWORD_POSITION =
 
 /** Commands in messages of engines and of swarmtop. They have no password, and their options explain the error. */
 const WITHOUT_PASSWORD =
-  /^(?:\/(?:usr\/)?s?bin\/)?(?:ip6?tables\S*|nft|modprobe|mount|sysctl|apparmor_parser|ssh-keygen|ssh .* docker system dial-stdio|-t (?:nat|filter|mangle|raw)|docker (?:info|node|swarm|service (?:logs|ls|ps|rm|rollback|scale)))(?: |$)/
+  /^(?:\/(?:usr\/)?s?bin\/)?(?:ip6?tables\S*|nft|modprobe|mount|sysctl|apparmor_parser|ssh-keygen|sudo -n true$|ssh .* docker system dial-stdio|-t (?:nat|filter|mangle|raw)|docker (?:info|node|swarm|service (?:logs|ls|ps|rm|rollback|scale)))(?: |$)/
 
 /** The text after a command that says how the command ended. */
 const COMMAND_END =
@@ -82,12 +82,13 @@ function findCommand(text: string, at: number, from: number): TextRange {
   return { start: searchStart + clauseStart, end: COMMAND_END.exec(text)?.index ?? text.length }
 }
 
-/** Returns the program's name, without its folder. A cron schedule before the command is skipped. */
-function getProgramName(command: string): string {
+/** Returns the program's name, without its folder, and a mask for the rest. A cron schedule before the command is skipped. */
+function maskArguments(command: string): string {
   if (command === NOT_RECORDED || command === MASK) return command
   const words = command.replace(SCHEDULE, '').split(/[\s"'`,]+|(?<!\\)\\+[nt"'`]/)
   const first = words.find(word => word !== '' && !/^CMD(?:-SHELL)?$/.test(word)) ?? ''
-  return /^[\w./+][\w./+-]{0,200}$/.test(first) ? (first.split('/').at(-1) ?? '') || NOT_RECORDED : NOT_RECORDED
+  const program = /^[\w./+][\w./+-]{0,200}$/.test(first) ? (first.split('/').at(-1) ?? '') : ''
+  return program === '' ? NOT_RECORDED : `${program} ${MASK}`
 }
 
 const SCHEDULE = /^\s*(?:@[a-z]+|(?:[\d*/,-]+\s+){5,6})\s*/
@@ -106,7 +107,7 @@ function shortenFailedCommands(text: string): string {
     count += 1
     if (count > MAX_COMMANDS) return shortened.slice(0, quoted.start) + NOT_RECORDED
     const command = shortened.slice(quoted.start, quoted.end)
-    const program = /^[\w./+-]+$/.test(command) ? command : getProgramName(command)
+    const program = /^[\w./+-]+$/.test(command) ? command : maskArguments(command)
     const after = shortened.slice(quoted.end)
     // The error can repeat the command: `exec: "sh -c x": stat sh -c x: no such file or directory`.
     const rest =
@@ -149,6 +150,6 @@ function shortenLastCommand(text: string): string {
  * Errors about files other than programs look the same. Their paths rarely contain spaces, so a path without spaces is
  * kept.
  */
-const shortenUnquoted = (command: string): string => (/\s/.test(command.trim()) ? getProgramName(command) : command)
+const shortenUnquoted = (command: string): string => (/\s/.test(command.trim()) ? maskArguments(command) : command)
 
 const unescapeQuotes = (command: string): string => command.replace(/\\+(["'`\\])/g, '$1') || command

@@ -12,7 +12,7 @@ import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-p
 import { maskDocument } from '../../../source/dashboard/screens/inspect/mask-document.ts'
 import { explainMissingLogs } from '../../../source/dashboard/screens/logs/log-problems.ts'
 import { openCast } from '../../../source/demo/cast-recorder.ts'
-import { drawFrame } from '../../../source/demo/draw-frame.tsx'
+import { drawFrame, drawTapeFrame } from '../../../source/demo/draw-frame.tsx'
 import { redactState } from '../../../source/demo/redact-state.ts'
 import { diagnoseErrorAnswer, diagnoseSwarmState } from '../../../source/engine/answer-problem.ts'
 import { askAboutCommand } from '../../../source/operations/commands/ask-command.ts'
@@ -492,7 +492,7 @@ for (const [way, steps] of Object.entries(WAYS_TO_EDIT)) {
       const kept =
         (await drawFrame(redactState(app.state))) + JSON.stringify([recorded, app.state.ui.navigation.commandHistory])
       for (const secret of [STORED, TYPED]) assertNoPassword(kept, secret, `the step ${step}`)
-      assertNoPassword(await drawFrame(app.state), STORED, `the picture of a tape after ${step}`)
+      assertNoPassword(await drawTapeFrame(app.state), STORED, `the picture of a tape after ${step}`)
     }
     assert.ok(seen.includes(STORED) && seen.includes(TYPED), seen)
   })
@@ -503,7 +503,7 @@ test('the picture of a tape has no password that is typed as a variable', async 
     const { app, press, fill } = startEditSession()
     await press('e')
     fill('Variables', text)
-    assertNoPassword(await drawFrame(app.state), TYPED, text)
-    assertNoPassword(await drawFrame(app.press('down').type(TYPED).state), TYPED, `the row of ${text}`)
+    assertNoPassword(await drawTapeFrame(app.state), TYPED, text)
+    assertNoPassword(await drawTapeFrame(app.press('down').type(TYPED).state), TYPED, `the row of ${text}`)
   }
 })

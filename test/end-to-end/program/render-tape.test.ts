@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
@@ -294,14 +294,26 @@ describe('swarmtop render', () => {
     )
   })
 
-  test('writes the same GIF and PNG as the source, privately and without other programs, and creates their folder', async () => {
+  test('writes the same GIF and PNG as the source, with the umask and without other programs, and creates their folder', async () => {
     const [gif, png] = ['a.gif', 'a.png'].map(name => join(folder, 'new', name))
     const file = write('pixels.tape', `Set Columns 80\nSet Rows 24\nOutput "${gif}"\nSleep 2s\nScreenshot "${png}"`)
     const ended = await swarmtop(['render', file], { env: { PATH: '/nowhere' } }).run()
     assert.deepEqual([ended.code, ended.error], [0, ''])
     for (const { file: name, bytes } of await renderFiles(file)) {
       assert.ok(readFileSync(name).equals(bytes), name)
-      assert.equal(statSync(name).mode & 0o777, 0o600)
+      assert.equal(statSync(name).mode & 0o777, 0o666 & ~process.umask())
+    }
+    assert.equal(statSync(join(folder, 'new')).mode & 0o777, 0o777 & ~process.umask())
+  })
+
+  test('keeps the picture of a recording or a cast private, also in the place of a public one', async () => {
+    const picture = write('public.txt', '')
+    const recording = new URL('../../../media/demos/incident.jsonl', import.meta.url).pathname
+    const cast = write('real.cast', '{"version":2,"width":80,"height":24}\n[0,"o","x"]\n')
+    for (const input of [write('real.tape', `Set Recording "${recording}"\nSleep 1s`), cast]) {
+      chmodSync(picture, 0o644)
+      assert.equal((await swarmtop(['render', input, '--output', picture]).run()).code, 0)
+      assert.equal(statSync(picture).mode & 0o777, 0o600, input)
     }
   })
 

@@ -11,7 +11,7 @@ import { PLANTS } from '../../helpers/texts/every-secret.ts'
 
 /** Texts with secrets, and the same texts after masking. */
 const TEXTS_WITH_SECRETS: readonly (readonly [text: string, recorded: string])[] = [
-  ['health check [mount -a; redis-cli -a hunter2 ping] timed out', 'health check [mount] timed out'],
+  ['health check [mount -a; redis-cli -a hunter2 ping] timed out', 'health check [mount •••] timed out'],
   ['api_key: sommerfest, then retry', `api_key: ${MASK}, then retry`],
   ['https://hunter2@github.com/x.git', `https://${MASK}@github.com/x.git`],
   ['https://hunter2:x-oauth-basic@github.com', `https://${MASK}@github.com`],
@@ -62,22 +62,22 @@ test('masks everything that looks like a password', () => {
 const COMMANDS: readonly (readonly [text: string, recorded: string])[] = [
   [
     'exec: "sh -c \'curl -u me:hunter2\'": executable file not found in $PATH',
-    'exec: "sh": executable file not found in $PATH',
+    'exec: "sh •••": executable file not found in $PATH',
   ],
   [
     'starting container failed: OCI runtime create failed: exec: "/bin/serve --x hunter2": stat /bin/serve --x hunter2: no such file or directory: unknown',
-    'starting container failed: OCI runtime create failed: exec: "serve": stat serve: no such file or directory: unknown',
+    'starting container failed: OCI runtime create failed: exec: "serve •••": stat serve •••: no such file or directory: unknown',
   ],
   ['exec: "A=hunter2 serve": not found', 'exec: "(not recorded)": not found'],
-  ['exec: "sh -c \\"echo hunter2\\"": not found', 'exec: "sh": not found'],
-  ['caused "exec: \\"sh -c hunter2\\": not found": unknown', 'caused "exec: \\"sh\\": not found": unknown'],
-  ['exec: "sh -c hunter2', 'exec: "sh'],
+  ['exec: "sh -c \\"echo hunter2\\"": not found', 'exec: "sh •••": not found'],
+  ['caused "exec: \\"sh -c hunter2\\": not found": unknown', 'caused "exec: \\"sh •••\\": not found": unknown'],
+  ['exec: "sh -c hunter2', 'exec: "sh •••'],
   ['exec: "": not found', 'exec: "(not recorded)": not found'],
-  ['fork/exec /bin/sh -c hunter2: permission denied', 'fork/exec sh: permission denied'],
-  ['hook: mysqldump -uroot -phunter2 shop: exit status 2', 'hook: mysqldump: exit status 2'],
-  ['hook "mongodump -p hunter2" failed with exit code 1', 'hook "mongodump" failed with exit code 1'],
-  ['health check [redis-cli -a hunter2 ping] timed out', 'health check [redis-cli] timed out'],
-  ['["CMD-SHELL","redis-cli -a hunter2"]', '["CMD-SHELL","redis-cli"]'],
+  ['fork/exec /bin/sh -c hunter2: permission denied', 'fork/exec sh •••: permission denied'],
+  ['hook: mysqldump -uroot -phunter2 shop: exit status 2', 'hook: mysqldump •••: exit status 2'],
+  ['hook "mongodump -p hunter2" failed with exit code 1', 'hook "mongodump •••" failed with exit code 1'],
+  ['health check [redis-cli -a hunter2 ping] timed out', 'health check [redis-cli •••] timed out'],
+  ['["CMD-SHELL","redis-cli -a hunter2"]', '["CMD-SHELL","redis-cli •••"]'],
   ['["-p","hunter2"]', '[(not recorded)]'],
 ]
 

@@ -25,7 +25,8 @@ export type RenderError = {
   readonly text: string
 }
 
-export type PreparedFile = OutputName & { readonly demo: Demo }
+/** `isSimulated`: the file shows a scenario, so it has no data of a real swarm. */
+export type PreparedFile = OutputName & { readonly demo: Demo; readonly isSimulated: boolean }
 
 /** `isFromTape`: the tape names the file. Its folder is then created, as in VHS. */
 export type OutputName = { readonly file: string; readonly kind: OutputKind; readonly isFromTape: boolean }

@@ -28,7 +28,7 @@ import { renderTape } from './render-tape.ts'
 /** `checkFile` and `saveFile` resolve with null, or with a clause that says why the file can't be written. */
 type RenderTarget = {
   readonly checkFile: (output: OutputName) => Promise<string | null>
-  readonly saveFile: (output: OutputName, content: AsyncIterable<string | Uint8Array>) => Promise<string | null>
+  readonly saveFile: (output: PreparedFile, content: AsyncIterable<string | Uint8Array>) => Promise<string | null>
   readonly showNotice: (text: string) => void
   readonly showProgress: ShowProgress
 }

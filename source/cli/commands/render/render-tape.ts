@@ -74,7 +74,7 @@ async function runInEachSize(
   const files = [
     ...listFiles(pixelRun ?? run, names, appearance).filter(({ kind }) => hasPixels(kind)),
     ...listFiles(run, names, appearance).filter(({ kind }) => !hasPixels(kind)),
-  ]
+  ].map(output => ({ ...output, isSimulated: tape.settings.recording === null }))
   notices.push(...run.notices, ...(pixelRun?.notices ?? []))
   if (pixels.notice !== null && kinds.some(hasPixels)) notices.push(`${file}: ${pixels.notice}`)
   return { ok: true, files, notices: [...new Set(notices)] }
@@ -111,7 +111,7 @@ function listFiles(
   { cast, lastScreen, screenshots }: TapeRun,
   names: readonly OutputName[],
   appearance: Pick<Demo, 'settings' | 'stillFraction'>,
-): readonly PreparedFile[] {
+): readonly Omit<PreparedFile, 'isSimulated'>[] {
   const demo = { ...appearance, cast, readLastScreen: async () => lastScreen }
   return [
     ...names.map(name => ({ ...name, demo })),

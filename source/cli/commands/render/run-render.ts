@@ -8,7 +8,7 @@ import { printMessage } from '../../../process/messages.ts'
 import { createProgressLine } from '../../../process/progress-line.ts'
 import type { SaveCompileCache } from '../../loader/compile-cache.ts'
 import type { RenderOptions } from '../../parser/parsed-command.ts'
-import type { OutputName, RenderError } from './prepared-render.ts'
+import type { OutputName, PreparedFile, RenderError } from './prepared-render.ts'
 import { isCastName, renderFiles } from './render-files.ts'
 
 const EXIT_CODES = { failed: EXIT_FAILED, usage: EXIT_USAGE, input: EXIT_INPUT } as const satisfies Record<
@@ -43,11 +43,16 @@ export async function runRender(options: RenderOptions, saveCompileCache: SaveCo
 const checkFile = ({ file, isFromTape }: OutputName): Promise<string | null> =>
   checkReplaceable(file, { makesFolder: isFromTape })
 
+/** A picture of real data is private even if it replaces a public one, which may have shown a simulation. */
 async function saveFile(
-  { file, isFromTape }: OutputName,
+  { file, isFromTape, isSimulated }: PreparedFile,
   content: AsyncIterable<string | Uint8Array>,
 ): Promise<string | null> {
-  const reason = await replaceFile(file, content, { makesFolder: isFromTape })
+  const reason = await replaceFile(file, content, {
+    makesFolder: isFromTape,
+    isPublic: isSimulated,
+    isPrivate: !isSimulated,
+  })
   eraseProgress()
   if (reason === null) process.stdout.write(`${visibleText(file)} ${formatFileSize((await stat(file)).size)}\n`)
   return reason

@@ -130,7 +130,7 @@ test('a snapshot contains no passwords from labels, errors and host names', asyn
   assert.equal(await exportFrom(`unix://${pathOf('node1')}`, false, output, 'https://hunter2@m1'), 0)
   const text = readFileSync(output, 'utf8')
   assert.ok(!text.includes('hunter2'))
-  assert.ok(text.includes('exec: \\"sh\\": executable file not found in $PATH'))
+  assert.ok(text.includes('exec: \\"sh •••\\": executable file not found in $PATH'))
 })
 
 test('a failed export overwrites no file and creates none', async context => {

@@ -3,7 +3,9 @@ import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { EMPTY_RECORDED_STATE } from '../../../../source/recording/record-state.ts'
+import { apiManager, apiReading, apiService, apiTask } from '../../../helpers/builders/api.ts'
 import { folderWith, fullLine, headerLine, textOf } from '../../../helpers/builders/recording.ts'
+import { recordedState } from '../../../helpers/builders/recording-lines.ts'
 import { renderInMemory, renderOrFail } from '../../../helpers/render-in-memory.ts'
 import { colourAt, decodeGif, decodePng, isSamePicture, readGifSize } from '../../../helpers/rendering/pictures.ts'
 
@@ -215,4 +217,44 @@ test('the progress has the time of the tape, which a Wait extends, and then that
     [...progress].join('\n'),
     /^Running the tape: 0 s of 5 s$.*tape: 2 s of 5 s$.*tape: (\d\d s) of \1\n\n.*a\.gif: \1 of \1$.*a\.svg: \1 of \1$/ms,
   )
+})
+
+test('a simulation shows its own commands and the typed ones whole, but no password', async context => {
+  const typed = ':maintenance all --reboot -- apt-get -u upgrade && mysql -phunter2 shop'
+  const tape = `Set Scenario maintenance\nSet Columns 120\nSet TypingSpeed 0\nSleep 1s\nType "${typed}"\nScreenshot typed.txt
+Enter\nSleep 4s\nType "y"\nWait+Screen@120s /monitoring left/`
+  const { files } = await renderText(context, tape, ['last.txt', 'all.cast'])
+  assert.ok(files['typed.txt'].content.includes(typed.replace('hunter2', '•••')), files['typed.txt'].content)
+  assert.match(files['last.txt'].content, /\$ apt-get -u upgrade && mysql -p••• shop.*\$ sudo -n reboot /s)
+  assert.doesNotMatch(files['all.cast'].content, /hunter/)
+})
+
+test('no planted password of a recording is in its demo, and a mask shows each gap', async context => {
+  const errors = [
+    'starting container failed: exec: "backup -k PLANTED1 --to nas": executable file not found in $PATH',
+    'hook: htpasswd -b users admin PLANTED2: exit status 2',
+    'dial postgres://shop:PLANTED3@db/shop: refused',
+  ]
+  const labels = { 'backup.command': 'mysqldump --opt PLANTED4', 'db.password': 'PLANTED5' }
+  const reading = apiReading({
+    nodes: [apiManager('m1', { isLeader: true })],
+    services: [apiService({ name: 'api', labels: { 'backup.command': 'C', 'db.password': 'P' } })],
+    tasks: [0, 1, 2].map(n =>
+      apiTask({ service: 'api', slot: 1, node: 'm1', state: 'failed', error: `E${n}`, createdAgoMs: 9000 + n }),
+    ),
+  })
+  // The recorder masks too, so the passwords are planted in its result.
+  const text = textOf([headerLine(), fullLine(recordedState(reading, null))])
+    .replace(/"E(\d)"/g, (_, n) => JSON.stringify(errors[n]))
+    .replace(/"(backup.command|db.password)":"[^"]*"/g, (_, name) => `"${name}":"${labels[name]}"`)
+  assert.equal(new Set(text.match(/PLANTED\d/g)).size, 5)
+  const recording = folderWith(context, { 'real.jsonl': text })('real.jsonl')
+  const keys = ['1', 'w', '3', 'i', '4', 'i', '7', '!'].map(key => `Type "${key}"\nSleep 1s`).join('\n')
+  const typed = ':exec api ps -e'
+  const tape = `Set Recording "${recording}"\nSet Columns 160\nSet Rows 60\nSleep 1s\n${keys}\nType "${typed}"`
+  const { files } = await renderText(context, tape, ['all.cast', 'all.svg', 'last.txt'])
+  for (const { content } of Object.values(files)) assert.doesNotMatch(content, /PLANTED/)
+  for (const masked of ['"backup •••"', 'htpasswd •••', 'shop:•••@db', 'mysqldump •••'])
+    assert.ok(files['all.cast'].content.replaceAll('\\"', '"').includes(masked), masked)
+  assert.ok(files['last.txt'].content.includes(typed))
 })
