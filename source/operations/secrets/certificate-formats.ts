@@ -1,6 +1,7 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
 import { memoize } from '../../basics/memoize.ts'
-import type { SecretContent } from './create-secret.ts'
+
+type FileContent = { readonly base64: string }
 
 /** `key`: `null` if there is none, or if it is encrypted or damaged. */
 type Pem = {
@@ -12,7 +13,7 @@ type Pem = {
   readonly hasRequest: boolean
 }
 
-export const readPem = memoize(({ base64 }: SecretContent): Pem => {
+export const readPem = memoize(({ base64 }: FileContent): Pem => {
   const blocks = Buffer.from(base64, 'base64').toString('latin1').match(PEM_BLOCK) ?? []
   const key = blocks.find(block => block.endsWith('PRIVATE KEY-----'))
   return {
@@ -20,17 +21,42 @@ export const readPem = memoize(({ base64 }: SecretContent): Pem => {
       block => (block.endsWith(' CERTIFICATE-----') && tryTo(() => new X509Certificate(block))) || [],
     ),
     hasKey: key !== undefined,
-    // Without a passphrase, OpenSSL would ask for one on the terminal.
-    key: key === undefined ? null : tryTo(() => createPrivateKey({ key, passphrase: '' })),
-    isKeyEncrypted: key !== undefined && /BEGIN ENCRYPTED|Proc-Type: 4,ENCRYPTED/.test(key),
+    key: key === undefined ? null : readKey(key),
+    isKeyEncrypted: key !== undefined && ENCRYPTED_KEY.test(key),
     hasRequest: blocks.some(block => block.endsWith('CERTIFICATE REQUEST-----')),
   }
 })
 
+/** Without a passphrase, OpenSSL would ask for one on the terminal. */
+const readKey = (key: string): KeyObject | null => tryTo(() => createPrivateKey({ key, passphrase: '' }))
+
+const ENCRYPTED_KEY = /BEGIN ENCRYPTED|Proc-Type: 4,ENCRYPTED/
 const PEM_BLOCK = /-----BEGIN [A-Z ]+-----(?:(?!-----).)+-----END [A-Z ]+-----/gs
 
+/**
+ * The kind of the first PEM block that OpenSSL can't read; `null` if there is none. Only blocks at the start of a line
+ * count: JSON and YAML files have keys in strings, which their programs decode first.
+ */
+export function findDamagedBlock({ base64 }: FileContent): 'certificate' | 'private key' | null {
+  const text = Buffer.from(base64, 'base64')
+    .toString('latin1')
+    .replace(/^\xef\xbb\xbf/, '')
+  const damaged = text.match(CHECKED_BLOCK)?.find(block => !isReadable(block))
+  if (damaged === undefined) return null
+  return /^-----\w+ CERTIFICATE/.test(damaged) ? 'certificate' : 'private key'
+}
+
+/** A block with the rest of its last line, or a last line whose first line is missing. OpenSSH has a format of its own. */
+const CHECKED_BLOCK =
+  /^-----(?:BEGIN (?:CERTIFICATE|(?:RSA |EC )?PRIVATE KEY)-----.*?(?:-----END [^\n]*|(?!.))|END (?:CERTIFICATE|(?:RSA |EC )?PRIVATE KEY)-----)/gms
+
+function isReadable(block: string): boolean {
+  if (block.startsWith('-----BEGIN CERTIFICATE')) return tryTo(() => new X509Certificate(block)) !== null
+  return ENCRYPTED_KEY.test(block) || readKey(block) !== null
+}
+
 /** The object in a file of the binary format. `null` for other files, such as key stores. */
-export function identifyDer({ base64 }: SecretContent): 'certificate' | 'private key' | null {
+export function identifyDer({ base64 }: FileContent): 'certificate' | 'private key' | null {
   const bytes = Buffer.from(base64, 'base64')
   if (bytes.includes('-----BEGIN')) return null
   if (tryTo(() => new X509Certificate(bytes)) !== null) return 'certificate'

@@ -14,6 +14,7 @@ import { info, remark } from '../consequences/consequence.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { converged } from '../progress/progress.ts'
 import { note, type Risk, warning } from '../risks/risk.ts'
+import { findDamagedBlock } from './certificate-formats.ts'
 
 /** Creates a secret or a config. */
 export type CreateSecret<Kind extends SecretKind = SecretKind> = {
@@ -44,6 +45,7 @@ export function defineSecretCreation<Kind extends SecretKind>(
     guard: () => null,
     consequences: operation => [
       ...explainEncoding(kind, operation),
+      ...explainDamage(operation),
       { ...info(`Stores ${formatContent(operation)}`), recorded: 'Stores the content' },
       remark(kind === 'secret' ? "You can't read or change it later" : "You can't change it later"),
     ],
@@ -84,6 +86,13 @@ function explainEncoding(kind: SecretKind, { name, content }: CreateSecret): rea
       `${name} ${text}. Its bytes are stored unchanged`,
     ),
   ]
+}
+
+function explainDamage({ name, content }: CreateSecret): readonly Risk[] {
+  const kind = content === undefined ? null : findDamagedBlock(content)
+  if (kind === null) return []
+  const text = `The ${kind} for ${name} is damaged: it may have lost a line, or its line breaks`
+  return [warning('wrong-file', { id: name, name }, text)]
 }
 
 /** By the first bytes, in hexadecimal. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { test } from 'node:test'
 import { findCertificateRisks } from '../../../source/operations/secrets/certificates.ts'
-import { toSecretContent } from '../../../source/operations/secrets/create-secret.ts'
+import { defineSecretCreation, toSecretContent } from '../../../source/operations/secrets/create-secret.ts'
 import { createAuthority, createOtherFiles } from '../../helpers/servers/certificates.ts'
 
 const authority = createAuthority()
@@ -60,4 +60,30 @@ for (const [files, ...expected] of [
       risks.map(({ text }) => text),
       expected,
     )
+  })
+
+const withoutLine = (pem, index) => pem.trimEnd().split('\n').toSpliced(index, 1).join('\n')
+
+for (const [name, content, damaged] of [
+  ['a certificate without a line', withoutLine(cert, 3), 'certificate'],
+  ['a certificate without its first line', withoutLine(cert, 0), 'certificate'],
+  ['a certificate without its last line', withoutLine(cert, -1), 'certificate'],
+  ['a certificate in one line', cert.replaceAll('\n', ''), 'certificate'],
+  ['a chain with a damaged end', cert + withoutLine(authority.cert, 2), 'certificate'],
+  ['a chain without a line break between its certificates', cert.trimEnd() + authority.cert, 'certificate'],
+  ['a key without a line', cert + withoutLine(key, 2), 'private key'],
+  ['a key with spaces for line breaks', key.replaceAll('\n', ' '), 'private key'],
+  ['a key with escaped line breaks', key.replaceAll('\n', '\\n'), 'private key'],
+  ['a key from Windows', `\ufeff${key.replaceAll('\n', '\r\n')}`],
+  ['a certificate with a description and no final line break', `subject=CN=shop\n${cert.trimEnd()}`],
+  ['a key in JSON', JSON.stringify({ private_key: key })],
+  ['a key in YAML', `key: |\n${key.replace(/^/gm, '  ')}`],
+  ...Object.entries(FILES).map(([file, whole]) => [`the file "${file}"`, whole]),
+])
+  test(`${name} is ${damaged ? 'damaged' : 'not damaged'}`, () => {
+    const texts = defineSecretCreation('secret')
+      .consequences({ name: 'tls', content: toSecretContent(content), files: [] })
+      .filter(({ kind }) => kind === 'wrong-file')
+      .map(({ text }) => text.split(':')[0])
+    assert.deepEqual(texts, damaged ? [`The ${damaged} for tls is damaged`] : [])
   })
