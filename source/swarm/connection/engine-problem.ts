@@ -248,10 +248,27 @@ function explainNoLeader({ how, detail }: ProblemOf<'no-leader'>): string {
 function explainSwarmFailure({ node, detail }: ProblemOf<'swarm-failed'>): string {
   if (DAMAGED_RAFT_LOG.test(detail)) return explainDamagedRaftLog(formatEngineInSentence({ node }))
   const failure = `Swarm keeps failing on ${formatEngineInSentence({ node })}${formatDetail(detail)}`
-  return /not valid before/.test(detail)
-    ? `${failure}; correct the clock of that machine`
-    : `${failure}; fix the cause and restart that engine, or use another manager with --host`
+  if (/not valid before/.test(detail)) return `${failure}; correct the clock of that machine`
+  return `${failure}; ${adviseOnSwarmFailure(detail)}, then restart that engine, or use another manager with --host`
 }
+
+/** Source: moby/swarmkit manager/manager.go (BindRemote, BindControl), moby/moby daemon/cluster/cluster.go (newNodeRunner) */
+function adviseOnSwarmFailure(detail: string): string {
+  const [, address = '', port = '', reason = ''] = TCP_LISTEN_ERROR.exec(detail) ?? []
+  if (reason === 'cannot assign requested address')
+    return `that machine lacks the address ${address}: bring up its VPN or interface (see ip address), and let Docker start after it`
+  if (reason === 'address already in use')
+    return `stop the program that has the port (see sudo ss -ltnp sport = :${port})`
+  if (reason === 'permission denied') return `allow dockerd the port ${port} in SELinux or AppArmor`
+  if (/could not find local IP address/.test(detail))
+    return 'that machine had no route to the other managers: bring up its network (see ip route), and let Docker start after it'
+  if (/no space left on device/.test(detail)) return 'make room on the disk of that machine (see df -h)'
+  if (/failed to listen on control API address/.test(detail))
+    return 'make sure that dockerd can create that socket, and that no second dockerd uses the folder'
+  return 'fix the cause'
+}
+
+const TCP_LISTEN_ERROR = /listen tcp[46]? \[?([\w.:%-]*?)\]?:(\d+): bind: ([a-z ]+)/
 
 /** Source: moby/swarmkit manager/state/raft/storage/walwrap.go (ReadRepairWAL) */
 const DAMAGED_RAFT_LOG = /irreparable WAL error|WAL error cannot be repaired/

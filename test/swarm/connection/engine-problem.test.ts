@@ -102,7 +102,7 @@ const sentences: readonly (readonly [EngineProblem, string])[] = [
   ],
   [
     { kind: 'swarm-failed', node: 'm1', detail: 'disk full.' },
-    'Swarm keeps failing on m1 (disk full); fix the cause and restart that engine, or use another manager with --host',
+    'Swarm keeps failing on m1 (disk full); fix the cause, then restart that engine, or use another manager with --host',
   ],
   [
     { kind: 'swarm-failed', node: 'm1', detail: 'certificate not valid before Sat, 01 Jan 2028' },
@@ -416,3 +416,20 @@ for (const closed of [
       assert.equal(hasLostMaster(`${before}\r\n${closed}`, mayLogIn), expected, before)
   })
 }
+
+const LISTEN = 'manager stopped: failed to listen on remote API address: listen tcp'
+
+for (const [detail, step] of [
+  [`${LISTEN} 192.0.2.1:2377: bind: cannot assign requested address`, /lacks the address 192.0.2.1: .*VPN.*ip address/],
+  [`${LISTEN} [2001:db8::1]:2377: bind: cannot assign requested address`, /lacks the address 2001:db8::1: /],
+  [`${LISTEN} 0.0.0.0:2378: bind: address already in use`, /stop the program .*ss -ltnp sport = :2378/],
+  [`${LISTEN} :443: bind: permission denied`, /allow dockerd the port 443/],
+  ['could not find local IP address: dial udp 192.0.2.2:2377: connect: network is unreachable', /ip route/],
+  ['failed to listen on control API address: listen unix control.sock: bind: no space left on device', /df -h/],
+  ['failed to listen on control API address: listen unix control.sock: bind: invalid argument', /create that socket/],
+])
+  test(`a manager that can't listen has a next step: ${detail}`, () => {
+    const text = explainEngineProblem({ kind: 'swarm-failed', node: 'm1', detail })
+    assert.match(text, step)
+    assert.match(text, /, then restart that engine/)
+  })
