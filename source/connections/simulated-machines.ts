@@ -49,7 +49,7 @@ export function createSimulatedMachines(
       }
       const engine = swarm === 'active' || swarm === 'locked' ? swarm : 'absent'
       const bootId = String(bootTimes.get(id) ?? createdAt)
-      const system = { kernel: 'simulated', engine: engineVersion, isRebootDue: false }
+      const system = { kernel: KERNEL, engine: engineVersion, isRebootDue: false }
       return { ...IDLE_MACHINE, system, bootId, engine }
     },
     run: async ({ target, command: { stage } }, onOutput) => {
@@ -81,7 +81,8 @@ const IDLE_MACHINE = {
   sudo: 'untested',
 } as const
 
-const NOT_RUN = '(not run: this swarm is simulated)'
+const KERNEL = '6.12.0'
+const NOT_RUN = '(simulated, not run)'
 
 /** Long enough to be seen in a demo. */
 const DURATIONS_MS = { condition: SECOND_MS, command: 3 * SECOND_MS, reboot: 5 * SECOND_MS } as const

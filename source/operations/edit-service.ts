@@ -15,7 +15,7 @@ import { formatServiceProgress, RUNS_COMMAND } from './commands/follow-services.
 import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainPace, explainReplacement, mayReplaceTasks } from './consequences/renewal.ts'
-import { explainTypedChange, listSettingChanges } from './consequences/setting-changes.ts'
+import { explainTypedChange, joinMounts, listSettingChanges } from './consequences/setting-changes.ts'
 import { explainChangedMounts } from './data/changed-mounts.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { explainNewPlacement } from './data/new-placement.ts'
@@ -163,7 +163,7 @@ function explainEdit(operation: EditService, entry: ClusterService, cluster: Clu
   )
   const settings =
     changes.length > 0
-      ? changes.map(change => explainTypedChange(change, operation.revealed ?? []))
+      ? joinMounts(changes).map(change => explainTypedChange(change, operation.revealed ?? []))
       : [info('Only an order, an empty field or a default value differs')]
   const replaced = countReplacedTasks(entry, next, cluster)
   const replicas = countReplicas(next, entry)

@@ -13,7 +13,7 @@ import { followService, type OnService, updateService } from './changes/service-
 import { explainRunningUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainNewRun, mayReplaceTasks } from './consequences/renewal.ts'
-import { explainSettingChange, listSettingChanges } from './consequences/setting-changes.ts'
+import { explainSettingChange, joinMounts, listSettingChanges } from './consequences/setting-changes.ts'
 import { explainChangedMounts } from './data/changed-mounts.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { explainNewPlacement } from './data/new-placement.ts'
@@ -71,7 +71,7 @@ function explainRollback(entry: ClusterService, cluster: Cluster): readonly Cons
   const old = readPreviousVersion(service)
   const next = { ...old, settings: { ...old.settings, updateConfig: old.settings.rollbackConfig } }
   return [
-    ...changes.map(explainSettingChange),
+    ...joinMounts(changes).map(explainSettingChange),
     ...(changes.length === 0 ? [info(NOTHING_DIFFERS[whyNothingDiffers(present, previous)])] : []),
     ...(haveSameTasks(service, old)
       ? explainResumedFailure(entry, cluster)

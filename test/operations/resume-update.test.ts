@@ -33,7 +33,7 @@ test('the question shows the reason for the pause, and warns about later rollbac
   assert.deepEqual(readQuestion(resume, { ...wellReading, services }), [
     'Resume the update of api?',
     '!! Resumes the paused update of api: failing tasks may replace those that run (update paused due to failure or early termination of task x)',
-    '!! Loses the way back: no rollback returns api to api:0',
+    "!! No rollback afterwards: api can't return to api:0",
     '! Reason for the pause: update paused due to failure or early termination of task x',
     'Continues with the slots that are not updated yet. Failures count from 0 again.',
     'Enter: no',

@@ -3,6 +3,7 @@ import { describe, test } from 'node:test'
 import { SECOND_MS } from '../../source/basics/time-units.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand } from '../../source/operations/operation.ts'
+import { createQuestion } from '../../source/operations/questions/create-question.ts'
 import type { RollBack } from '../../source/operations/roll-back.ts'
 import type { ApiService } from '../../source/swarm/api/service.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
@@ -183,4 +184,17 @@ describe('the progress', () => {
     assert.deepEqual(follow('rollback_paused', []), { kind: 'failed', text: 'why' })
     assert.deepEqual(follow('updating', []), { kind: 'failed', text: 'replaced by another update' })
   })
+})
+
+test('a mount that a rollback removes or brings back has one line', () => {
+  const mounts = [{ Type: 'volume', Source: 'db', Target: '/data', ReadOnly: true }]
+  const listChanges = (present, previous) => {
+    const service = apiService({ name: 'api', mounts: present, previous: { mounts: previous } })
+    const operation = { kind: 'roll-back', serviceId: service.ID, name: 'api' }
+    const { consequences } = createQuestion(operation, clusterOf({ ...wellReading, services: [service] }))
+    return consequences.map(({ text }) => text).filter(text => text.startsWith('mount '))
+  }
+  assert.deepEqual(listChanges(mounts, []), ['mount /data: removed (was volume db)'])
+  assert.deepEqual(listChanges([], mounts), ['mount /data: added (volume db)', 'mount /data read only: added (yes)'])
+  assert.deepEqual(listChanges(mounts, [{ ...mounts[0], Source: 'old' }]), ['mount /data source: db → old'])
 })

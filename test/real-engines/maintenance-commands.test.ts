@@ -23,7 +23,9 @@ test('three locked managers and a worker restart behind one jump host, and three
   const key = await lab.docker('node1', 'swarm', 'unlock-key', '--quiet')
   const counts = watchContainers(t, lab)
   const dashboard = await open(':maintenance all --reboot -- upgrade')
-  await dashboard.waitForScreen(allShown(/web will be short \(2\/3\) for/, 'Ready. 4 nodes', /reboot +touch /))
+  await dashboard.waitForScreen(
+    allShown(/web will have too few tasks \(2\/3\) for/, 'Ready. 4 nodes', /reboot +touch /),
+  )
   await pressUntilShown(dashboard, 'enter', 'Output of node4', 'unpacked-42 ␛[31m')
   writeFileSync(join(folder, 'release'), '')
   assert.equal(await rebootNext(), 'node4')
@@ -56,7 +58,7 @@ test('three locked managers and a worker restart behind one jump host, and three
 test('after kill -9, the command finishes on its node and is not run again', async t => {
   const { folder, open, readRuns } = await prepare(t)
   const first = await open(':maintenance all --if test $LAB_MACHINE = node4 -- upgrade')
-  await first.waitForScreen(allShown('web will be short', 'Ready. 4 nodes'))
+  await first.waitForScreen(allShown('web will have too few tasks', 'Ready. 4 nodes'))
   await pressUntilShown(first, 'enter', 'unpacked-42')
   first.kill('SIGKILL')
   await first.exited

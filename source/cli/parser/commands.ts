@@ -116,7 +116,7 @@ export const COMMANDS = {
     exitCodes: {
       codes: [
         [PLAN_EXIT_CODES.unchanged, 'nothing changes'],
-        [PLAN_EXIT_CODES.harmful, 'something would end badly'],
+        [PLAN_EXIT_CODES.harmful, 'a change is harmful'],
         [PLAN_EXIT_CODES.changes, 'something changes'],
         [EXIT_NO_READING, 'no data'],
         [PLAN_EXIT_CODES.failed, 'the command failed'],

@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 import { memoize } from '../../basics/memoize.ts'
+import { isSameData } from '../../basics/objects.ts'
 import { targetKeyOf } from '../../operations/operation.ts'
+import { shortenStartError } from '../../swarm/cluster/task-end.ts'
 import { joinRows, type Row, SEPARATOR, span } from '../../text/row.ts'
 import { KEY, QUIET, STRONG } from '../../text/theme/theme.ts'
 import { BORDER_ROWS } from '../components/area.ts'
@@ -15,6 +17,7 @@ import { trackedOperations } from '../screens/operations/tracked-operations.ts'
 import { listPlacedPanels } from '../screens/panels/layout.ts'
 import type { PlacedPanel } from '../screens/panels/panel.ts'
 import { placePanels } from '../screens/place-panels.ts'
+import { isErrorExplained } from '../screens/slot/explained-error.ts'
 import { isRoutine } from '../state/journal.ts'
 import type { JournalEntry } from '../state/observations.ts'
 import type { State } from '../state/state.ts'
@@ -45,7 +48,7 @@ export function EventStrip(): ReactNode {
  */
 function eventsRow(state: State, width: number): Row {
   const { measure, fit, fitDomain, takeFitting } = typesetterOf(state)
-  const entries = stripEntries(state).map(entry => entryRow(state, entry, ' ', width))
+  const entries = stripEntries(state).map(entry => entryRow(state, shortenErrors(state, entry), ' ', width))
   const results = findNewResult(state) === null ? 0 : 1
   const before = [...reminderRows(state), ...entries.slice(0, results)]
   const [latest, ...others] = trackedOperations(state).map(operation => fitDomain(progressRow(state, operation), width))
@@ -116,15 +119,34 @@ const isResult = (entry: JournalEntry): boolean =>
 
 const UNFINISHED: ReadonlySet<string> = new Set(['asked', 'left'])
 
-/** Routine entries are shown only on the time line of the cluster. */
-const listLatestEntries = memoize((journal: readonly JournalEntry[]) =>
-  journal
-    .filter(entry => !isRoutine(entry))
-    .slice(-MAX_ENTRIES)
-    .toReversed(),
-)
+/** Routine entries are shown only on the time line of the cluster. The result of an operation replaces its request. */
+const listLatestEntries = memoize((journal: readonly JournalEntry[]) => {
+  const latest = journal.filter(entry => !isRoutine(entry)).slice(-MAX_ENTRIES)
+  return latest.filter((entry, index) => !latest.slice(index + 1).some(later => isResultOf(later, entry))).toReversed()
+})
 
-const NO_EVENTS = 'No events yet'
+const isResultOf = (later: JournalEntry, entry: JournalEntry): boolean =>
+  entry.kind === 'operation' &&
+  entry.result.kind === 'asked' &&
+  later.kind === 'operation' &&
+  isResult(later) &&
+  isSameData(later.operation, entry.operation)
+
+/** Keeps the part of a task's error that says most, and leaves out an error that the page explains. */
+function shortenErrors(state: State, entry: JournalEntry): JournalEntry {
+  if (entry.kind !== 'happening') return entry
+  const { happening } = entry
+  const shorten = (error: string): string => (isErrorExplained(state, error) ? '' : shortenStartError(error))
+  if (happening.kind === 'task-ended' && happening.error !== '') {
+    const error = shorten(happening.error)
+    return error === happening.error ? entry : { ...entry, happening: { ...happening, error, exitCode: null } }
+  }
+  if (happening.kind !== 'update-changed' || happening.stop?.kind !== 'task') return entry
+  return { ...entry, happening: { ...happening, stop: { ...happening.stop, error: shorten(happening.stop.error) } } }
+}
+
+/** The list of events can have earlier ones, which the tasks show. */
+const NO_EVENTS = 'No new events'
 
 /** More than fit into any strip. */
 const MAX_ENTRIES = 12

@@ -31,11 +31,9 @@ export function nameHost(state: State, host: number): string {
 
 export const hostUrl = ({ settings }: State, host: number): string => settings.hosts[host] ?? ''
 
-/** The position of a host, shown after its name: `2 of 3`, or `found` for a discovered host. */
+/** The position of a host, shown after its name: `host 2`, or `found` for a discovered host. `2 of 3` would read as the quorum. */
 export function formatHostNumber(connection: ConnectionSettings, host: number): string {
-  const { source, hosts, namedHostCount = hosts.length } = connection
-  if (source.kind === 'simulator') return `${host + 1} of ${hosts.length}`
-  return isDiscoveredHost(connection, host) ? 'found' : `${host + 1} of ${namedHostCount}`
+  return connection.source.kind !== 'simulator' && isDiscoveredHost(connection, host) ? 'found' : `host ${host + 1}`
 }
 
 /**

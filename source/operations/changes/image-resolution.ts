@@ -49,7 +49,7 @@ export function setImage(spec: ApiServiceSpec, operation: WithImage): ApiService
  * `docker service update --image` asks no registry in these versions (docker/cli#7302). It stores the image as typed, and
  * keeps the platforms of the service.
  */
-export const CLI_WITHOUT_LOOKUP = 'docker CLI 29.0 to 29.7'
+export const CLI_WITHOUT_LOOKUP = 'docker CLI 29'
 
 /**
  * The switches and the image for the docker command. `present`: the image of the service, if it exists. The command

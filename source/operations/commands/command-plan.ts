@@ -112,7 +112,7 @@ export type PlannedSlot = {
 
 export const MAX_LISTED_NODES = 20
 
-/** An `error` means that the command would end badly. */
+/** An `error` means that the command would do harm. */
 export type PlannedProblem = {
   readonly severity: 'error' | 'warning'
   readonly kind:
@@ -136,7 +136,7 @@ export type PlannedProblem = {
   readonly lacksLogin?: true
 }
 
-/** `failed`: the plan does not show all that the command would do. `harmful`: something would end badly. */
+/** `failed`: the plan does not show all that the command would do. `harmful`: it would do harm. */
 export type PlanResult = 'unchanged' | 'changes' | 'harmful' | 'failed'
 
 /** The plan as `swarmtop plan --json` prints it. */

@@ -46,7 +46,7 @@ export const UNKNOWNS_TITLE = "The plan can't predict:"
 const VERDICTS: Readonly<Record<PlanResult, string>> = {
   unchanged: 'nothing changes',
   changes: 'the swarm changes',
-  harmful: 'something would end badly',
+  harmful: 'harmful',
   failed: 'the command failed',
 }
 

@@ -3,6 +3,7 @@ import { SECOND_MS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
+import { isAwaitingRetry } from '../../swarm/cluster/jobs.ts'
 import { hasEndedBadly } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
@@ -94,14 +95,14 @@ function findFailedTask(entry: ClusterService, before: Cluster, after: Cluster):
   const old = findOld(service, before)
   const isNew = createNewTaskCheck(entry, before)
   const isMakingRoom = slots.some(({ tasks }) => tasks.some(task => findActivity(task, after) === 'stopping'))
-  const isFailure = (task: Task): boolean =>
-    hasEndedBadly(task, kind) ||
+  const isFailure = (task: Task, slot: Slot): boolean =>
+    (hasEndedBadly(task, kind) && !isAwaitingRetry(slot, entry)) ||
     (isWaiting(task) && !isMakingRoom && after.snapshot.takenAt - task.createdAt > PLACEMENT_MS)
   // An unchanged service does not get new tasks for those that have no place.
   const isUnchanged = isSameSpec(service.specs.present, old?.specs.present)
   const failures = slots.flatMap(slot =>
     slot.tasks
-      .filter(task => (isNew(task) || (isUnchanged && isWaiting(task))) && isFailure(task))
+      .filter(task => (isNew(task) || (isUnchanged && isWaiting(task))) && isFailure(task, slot))
       .map(task => ({ slot, task })),
   )
   const [first] = failures.toSorted((one, other) => one.task.stateAt - other.task.stateAt)
@@ -174,7 +175,7 @@ function isRunAwaited(entry: ClusterService, before: Cluster): boolean {
 }
 
 const isRetrying = ({ liveTask, tasks: [, previous] }: Slot): boolean =>
-  liveTask !== null && previous !== undefined && hasFailed(previous)
+  liveTask !== null && liveTask.state !== 'complete' && previous !== undefined && hasFailed(previous)
 
 function runSettingsOf({ specs }: Service): ApiServiceSpec {
   const { TaskTemplate = {}, Mode = {} } = asObject(specs.present as ApiServiceSpec)
@@ -183,7 +184,7 @@ function runSettingsOf({ specs }: Service): ApiServiceSpec {
 
 export function formatServiceProgress(entry: ClusterService, before: Cluster): string {
   const { service, kind, slots, desired } = entry
-  if (kind === 'job') return 'the job runs'
+  if (kind === 'job') return slots.some(isRetrying) ? 'the job has failed, and runs again' : 'the job runs'
   if (kind !== 'server' || service.update === null || service.update.state.endsWith('completed'))
     return formatReplicaProgress(entry)
   const isNew = createNewTaskCheck(entry, before)

@@ -91,5 +91,5 @@ export function explainLostRollback(entry: ClusterService, { snapshot }: Cluster
   const [old, present] = [formatImage(previous.image), formatImage(image)]
   const target = old === present ? 'its previous settings' : old
   const create = isUpdateFailing(entry, snapshot.takenAt) ? danger : warning
-  return [create('loses-rollback', entry, `Loses the way back: no rollback returns ${name} to ${target}`)]
+  return [create('loses-rollback', entry, `No rollback afterwards: ${name} can't return to ${target}`)]
 }

@@ -4,7 +4,7 @@ import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/c
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import { formatNamedObstacles } from '../../swarm/cluster/pending-tasks.ts'
 import { findAllowedNodes, findEligibleNodes } from '../../swarm/cluster/placement.ts'
-import { findRejectingNodes, hasUsedAllRestarts } from '../../swarm/cluster/replacement.ts'
+import { hasUsedAllRestarts } from '../../swarm/cluster/replacement.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
@@ -19,6 +19,7 @@ import {
   explainRestartPolicy,
   explainTie,
   FAILING_TASKS,
+  findOtherSystem,
   findRejection,
 } from '../risks/service-risks.ts'
 import { type Consequence, guess, info } from './consequence.ts'
@@ -176,11 +177,11 @@ function findRejectionElsewhere(
   keepsTask: boolean,
   { closed, cluster }: Eviction,
 ): readonly Risk[] {
-  // Remedies ask this for each service of hundreds of nodes, and the answer examines all nodes.
-  if (findRejectingNodes(entry).size === 0) return []
-  const { nodes } = findRoomElsewhere(entry.service, closed, 'stop-first', cluster)
-  const open = nodes.flatMap(({ node, obstacle }) => (obstacle === null ? node.node.id : []))
-  return findRejection(entry, open, keepsTask, cluster)
+  const listNodeIds = () =>
+    findRoomElsewhere(entry.service, closed, 'stop-first', cluster).nodes.flatMap(({ node, obstacle }) =>
+      obstacle === null ? node.node.id : [],
+    )
+  return [...findRejection(entry, listNodeIds, keepsTask, cluster), ...findOtherSystem(entry, listNodeIds, cluster)]
 }
 
 /** `null` if some of the tasks fit. Only a plan shows the obstacle of the others. */

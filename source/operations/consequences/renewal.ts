@@ -3,13 +3,12 @@ import { formatCount } from '../../basics/text.ts'
 import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
-import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
 import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { judgePausedUpdate } from '../../swarm/cluster/versions.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { explainSharedWrites } from '../data/shared-writes.ts'
 import { type Risk, warning } from '../risks/risk.ts'
-import { describeOutage, findRejection } from '../risks/service-risks.ts'
+import { describeOutage, findOtherSystem, findRejection } from '../risks/service-risks.ts'
 import { explainRunningUpdate } from './any-update.ts'
 import { type Consequence, guess, info } from './consequence.ts'
 
@@ -59,9 +58,11 @@ export function findRejectionAnywhere(
   keepsTask: boolean,
   cluster: Cluster,
 ): readonly Risk[] {
-  if (findRejectingNodes(entry).size === 0) return []
-  const nodeIds = findEligibleNodes(next, cluster.nodes).map(({ node }) => node.id)
-  return findRejection(entry, nodeIds, keepsTask, cluster)
+  const listNodeIds = () => findEligibleNodes(next, cluster.nodes).map(({ node }) => node.id)
+  return [
+    ...findRejection(entry, listNodeIds, keepsTask, cluster),
+    ...findOtherSystem(entry, listNodeIds, cluster).map(guess),
+  ]
 }
 
 /** Source: moby/swarmkit manager/orchestrator/global/global.go, which neither adds to nor updates a paused node. */

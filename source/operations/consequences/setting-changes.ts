@@ -11,6 +11,22 @@ export const listSettingChanges = (older: unknown, newer: unknown): readonly Set
     .filter(({ before, after }) => before !== after)
     .map(change => ({ ...change, title: shortenTitle(change.title) }))
 
+/**
+ * Gives an added or removed mount one line with its type and source: `mount /data: removed (was volume db)`. Each mount has a
+ * type, so that setting shows whether the whole mount changes. The other settings of a new mount keep their lines.
+ */
+export function joinMounts(changes: readonly SettingChange[]): readonly SettingChange[] {
+  return changes.flatMap(change => {
+    if (change.listItem?.field !== 'Mounts') return change
+    const title = `mount ${change.listItem.name}`
+    const [type, source] = ['type', 'source'].map(name => changes.find(other => other.title === `${title} ${name}`))
+    if (type === undefined || (type.before !== null && type.after !== null)) return change
+    if (change !== type) return change === source || type.after === null ? [] : change
+    const describe = (side: 'before' | 'after') => type[side] && [type[side], source?.[side]].filter(Boolean).join(' ')
+    return { ...type, title, before: describe('before'), after: describe('after') }
+  })
+}
+
 /** The arguments of a command can contain passwords, so the text for files only says that they change. */
 export function explainSettingChange(change: SettingChange): Consequence {
   if (change.isSecret) return { ...effect(formatHiddenChange(change)), revealed: describeChange(change).text }

@@ -163,15 +163,20 @@ function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']
   const room = fail('room')
   const good = { kind: 'room', verdict: 'good', text: formatRoom(entry, cluster, drainPlan) } as const
   // A guess is shown, and passes.
-  const socket = summariseRisks(risks.filter(({ kind }) => kind === 'worker-socket')).map(
-    ({ text }): NodeCheck => ({ kind: 'socket', verdict: 'good', text, isUnchecked: true }),
-  )
+  const mention = (check: NodeCheck['kind'], guessed: RiskKind): readonly NodeCheck[] =>
+    summariseRisks(risks.filter(({ kind }) => kind === guessed)).map(({ text }) => ({
+      kind: check,
+      verdict: 'good',
+      text,
+      isUnchecked: true,
+    }))
   return [
     ...(room.length === 0 && isDrained ? [good] : room),
     ...fail('rejected'),
     ...fail('data'),
     ...fail('port'),
-    ...socket,
+    ...mention('socket', 'worker-socket'),
+    ...mention('rejected', 'other-system'),
   ]
 }
 

@@ -70,10 +70,10 @@ export function explainShortages(shortages: readonly MaintenanceShortage[]): rea
     const [first] = group
     if (first === undefined || first.isPermanent || group.length <= MAX_LINES_OF_ONE_HARM)
       return group.map(one => ({ kind: rateMaintenanceShortage(one), text: formatMaintenanceShortage(one) }))
-    const state = first.lowestRunning === 0 ? 'down' : 'short'
+    const state = first.lowestRunning === 0 ? 'be down' : 'have too few tasks'
     const longest = (time: 'downMs' | 'shortMs'): number => Math.max(...group.map(one => one[time]))
     const times = formatTimes({ ...first, downMs: longest('downMs'), shortMs: longest('shortMs') }, 'up to ')
-    const effect = `${group.length} services will be ${state} for ${times}`
+    const effect = `${group.length} services will ${state} for ${times}`
     return { kind: rateMaintenanceShortage(first), text: `${effect}: ${group.map(one => one.service).join(', ')}` }
   })
 }
@@ -82,13 +82,14 @@ const MAX_LINES_OF_ONE_HARM = 3
 
 export function formatMaintenanceShortage(shortage: MaintenanceShortage): string {
   const { service, desired, lowestRunning, isPermanent } = shortage
-  const state = lowestRunning === 0 ? 'down' : `short (${lowestRunning}/${desired})`
-  return `${service} will be ${state}${isPermanent ? ', and will not recover' : ` for ${formatTimes(shortage)}`}`
+  const state = lowestRunning === 0 ? 'be down' : `have too few tasks (${lowestRunning}/${desired})`
+  return `${service} will ${state}${isPermanent ? ', and will not recover' : ` for ${formatTimes(shortage)}`}`
 }
 
 function formatTimes({ lowestRunning, shortMs, downMs, awaitedNodes }: MaintenanceShortage, prefix = ''): string {
   const [shortTime, downTime] = [shortMs, downMs].map(ms => prefix + formatRoughDuration(ms))
-  const times = lowestRunning === 0 && shortTime !== downTime ? `${downTime} and short for ${shortTime}` : shortTime
+  const times =
+    lowestRunning === 0 && shortTime !== downTime ? `${downTime}, and have too few tasks for ${shortTime}` : shortTime
   return `${times}${awaitedNodes.length === 0 ? '' : `, plus the work on ${formatNames(awaitedNodes)}`}`
 }
 

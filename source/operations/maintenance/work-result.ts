@@ -8,7 +8,7 @@ export function formatSystemChange(node: MaintainedNode): string {
   return [
     `kernel ${formatVersions(before?.kernel, after.kernel)}`,
     `Docker ${formatVersions(before?.engine, after.engine)}`,
-    after.isRebootDue ? 'reboot still due' : 'no reboot known to be due',
+    after.isRebootDue ? 'reboot still due' : 'no sign that a reboot is needed',
   ].join(', ')
 }
 

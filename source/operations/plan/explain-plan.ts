@@ -6,7 +6,7 @@ import { confirmByTypedName } from '../questions/confirmation.ts'
 import type { Confirmation, Question, RequestedAction } from '../questions/question.ts'
 import { findEffects } from '../questions/summary.ts'
 import { findRisks, outlastsPlan } from '../risks/find-risks.ts'
-import { findDoubtfulManagers, findPlannedRejections } from '../risks/planned-risks.ts'
+import { findDoubtfulManagers, findPlannedRejections, findPlannedSystemChanges } from '../risks/planned-risks.ts'
 import { isRisk, type Risk } from '../risks/risk.ts'
 import { countWorstRisks, summariseRisks } from '../risks/summarise-risks.ts'
 import { explainDuration, explainLimits, explainObstacles, explainQuorum, losesQuorum } from './explain-obstacles.ts'
@@ -32,6 +32,7 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
     ...countWorstRisks(risks),
     ...data,
     ...rejections,
+    ...findPlannedSystemChanges(plan, cluster),
     ...findDoubtfulManagers(plan, cluster),
     ...kept,
     ...explainPlan(credible),

@@ -1,4 +1,5 @@
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
+import { isAwaitingRetry } from '../../swarm/cluster/jobs.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
 import {
   estimateRestartMs,
@@ -82,6 +83,7 @@ export function findNewFailure(
   const entry = cluster.serviceById.get(id)
   if (entry?.service.template.version !== version) return null
   const [first] = entry.slots
+    .filter(slot => !isAwaitingRetry(slot, entry))
     .flatMap(slot => slot.tasks.map(task => ({ slot, task })))
     .filter(({ task }) => hasCrashed(task, entry.kind) && !isEvicted(task))
     .filter(({ task }) => task.stateAt <= until && taskVersions.has(task.template.version) && !oldTaskIds.has(task.id))

@@ -221,11 +221,11 @@ function formatDrained({
   readonly stopped: number
   readonly jobs: number
 }): string {
+  const nowOn = places.length > 0 ? `, now on ${formatNameCounts(places)}` : ''
   const parts = [
-    ...(moved > 0 ? [`${formatCount(moved, 'task')} moved`] : []),
-    ...(places.length > 0 ? [`now on ${formatNameCounts(places)}`] : []),
+    ...(moved > 0 ? [`${formatCount(moved, 'task')} moved${nowOn}`] : []),
     ...(stopped > 0 ? [`${formatCount(stopped, 'task')} stopped`] : []),
     ...(jobs > 0 ? [`${formatCount(jobs, 'task')} of jobs still there`] : []),
   ]
-  return parts.length === 0 ? 'no tasks to move' : parts.join(', ')
+  return parts.length === 0 ? 'no tasks to move' : parts.join('; ')
 }

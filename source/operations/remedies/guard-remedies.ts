@@ -109,6 +109,7 @@ const outweighsImprovement = ({ kind, weight }: Risk): boolean =>
 
 const DISTURBING_KINDS: readonly RiskKind[] = [
   'rejected',
+  'other-system',
   'may-fail',
   'resumes-update',
   'loses-rollback',

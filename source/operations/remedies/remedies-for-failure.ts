@@ -79,7 +79,7 @@ export function remediesForStuckTask(
 ): readonly Proposal[] {
   const fixes = listFixes(task, service, cluster)
   if (fixes.length > 0) return fixes
-  const { next, command, change } = explainTaskState(task, { service, node })
+  const { next, command, change, alternative } = explainTaskState(task, { service, node })
   if (change === 'restart-engine')
     return [
       restartRemedy(
@@ -90,7 +90,8 @@ export function remediesForStuckTask(
       ),
     ]
   const update = { kind: 'force-update', serviceId: service.id, name: service.name } as const
-  return [change === 'force-update' ? manualRemedy(next, '', update) : manualRemedy(next, command)]
+  if (change === 'force-update') return [manualRemedy(next, '', update)]
+  return [manualRemedy(next, command), ...(alternative ? [manualRemedy(alternative.next, alternative.command)] : [])]
 }
 
 /** The remedies for the cause of the task's error. Empty if the cause is in the log of its program. */

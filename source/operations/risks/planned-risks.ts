@@ -1,12 +1,11 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { listMissingManagers } from '../../swarm/cluster/quorum.ts'
-import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
 import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import { explainPlannedData } from '../data/explain-planned-data.ts'
 import { explainLimits, explainObstacles } from '../plan/explain-obstacles.ts'
 import { listHarms } from '../plan/explain-planned-services.ts'
-import type { Plan } from '../plan/plan.ts'
+import type { Plan, PlannedMove } from '../plan/plan.ts'
 import { findShortageRisk, groupByService, type PlannedService } from '../plan/planned-service.ts'
 import { createClauseRisk, isRisk, type Risk, type RiskCause, warning } from './risk.ts'
 import {
@@ -15,6 +14,7 @@ import {
   explainRestartPolicy,
   explainTie,
   FAILING_TASKS,
+  findOtherSystem,
   findRejection,
 } from './service-risks.ts'
 
@@ -29,6 +29,7 @@ export function findPlannedRisks(plan: Plan, cluster: Cluster): readonly Risk[] 
       ...listHarms(service).map(({ weight, kind, clause }) => createClauseRisk(weight, kind, service, clause)),
     ]),
     ...findPlannedRejections(plan, cluster),
+    ...findPlannedSystemChanges(plan, cluster),
     ...findDoubtfulManagers(plan, cluster),
     ...explainLimits(plan).filter(isRisk),
   ]
@@ -96,9 +97,19 @@ function findCause(
 export function findPlannedRejections(plan: Plan, cluster: Cluster): readonly Risk[] {
   return groupByService(plan).flatMap(({ id, moves, update, shortage }) => {
     const entry = cluster.serviceById.get(id)
-    if (entry === undefined || update !== undefined || findRejectingNodes(entry).size === 0) return []
+    if (entry === undefined || update !== undefined) return []
     const working = moves.filter(({ change, fails }) => change === 'moves' && fails === 'never')
-    const nodeIds = new Set(working.flatMap(({ to }) => to?.map(({ nodeId }) => nodeId) ?? []))
-    return findRejection(entry, [...nodeIds], shortage?.lowestRunning !== 0, cluster)
+    return findRejection(entry, () => listTargetIds(working), shortage?.lowestRunning !== 0, cluster)
   })
 }
+
+export function findPlannedSystemChanges(plan: Plan, cluster: Cluster): readonly Risk[] {
+  return groupByService(plan).flatMap(({ id, moves }) => {
+    const entry = cluster.serviceById.get(id)
+    return entry === undefined ? [] : findOtherSystem(entry, () => listTargetIds(moves), cluster)
+  })
+}
+
+const listTargetIds = (moves: readonly PlannedMove[]): readonly string[] => [
+  ...new Set(moves.flatMap(({ to }) => to?.map(({ nodeId }) => nodeId) ?? [])),
+]

@@ -87,6 +87,8 @@ export const RISK_COLOURS = {
   'still-failing': 'yellow',
   /** Some nodes have rejected this version of the service, or don't have its image. */
   rejected: 'yellow',
+  /** A task may get another operating system than all earlier tasks of its service. */
+  'other-system': 'yellow',
   'one-replica': 'plain',
   /** A node no longer serves a host port, but other nodes do. */
   'port-closes': 'plain',
@@ -191,8 +193,8 @@ const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = 
     'outage',
     ...MISSING_TASKS,
   ],
-  'may-stay-down': ['rejected', 'local-image', 'needs-login', 'long-outage', 'outage', 'shortage'],
-  rejected: ['local-image', 'needs-login'],
+  'may-stay-down': ['rejected', 'other-system', 'local-image', 'needs-login', 'long-outage', 'outage', 'shortage'],
+  rejected: ['local-image', 'needs-login', 'other-system'],
   'local-image': ['needs-login'],
   'data-deleted': ['image-volume', 'no-volume'],
   'image-volume': ['no-volume'],

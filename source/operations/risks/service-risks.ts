@@ -1,14 +1,20 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
-import { formatCount } from '../../basics/text.ts'
+import { capitalise, formatCount } from '../../basics/text.ts'
 import { MILLISECOND_NS, MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import {
+  formatSystemConstraint,
+  listSystems,
+  listUsedSystems,
+  mayChangeSystem,
+} from '../../swarm/cluster/operating-systems.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
 import { MAX_STOP_WAIT_MS } from '../../swarm/life/task-times.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { RiskSubject } from '../consequences/consequence.ts'
-import { danger, type Risk, type RiskCause, warning } from './risk.ts'
+import { createClauseRisk, danger, type Risk, type RiskCause, warning } from './risk.ts'
 
 /** The tasks that run afterwards. `mostRunning`: if chance decides. */
 type RemainingTasks = { readonly running: number; readonly mostRunning?: number; readonly desired: number }
@@ -92,16 +98,23 @@ export function explainRestartPolicy({ restartCondition, settings }: Service): R
 }
 
 /**
+ * Returns the IDs of the nodes that new tasks may get. It examines all nodes, and remedies judge each service of hundreds of
+ * nodes, so it is called only when needed.
+ */
+type PossibleNodes = () => readonly string[]
+
+/**
  * The risk that new tasks of a service get a node that has rejected its version before. A plan presumes that they start
- * there. `nodeIds`: the nodes that they may get. `keepsTask`: another task of the service keeps running.
+ * there. `keepsTask`: another task of the service keeps running.
  */
 export function findRejection(
   entry: ClusterService,
-  nodeIds: readonly string[],
+  listNodeIds: PossibleNodes,
   keepsTask: boolean,
   cluster: Cluster,
 ): readonly Risk[] {
   const rejecting = findRejectingNodes(entry)
+  const nodeIds = rejecting.size === 0 ? [] : listNodeIds()
   const names = nodeIds.flatMap(id => (rejecting.has(id) ? (cluster.nodeById.get(id)?.name ?? []) : []))
   if (names.length === 0) return []
   const { name } = entry.service
@@ -117,4 +130,17 @@ export function findRejection(
 const REJECTED: RiskCause = {
   one: 'the other nodes rejected its version',
   many: 'the other nodes rejected their versions',
+}
+
+/** The risk that new tasks of a service get another operating system than all its earlier tasks. */
+export function findOtherSystem(entry: ClusterService, listNodeIds: PossibleNodes, cluster: Cluster): readonly Risk[] {
+  const [used, ...others] = mayChangeSystem(entry, cluster) ? listUsedSystems(entry, cluster) : []
+  if (used === undefined || others.length > 0) return []
+  const nodes = listNodeIds().flatMap(id => cluster.nodeById.get(id) ?? [])
+  const foreign = nodes.filter(({ node }) => ![used, ''].includes(node.platform.os))
+  const [system] = listSystems(foreign)
+  if (system === undefined) return []
+  const place = `${formatNames(foreign.map(({ name }) => name))} (${capitalise(system)})`
+  const clause = `may fail on ${place}; earlier tasks ran only on ${capitalise(used)}. Add the constraint ${formatSystemConstraint(used)}`
+  return [createClauseRisk('warning', 'other-system', entry.service, clause)]
 }

@@ -196,7 +196,7 @@ const formatPluralEffect = ({ effect, downMs }: ServiceImpact): string =>
   ({
     'stays-down': 'stay down',
     'without-data': 'start without their data',
-    'stays-short': 'stay short',
+    'stays-short': 'keep too few tasks',
     interrupted: `are down for up to ${formatDowntime(downMs)}`,
   })[effect]
 

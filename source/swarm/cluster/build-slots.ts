@@ -1,10 +1,11 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { isSameList } from '../../basics/objects.ts'
+import { isCompletionTimeUnknown } from '../life/node-times.ts'
 import { hasEndedByItself, hasFailed } from '../life/outcome.ts'
 import type { TaskActivity } from '../rules/task-activity.ts'
 import { isLive } from '../rules/task-states.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { Cluster, DownReason, IdleReason, Slot, SlotOwner } from './cluster.ts'
+import type { Cluster, DownReason, IdleReason, NodeIndex, Slot, SlotOwner } from './cluster.ts'
 import { createEndedReason, findDownReason } from './down-reason.ts'
 import { findActivity } from './find-activity.ts'
 import { findEligibleNodes } from './placement.ts'
@@ -26,9 +27,9 @@ export function buildSlots(owner: SlotOwner, tasks: readonly Task[], lookup: Nod
     case 'global':
       return createGlobalSlots(owner, tasks, lookup)
     case 'replicated-job':
-      return createNumberedSlots(owner, tasks, lookup).map(slot => explainFailedSlot(owner, slot))
+      return createNumberedSlots(owner, tasks, lookup).map(slot => explainFailedSlot(owner, slot, lookup))
     case 'global-job':
-      return createNodeSlots(owner, tasks, lookup).map(slot => explainFailedSlot(owner, slot))
+      return createNodeSlots(owner, tasks, lookup).map(slot => explainFailedSlot(owner, slot, lookup))
     default:
       return assertNever(mode)
   }
@@ -45,7 +46,7 @@ function createReplicatedSlots(
   const explained = slots.map(slot => {
     const isMissing = slot.liveTask === null && slot.tasks[0]?.desired !== 'remove' && missing > 0
     if (isMissing) missing--
-    return isMissing ? explainEndedSlot(owner, slot) : slot
+    return isMissing ? explainEndedSlot(owner, slot, lookup) : slot
   })
   if (missing <= 0) return explained
   const used = new Set(slots.map(slot => slot.number))
@@ -67,7 +68,9 @@ function createGlobalSlots(owner: SlotOwner, tasks: readonly Task[], lookup: Nod
   const eligible = new Set(findEligibleNodes(owner.service, lookup.nodes).map(({ node }) => node.id))
   return createNodeSlots(owner, tasks, lookup).map(slot => {
     const [last] = slot.tasks
-    return last !== undefined && hasEndedByItself(last) && eligible.has(slot.key) ? explainEndedSlot(owner, slot) : slot
+    return last !== undefined && hasEndedByItself(last) && eligible.has(slot.key)
+      ? explainEndedSlot(owner, slot, lookup)
+      : slot
   })
 }
 
@@ -107,10 +110,10 @@ function createNodeSlots(owner: SlotOwner, tasks: readonly Task[], lookup: NodeL
  * An empty slot of a job is a problem only if its last task failed in this iteration. Other empty slots have not
  * started yet, or belong to an older iteration.
  */
-function explainFailedSlot(owner: SlotOwner, slot: Slot): Slot {
+function explainFailedSlot(owner: SlotOwner, slot: Slot, lookup: NodeLookup): Slot {
   const [last] = slot.tasks
   const isOfIteration = last !== undefined && last.jobIteration === owner.service.jobIteration
-  return isOfIteration && hasFailed(last) && last.desired !== 'remove' ? explainEndedSlot(owner, slot) : slot
+  return isOfIteration && hasFailed(last) && last.desired !== 'remove' ? explainEndedSlot(owner, slot, lookup) : slot
 }
 
 /** Creates a slot from all tasks that have ever been in it. */
@@ -131,7 +134,7 @@ function createSlot(
   const stoppingTasks = selectByActivity(newestFirst, 'stopping', lookup)
   const isRunning = runningTasks.length > 0
   const reason = live === null || isRunning ? null : findDownReason(live, { tasks, stoppingTasks }, owner, lookup)
-  const idleReason = live === null || reason === null ? null : findIdleReason(live, tasks, owner, reason)
+  const idleReason = live === null || reason === null ? null : findIdleReason(live, tasks, owner, reason, lookup)
   return {
     key,
     name,
@@ -160,9 +163,10 @@ function findIdleReason(
   tasks: readonly Task[],
   { service, kind }: SlotOwner,
   reason: DownReason,
+  lookup: NodeLookup,
 ): IdleReason | null {
   if (kind === 'server') return null
-  if (live.state === 'complete') return { kind: 'completed', at: live.stateAt }
+  if (live.state === 'complete') return describeCompletion(live, lookup)
   // Swarm replaces a waiting task only when its delay is over, also on a node that is down.
   const isWaiting = live.desired === 'ready' && reason.kind !== 'pending'
   // With a task history limit of 1, Swarm has deleted the last task.
@@ -170,15 +174,21 @@ function findIdleReason(
   return isWaiting && hasCompleted ? { kind: 'next-run', at: live.createdAt + service.settings.restart.delayMs } : null
 }
 
+/** The time of a completed task, for a user who wants to know how old its result is. */
+export const describeCompletion = (task: Task, { nodeById }: NodeIndex): IdleReason =>
+  isCompletionTimeUnknown(task, nodeById.get(task.nodeId)?.node)
+    ? { kind: 'completed', at: task.createdAt, isEndUnknown: true }
+    : { kind: 'completed', at: task.stateAt }
+
 /** Adds how the last task ended, if the slot has no live task. */
-function explainEndedSlot({ service, kind }: SlotOwner, slot: Slot): Slot {
+function explainEndedSlot({ service, kind }: SlotOwner, slot: Slot, lookup: NodeLookup): Slot {
   const [last] = slot.tasks
   if (slot.liveTask !== null || last === undefined) return slot
   // Only max_attempts leaves a timer without a next task.
   if (last.state === 'complete' && kind === 'timer' && service.settings.restart.maxAttempts > 0)
     return { ...slot, downReason: { ...createEndedReason(last, service), isLastRun: true } }
   return last.state === 'complete' && kind !== 'server'
-    ? { ...slot, idleReason: { kind: 'completed', at: last.stateAt } }
+    ? { ...slot, idleReason: describeCompletion(last, lookup) }
     : { ...slot, downReason: createEndedReason(last, service) }
 }
 

@@ -103,8 +103,13 @@ export type Slot = {
 
 export type SlotOwner = Pick<ClusterService, 'service' | 'kind'>
 
-/** `at`: when the last task completed, or when the next one starts. */
-export type IdleReason = { readonly kind: 'completed' | 'next-run'; readonly at: number }
+export type IdleReason = {
+  readonly kind: 'completed' | 'next-run'
+  /** When the last task completed, or when the next one starts. */
+  readonly at: number
+  /** Docker's time of the end may be false, so `at` is when the run began. */
+  readonly isEndUnknown?: true
+}
 
 /** The states before `running`, except `pending`, which has its own kind of `DownReason`. */
 export type StartupState = Extract<

@@ -1,8 +1,10 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../basics/durations.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
+import { formatList } from '../../basics/name-lists.ts'
 import { capitalise, compareTexts, formatCount } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
+import { isCompletionTimeUnknown } from '../life/node-times.ts'
 import { findStopBegin } from '../life/task-times.ts'
 import { maskSetting } from '../masking/masking.ts'
 import { removeDigest, repositoryOf } from '../rules/images.ts'
@@ -61,14 +63,20 @@ export const findServiceIdleReason = memoize(({ kind, slots }: ClusterService): 
 })
 
 /** `completed 2 h ago`, `next run in 40 min`; if those are longer than `width`, `done 2 h ago`, `in 40 min`. */
-export function formatIdleReason({ kind, at }: IdleReason, now: number, width = Number.POSITIVE_INFINITY): string {
-  if (kind === 'next-run' && at <= now) return 'run is due'
-  const left = `in ${formatShortDuration(at - now)}`
-  const texts =
-    kind === 'completed'
-      ? [`completed ${formatAge(at, now)}`, `done ${formatAge(at, now)}`, 'completed']
-      : [`next run ${left}`, `next ${left}`, left]
-  return texts.find(text => text.length <= width) ?? texts[2] ?? ''
+export function formatIdleReason(reason: IdleReason, now: number, width = Number.POSITIVE_INFINITY): string {
+  const texts = listIdleTexts(reason, now)
+  return texts.find(text => text.length <= width) ?? texts.at(-1) ?? ''
+}
+
+function listIdleTexts({ kind, at, isEndUnknown }: IdleReason, now: number): readonly string[] {
+  if (kind === 'next-run') {
+    const left = `in ${formatShortDuration(at - now)}`
+    return at <= now ? ['run is due'] : [`next run ${left}`, `next ${left}`, left]
+  }
+  const age = formatAge(at, now)
+  return isEndUnknown
+    ? [`completed, began ${age}`, `began ${age}`, 'completed']
+    : [`completed ${age}`, `done ${age}`, 'completed']
 }
 
 /** A job desires the tasks that may run at once. */
@@ -132,10 +140,12 @@ export function formatImageDifference(from: string, to: string): string {
  * The CURRENT STATE column: `Running 3 min`. Seconds are counted only in the first minute, because each change costs a
  * frame. `now`: by the swarm's clock.
  */
-export function formatTaskState(task: Task, activity: TaskActivity, now: number): string {
+export function formatTaskState(task: Task, activity: TaskActivity, now: number, nodes?: NodeIndex): string {
   if (activity === 'unknown') return 'Unknown'
   const ageMs = now - (activity === 'stopping' ? findStopBegin(task) : task.stateAt)
-  return `${capitalise(nameTaskState(task, activity))} ${Math.floor(ageMs / MINUTE_MS) === 1 ? '1 min' : formatShortDuration(ageMs)}`
+  const age = Math.floor(ageMs / MINUTE_MS) === 1 ? '1 min' : formatShortDuration(ageMs)
+  const atLeast = isCompletionTimeUnknown(task, nodes?.nodeById.get(task.nodeId)?.node) ? '≥' : ''
+  return `${capitalise(nameTaskState(task, activity))} ${atLeast}${age}`
 }
 
 /** Docker's word, unless it would mislead. */
@@ -251,20 +261,21 @@ export const explainDockerCounts = memoizeLast((entry: ClusterService, nodes: No
   const { service, dockerCounts, running, desired } = entry
   if (isJob(service) || (dockerCounts.running === running && dockerCounts.desired === desired)) return ''
   const tasks = entry.slots.flatMap(slot => slot.tasks).filter(({ state }) => state === 'running')
-  const absent = Map.groupBy(tasks, ({ nodeId }) => {
-    const node = nodes.nodeById.get(nodeId)
-    return node?.isAbsent ? `${node.name}, which ${node.node.state === 'down' ? 'is down' : 'does not report'}` : ''
-  })
-  absent.delete('')
+  const absent = tasks.flatMap(({ nodeId }) => nodes.nodeById.get(nodeId) ?? []).filter(({ isAbsent }) => isAbsent)
   const removed = findTasksOfRemovedNodes(entry, nodes).length
   const stopping = tasks.filter(task => findActivity(task, nodes) === 'stopping').length
   const reasons = [
     ...(removed === 0 ? [] : [`${formatCount(removed, 'task')} of a removed node`]),
-    ...[...absent].map(([name, onNode]) => `${formatCount(onNode.length, 'task')} on ${name}`),
+    ...[...Map.groupBy(absent, ({ node }) => node.state === 'down').values()].map(formatAbsentTasks),
     ...(stopping === 0 ? [] : [`${formatCount(stopping, 'task')} stopping`]),
   ]
-  const reason = reasons.length === 0 ? '' : `: ${reasons.slice(0, MAX_REASONS).join(' and ')}`
+  const reason = reasons.length === 0 ? '' : `: ${reasons.join('; ')}`
   return `docker counts ${formatDockerRatio(entry)}${reason}`
 })
 
-const MAX_REASONS = 2
+/** `3 tasks on pi1 and pi2, which are down`. `nodes`: the node of each task. All are down, or none is. */
+function formatAbsentTasks(nodes: readonly ClusterNode[]): string {
+  const names = [...new Set(nodes.map(({ name }) => name))]
+  const [one, many] = nodes[0]?.node.state === 'down' ? ['is down', 'are down'] : ['does not report', 'do not report']
+  return `${formatCount(nodes.length, 'task')} on ${formatList(names)}, which ${names.length === 1 ? one : many}`
+}

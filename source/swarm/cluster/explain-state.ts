@@ -1,6 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { hasFailedToStart } from '../life/outcome.ts'
+import type { Mount } from '../snapshot/mount.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { isRollingBackWithNetworks, RECREATE_SERVICE_ADVICE } from './removed-references.ts'
@@ -17,7 +18,11 @@ type StateExplanation = {
   readonly command?: string
   /** The change that `next` advises, for its guards. */
   readonly change?: 'restart-engine' | 'force-update'
+  /** For a cause that is less likely. */
+  readonly alternative?: NextStep
 }
+
+type NextStep = Pick<StateExplanation, 'next' | 'command'>
 
 /** `node`: the name of the task's node, or `''`. `service`: `null` if the service was removed. */
 type TaskContext = { readonly service: Service | null; readonly node: string }
@@ -58,12 +63,7 @@ export function explainTaskState(task: Task, context: TaskContext): StateExplana
         ...adviseEngineRestart(namedContext),
       }
     case 'preparing':
-      return {
-        meaning: `${node} pulls the image, or prepares its networks and volumes`,
-        causes: 'a large image, a slow registry, or a volume driver that hangs',
-        next: `Pull the image on ${node} to see how fast it is`,
-        command: formatShellCommand(['docker', 'pull'], [task.image]),
-      }
+      return explainPreparing(task, namedContext)
     case 'ready':
       return task.desired === 'ready'
         ? {
@@ -128,6 +128,51 @@ function explainNew({ service }: TaskContext): StateExplanation {
             ? RECREATE_SERVICE_ADVICE
             : 'Stop tasks that use its networks, or move the service to another network',
       }
+}
+
+/** A pull ends or fails by itself, but a mount can wait for ever. So storage outside of the node comes first. */
+function explainPreparing(task: Task, { service, node }: TaskContext): StateExplanation {
+  const meaning = `${node} pulls the image, or prepares its networks and volumes`
+  const pull = (next: string): NextStep => ({ next, command: formatShellCommand(['docker', 'pull'], [task.image]) })
+  const mounts = service?.mounts.filter(({ source }) => task.template.mountSources.includes(source)) ?? []
+  const [storage] = mounts.flatMap(mount => explainRemoteStorage(mount, node) ?? [])
+  if (storage === undefined) {
+    const causes = 'a large image, a slow registry, or a volume driver that hangs'
+    return { meaning, causes, ...pull(`Pull the image on ${node} to see how fast it is`) }
+  }
+  return {
+    ...storage,
+    meaning,
+    causes: `${storage.causes}, a large image, or a slow registry`,
+    alternative: pull(`If that is fine, pull the image on ${node} to see how fast it is`),
+  }
+}
+
+/** `null` for a mount that only needs the node itself. */
+function explainRemoteStorage(mount: Mount, node: string): Omit<StateExplanation, 'meaning'> | null {
+  const { type, source, target, driver, isNetworkShare, dataAfterMove } = mount
+  const name = source || `at ${target}`
+  // A group of cluster volumes, a template and an anonymous volume have no name that the engine accepts.
+  const hasPlainName = /^[\w.-]+$/.test(source)
+  const command = hasPlainName ? formatShellCommand(['docker', 'volume', 'inspect'], [source]) : 'docker volume ls'
+  if (type === 'cluster') {
+    const next = 'On a manager, see where the volume is still published, and check its CSI plugin there'
+    return { causes: `the cluster volume ${name} can't be attached`, next, command }
+  }
+  if (!['', 'local'].includes(driver)) {
+    const next = `On ${node}, see whether the plugin answers`
+    return { causes: `the plugin ${driver} can't mount the volume ${name}`, next, command }
+  }
+  if (isNetworkShare) {
+    const next = `On ${node}, look up the server of the share, and check that it answers`
+    return { causes: `the network share of the volume ${name} does not answer`, next, command }
+  }
+  if (type !== 'bind' || dataAfterMove !== 'shared') return null
+  return {
+    causes: `the shared path ${source} does not answer`,
+    next: `On ${node}, see whether the path answers`,
+    command: formatShellCommand(['timeout', '5', 'ls', '-d'], [source]),
+  }
 }
 
 const adviseEngineRestart = ({ node }: TaskContext): Pick<StateExplanation, 'next' | 'change'> => ({

@@ -26,9 +26,9 @@ export type EndedTaskGroup = {
   readonly images: readonly string[]
   readonly firstAt: number
   readonly lastAt: number
-  /** The median time between two failures; `null` for a single failure. */
+  /** The usual time between the latest failures; `null` for fewer than three. */
   readonly typicalIntervalMs: number | null
-  /** The median runtime; `null` if no start was observed. */
+  /** The usual runtime of the latest tasks; `null` if no start was observed. */
   readonly typicalRuntimeMs: number | null
 }
 
@@ -61,6 +61,7 @@ export function describeGroup(
 ): EndedTaskGroup {
   const newestFirst = members.toSorted((a, b) => b.stateAt - a.stateAt)
   const times = newestFirst.map(task => task.stateAt)
+  const intervals = times.slice(1).map((at, index) => (times[index] ?? at) - at)
   const [latest] = newestFirst
   if (latest === undefined) throw new Error('A group of failures is never empty')
   const nodes = new Set(members.flatMap(task => (task.nodeId === '' ? [] : [formatNodeName(task.nodeId, names)])))
@@ -75,13 +76,15 @@ export function describeGroup(
     images: [...new Set(newestFirst.map(task => task.image))],
     firstAt: times.at(-1) ?? latest.stateAt,
     lastAt: latest.stateAt,
-    typicalIntervalMs: median(times.slice(1).map((at, index) => (times[index] ?? at) - at)),
-    typicalRuntimeMs: median(members.flatMap(task => measureSeenRuntime(task) ?? [])),
+    typicalIntervalMs: intervals.length < 2 ? null : findUsualValue(intervals),
+    typicalRuntimeMs: findUsualValue(newestFirst.flatMap(task => measureSeenRuntime(task) ?? [])),
   }
 }
 
-function median(values: readonly number[]): number | null {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? null
+/** The median of the latest three values, or the smaller of two. An old crash must not hide the pace of a present loop. */
+function findUsualValue(newestFirst: readonly number[]): number | null {
+  const latest = newestFirst.slice(0, 3).sort((a, b) => a - b)
+  return latest[Math.floor((latest.length - 1) / 2)] ?? null
 }
 
 /**

@@ -5,11 +5,17 @@
  */
 
 import type { Service } from '../snapshot/service.ts'
-import type { ClusterService } from './cluster.ts'
+import type { ClusterService, Slot, SlotOwner } from './cluster.ts'
+import { findFailureSeries } from './failure-series.ts'
+import { CRASH_LOOP } from './stability.ts'
 
 /** Whether a task of a job has failed and is not restarted. */
 export const isFailedJob = ({ kind, slots }: ClusterService): boolean =>
   kind === 'job' && slots.some(({ downReason }) => downReason?.kind === 'ended')
+
+/** Whether Swarm tries a failed task of a job again, and the failures are too few for a crash loop. */
+export const isAwaitingRetry = ({ liveTask, tasks }: Slot, owner: SlotOwner): boolean =>
+  owner.kind === 'job' && liveTask !== null && findFailureSeries(tasks, owner).length < CRASH_LOOP.failures
 
 export const FAILED_JOB_RUNS_AGAIN = 'But each new leader runs it again, and so does the end of another task of the job'
 

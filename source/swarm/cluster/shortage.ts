@@ -13,6 +13,7 @@ import {
   isRecycling,
   SLOW_STARTUP_MS,
 } from './down-reason.ts'
+import { isAwaitingRetry } from './jobs.ts'
 import { findPendingCause } from './pending-tasks.ts'
 import type { StuckSlot } from './stuck-slots.ts'
 import { formatFailureReason, type TaskEnd } from './task-end.ts'
@@ -21,7 +22,8 @@ import { formatFailureReason, type TaskEnd } from './task-end.ts'
 export const findBrokenSlots = (entry: ClusterService, now: number): readonly Slot[] =>
   entry.isBelowTarget ? entry.slots.filter(slot => isBroken(slot, entry, now)) : []
 
-function isBroken(slot: Slot, { service, running }: ClusterService, now: number): boolean {
+function isBroken(slot: Slot, entry: ClusterService, now: number): boolean {
+  const { service, running } = entry
   const { downReason, tasks } = slot
   if (downReason === null) return false
   const downMs = now - (downReason.kind === 'no-task' ? service.updatedAt : downReason.since)
@@ -40,6 +42,8 @@ function isBroken(slot: Slot, { service, running }: ClusterService, now: number)
       return running === 0 ? isSlow : downMs >= Math.max(MAX_STOP_WAIT_MS, delayMs) + SLOW_STARTUP_MS
     case 'no-task':
       return isSlow
+    case 'failing':
+      return !isAwaitingRetry(slot, entry)
     default:
       return true
   }
@@ -56,11 +60,15 @@ const listSlotsWithBlocker = memoize(({ slots }: ClusterService): readonly Slot[
 type Shortage = Pick<ClusterService, 'kind' | 'running' | 'desired'> & {
   readonly cause: string
   readonly lastTask?: Task | null
+  /** The missing tasks start as usual, or Swarm tries them again. */
+  readonly isStarting?: boolean
 }
 
 /** `web: 2 of 3 running; m3 is down`. A service that is not meant to keep running has no such numbers. */
-export function formatShortage(name: string, { kind, running, desired, cause, lastTask }: Shortage): string {
+export function formatShortage(name: string, shortage: Shortage): string {
+  const { kind, running, desired, cause, lastTask, isStarting } = shortage
   if (kind === 'server') return `${name}: ${running} of ${desired} running${cause && `; ${cause}`}`
+  if (kind === 'job' && isStarting) return `Job ${name} ${cause === '' ? 'is starting' : `will run again: ${cause}`}`
   if (kind === 'timer' && lastTask) return `${name} has no next run${cause && `: ${cause}`}`
   return `${kind === 'job' ? `Job ${name} is stuck` : `${name} has not completed its run`}${cause && `: ${cause}`}`
 }

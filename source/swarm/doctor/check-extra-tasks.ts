@@ -5,7 +5,7 @@ import { findIrregularServices, findIrregularSlots } from '../cluster/troubled.t
 import { isUpdateRunning } from '../cluster/update-progress.ts'
 import { findStopBegin } from '../life/task-times.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
-import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
+import { type CheckResult, type Explanations, type FindingOf, groupIntoFinding } from './finding.ts'
 import { type Subjects, slotSubject } from './subject.ts'
 
 /** Finds containers that work although their service does not need them. Swarm does not remove them by itself. */
@@ -66,7 +66,11 @@ const formatTasks = (tasks: readonly Task[], cluster: Cluster): string =>
 export const formatNodesOf = (tasks: readonly Task[], cluster: Cluster): string =>
   formatList([...new Set(tasks.map(({ nodeId }) => formatNodeName(nodeId, cluster)))])
 
-export const formatRunCount = (count: number): string => (count === 2 ? 'twice' : `${count} times`)
+/** The wording of `problems` in `status --json`, which never changes. */
+export function formatDuplicateForJson({ subjects }: FindingOf<'duplicate-task'>): string {
+  const [{ name, count, detail }] = subjects
+  return `${name} runs ${count === 2 ? 'twice' : `${count} times`} ${detail}${formatOtherSlots(subjects)}`
+}
 
 const formatOtherSlots = ({ length }: Subjects): string => (length === 1 ? '' : `; ${length} slots in all`)
 
@@ -76,7 +80,7 @@ export const EXTRA_TASK_EXPLANATIONS = {
     why: 'The stop grace period of this old task is long over, and its node still lists it as Running. Its container may still take work from queues and write data',
   }),
   'duplicate-task': ({ subjects }) => ({
-    text: `${subjects[0].name} runs ${formatRunCount(subjects[0].count ?? 0)} ${subjects[0].detail}${formatOtherSlots(subjects)}`,
+    text: `${subjects[0].name} has ${subjects[0].count} running tasks ${subjects[0].detail}${formatOtherSlots(subjects)}`,
     why: 'A slot should have one task. These tasks all take requests and write data, and docker service ls counts each of them',
   }),
 } satisfies Partial<Explanations>

@@ -189,7 +189,11 @@ export const SLOT_EXPLANATIONS = {
         : `Usual causes: ${explainTaskState(task, { service: spec, node }).causes}`),
   }),
   short: finding => ({
-    text: formatShortage(finding.subjects[0].name, { ...finding, kind: finding.serviceKind }),
+    text: formatShortage(finding.subjects[0].name, {
+      ...finding,
+      kind: finding.serviceKind,
+      isStarting: finding.phase === 'starting',
+    }),
     why: [...explainShortage(finding), finding.lastCause].filter(Boolean).join('. '),
   }),
   'no-node': ({ cause, subjects: [first] }) => ({
@@ -209,6 +213,7 @@ function explainShortage(finding: FindingOf<'short'>): readonly string[] {
   if (serviceKind === 'server') return [running === 0 ? outage : 'The remaining replicas take all the load', noRestart]
   if (serviceKind === 'timer' && lastTask !== null) return ['Each run of a timer counts as a restart', noRestart]
   if (serviceKind !== 'job') return ['Its tasks are meant to end with exit code 0, and the last one has not', noRestart]
+  if (finding.phase === 'starting') return ['Swarm starts its tasks by itself, and tries failed ones again']
   if (noRestart !== '') return [noRestart, FAILED_JOB_RUNS_AGAIN]
   return [
     hasTaskOnDownNode

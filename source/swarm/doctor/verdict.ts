@@ -10,6 +10,7 @@ import { formatStalledUpdate } from '../cluster/updates.ts'
 import type { Service } from '../snapshot/service.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import { groupByOwner } from './broken-objects.ts'
+import { formatDuplicateForJson } from './check-extra-tasks.ts'
 import { explainFinding } from './explain-finding.ts'
 import { type Finding, type FindingKind, SEVERITIES, type Severity } from './finding.ts'
 import { listNodeWarnings, listQuorumWarnings } from './warnings.ts'
@@ -181,6 +182,8 @@ function findJsonText(finding: Finding, { name, update }: Service): Pick<SwarmPr
       return { jsonText: formatStalledUpdate(name, { ...finding, cause: finding.jsonCause }) }
     case 'update-blocked':
       return { jsonText: `The update of ${name} waits: ${finding.jsonCause}` }
+    case 'duplicate-task':
+      return { jsonText: formatDuplicateForJson(finding) }
     case 'crash-loop':
       return { jsonText: `${name} keeps failing: ${formatFailureReason(finding.end)}` }
     default:
@@ -203,6 +206,7 @@ function describeShortage(entry: ClusterService, finding: Finding, cluster: Clus
       ...entry,
       cause,
       lastTask: finding.kind === 'short' ? finding.lastTask : null,
+      isStarting: phase === 'starting',
     }),
     jsonText: `${kind === 'job' ? `Job ${service.name} does not get on` : `${service.name} ${counts}`}${jsonCause && `: ${jsonCause}`}`,
     ...(phase === 'starting' && { isStarting: true }),

@@ -1,10 +1,12 @@
 import { formatNames } from '../../basics/name-lists.ts'
+import { capitalise } from '../../basics/text.ts'
+import { formatSystemConstraint, listSystems, listUsedSystems, mayChangeSystem } from '../cluster/operating-systems.ts'
 import { findAllowedNodes } from '../cluster/placement.ts'
 import { repositoryOf } from '../rules/images.ts'
 import type { Task } from '../snapshot/task.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import type { KnownError } from './known-error.ts'
-import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, runOnNode } from './known-error.ts'
+import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, fixWithFlags, runOnNode } from './known-error.ts'
 
 /**
  * Before Engine 29.7, every failed pull ends as `No such image`, and only the engine's log has the reason.
@@ -23,6 +25,13 @@ export const PULL: ErrorStep = {
       sentence: /^No such image: sha256:/,
       cause: ({ node }) => `The service names an image by its ID, which can't be pulled, and ${node} does not have it`,
       fixes: () => [advise('Push the image, and give the service its name and tag')],
+    },
+    {
+      sentence: /^No such image|no matching manifest for |image operating system "\w+" cannot be used/,
+      isRuledOut: failure => findOwnSystem(failure) === null,
+      cause: failure =>
+        `${failure.node} runs ${capitalise(findNodeSystem(failure))}, and the image is probably only for ${capitalise(findOwnSystem(failure) ?? '')}. The service has no list of platforms, so Swarm uses any node`,
+      fixes: failure => [keepOnSystem(findOwnSystem(failure) ?? ''), pullByHand(failure)],
     },
     addLocalBuild({
       sentence: /^No such image/,
@@ -120,6 +129,25 @@ export const PULL: ErrorStep = {
     },
   ],
 }
+
+/**
+ * The operating system for which the image is probably made, if the task's node has another one. `null` otherwise. Rejected
+ * tasks soon replace the history, and without one Linux is the best guess.
+ */
+function findOwnSystem(failure: Failure): string | null {
+  const { task, cluster } = failure
+  const entry = cluster.serviceById.get(task.serviceId)
+  if (entry === undefined || !mayChangeSystem(entry, cluster)) return null
+  const used = listUsedSystems(entry, cluster)
+  const [system = 'linux'] = used
+  const isAllowed = listSystems(findAllowedNodes(entry.service, cluster.nodes)).includes(system)
+  return isAllowed && ![system, ...used, ''].includes(findNodeSystem(failure)) ? system : null
+}
+
+const findNodeSystem = ({ task, cluster }: Failure): string => cluster.nodeById.get(task.nodeId)?.node.platform.os ?? ''
+
+const keepOnSystem = (os: string): Fix =>
+  fixWithFlags(`If so, keep the service on ${capitalise(os)} nodes`, '--constraint-add', formatSystemConstraint(os))
 
 /** An image without a digest may have been built on its node. After a prune, no pull brings it back. */
 function addLocalBuild({ sentence, cause, fixes }: KnownError): KnownError {

@@ -1,6 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
+import type { Node } from '../snapshot/node.ts'
 import type { Sighting } from '../snapshot/sighting.ts'
 import type { Task } from '../snapshot/task.ts'
 import { isEvicted, mayHaveEndedWithEngine } from './outcome.ts'
@@ -107,6 +108,18 @@ function findDatedTogether(
     return isChance ? [] : [other.id, one.id]
   })
   return new Set(ids)
+}
+
+/**
+ * Whether the time of a completed run may be that of a later start of its engine, which dates its ended tasks again. The
+ * engine registers its node then, so an older node proves the time. A task that Swarm restarts is dated by its successor.
+ * `node`: `undefined` if it was removed.
+ */
+export function isCompletionTimeUnknown(task: Task, node: Node | undefined): boolean {
+  const { state, desired, template, sighting, createdAt, stateAt } = task
+  const isLastRun = state === 'complete' && (desired === 'complete' || !template.isAlwaysRestarted)
+  if (!isLastRun || sighting.earlier !== null || stateAt - createdAt <= SHORT_LIFE_MS) return false
+  return node === undefined || node.updatedAt >= stateAt - SHORT_LIFE_MS
 }
 
 const findFirstSighting = (sighting: Sighting): Sighting =>

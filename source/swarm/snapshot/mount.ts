@@ -16,6 +16,8 @@ export type Mount = {
   readonly driver: string
   /** The folder of the volume that is mounted. Left out for the whole volume. */
   readonly subpath?: string
+  /** The options of the volume name a share of the network, such as NFS. */
+  readonly isNetworkShare?: true
   readonly dataAfterMove: DataAfterMove
 }
 
@@ -41,14 +43,16 @@ export const readMounts = (
   asList(raw).map(element => {
     const mount = asObject(element)
     const subpath = asText(asObject(mount.VolumeOptions).Subpath)
+    const driver = asObject(asObject(mount.VolumeOptions).DriverConfig)
     return {
       type: asText(mount.Type),
       source: asText(mount.Source),
       target: asText(mount.Target),
       isReadOnly: mount.ReadOnly === true,
       sizeBytes: asCount(asObject(mount.TmpfsOptions).SizeBytes),
-      driver: asText(asObject(asObject(mount.VolumeOptions).DriverConfig).Name),
+      driver: asText(driver.Name),
       ...(subpath !== '' && { subpath }),
+      ...(isNetworkShare(asLabels(driver.Options)) && { isNetworkShare: true }),
       dataAfterMove: readMountData(mount, sharedPaths),
     }
   })
@@ -68,8 +72,9 @@ export function readMountData(mount: Partial<ApiMount>, sharedPaths: readonly st
   const driver = asObject(asObject(mount.VolumeOptions).DriverConfig)
   // Volume plugins usually share storage between nodes.
   if (!['', 'local'].includes(asText(driver.Name))) return 'none'
-  const { type = '', o = '', device = '' } = asLabels(driver.Options)
-  if (IN_MEMORY.test(type) || isNetworkShare(type, o, device)) return 'none'
+  const options = asLabels(driver.Options)
+  const { type = '', device = '' } = options
+  if (IN_MEMORY.test(type) || isNetworkShare(options)) return 'none'
   if (device.startsWith('/dev/')) return isReadOnly ? 'files' : 'path'
   if (device !== '') return dataOfPath(device, isReadOnly, sharedPaths)
   if (source !== '' && !hasNameOfTask({ source })) return 'volume'
@@ -95,8 +100,8 @@ const SETTINGS_FILE =
   /(?:[^/]\.(?:conf|config|cfg|cnf|ini|toml|ya?ml|xml|hcl|properties|pem|crt|cer|cert|key|pub|p12|pfx|jks)|\.env)$/i
 
 /** The local driver passes its options to mount(2). Source: moby/moby volume/local/local_unix.go (getMountOptions) */
-const isNetworkShare = (type: string, options: string, device: string): boolean =>
-  NETWORK_FILE_SYSTEM.test(type) || /(?:^|,)addr=/.test(options) || /^(?:\/\/|\\\\|[^/]*:)/.test(device)
+const isNetworkShare = ({ type = '', o = '', device = '' }: Readonly<Record<string, string>>): boolean =>
+  NETWORK_FILE_SYSTEM.test(type) || /(?:^|,)addr=/.test(o) || /^(?:\/\/|\\\\|[^/]*:)/.test(device)
 
 const NETWORK_FILE_SYSTEM =
   /^(?:fuse\.)?(?:nfs|cifs|smb|ceph|gluster|9p|virtiofs|lustre|beegfs|moosefs|juicefs|s3fs|sshfs|davfs|afs|ocfs2|gfs2)/

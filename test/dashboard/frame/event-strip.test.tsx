@@ -8,7 +8,7 @@ import { renderLines } from '../../helpers/rendering/render-component.tsx'
 const strip = (app: App) => renderLines(<EventStrip />, { state: app.state })
 
 test('the strip says that there are no events', () => {
-  assert.deepEqual(strip(appWith(wellReading).press('2')), [' No events yet'])
+  assert.deepEqual(strip(appWith(wellReading).press('2')), [' No new events'])
 })
 
 test('the strip does not repeat a list of events on the screen', () => {

@@ -150,7 +150,7 @@ describe('the proposed command starts a pending task', { concurrency: 4 }, () =>
 
       swarm.pass(120_000)
       const after = readWeb(swarm).web
-      const excludesCli = remedy.instruction.includes('not with docker CLI 29.0 to 29.7') && !looksUpUpdates(cli.path)
+      const excludesCli = remedy.instruction.includes('not with docker CLI 29') && !looksUpUpdates(cli.path)
       assert.equal(after.running > 0 && after.running === after.desired, !excludesCli, remedy.command)
     })
   }

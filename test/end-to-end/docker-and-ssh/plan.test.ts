@@ -91,7 +91,7 @@ secrets: { key: { file: key.txt } }`,
     assert.partialDeepStrictEqual([scaled.code, JSON.parse(scaled.out)], [2, { result: 'changes', exitCode: 0 }])
     const stuck = await plan('--markdown', '--', cli.path, 'service', 'update', '--reserve-memory', '99G', 'web')
     assert.equal(stuck.code, 1)
-    assert.match(stuck.out, /^### Plan: something would end badly.*after one simulated hour.*no node has room/s)
+    assert.match(stuck.out, /^### Plan: harmful.*after one simulated hour.*no node has room/s)
     assert.doesNotMatch(stuck.out, /still runs/)
   })
 }

@@ -100,7 +100,7 @@ describe('a drain does not wait', () => {
     assert.equal(follow({ tasks: before }, before).text, '0 of 1 task stopped, agent.w1 is still there')
     assert.deepEqual(follow({ tasks: [staying, ended, backup] }, before), {
       kind: 'converged',
-      text: '1 task stopped, 1 task of jobs still there',
+      text: '1 task stopped; 1 task of jobs still there',
     })
   })
 

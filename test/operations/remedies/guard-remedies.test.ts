@@ -68,7 +68,7 @@ describe('an update that a mistyped image has paused', () => {
     const above = lines.flatMap((line, index) => (line.includes('$ docker service update') ? lines[index - 1] : []))
     assert.equal(above.length, 2)
     for (const line of above)
-      assert.match(line, /Warning: Resumes the paused update of web.* no rollback returns web to web:1\.$/)
+      assert.match(line, /Warning: Resumes the paused update of web.* web can't return to web:1\.$/)
   })
 
   test('is not advised a rollback once the previous spec is the mistyped one too', () => {

@@ -136,3 +136,13 @@ test('an image keeps an @ that begins no digest, because masking finds a passwor
     /hunter2/,
   )
 })
+
+test("docker's count names all nodes that are down", () => {
+  const names = ['pi1', 'pi2', 'pi3']
+  const cluster = clusterOf({
+    nodes: names.map(name => apiNode({ name, state: 'down' })),
+    services: [apiService({ name: 'web', replicas: 3 })],
+    tasks: names.map((node, index) => apiTask({ service: 'web', slot: index + 1, node, desired: 'shutdown' })),
+  })
+  assert.deepEqual(explained(cluster), { web: 'docker counts 3/3: 3 tasks on pi1, pi2 and pi3, which are down' })
+})

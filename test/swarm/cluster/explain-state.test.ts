@@ -66,3 +66,27 @@ test('the explanation of a task without a node has no gaps', () => {
     [],
   )
 })
+
+const volumeWith = (DriverConfig, Source = 'data') => ({ Type: 'volume', Source, VolumeOptions: { DriverConfig } })
+const NFS = { Options: { type: 'nfs', device: ':/export' } }
+
+for (const [mount, cause, command] of [
+  [{ Type: 'cluster', Source: 'data' }, /^the cluster volume data /, 'docker volume inspect data'],
+  [{ Type: 'cluster', Source: 'group:db' }, /^the cluster volume group:db /, 'docker volume ls'],
+  [volumeWith({ Name: 'rclone' }), /^the plugin rclone can't mount the volume data/, 'docker volume inspect data'],
+  [volumeWith(NFS), /^the network share of the volume data /, 'docker volume inspect data'],
+  [volumeWith(NFS, ''), /^the network share of the volume at \/data /, 'docker volume ls'],
+  [volumeWith({ Name: 'local' }), /^a large image/, 'docker pull db:1'],
+  [{ Type: 'bind', Source: '/srv' }, /^a large image/, 'docker pull db:1'],
+])
+  test(`a task that stays in Preparing with ${JSON.stringify(mount)} gets ${command} first`, () => {
+    const service = apiService({ name: 'db', mounts: [{ ...mount, Target: '/data' }] })
+    const task = {
+      ...apiTask({ service: 'db', slot: 1, node: 'w1', state: 'preparing' }),
+      Spec: service.Spec.TaskTemplate,
+    }
+    const explained = explainTaskState(readTask(task), { service: readService(service), node: 'w1' })
+    assert.match(explained.causes, cause)
+    assert.equal(explained.command, command)
+    assert.equal((explained.alternative ?? explained).command, 'docker pull db:1')
+  })

@@ -109,3 +109,13 @@ test('a reason contains the meaning of the exit code, and the code itself if the
   assert.equal(formatFailureReason({ error: 'No such container: w1', exitCode: 0 }), 'No such container: w1')
   assert.equal(formatFailureReason({ error: '', exitCode: null }), 'no reason given')
 })
+
+test('old crashes do not hide the pace of a present loop, and two failures have no pace', () => {
+  const timing = (...seconds) => {
+    const tasks = seconds.map(ago => failure(ago * SECOND_MS))
+    return formatFailureTiming(groupFailures(tasks, cluster)[0]).match(/about every [^,]*/)?.[0] ?? ''
+  }
+  assert.equal(timing(1, 7, 1447), 'about every 6 s')
+  assert.equal(timing(1, 7, 13, 1447, 3000, 6000), 'about every 6 s')
+  assert.equal(timing(1, 1441), '')
+})

@@ -132,8 +132,10 @@ describe('a task too many', () => {
 
   test('is a problem after two minutes beside another running task, and no move', () => {
     assert.deepEqual(textsOf(twiceFor(119 * SECOND_MS)), [])
-    assert.deepEqual(textsOf(twiceFor(120 * SECOND_MS)), ['mailer.1 runs twice on w2 and w1 (tasks new, old)'])
-    assert.match(screenOf(twiceFor(HOUR_MS)), /Runs twice/)
+    assert.deepEqual(textsOf(twiceFor(120 * SECOND_MS)), ['mailer.1 has 2 running tasks on w2 and w1 (tasks new, old)'])
+    const [problem] = problemsIn(clusterOf(twiceFor(HOUR_MS)))
+    assert.equal(problem.jsonText, 'mailer.1 runs twice on w2 and w1 (tasks new, old)')
+    assert.match(screenOf(twiceFor(HOUR_MS)), /2 tasks run/)
     assert.doesNotMatch(screenOf(twiceFor(HOUR_MS)), /moved|◆/)
     checkAdvice('a slot runs twice', clusterOf(twiceFor(HOUR_MS)))
   })
@@ -144,13 +146,13 @@ describe('a task too many', () => {
       task({ slot: 2, node: 'w1' }),
       task({ slot: 2, node: 'w2', createdAgoMs: 5 * MINUTE_MS }),
     ]
-    assert.match(screenOf(readingWith(tasks, { replicas: 2 }), 'w'), /extra task +mailer\.2 runs twice/)
+    assert.match(screenOf(readingWith(tasks, { replicas: 2 }), 'w'), /extra task +mailer\.2 has 2 running tasks/)
   })
 
   test('does not leave a global service below its target', () => {
     const tasks = ['a', 'b'].map(ID => ({ ...task({ slot: 0, node: 'w1' }), ID }))
     assert.deepEqual(textsOf(readingWith(tasks, { mode: { Global: {} }, status: [2, 2] })), [
-      'mailer.w1 runs twice on w1 (tasks a, b)',
+      'mailer.w1 has 2 running tasks on w1 (tasks a, b)',
     ])
   })
 })

@@ -162,7 +162,7 @@ test('a failing job makes the swarm degraded, never critical', () => {
   ]
   assert.deepEqual(problemsOf({ services: [job], tasks }), [
     'degraded',
-    'degraded: Job job is stuck: task: non-zero exit (1)',
+    'degraded: Job job will run again: task: non-zero exit (1)',
   ])
 })
 

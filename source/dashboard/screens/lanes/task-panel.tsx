@@ -142,7 +142,7 @@ function drawStateAndNode(task: Task, state: State): Span {
   const cluster = state.swarm.reading?.cluster
   const node = task.nodeId === '' || cluster === undefined ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
   const activity = findShownActivity(state, task)
-  const current = `${formatTaskState(task, activity, swarmNow(state))}${activity === 'ended' ? ' ago' : ''}`
+  const current = `${formatTaskState(task, activity, swarmNow(state), cluster)}${activity === 'ended' ? ' ago' : ''}`
   return span(`${formatLastKnownState(state, task) ?? current}${node}`, taskLook(task.state, activity))
 }
 

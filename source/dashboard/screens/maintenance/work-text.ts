@@ -120,12 +120,14 @@ function listShortageLines(
       ? []
       : [weightedLine('warning', `Not predicted, because tasks keep failing: ${formatNames(failing)}`)]),
   ]
-  return lines.length > 0 ? lines : [weightedLine('good', 'No service will be short or down')]
+  return lines.length > 0 ? lines : [weightedLine('good', 'No service will be down or have too few tasks')]
 }
 
-/** `2 services down, 5 services short`, for a plan that does not fit on the screen. */
+/** `2 services down, 5 services with too few tasks`, for a plan that does not fit on the screen. */
 export function summariseWorkPlan(run: MaintenanceRun): string {
-  const groups = Map.groupBy(listPlannedShortages(run), ({ lowestRunning }) => (lowestRunning === 0 ? 'down' : 'short'))
+  const groups = Map.groupBy(listPlannedShortages(run), ({ lowestRunning }) =>
+    lowestRunning === 0 ? 'down' : 'with too few tasks',
+  )
   return Array.from(groups, ([word, { length }]) => `${formatCount(length, 'service')} ${word}`).join(', ')
 }
 

@@ -2,6 +2,7 @@ import { formatDuration, formatShortDuration } from '../../../basics/durations.t
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
+import { describeCompletion } from '../../../swarm/cluster/build-slots.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import {
   findServiceIdleReason,
@@ -355,5 +356,6 @@ function formatJobSlot(slot: Slot, task: Task | undefined, cluster: Cluster, now
   if (slot.downReason !== null) return formatSlotDownReason(slot, cluster, now)
   if (task === undefined) return 'no task'
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
-  return `${nameTaskState(task, findActivity(task, cluster))}${where} ${formatAge(task.stateAt, now)}`
+  const { at, isEndUnknown } = describeCompletion(task, cluster)
+  return `${nameTaskState(task, findActivity(task, cluster))}${where}${isEndUnknown ? ', began' : ''} ${formatAge(at, now)}`
 }

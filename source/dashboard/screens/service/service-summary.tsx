@@ -13,8 +13,8 @@ import {
   formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
+import { shortenStartError } from '../../../swarm/cluster/task-end.ts'
 import { hasNoNode } from '../../../swarm/cluster/troubled.ts'
-import { explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import {
   describeUpdate,
   findStalledUpdate,
@@ -38,6 +38,7 @@ import { WIDE_COLUMNS } from '../panels/layout.ts'
 import type { SummaryPane } from '../panels/panel.ts'
 import { Summary } from '../panels/panes.tsx'
 import { findShownService } from '../shown-service.ts'
+import { explainStopBriefly, isErrorExplained } from '../slot/explained-error.ts'
 import { findWaysToFinish, formatWaysToFinish } from './finish-update.ts'
 import { findLoad, loadRow } from './service-load.ts'
 
@@ -106,7 +107,7 @@ function updateRow(entry: ClusterService, cluster: Cluster, state: State): Row {
     return [span(hasPreviousSpec ? 'No update running' : 'Never updated', QUIET)]
   const { text, counts, problem } = described
   const keys = formatWaysToFinish(findWaysToFinish(entry, cluster), listChangeBindings(state))
-  const reason = explainUpdate(entry, cluster, problem)
+  const reason = explainUpdate(entry, cluster, problem, state)
   const isFailing = problem === 'failing'
   const change = update.state === 'completed' ? 'update' : 'rollback'
   return [
@@ -123,9 +124,22 @@ function ageOfUpdate({ startedAt, completedAt }: ServiceUpdateStatus, counts: st
   return startedAt === null ? '' : `, started ${formatAge(startedAt, now)}`
 }
 
-function explainUpdate(entry: ClusterService, cluster: Cluster, problem: UpdateDescription['problem']): string {
-  if (problem === 'failing') return formatShortageCause(entry, cluster)
+function explainUpdate(
+  entry: ClusterService,
+  cluster: Cluster,
+  problem: UpdateDescription['problem'],
+  state: State,
+): string {
+  if (problem === 'failing') {
+    const cause = formatShortageCause(entry, cluster)
+    const isExplained = entry.slots.some(
+      ({ downReason }) => downReason?.kind === 'failing' && isErrorExplained(state, downReason.error),
+    )
+    return isExplained ? '' : shortenStartError(cause)
+  }
   if (problem === 'blocked') return 'no node accepts the new task'
   const stalled = problem === 'stalled' ? findStalledUpdate(entry, cluster) : null
-  return stalled === null ? explainStoppedUpdate(entry, cluster) : formatNoProgress(stalled, cluster.snapshot.takenAt)
+  return stalled === null
+    ? explainStopBriefly(entry, cluster, error => isErrorExplained(state, error))
+    : formatNoProgress(stalled, cluster.snapshot.takenAt)
 }

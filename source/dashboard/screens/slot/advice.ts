@@ -13,34 +13,41 @@ import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
-import { WARNING } from '../../../text/theme/theme.ts'
+import { PLAIN, WARNING } from '../../../text/theme/theme.ts'
 import { type Fact, fact } from '../../components/facts/fact.ts'
 import { remedyFacts } from '../problems/advice-facts.ts'
 import { isUpdateStopped, listFinishSteps } from '../service/finish-update.ts'
+import { findFailureLook } from './failures.ts'
 import { findHeldUpTask, hasExhaustedNetwork } from './next-steps.ts'
 import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
 
-/** The cause of the slot's problem if the data shows one, then one list of remedies. */
-export function adviceFacts(context: SlotContext): readonly Fact[] {
-  const cause = findCause(context)
-  const retriedError = findHeldUpTask(context)?.error ?? ''
-  return [
-    ...(retriedError === '' ? [] : [fact('error', span(retriedError, WARNING))]),
-    ...(cause === '' ? [] : [fact('cause', span(cause))]),
-    ...remedyFacts(listAdvice(context)),
-  ]
-}
+/** The cause of the slot's problem. `isKnown`: an error shows it; otherwise it is a list of usual causes. */
+type SlotCause = { readonly text: string; readonly isKnown: boolean }
 
-function findCause(context: SlotContext): string {
+export function findSlotCause(context: SlotContext): SlotCause | null {
   const { service, cluster, networks } = context
   const heldUp = findHeldUpTask(context)
   const task = heldUp ?? findEndedTask(context) ?? (context.slot.isRunning ? findOwnUpdateFailure(context) : null)
-  if (task === null) return ''
+  if (task === null) return null
   const { cause } = explainError(task, cluster, networks)
-  if (cause !== '' || heldUp === null || hasExhaustedNetwork(context)) return cause
+  if (cause !== '') return { text: cause, isKnown: true }
+  if (heldUp === null || hasExhaustedNetwork(context)) return null
   const { causes } = explainTaskState(task, { service: service.service, node: formatNodeName(task.nodeId, cluster) })
-  return causes && `Usually ${causes}`
+  return causes === '' ? null : { text: `Usually ${causes}`, isKnown: false }
 }
+
+/** The cause, and the error of a start that its node retries. Sentences after the first are guesses, and have no colour. */
+export function causeFacts(context: SlotContext, cause: SlotCause | null): readonly Fact[] {
+  const retriedError = findHeldUpTask(context)?.error ?? ''
+  const [first = '', ...others] = cause?.text.split(/(?=\. )/) ?? []
+  const look = cause?.isKnown ? findFailureLook(context) : PLAIN
+  return [
+    ...(cause === null ? [] : [fact('cause', span(first, look), span(others.join('')))]),
+    ...(retriedError === '' ? [] : [fact('error', span(retriedError, cause?.isKnown ? PLAIN : WARNING))]),
+  ]
+}
+
+export const adviceFacts = (context: SlotContext): readonly Fact[] => remedyFacts(listAdvice(context))
 
 /** The remedies for the slot, then the ways to finish the update of its service. */
 function listAdvice(context: SlotContext): readonly Remedy[] {

@@ -1,5 +1,4 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { HOUR_MS } from '../../../basics/time-units.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import { isUnlikelyToRun } from '../../../swarm/cluster/down-reason.ts'
 import {
@@ -15,21 +14,22 @@ import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/tas
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
-import { DANGER, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
+import { DANGER, type Look, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { healthCheckFacts } from '../service/service-facts.ts'
+import { MAX_FAILURE_AGE_MS } from './explained-error.ts'
 import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
 
-/** The slot's failures, equal errors in one group. */
-export function failureFacts(context: SlotContext): readonly Fact[] {
-  const { service, slot, tasks, cluster, now } = context
+/** The slot's failures, equal errors in one group. `hasCause`: the page names the cause of the latest one, which takes its colour. */
+export function failureFacts(context: SlotContext, hasCause: boolean): readonly Fact[] {
+  const { service, tasks, cluster, now } = context
   const groups = groupFailures(
     tasks.map(({ task }) => task),
     cluster,
   ).filter(group => isRelevant(group, context))
   return groups.slice(0, MAX_FAILURE_GROUPS).flatMap((group, index) => {
     const timing = formatFailureTiming(group)
-    const look = slot.downReason !== null && index === 0 ? DANGER : WARNING
+    const look = index > 0 ? WARNING : hasCause ? PLAIN : findFailureLook(context)
     return [
       {
         id: `failed-${group.key}`,
@@ -64,7 +64,7 @@ export function completedTaskFacts(context: SlotContext): readonly Fact[] {
   const check = last?.template.healthCheck ?? (hasHealthCheck(service) ? service.settings.healthCheck : null)
   const end = last === undefined ? group : describeTaskEnd(last, service)
   const isRecycled = last !== undefined && hasRecycledItself(last) && !isUnlikelyToRun(slot)
-  const look = isRecycled ? PLAIN : slot.downReason === null ? WARNING : DANGER
+  const look = isRecycled ? PLAIN : findFailureLook(context)
   return [
     {
       id: 'ended',
@@ -81,13 +81,14 @@ export function completedTaskFacts(context: SlotContext): readonly Fact[] {
   ]
 }
 
+export const findFailureLook = ({ slot }: SlotContext): Look => (slot.downReason === null ? WARNING : DANGER)
+
 /** Old failures of a running slot are hidden, unless they explain its last update. */
 function isRelevant({ lastAt }: EndedTaskGroup, context: SlotContext): boolean {
   if (context.slot.downReason !== null || context.now - lastAt < MAX_FAILURE_AGE_MS) return true
   return lastAt >= (findOwnUpdateFailure(context)?.stateAt ?? Number.POSITIVE_INFINITY)
 }
 
-const MAX_FAILURE_AGE_MS = HOUR_MS
 const MAX_FAILURE_GROUPS = 3
 
 /** For a missing image: its name, and the images that the service's running tasks use, by node. */

@@ -8,7 +8,7 @@ import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/clus
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { isSameVersion } from '../../../swarm/cluster/task-version.ts'
-import { countOldTasks, explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { countOldTasks } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
 import { MAX_STOP_WAIT_MS } from '../../../swarm/life/task-times.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -20,6 +20,7 @@ import { DANGER, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
 import { screenOf } from '../../state/screen.ts'
 import { isUpdateStopped } from '../service/finish-update.ts'
+import { explainStopBriefly, isLatestError } from './explained-error.ts'
 import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
 
 /**
@@ -226,14 +227,14 @@ export function updateFacts(context: SlotContext): readonly Fact[] {
   const stalled = findStalledUpdate(entry, cluster)
   const isBlocked = findBlockedSlots(entry).length > 0
   const isStopped = isUpdateStopped(entry, cluster)
-  const reason =
-    stalled !== null ? formatNoProgress(stalled, now) : isBlocked ? '' : explainStoppedUpdate(entry, cluster)
+  const stop = isBlocked ? '' : explainStopBriefly(entry, cluster, error => isLatestError(context.slot, error, now))
+  const reason = stalled === null ? stop : formatNoProgress(stalled, now)
   return [
     {
       id: 'update',
       label: 'update',
       parts: [
-        span(described.text, isStopped ? DANGER : WARNING),
+        span(described.text, WARNING),
         span(reason && `: ${reason}`),
         span(`; ${explainUpdateEffect(entry, isStopped && !isBlocked)}`, QUIET),
       ],

@@ -4,8 +4,9 @@ import { SECOND_MS } from '../../../basics/time-units.ts'
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { listDataRecoverySteps } from '../../../operations/remedies/remedies-for-service.ts'
+import { describeCompletion } from '../../../swarm/cluster/build-slots.ts'
 import type { Cluster, ClusterService, DownReason, IdleReason, Slot } from '../../../swarm/cluster/cluster.ts'
-import { explainDockerCounts, formatAge, formatIdleReason } from '../../../swarm/cluster/docker-format.ts'
+import { explainDockerCounts, formatIdleReason } from '../../../swarm/cluster/docker-format.ts'
 import {
   createEndedReason,
   explainDownReason,
@@ -26,7 +27,7 @@ import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
-import { formatNodeName } from '../../../swarm/snapshot/task.ts'
+import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import type { Fact } from '../../components/facts/fact.ts'
@@ -40,7 +41,7 @@ import { findObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { remedyFacts } from '../problems/advice-facts.ts'
 import { findShownService } from '../shown-service.ts'
-import { adviceFacts } from './advice.ts'
+import { adviceFacts, causeFacts, findSlotCause } from './advice.ts'
 import { completedTaskFacts, failureFacts } from './failures.ts'
 import { networkFacts, nextStepFacts, updateFacts } from './next-steps.ts'
 import { explainObstacle, slotPlacementFacts } from './placement.ts'
@@ -113,14 +114,17 @@ const factsOf = memoizeLast(
 
 /** Most important facts first. */
 function explainSlot(context: SlotContext, isLastKnown: boolean): readonly Fact[] {
+  const cause = findSlotCause(context)
+  const hasCause = cause?.isKnown === true
   return [
-    currentStateFact(context),
+    currentStateFact(context, hasCause),
+    ...causeFacts(context, cause),
     ...extraTaskFacts(context),
     ...missingDataFacts(context),
     ...newTaskFacts(context),
     ...slotPlacementFacts(context),
     ...networkFacts(context),
-    ...failureFacts(context),
+    ...failureFacts(context, hasCause),
     ...completedTaskFacts(context),
     ...updateFacts(context),
     ...adviceFacts(context),
@@ -129,7 +133,8 @@ function explainSlot(context: SlotContext, isLastKnown: boolean): readonly Fact[
   ]
 }
 
-function currentStateFact(context: SlotContext): Fact {
+/** `hasCause`: the next line names the cause, which takes the colour. */
+function currentStateFact(context: SlotContext, hasCause: boolean): Fact {
   const { slot, cluster, now } = context
   const nodeName = (id: string) => (id === '' ? 'no node' : formatNodeName(id, cluster))
   const { downReason } = slot
@@ -153,7 +158,7 @@ function currentStateFact(context: SlotContext): Fact {
       parts: [
         ...sign,
         span(`${slot.name} is not running. `, STRONG),
-        span(formatDownReason(downReason, nodeName, now), look),
+        span(formatDownReason(downReason, nodeName, now), hasCause ? PLAIN : look),
       ],
       ...opens,
     }
@@ -179,10 +184,13 @@ function currentStateFact(context: SlotContext): Fact {
 
 function explainIdleSlot({ service: { kind }, slot, cluster, now }: SlotContext, reason: IdleReason): string {
   const last = slot.tasks.find(({ state }) => state === 'complete')
-  const end = last === undefined ? '' : ` ${formatAge(last.stateAt, now)} on ${formatNodeName(last.nodeId, cluster)}`
+  const end = last === undefined ? 'completed' : formatCompletion(last, cluster, now)
   const next = reason.kind === 'next-run' ? `; ${formatIdleReason(reason, now)}` : ''
-  return `${slot.name} completed${end}${next}${KIND_REASONS[kind]}`
+  return `${slot.name} ${end}${next}${KIND_REASONS[kind]}`
 }
+
+const formatCompletion = (task: Task, cluster: Cluster, now: number): string =>
+  `${formatIdleReason(describeCompletion(task, cluster), now)} on ${formatNodeName(task.nodeId, cluster)}`
 
 const KIND_REASONS: Readonly<Record<ServiceKind, string>> = {
   server: '',

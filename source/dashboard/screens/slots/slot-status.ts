@@ -16,7 +16,7 @@ import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { withPendingCause } from '../../../swarm/cluster/pending-tasks.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
-import { formatNodesOf, formatRunCount } from '../../../swarm/doctor/check-extra-tasks.ts'
+import { formatNodesOf } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
@@ -67,15 +67,12 @@ export function slotStatusRow(
     return [span(capitaliseFirstLetter(formatIdleReason(slot.idleReason, now, width)), QUIET)]
   if (lastKnown !== null) return [span(lastKnown, QUIET)]
   const activity = findActivity(task, cluster)
-  const taskState = formatTaskState(task, activity, now)
+  const taskState = formatTaskState(task, activity, now, cluster)
   if (activity === 'stopping') return [span(taskState, WARNING)]
   const { runningTasks, stoppingTasks } = slot
   if (runningTasks.length > 1)
     return [
-      span(
-        `Runs ${formatRunCount(runningTasks.length)}${isNarrow ? '' : ` on ${formatNodesOf(runningTasks, cluster)}`}`,
-        WARNING,
-      ),
+      span(`${runningTasks.length} tasks run${isNarrow ? '' : ` on ${formatNodesOf(runningTasks, cluster)}`}`, WARNING),
     ]
   if (stoppingTasks.length > 0)
     return [
@@ -90,11 +87,11 @@ export function slotStatusRow(
     if (width < MIN_WIDTH_WITH_NEW_TASK) {
       const news = blocker === null ? `new ${which}` : 'new task waits'
       const fits = typesetterOf(state).measure(`Running, ${news}`) <= width
-      if (!fits && blocker !== null) return [span('New task waits', WARNING)]
-      return [span('Running, '), span(fits ? news : '1 new', WARNING)]
+      if (!fits) return [span(blocker === null ? 'New task starts' : 'New task waits', WARNING)]
+      return [span('Running, '), span(news, WARNING)]
     }
     const newTask =
-      blocker === null ? formatTaskState(liveTask, findActivity(liveTask, cluster), now) : explain(blocker)
+      blocker === null ? formatTaskState(liveTask, findActivity(liveTask, cluster), now, cluster) : explain(blocker)
     return [span(paddedState), span(` ${back} new ${which}: ${newTask}`, WARNING)]
   }
   const failure = listFailures(tasks).find(({ task: failed }) => failed !== task && now - failed.stateAt < RECENT_MS)

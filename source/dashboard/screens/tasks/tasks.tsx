@@ -7,7 +7,7 @@ import {
   formatTaskState,
   TASK_STATE_WIDTH,
 } from '../../../swarm/cluster/docker-format.ts'
-import { describeTaskEnd } from '../../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, shortenStartError } from '../../../swarm/cluster/task-end.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { removeDigest } from '../../../swarm/rules/images.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
@@ -31,6 +31,7 @@ import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatTaskProblem } from '../problems/explain-problem.ts'
 import { findShownService } from '../shown-service.ts'
+import { isErrorExplained } from '../slot/explained-error.ts'
 import { drawTaskUsage } from '../usage/task-usage.ts'
 import { isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
 import { useTaskFooter } from './task-footer.ts'
@@ -225,7 +226,7 @@ function drawCurrentState({ task }: TaskRow, { state }: CellContext): Span {
   if (lastKnown !== null) return span(lastKnown, QUIET)
   const activity = findShownActivity(state, task)
   const look = isPastFailure(state, task) ? QUIET : taskLook(task.state, activity)
-  return span(formatTaskState(task, activity, swarmNow(state)), look)
+  return span(formatTaskState(task, activity, swarmNow(state), cluster), look)
 }
 
 /** The state beside the error has the colour. */
@@ -234,8 +235,10 @@ function drawError({ task }: TaskRow, { state, isNarrow }: CellContext): Span {
   if (task.error === '' && task.serviceId !== '' && service === null) return span('service removed', QUIET)
   const look = isPastFailure(state, task) ? QUIET : PLAIN
   if (describeTaskEnd(task, service).isProbablyUnhealthy) return span('probably unhealthy', look)
+  if (isErrorExplained(state, task.error)) return span('as above', QUIET)
   return span(isNarrow ? shortenError(task) : task.error, look)
 }
 
 /** Returns `exit code 137`. If `task: non-zero exit (137)` were cut at its end, the code would be lost. */
-const shortenError = ({ error }: Task): string => error.replace(/^task: non-zero exit \((\d+)\)/, 'exit code $1')
+const shortenError = ({ error }: Task): string =>
+  shortenStartError(error).replace(/^task: non-zero exit \((\d+)\)/, 'exit code $1')

@@ -73,7 +73,7 @@ describe('a plan of 18 services', () => {
   test('begins with the trouble and ends with the verdict in a terminal', () => {
     assert.equal(text.match(/^[✗!~+=-]/gm).join(''), '!!!-+~~~~~~=', text)
     assert.match(text, /^! shop_order-confirmation-16: 1 task can't be scheduled/)
-    assert.ok(text.endsWith(`Errors above: shop_order-confirmation-16\nSomething would end badly: ${counts}\n`), text)
+    assert.ok(text.endsWith(`Errors above: shop_order-confirmation-16\nHarmful: ${counts}\n`), text)
     assert.doesNotMatch(text, /.{81}|Updating/)
   })
 
@@ -87,9 +87,7 @@ describe('a plan of 18 services', () => {
   })
 
   test('begins with the verdict and the trouble in Markdown', () => {
-    assert.ok(
-      formatPlanAsMarkdown(plan).startsWith(`### Plan: something would end badly (${counts})\n\n- \`!\` **shop`),
-    )
+    assert.ok(formatPlanAsMarkdown(plan).startsWith(`### Plan: harmful (${counts})\n\n- \`!\` **shop`))
   })
 
   test('has only the documented fields in JSON', () => {

@@ -65,7 +65,7 @@ function readSettings(spec) {
     ...(ContainerSpec.Env ?? []).map(variable => [`environment ${variable.split('=')[0]}`, variable]),
     ...(Placement.Constraints ?? []).map(rule => [`constraint ${rule}`, true]),
     ...(Networks[0].Aliases ?? []).map(alias => [`network ${Networks[0].Target} aliases ${alias}`, true]),
-    ['mount /tmp type', ContainerSpec.Mounts?.[0].Type],
+    ['mount /tmp', ContainerSpec.Mounts?.[0].Type],
     ['mount /tmp read only', ContainerSpec.Mounts?.[0].ReadOnly],
     ['port 81/tcp published port', spec.EndpointSpec?.Ports?.[0].PublishedPort],
     ['port 81/tcp publish mode', spec.EndpointSpec?.Ports?.[0].PublishMode],
@@ -126,7 +126,8 @@ test('the details of the question have each setting whose effective value change
       await press('y')
       const after = read()
       const changed = Object.keys({ ...before, ...after }).filter(
-        title => !isDeepStrictEqual(before[title], after[title]),
+        title =>
+          !isDeepStrictEqual(before[title], after[title]) && (title !== 'mount /tmp read only' || after['mount /tmp']),
       )
       assert.deepEqual(titles.toSorted(), changed.toSorted())
       for (const title of titles) {

@@ -38,7 +38,7 @@ test('a configuration keeps its own y, and the screen offers Enter', async t => 
 
 test('the plan has the effects, then the names of the commands, then their text', async t => {
   const dashboard = await propose(t, 'all --reboot -- @upgrade')
-  assert.match(dashboard.screen(), /web will be short.*run +@upgrade +│\n│ reboot +sudo -n reboot/s)
+  assert.match(dashboard.screen(), /web will have too few tasks.*run +@upgrade +│\n│ reboot +sudo -n reboot/s)
   await dashboard.press('pagedown pagedown pagedown')
   assert.match(dashboard.screen(), /@upgrade +sudo -n apt-get/)
 })

@@ -43,7 +43,7 @@ describe('w on a service whose replicas all run', () => {
       'Fix the cause, then update again',
       'Or resume (U)',
       '✗ Resumes the paused update of web: failing tasks may replace those that run',
-      '▲ Loses the way back: no rollback returns web to web:1',
+      "▲ No rollback afterwards: web can't return to web:1",
       'docker service update web',
     ])
   })

@@ -73,7 +73,7 @@ describe('a new image', () => {
       const { app, screen } = ask(line)
       app.lookUp({ ...FOUND, platforms: [{ Architecture, OS: 'linux' }] }).press('?')
       assert.equal(app.state.swarm.operations.question.question.commands[0].includes(`@${NEW}`), hasDigest)
-      assert.equal(/With docker CLI 29.0 to 29.7, the command ((?:\S+ ){3}\w+)/.exec(screen())?.[1], difference)
+      assert.equal(/With docker CLI 29, the command ((?:\S+ ){3}\w+)/.exec(screen())?.[1], difference)
     })
   }
 

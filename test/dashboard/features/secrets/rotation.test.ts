@@ -113,7 +113,7 @@ describe('a failed rotation', () => {
       session.pass(2)
       await press('Z')
       assert.match(screen(), /Return api to cert/)
-      assert.doesNotMatch(screen(), /Loses the way back|Return worker/)
+      assert.doesNotMatch(screen(), /No rollback afterwards|Return worker/)
       confirm()
       assert.equal(versions(), 'cert cert cert')
       assert.doesNotMatch(screen(), /undo rotation/)

@@ -84,7 +84,7 @@ test('a paused update shows the failed task, the error and what to do', () => {
     "docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
     'Or resume (U)',
     '✗ Resumes the paused update of api: failing tasks may replace those that run',
-    '▲ Loses the way back: no rollback returns api to api:0',
+    "▲ No rollback afterwards: api can't return to api:0",
     'docker service update api',
   ])
   assert.deepEqual(textsUnder(facts, 'failed'), [

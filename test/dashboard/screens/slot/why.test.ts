@@ -89,7 +89,7 @@ describe('a slot whose tasks keep exiting without an error', () => {
   test('shows how often they exited, and that the next one is starting', () => {
     assert.deepEqual(explainSlot(slot), [
       'now: api.1 is not running. It keeps exiting',
-      'exited: 2 × in 12 s on m1, w1: exit code 0; last 5 s ago, about every 12 s',
+      'exited: 2 × in 12 s on m1, w1: exit code 0; last 5 s ago',
       'next: New attempt: starting for 2 s',
       'service: 0 of 1 running',
     ])
@@ -206,8 +206,8 @@ describe('a slot that fails', () => {
     const waits = { id: 'waits', node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: 2 * SECOND_MS }
     assert.deepEqual(explainSlot({ tasks: [waits, ...[0, 1, 2, 3].map(index => crash(index))] }), [
       'now: api.1 is not running. It keeps crashing',
-      'failed: 4 × in 36 s on m1, w1: task: non-zero exit (137), killed (SIGKILL), often out of memory; last 5 s ago, about every 12 s',
       'cause: It has no memory limit, so w1 ran out of memory, or a program killed it',
+      'failed: 4 × in 36 s on m1, w1: task: non-zero exit (137), killed (SIGKILL), often out of memory; last 5 s ago, about every 12 s',
       "fix: On w1, check that it ran out of memory: docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
       'next: Next attempt in 3 s',
       'service: 0 of 1 running',
@@ -224,8 +224,8 @@ describe('a slot that fails', () => {
     }
     const { exitCode: _, ...fields } = rejected
     const lines = explainSlot({ service: { replicas: 2 }, tasks: [fields, { id: 'other', slot: 2, node: 'm1' }] })
-    assert.match(lines[1] ?? '', /^rejected: once on w1: No such image: api:2; last 5 s ago/)
-    assert.equal(lines[2], 'image: api:2; running tasks use api:1 on m1')
+    assert.match(lines[2] ?? '', /^rejected: once on w1: No such image: api:2; last 5 s ago/)
+    assert.equal(lines[3], 'image: api:2; running tasks use api:1 on m1')
   })
 
   test('shows why the restart condition prevents a restart', () => {

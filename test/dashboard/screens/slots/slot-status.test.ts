@@ -28,7 +28,7 @@ describe('the state of a slot in a start-first update is that of the old task, b
     [starting, 60, /^Running 60 min +← new on w2: Starting 9 s$/],
     [starting, 30, /^Running, new on w2$/],
     [starting, 18, /^Running, new on w2$/],
-    [starting, 17, /^Running, 1 new$/],
+    [starting, 17, /^New task starts$/],
     [{ state: 'pending' }, 60, /^Running 60 min +← new task: Pending 9 s$/],
     [{ state: 'pending' }, 21, /^Running, new task$/],
     [blocked, 48, /^Running 60 min +← new task: Pending 9 s: /],

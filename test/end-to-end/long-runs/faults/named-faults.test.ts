@@ -147,7 +147,7 @@ test('when all hosts are gone each is asked in turn, and the first that is back 
   await waitFor(/○ failed .*\n.*There is no Docker socket at/, 1)
   await proxies[1]?.open()
   await waitFor(LIVE, 10)
-  assert.match(screen(), / node2 \(2 of 3\) /)
+  assert.match(screen(), / node2 \(host 2\) /)
   await proxies[0]?.open()
   await waitFor(/● live .*\n$/, 11)
   assert.match(screen(), / shop {2}\d\d:\d\d {2}● live/)

@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.ts'
+import { createQuestion } from '../../../source/operations/questions/create-question.ts'
+import { planOperations } from '../../../source/planning/plan-operations.ts'
+import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
+import { createSimulator } from '../../../source/simulator/simulator.ts'
+import { explainError } from '../../../source/swarm/errors/explain-error.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { onNode, readingOf } from '../../helpers/planning-builders.ts'
+import { driveSwarm, EPOCH_MS, emptyScenario } from '../../helpers/simulated-swarm.ts'
+
+/** node2 runs Linux and node3 Windows. `web` starts while node3 is paused, unless it `usesBoth`. */
+function mixedSwarm(Placement, usesBoth = false) {
+  const scenario = emptyScenario({ managers: 1, workers: 2 })
+  const machines = scenario.machines.with(2, { ...scenario.machines[2], os: 'windows' })
+  const swarm = driveSwarm(createSimulator(buildWorld({ ...scenario, machines }, 1, EPOCH_MS)))
+  swarm.changeNode('node1', { Availability: 'drain' })
+  swarm.changeNode('node3', { Availability: usesBoth ? 'active' : 'pause' })
+  const TaskTemplate = { ContainerSpec: { Image: 'web:1' }, Placement }
+  swarm.create({ Name: 'web', Mode: { Replicated: { Replicas: 2 } }, TaskTemplate })
+  swarm.pass(60_000)
+  swarm.changeNode('node3', { Availability: 'active' })
+  swarm.pass(1000)
+  return swarm
+}
+
+/** The notes about systems in the confirmation, before its plan has arrived and with it. */
+function listNotes(swarm, operation) {
+  const reading = readingOf(swarm)
+  const cluster = clusterOf(reading)
+  const first = createQuestion(operation, cluster)
+  return [first, addPlanToQuestion(first, planOperations({ reading, operations: [operation] }), cluster)].map(
+    ({ consequences }) => consequences.flatMap(({ kind, text }) => (kind === 'other-system' ? text : [])),
+  )
+}
+
+const NOTE =
+  'web: may fail on node3 (Windows); earlier tasks ran only on Linux. Add the constraint node.platform.os==linux'
+
+test('a drain and a force update warn of a node with another operating system, once', () => {
+  const swarm = mixedSwarm({})
+  const update = { kind: 'force-update', serviceId: swarm.services()[0].ID, name: 'web' }
+  for (const operation of [onNode(swarm, 'drain', 'node2'), update])
+    assert.deepEqual(listNotes(swarm, operation), [[NOTE], [NOTE]], operation.kind)
+})
+
+for (const [name, swarm] of [
+  ['has a list of platforms', () => mixedSwarm({ Platforms: [{ OS: 'linux' }, { OS: 'windows' }] })],
+  ['has a constraint', () => mixedSwarm({ Constraints: ['node.platform.os==linux'] })],
+  ['has run on both', () => mixedSwarm({}, true)],
+])
+  test(`a drain has no such warning if the service ${name}`, () => {
+    const built = swarm()
+    assert.deepEqual(listNotes(built, onNode(built, 'drain', 'node2')), [[], []])
+  })
+
+const windows = name => {
+  const node = apiNode({ name })
+  return { ...node, Description: { ...node.Description, Platform: { OS: 'windows', Architecture: 'x86_64' } } }
+}
+
+for (const [name, rejectedOn, ranOn, constraints, system] of [
+  ['on Windows after a run on Linux', 'win1', 'm1', [], 'linux'],
+  ['on Windows without a history', 'win1', null, [], 'linux'],
+  ['on Linux after a run on Windows', 'm1', 'win2', [], 'windows'],
+  ['on Linux without a history', 'm1', null, []],
+  ['on Windows after a run on Windows', 'win1', 'win2', []],
+  ['on Windows, where its constraint keeps it', 'win1', null, ['node.platform.os==windows']],
+])
+  test(`a missing image ${name} is ${system ? '' : 'not '}explained by the operating system`, () => {
+    const error = 'No such image: web:1'
+    const cluster = clusterOf({
+      nodes: [apiManager('m1', { isLeader: true }), windows('win1'), windows('win2')],
+      services: [apiService({ name: 'web', constraints })],
+      tasks: [
+        apiTask({ service: 'web', slot: 1, node: rejectedOn, state: 'rejected', error, createdAgoMs: 5000 }),
+        ...(ranOn ? [apiTask({ service: 'web', slot: 1, node: ranOn, state: 'shutdown' })] : []),
+      ],
+    })
+    const { cause, fixes } = explainError(cluster.services[0].slots[0].tasks[0], cluster)
+    assert.equal(cause.includes('no list of platforms'), system !== undefined, cause)
+    assert.deepEqual(fixes[0].flags, system && ['--constraint-add', `node.platform.os==${system}`])
+  })
