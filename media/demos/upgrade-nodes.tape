@@ -1,8 +1,8 @@
 # One command upgrades and reboots the nodes of a zone. A simulation only shows the commands.
 Output upgrade-nodes.svg
 Set Scenario shop.yaml
-Set Columns 100
-Set Rows 24
+Set Columns 104
+Set Rows 27
 
 Hide
 Type "2"

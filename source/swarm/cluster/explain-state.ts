@@ -157,19 +157,19 @@ function explainRemoteStorage(mount: Mount, node: string): Omit<StateExplanation
   const command = hasPlainName ? formatShellCommand(['docker', 'volume', 'inspect'], [source]) : 'docker volume ls'
   if (type === 'cluster') {
     const next = 'On a manager, see where the volume is still published, and check its CSI plugin there'
-    return { causes: `the cluster volume ${name} can't be attached`, next, command }
+    return { causes: `a wait for the cluster volume ${name}`, next, command }
   }
   if (!['', 'local'].includes(driver)) {
     const next = `On ${node}, see whether the plugin answers`
-    return { causes: `the plugin ${driver} can't mount the volume ${name}`, next, command }
+    return { causes: `a wait for the volume ${name} of the plugin ${driver}`, next, command }
   }
   if (isNetworkShare) {
     const next = `On ${node}, look up the server of the share, and check that it answers`
-    return { causes: `the network share of the volume ${name} does not answer`, next, command }
+    return { causes: `a wait for the network share of the volume ${name}`, next, command }
   }
   if (type !== 'bind' || dataAfterMove !== 'shared') return null
   return {
-    causes: `the shared path ${source} does not answer`,
+    causes: `a wait for the shared path ${source}`,
     next: `On ${node}, see whether the path answers`,
     command: formatShellCommand(['timeout', '5', 'ls', '-d'], [source]),
   }

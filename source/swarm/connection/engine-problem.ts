@@ -256,12 +256,12 @@ function explainSwarmFailure({ node, detail }: ProblemOf<'swarm-failed'>): strin
 function adviseOnSwarmFailure(detail: string): string {
   const [, address = '', port = '', reason = ''] = TCP_LISTEN_ERROR.exec(detail) ?? []
   if (reason === 'cannot assign requested address')
-    return `that machine lacks the address ${address}: bring up its VPN or interface (see ip address), and let Docker start after it`
+    return `that machine lacks the address ${address}: bring up its VPN or interface (see ip address)`
   if (reason === 'address already in use')
     return `stop the program that has the port (see sudo ss -ltnp sport = :${port})`
   if (reason === 'permission denied') return `allow dockerd the port ${port} in SELinux or AppArmor`
   if (/could not find local IP address/.test(detail))
-    return 'that machine had no route to the other managers: bring up its network (see ip route), and let Docker start after it'
+    return 'that machine had no route to the other managers: bring up its network (see ip route)'
   if (/no space left on device/.test(detail)) return 'make room on the disk of that machine (see df -h)'
   if (/failed to listen on control API address/.test(detail))
     return 'make sure that dockerd can create that socket, and that no second dockerd uses the folder'

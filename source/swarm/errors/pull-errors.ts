@@ -147,7 +147,11 @@ function findOwnSystem(failure: Failure): string | null {
 const findNodeSystem = ({ task, cluster }: Failure): string => cluster.nodeById.get(task.nodeId)?.node.platform.os ?? ''
 
 const keepOnSystem = (os: string): Fix =>
-  fixWithFlags(`If so, keep the service on ${capitalise(os)} nodes`, '--constraint-add', formatSystemConstraint(os))
+  fixWithFlags(
+    `If the image is for ${capitalise(os)}, keep the service on such nodes`,
+    '--constraint-add',
+    formatSystemConstraint(os),
+  )
 
 /** An image without a digest may have been built on its node. After a prune, no pull brings it back. */
 function addLocalBuild({ sentence, cause, fixes }: KnownError): KnownError {

@@ -71,11 +71,11 @@ const volumeWith = (DriverConfig, Source = 'data') => ({ Type: 'volume', Source,
 const NFS = { Options: { type: 'nfs', device: ':/export' } }
 
 for (const [mount, cause, command] of [
-  [{ Type: 'cluster', Source: 'data' }, /^the cluster volume data /, 'docker volume inspect data'],
-  [{ Type: 'cluster', Source: 'group:db' }, /^the cluster volume group:db /, 'docker volume ls'],
-  [volumeWith({ Name: 'rclone' }), /^the plugin rclone can't mount the volume data/, 'docker volume inspect data'],
-  [volumeWith(NFS), /^the network share of the volume data /, 'docker volume inspect data'],
-  [volumeWith(NFS, ''), /^the network share of the volume at \/data /, 'docker volume ls'],
+  [{ Type: 'cluster', Source: 'data' }, /^a wait for the cluster volume data,/, 'docker volume inspect data'],
+  [{ Type: 'cluster', Source: 'group:db' }, /^a wait for the cluster volume group:db,/, 'docker volume ls'],
+  [volumeWith({ Name: 'rclone' }), /^a wait for the volume data of the plugin rclone/, 'docker volume inspect data'],
+  [volumeWith(NFS), /^a wait for the network share of the volume data,/, 'docker volume inspect data'],
+  [volumeWith(NFS, ''), /^a wait for the network share of the volume at \/data,/, 'docker volume ls'],
   [volumeWith({ Name: 'local' }), /^a large image/, 'docker pull db:1'],
   [{ Type: 'bind', Source: '/srv' }, /^a large image/, 'docker pull db:1'],
 ])

@@ -1,3 +1,4 @@
+import { splitOffCause } from '../../../operations/consequences/consequence.ts'
 import { formatOperation } from '../../../operations/operation.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { QUIET, weightLook } from '../../../text/theme/theme.ts'
@@ -8,13 +9,20 @@ import type { JournalEntry } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 
-/** If a command does not fit, the name of its operation replaces it: a part of a command would be another command. */
+/**
+ * The cause of an event has no colour. If a command does not fit, the name of its operation replaces it: a part of a
+ * command would be another command.
+ */
 export function entryRow(state: State, entry: JournalEntry, gap: string, width: number): Row {
   const { measure, fitDomain, toPrintable } = typesetterOf(state)
   const { text, weight } = describeEntry(entry)
   const time = span(`${formatEntryTime(entry, state.ui)}${gap}`, QUIET)
   const room = width - measure(time.text)
   const look = weightLook(weight)
+  if (entry.kind === 'happening') {
+    const [effect, cause] = splitOffCause(text)
+    return [time, ...fitDomain([span(effect, look), span(cause)], room)]
+  }
   if (entry.kind !== 'operation' || entry.result.kind !== 'asked') return [time, ...fitDomain([span(text, look)], room)]
   const command = toPrintable(text)
   return [time, span(measure(command) <= room ? command : formatOperation(entry.operation), look)]

@@ -48,7 +48,7 @@ test('between two runs, a confirmation does not call the worker failing, or its 
   await readResult(started, 'force shop')
   passUntilRestart(started)
   await started.run('force shop')
-  assert.doesNotMatch(readQuestion(started.app), /already fails|way back/)
+  assert.doesNotMatch(readQuestion(started.app), /already fails|No rollback/)
 })
 
 test('between two runs, a graceful maintenance waits for the worker, and no check fails', async t => {
