@@ -34,25 +34,31 @@ const ENCRYPTED_KEY = /BEGIN ENCRYPTED|Proc-Type: 4,ENCRYPTED/
 const PEM_BLOCK = /-----BEGIN [A-Z ]+-----(?:(?!-----).)+-----END [A-Z ]+-----/gs
 
 /**
- * The kind of the first PEM block that OpenSSL can't read; `null` if there is none. Only blocks at the start of a line
- * count: JSON and YAML files have keys in strings, which their programs decode first.
+ * The kind of the first block of a PEM file that OpenSSL can't read; `null` if there is none. Files such as JSON, YAML and
+ * `.env` have their first block inside a value, which their programs decode first. They are not checked.
  */
 export function findDamagedBlock({ base64 }: FileContent): 'certificate' | 'private key' | null {
-  const text = Buffer.from(base64, 'base64')
-    .toString('latin1')
-    .replace(/^\xef\xbb\xbf/, '')
+  const text = Buffer.from(base64, 'base64').toString().trimStart()
+  const start = text.search(/-----(?:BEGIN|END) /)
+  if (start < 0 || (start > 0 && text[start - 1] !== '\n')) return null
   const damaged = text.match(CHECKED_BLOCK)?.find(block => !isReadable(block))
   if (damaged === undefined) return null
   return /^-----\w+ CERTIFICATE/.test(damaged) ? 'certificate' : 'private key'
 }
 
-/** A block with the rest of its last line, or a last line whose first line is missing. OpenSSH has a format of its own. */
-const CHECKED_BLOCK =
-  /^-----(?:BEGIN (?:CERTIFICATE|(?:RSA |EC )?PRIVATE KEY)-----.*?(?:-----END [^\n]*|(?!.))|END (?:CERTIFICATE|(?:RSA |EC )?PRIVATE KEY)-----)/gms
+/** OpenSSH has a format of its own. */
+const CHECKED_LABEL = /(?:CERTIFICATE|(?:RSA |EC |ENCRYPTED )?PRIVATE KEY)-----/.source
 
+/** A block up to the next marker, or an end whose begin is missing. A block includes a begin in its last line. */
+const CHECKED_BLOCK = new RegExp(
+  `-----BEGIN ${CHECKED_LABEL}(?:(?!-----).)*(?:-----END [A-Z ]+-----(?:-----)?)?|-----END ${CHECKED_LABEL}`,
+  'gs',
+)
+
+/** Without its passphrase, only the lines of an encrypted key can be checked. */
 function isReadable(block: string): boolean {
   if (block.startsWith('-----BEGIN CERTIFICATE')) return tryTo(() => new X509Certificate(block)) !== null
-  return ENCRYPTED_KEY.test(block) || readKey(block) !== null
+  return ENCRYPTED_KEY.test(block) ? /-----\r?\n.+\n-----END [A-Z ]+-----$/s.test(block) : readKey(block) !== null
 }
 
 /** The object in a file of the binary format. `null` for other files, such as key stores. */

@@ -174,7 +174,7 @@ function findIdleReason(
   return isWaiting && hasCompleted ? { kind: 'next-run', at: live.createdAt + service.settings.restart.delayMs } : null
 }
 
-/** The time of a completed task, for a user who wants to know how old its result is. */
+/** Returns when a task completed, or when it began if its end is unknown. Its result is at most that old. */
 export const describeCompletion = (task: Task, { nodeById }: NodeIndex): IdleReason =>
   isCompletionTimeUnknown(task, nodeById.get(task.nodeId)?.node)
     ? { kind: 'completed', at: task.createdAt, isEndUnknown: true }

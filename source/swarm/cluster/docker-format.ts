@@ -138,14 +138,15 @@ export function formatImageDifference(from: string, to: string): string {
 
 /**
  * The CURRENT STATE column: `Running 3 min`. Seconds are counted only in the first minute, because each change costs a
- * frame. `now`: by the swarm's clock.
+ * frame. A run whose end is unknown has its age as a limit: `Complete ≤3 h`. `now`: by the swarm's clock.
  */
-export function formatTaskState(task: Task, activity: TaskActivity, now: number, nodes?: NodeIndex): string {
+export function formatTaskState(task: Task, activity: TaskActivity, now: number, nodes: NodeIndex | undefined): string {
   if (activity === 'unknown') return 'Unknown'
-  const ageMs = now - (activity === 'stopping' ? findStopBegin(task) : task.stateAt)
+  const isEndUnknown = isCompletionTimeUnknown(task, nodes?.nodeById.get(task.nodeId)?.node)
+  const since = activity === 'stopping' ? findStopBegin(task) : task.stateAt
+  const ageMs = now - (isEndUnknown ? task.createdAt : since)
   const age = Math.floor(ageMs / MINUTE_MS) === 1 ? '1 min' : formatShortDuration(ageMs)
-  const atLeast = isCompletionTimeUnknown(task, nodes?.nodeById.get(task.nodeId)?.node) ? '≥' : ''
-  return `${capitalise(nameTaskState(task, activity))} ${atLeast}${age}`
+  return `${capitalise(nameTaskState(task, activity))} ${isEndUnknown ? '≤' : ''}${age}`
 }
 
 /** Docker's word, unless it would mislead. */

@@ -13,9 +13,15 @@ import { CRASH_LOOP } from './stability.ts'
 export const isFailedJob = ({ kind, slots }: ClusterService): boolean =>
   kind === 'job' && slots.some(({ downReason }) => downReason?.kind === 'ended')
 
-/** Whether Swarm tries a failed task of a job again, and the failures are too few for a crash loop. */
-export const isAwaitingRetry = ({ liveTask, tasks }: Slot, owner: SlotOwner): boolean =>
-  owner.kind === 'job' && liveTask !== null && findFailureSeries(tasks, owner).length < CRASH_LOOP.failures
+/**
+ * Whether Swarm soon tries a failed task of a job again, and the failures are too few for a crash loop. After a long
+ * restart delay, a loop would show only after hours.
+ */
+export function isAwaitingRetry({ liveTask, tasks }: Slot, owner: SlotOwner): boolean {
+  const isSoon = owner.service.settings.restart.delayMs <= CRASH_LOOP.latestMs
+  if (owner.kind !== 'job' || liveTask === null || !isSoon) return false
+  return findFailureSeries(tasks, owner).length < CRASH_LOOP.failures
+}
 
 export const FAILED_JOB_RUNS_AGAIN = 'But each new leader runs it again, and so does the end of another task of the job'
 

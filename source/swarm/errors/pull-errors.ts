@@ -2,6 +2,7 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { capitalise } from '../../basics/text.ts'
 import { formatSystemConstraint, listSystems, listUsedSystems, mayChangeSystem } from '../cluster/operating-systems.ts'
 import { findAllowedNodes } from '../cluster/placement.ts'
+import { findRejectingNodes } from '../cluster/replacement.ts'
 import { repositoryOf } from '../rules/images.ts'
 import type { Task } from '../snapshot/task.ts'
 import { formatNodeName } from '../snapshot/task.ts'
@@ -141,7 +142,10 @@ function findOwnSystem(failure: Failure): string | null {
   const used = listUsedSystems(entry, cluster)
   const [system = 'linux'] = used
   const isAllowed = listSystems(findAllowedNodes(entry.service, cluster.nodes)).includes(system)
-  return isAllowed && ![system, ...used, ''].includes(findNodeSystem(failure)) ? system : null
+  // A wrong tag fails there too.
+  const rejecting = [...findRejectingNodes(entry).keys()].flatMap(id => cluster.nodeById.get(id) ?? [])
+  if (!isAllowed || listSystems(rejecting).includes(system)) return null
+  return [system, ...used, ''].includes(findNodeSystem(failure)) ? null : system
 }
 
 const findNodeSystem = ({ task, cluster }: Failure): string => cluster.nodeById.get(task.nodeId)?.node.platform.os ?? ''

@@ -2,9 +2,9 @@ import { MASK, NOT_RECORDED } from './masking.ts'
 import { findClosingQuote, findQuotedText, type TextRange } from './quoted-text.ts'
 
 /**
- * Finds commands in a text and removes their arguments: any of them can be a password. The name of the program
- * stays, with a mask after it. Commands of docker and swarmtop that have only long options are kept, since swarmtop's own journal contains
- * them.
+ * Finds commands in a text and removes their arguments: any of them can be a password. The name of the program stays,
+ * with a mask after it. Commands of docker and swarmtop that have only long options are kept, since swarmtop's own
+ * journal contains them.
  */
 export const removeCommandArguments = (text: string): string => shortenCommandsWithPassword(shortenFailedCommands(text))
 

@@ -54,6 +54,7 @@ test('a job that fails once and then completes is awaited, and is never stuck', 
 for (const [policy, failures] of [
   [{ Condition: 'on-failure' }, 3],
   [{ Condition: 'on-failure', MaxAttempts: 1 }, 2],
+  [{ Condition: 'on-failure', Delay: 3600e9 }, 1],
   [{ Condition: 'none' }, 1],
 ])
   test(`a job with the restart policy ${JSON.stringify(policy)} has failed after ${failures} tasks`, context => {

@@ -83,3 +83,13 @@ for (const [name, rejectedOn, ranOn, constraints, system] of [
     assert.equal(cause.includes('no list of platforms'), system !== undefined, cause)
     assert.deepEqual(fixes[0].flags, system && ['--constraint-add', `node.platform.os==${system}`])
   })
+
+test('an image that Linux nodes lack too is not explained by the operating system', () => {
+  const rejected = { service: 'web', slot: 1, state: 'rejected', error: 'No such image: web:1' }
+  const cluster = clusterOf({
+    nodes: [apiManager('m1', { isLeader: true }), windows('win1')],
+    services: [apiService({ name: 'web' })],
+    tasks: [apiTask({ ...rejected, node: 'win1', createdAgoMs: 5000 }), apiTask({ ...rejected, node: 'm1' })],
+  })
+  assert.match(explainError(cluster.services[0].slots[0].tasks[0], cluster).cause, /name or tag is wrong/)
+})

@@ -40,7 +40,7 @@ test('a restart of its node does not make an old run look fresh', context => {
   const seen = new Onlookers(context, swarm).pass(1)
   assert.match(seen.status().text, /\(completed, began 30 min ago\)/)
   assert.match(seen.screen('3', 'w'), /backup\.1 completed, began 30 min ago on node2/)
-  assert.match(seen.screen('4'), /Complete ≥\d+ s/)
+  assert.match(seen.screen('4'), /Complete ≤30 min/)
 })
 
 test('the same holds for a job', context => {
