@@ -146,7 +146,7 @@ describe('the first login', { skip }, () => {
   test('goes to the next host if the first is down', async t => {
     const { openDashboard } = await start(t)
     const terminal = await openDashboard(['--host', 'ssh://127.0.0.1:1'])
-    assert.match(terminal.screen(), /2 of 2/)
+    assert.match(terminal.screen(), /host 2/)
   })
 
   for (const ending of ['& wait', '</dev/null', '2>&1 | cat']) {

@@ -117,7 +117,7 @@ describe('the dashboard on a simulation', () => {
     await terminal.waitForScreen(/SIMULATION ×20 .*● live/)
     terminal.press('2 K')
     await terminal.waitForScreen(screen => /node1 \(off\)/.test(screen) && LIVE.test(screen))
-    await terminal.waitForScreen(/2 of 3\)/)
+    await terminal.waitForScreen(/host 2\)/)
   })
 
   test('asks before a kill that loses the quorum, and restores the quorum with a key', async t => {
