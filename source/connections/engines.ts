@@ -1,6 +1,6 @@
 import { homedir } from 'node:os'
-import { withEndpoint } from '../engine/docker-environment.ts'
-import type { Endpoint } from '../engine/endpoint.ts'
+import { withEndpoint } from '../engine/endpoints/docker-environment.ts'
+import type { Endpoint } from '../engine/endpoints/endpoint.ts'
 import { type EngineOptions, type OpenEngine, openEngine } from '../engine/open-engine.ts'
 import { getControlSocketPath } from '../engine/simulation-control.ts'
 import type { ConnectionSettings, ManagerAddress } from '../swarm/connection/connection-settings.ts'
@@ -111,7 +111,7 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
         if (other !== host && !usableHosts.includes(other)) engine.dropReading()
     },
     listContexts: async () => {
-      const { listContexts } = await import('../engine/list-contexts.ts')
+      const { listContexts } = await import('../engine/endpoints/list-contexts.ts')
       return listContexts({ env: process.env, home: homedir() })
     },
     changeContext: async (context, onChange) => {

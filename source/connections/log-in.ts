@@ -5,8 +5,8 @@ import { textWidth } from '../basics/cells.ts'
 import { EXIT_SIGINT } from '../basics/exit-codes.ts'
 import { MINUTE_MS, SECOND_MS } from '../basics/time-units.ts'
 import { visibleText } from '../basics/visible-text.ts'
-import { formatEndpointAddress, type SshEndpoint } from '../engine/endpoint.ts'
-import type { LoginOptions, SharedLogin } from '../engine/shared-login.ts'
+import { formatEndpointAddress, type SshEndpoint } from '../engine/endpoints/endpoint.ts'
+import type { LoginOptions, SharedLogin } from '../engine/ssh/shared-login.ts'
 import { TOOL_OPTIONS } from '../engine/stop-process.ts'
 
 export const hasLoginTerminal = (): boolean => isatty(0) && isatty(2)

@@ -1,6 +1,6 @@
 import { BlockList, isIP } from 'node:net'
 import { dirname, join, resolve } from 'node:path'
-import type { Endpoint, SshEndpoint } from '../engine/endpoint.ts'
+import type { Endpoint, SshEndpoint } from '../engine/endpoints/endpoint.ts'
 import type { ManagerAddress } from '../swarm/connection/connection-settings.ts'
 import { removePort } from '../swarm/rules/subnets.ts'
 

@@ -1,4 +1,4 @@
-import { LoginGuard } from '../engine/login-guard.ts'
+import { LoginGuard } from '../engine/ssh/login-guard.ts'
 import { isRefusedLogin } from '../swarm/connection/engine-problem.ts'
 import { hasNodeRefusedLogin, type NodeProblem, type NodeResult } from '../swarm/nodes/node-problem.ts'
 import type { NodeTarget } from '../swarm/nodes/node-target.ts'

@@ -3,8 +3,8 @@ import { hostname, networkInterfaces } from 'node:os'
 import { type Clock, elapsedNow, withTimeout } from '../basics/clock.ts'
 import { EXIT_FAILED, EXIT_OK } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
-import { diagnoseConnectionError } from '../engine/connection-problem.ts'
-import type { Endpoint } from '../engine/endpoint.ts'
+import type { Endpoint } from '../engine/endpoints/endpoint.ts'
+import { diagnoseConnectionError } from '../engine/http/connection-problem.ts'
 import {
   hashBootId,
   type RemoteMachine,
@@ -14,7 +14,7 @@ import {
   type StatusRequest,
   unlockRemoteEngine,
 } from '../engine/nodes/remote-command.ts'
-import { SshError } from '../engine/ssh-connection.ts'
+import { SshError } from '../engine/ssh/ssh-connection.ts'
 import type { MachineStatus } from '../operations/maintenance/check-access.ts'
 import { BOOT_ID_FILE, findBuiltInName, type NodeWork, needsSudo } from '../operations/maintenance/node-work.ts'
 import { findLastError } from '../swarm/masking/docker-output.ts'

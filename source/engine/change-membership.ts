@@ -1,9 +1,9 @@
 import { type EngineProblem, explainEngineProblem } from '../swarm/connection/engine-problem.ts'
 import type { NodeRole } from '../swarm/rules/node-spec.ts'
 import { readSwarmSettings } from '../swarm/snapshot/swarm-settings.ts'
-import type { EngineClient } from './client.ts'
 import type { EngineResult } from './engine.ts'
-import { requestObject, requestText } from './request.ts'
+import type { EngineClient } from './http/client.ts'
+import { requestObject, requestText } from './http/request.ts'
 
 /* Source: docker/cli cli/command/swarm/{init,join,leave,unlock}.go */
 

@@ -1,6 +1,6 @@
-import type { EngineClient } from './client.ts'
 import { type ComparedSecret, type EngineResult, failedResult, okResult } from './engine.ts'
-import { requestText } from './request.ts'
+import type { EngineClient } from './http/client.ts'
+import { requestText } from './http/request.ts'
 
 /**
  * No engine returns the content of a secret, and a stored hash would reveal a weak password. But a manager compares the

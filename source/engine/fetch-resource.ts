@@ -1,11 +1,11 @@
 import type { Clock } from '../basics/clock.ts'
 import type { ResourceRef } from '../swarm/api/references.ts'
 import { readIds } from '../swarm/snapshot/read-field.ts'
-import type { EngineClient } from './client.ts'
 import { type Engine, type EngineResult, failedResult, type ListedKind, okResult } from './engine.ts'
 import { readLogTail } from './follow-logs.ts'
+import type { EngineClient } from './http/client.ts'
+import { requestJson } from './http/request.ts'
 import { NetworkReader } from './read-networks.ts'
-import { requestJson } from './request.ts'
 
 /**
  * Creates the function that reads a list or an object as the engine sends it. Like `docker service inspect`, a service

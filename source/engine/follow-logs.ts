@@ -5,10 +5,10 @@ import type { LogSource } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { createLineReader, createPartJoiner, type LogLine } from '../swarm/logs/line.ts'
 import { createLogTail, type LogTail } from '../swarm/logs/tail.ts'
-import type { EngineClient } from './client.ts'
 import { type EngineResult, failedResult, type LogListener, type LogStart, okResult } from './engine.ts'
+import type { EngineClient } from './http/client.ts'
+import { requestBytes, requestStream } from './http/request.ts'
 import { type LogFrame, LogFrameParser } from './log-frames.ts'
-import { requestBytes, requestStream } from './request.ts'
 
 /** Reads the log of a service or a task and follows new lines until `signal` aborts or the log ends. */
 export async function followLogs(

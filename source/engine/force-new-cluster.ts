@@ -1,9 +1,9 @@
-import { createEngineClient } from './client.ts'
 import type { EngineResult } from './engine.ts'
-import { EngineAgent } from './engine-agent.ts'
-import type { ConnectUnixSocket } from './open-socket.ts'
-import { requestText } from './request.ts'
-import { VersionNegotiation } from './version-negotiation.ts'
+import { createEngineClient } from './http/client.ts'
+import { EngineAgent } from './http/engine-agent.ts'
+import type { ConnectUnixSocket } from './http/open-socket.ts'
+import { requestText } from './http/request.ts'
+import { VersionNegotiation } from './http/version-negotiation.ts'
 
 /**
  * Makes a simulated engine the only manager of its swarm, like `docker swarm init --force-new-cluster

@@ -5,11 +5,11 @@ import type { ApiNode } from '../swarm/api/node.ts'
 import type { ApiService } from '../swarm/api/service.ts'
 import { hasManyTasks } from '../swarm/cluster/early-cluster.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
-import { addNodeDetails, diagnoseSwarmState } from './answer-problem.ts'
 import { CallQueue } from './call-queue.ts'
 import type { ListName } from './changes/queries.ts'
 import { type EngineResult, failedResult, okResult, type ReadingResult } from './engine.ts'
 import { HangingCallDetector } from './hanging-calls.ts'
+import { addNodeDetails, diagnoseSwarmState } from './http/answer-problem.ts'
 import type { CallOptions, SwarmCalls } from './swarm-calls.ts'
 
 type ReadOptions = CallOptions & { readonly onEarlyReading: ((reading: ApiReading) => void) | undefined }

@@ -6,7 +6,7 @@ import { isJsonObject, type JsonObject, parseJsonOrNull } from '../basics/object
 import { formatShellCommand } from '../basics/shell-command.ts'
 import { type ApiLoad, type ApiMachine, type ApiSimulation, PORT_ANSWERS } from '../swarm/api/simulation.ts'
 import { asNumber, asOneOf, asText, asTexts } from '../swarm/snapshot/read-field.ts'
-import { readAnswerBody } from './request.ts'
+import { readAnswerBody } from './http/request.ts'
 import type { ControlResult, SimulationControl } from './simulation-control.ts'
 
 /** Creates a client of the control socket at `path`. `open` opens a new connection for each call. */

@@ -2,9 +2,9 @@ import { type Clock, sleep } from '../basics/clock.ts'
 import { parseExactJson } from '../basics/exact-json.ts'
 import { type CallReply, type OperationCall, type Outcome, refusedOutcome } from '../operations/changes/calls.ts'
 import { createCalls, type Operation } from '../operations/operation.ts'
-import type { EngineClient } from './client.ts'
 import { type EngineResult, okResult } from './engine.ts'
-import { requestText } from './request.ts'
+import type { EngineClient } from './http/client.ts'
+import { requestText } from './http/request.ts'
 
 /**
  * Makes the calls of an operation one after another. If the engine refuses a call, or a failure happens before the

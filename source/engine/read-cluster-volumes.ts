@@ -6,8 +6,8 @@ import type { ApiService } from '../swarm/api/service.ts'
 import type { ApiVolume, ApiVolumes } from '../swarm/api/volume.ts'
 import { asList, asObject } from '../swarm/snapshot/read-field.ts'
 import { isClusterVolume } from '../swarm/snapshot/volume.ts'
-import type { EngineClient } from './client.ts'
-import { requestObject } from './request.ts'
+import type { EngineClient } from './http/client.ts'
+import { requestObject } from './http/request.ts'
 
 /**
  * Reads the cluster volumes while a service mounts one. The engine asks all its volume drivers for the list, so the

@@ -4,9 +4,9 @@ import { LIMITS } from '../basics/limits.ts'
 import { isJsonObject } from '../basics/objects.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { ApiNetwork } from '../swarm/api/network.ts'
-import type { EngineClient } from './client.ts'
 import { type EngineResult, okResult } from './engine.ts'
-import { requestJson, requestObject } from './request.ts'
+import type { EngineClient } from './http/client.ts'
+import { requestJson, requestObject } from './http/request.ts'
 
 type Status = NonNullable<ApiNetwork['Status']>
 /** `askedAt`: the start of the last call for this network. */

@@ -4,11 +4,11 @@ import { type EngineProblem, isEngineSilent } from '../swarm/connection/engine-p
 import { EventInbox } from './changes/event-inbox.ts'
 import type { Queries } from './changes/queries.ts'
 import { SwarmTracker } from './changes/swarm-tracker.ts'
-import type { EngineClient } from './client.ts'
 import { type Engine, type EngineResult, okResult, type ReadingResult } from './engine.ts'
 import { createFullReader, hasLeader } from './full-reader.ts'
+import type { EngineClient } from './http/client.ts'
+import { requestObject } from './http/request.ts'
 import { ClusterVolumeReader } from './read-cluster-volumes.ts'
-import { requestObject } from './request.ts'
 import { type CallOptions, SwarmCalls } from './swarm-calls.ts'
 
 type ReaderOptions = {

@@ -3,10 +3,10 @@ import type { ApiInfo, ApiVersion } from '../swarm/api/info.ts'
 import { readScenarioLabel } from '../swarm/snapshot/snapshot.ts'
 import type { ItemOf, ListName, QueryFilters } from './changes/queries.ts'
 import { readTime } from './changes/swarm-tracker.ts'
-import type { EngineClient } from './client.ts'
 import { type EngineResult, okResult } from './engine.ts'
-import { ListParser } from './list-parser.ts'
-import { requestList, requestObject } from './request.ts'
+import type { EngineClient } from './http/client.ts'
+import { ListParser } from './http/list-parser.ts'
+import { requestList, requestObject } from './http/request.ts'
 
 export type CallOptions = { readonly signal: AbortSignal; readonly onProgress: () => void }
 

@@ -3,8 +3,8 @@ import { LIMITS } from '../basics/limits.ts'
 import { isJsonObject, parseJsonOrNull } from '../basics/objects.ts'
 import type { ApiEvent } from '../swarm/api/info.ts'
 import type { EventInbox } from './changes/event-inbox.ts'
-import type { EngineClient } from './client.ts'
-import { requestStream } from './request.ts'
+import type { EngineClient } from './http/client.ts'
+import { requestStream } from './http/request.ts'
 
 /**
  * Follows the swarm's events about nodes, services, networks, secrets and configs. Swarm has no events about tasks.

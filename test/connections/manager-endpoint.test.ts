@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { deriveManagerEndpoint } from '../../source/connections/manager-endpoint.ts'
-import type { Endpoint } from '../../source/engine/endpoint.ts'
+import type { Endpoint } from '../../source/engine/endpoints/endpoint.ts'
 import { SSH_ENDPOINT } from '../helpers/servers/fake-ssh.ts'
 
 const TLS = { ca: 'ca', cert: 'cert', key: 'key', verify: true }

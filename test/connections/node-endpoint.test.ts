@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { describeCommandLine, findNodeEndpoint } from '../../source/connections/node-endpoint.ts'
-import type { Endpoint } from '../../source/engine/endpoint.ts'
+import type { Endpoint } from '../../source/engine/endpoints/endpoint.ts'
 import { putSshOnPath, SSH_ENDPOINT } from '../helpers/servers/fake-ssh.ts'
 
 const W1 = { id: 'id-of-w1', name: 'w1', hostname: 'w1', address: '10.0.0.4', engineVersion: '28.2.2', isSelf: false }

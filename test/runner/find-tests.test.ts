@@ -39,7 +39,7 @@ test('a path without tests is told in one sentence', () => {
 
 test('every property takes the shared seed, in a file that test:properties runs', () => {
   const found = testsIn().filter(hasProperties)
-  assert.ok(found.includes('test/engine/list-parser.test.ts'))
+  assert.ok(found.includes('test/engine/http/list-parser.test.ts'))
   assert.deepEqual(found.filter(needsEngines), [])
   const exclude = ['test/bench/**', 'test/runner/**', 'test/helpers/properties.ts']
   for (const file of globSync('test/**/*.{ts,tsx}', { exclude })) {

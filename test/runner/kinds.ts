@@ -82,7 +82,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/terminal/wire',
     'demo/pixels/gif-format',
     'engine/changes/swarm-tracker',
-    'engine/request',
+    'engine/http/request',
     'operations/remedies/no-harm',
     'operations/remedies/no-trap',
     'operations/risks/comes-true',

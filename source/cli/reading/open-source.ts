@@ -8,7 +8,7 @@ import {
   UNATTENDED_LOGINS,
 } from '../../connections/log-in.ts'
 import type { Options } from '../../dashboard/options.ts'
-import { type LoginOptions, SharedLogin } from '../../engine/shared-login.ts'
+import { type LoginOptions, SharedLogin } from '../../engine/ssh/shared-login.ts'
 import { failCommand, printMessage } from '../../process/messages.ts'
 
 /** The start of a command that reads a swarm. */

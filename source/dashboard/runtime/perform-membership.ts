@@ -3,8 +3,8 @@ import { LIMITS } from '../../basics/limits.ts'
 import type { Engines } from '../../connections/engines.ts'
 import { deriveManagerEndpoint } from '../../connections/manager-endpoint.ts'
 import { explainMembershipProblem, requestInit, requestJoin, requestLeave } from '../../engine/change-membership.ts'
-import type { EngineClient } from '../../engine/client.ts'
 import type { EngineResult } from '../../engine/engine.ts'
+import type { EngineClient } from '../../engine/http/client.ts'
 import type { MembershipChange } from '../../operations/membership/membership-change.ts'
 
 /**

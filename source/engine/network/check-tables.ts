@@ -17,9 +17,9 @@ import type { NetworkTopology, Overlay } from '../../swarm/network/topology.ts'
 import type { NodeResult } from '../../swarm/nodes/node-problem.ts'
 import { SYNC_SECONDS } from '../../swarm/rules/network-probe.ts'
 import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
-import type { EngineClient } from '../client.ts'
 import { type EngineResult, okResult } from '../engine.ts'
-import { requestObject } from '../request.ts'
+import type { EngineClient } from '../http/client.ts'
+import { requestObject } from '../http/request.ts'
 import { callWithin, hasHttpStatus, managerFailed, type PartContext, readTopology } from './part-context.ts'
 
 /** Calls `work` with the client of the node's own engine. */

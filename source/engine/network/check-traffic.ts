@@ -30,7 +30,7 @@ import { isTerminal } from '../../swarm/rules/task-states.ts'
 import { asList, asObject } from '../../swarm/snapshot/read-field.ts'
 import { readTask, type Task } from '../../swarm/snapshot/task.ts'
 import type { LogListener } from '../engine.ts'
-import { requestJson } from '../request.ts'
+import { requestJson } from '../http/request.ts'
 import { callWithin, type PartContext } from './part-context.ts'
 import { ProbeObjects, removeProbes } from './probe-objects.ts'
 

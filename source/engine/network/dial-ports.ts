@@ -6,10 +6,10 @@ import { SECOND_MS } from '../../basics/time-units.ts'
 import { type ApiPortTarget, PORT_ANSWERS } from '../../swarm/api/simulation.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { PortAnswer } from '../../swarm/network/network-check.ts'
-import { diagnoseConnectionError } from '../connection-problem.ts'
-import type { SshEndpoint } from '../endpoint.ts'
+import type { SshEndpoint } from '../endpoints/endpoint.ts'
+import { diagnoseConnectionError } from '../http/connection-problem.ts'
 import { NO_FORWARDING } from '../nodes/node-session.ts'
-import type { SshCommand } from '../ssh-arguments.ts'
+import type { SshCommand } from '../ssh/ssh-arguments.ts'
 
 /**
  * Opens a TCP connection to each IP address at the same time, and closes it without sending data. Resolves with the

@@ -5,8 +5,8 @@ import { type CheckScope, notTested, type PartResult } from '../../swarm/network
 import { buildTopology, type NetworkTopology } from '../../swarm/network/topology.ts'
 import { type Network, readNetworkList } from '../../swarm/snapshot/network.ts'
 import { type EngineResult, okResult } from '../engine.ts'
+import { requestJson } from '../http/request.ts'
 import type { OpenEngine } from '../open-engine.ts'
-import { requestJson } from '../request.ts'
 
 /** For one part of a network check. After `signal` has aborted, the result of the part has no meaning. */
 export type PartContext = {

@@ -3,7 +3,7 @@ import { LIMITS } from '../../basics/limits.ts'
 import type { ProbeObject } from '../../swarm/network/probes.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
 import { type EngineResult, okResult } from '../engine.ts'
-import { requestObject, requestText } from '../request.ts'
+import { requestObject, requestText } from '../http/request.ts'
 import { hasHttpStatus, type PartContext } from './part-context.ts'
 
 type ManagerContext = Pick<PartContext, 'manager' | 'clock'>

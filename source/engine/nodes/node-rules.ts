@@ -1,6 +1,6 @@
 import { suggestWord } from '../../basics/text.ts'
 import type { NodeAddress } from '../../swarm/nodes/node-target.ts'
-import { parseHost } from '../parse-host.ts'
+import { parseHost } from '../endpoints/parse-host.ts'
 
 /** An entry of `nodes:` in the configuration. `pattern`: a hostname or node ID, in which `*` stands for any text. */
 export type NodeRule = { readonly pattern: string; readonly url: string }

@@ -2,12 +2,12 @@ import { Duplex, PassThrough, type Readable } from 'node:stream'
 import { EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { foldScript } from '../../basics/shell-command.ts'
-import { ANSWER_BUDGET, AnswerLimitError } from '../answer-limits.ts'
-import type { SshEndpoint } from '../endpoint.ts'
-import type { LoginGuard } from '../login-guard.ts'
-import type { SharedLogin } from '../shared-login.ts'
-import { createSshArguments, listDockerOptions } from '../ssh-arguments.ts'
-import { SshError, startSsh } from '../ssh-connection.ts'
+import type { SshEndpoint } from '../endpoints/endpoint.ts'
+import { ANSWER_BUDGET, AnswerLimitError } from '../http/answer-limits.ts'
+import type { LoginGuard } from '../ssh/login-guard.ts'
+import type { SharedLogin } from '../ssh/shared-login.ts'
+import { createSshArguments, listDockerOptions } from '../ssh/ssh-arguments.ts'
+import { SshError, startSsh } from '../ssh/ssh-connection.ts'
 
 /** The engine does not report containerd's folder. It is the quoted value of `root` in this file, or the default. */
 export const CONTAINERD = { configFile: '/etc/containerd/config.toml', defaultRoot: '/var/lib/containerd' }

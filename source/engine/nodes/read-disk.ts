@@ -4,7 +4,7 @@ import { dirname } from 'node:path'
 import type { ApiInfo } from '../../swarm/api/info.ts'
 import { chooseFullerDisk, type DiskSpace } from '../../swarm/nodes/health.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
-import type { Endpoint } from '../endpoint.ts'
+import type { Endpoint } from '../endpoints/endpoint.ts'
 import { CONTAINERD, type NodeSession } from './node-session.ts'
 
 export type StorageInfo = ApiInfo & {

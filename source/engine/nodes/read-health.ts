@@ -1,9 +1,9 @@
 import type { NodeHealth } from '../../swarm/nodes/health.ts'
 import { findUnusedImages, mayBeLocal, type NodeImage, summarizeImages } from '../../swarm/nodes/unused-images.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
-import type { EngineClient } from '../client.ts'
 import { type EngineResult, okResult } from '../engine.ts'
-import { A_LIST, AN_OBJECT, requestTyped } from '../request.ts'
+import type { EngineClient } from '../http/client.ts'
+import { A_LIST, AN_OBJECT, requestTyped } from '../http/request.ts'
 import { identifyEngine, type NodeLink } from './node-link.ts'
 
 /** `manager`: the connected engine; `null` if it is this node. `neededImages`: as in `findUnusedImages`. */

@@ -2,9 +2,9 @@ import type { NodeInventory, ServiceContainer } from '../../swarm/cluster/invent
 import { createImageMatcher, readImage } from '../../swarm/nodes/unused-images.ts'
 import { DATA_FOLDERS } from '../../swarm/rules/data-folders.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
-import type { EngineClient } from '../client.ts'
 import { type EngineResult, okResult } from '../engine.ts'
-import { A_LIST, requestTyped } from '../request.ts'
+import type { EngineClient } from '../http/client.ts'
+import { A_LIST, requestTyped } from '../http/request.ts'
 import { markPulledImages } from './read-health.ts'
 
 type MountedContainer = {

@@ -1,9 +1,9 @@
 import { type Clock, sleep } from '../../basics/clock.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { type ApiCpuStats, type ApiStats, calculateUsage, readSystemTime, type Usage } from '../../swarm/nodes/usage.ts'
-import type { EngineClient } from '../client.ts'
 import { type EngineResult, okResult } from '../engine.ts'
-import { AN_OBJECT, requestTyped } from '../request.ts'
+import type { EngineClient } from '../http/client.ts'
+import { AN_OBJECT, requestTyped } from '../http/request.ts'
 
 export type TaskContainer = { readonly taskId: string; readonly containerId: string }
 

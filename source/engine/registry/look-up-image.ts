@@ -7,8 +7,8 @@ import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { ImageLookup, RegistryAnswer } from '../../swarm/connection/image-lookup.ts'
 import { isDigest } from '../../swarm/rules/images.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
-import { diagnoseErrorAnswer } from '../answer-problem.ts'
 import type { Engine, EngineResult, RawAnswer } from '../engine.ts'
+import { diagnoseErrorAnswer } from '../http/answer-problem.ts'
 import type { LoginResult } from './read-login.ts'
 
 type LookupOptions = {

@@ -5,8 +5,8 @@ import { isJsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { explainMissingLogin } from '../../swarm/connection/image-lookup.ts'
 import { DEFAULT_REGISTRY, registryOf } from '../../swarm/rules/images.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
-import { parseFirstValue, readDockerJson, readFieldIgnoringCase } from '../docker-config.ts'
-import { getDockerConfigDirectory } from '../find-endpoints.ts'
+import { parseFirstValue, readDockerJson, readFieldIgnoringCase } from '../endpoints/docker-config.ts'
+import { getDockerConfigDirectory } from '../endpoints/find-endpoints.ts'
 import { findProgram, runProgram } from '../run-program.ts'
 
 /** `credentials`: the header `X-Registry-Auth`, which is a secret. `text`: a clause with the reason and the fix. */

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { basename, delimiter, dirname, join, resolve } from 'node:path'
 import { chooseSocketFolderPrefix } from '../../basics/socket-paths.ts'
-import { withDockerHost } from '../../engine/docker-environment.ts'
+import { withDockerHost } from '../../engine/endpoints/docker-environment.ts'
 import { findProgram } from '../../engine/run-program.ts'
 import {
   type DeployCall,

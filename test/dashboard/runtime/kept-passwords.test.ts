@@ -14,7 +14,7 @@ import { explainMissingLogs } from '../../../source/dashboard/screens/logs/log-p
 import { openCast } from '../../../source/demo/cast-recorder.ts'
 import { drawFrame, drawTapeFrame } from '../../../source/demo/draw-frame.tsx'
 import { redactState } from '../../../source/demo/redact-state.ts'
-import { diagnoseErrorAnswer, diagnoseSwarmState } from '../../../source/engine/answer-problem.ts'
+import { diagnoseErrorAnswer, diagnoseSwarmState } from '../../../source/engine/http/answer-problem.ts'
 import { askAboutCommand } from '../../../source/operations/commands/ask-command.ts'
 import { parseDeploy } from '../../../source/operations/commands/user-command.ts'
 import { formatMaintenanceFile } from '../../../source/operations/maintenance/maintenance-file.ts'

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
-import type { Endpoint } from '../../../source/engine/endpoint.ts'
+import type { Endpoint } from '../../../source/engine/endpoints/endpoint.ts'
 import { atEnd } from '../process/at-end.ts'
 
 export const SSH_ENDPOINT: Extract<Endpoint, { readonly kind: 'ssh' }> = {

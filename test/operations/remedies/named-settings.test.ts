@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { addNodeDetails, diagnoseErrorAnswer } from '../../../source/engine/answer-problem.ts'
+import { addNodeDetails, diagnoseErrorAnswer } from '../../../source/engine/http/answer-problem.ts'
 import type { ApiCluster, ApiInfo } from '../../../source/swarm/api/info.ts'
 import { explainEngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
 import { apiInfo, apiManager, apiService, apiTask } from '../../helpers/builders/api.ts'

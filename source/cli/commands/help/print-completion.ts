@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
-import { readStoredContexts } from '../../../engine/docker-context.ts'
-import { getDockerConfigDirectory } from '../../../engine/find-endpoints.ts'
+import { readStoredContexts } from '../../../engine/endpoints/docker-context.ts'
+import { getDockerConfigDirectory } from '../../../engine/endpoints/find-endpoints.ts'
 import type { CompletionShell } from '../../parser/commands.ts'
 
 /** The build writes the scripts beside the program: build/output.ts. */

@@ -3,7 +3,7 @@
  */
 import { formatClause } from '../../../basics/name-lists.ts'
 import type { State } from '../../../dashboard/state/state.ts'
-import { parseHost } from '../../../engine/parse-host.ts'
+import { parseHost } from '../../../engine/endpoints/parse-host.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { formatShortage } from '../../../swarm/cluster/shortage.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
-import { diagnoseErrorAnswer } from '../../../../source/engine/answer-problem.ts'
+import { diagnoseErrorAnswer } from '../../../../source/engine/http/answer-problem.ts'
 import { apiManager } from '../../../helpers/builders/api.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
