@@ -12,7 +12,7 @@ import { cutPossiblePassword, findCommands, splitCommandLine } from '../dashboar
 import { isTyping } from '../dashboard/input/key-press.ts'
 import type { EditForm, FormValues, VariableRow } from '../dashboard/state/form.ts'
 import type { Prompt, State } from '../dashboard/state/state.ts'
-import type { ShowsValue } from '../operations/service-edit/update-flags.ts'
+import type { ShowsValue } from '../operations/service-edit/update-command.ts'
 import { looksLikePassword } from '../swarm/masking/find-passwords.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 

@@ -28,7 +28,7 @@ import { followUpdate, hasBegun } from './progress/follow-update.ts'
 import { failed, type Progress, type WatchedOperation } from './progress/progress.ts'
 import { type Risk, warning } from './risks/risk.ts'
 import { specOf } from './service-edit/merge-specs.ts'
-import { imageOf } from './service-edit/update-flags.ts'
+import { imageOf } from './service-edit/settings.ts'
 import { acceptValue, type InitialText, type Parsed, rejectValue } from './values/typed-value.ts'
 
 /** `replaced`: the image that the user has seen in a form. No other one is overwritten. */

@@ -30,7 +30,7 @@ import { findEditConflict } from './service-edit/check-edit.ts'
 import { listChangedPaths, type MergedSpec, mergeEdit, type SpecEdit, specOf } from './service-edit/merge-specs.ts'
 import type { Flag } from './service-edit/setting.ts'
 import { VARIABLES } from './service-edit/settings.ts'
-import { formatUpdateCommand, type ShowsValue } from './service-edit/update-flags.ts'
+import { formatUpdateCommand, type ShowsValue } from './service-edit/update-command.ts'
 import { explainOddVariables } from './service-edit/variables.ts'
 
 /** Changes any settings of a service. `image`: `''` if it stays. */

@@ -15,13 +15,13 @@ import {
   CPU_LIMIT,
   CPU_RESERVATION,
   IMAGE_PATH,
+  imageOf,
   listSettingsOf,
   MEMORY_LIMIT,
   MEMORY_RESERVATION,
   PUBLISHED_PORTS,
   REPLICAS,
 } from './settings.ts'
-import { imageOf } from './update-flags.ts'
 
 /** A reason why an edit can't be sent. `text`: a sentence without secrets. */
 export type EditProblem = { readonly path: SpecPath; readonly text: string }

@@ -27,6 +27,8 @@ const RESERVATIONS = ['TaskTemplate', 'Resources', 'Reservations']
 
 export const IMAGE_PATH: SpecPath = [...CONTAINER, 'Image']
 
+export const imageOf = (spec: ApiServiceSpec): string => asText(spec.TaskTemplate?.ContainerSpec?.Image)
+
 export const REPLICAS = defineValue({ label: 'Replicas', flag: '--replicas', path: ['Mode', 'Replicated', 'Replicas'] })
 
 export const formatCpuFlag = (nanoCpus: number): string => String(nanoCpus / 1e9)

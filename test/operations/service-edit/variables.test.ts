@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { maskVariableFlags } from '../../../source/operations/service-edit/update-flags.ts'
+import { maskVariableFlags } from '../../../source/operations/service-edit/update-arguments.ts'
 import { parseEnvFile, parseTypedVariables } from '../../../source/operations/service-edit/variables.ts'
 import { looksLikePassword } from '../../../source/swarm/masking/find-passwords.ts'
 

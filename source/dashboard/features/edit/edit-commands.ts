@@ -10,15 +10,13 @@ import { IMPLIED_OPTIONS } from '../../../operations/new-service/parse-arguments
 import { findEditProblem } from '../../../operations/service-edit/check-edit.ts'
 import { specOf } from '../../../operations/service-edit/merge-specs.ts'
 import type { Flag } from '../../../operations/service-edit/setting.ts'
-import { CPU_LIMIT, MEMORY_LIMIT } from '../../../operations/service-edit/settings.ts'
+import { CPU_LIMIT, imageOf, MEMORY_LIMIT } from '../../../operations/service-edit/settings.ts'
 import {
-  applyFlags,
-  findFlags,
-  imageOf,
   maskVariableFlags,
   parseUpdateArguments,
   type UpdateArguments,
-} from '../../../operations/service-edit/update-flags.ts'
+} from '../../../operations/service-edit/update-arguments.ts'
+import { applyFlags, findFlags } from '../../../operations/service-edit/update-flags.ts'
 import { acceptValue } from '../../../operations/values/typed-value.ts'
 import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'

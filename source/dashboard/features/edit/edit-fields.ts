@@ -2,13 +2,9 @@ import { findTagStart, parseNewImage } from '../../../operations/change-image.ts
 import { createEditOperation, type ProposedEdit } from '../../../operations/edit-service.ts'
 import type { EditProblem } from '../../../operations/service-edit/check-edit.ts'
 import type { SpecEdit, SpecPath } from '../../../operations/service-edit/merge-specs.ts'
-import { findSettingOfFlag, listSettingsOf } from '../../../operations/service-edit/settings.ts'
-import {
-  applyTexts,
-  formatUpdateCommand,
-  imageOf,
-  type ShowsValue,
-} from '../../../operations/service-edit/update-flags.ts'
+import { findSettingOfFlag, imageOf, listSettingsOf } from '../../../operations/service-edit/settings.ts'
+import { formatUpdateCommand, type ShowsValue } from '../../../operations/service-edit/update-command.ts'
+import { applyTexts } from '../../../operations/service-edit/update-flags.ts'
 import { acceptValue } from '../../../operations/values/typed-value.ts'
 import { NOT_RECORDED } from '../../../swarm/masking/masking.ts'
 import { removeDigest } from '../../../swarm/rules/images.ts'

@@ -1,5 +1,5 @@
 import { UNRESOLVED } from '../../../operations/changes/image-resolution.ts'
-import { imageOf } from '../../../operations/service-edit/update-flags.ts'
+import { imageOf } from '../../../operations/service-edit/settings.ts'
 import { explainOddVariables } from '../../../operations/service-edit/variables.ts'
 import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import { normaliseImage, removeDigest } from '../../../swarm/rules/images.ts'

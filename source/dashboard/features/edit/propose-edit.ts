@@ -11,7 +11,7 @@ import {
 } from '../../../operations/service-edit/check-edit.ts'
 import { mergeEdit, type SpecEdit, specOf } from '../../../operations/service-edit/merge-specs.ts'
 import { listNewReferences } from '../../../operations/service-edit/references.ts'
-import { imageOf } from '../../../operations/service-edit/update-flags.ts'
+import { imageOf } from '../../../operations/service-edit/settings.ts'
 import { readVariables } from '../../../operations/service-edit/variables.ts'
 import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
