@@ -20,7 +20,7 @@ import { resolvedImageOf, setImage, toImageArguments, UNRESOLVED, type WithImage
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { listDelayFlags, type WithDelay } from './changes/update-delay.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
-import { explainRenewal, mayReplaceTasks } from './consequences/renewal.ts'
+import { explainReplacement, mayReplaceTasks } from './consequences/task-replacement.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { ValueOperationDefinition } from './definition.ts'
@@ -127,7 +127,7 @@ function explainImage(operation: ChangeImage, entry: ClusterService, cluster: Cl
           fullText: `Image: ${formatImageBeside(service.image, image)} → ${formatImageBeside(image, service.image)}`,
         },
     ...explainOtherImage(entry, image),
-    ...explainRenewal(entry, cluster, image),
+    ...explainReplacement(entry, cluster, image),
     ...explainFailureAction(entry, service),
     ...(image.includes('@') ? [] : [info("The image isn't pinned: nodes may pull different builds of this tag")]),
   ]

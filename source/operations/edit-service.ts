@@ -14,8 +14,8 @@ import { listDelayFlags, type WithDelay } from './changes/update-delay.ts'
 import { formatServiceProgress, RUNS_COMMAND } from './commands/follow-services.ts'
 import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
-import { explainPace, explainReplacement, mayReplaceTasks } from './consequences/renewal.ts'
 import { explainTypedChange, joinMounts, listSettingChanges } from './consequences/setting-changes.ts'
+import { explainPace, findReplacementRisks, mayReplaceTasks } from './consequences/task-replacement.ts'
 import { explainChangedMounts } from './data/changed-mounts.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { explainNewPlacement } from './data/new-placement.ts'
@@ -178,7 +178,7 @@ function explainEdit(operation: EditService, entry: ClusterService, cluster: Clu
     ...explainChangedMounts(entry, next, cluster),
     ...explainNewPlacement(entry, next, cluster.nodes, cluster),
     ...explainOtherImage(entry, next.image),
-    ...(replaced === 0 ? [] : [...explainReplacement(entry, next, cluster), ...explainFailureAction(entry, next)]),
+    ...(replaced === 0 ? [] : [...findReplacementRisks(entry, next, cluster), ...explainFailureAction(entry, next)]),
     ...(replicas === entry.desired ? [] : explainFewReplicas(replicas, entry)),
     ...explainRunningUpdate(entry, cluster, hasSameProgram ? 'Resumes' : 'Replaces'),
   ]

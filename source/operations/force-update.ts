@@ -6,7 +6,7 @@ import { asUint64 } from '../swarm/snapshot/read-field.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
-import { explainRenewal, mayReplaceTasks } from './consequences/renewal.ts'
+import { explainReplacement, mayReplaceTasks } from './consequences/task-replacement.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
@@ -58,6 +58,6 @@ export const forceUpdate: OperationDefinition<ForceUpdate> = {
 export const canForceUpdates = ({ snapshot }: Cluster): boolean => !isApiBelow(snapshot, '1.25')
 
 export const explainForceUpdate = (entry: ClusterService, cluster: Cluster): readonly Consequence[] => [
-  ...explainRenewal(entry, cluster),
+  ...explainReplacement(entry, cluster),
   ...(entry.kind === 'job' ? [] : [info(`Image stays the same: ${formatImage(entry.service.image)}`)]),
 ]

@@ -16,7 +16,7 @@ import { followService, type OnService, updateService } from './changes/service-
 import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { checkOtherNodes, listNodesWithRoom } from './consequences/open-nodes.ts'
-import { findRejectionAnywhere, mayReplaceTasks } from './consequences/renewal.ts'
+import { findRejectionAnywhere, mayReplaceTasks } from './consequences/task-replacement.ts'
 import type { DataEffect } from './data/data-effect.ts'
 import {
   explainMixedSlots,

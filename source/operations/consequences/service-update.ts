@@ -7,7 +7,7 @@ import { explainDataEffect } from '../data/explain-data-effects.ts'
 import { findDataOfService } from '../data/service-data.ts'
 import { explainAnyUpdate, explainJobRestart, explainUntriedImage, resumesUpdate } from './any-update.ts'
 import type { Consequence } from './consequence.ts'
-import { explainReplacement } from './renewal.ts'
+import { findReplacementRisks } from './task-replacement.ts'
 
 /** A `docker service update` for which swarmtop has no operation: a printed remedy, or a call of a planned command. */
 export type ServiceUpdate = {
@@ -32,7 +32,7 @@ export function explainServiceUpdate(update: ServiceUpdate, cluster: Cluster): r
   return [
     ...(isRollback ? explainJobRestart(entry) : explainAnyUpdate(entry, cluster)),
     ...(next.image === entry.service.image ? explainUntriedImage(entry) : []),
-    ...(isReplacing ? explainReplacement(entry, next, cluster) : []),
+    ...(isReplacing ? findReplacementRisks(entry, next, cluster) : []),
     ...(isReplacing && tasks !== 'moved-to-data' ? explainDataEffect([data], cluster) : []),
   ]
 }

@@ -67,7 +67,7 @@ export function listExpectedMoves(operations: readonly Operation[], cluster: Clu
       const entry = cluster.serviceById.get(target.serviceId)
       const isListed = evictions.some(({ serviceId }) => serviceId === entry?.service.id)
       if (entry === undefined || isListed || !mayStopTasks(operation, cluster)) return []
-      const move = predictRenewal(entry, cluster)
+      const move = predictReplacement(entry, cluster)
       return operation.kind === 'force-update' || operation.kind === 'restart-task' ? move : { ...move, to: [] }
     }),
   )
@@ -75,7 +75,7 @@ export function listExpectedMoves(operations: readonly Operation[], cluster: Clu
 }
 
 /** All tasks of the service are replaced, on any node that can run them. */
-export function predictRenewal({ service, slots, running }: ClusterService, cluster: Cluster): ServiceMove {
+export function predictReplacement({ service, slots, running }: ClusterService, cluster: Cluster): ServiceMove {
   const from = [...new Set(slots.flatMap(({ runningTasks }) => runningTasks.map(({ nodeId }) => nodeId)))]
   return { serviceId: service.id, from, to: listOpenIds(service, [], cluster), fallback: [], keepsTask: running > 1 }
 }

@@ -10,7 +10,7 @@ import { type Calls, readObject, refusedBy, refusedOutcome, type SpecChange } fr
 import { formatServiceCommand } from '../changes/docker-command.ts'
 import { followService, type OnService, updateService } from '../changes/service-operation.ts'
 import { listDelayFlags, type WithDelay } from '../changes/update-delay.ts'
-import { explainRenewal, mayReplaceTasks } from '../consequences/renewal.ts'
+import { explainReplacement, mayReplaceTasks } from '../consequences/task-replacement.ts'
 import { findDataEffectOfUpdate } from '../data/data-effect.ts'
 import { findDataOfService } from '../data/service-data.ts'
 import type { OperationDefinition } from '../definition.ts'
@@ -47,7 +47,7 @@ export const replaceVersions: OperationDefinition<ReplaceVersions> = {
   isDone: ({ changes }, entry, cluster) =>
     isFinishedJob(entry, cluster) || changes.every(change => !usesEither(entry.service, change)),
   consequences: ({ changes }, entry, cluster) =>
-    hasOldVersion(changes, entry.service) ? explainRenewal(entry, cluster, entry.service.image) : [],
+    hasOldVersion(changes, entry.service) ? explainReplacement(entry, cluster, entry.service.image) : [],
   keepsWayBack: ({ changes }, { service }) =>
     !hasOldVersion(changes, service) ||
     changes.every(({ kind, to }) => usesSecret(readPreviousVersion(service), kind, to)),

@@ -7,7 +7,7 @@ import { findTaskData } from '../../swarm/cluster/store-data.ts'
 import { LOGIN_SWITCH } from '../changes/image-resolution.ts'
 import { findInventoryRisks, isConfirmedByNodes } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
-import { listEvictionMoves, predictRenewal, type ServiceMove } from '../risks/service-moves.ts'
+import { listEvictionMoves, predictReplacement, type ServiceMove } from '../risks/service-moves.ts'
 import type { Outage } from './outage.ts'
 import {
   type CaseWarning,
@@ -23,7 +23,7 @@ export function listMovesOfOutages(outages: readonly Outage[], cluster: Cluster)
   const lostIds = new Set(outages.flatMap(({ nodes }) => nodes.map(({ nodeId }) => nodeId)))
   return cluster.services
     .filter(({ service, kind }) => kind === 'server' && service.mode.kind === 'replicated')
-    .map(entry => predictRenewal(entry, cluster))
+    .map(entry => predictReplacement(entry, cluster))
     .filter(({ from }) => from.some(id => lostIds.has(id)))
 }
 

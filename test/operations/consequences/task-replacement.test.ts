@@ -36,7 +36,7 @@ describe('the pace of an update', () => {
   })
 })
 
-describe('an interruption', () => {
+describe('an outage', () => {
   test('is short for a single replica', () => {
     const lines = ask({ name: 'api', replicas: 1 }, apiTasks('api', ['w1']))
     assert.equal(lines[1], '!! api is down for a moment: its only running task stops first')

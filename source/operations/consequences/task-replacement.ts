@@ -16,13 +16,13 @@ import { type Consequence, guess, info } from './consequence.ts'
  * The consequences of an update that replaces all tasks of the service. `image`: the new one, if it changes. Some tasks
  * may have it already, after an earlier update that did not finish. Swarm does not replace them.
  */
-export function explainRenewal(entry: ClusterService, cluster: Cluster, image?: string): readonly Consequence[] {
+export function explainReplacement(entry: ClusterService, cluster: Cluster, image?: string): readonly Consequence[] {
   const { service, slots } = entry
   const { mode } = service
   if (mode.kind === 'replicated-job') return [info(`The job needs ${formatCount(mode.totalCompletions, 'completion')}`)]
   if (mode.kind === 'global-job') return [info('The job runs one task on each node')]
   const keepsSome = slots.some(({ liveTask }) => liveTask !== null && liveTask.image === image)
-  const paused = pausedNodes(entry, cluster)
+  const paused = listPausedNodes(entry, cluster)
   const tasks = mode.kind === 'replicated' ? mode.replicas : entry.desired - paused.length
   return [
     ...explainPace(entry, tasks, {
@@ -30,21 +30,21 @@ export function explainRenewal(entry: ClusterService, cluster: Cluster, image?: 
       where: mode.kind === 'global' ? ` on ${formatCount(tasks, 'node')}` : '',
     }),
     ...(paused.length === 0 ? [] : [info(max => `Skips paused nodes: ${formatNames(paused, max)}`)]),
-    ...explainReplacement(entry, { ...service, image: image ?? service.image }, cluster),
+    ...findReplacementRisks(entry, { ...service, image: image ?? service.image }, cluster),
     ...explainShortage(entry),
     ...explainRunningUpdate(entry, cluster, image === undefined ? 'Resumes' : 'Replaces'),
   ]
 }
 
 /** The risks of replacing the tasks of a service by those of `next`, with the update settings of `next`. */
-export function explainReplacement(entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] {
+export function findReplacementRisks(entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] {
   if (entry.kind === 'job') return []
   const isWorking = next.image === entry.service.image && entry.running > 0 && !entry.isBelowTarget
   // If the new tasks fail, an outage lasts longer than a moment. `explainRunningUpdate` warns of that.
   const isFailing =
     next.image === entry.service.image && judgePausedUpdate(entry, cluster.snapshot.takenAt) === 'failing'
   return [
-    ...(!isFailing && pausedNodes(entry, cluster).length === 0 ? explainInterruption(entry, next) : []),
+    ...(!isFailing && listPausedNodes(entry, cluster).length === 0 ? findOutage(entry, next) : []),
     ...explainSharedWrites(entry, next, cluster),
     ...(isWorking ? findRejectionAnywhere(entry, next, entry.running > 1, cluster) : []),
     ...explainUpdatedRun(entry, next),
@@ -66,7 +66,7 @@ export function findRejectionAnywhere(
 }
 
 /** Source: moby/swarmkit manager/orchestrator/global/global.go, which neither adds to nor updates a paused node. */
-const pausedNodes = ({ service, slots }: ClusterService, { nodeById }: Cluster): readonly string[] =>
+const listPausedNodes = ({ service, slots }: ClusterService, { nodeById }: Cluster): readonly string[] =>
   (service.mode.kind === 'global' ? slots : []).flatMap(({ liveTask }) => {
     const node = liveTask === null ? undefined : nodeById.get(liveTask.nodeId)
     return node?.node.availability === 'pause' ? [node.name] : []
@@ -110,7 +110,7 @@ const formatDelay = (ms: number): string => (ms % MINUTE_MS === 0 ? `${ms / MINU
  * If all running tasks stop at once, the service is down until the new ones run. With a single task this is
  * unavoidable. With several tasks the settings cause it, which is rarely intended.
  */
-function explainInterruption(entry: ClusterService, next: Service): readonly Risk[] {
+function findOutage(entry: ClusterService, next: Service): readonly Risk[] {
   const { service, kind, running } = entry
   if (kind !== 'server') return []
   if (next.settings.updateConfig.order === 'start-first' || running === 0 || countAtOnce(next, running) < running)
