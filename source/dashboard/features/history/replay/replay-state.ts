@@ -1,7 +1,5 @@
 import { assertNever } from '../../../../basics/assert-never.ts'
-import { CopyOnWrite } from '../../../../basics/copy-on-write.ts'
-import { compareNaturally } from '../../../../basics/text.ts'
-import type { ReadingFacts, RecordedEntry, RecordedLine, RecordedState } from '../../../../recording/line.ts'
+import type { ReadingFacts, RecordedLine, RecordedState } from '../../../../recording/line.ts'
 import { diffJson, type Patch } from '../../../../recording/patch.ts'
 import {
   type OtherResources,
@@ -9,52 +7,18 @@ import {
   restoreResources,
   type SwarmDifference,
 } from '../../../../recording/recorded-swarm.ts'
-import { isAwaitingFirstReport } from '../../../../swarm/cluster/absent-node.ts'
-import { estimateClockOffset } from '../../../../swarm/life/node-times.ts'
-import type { Node } from '../../../../swarm/snapshot/node.ts'
-import { moveLinkBack } from '../../../state/clock.ts'
-import { appendEntries, nameJoinedNodes } from '../../../state/journal.ts'
-import { addNodeReport, NO_NODE_REPORTS } from '../../../state/node-reports.ts'
-import type { PastMoment, PastReading, TrendSample } from '../../../state/observations.ts'
-import type { SwarmState } from '../../../state/state.ts'
-import { type ClusterStatus, updateStatusTimes } from '../../../state/status-times.ts'
-import {
-  addGap,
-  addNodeAbsences,
-  addTaskDifference,
-  NO_TASK_HISTORY,
-  type ReadingContext,
-} from '../../../state/task-history.ts'
-import { addCountsToTrends, countEndedTasks } from '../../../state/trends.ts'
-import { sampleUsage } from '../../../state/usage-sample.ts'
+import type { PastMoment, PastReading } from '../../../state/observations.ts'
 import { clockSetBackMs } from './clock-history.ts'
-import { type ComparedReading, markLosses } from './mark-losses.ts'
-
-/** The parts of the dashboard's state that depend on all earlier readings and events, not only on the last reading. */
-export type DerivedState = Pick<SwarmState, 'statusTimes' | 'journal' | 'taskHistory' | 'trends' | 'nodeReports'> &
-  Pick<SwarmState['polling'], 'link'>
-
-/** The state of a dashboard that has just started. */
-export const initialDerivedState = (at: number): DerivedState => ({
-  statusTimes: { leader: null, nodes: {} },
-  journal: [],
-  taskHistory: NO_TASK_HISTORY,
-  trends: [],
-  nodeReports: NO_NODE_REPORTS,
-  link: { kind: 'connecting', since: at },
-})
+import { type DerivedState, DerivedStateBuilder, initialDerivedState } from './derived-state.ts'
 
 /**
  * Rebuilds the data of the dashboard from the lines of a recording. It has the state after the last applied line. If
  * the recorder's clock was set back, all earlier times are shifted by the same amount, as in the live dashboard.
  */
 export class ReplayState {
-  #derived: DerivedState
-  /**
-   * The collections in `#derived` that are not shared with a moment or another replay state. Only these are changed in
-   * place.
-   */
-  #ownCollections = new CopyOnWrite()
+  readonly #shareDerived: () => DerivedState
+  /** `null` if the live dashboard provides the derived state. */
+  readonly #builder: DerivedStateBuilder | null
   /** The time of the last applied line. */
   at: number
   /** The total time by which the recorder's clock has been set back. */
@@ -66,20 +30,25 @@ export class ReplayState {
   #facts: (ReadingFacts & { readonly receivedAt: number }) | null = null
   /** When each of the other resources was last read. */
   #resourceReadAt: Readonly<Record<string, number>> = {}
-  /** A new leader's wait for a node ends with time alone, so the next reading may change the absences. */
-  #mayAwaitNode = true
   #reading: PastReading | null = null
-  #compared: ComparedReading | null = null
   #resources: PastMoment['resources'] | null = null
 
-  constructor(at: number, derived: DerivedState = initialDerivedState(at)) {
+  /** `derived`: the state to build on, or a function that returns the live dashboard's state before the next line. */
+  constructor(at: number, derived: DerivedState | (() => DerivedState) = initialDerivedState(at)) {
     this.at = at
-    this.#derived = derived
+    if (typeof derived === 'function') {
+      this.#builder = null
+      this.#shareDerived = derived
+    } else {
+      const builder = new DerivedStateBuilder(derived)
+      this.#builder = builder
+      this.#shareDerived = () => builder.share()
+    }
   }
 
-  /** `derived`: the derived state for the copy, if the caller has it already. */
-  copy(derived: DerivedState = this.#shareDerived()): ReplayState {
-    const copy = new ReplayState(this.at, derived)
+  /** The copy builds its own derived state. */
+  copy(): ReplayState {
+    const copy = new ReplayState(this.at, this.#shareDerived())
     copy.setBackMs = this.setBackMs
     copy.readingCount = this.readingCount
     copy.#runStartedAt = this.#runStartedAt
@@ -114,10 +83,7 @@ export class ReplayState {
     return { kind: 'difference', at: line.at, patch: diffJson(this.#swarm.toState(), line.state) ?? {}, reading }
   }
 
-  /**
-   * Applies the next line. `isDerivedElsewhere`: the caller has the derived state already, so it is not computed here.
-   */
-  apply(line: RecordedLine, isDerivedElsewhere = false): void {
+  apply(line: RecordedLine): void {
     this.#moveClock(line.at)
     switch (line.kind) {
       case 'header':
@@ -126,21 +92,20 @@ export class ReplayState {
         this.#intervalMs = line.intervalMs
         return
       case 'full':
-        this.#applyReading(() => this.#load(line.state), line.reading, isDerivedElsewhere)
+        this.#applyReading(() => this.#load(line.state), line.reading)
         return
       case 'difference':
         if (line.reading === null) this.#applyResource(line.patch)
-        else this.#applyReading(() => this.#patch(line.patch, isDerivedElsewhere), line.reading, isDerivedElsewhere)
+        else this.#applyReading(() => this.#patch(line.patch), line.reading)
         return
       case 'link':
-        if (!isDerivedElsewhere) this.#setDerived({ link: line.link })
+        this.#builder?.setLink(line.link)
         return
       case 'told':
-        if (!isDerivedElsewhere) this.#addEntries(line.entries)
+        this.#builder?.addEntries(line.entries)
         return
       case 'node':
-        if (!isDerivedElsewhere)
-          this.#setDerived({ nodeReports: addNodeReport(this.#derived.nodeReports, line.at, line) })
+        this.#builder?.addNodeReport(line)
         return
       default:
         assertNever(line)
@@ -177,7 +142,7 @@ export class ReplayState {
     this.at = at
     if (setBackMs === 0) return
     this.setBackMs += setBackMs
-    this.#setDerived({ link: moveLinkBack(this.#derived.link, setBackMs) })
+    this.#builder?.setClockBack(setBackMs)
     if (this.#facts !== null) this.#facts = { ...this.#facts, receivedAt: this.#facts.receivedAt - setBackMs }
     this.#resourceReadAt = Object.fromEntries(
       Object.entries(this.#resourceReadAt).map(([name, readAt]) => [name, readAt - setBackMs]),
@@ -188,7 +153,7 @@ export class ReplayState {
 
   /** Starts from nothing, as the dashboard did when this run began. */
   #reset(): void {
-    this.#derived = initialDerivedState(this.at)
+    this.#builder?.reset(this.at)
     this.#swarm = null
     this.#facts = null
     this.#resourceReadAt = {}
@@ -202,22 +167,24 @@ export class ReplayState {
     return NOT_COMPARED
   }
 
-  #patch(patch: Patch, isDerivedElsewhere: boolean): SwarmDifference | null {
-    if (this.#swarm === null) return null
-    if (!isDerivedElsewhere) return this.#swarm.patchAndCompare(patch)
-    this.#swarm.patch(patch)
+  /** Only the builder needs the comparison. */
+  #patch(patch: Patch): SwarmDifference {
+    if (this.#builder !== null) return this.#swarm?.patchAndCompare(patch) ?? NOT_COMPARED
+    this.#swarm?.patch(patch)
     return NOT_COMPARED
   }
 
-  #applyReading(change: () => SwarmDifference | null, facts: ReadingFacts, isDerivedElsewhere: boolean): void {
-    const before = isDerivedElsewhere || this.#facts === null ? null : (this.#swarm?.context() ?? null)
-    const changed = change()
-    if (changed === null) return
+  #applyReading(change: () => SwarmDifference, recorded: ReadingFacts): void {
+    const before = this.#builder === null || this.#facts === null ? null : (this.#swarm?.context() ?? null)
+    const difference = change()
+    const swarm = this.#swarm
+    if (swarm === null) return
     const sinceLastMs = this.at - (this.#facts?.receivedAt ?? this.at)
-    this.#facts = { ...facts, receivedAt: this.at }
+    const facts = { ...recorded, receivedAt: this.at }
+    this.#facts = facts
     this.#reading = null
     this.readingCount += 1
-    if (!isDerivedElsewhere) this.#updateDerived(before, changed, facts, sinceLastMs)
+    this.#builder?.addReading({ ...difference, swarm, before, facts, sinceLastMs, intervalMs: this.#intervalMs })
   }
 
   #applyResource(patch: Patch): void {
@@ -236,86 +203,6 @@ export class ReplayState {
     this.#resources = null
     this.#resourceReadAt = { ...this.#resourceReadAt, ...Object.fromEntries(read.map(([name]) => [name, this.at])) }
   }
-
-  #updateDerived(
-    before: ReadingContext | null,
-    { tasks, haveNodesChanged }: SwarmDifference,
-    facts: ReadingFacts,
-    sinceLastMs: number,
-  ): void {
-    const [derived, swarm] = [this.#derived, this.#swarm]
-    if (swarm === null) return
-    const after = swarm.context()
-    const { takenAt, clusterId } = after.snapshot
-    const at = after.isSimulated && takenAt !== 0 ? takenAt : this.at
-    const { running, desired, roundTripMs } = facts
-    const arrival = { link: derived.link, roundTripMs, sinceLastMs, intervalMs: this.#intervalMs }
-    const history = addTaskDifference(addGap(derived.taskHistory, arrival, before, after), before, after, () => tasks, {
-      copies: this.#ownCollections,
-    })
-    const nodes = haveNodesChanged || this.#mayAwaitNode ? swarm.nodes() : null
-    this.#mayAwaitNode = nodes?.some(node => isAwaitingFirstReport(node, takenAt)) ?? false
-    const taskHistory = nodes === null ? history : addNodeAbsences(history, nodes, takenAt, this.#ownCollections)
-    const { nodeNames } = taskHistory
-    const clockOffsetMs = after.isSimulated ? 0 : estimateClockOffset(this.at, roundTripMs, takenAt)
-    this.#compared = { changed: tasks.changed, serviceById: after.serviceById, clockOffsetMs }
-    this.#setDerived({
-      link: { kind: 'live' },
-      ...(nodeNames !== derived.taskHistory.nodeNames && { journal: nameJoinedNodes(derived.journal, nodeNames) }),
-      trends: addCountsToTrends(derived.trends, {
-        at,
-        isSameSwarm: before?.snapshot.clusterId === clusterId,
-        link: derived.link,
-        loads: facts.loads,
-        counts: {
-          running,
-          desired,
-          failures: 0,
-          roundTripMs,
-          ...sampleUsage(derived.nodeReports, this.at, derived.trends.at(-1)?.usage, id => swarm.findServiceId(id)),
-        },
-      }),
-      taskHistory,
-      ...(nodes === null ? {} : { statusTimes: updateStatusTimes(derived.statusTimes, toClusterStatus(nodes), at) }),
-    })
-  }
-
-  /** Adds journal entries. They belong to the reading before them, so failures are counted in its trend sample. */
-  #addEntries(entries: readonly RecordedEntry[]): void {
-    const failures = countEndedTasks(entries.flatMap(entry => (entry.kind === 'happening' ? [entry.happening] : [])))
-    const { journal, taskHistory } = this.#derived
-    const marked =
-      failures === 0 || this.#compared === null ? entries : markLosses(entries, this.#compared, taskHistory)
-    this.#setDerived({
-      journal: appendEntries(journal, marked),
-      ...(failures === 0 ? {} : { trends: addFailures(this.#derived.trends, failures) }),
-    })
-  }
-
-  /** Hands out the derived state. It is not changed in place after that. */
-  #shareDerived(): DerivedState {
-    this.#ownCollections = new CopyOnWrite()
-    return this.#derived
-  }
-
-  #setDerived(change: Partial<DerivedState>): void {
-    this.#derived = { ...this.#derived, ...change }
-  }
 }
 
 const NOT_COMPARED: SwarmDifference = { tasks: { removed: [], added: [], changed: [] }, haveNodesChanged: true }
-
-/** If two nodes claim to be the leader, the first by hostname counts. */
-function toClusterStatus(nodes: readonly Node[]): ClusterStatus {
-  const leaders = nodes.filter(({ manager }) => manager?.isLeader)
-  const [leader] = leaders.length < 2 ? leaders : leaders.toSorted((a, b) => compareNaturally(a.hostname, b.hostname))
-  return {
-    snapshot: { nodes },
-    quorum: { leader: leader === undefined ? null : { nodeId: leader.id } },
-  }
-}
-
-function addFailures(trends: readonly TrendSample[], failures: number): readonly TrendSample[] {
-  const last = trends.at(-1)
-  return last === undefined ? trends : [...trends.slice(0, -1), { ...last, failures: last.failures + failures }]
-}

@@ -7,7 +7,8 @@ import type { PastEvent, PastMoment, PastOutline, PastReading, SeekTarget } from
 import type { TaskHistory } from '../../../state/task-history.ts'
 import { Checkpoint, type IndexedEntry, type StoredLine } from './checkpoint.ts'
 import { ClockHistory } from './clock-history.ts'
-import { type DerivedState, initialDerivedState, ReplayState } from './replay-state.ts'
+import { type DerivedState, initialDerivedState } from './derived-state.ts'
+import { ReplayState } from './replay-state.ts'
 import { clipPeriods, createVisibilityTracker } from './visibility.ts'
 
 /** The history of a swarm, built from recorded lines. It can return the dashboard's state at any moment. */
@@ -77,14 +78,14 @@ class StoredTimeline implements Timeline {
   }
 
   append(line: RecordedLine, text?: string): void {
-    this.#state ??= new ReplayState(line.at, this.#options.derivedState?.())
+    this.#state ??= new ReplayState(line.at, this.#options.derivedState)
     const stored = this.#state.asDifference(line)
     const at = this.#state.monotonicTimeOf(stored)
     const checkpoint = this.#checkpointFor(at, this.#state)
     checkpoint.add(stored, at, stored === line ? text : undefined)
     this.#visibility.add(stored, at)
     this.#clockHistory.add(stored, at)
-    this.#state.apply(stored, this.#options.derivedState !== undefined)
+    this.#state.apply(stored)
     this.#endAt = at
     if (this.#state.readingCount === 1 && (stored.kind === 'full' || stored.kind === 'difference'))
       this.#firstReadAt = at
@@ -147,7 +148,7 @@ class StoredTimeline implements Timeline {
     current?.close()
     const hasRecentStart = this.#checkpoints.slice(-CHECKPOINTS_PER_START, -1).some(({ start }) => start !== null)
     if (this.#options.limits !== undefined && hasRecentStart) current?.dropStart()
-    const checkpoint = new Checkpoint(before.copy(this.#options.derivedState?.()), at, this.#options.checkpointLines)
+    const checkpoint = new Checkpoint(before.copy(), at, this.#options.checkpointLines)
     this.#checkpoints.push(checkpoint)
     this.#applyLimits(at)
     return checkpoint
