@@ -10,6 +10,15 @@ import { RECORDERS } from './allowed-fields.ts'
 import type { RecordedState } from './line.ts'
 import { applyPatch, type Json, type Patch } from './patch.ts'
 
+/*
+ * A task template has three identities. For `{ Image: 'api:2', Env: ['TOKEN=abc'] }`:
+ *
+ * - The JSON is the engine's text, with `abc`. It finds a known template quickly, and is never recorded.
+ * - The key is a hash of the recorded template, without `abc`. Recorded services and tasks refer to a template by it.
+ * - The version is a hash of the real template, with `abc`: `identifyTemplate`. Tasks of the live dashboard have only
+ *   this, so it finds their recorded template. It is never recorded either.
+ */
+
 /** The recorded task templates. */
 export type Templates = {
   readonly specs: RecordedState['specs']
@@ -19,13 +28,11 @@ export type Templates = {
   readonly caches: ReadonlyMap<string, TemplateCache>
 }
 
-/**
- * The templates of a service that are already recorded. `keyByJson` has their JSON with all secrets: never record it.
- * `byVersion` has each recorded template by `identifyTemplate` of the real one, also after its last use.
- */
+/** The templates of a service that are already recorded. */
 type TemplateCache = {
   readonly numbers: LeftOutNumbers
   readonly keyByJson: Map<string, string>
+  /** Keeps a template after its last use. */
   readonly byVersion: Map<string, TaskTemplate>
 }
 
