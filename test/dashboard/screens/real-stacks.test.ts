@@ -222,9 +222,13 @@ for (const size of [SMALL, { columns: 120, rows: 36 }, { columns: 200, rows: 50 
     assert.deepEqual(program.screen().match(/\S*api:v2\S+/g), ['registry.example.com:5000/finance/billing/api:v2.31.4'])
     for (const fact of [/Details/g, /tier == app/g]) assert.equal(program.screen().match(fact).length, 1)
     await program.press('!')
-    assert.doesNotMatch(program.screen(), /…/)
-    await program.press('down down')
-    assert.match(program.screen(), /affects +adminer, authentik_redis/)
+    const screens = []
+    while (!screens.includes(program.screen())) {
+      screens.push(program.screen())
+      await program.press('down')
+    }
+    for (const screen of screens) assert.doesNotMatch(screen, /…/)
+    assert.match(screens.join('\n'), /affects +adminer, authentik_redis/)
   })
 
   test(`at ${size.columns} columns, the slots fill their panel, and a lost node moves no panel`, async t => {

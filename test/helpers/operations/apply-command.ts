@@ -3,6 +3,7 @@ import { splitTypedWords } from '../../../source/basics/typed-words.ts'
 import { clusterOf } from '../builders/cluster.ts'
 import { readingOf } from '../planning-builders.ts'
 import type { SimulatedSwarm } from '../simulated-swarm.ts'
+import { ADVISED_COMMANDS } from './advised-commands.ts'
 import { carryOut } from './carry-out.ts'
 import { readDockerCommand } from './read-docker-command.ts'
 
@@ -22,7 +23,7 @@ export function applyCommand(swarm: SimulatedSwarm, command: string): void {
     const spec = structuredClone(old)
     const flags = words.slice(3, -1).filter(word => word !== '--with-registry-auth')
     for (let index = 0; index < flags.length; index += 2) {
-      assert.ok(flags[index] in FLAGS, `${command}: add ${flags[index]} to FLAGS`)
+      assert.ok(flags[index] in FLAGS, `${command}: add ${flags[index]} to ADVISED_COMMANDS`)
       FLAGS[flags[index]](spec, flags[index + 1])
     }
     return spec
@@ -30,27 +31,4 @@ export function applyCommand(swarm: SimulatedSwarm, command: string): void {
   assert.equal(answer.status, 200, `${command}: ${answer.body}`)
 }
 
-const set = (path: string, parse: (text: string) => unknown) => (spec, text: string) => {
-  const keys = path.split('.')
-  let parent = spec
-  for (const key of keys.slice(0, -1)) parent = parent[key] ??= {}
-  parent[keys.at(-1)] = parse(text)
-}
-
-const mebibytes = (text: string) => Number.parseInt(text, 10) * 2 ** 20
-
-const FLAGS = {
-  '--limit-memory': set('TaskTemplate.Resources.Limits.MemoryBytes', mebibytes),
-  '--reserve-memory': set('TaskTemplate.Resources.Reservations.MemoryBytes', mebibytes),
-  '--replicas-max-per-node': set('TaskTemplate.Placement.MaxReplicas', Number),
-  '--restart-condition': set('TaskTemplate.RestartPolicy.Condition', String),
-  '--restart-window': set('TaskTemplate.RestartPolicy.Window', text => Number.parseInt(text, 10) * 3_600e9),
-  '--update-order': set('UpdateConfig.Order', String),
-  '--update-parallelism': set('UpdateConfig.Parallelism', Number),
-  '--constraint-add': ({ TaskTemplate: { Placement } }, text: string) => {
-    Placement.Constraints = [...(Placement.Constraints ?? []), text]
-  },
-  '--constraint-rm': ({ TaskTemplate: { Placement } }, text: string) => {
-    Placement.Constraints = Placement.Constraints.filter(one => one !== text)
-  },
-}
+const FLAGS = Object.assign({}, ...ADVISED_COMMANDS.map(({ flags }) => flags))

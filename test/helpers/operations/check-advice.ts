@@ -9,41 +9,8 @@ import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
 import { findNodeLocalMounts, formatMountName } from '../../../source/swarm/cluster/local-data.ts'
 import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
 import { reportAdvice } from '../builders/cluster.ts'
+import { ADVISED_COMMANDS } from './advised-commands.ts'
 import { readDockerCommand } from './read-docker-command.ts'
-
-/** Commands that match none of swarmtop's operations, and the reason why they do no harm in any swarm. */
-const HARMLESS: readonly (readonly [command: RegExp, reason: string])[] = [
-  [/^sudo timedatectl set-ntp true$/, 'sets only the clock'],
-  [/^docker service (ps|logs) /, 'only shows something'],
-  [/^docker node ps /, 'only shows something'],
-  [/^docker swarm join-token (?:manager|worker)$/, 'only shows the command for another machine'],
-  [
-    /^docker swarm ca --rotate$/,
-    'nodes keep their old certificates until they have new ones; waits for nodes that are Down',
-  ],
-  [/^docker stop \w+$/, 'stops a container that Swarm has told to stop'],
-  [/^docker inspect /, 'only shows something'],
-  [/^(?:docker volume inspect .* \| xargs )?sudo ls /, 'only shows something'],
-  [/^docker service update --update-order stop-first (--update-parallelism 0 )?\S+$/, 'continues an update that waits'],
-  [/^docker service update --restart-condition any \S+$/, 'starts a service that is down'],
-  [/^(?:journalctl|docker network (?:ls|inspect))\b/, 'only shows something'],
-  [/^docker service update --limit-memory \d+M \S+$/, 'replaces tasks that are killed at the old limit'],
-  [/^docker plugin (?:ls|install \S+)$/, 'changes no service'],
-  [/^docker volume update --availability active \S+$/, 'tasks that run keep running'],
-  [
-    /^docker service update --(?:reserve-cpu|reserve-memory|generic-resource-rm|log-driver|constraint-rm) .+$/,
-    'lets a pending task start; its instruction warns of local data',
-  ],
-  [/^docker system df$/, 'only shows something'],
-  [/^docker pull \S+$/, 'changes no service'],
-  [/^docker service update --with-registry-auth \S+$/, 'replaces no task, unless it resumes an update'],
-  [/^docker service update --restart-window 1h \S+$/, 'starts a service that is down'],
-  [
-    /^docker service update --constraint-add node\.(?:hostname|id)==\S+ \S+$/,
-    'brings a service back to its data, on a node that takes tasks',
-  ],
-  [/^docker service update --replicas-max-per-node \d+ \S+$/, 'a higher limit replaces no task'],
-]
 
 /** Problems that are over need no remedy. */
 const PAST_KINDS = ['recovered', 'agent-was-stuck']
@@ -78,9 +45,9 @@ export const refusalOf = (operations: readonly Operation[], cluster: Cluster) =>
 
 /** Reads the command itself. The operation that the product stores next to it is not used. */
 function checkCommand(where: string, command: string, cluster: Cluster): void {
-  if (command === '' || HARMLESS.some(([pattern]) => pattern.test(command))) return
+  if (command === '' || ADVISED_COMMANDS.some(({ pattern }) => pattern.test(command))) return
   const operations = readDockerCommand(command, cluster)
-  assert.ok(operations !== null, `${where}: ${command} is neither an operation nor known to be harmless`)
+  assert.ok(operations !== null, `${where}: ${command} is neither an operation nor in ADVISED_COMMANDS`)
   assert.equal(refusalOf(operations, cluster), null, `${where}: ${command}`)
 }
 
