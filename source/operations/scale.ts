@@ -16,14 +16,14 @@ import { followService, type OnService, updateService } from './changes/service-
 import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { checkOtherNodes, listNodesWithRoom } from './consequences/open-nodes.ts'
-import { findRejectionAnywhere, mayReplaceTasks } from './consequences/task-replacement.ts'
+import { findStartRisksAnywhere, mayReplaceTasks } from './consequences/task-replacement.ts'
 import type { DataEffect } from './data/data-effect.ts'
 import {
   explainMixedSlots,
   explainUnknownPlace,
   formatMounts,
   formatPlaces,
-  startWithDataRemedy,
+  offerTieBeforeStart,
 } from './data/explain-data-loss.ts'
 import { describeClosedPorts, guessMovedBindings } from './data/moved-bindings.ts'
 import { findDataOfService, hasSlotVolumes, type ServiceData } from './data/service-data.ts'
@@ -113,7 +113,7 @@ function explainScale({ replicas }: Scale, entry: ClusterService, cluster: Clust
   return [
     info(`Replicas: ${mode.kind === 'replicated' ? mode.replicas : entry.desired} → ${replicas}`),
     ...explainFewReplicas(replicas, entry),
-    ...(addsToWorking ? findRejectionAnywhere(entry, entry.service, true, cluster) : []),
+    ...(addsToWorking ? findStartRisksAnywhere(entry, entry.service, true, cluster) : []),
     ...explainRunningUpdate(entry, cluster),
   ]
 }
@@ -181,7 +181,7 @@ function findDataEffectOfScale(replicas: number, entry: ClusterService, next: Se
     data.placeIds === null
       ? explainUnknownPlace(data, max)
       : `${name} may start on a node without its data: the data is on ${formatPlaces(data, max)}`
-  return { otherRisks: [guess({ ...danger('data-left', entry, text), ...startWithDataRemedy(data) })] }
+  return { otherRisks: [guess({ ...danger('data-left', entry, text), ...offerTieBeforeStart(data) })] }
 }
 
 /** A new slot with its own volume neither lacks data nor shares it. The scheduler prefers a node without a replica. */
@@ -216,7 +216,7 @@ function explainUnusedData(replicas: number, data: ServiceData): readonly Risk[]
   const older = data.home === null ? '' : `. Its older data is on ${data.home}`
   const text = (max: number): string =>
     `The data of ${name} stays on ${formatList(names, max)} (${places}): scaled up again, ${name} may start elsewhere without it${older}`
-  return [{ ...danger('data-unused', data, text), ...startWithDataRemedy(data) }]
+  return [{ ...danger('data-unused', data, text), ...offerTieBeforeStart(data) }]
 }
 
 /**

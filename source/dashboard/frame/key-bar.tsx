@@ -80,13 +80,13 @@ function Keys({
   const state = useDashboardState()
   const { measure, countFitting } = useTypesetter()
   const width = useWidth() - 1
-  const namesNode = width < MIN_WIDTH_WITH_NAMES && width >= MIN_WIDTH_WITH_NODE
-  const { keys, fixed } = namesNode
+  const namesOnlyNode = width < MIN_WIDTH_WITH_NAMES && width >= MIN_WIDTH_WITH_NODE
+  const { keys, fixed } = namesOnlyNode
     ? fitNodeName(state, given, back, width)
     : { keys: given, fixed: [...back, ...listFixedKeys(state)] }
   const pinned = keys.filter(({ isPinned }) => isPinned)
-  const rights = fixed.map((_, dropped) => [GAP, ...keyHintsRow(fixed.slice(dropped))])
-  const right = rights.find(row => measure(row) + measure(joinRows(pinned.map(drawKey), GAP)) <= width) ?? []
+  const rightChoices = fixed.map((_, dropped) => [GAP, ...keyHintsRow(fixed.slice(dropped))])
+  const right = rightChoices.find(row => measure(row) + measure(joinRows(pinned.map(drawKey), GAP)) <= width) ?? []
   const hasNames = pinned.length > 0 && width >= MIN_WIDTH_WITH_NAMES
   const kept = keys.slice(0, keys.findLastIndex(outranksNames) + 1)
   const nameRoom = width - measure(right) - measure(joinRows(kept.map(drawKey), GAP))

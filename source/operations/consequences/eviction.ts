@@ -161,7 +161,7 @@ function predictOutcome(entry: ClusterService, tasks: readonly TaskOnNode[], evi
         : describeGap(entry, moving, eviction),
     )
   }
-  return { moving, risks: [...risks, ...findRejectionElsewhere(entry, staying > 0, eviction)] }
+  return { moving, risks: [...risks, ...findStartRisksElsewhere(entry, staying > 0, eviction)] }
 }
 
 /** The time until the successors of the last running tasks run. */
@@ -172,7 +172,7 @@ function describeGap(entry: ClusterService, tasks: readonly TaskOnNode[], { clos
     : describeOutage(entry.service, 0, entry.service.settings.stopGraceMs)
 }
 
-function findRejectionElsewhere(
+function findStartRisksElsewhere(
   entry: ClusterService,
   keepsTask: boolean,
   { closed, cluster }: Eviction,

@@ -46,13 +46,13 @@ export function findReplacementRisks(entry: ClusterService, next: Service, clust
   return [
     ...(!isFailing && listPausedNodes(entry, cluster).length === 0 ? findOutage(entry, next) : []),
     ...explainSharedWrites(entry, next, cluster),
-    ...(isWorking ? findRejectionAnywhere(entry, next, entry.running > 1, cluster) : []),
+    ...(isWorking ? findStartRisksAnywhere(entry, next, entry.running > 1, cluster) : []),
     ...explainUpdatedRun(entry, next),
   ]
 }
 
-/** For new tasks that may get any node that `next` allows. */
-export function findRejectionAnywhere(
+/** The risks that new tasks fail on a node that `next` allows: it has rejected them before, or has another system. */
+export function findStartRisksAnywhere(
   entry: ClusterService,
   next: Service,
   keepsTask: boolean,
@@ -120,7 +120,7 @@ function findOutage(entry: ClusterService, next: Service): readonly Risk[] {
   return [guess({ ...outage, text: `${outage.text}: ${reason}` })]
 }
 
-/** A new task of a service that is not meant to keep running does its work at once, even if none was due. */
+/** Warns that an update starts a run at once, even if none was due. Only for services whose tasks are meant to end. */
 export function explainNewRun(entry: ClusterService): readonly Risk[] {
   const { service, kind, running, desired } = entry
   if (!endsByItself(kind) || desired === 0) return []

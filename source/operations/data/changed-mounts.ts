@@ -3,11 +3,11 @@
 import { posix } from 'node:path'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findStoreData, type MountedData } from '../../swarm/cluster/store-data.ts'
-import { dropRepeatedVolumes, fillForTasks, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
+import { dropRepeatedVolumes, fillMountsForTasks, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
 import { isWithinPath, type Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
-import { explainStay, formatMounts, listPlaceNames } from './explain-data-loss.ts'
+import { explainUnusedData, formatMounts, listPlaceNames } from './explain-data-loss.ts'
 import { findDataOfService } from './service-data.ts'
 import { isWritten } from './shared-writes.ts'
 
@@ -30,7 +30,7 @@ export function explainDroppedMounts(
   })
   const present = data.nodes.flatMap(({ name, tasks }) => (tasks > 0 ? name : []))
   const names = present.length > 0 ? present : listPlaceNames(data)
-  return explainStay('data-abandoned', data, dropRepeatedVolumes(dropped), names)
+  return explainUnusedData('data-abandoned', data, dropRepeatedVolumes(dropped), names)
 }
 
 /** A mount that the service keeps. `name`: its volumes or paths, with their templates filled in. */
@@ -54,7 +54,7 @@ export function explainOtherPaths(entry: ClusterService, next: Service, cluster:
 }
 
 function listKeptMounts(entry: ClusterService, next: Service, cluster: Cluster): readonly KeptMount[] {
-  const fill = (mount: Mount): readonly Mount[] => fillForTasks([mount], entry, cluster)
+  const fill = (mount: Mount): readonly Mount[] => fillMountsForTasks([mount], entry, cluster)
   return entry.service.mounts.filter(isWritten).flatMap(old => {
     const volumes = fill(old)
     const isOld = ({ source }: Mount, index: number): boolean => source === volumes[index]?.source

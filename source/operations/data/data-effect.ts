@@ -136,7 +136,7 @@ export function findDataEffectOfUpdate(service: Service, data: ServiceData | nul
   return {
     tasksLeaving: isTied ? [] : [{ ...tasksLeaving, isCertain: false, whenTied: 'stays', next: service }],
     updatedServices: [data],
-    otherRisks: isTied && data.nodes.length > 1 ? explainExchange(service, data) : [],
+    otherRisks: isTied && data.nodes.length > 1 ? explainSwappedNodes(service, data) : [],
   }
 }
 
@@ -144,7 +144,7 @@ export function findDataEffectOfUpdate(service: Service, data: ServiceData | nul
  * For replicas that no other node can run. A new task returns to its node if only that one has no task of the service at
  * that moment. Replicas with one volume name find data on each of the nodes.
  */
-function explainExchange({ settings }: Service, data: ServiceData): readonly Risk[] {
+function explainSwappedNodes({ settings }: Service, data: ServiceData): readonly Risk[] {
   const { order, parallelism } = settings.updateConfig
   const hasOwnNodes = data.nodes.filter(({ tasks }) => tasks === 1).length === data.desiredTasks
   const keepsNodes = hasOwnNodes && order === 'stop-first' && parallelism === 1

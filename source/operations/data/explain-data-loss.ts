@@ -42,7 +42,7 @@ export function explainEmptyStart(start: (max: number) => string, where: string,
       ? explainUnknownPlace(data, max)
       : `${start(max)} empty on ${where}: the data of ${data.name} is on ${formatPlaces(data, max)}`
   const isDown = data.nodes.every(({ tasks }) => tasks === 0)
-  return { ...danger('data-left', data, explain), ...(isDown ? startWithDataRemedy(data) : {}) }
+  return { ...danger('data-left', data, explain), ...(isDown ? offerTieBeforeStart(data) : {}) }
 }
 
 /** For replicas with a volume each, if Swarm may give them each other's nodes. `start`: `may start`. */
@@ -71,7 +71,7 @@ export const explainUnknownPlace = ({ name, persistentMounts }: ServiceData, max
 
 const UNKNOWN_PLACE = "the task history doesn't show which node has it"
 
-export const startWithDataRemedy = (data: ServiceData): Pick<Consequence, 'remedy'> =>
+export const offerTieBeforeStart = (data: ServiceData): Pick<Consequence, 'remedy'> =>
   offerTie(data, `To start ${data.name} with its data, run this first`)
 
 function offerTie(data: ServiceData, text: string): Pick<Consequence, 'remedy'> {
@@ -112,7 +112,7 @@ function explainLeavingTasks(group: TasksLeavingData): Risk {
     clause: formatStartWithoutData(data, left, from, isAbandoned),
     isCertain: isAbandoned,
     size: tasks,
-    ...remedyToTie(group),
+    ...offerTieBeforeMove(group),
   }
 }
 
@@ -125,15 +125,15 @@ export const formatStartWithoutData = (
 ): string =>
   data.placeIds === null
     ? `may start without its data: ${UNKNOWN_PLACE}`
-    : `${isCertain ? 'starts' : 'may start'} without its data: ${formatStay(mounts, nodes)}`
+    : `${isCertain ? 'starts' : 'may start'} without its data: ${formatDataLeftOnNodes(mounts, nodes)}`
 
 /** `its volume db stays on w1`. */
-function formatStay(mounts: readonly Mount[], nodes: readonly string[]): string {
+function formatDataLeftOnNodes(mounts: readonly Mount[], nodes: readonly string[]): string {
   const isVolume = mounts.length === 1 && mounts[0]?.dataAfterMove === 'volume'
   return `its ${isVolume ? 'volume' : 'data in'} ${formatMounts(mounts, ALL_NAMES)} stays on ${formatList(nodes, ALL_NAMES)}${formatSharingCaveat(mounts)}`
 }
 
-/** Assumes that nodes on which the service has run have the files. */
+/** Warns of read-only paths that the new node may lack. Assumes that the earlier nodes of the service have them. */
 function explainMissingFiles({ data, to }: TasksLeavingData): readonly Risk[] {
   const { name, readOnlyPaths, nodes } = data
   const hasFiles =
@@ -149,7 +149,7 @@ function explainMissingFiles({ data, to }: TasksLeavingData): readonly Risk[] {
   ]
 }
 
-/** On a node where the service runs or has run, the volume may already have other data. */
+/** Whether the new volume is certainly empty. On a node where the service has run, it may have other data. */
 function startsEmpty({ data, left, from, to }: TasksLeavingData): boolean {
   if (left.some(isPath) || (hasSlotVolumes(data) && to.length === 0)) return false
   if (to.length === 0) return data.nodes.every(({ name }) => from.includes(name))
@@ -166,7 +166,7 @@ function formatPathNote(mounts: readonly Mount[]): string {
   return `, unless the nodes share ${formatMounts(paths)}; no task starts where the path is missing`
 }
 
-export function remedyToTie({
+export function offerTieBeforeMove({
   data,
   from,
   whenTied,
@@ -177,7 +177,7 @@ export function remedyToTie({
   return offerTie(data, `To keep ${data.name} ${place}, run this first${wait}`)
 }
 
-/** The next task gets a new volume, even on the same node. */
+/** Warns of the loss of anonymous volumes: the next task gets a new one, even on the same node. */
 export const explainAnonymousVolumes = (services: readonly ServiceData[], isCertain = true): readonly Risk[] =>
   services.flatMap(data => {
     const targets = data.anonymousVolumes.map(({ target }) => target)
@@ -190,11 +190,13 @@ export const explainAnonymousVolumes = (services: readonly ServiceData[], isCert
     return targets.length === 0 ? [] : { ...danger('data-deleted', data, explain), clause }
   })
 
-/** For volumes that no task uses on these nodes afterwards. `nodes`: their names. */
-export const explainStay = (
+/** Explains volumes that no task uses on these nodes afterwards. `nodes`: their names. */
+export const explainUnusedData = (
   kind: RiskKind,
   data: ServiceData,
   mounts: readonly Mount[],
   nodes: readonly string[],
 ): readonly Risk[] =>
-  mounts.length === 0 || nodes.length === 0 ? [] : [createClauseRisk('danger', kind, data, formatStay(mounts, nodes))]
+  mounts.length === 0 || nodes.length === 0
+    ? []
+    : [createClauseRisk('danger', kind, data, formatDataLeftOnNodes(mounts, nodes))]

@@ -9,8 +9,8 @@ import {
   explainAnonymousVolumes,
   explainEmptyStart,
   explainMixedSlots,
-  explainStay,
   explainTasksLeavingData,
+  explainUnusedData,
   formatMounts,
   formatStartWithoutData,
   listPlaceNames,
@@ -23,13 +23,13 @@ import { explainJoiningTasks, isWrittenByAll } from './shared-writes.ts'
 
 /** Explains which tasks leave their data, ports or socket. Tasks that stay on their node or stay pending are left out. */
 export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[] {
-  const movesOf = Map.groupBy(plan.moves, ({ serviceId }) => serviceId)
+  const movesByService = Map.groupBy(plan.moves, ({ serviceId }) => serviceId)
   const rolledBack = plan.operations.flatMap(operation => (operation.kind === 'roll-back' ? operation.serviceId : []))
   const planned = findDataOfAllServices(cluster).map(data => ({
     data: rolledBack.includes(data.id) ? { ...data, isRolledBack: true as const } : data,
-    moves: movesOf.get(data.id) ?? [],
+    moves: movesByService.get(data.id) ?? [],
   }))
-  const scaledDown = planned.filter(({ data }) =>
+  const scaled = planned.filter(({ data }) =>
     plan.operations.some(
       operation => operation.kind === 'scale' && operation.serviceId === data.id && operation.replicas > 0,
     ),
@@ -39,21 +39,21 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
     ...planned.flatMap(({ data, moves }) => explainNewTasks(data, moves)),
     ...planned.flatMap(({ data, moves }) => explainPlannedSharing(data, moves, plan, cluster)),
     ...planned.flatMap(({ data, moves }) => explainPlannedBindings(data, moves, plan, cluster)),
-    ...scaledDown.flatMap(({ data, moves }) => explainRemovedReplicas(data, moves)),
+    ...scaled.flatMap(({ data, moves }) => explainRemovedReplicas(data, moves)),
     ...planned.flatMap(({ data, moves }) => explainStoppedTasks(data, moves, plan)),
   ]
 }
 
-/** The data stays behind on nodes that have no task of the service after its moves. */
+/** Explains the data on nodes that have no task of the service after its moves. */
 export function explainEmptiedNodes(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
   const nodes = data.nodes.filter(({ nodeId, tasks }) => tasks > 0 && isEmptied(nodeId, data, moves))
   const slots = data.slots.filter(({ nodeIds }) => nodes.some(({ nodeId }) => nodeIds.includes(nodeId)))
   const volumes = dropRepeatedVolumes(slots.flatMap(slot => slot.volumes))
   const names = nodes.map(({ name }) => name)
-  return explainStay('data-unused', data, volumes, names)
+  return explainUnusedData('data-unused', data, volumes, names)
 }
 
-/** An update that finds no room stops at a random slot, so it may replace no running task. */
+/** Warns of anonymous volumes. Their loss is uncertain in an update that finds no room: it stops at a random slot. */
 function explainStoppedTasks(data: ServiceData, moves: readonly PlannedMove[], { updates }: Plan): readonly Risk[] {
   const stops = moves.filter(({ from }) => from !== null)
   const isStuck = updates.some(({ serviceId, state }) => serviceId === data.id && state === 'unfinished')
@@ -61,7 +61,7 @@ function explainStoppedTasks(data: ServiceData, moves: readonly PlannedMove[], {
   return stops.length === 0 ? [] : explainAnonymousVolumes([data], isCertain)
 }
 
-/** A service without a running task leaves the node of its last one. */
+/** Explains moves away from a host port or the Docker socket. Without a running task, the last one's node counts. */
 function explainPlannedBindings(
   data: ServiceData,
   moves: readonly PlannedMove[],
@@ -121,8 +121,8 @@ function findTasksLeavingData(
 }
 
 /**
- * A volume with one name also has data on the nodes of the other replicas, which `usedIds` has. A task that starts there
- * leaves it only if no task stays on its old node, and `explainPlannedSharing` does not warn instead.
+ * Finds the volumes that moving tasks leave behind. `usedIds`: the nodes with replicas, where a volume with one name has
+ * data too. After a move to such a node, it counts only if the old node is emptied and `explainPlannedSharing` is silent.
  */
 function findLeftVolumes(
   data: ServiceData,
@@ -148,7 +148,7 @@ function findLeftVolumes(
   }
 }
 
-/** A task that keeps failing may never reach its data, and another service may get the room first. */
+/** False for a task that keeps failing, and for one whose room another service may get first. */
 const surelyStarts = ({ fails, count }: Pick<PlannedMove, 'fails' | 'count'>): boolean =>
   (fails === 'never' || fails === 'before') && count?.least !== 0
 
@@ -201,7 +201,7 @@ function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): read
   const isCertain = placeIds !== null && empty.every(({ to, isSure }) => isSure && to.every(isNew))
   const verb = isCertain ? (empty.length === 1 ? 'starts' : 'start') : 'may start'
   const where = formatAlternatives([...new Set(empty.flatMap(({ to }) => to.filter(isNew)).map(node => node.name))])
-  const risk = explainEmptyStart(max => `${formatList(listTasks(empty), max)} ${verb}`, where, data)
+  const risk = explainEmptyStart(max => `${formatList(listTaskNames(empty), max)} ${verb}`, where, data)
   const clause = formatStartWithoutData(data, persistentMounts, listPlaceNames(data), isCertain)
   // New replicas beside running ones have no data to lose.
   return [isDown ? { ...risk, isCertain, clause } : risk]
@@ -237,10 +237,12 @@ function explainPlannedSharing(
     )
     .filter(isWrittenByAll)
   if (!data.isReplicated || volumes.length === 0) return []
-  return [explainJoiningTasks(data, listTasks(joining), dropRepeatedVolumes(volumes), isCrowded || certain.length > 0)]
+  return [
+    explainJoiningTasks(data, listTaskNames(joining), dropRepeatedVolumes(volumes), isCrowded || certain.length > 0),
+  ]
 }
 
-const listTasks = (moves: readonly { readonly task: string }[]): readonly string[] => moves.map(({ task }) => task)
+const listTaskNames = (moves: readonly { readonly task: string }[]): readonly string[] => moves.map(({ task }) => task)
 
 /** Covers replicas that a scale down removes, unless other replicas on the node still use the data. */
 function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
@@ -250,7 +252,7 @@ function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]
     move.change === 'ends' && move.from !== null ? [{ ...move, from: move.from }] : [],
   )
   const certain = ends.filter(({ from }) => from.length === 1)
-  const lines = [...Map.groupBy(certain, ({ from }) => from[0].nodeId)].flatMap(([nodeId, group]) => {
+  const risks = [...Map.groupBy(certain, ({ from }) => from[0].nodeId)].flatMap(([nodeId, group]) => {
     const before = nodes.find(node => node.nodeId === nodeId)
     const slots = group.map(({ slot }) => Number(slot))
     const unused = listVolumesOfSlots(data, slots).filter(
@@ -262,12 +264,12 @@ function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]
         'data-unused',
         data,
         max =>
-          `The data of ${formatList(listTasks(group), max)} stays on ${before.name}, unused (${formatMounts(unused, max)})`,
+          `The data of ${formatList(listTaskNames(group), max)} stays on ${before.name}, unused (${formatMounts(unused, max)})`,
       ),
     ]
   })
   const uncertain = ends.filter(({ from }) => from.length > 1)
-  return [...lines, ...explainUncertainRemovals(data, uncertain)]
+  return [...risks, ...explainUncertainRemovals(data, uncertain)]
 }
 
 /** Swarm may choose any of several replicas to remove, so the nodes are uncertain. */

@@ -7,7 +7,7 @@ import type { RiskSubject } from '../consequences/consequence.ts'
 import { guess } from '../consequences/consequence.ts'
 import { createClauseRisk, note, type Risk, warning } from '../risks/risk.ts'
 import type { TasksLeavingData } from './explain-data-loss.ts'
-import { remedyToTie } from './explain-data-loss.ts'
+import { offerTieBeforeMove } from './explain-data-loss.ts'
 
 /** The tasks of one service that may start on other nodes. */
 type BindingMove = Pick<TasksLeavingData, 'data' | 'from' | 'isCertain' | 'whenTied'> & {
@@ -51,7 +51,7 @@ function explainPorts(move: BindingMove, ports: readonly string[]): readonly Ris
   // The return to its data is a repair.
   const weight = where === data.home ? 'info' : 'danger'
   // The risk to its data has the same remedy.
-  const remedy = data.persistentMounts.length > 0 ? {} : remedyToTie(move)
+  const remedy = data.persistentMounts.length > 0 ? {} : offerTieBeforeMove(move)
   return [{ ...createClauseRisk(weight, 'port-moves', data, clause), isCertain, ...remedy }]
 }
 

@@ -13,7 +13,7 @@ import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatKeepOnNodeCommand } from '../changes/docker-command.ts'
 import { formatUpdateSideEffects } from '../consequences/any-update.ts'
 
-/** A service that uses its nodes: their data, their ports or their Docker socket. */
+/** A service that depends on its nodes: on their data, their ports or their Docker socket. */
 export type ServiceData = {
   readonly id: string
   readonly name: string
@@ -62,7 +62,7 @@ export const findDataOfAllServices = memoize((cluster: Cluster): readonly Servic
   cluster.services.flatMap(entry => findDataOfService(entry, cluster) ?? []),
 )
 
-/** Returns `null` for a service that uses none of these. Cached, because a question about several nodes needs it many times. */
+/** `null` if the service does not depend on its nodes. Cached, because a question about several nodes needs it many times. */
 export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cluster): ServiceData | null => {
   const { service, slots } = entry
   const mounts = findNodeLocalMounts(service)
@@ -79,7 +79,7 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
   const place = hasSlotData ? findDataPlace(entry, [...present.keys()], cluster) : null
   const placeIds = place === null ? (present.size > 0 ? [...present.keys()] : ids) : place.nodeIds
   const tie = (flags: readonly string[]): string | null =>
-    isReplicated ? findKeepCommand(entry, placeIds ?? [], flags, cluster) : null
+    isReplicated ? findTieCommand(entry, placeIds ?? [], flags, cluster) : null
   const nodes = ids.map(nodeId => ({
     nodeId,
     name: formatNodeName(nodeId, cluster),
@@ -168,7 +168,7 @@ function findDataPlace(
 
 const isPresent = ({ nodeId, state, desired }: Task): boolean => nodeId !== '' && isLive(desired) && !isTerminal(state)
 
-function findKeepCommand(
+function findTieCommand(
   { service }: ClusterService,
   [nodeId, ...others]: readonly string[],
   flags: readonly string[],

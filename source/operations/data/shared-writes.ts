@@ -2,7 +2,7 @@ import { ALL_NAMES, formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findPlacementObstacle } from '../../swarm/cluster/placement.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
-import { fillForTasks, isPerSlot, isPersistent, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
+import { fillMountsForTasks, isPerSlot, isPersistent, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
 import { hasNameOfTask, type Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -39,7 +39,7 @@ export function explainSharedWrites(
     isOnEveryNode(mount) ? entry.desired === 1 && nodeIds.length > 0 : mayMeetOnNode,
   )
   if (mounts.length === 0) return []
-  const volumes = fillForTasks(mounts, entry, cluster)
+  const volumes = fillMountsForTasks(mounts, entry, cluster)
   const explain = (tasks: string, max?: number): string =>
     `${tasks} may write to the same data at once (${formatMounts(volumes, max)}): use ${flag} stop-first`
   return [
@@ -65,7 +65,7 @@ export function explainWaitingTasks(
   // With a higher limit, the replicas already share their volumes.
   const mayTakeNode = service.maxReplicasPerNode === 1 && slots.some(({ liveTask }) => liveTask?.state === 'pending')
   if (!mayTakeNode || !sharesDataOnNode(service) || !slots.some(slot => slot.runningTasks.some(isReplaced))) return []
-  const mounts = formatMounts(fillForTasks(service.mounts.filter(isWritten), entry, cluster))
+  const mounts = formatMounts(fillMountsForTasks(service.mounts.filter(isWritten), entry, cluster))
   const text = `A waiting task of ${service.name} may write to the same data as one that is stopping (${mounts})`
   return [danger('shared-writes', entry, text)]
 }

@@ -26,7 +26,7 @@ export function findAvailabilityOfOthers(
 
 const CHANGING_STEPS: readonly MaintainedNode['step'][] = ['moving', 'draining', 'emptying', 'activating']
 
-/** Each change by a maintenance sets its labels too. A node without them was not changed yet, or was taken over and finished. */
+/** The availabilities that this maintenance may have set. It sets its labels with each, so a node without them has none. */
 function listOwnAvailabilities(
   maintenance: Maintenance,
   { own, outcome }: MaintainedNode,

@@ -42,7 +42,7 @@ import { MASKED_WORK } from './node-work.ts'
 import { adoptAvailability, endTakeover, holdIfChangedByOthers } from './watch-other-users.ts'
 import { AWAITED_READING, awaitAccess, awaitEngine, testCondition, type WorkTurn, workOnNode } from './work-steps.ts'
 
-/** The same input always gives the same result. A new session can therefore continue a maintenance from its file. */
+/** Depends only on its arguments, so a new session can continue a maintenance from its file. */
 export function decideNextAction(maintenance: Maintenance, input: MaintenanceInput): NextAction {
   if (maintenance.held !== null) return keepWaiting('')
   const node = findCurrentNode(maintenance, input.cluster)
@@ -387,7 +387,7 @@ function waitUntilSteady(
   entry: ClusterNode,
   { readAt, isSwarmSilent }: MaintenanceInput,
 ): NextAction {
-  // Time without readings is no monitoring.
+  // Time without readings does not count as monitoring.
   if (isSwarmSilent || !isNodeUp(entry)) {
     if (node.steadySince !== null) return changeStep(maintenance, node, { steadySince: null })
     if (isSwarmSilent) return keepWaiting(AWAITED_READING)
@@ -420,7 +420,7 @@ function restoreNode(maintenance: Maintenance, node: MaintainedNode, entry: Clus
   return changeStep(maintenance, node, { step, outcome, steadySince: null })
 }
 
-/** The drain of a skipped node has moved tasks too, so the next node waits for them. */
+/** The step after a node is restored. The drain of a skipped node has moved tasks too, so the next node waits for them. */
 function chooseLastStep(
   maintenance: Maintenance,
   { outcome, before }: MaintainedNode,

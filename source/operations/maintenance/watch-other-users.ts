@@ -1,6 +1,5 @@
-/*
- * The reactions of a maintenance when someone else changes its current node. Each function returns `null` if nobody has.
- */
+/* The reactions of a maintenance when another user changes its current node. Each returns `null` without such a change. */
+
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { formatResultDetail } from '../progress/result-detail.ts'
 import { changeStep, type NextAction, putOnHold } from './action.ts'

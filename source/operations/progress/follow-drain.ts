@@ -24,7 +24,7 @@ export function followDrain(
   const tasks = earlier === undefined ? NO_TASKS : tasksOnNode(earlier, before)
   const remaining = findRemainingTasks(node, after)
   const gone = tasks.moving.map(({ task }) => task).filter(({ id }) => !remaining.some(task => task.id === id))
-  const stopped = gone.flatMap(task => findStoppedSlot(task, after))
+  const stopped = gone.flatMap(task => waitForSlot(task, after))
   const isFailed = remaining.length === 0 && stopped.length > 0 && stopped.every(({ urgency }) => urgency === ENDED)
 
   const waits = [...stopped, ...remaining.map(task => waitForStop(task, after))]
@@ -95,7 +95,7 @@ const waitForStop = (task: Task, after: Cluster): Wait => ({
 })
 
 /** Empty if the slot runs again, or if its service was scaled down or removed in the meantime. */
-function findStoppedSlot(task: Task, after: Cluster): readonly Wait[] {
+function waitForSlot(task: Task, after: Cluster): readonly Wait[] {
   const slot = slotOf(task, after)
   const state = slot === undefined ? null : describeSlot(slot, after)
   if (slot === undefined || state === null || task.state !== 'running') return []

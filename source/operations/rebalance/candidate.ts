@@ -3,7 +3,7 @@ import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts, formatMountName } from '../../swarm/cluster/local-data.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
-import { fillForTasks } from '../../swarm/cluster/task-volumes.ts'
+import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { hasClusterMounts, type Service, type ServiceUpdateStatus } from '../../swarm/snapshot/service.ts'
 import { simulateForceUpdate } from './simulate-force-update.ts'
 import {
@@ -130,7 +130,7 @@ function explainNever(entry: ClusterService, nodes: readonly ClusterNode[], clus
   }
   if (service.mode.replicas === 0) return 'scaled to 0'
   if (kind !== 'server') return 'not meant to keep running: an update would run it again'
-  const data = fillForTasks(findNodeLocalMounts(service), entry, cluster)
+  const data = fillMountsForTasks(findNodeLocalMounts(service), entry, cluster)
   if (data.length > 0) return `its data would stay behind: ${formatNames(data.map(formatMountName))}`
   if (mayKeepDataInTasks(service)) return 'it probably keeps data without a named volume'
   const busy = explainUpdate(service.update)

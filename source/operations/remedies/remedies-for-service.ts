@@ -26,7 +26,7 @@ import {
 import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
-import { fillForTasks } from '../../swarm/cluster/task-volumes.ts'
+import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
@@ -67,7 +67,7 @@ export function remediesForService(
 ): readonly Proposal[] {
   const { service } = entry
   const target = { serviceId: service.id, name: service.name }
-  const data = formatNames(fillForTasks(findNodeLocalMounts(service), entry, cluster).map(formatMountName))
+  const data = formatNames(fillMountsForTasks(findNodeLocalMounts(service), entry, cluster).map(formatMountName))
   const canMove = data !== '' && findEligibleNodes(service, cluster.nodes).length > 1
   const waysAround = lazy(() => listWaysAroundOldTask(entry, cluster))
   const rollBack = (words = 'Roll back to the previous version'): readonly Proposal[] =>
@@ -272,7 +272,7 @@ function remedyForSecondReplica(entry: ClusterService, data: string, cluster: Cl
       !isReadOnly && (type === 'volume' || type === 'cluster' || dataAfterMove === 'shared'),
   )
   if (shared.length > 0) {
-    return listingRemedy(fillForTasks(shared, entry, cluster).map(formatMountName), names =>
+    return listingRemedy(fillMountsForTasks(shared, entry, cluster).map(formatMountName), names =>
       manualRemedy(`Run two replicas only if both can write to ${names} at the same time`),
     )
   }

@@ -51,7 +51,7 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   const stays = listStaysOfSlot(slot, entry, cluster)
   const movedAt = findArrival(stays, nodeId)
   if (movedAt === null || cluster.snapshot.takenAt - movedAt >= DAY_MS) return null
-  const isUsed = entry.slots.some(
+  const wasNodeUsed = entry.slots.some(
     other =>
       other.key !== slot.key &&
       other.tasks.some(task => task.nodeId === nodeId && hasRun(task) && task.createdAt < movedAt),
@@ -63,7 +63,7 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   if (found === null || (found.evidence === 'visited' && entry.desired > 1)) return null
   const left = listOpenedVolumes(entry.service, { slot: slot.number, nodeId: found.dataNode.node.id }, cluster)
   // If another slot ran on this node before, the volumes that they share already have data.
-  const mounts = left.filter(({ isPerSlot }) => isPerSlot || !isUsed)
+  const mounts = left.filter(({ isPerSlot }) => isPerSlot || !wasNodeUsed)
   if (mounts.length === 0) return null
   const currentNodeName = formatNodeName(nodeId, cluster)
   const nodeNames = [...others.map(({ name }) => name), currentNodeName]
@@ -111,7 +111,7 @@ function findLeftNode(stays: readonly Stay[], nodeId: string): string | null {
   return left === undefined || isBack || mayBeOldMove ? null : left.nodeId
 }
 
-/** Enough for the maintenance of another node. */
+/** A shorter stay is only a visit, such as during the maintenance of the home. */
 const MAX_VISIT_MS = HOUR_MS
 
 /** Whether a service with local data was stopped, or has a slot that ran on several nodes. Only then can its data be missing. */
@@ -171,7 +171,9 @@ export function findDataLeftEvents(
   const mounts = findPersistentMounts(entry)
   if (mounts.length === 0) return []
   // With a short task history, Swarm may already have deleted the predecessor. The earlier reading still has it.
-  const histories = [entry, before.serviceById.get(serviceId)].flatMap(one => (one === undefined ? [] : findRuns(one)))
+  const histories = [entry, before.serviceById.get(serviceId)].flatMap(one =>
+    one === undefined ? [] : indexTasksThatRan(one),
+  )
   const [previous] = histories
     .flatMap(({ tasksInSlot }) => tasksInSlot.get(slot) ?? [])
     .filter(other => other.createdAt < createdAt)
@@ -180,7 +182,7 @@ export function findDataLeftEvents(
   // The stop has deleted the real predecessor.
   if (wasStopped(entry) && previous.createdAt < entry.service.updatedAt) return []
   const ranHere = (other: Task): boolean => other.nodeId === nodeId && other.createdAt < createdAt
-  const isUsed = histories.some(({ firstOnNode }) => (firstOnNode.get(nodeId) ?? createdAt) < createdAt)
+  const wasNodeUsed = histories.some(({ firstOnNode }) => (firstOnNode.get(nodeId) ?? createdAt) < createdAt)
   const isBack = histories.some(({ tasksInSlot }) => tasksInSlot.get(slot)?.some(ranHere))
   const hasSlotVolume = listOpenedVolumes(entry.service, task, after).some(({ isPerSlot }) => isPerSlot)
   return [
@@ -192,13 +194,13 @@ export function findDataLeftEvents(
       to: formatNodeName(nodeId, after),
       what: mounts.every(isPath) ? 'data' : 'volume',
       isBack,
-      ...(isUsed && !isBack && !hasSlotVolume && { isOfOtherSlot: true }),
+      ...(wasNodeUsed && !isBack && !hasSlotVolume && { isOfOtherSlot: true }),
     },
   ]
 }
 
 /** Memoized, because an update can start thousands of tasks of one service between two readings. */
-const findRuns = memoize(({ slots }: ClusterService) => {
+const indexTasksThatRan = memoize(({ slots }: ClusterService) => {
   const firstOnNode = new Map<string, number>()
   for (const { nodeId, createdAt } of slots.flatMap(({ tasks }) => tasks.filter(hasRun))) {
     firstOnNode.set(nodeId, Math.min(createdAt, firstOnNode.get(nodeId) ?? createdAt))

@@ -1,4 +1,4 @@
-/* The rule for where the data of a slot is. The doctor, alerts, confirmations and `:stop` all ask here. */
+/* The rule for where the data of a slot is. The doctor, alerts, confirmations and `:stop` all use it. */
 
 import { sum } from '../../basics/amounts.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
@@ -92,7 +92,7 @@ const createGap = (since: number, until: number): Stay => ({
 export const wasStopped = ({ service, desired }: ClusterService): boolean =>
   desired === 1 && service.hasPreviousSpec && isStoppedWithStack(readPreviousVersion(service))
 
-/** A stop stores the node with the data in a label. Until the next update, the previous spec has that label. */
+/** The stay before `:stop`, which stores the node in a label. Until the next update, the previous spec has that label. */
 function findStayOfStop(entry: ClusterService, cluster: Cluster): Stay | null {
   const [nodeId, other] = wasStopped(entry) ? listKeptDataNodes(readPreviousVersion(entry.service), cluster) : []
   return nodeId === undefined || other !== undefined ? null : { nodeId, since: 0, leastMs: DAY_MS, mostMs: DAY_MS }
@@ -111,10 +111,10 @@ function listPeriods(
   const now = cluster.snapshot.takenAt
   const endAt = ending === null && task.desired === 'running' ? now : Math.min(ending?.latest ?? now, task.updatedAt)
   const hasGap = mayLackSuccessor(placed, entry, cluster)
-  const isEndSure = !hasGap || hasOwnEnd(task, cluster)
-  const gap = hasGap ? [createGap(isEndSure ? endAt : task.createdAt, slot[index + 1]?.createdAt ?? now)] : []
+  const isEndCertain = !hasGap || hasReliableEndTime(task, cluster)
+  const gap = hasGap ? [createGap(isEndCertain ? endAt : task.createdAt, slot[index + 1]?.createdAt ?? now)] : []
   if (start === null || predatesMounts(task, slot.at(-1) ?? task, mounts)) return gap
-  const leastMs = isEndSure ? Math.max(0, endAt - start.latest) : 0
+  const leastMs = isEndCertain ? Math.max(0, endAt - start.latest) : 0
   const mostMs = Math.max(0, endAt - start.earliest)
   // In a crash loop, the running task is likely to fail too.
   const judged = ending === null ? slot[index - 1] : task
@@ -122,8 +122,8 @@ function listPeriods(
   return mayFailEarly ? gap : [{ nodeId: task.nodeId, since: start.earliest, leastMs, mostMs }, ...gap]
 }
 
-/** A node that connects again reports its ended tasks with new times. Swarm orphans tasks a day after their loss. */
-function hasOwnEnd({ nodeId, state, updatedAt }: Task, { nodeById }: Cluster): boolean {
+/** False if the node has connected again and reported the task with a new time, or if Swarm has orphaned the task. */
+function hasReliableEndTime({ nodeId, state, updatedAt }: Task, { nodeById }: Cluster): boolean {
   const nodeChangedAt = nodeById.get(nodeId)?.node.updatedAt ?? updatedAt
   return state !== 'orphaned' && nodeChangedAt < updatedAt - MAX_REPORT_DELAY_MS
 }

@@ -17,7 +17,7 @@ type TaskData = {
   readonly isSeen: boolean
 }
 
-/** `null` if the service is no store, or if its data is in a mount. */
+/** `null` if the service is not a store, or if its data is in a mount. */
 export function findTaskData(service: Service, { nodes }: Inventory): TaskData | null {
   const seen = [...nodes.values()].find(({ volumes }) => volumes.has(service.id))?.volumes.get(service.id)
   const declared = seen ?? [guessDataFolder(service.image) ?? []].flat()
@@ -45,7 +45,7 @@ export type MountedData = {
   readonly pathInSource: string
 }
 
-/** `null` if the service is no well-known store. `mounted` is `null` if no mount has its folder. */
+/** `null` if the service is not a well-known store. `mounted` is `null` if no mount has its folder. */
 export function findStoreData(
   service: Service,
 ): { readonly path: string; readonly mounted: MountedData | null } | null {
@@ -58,7 +58,7 @@ export function findStoreData(
   return { path, mounted: { mount, path, pathInSource } }
 }
 
-/** For an image that declares no volume. */
+/** Finds the unmounted data of a store whose image declares no volume. */
 function guessContainerData(service: Service): TaskData | null {
   const store = guessStore(service.image)
   if (store === null) return null

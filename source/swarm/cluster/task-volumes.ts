@@ -1,6 +1,6 @@
 /*
  * Local data belongs to a node and the name of a volume, with its template filled in. `db` is one volume for all replicas
- * on a node, and `db-{{.Task.Slot}}` is one for each slot. Confirmations, plans, what-if, events and the doctor all ask here.
+ * on a node, and `db-{{.Task.Slot}}` is one for each slot. Confirmations, plans, what-if, events and the doctor use this rule.
  */
 
 import { getField } from '../../basics/objects.ts'
@@ -41,11 +41,11 @@ export const listOpenedVolumes = (
 export const isPersistent = ({ dataAfterMove }: Mount): boolean =>
   dataAfterMove === 'volume' || dataAfterMove === 'path'
 
-/** For a mount of the spec. */
+/** Whether each slot has its own volume. Needs the mount of the spec, whose template is not filled in. */
 export const isPerSlot = ({ source }: Mount): boolean => source.includes('.Task.Slot')
 
 /** These mounts of the spec, with the names that they have for the live tasks. */
-export function fillForTasks(
+export function fillMountsForTasks(
   mounts: readonly Mount[],
   { service, slots }: ClusterService,
   nodes: NodeIndex,
@@ -57,7 +57,6 @@ export function fillForTasks(
   )
 }
 
-/** Each name once. */
 export const dropRepeatedVolumes = <Volume extends Mount>(volumes: readonly Volume[]): readonly Volume[] => [
   ...new Map(volumes.map(volume => [volume.source, volume])).values(),
 ]

@@ -28,7 +28,7 @@ const POSTGRES = { names: ['postgres', 'postgis'], setting: matchVariable('PGDAT
  * The images of these stores declare a volume for their folder. Many other images declare volumes that hold nothing of
  * value, such as caches.
  */
-const DATABASES: readonly Store[] = [
+const STORES_WITH_VOLUME: readonly Store[] = [
   { ...POSTGRES, tag: /:(?:9|1[0-7])\b/, folder: '/var/lib/postgresql/data' },
   { ...POSTGRES, folder: '/var/lib/postgresql' },
   { names: ['mysql', 'mariadb'], folder: '/var/lib/mysql', setting: matchOption('datadir') },
@@ -58,13 +58,13 @@ const OTHER_STORES: readonly Store[] = [
   { names: ['mssql/server'], folder: '/var/opt/mssql' },
 ]
 
-export const DATA_FOLDERS: readonly string[] = [...new Set(DATABASES.map(({ folder }) => folder))]
+export const DATA_FOLDERS: readonly string[] = [...new Set(STORES_WITH_VOLUME.map(({ folder }) => folder))]
 
 /** Judges by the name of the image. Bitnami's images have other folders. */
 export function guessStore(image: string): Store | null {
   const [name = '', owner = ''] = repositoryOf(image).split('/').toReversed()
   if (owner.startsWith('bitnami')) return null
-  const named = [...OTHER_STORES, ...DATABASES].filter(
+  const named = [...OTHER_STORES, ...STORES_WITH_VOLUME].filter(
     ({ names }) => names.includes(name) || names.includes(`${owner}/${name}`),
   )
   return named.find(({ tag }) => tag?.test(readTag(image)) ?? true) ?? null
@@ -76,11 +76,12 @@ const readTag = (image: string): string => image.slice(repositoryOf(image).lengt
 /** The volume that an image probably declares. */
 export function guessDataFolder(image: string): string | null {
   const store = guessStore(image)
-  return store !== null && DATABASES.includes(store) ? store.folder : null
+  return store !== null && STORES_WITH_VOLUME.includes(store) ? store.folder : null
 }
 
 /** The stores whose images declare this volume. An image with an unknown name may be built on one of them. */
-export const listStoresAt = (folder: string): readonly Store[] => DATABASES.filter(store => store.folder === folder)
+export const listStoresAt = (folder: string): readonly Store[] =>
+  STORES_WITH_VOLUME.filter(store => store.folder === folder)
 
 /** Since version 18, PostgreSQL keeps its data in a folder for the major version. */
 export function findDefaultDataPath({ folder }: Store, image: string): string {

@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { inspect } from 'node:util'
 import { exportRecording } from '../../../source/cli/commands/export/run-export.ts'
 import { reportRecording } from '../../../source/cli/commands/run-report.ts'
-import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-problems.ts'
+import { createProblemFinder } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { openCast } from '../../../source/demo/cast-recorder.ts'
 import { openRecorder } from '../../helpers/dashboard/open-recorder.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
@@ -46,7 +46,7 @@ test('the log lines that explain a failure reach no recording, export, report, c
     export: readFileSync(copy, 'utf8'),
     report: report.markdown,
     cast: readFileSync(cast, 'utf8'),
-    alerts: everything(findOpenProblems('here', 30_000)(shown, shown.now)),
+    alerts: everything(createProblemFinder('here', 30_000)(shown, shown.now)),
     journal: everything(shown.swarm.journal),
     history: everything(past.swarm) + program.screen(),
   }

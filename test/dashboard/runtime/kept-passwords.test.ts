@@ -8,7 +8,7 @@ import { formatPlanAsMarkdown } from '../../../source/cli/commands/plan/format-p
 import { reportRecording } from '../../../source/cli/commands/run-report.ts'
 import { printVerdict } from '../../../source/cli/commands/status/run-status.ts'
 import { describeChange } from '../../../source/cli/commands/watch/alert.ts'
-import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-problems.ts'
+import { createProblemFinder } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { maskDocument } from '../../../source/dashboard/screens/inspect/mask-document.ts'
 import { explainMissingLogs } from '../../../source/dashboard/screens/logs/log-problems.ts'
 import { openCast } from '../../../source/demo/cast-recorder.ts'
@@ -331,7 +331,7 @@ test('alerts contain no passwords', () => {
         apiTask({ service: 'db', slot: 1, node: 'm1', state, error, createdAgoMs: age * 40_000 }),
       ),
     })
-    const { problems } = findOpenProblems('m1', 30_000)(app.state, 0)
+    const { problems } = createProblemFinder('m1', 30_000)(app.state, 0)
     assert.equal(problems.length, 1)
     const change = { problem: problems[0], since: 0, lastedMs: 0 }
     for (const event of ['begin', 'end'] as const)

@@ -1,7 +1,7 @@
 import type { TestContext } from 'node:test'
 import { printVerdict } from '../../../source/cli/commands/status/run-status.ts'
 import { type DescribedChange, describeChange } from '../../../source/cli/commands/watch/alert.ts'
-import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-problems.ts'
+import { createProblemFinder } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { followProblems, type OpenProblem } from '../../../source/cli/commands/watch/follow-problems.ts'
 import { createReport } from '../../../source/report/report.ts'
 import { canCommit, findLeader } from '../../../source/simulator/raft.ts'
@@ -26,7 +26,7 @@ export class Onlookers {
   seconds = 0
   readonly swarm: SimulatedSwarm
   readonly #context: TestContext
-  readonly #observe = findOpenProblems('here', 30_000)
+  readonly #observe = createProblemFinder('here', 30_000)
   readonly #follow = followProblems(30_000)
 
   constructor(context: TestContext, swarm: SimulatedSwarm) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { type Alert, describeChange } from '../../../source/cli/commands/watch/alert.ts'
-import { findOpenProblems } from '../../../source/cli/commands/watch/find-open-problems.ts'
+import { createProblemFinder } from '../../../source/cli/commands/watch/find-open-problems.ts'
 import { followProblems } from '../../../source/cli/commands/watch/follow-problems.ts'
 import { createLineBuilder } from '../../../source/dashboard/features/history/recorder/line-builder.ts'
 import { observeStep, type StepObservation } from '../../../source/dashboard/features/history/recorder/observe-step.ts'
@@ -209,7 +209,7 @@ type WatchedSecond = { at: number; isAsleep: boolean; reading: ApiReading | null
 
 /** Turns the program into `watch`. Its alerts are added to the returned list. */
 function collectAlerts({ app }: RemoteApp): Alert[] {
-  const [findProblems, follow] = [findOpenProblems('here', FOR_S * 1000), followProblems(FOR_S * 1000)]
+  const [findProblems, follow] = [createProblemFinder('here', FOR_S * 1000), followProblems(FOR_S * 1000)]
   const alerts: Alert[] = []
   let pausedMs = 0
   app.logic = HEADLESS_LOGIC

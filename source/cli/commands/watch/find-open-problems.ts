@@ -19,14 +19,14 @@ import { listSwarmProblems, type SwarmProblemObject } from '../../../swarm/docto
 import { createNoLeaderProblem, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
 import { followCrashLoops, isNormalStart, isOnlyRecycling } from './patience.ts'
-import { formatForPerson, listNodeEffects } from './summary.ts'
+import { formatSummaryClause, listNodeEffects } from './summary.ts'
 
 /**
  * The returned function finds the problems in each state of the program. It returns null for a state without new data.
  * `machine`: the name of the machine that this program runs on. `now`: milliseconds of a monotonic clock, which stands
  * still while the program is paused.
  */
-export function findOpenProblems(machine: string, forMs: number): (state: State, now: number) => Observation | null {
+export function createProblemFinder(machine: string, forMs: number): (state: State, now: number) => Observation | null {
   let lastReading: Reading | null = null
   let silentSince = Number.POSITIVE_INFINITY
   let pausedMs = 0
@@ -38,7 +38,7 @@ export function findOpenProblems(machine: string, forMs: number): (state: State,
     const silentMs = now - silentSince
     if (reading === null || reading === lastReading) {
       pausedMs = polling.pause?.durationMs ?? 0
-      const problem = findMissingData(state, machine, silentMs)
+      const problem = findNoDataProblem(state, machine, silentMs)
       return problem === null ? null : { now, time: state.now, data: 'missing', problems: [problem] }
     }
     const data = pausedMs >= QUIET_MS || silentMs >= Math.max(forMs, MAX_SILENCE_MS) ? 'resumed' : 'current'
@@ -101,7 +101,7 @@ function findProblems(
       subject,
       object: createProblemReport(worst).object,
       text: joinClauses(...all.map(problem => createProblemReport(problem).text), maintenance),
-      summary: joinClauses(...all.map(formatForPerson), ...effects, maintenance),
+      summary: joinClauses(...all.map(formatSummaryClause), ...effects, maintenance),
       minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
       ...(cause && { causeKey: nodeKey(cause.node.id) }),
     }
@@ -155,12 +155,12 @@ function nameEngine({ source, hosts }: Settings, machine: string): string {
 }
 
 /** Null while a failed connection or a missing leader can still be normal. */
-function findMissingData(state: State, machine: string, silentMs: number): OpenProblem | null {
+function findNoDataProblem(state: State, machine: string, silentMs: number): OpenProblem | null {
   const { link } = state.swarm.polling
   const isCertain =
     (link.kind === 'failed' && haveAllHostsFailed(state)) || (link.kind === 'no-leader' && link.phase === 'no-quorum')
   if (!isCertain && silentMs < MAX_SILENCE_MS) return null
-  const text = explainMissingData(state, silentMs)
+  const text = explainNoData(state, silentMs)
   const summary = link.kind === 'failed' ? `No data. ${text}` : text
   const problem = { severity: 'critical', text, summary, lastedMs: silentMs } as const
   if (isLeaderMissing(state)) return { ...problem, object: 'quorum', key: quorumKey(state, machine) }
@@ -180,7 +180,7 @@ const isLoginStuck = (problem: EngineProblem): boolean =>
   needsUserLogin(problem) || (problem.kind === 'ssh' && isCountedLogin(problem))
 
 /** A maintenance replaces the advice, except for a locked manager, which does not return by itself. */
-function explainMissingData(state: State, silentMs: number): string {
+function explainNoData(state: State, silentMs: number): string {
   const { link } = state.swarm.polling
   const maintenance = explainMaintenance(findAwaitedManager(state))
   if (link.kind === 'failed' && (maintenance === null || link.problem.kind === 'locked'))

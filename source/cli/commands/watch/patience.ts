@@ -1,6 +1,6 @@
 /*
- * `watch` wakes people, so it is more patient than the doctor: it waits for tasks that start normally, and for the proof
- * that a crash loop is over.
+ * Finds services that are neither broken nor proven healthy: their tasks start normally, or their crash loop may continue.
+ * `watch` neither begins nor ends an alert for them, because each message may wake a person.
  */
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { isRecycling } from '../../../swarm/cluster/down-reason.ts'

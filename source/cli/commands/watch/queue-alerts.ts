@@ -35,8 +35,8 @@ type Message = {
   expiresAt: number
   /** False from a failure until the next round of retries. */
   isDue: boolean
-  /** It has had an extra attempt since the last round. One is enough, because its command may always hang. */
-  wasWoken: boolean
+  /** Since the last round. A message gets only one, because its command may always hang. */
+  hadExtraAttempt: boolean
 }
 
 /**
@@ -83,10 +83,17 @@ export class AlertQueue {
   }
 
   #append(alert: Alert, causeId: string | null): void {
-    const message = { alert, causeId, attempts: 0, expiresAt: Number.POSITIVE_INFINITY, isDue: true, wasWoken: false }
+    const message = {
+      alert,
+      causeId,
+      attempts: 0,
+      expiresAt: Number.POSITIVE_INFINITY,
+      isDue: true,
+      hadExtraAttempt: false,
+    }
     this.#waiting = [...this.#waiting, message]
     this.#mergeWorse(alert.id)
-    this.#wakeCause(message)
+    this.#retryCauseEarly(message)
     if (this.#sending === null) void this.#sendDue()
   }
 
@@ -105,12 +112,12 @@ export class AlertQueue {
     }
   }
 
-  /** A node's failed message does not wait for the next round while those of its services may arrive. */
-  #wakeCause({ causeId }: Message): void {
+  /** Repeats the failed message about a node before the next round, so that it arrives before those about its services. */
+  #retryCauseEarly({ causeId }: Message): void {
     const cause = this.#waiting.find(({ alert }) => alert.id === causeId)
-    if (cause === undefined || cause.isDue || cause.wasWoken) return
+    if (cause === undefined || cause.isDue || cause.hadExtraAttempt) return
     cause.isDue = true
-    cause.wasWoken = true
+    cause.hadExtraAttempt = true
   }
 
   async #sendDue(): Promise<void> {
@@ -135,7 +142,7 @@ export class AlertQueue {
     const isLast = failure === null || clock.monotonicNow() >= message.expiresAt
     if (isLast) this.#remove(message)
     else this.#mergeWorse(alert.id)
-    if (failure === null) this.#wakeCause(message)
+    if (failure === null) this.#retryCauseEarly(message)
     onAttempt({ alert, number: message.attempts, failure, isLast })
   }
 
@@ -148,7 +155,7 @@ export class AlertQueue {
       this.#pauseMs = Math.min(2 * this.#pauseMs, MAX_PAUSE_MS)
       for (const message of this.#waiting) {
         message.isDue = true
-        message.wasWoken = false
+        message.hadExtraAttempt = false
       }
       if (this.#sending === null) void this.#sendDue()
     })

@@ -10,7 +10,7 @@ import type { ParsedCommand } from '../../parser/parsed-command.ts'
 import type { SourceContext } from '../../reading/open-source.ts'
 import { type Alert, describeChange } from './alert.ts'
 import { createDescriptorWriter } from './descriptor-writer.ts'
-import { findOpenProblems } from './find-open-problems.ts'
+import { createProblemFinder } from './find-open-problems.ts'
 import { followProblems } from './follow-problems.ts'
 import { paceHeartbeat } from './heartbeat.ts'
 import { AlertQueue, type Attempt } from './queue-alerts.ts'
@@ -31,7 +31,7 @@ export function runWatch(
   const print = (line: string) => write(`${visibleText(line, options.isAscii)}\n`)
   const queue = command === null ? null : createQueue(command, retryMs)
   const machine = hostname()
-  const observe = findOpenProblems(machine, forMs)
+  const observe = createProblemFinder(machine, forMs)
   const follow = followProblems(forMs)
   let isFirst = true
 

@@ -1,6 +1,5 @@
-/*
- * The words of an alert for a person who was just woken. Unlike its `text`, they may change. All are untrusted text.
- */
+/* The parts of an alert's `summary`, which is for people. Unlike its `text`, their wording may change. All are untrusted. */
+
 import { formatClause } from '../../../basics/name-lists.ts'
 import type { State } from '../../../dashboard/state/state.ts'
 import { parseHost } from '../../../engine/endpoints/parse-host.ts'
@@ -22,8 +21,8 @@ export function nameSwarm({ settings: { source, hosts }, swarm: { reading } }: S
   return parsed.ok && 'host' in parsed.address ? parsed.address.host : reading?.cluster.snapshot.self.name || machine
 }
 
-/** The dashboard names no cause for tasks that start normally. */
-export const formatForPerson = ({ text, isStarting }: SwarmProblem): string =>
+/** Adds a cause for tasks that start normally, because the dashboard's text has none. */
+export const formatSummaryClause = ({ text, isStarting }: SwarmProblem): string =>
   isStarting ? `${text}; new tasks are starting` : text
 
 /** The effects of a node's problem: the services that wait for the node, and for a manager the warnings about the quorum. */

@@ -11,8 +11,8 @@ import type { State } from '../../state/state.ts'
 import { formatUnlockCommand, type RecoveryCardContent } from './recovery.ts'
 
 /** The card shows the most detailed version that fits. */
-export const DETAILS = ['whole', 'brief', 'minimal'] as const
-export type RecoveryDetail = (typeof DETAILS)[number]
+export const RECOVERY_DETAILS = ['whole', 'brief', 'minimal'] as const
+export type RecoveryDetail = (typeof RECOVERY_DETAILS)[number]
 
 /** The numbered steps of the card about a lost quorum, the safest first. */
 export function explainRecovery(

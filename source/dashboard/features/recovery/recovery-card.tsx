@@ -11,7 +11,7 @@ import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
 import { Line } from '../../components/line.tsx'
 import { Paragraph, Passages, useCountRows } from '../../components/passages.tsx'
 import { measureLeaderlessMs } from '../../state/lost-quorum.ts'
-import { DETAILS, explainAfterNewCluster, explainRecovery, type RecoveryDetail } from './explain-recovery.ts'
+import { explainAfterNewCluster, explainRecovery, RECOVERY_DETAILS, type RecoveryDetail } from './explain-recovery.ts'
 import { offersNewCluster, type RecoveryCardContent, type RecoveryChoice, selectedCardLine } from './recovery.ts'
 
 type Props<Kind = RecoveryCardContent['kind']> = {
@@ -42,7 +42,7 @@ function LostQuorum({ body, content }: Props<'lost'>): ReactNode {
     const lowerRows = forcingOn === null ? countChoiceRows(choices, detail) : 1
     return countRows(...explain(detail)) + lowerRows + KEY_ROWS <= height
   }
-  const detail = DETAILS.find(fits) ?? 'minimal'
+  const detail = RECOVERY_DETAILS.find(fits) ?? 'minimal'
   const isLeaderless = state.swarm.polling.link.kind === 'no-leader'
   const title = isLeaderless ? `No quorum for ${formatShortDuration(measureLeaderlessMs(state))}` : 'No quorum'
   const keys: readonly KeyHint[] = [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
-import { findOpenProblems } from '../../../../source/cli/commands/watch/find-open-problems.ts'
+import { createProblemFinder } from '../../../../source/cli/commands/watch/find-open-problems.ts'
 import { followProblems } from '../../../../source/cli/commands/watch/follow-problems.ts'
 import { HEADLESS_LOGIC } from '../../../../source/dashboard/headless.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
@@ -17,7 +17,7 @@ function watch(hosts: readonly string[] = ['unix:///m1.sock'], { forMs = 30_000,
   const app = new App({ hosts, bindings: [], ...settings })
   app.logic = HEADLESS_LOGIC
   const changes: string[] = []
-  const observe = findOpenProblems('here', forMs)
+  const observe = createProblemFinder('here', forMs)
   const follow = followProblems(forMs)
   let pausedMs = 0
   app.observe = (cause, _before, state) => {
@@ -158,7 +158,7 @@ for (const [title, problem, expected] of [
 /** The keys of the problems that a program on `machine` finds, without those of nodes. */
 function keysOn(machine: string, host: string, lose: (app: App) => void): readonly string[] {
   const app = new App({ source: { kind: 'engine', name: host }, hosts: [host] })
-  const observe = findOpenProblems(machine, 30_000)
+  const observe = createProblemFinder(machine, 30_000)
   const keys = new Set<string>()
   app.observe = (_event, _before, state) => {
     for (const { key } of observe(state, state.now)?.problems ?? []) {
