@@ -18,8 +18,8 @@ import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { listSwarmProblems, type SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
 import { createNoLeaderProblem, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
-import { followCrashLoops, isNormalStart, isOnlyRecycling } from './patience.ts'
 import { formatSummaryClause, listNodeEffects } from './summary.ts'
+import { followCrashLoops, isNormalStart, isOnlyRecycling } from './unsettled-services.ts'
 
 /**
  * The returned function finds the problems in each state of the program. It returns null for a state without new data.

@@ -33,7 +33,7 @@ import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { formatMaskHint, isRevealed } from '../inspect/inspected-document.ts'
-import { labelFacts } from '../panels/label-facts.ts'
+import { labelFacts } from '../panels/labels.ts'
 import { findShownService } from '../shown-service.ts'
 import { placementFacts } from './placement-facts.ts'
 
