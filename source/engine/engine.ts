@@ -1,12 +1,11 @@
 import type { Outcome } from '../operations/changes/calls.ts'
 import type { Operation } from '../operations/operation.ts'
-import type { SecretContent } from '../operations/secrets/create-secret.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { LogSource, Ref, ResourceRef } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import type { ReadingScope } from '../swarm/connection/reading-periods.ts'
 import type { LogLine } from '../swarm/logs/line.ts'
-import type { SecretKind } from '../swarm/rules/secret-rules.ts'
+import type { SecretContent, SecretKind } from '../swarm/rules/secret-rules.ts'
 
 /** The result of a call to an engine. Expected failures are values, not exceptions. */
 export type EngineResult<T> =

@@ -25,20 +25,19 @@ export function createFile(file: string, writeText: (append: AppendText) => Prom
 
 /**
  * Replaces a file atomically: readers see the old content or the new one, even after a power cut. Only the owner can read
- * a new file. An existing file keeps its mode, and its owner and group if the process may set them. `isPrivate`:
- * implies `makesFolder`, and only the owner can read the file, whatever mode it had. `isPublic`: the umask decides the
- * mode of a new file and its folders. Resolves with null, or with a clause that says why the file can't be written.
+ * it, unless it `isPublic`: the umask then decides for a new file, and an existing one keeps its mode and, if possible,
+ * its owner and group. Resolves with null, or with a clause that says why the file can't be written.
  */
 export function replaceFile(
   file: string,
   content: string | AsyncIterable<string | Uint8Array>,
-  { isPrivate = false, isPublic = false, makesFolder = false } = {},
+  { isPublic = false, makesFolder = false } = {},
 ): Promise<string | null> {
-  return writeDraft(file, { makesFolder: isPrivate || makesFolder, isPublic }, async (draft, handle) => {
+  return writeDraft(file, { makesFolder, isPublic }, async (draft, handle) => {
     const existing = await lstat(file).catch(() => null)
     for await (const part of typeof content === 'string' ? [content] : content) await handle.writeFile(part)
     // A symbolic link has no mode of its own. A regular file replaces it.
-    if (!isPrivate && existing?.isFile()) await copyPermissions(existing, handle)
+    if (isPublic && existing?.isFile()) await copyPermissions(existing, handle)
     await handle.sync()
     await rename(draft, file)
     await syncFolder(dirname(file))

@@ -6,7 +6,7 @@ import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainRepeatedJobs } from './consequences/new-leader.ts'
-import { explainNextStep, findReplacement } from './consequences/replace-manager.ts'
+import { explainNextStep, findStepAfterDemotion } from './consequences/replace-manager.ts'
 import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import {
   explainManagerCount,
@@ -97,7 +97,7 @@ export function explainDemotion(entry: ClusterNode, cluster: Cluster): readonly 
   const member = findMember(quorum, entry.node.id)
   if (member === undefined) return [info(`${entry.name} has not joined the managers, so their number stays the same`)]
   const after = toleranceWithoutMember(quorum, member)
-  const replacement = findReplacement(member, cluster)
+  const replacement = findStepAfterDemotion(member, cluster)
   return [
     guess(explainToleranceChange(toleranceNow(quorum), after)),
     ...(member.canVote

@@ -67,8 +67,6 @@ export type Operation =
 
 export type OperationKind = Operation['kind']
 export type OperationOf<Kind extends OperationKind> = Extract<Operation, { readonly kind: Kind }>
-/** Operations that only need a node. */
-export type NodeSwitch = OperationOf<'drain' | 'activate' | 'pause' | 'promote' | 'demote'>
 
 export const OPERATIONS = {
   drain,

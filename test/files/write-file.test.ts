@@ -140,23 +140,25 @@ test('replace: only its owner can read a new file, whatever the umask', async t 
 })
 
 for (const mode of ['644', '664', '640', '600', '400']) {
-  test(`An existing file keeps its mode ${mode}, and the draft is private until it is complete`, async t => {
+  test(`A public file keeps its mode ${mode}. A private one loses it, and its draft is private too`, async t => {
     const folder = temporaryFolder(t)
     const file = join(folder, 'demo.svg')
     writeFileSync(file, 'old')
     chmodSync(file, Number.parseInt(mode, 8))
+    await replaceFile(file, 'public', { isPublic: true })
+    assert.deepEqual([modeOf(file), readFileSync(file, 'utf8')], [mode, 'public'])
     const modes = await watchWrites(t)
     await replaceFile(file, 'new')
-    assert.deepEqual([modes, modeOf(file), readFileSync(file, 'utf8')], [['600'], mode, 'new'])
+    assert.deepEqual([modes, modeOf(file), readFileSync(file, 'utf8')], [['600'], '600', 'new'])
     assert.deepEqual(readdirSync(folder), ['demo.svg'])
   })
 }
 
-test('An existing file keeps its owner and its group if root replaces it', asRoot, async t => {
+test('A public file keeps its owner and its group if root replaces it', asRoot, async t => {
   const file = join(temporaryFolder(t), 'demo.svg')
   writeFileSync(file, 'old', { mode: 0o640 })
   chownSync(file, OTHER_USER, OTHER_USER)
-  await replaceFile(file, 'new')
+  await replaceFile(file, 'new', { isPublic: true })
   const { uid, gid } = lstatSync(file)
   assert.deepEqual([uid, gid, modeOf(file)], [OTHER_USER, OTHER_USER, '640'])
 })
@@ -172,7 +174,7 @@ test('If the group cannot be kept, the new group gets only the permissions of al
   process.setegid?.(OTHER_USER)
   process.seteuid?.(OTHER_USER)
   try {
-    for (const { file } of files) await replaceFile(file, 'new')
+    for (const { file } of files) await replaceFile(file, 'new', { isPublic: true })
   } finally {
     process.seteuid?.(0)
     process.setegid?.(0)

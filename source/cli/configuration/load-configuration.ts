@@ -46,7 +46,7 @@ export async function loadConfiguration(environment: NodeJS.ProcessEnv): Promise
 }
 
 /** Ignores a relative path. Source: XDG Base Directory Specification */
-export function getConfigurationFile({ XDG_CONFIG_HOME = '' }: NodeJS.ProcessEnv): string {
+function getConfigurationFile({ XDG_CONFIG_HOME = '' }: NodeJS.ProcessEnv): string {
   const home = isAbsolute(XDG_CONFIG_HOME) ? XDG_CONFIG_HOME : join(homedir(), '.config')
   return join(home, 'swarmtop', 'config.yaml')
 }

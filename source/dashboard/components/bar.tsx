@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { type Row, type Span, span } from '../../text/row.ts'
+import type { Row } from '../../text/row.ts'
 import { useTypesetter, useWidth } from './contexts.ts'
 import { Line } from './line.tsx'
 
@@ -9,21 +9,17 @@ type BarProps = {
   readonly right: Row
   /** Omitted: the width of the terminal or of the panel. */
   readonly width?: number
-  /** One character that is repeated between both ends. */
-  readonly filling?: Span
 }
 
 /** A line with text at both ends. The left one is cut if they do not fit. */
-export function Bar({ left, right, width, filling }: BarProps): ReactNode {
+export function Bar({ left, right, width }: BarProps): ReactNode {
   const { measure } = useTypesetter()
   const available = useWidth()
   const columns = width ?? available
   const room = columns - measure(right)
-  const gap = room - measure(left)
   return (
     <Box width={columns} justifyContent="space-between">
       {room > 0 && <Line width={room}>{left}</Line>}
-      {filling !== undefined && gap > 0 && <Line>{[span(filling.text.repeat(gap), filling.look)]}</Line>}
       <Line width={columns}>{right}</Line>
     </Box>
   )

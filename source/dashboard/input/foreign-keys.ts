@@ -48,7 +48,7 @@ type ForeignKey = { readonly keys: readonly string[] } & (
 const REMOVE = ['remove-node', 'remove-service', 'remove-stack', 'remove-secret'] as const
 
 /** The default keys of k9s, lazygit and htop that mean something else here, or nothing. */
-export const FOREIGN_KEYS: readonly ForeignKey[] = [
+const FOREIGN_KEYS: readonly ForeignKey[] = [
   { keys: ['f1'], runs: 'help' },
   { keys: ['f3', 'f4'], runs: 'filter' },
   { keys: ['f6'], runs: 'sort' },

@@ -76,7 +76,7 @@ export async function saveMaintenance(
   isTakenOver: boolean,
 ): Promise<string | null> {
   if (!isTakenOver && (await isFromOtherSession(file))) return 'another session has taken over'
-  return replaceFile(file, formatMaintenanceFile(maintenance, ownSession()), { isPrivate: true })
+  return replaceFile(file, formatMaintenanceFile(maintenance, ownSession()), { makesFolder: true })
 }
 
 /** The name of a manager that may be off for a maintenance through this host; `null` if there is none. */

@@ -8,7 +8,7 @@ import type { Engine } from '../../engine/engine.ts'
 import { explainFileError, IS_A_FOLDER } from '../../files/file-error.ts'
 import { readWholeFile } from '../../files/read-text-file.ts'
 import { explainConfigChanges } from '../../operations/secrets/config-changes.ts'
-import { checkContentSize, type SecretContent, toSecretContent } from '../../operations/secrets/create-secret.ts'
+import { checkContentSize, toSecretContent } from '../../operations/secrets/create-secret.ts'
 import {
   findListedSecret,
   findSecretVersions,
@@ -19,7 +19,13 @@ import {
 } from '../../operations/secrets/secret-versions.ts'
 import type { ApiSecret } from '../../swarm/api/secret.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
-import { CONTENT_LIMIT_BYTES, isSameSecretName, SECRET_KINDS, type SecretKind } from '../../swarm/rules/secret-rules.ts'
+import {
+  CONTENT_LIMIT_BYTES,
+  isSameSecretName,
+  SECRET_KINDS,
+  type SecretContent,
+  type SecretKind,
+} from '../../swarm/rules/secret-rules.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { readSecretList, type Secret } from '../../swarm/snapshot/secret.ts'
 import type {

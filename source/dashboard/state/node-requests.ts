@@ -49,7 +49,7 @@ export function isConnectionOpen(requests: RequestsToNode | undefined, host: num
 
 const OPEN_FOR_MS = 150_000
 
-export const NO_NODE_NEEDS: NodeNeeds = { usage: [], health: [], inventory: [] }
+const NO_NODE_NEEDS: NodeNeeds = { usage: [], health: [], inventory: [] }
 export const NO_NODE_REQUESTS: NodeRequests = { needs: NO_NODE_NEEDS, byNode: new Map() }
 
 /** The most nodes that are read for one screen. */

@@ -1,7 +1,6 @@
 import type { OperationOf } from '../../operations/operation.ts'
-import type { SecretContent } from '../../operations/secrets/create-secret.ts'
 import type { Rotation, SecretVersions } from '../../operations/secrets/secret-versions.ts'
-import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
+import type { SecretContent, SecretKind } from '../../swarm/rules/secret-rules.ts'
 
 /** A command for secrets or configs, before its question. Names may also be IDs. */
 export type SecretRequest =

@@ -13,7 +13,7 @@ export type Bitmap = Box & { readonly pixels: Uint8Array; readonly palette: read
 
 export const UNPAINTED = 0
 
-export const EMPTY_BITMAP: Bitmap = {
+const EMPTY_BITMAP: Bitmap = {
   x: 0,
   y: 0,
   width: 1,

@@ -68,7 +68,7 @@ const UNMATCHED_HOST = '255.255.255.255'
 const readPort = ({ port: [port = '22'] = [] }: SshConfiguration): number | null =>
   port === '22' ? null : Number(port)
 
-/** A command without `%h` leads to one host only. */
+/** Leaves out a `ProxyCommand` without `%h`, which leads to one host only. */
 function listJumpSettings({ proxyjump = [], proxycommand = [] }: SshConfiguration): readonly string[] {
   const [jump] = proxyjump
   const [command] = proxycommand
@@ -76,7 +76,7 @@ function listJumpSettings({ proxyjump = [], proxycommand = [] }: SshConfiguratio
   return command?.includes('%h') ? [`ProxyCommand=${command}`] : []
 }
 
-/** The port of a tunnel says nothing about the machine at its end. */
+/** Whether the host is a local tunnel, whose port differs from that of the machine at its end. */
 const isTunnel = ({ hostname: [name = ''] = [] }: SshConfiguration): boolean =>
   /^(?:localhost|127\.[\d.]+|::1)$/.test(name)
 
@@ -90,7 +90,7 @@ const hasDefaultKeys = ({ identityfile = [] }: SshConfiguration): boolean =>
 /** ssh prints a configuration only for an account with a name, so `userInfo` does not throw. */
 const hasDefaultUser = ({ user }: SshConfiguration): boolean => user === undefined || user[0] === userInfo().username
 
-/** `IdentityFile ~/.ssh/%h` would name another file for another host. */
+/** Fills in the tokens of the named host, because `IdentityFile ~/.ssh/%h` would name another file for another host. */
 function expandHostTokens(path: string, { hostname, hostkeyalias, port }: SshConfiguration, host: string): string {
   const values: SshConfiguration = { '%h': hostname, '%k': hostkeyalias ?? [host], '%n': [host], '%p': port }
   return path.replaceAll(/%./g, token => values[token]?.map(escapeSshTokens)[0] ?? token)

@@ -13,9 +13,9 @@ import { note, type Risk, SWARM } from '../risks/risk.ts'
 type NextStep = { readonly text: string; readonly keyAction: 'promote' | 'demote' | 'join' }
 
 /** How the managers reach an odd number again after this demotion. `null` if the member can vote, or if they need no other. */
-export function findReplacement(demoted: QuorumMember, { quorum, nodes }: Cluster): NextStep | null {
-  const isGap = !demoted.canVote && checkManagerCount(quorum.members.length - 1) === 'even'
-  if (!isGap) return null
+export function findStepAfterDemotion(demoted: QuorumMember, { quorum, nodes }: Cluster): NextStep | null {
+  const needsSuccessor = !demoted.canVote && checkManagerCount(quorum.members.length - 1) === 'even'
+  if (!needsSuccessor) return null
   const [other] = quorum.members.filter(member => member !== demoted && !member.canVote)
   if (other !== undefined) return { text: `bring ${other.name} back, or select and demote it too`, keyAction: 'demote' }
   return nodes.some(canBePromoted)

@@ -164,17 +164,10 @@ export function explainDataOfRemovedService(data: ServiceData | null): readonly 
   if (data === null || data.nodes.length === 0) return []
   const { name, persistentMounts, nodes } = data
   const names = nodes.map(node => node.name)
+  const explain = (max: number): string =>
+    `The data of ${name} stays on ${formatList(names, max)} (${formatMounts(persistentMounts, max)}): a new service finds it only there`
   return [
-    ...(persistentMounts.length === 0
-      ? []
-      : [
-          danger(
-            'data-abandoned',
-            data,
-            max =>
-              `The data of ${name} stays on ${formatList(names, max)} (${formatMounts(persistentMounts, max)}): a new service finds it only there`,
-          ),
-        ]),
+    ...(persistentMounts.length === 0 ? [] : [danger('data-abandoned', data, explain)]),
     ...explainAnonymousVolumes([data]).map(guess),
   ]
 }

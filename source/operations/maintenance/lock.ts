@@ -55,7 +55,7 @@ export const addLockLabels = (maintenance: Maintenance, { before }: MaintainedNo
   unset: [],
 })
 
-/** The docker CLI refuses to remove a label that a node does not have. */
+/** Removes only the labels that the node has, because the docker CLI refuses others. */
 export const removeLockLabels = ({ labels }: Node): LabelChange => ({
   set: {},
   unset: MAINTENANCE_LABELS.filter(name => Object.hasOwn(labels, name)),

@@ -5,7 +5,7 @@ import { canBePromoted, findMember } from '../../swarm/cluster/quorum.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { FindingOf } from '../../swarm/doctor/finding.ts'
 import { formatNodeCommand } from '../changes/docker-command.ts'
-import { findReplacement } from '../consequences/replace-manager.ts'
+import { findStepAfterDemotion } from '../consequences/replace-manager.ts'
 import { adviseTiesBeforeNewManager } from '../data/new-placement.ts'
 import { createSequence } from '../sequence.ts'
 import { harmsService } from './guard-remedies.ts'
@@ -89,7 +89,7 @@ function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readon
 /** The demotion, and the step that restores the number of managers. `it`: the word for the node. */
 export function remediesForDeadManager(node: NodeIdentity, it: string, cluster: Cluster): readonly Proposal[] {
   const member = findMember(cluster.quorum, node.nodeId)
-  const next = member === undefined ? null : findReplacement(member, cluster)
+  const next = member === undefined ? null : findStepAfterDemotion(member, cluster)
   return [
     operationRemedy(`Demote ${it} if it doesn't come back soon`, { kind: 'demote', ...node }, cluster),
     ...(next === null ? [] : [{ ...manualRemedy(`After the demotion, ${next.text}`), keyAction: next.keyAction }]),

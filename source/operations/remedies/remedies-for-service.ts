@@ -74,6 +74,9 @@ export function remediesForService(
     !hasVersionToReturnTo(service) || waysAround().some(({ keyAction }) => keyAction === 'roll-back')
       ? []
       : [operationRemedy(words, { kind: 'roll-back', ...target }, cluster)]
+  const forceUpdate = (words: string): Proposal => operationRemedy(words, { kind: 'force-update', ...target }, cluster)
+  const showBlocker = (): Proposal =>
+    viewRemedy('why', 'Check what blocks this task', formatServiceCommand(['ps', '--no-trunc'], service.id, cluster))
   switch (finding.kind) {
     case 'update-paused': {
       const removed = findRemovedReference(entry)
@@ -89,59 +92,38 @@ export function remediesForService(
     }
     case 'update-stalled': {
       if (finding.renewed >= finding.total) return [manualRemedy('Nothing to do: the next update corrects this state')]
-      const command = formatServiceCommand(['ps', '--no-trunc'], service.id, cluster)
-      if (canBeMissingNetwork(entry))
-        return [manualRemedy(RECREATE_SERVICE_ADVICE), viewRemedy('why', 'Check what blocks this task', command)]
-      const again = operationRemedy(
-        'Start the update again: replaces all tasks',
-        { kind: 'force-update', ...target },
-        cluster,
-      )
+      if (canBeMissingNetwork(entry)) return [manualRemedy(RECREATE_SERVICE_ADVICE), showBlocker()]
       return [
         ...waysAround(),
-        ...(finding.cause === '' ? [] : [viewRemedy('why', 'Check what blocks this task', command)]),
-        ...(finding.isUnplaced ? [] : [again]),
+        ...(finding.cause === '' ? [] : [showBlocker()]),
+        ...(finding.isUnplaced ? [] : [forceUpdate('Start the update again: replaces all tasks')]),
         ...rollBack(),
       ]
     }
-    case 'update-blocked': {
-      const command = formatServiceCommand(['ps', '--no-trunc'], service.id, cluster)
-      const why = viewRemedy('why', 'Check what blocks this task', command)
-      return [...waysAround(), why, ...rollBack()]
-    }
+    case 'update-blocked':
+      return [...waysAround(), showBlocker(), ...rollBack()]
     case 'no-spare-node':
       return remediesForSpareNode(finding.because, entry, data, cluster).map(optional)
     case 'all-on-one-node':
       return [
         data === ''
-          ? optional(operationRemedy('Spread its tasks over the nodes', { kind: 'force-update', ...target }, cluster))
-          : listingRemedy([data], names =>
-              manualRemedy(`Keep a backup of ${names}: on another node the tasks start without it`),
-            ),
+          ? optional(forceUpdate('Spread its tasks over the nodes'))
+          : adviseOnData(data, names => `Keep a backup of ${names}: on another node the tasks start without it`),
       ]
     case 'mixed-digests':
       return [
         canMove
-          ? listingRemedy([data], names =>
-              manualRemedy(`Update it once its data is safe: tasks that move start without ${names}`),
-            )
-          : optional(
-              operationRemedy(
-                'Replace all tasks, so that they use the same image',
-                { kind: 'force-update', ...target },
-                cluster,
-              ),
-            ),
+          ? adviseOnData(data, names => `Update it once its data is safe: tasks that move start without ${names}`)
+          : optional(forceUpdate('Replace all tasks, so that they use the same image')),
       ]
     case 'single-replica':
       return [optional(remedyForSecondReplica(entry, data, cluster))]
     case 'moved-tag':
       return [
         canMove
-          ? listingRemedy([data], names =>
-              manualRemedy(
-                `Use a fixed version instead of this tag; tasks that an update moves start without ${names}`,
-              ),
+          ? adviseOnData(
+              data,
+              names => `Use a fixed version instead of this tag; tasks that an update moves start without ${names}`,
             )
           : {
               keyAction: 'change-image',
@@ -156,6 +138,10 @@ export function remediesForService(
       return assertNever(finding)
   }
 }
+
+/** `data`: the names of the service's local volumes and paths. */
+const adviseOnData = (data: string, format: (names: string) => string): Proposal =>
+  listingRemedy([data], names => manualRemedy(format(names)))
 
 /**
  * For a start-first update whose new task needs the room, the host port or the place that its old task holds. A forced
@@ -262,9 +248,7 @@ function offerAbsentNodes(service: Service, cluster: Cluster): readonly Proposal
 function remedyForSecondReplica(entry: ClusterService, data: string, cluster: Cluster): Proposal {
   const { service } = entry
   if (data !== '')
-    return listingRemedy([data], names =>
-      manualRemedy(`Keep a backup of ${names}: a second replica would start without it`),
-    )
+    return adviseOnData(data, names => `Keep a backup of ${names}: a second replica would start without it`)
   if (mayKeepDataInTasks(service))
     return manualRemedy('Give it a named volume: it probably keeps data that each new task loses')
   const shared = service.mounts.filter(
@@ -299,11 +283,7 @@ function remediesForSpareNode(
   switch (because) {
     case 'placement':
       if (data !== '')
-        return [
-          listingRemedy([data], names =>
-            manualRemedy(`Keep a backup of ${names}: on another node it would start without it`),
-          ),
-        ]
+        return [adviseOnData(data, names => `Keep a backup of ${names}: on another node it would start without it`)]
       if (listSolePorts(entry, cluster).length > 0) return [manualRemedy(FOLLOW_HOST_PORT)]
       return bringBack.length > 0 ? bringBack : [manualRemedy(adviseSecondNode(entry, cluster))]
     case 'host-port': {

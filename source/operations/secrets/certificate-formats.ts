@@ -1,7 +1,6 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
 import { memoize } from '../../basics/memoize.ts'
-
-type FileContent = { readonly base64: string }
+import type { SecretContent } from '../../swarm/rules/secret-rules.ts'
 
 /** `key`: `null` if there is none, or if it is encrypted or damaged. */
 type Pem = {
@@ -13,7 +12,7 @@ type Pem = {
   readonly hasRequest: boolean
 }
 
-export const readPem = memoize(({ base64 }: FileContent): Pem => {
+export const readPem = memoize(({ base64 }: SecretContent): Pem => {
   const blocks = Buffer.from(base64, 'base64').toString('latin1').match(PEM_BLOCK) ?? []
   const key = blocks.find(block => block.endsWith('PRIVATE KEY-----'))
   return {
@@ -37,7 +36,7 @@ const PEM_BLOCK = /-----BEGIN [A-Z ]+-----(?:(?!-----).)+-----END [A-Z ]+-----/g
  * The kind of the first block of a PEM file that OpenSSL can't read; `null` if there is none. Files such as JSON, YAML and
  * `.env` have their first block inside a value, which their programs decode first. They are not checked.
  */
-export function findDamagedBlock({ base64 }: FileContent): 'certificate' | 'private key' | null {
+export function findDamagedBlock({ base64 }: SecretContent): 'certificate' | 'private key' | null {
   const text = Buffer.from(base64, 'base64').toString().trimStart()
   const start = text.search(/-----(?:BEGIN|END) /)
   if (start < 0 || (start > 0 && text[start - 1] !== '\n')) return null
@@ -62,7 +61,7 @@ function isReadable(block: string): boolean {
 }
 
 /** The object in a file of the binary format. `null` for other files, such as key stores. */
-export function identifyDer({ base64 }: FileContent): 'certificate' | 'private key' | null {
+export function identifyDer({ base64 }: SecretContent): 'certificate' | 'private key' | null {
   const bytes = Buffer.from(base64, 'base64')
   if (bytes.includes('-----BEGIN')) return null
   if (tryTo(() => new X509Certificate(bytes)) !== null) return 'certificate'

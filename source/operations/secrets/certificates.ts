@@ -2,11 +2,11 @@ import type { X509Certificate } from 'node:crypto'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
+import type { SecretContent } from '../../swarm/rules/secret-rules.ts'
 import type { FileReference } from '../../swarm/snapshot/service.ts'
 import { type Consequence, toStepLine } from '../consequences/consequence.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 import { identifyDer, readPem } from './certificate-formats.ts'
-import type { SecretContent } from './create-secret.ts'
 import { findVersionIn, type NewVersion, type Rotation, splitVersionName } from './secret-versions.ts'
 
 /** The end and the names of the first certificate in a PEM file. Empty for other content. */

@@ -2,8 +2,8 @@ import { diffArrays } from 'diff'
 import { formatCount } from '../../basics/text.ts'
 import { createLineMasker } from '../../swarm/masking/mask-config.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
+import type { SecretContent } from '../../swarm/rules/secret-rules.ts'
 import { type Consequence, info, toStepLine } from '../consequences/consequence.ts'
-import type { SecretContent } from './create-secret.ts'
 
 /** The changed lines of a config, for a question. Passwords are masked, and files get none of the text. */
 export function explainConfigChanges(before: SecretContent, after: SecretContent): readonly Consequence[] {

@@ -6,6 +6,7 @@ import {
   isValidSecretName,
   MAX_SECRET_NAME_LENGTH,
   SECRET_KINDS,
+  type SecretContent,
   type SecretKind,
 } from '../../swarm/rules/secret-rules.ts'
 import { acceptedOutcome, type Calls, refusedBy } from '../changes/calls.ts'
@@ -28,9 +29,6 @@ export type CreateSecret<Kind extends SecretKind = SecretKind> = {
   /** The file of the content, for the docker command. Empty if the user has typed or edited it. */
   readonly files: readonly string[]
 }
-
-/** An object, so that no text contains it by mistake. */
-export type SecretContent = { readonly base64: string }
 
 export const toSecretContent = (data: Uint8Array | string): SecretContent => ({
   base64: Buffer.from(data).toString('base64'),

@@ -4,13 +4,13 @@ import {
   isSameSecretName,
   MAX_SECRET_NAME_LENGTH,
   SECRET_KINDS,
+  type SecretContent,
   type SecretKind,
 } from '../../swarm/rules/secret-rules.ts'
 import type { Secret } from '../../swarm/snapshot/secret.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import type { VersionChange } from '../progress/recorded-fields.ts'
-import type { SecretContent } from './create-secret.ts'
 
 /** The versions of a secret or config. */
 export type SecretVersions = {

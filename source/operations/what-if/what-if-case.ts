@@ -60,7 +60,7 @@ export type QuorumImpact = CauseAndRemedy & {
 }
 
 /** The worst first. */
-export const SERVICE_EFFECTS = ['stays-down', 'without-data', 'stays-short', 'interrupted'] as const
+const SERVICE_EFFECTS = ['stays-down', 'without-data', 'stays-short', 'interrupted'] as const
 
 export type ServiceImpact = CauseAndRemedy & {
   readonly name: string

@@ -7,7 +7,7 @@ import type { Task } from '../snapshot/task.ts'
 import { isRollingBackWithNetworks, RECREATE_SERVICE_ADVICE } from './removed-references.ts'
 
 /**
- * Explains the state of a task: its meaning, its usual causes, and what to do next, each without a full stop. `''` if
+ * The state of a task in words: its meaning, its usual causes, and what to do next, each without a full stop. `''` if
  * there is nothing to say. `command`: a shell command that belongs to `next`. Contains names from the cluster:
  * untrusted text.
  */
@@ -52,16 +52,11 @@ export function explainTaskState(task: Task, context: TaskContext): StateExplana
       }
     case 'assigned':
       return {
-        meaning: `${node} has not accepted it`,
+        ...explainHangingEngine(`${node} has not accepted it`, namedContext),
         causes: `the engine on ${node} hangs or is overloaded, or it has lost its managers`,
-        ...adviseEngineRestart(namedContext),
       }
     case 'accepted':
-      return {
-        meaning: `${node} has accepted it and not begun to prepare it`,
-        causes: `the engine on ${node} hangs or is overloaded`,
-        ...adviseEngineRestart(namedContext),
-      }
+      return explainHangingEngine(`${node} has accepted it and not begun to prepare it`, namedContext)
     case 'preparing':
       return explainPreparing(task, namedContext)
     case 'ready':
@@ -71,11 +66,7 @@ export function explainTaskState(task: Task, context: TaskContext): StateExplana
             causes: 'the restart delay, or the old task is still stopping',
             next: 'It starts by itself',
           }
-        : {
-            meaning: 'Its container is created and should start',
-            causes: `the engine on ${node} hangs or is overloaded`,
-            ...adviseEngineRestart(namedContext),
-          }
+        : explainHangingEngine('Its container is created and should start', namedContext)
     case 'starting':
       return explainStarting(namedContext)
     case 'running':
@@ -130,7 +121,7 @@ function explainNew({ service }: TaskContext): StateExplanation {
       }
 }
 
-/** A pull ends or fails by itself, but a mount can wait for ever. So storage outside of the node comes first. */
+/** Names remote storage before the image: a pull ends or fails by itself, but a mount can wait for ever. */
 function explainPreparing(task: Task, { service, node }: TaskContext): StateExplanation {
   const meaning = `${node} pulls the image, or prepares its networks and volumes`
   const pull = (next: string): NextStep => ({ next, command: formatShellCommand(['docker', 'pull'], [task.image]) })
@@ -175,7 +166,9 @@ function explainRemoteStorage(mount: Mount, node: string): Omit<StateExplanation
   }
 }
 
-const adviseEngineRestart = ({ node }: TaskContext): Pick<StateExplanation, 'next' | 'change'> => ({
+const explainHangingEngine = (meaning: string, { node }: TaskContext): StateExplanation => ({
+  meaning,
+  causes: `the engine on ${node} hangs or is overloaded`,
   next: `Restart the engine on ${node}`,
   change: 'restart-engine',
 })
@@ -183,11 +176,7 @@ const adviseEngineRestart = ({ node }: TaskContext): Pick<StateExplanation, 'nex
 function explainStarting(context: TaskContext): StateExplanation {
   const check = context.service?.settings.healthCheck ?? null
   if (check?.test[0] === 'NONE') {
-    return {
-      meaning: 'Its container is starting',
-      causes: `the engine on ${context.node} hangs or is overloaded`,
-      ...adviseEngineRestart(context),
-    }
+    return explainHangingEngine('Its container is starting', context)
   }
   return check === null
     ? {

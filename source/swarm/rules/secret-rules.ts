@@ -6,6 +6,9 @@
 export const SECRET_KINDS = ['secret', 'config'] as const
 export type SecretKind = (typeof SECRET_KINDS)[number]
 
+/** The content of a secret or config. An object, so that no text contains it by mistake. */
+export type SecretContent = { readonly base64: string }
+
 export const MAX_SECRET_NAME_LENGTH = 64
 
 export const isValidSecretName = (name: string): boolean =>

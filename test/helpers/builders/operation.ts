@@ -1,7 +1,10 @@
-import type { NodeSwitch, OperationOf } from '../../../source/operations/operation.ts'
+import type { OperationOf } from '../../../source/operations/operation.ts'
 import { nodeIdOf, serviceIdOf } from './api.ts'
 
 /** An operation that only needs a node: `onNode('drain', 'w1')`. */
+/** Operations that only need a node. */
+export type NodeSwitch = OperationOf<'drain' | 'activate' | 'pause' | 'promote' | 'demote'>
+
 export const onNode = (kind: NodeSwitch['kind'], name: string): NodeSwitch => ({ kind, ...nodeRef(name) })
 
 export const forceUpdate = (name: string): OperationOf<'force-update'> => ({

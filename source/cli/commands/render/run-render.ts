@@ -48,11 +48,7 @@ async function saveFile(
   { file, isFromTape, isSimulated }: PreparedFile,
   content: AsyncIterable<string | Uint8Array>,
 ): Promise<string | null> {
-  const reason = await replaceFile(file, content, {
-    makesFolder: isFromTape,
-    isPublic: isSimulated,
-    isPrivate: !isSimulated,
-  })
+  const reason = await replaceFile(file, content, { makesFolder: isFromTape, isPublic: isSimulated })
   eraseProgress()
   if (reason === null) process.stdout.write(`${visibleText(file)} ${formatFileSize((await stat(file)).size)}\n`)
   return reason

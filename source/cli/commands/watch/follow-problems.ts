@@ -62,7 +62,7 @@ export type ProblemChange = {
  */
 export const QUIET_MS = 30_000
 /** The longest absence that an end can require. After this time, a problem that has ended is dropped. */
-export const MAX_QUIET_MS = HOUR_MS
+const MAX_QUIET_MS = HOUR_MS
 
 /**
  * Decides when to report that problems begin and end. A problem begins when it has lasted `forMs`. It ends when it has

@@ -16,7 +16,7 @@ import type { FormError, FormField } from '../forms/form.ts'
 /** The field above the rows of the variables. Its text adds variables, or finds them. */
 export const ENTRY_FIELD = VARIABLES.label
 
-export const fieldOfRow = ({ name }: Pick<VariableRow, 'name'>): string => `$${name}`
+const fieldOfRow = ({ name }: Pick<VariableRow, 'name'>): string => `$${name}`
 
 export const valueOfRow = ({ values }: EditForm, row: VariableRow): string => values[fieldOfRow(row)] ?? ''
 

@@ -77,7 +77,7 @@ export function pasteIntoForm(
 }
 
 /** Letters are text in a form. */
-export const COPY_KEY = 'ctrl+y'
+const COPY_KEY = 'ctrl+y'
 
 const CHOICE_STEPS = new Map(Object.entries({ right: 1, l: 1, space: 1, left: -1, h: -1 }))
 

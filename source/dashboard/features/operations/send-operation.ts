@@ -1,7 +1,7 @@
 import type { Outcome } from '../../../operations/changes/calls.ts'
 import { formatJournalCommand } from '../../../operations/commands/journal-command.ts'
 import { toOperation } from '../../../operations/commands/user-command.ts'
-import { findReplacement } from '../../../operations/consequences/replace-manager.ts'
+import { findStepAfterDemotion } from '../../../operations/consequences/replace-manager.ts'
 import { guardOperation } from '../../../operations/guard-operation.ts'
 import {
   followOperation,
@@ -185,7 +185,7 @@ function followRunning(state: State, running: RunningOperation): State {
 function nameNextStep(state: State, { operation, clusterBefore, sequenceId }: RunningOperation): State {
   const isDemotion = operation.kind === 'demote' && sequenceId === null
   const member = isDemotion ? findMember(clusterBefore.quorum, operation.nodeId) : undefined
-  const next = member === undefined ? null : findReplacement(member, clusterBefore)
+  const next = member === undefined ? null : findStepAfterDemotion(member, clusterBefore)
   if (next === null) return state
   return notify(state, 'info', `Next, ${next.text}${keyHint(state, next.keyAction, key => ` (${key})`)}`)
 }

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { memoize } from '../../../basics/memoize.ts'
 import { compareNaturally } from '../../../basics/text.ts'
 import { type AddressUse, findAddressUse, isNearlyFull } from '../../../swarm/cluster/address-use.ts'
-import { formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
+import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { type Network, readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
 import { type Span, span } from '../../../text/row.ts'
@@ -12,9 +12,8 @@ import { swarmNow } from '../../state/clock.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { nameColumn } from '../panels/column.ts'
-import { labelFacts } from '../panels/labels.ts'
+import { createLabelsColumn, labelFacts, labelField } from '../panels/labels.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { labelField } from '../panels/rows.ts'
 import { createResourceRows } from '../resources/resource-rows.ts'
 import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
@@ -104,16 +103,7 @@ export const NETWORKS: PanelDefinition<NetworkRow, 'networks'> = {
       sortBy: ({ network }) => network.id,
       cell: ({ network }) => span(network.id.slice(0, 12), QUIET),
     },
-    {
-      name: 'labels',
-      title: 'LABELS',
-      rank: 7,
-      isMinor: true,
-      minWidth: 12,
-      isOptional: true,
-      sortBy: ({ network }) => labelField(network.labels),
-      cell: ({ network }) => span(formatOwnLabels(network.labels), QUIET),
-    },
+    createLabelsColumn(7, ({ network }) => network.labels),
   ],
   opens: ({ network }) => ({ kind: 'inspect', ref: { kind: 'network', id: network.id } }),
   inspects: ({ network }) => ({ kind: 'network', id: network.id }),

@@ -31,8 +31,9 @@ import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import type { CellContext, Column } from '../panels/column.ts'
 import { nameColumn } from '../panels/column.ts'
+import { createLabelsColumn, labelField } from '../panels/labels.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { findSelectedRow, labelField, listRows } from '../panels/rows.ts'
+import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
 import { MAX_FIXED_ROWS, problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
@@ -147,16 +148,7 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
       sortBy: ({ node }) => formatPlatform(node),
       cell: ({ node }) => span(formatPlatform(node), QUIET),
     },
-    {
-      name: 'labels',
-      title: 'LABELS',
-      rank: 8,
-      isMinor: true,
-      minWidth: 12,
-      isOptional: true,
-      sortBy: ({ node }) => labelField(node.labels),
-      cell: ({ node }) => span(formatLabels(node.labels), QUIET),
-    },
+    createLabelsColumn(8, ({ node }) => node.labels, formatLabels),
   ],
   opens: ({ node }) => screenOf({ kind: 'node', id: node.id }),
   inspects: ({ node }) => ({ kind: 'node', id: node.id }),

@@ -132,12 +132,6 @@ function compareValues(one: string | number, other: string | number): number {
   return compareNaturally(String(one).toLowerCase(), String(other).toLowerCase())
 }
 
-/** Labels as a filter searches them: `zone=a rack=7`. */
-export const labelField = (labels: Readonly<Record<string, string>>): string =>
-  Object.entries(labels)
-    .map(([key, value]) => `${key}=${value}`)
-    .join(' ')
-
 /** The height of a panel with a line for each row. `step`: a list that grows by itself gets several lines at once. */
 export function measureList<T>(state: State, panel: PanelDefinition<T>, step = 1): number {
   const lines = Math.max(1, Math.ceil(listRows(state, panel).length / step) * step)

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { compareNaturally } from '../../../basics/text.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
+import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { findSecretUse, formatSecretUse, type SecretUse } from '../../../swarm/cluster/secret-use.ts'
 import { readSecretList, type Secret } from '../../../swarm/snapshot/secret.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
@@ -12,9 +12,8 @@ import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
 import type { Column } from '../panels/column.ts'
 import { ageColumn, nameColumn } from '../panels/column.ts'
-import { labelFacts } from '../panels/labels.ts'
+import { createLabelsColumn, labelFacts, labelField } from '../panels/labels.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { labelField } from '../panels/rows.ts'
 import { createResourceRows } from '../resources/resource-rows.ts'
 import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
@@ -57,16 +56,7 @@ const COLUMNS: readonly Column<SecretRow>[] = [
     sortBy: ({ secret }) => secret.id,
     cell: ({ secret }) => span(secret.id, QUIET),
   },
-  {
-    name: 'labels',
-    title: 'LABELS',
-    rank: 5,
-    isMinor: true,
-    minWidth: 12,
-    isOptional: true,
-    sortBy: ({ secret }) => labelField(secret.labels),
-    cell: ({ secret }) => span(formatOwnLabels(secret.labels), QUIET),
-  },
+  createLabelsColumn(5, ({ secret }) => secret.labels),
 ]
 
 export const SECRETS: PanelDefinition<SecretRow, 'secrets'> = {

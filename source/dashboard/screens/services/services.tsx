@@ -7,7 +7,6 @@ import {
   formatCompletions,
   formatIdleReason,
   formatImage,
-  formatOwnLabels,
   formatPublishedPorts,
   formatRatio,
   formatServiceMode,
@@ -32,8 +31,8 @@ import { canChangeSwarm } from '../../state/read-only-reason.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { type CellContext, MIN_WIDTH_FOR_DOCKER_TITLES, nameColumn } from '../panels/column.ts'
+import { createLabelsColumn, labelField } from '../panels/labels.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { labelField } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
 import { MAX_FIXED_ROWS, problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
@@ -150,17 +149,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       isMinor: true,
       cell: ({ service: { maxReplicasPerNode } }) => span(maxReplicasPerNode === 0 ? '' : `max ${maxReplicasPerNode}`),
     },
-    {
-      name: 'labels',
-      title: 'LABELS',
-      rank: 6,
-      minWidth: 12,
-      isOptional: true,
-      isMinor: true,
-      isShown: isOwnScreen,
-      sortBy: ({ service }) => labelField(service.labels),
-      cell: ({ service }) => span(formatOwnLabels(service.labels), QUIET),
-    },
+    { ...createLabelsColumn<ClusterService>(6, ({ service }) => service.labels), isShown: isOwnScreen },
   ],
   preselected: state => (isOverview(state) ? findWorstServiceId(state) : null),
   opens: ({ service }) => screenOf({ kind: 'service', id: service.id }),

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { compareNaturally } from '../../../basics/text.ts'
-import { formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
+import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
 import { readVolumeList, type Volume } from '../../../swarm/snapshot/volume.ts'
 import { span } from '../../../text/row.ts'
@@ -10,9 +10,8 @@ import { type Fact, fact } from '../../components/facts/fact.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
 import { ageColumn, nameColumn } from '../panels/column.ts'
-import { labelFacts } from '../panels/labels.ts'
+import { createLabelsColumn, labelFacts, labelField } from '../panels/labels.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { labelField } from '../panels/rows.ts'
 import { createResourceRows } from '../resources/resource-rows.ts'
 import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
@@ -76,16 +75,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
       sortBy: ({ volume }) => volume.mountPoint,
       cell: ({ volume }) => span(volume.mountPoint, QUIET),
     },
-    {
-      name: 'labels',
-      title: 'LABELS',
-      rank: 5,
-      isMinor: true,
-      minWidth: 12,
-      isOptional: true,
-      sortBy: ({ volume }) => labelField(volume.labels),
-      cell: ({ volume }) => span(formatOwnLabels(volume.labels), QUIET),
-    },
+    createLabelsColumn(5, ({ volume }) => volume.labels),
   ],
   opens: ({ volume }) => ({ kind: 'inspect', ref: { kind: 'volume', id: volume.name } }),
   inspects: ({ volume }) => ({ kind: 'volume', id: volume.name }),
