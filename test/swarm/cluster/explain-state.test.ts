@@ -69,6 +69,7 @@ test('the explanation of a task without a node has no gaps', () => {
 
 const volumeWith = (DriverConfig, Source = 'data') => ({ Type: 'volume', Source, VolumeOptions: { DriverConfig } })
 const NFS = { Options: { type: 'nfs', device: ':/export' } }
+const SHARED_PATHS = ['/nas']
 
 for (const [mount, cause, command] of [
   [{ Type: 'cluster', Source: 'data' }, /^a wait for the cluster volume data,/, 'docker volume inspect data'],
@@ -78,6 +79,8 @@ for (const [mount, cause, command] of [
   [volumeWith(NFS, ''), /^a wait for the network share of the volume at \/data,/, 'docker volume ls'],
   [volumeWith({ Name: 'local' }), /^a large image/, 'docker pull db:1'],
   [{ Type: 'bind', Source: '/srv' }, /^a large image/, 'docker pull db:1'],
+  [{ Type: 'bind', Source: '/nas/db' }, /^a wait for the shared path \/nas\/db,/, 'timeout 5 ls -d /nas/db'],
+  [{ Type: 'bind', Source: '/nas/a b' }, /^a wait for the shared path \/nas\/a b,/, "timeout 5 ls -d '/nas/a b'"],
 ])
   test(`a task that stays in Preparing with ${JSON.stringify(mount)} gets ${command} first`, () => {
     const service = apiService({ name: 'db', mounts: [{ ...mount, Target: '/data' }] })
@@ -85,7 +88,7 @@ for (const [mount, cause, command] of [
       ...apiTask({ service: 'db', slot: 1, node: 'w1', state: 'preparing' }),
       Spec: service.Spec.TaskTemplate,
     }
-    const explained = explainTaskState(readTask(task), { service: readService(service), node: 'w1' })
+    const explained = explainTaskState(readTask(task), { service: readService(service, SHARED_PATHS), node: 'w1' })
     assert.match(explained.causes, cause)
     assert.equal(explained.command, command)
     assert.equal((explained.alternative ?? explained).command, 'docker pull db:1')
