@@ -103,7 +103,8 @@ type Alternatives = Pick<PlannedMove, 'possibleTasks' | 'from' | 'to'>
 function createAlternativesFinder(runs: SimulationRuns, changesByRun: readonly SlotChanges[], nodeNames: NodeNames) {
   const slotsByKey = new Map<string, Map<string, { readonly slot: ComparedSlot; readonly times: number }>>()
   for (const [key, { slot, change, pendingTask }] of changesByRun.flatMap(run => [...run])) {
-    for (const effect of [change, pendingTask === null ? null : ('waits' as const)]) {
+    const hasSecondPendingTask = slot.after.filter(isUnschedulable).length > 1
+    for (const effect of [change, pendingTask !== null || hasSecondPendingTask ? ('waits' as const) : null]) {
       if (effect === null) continue
       const slots = slotsByKey.get(effectKey(slot, effect)) ?? new Map()
       slotsByKey.set(effectKey(slot, effect), slots.set(key, { slot, times: (slots.get(key)?.times ?? 0) + 1 }))
@@ -198,7 +199,7 @@ function findSlotChanges(run: SimulationRun, baseline: SimulationRun | null): Sl
   )
 }
 
-/** Returns the tasks of changed services that were already pending, and still find no suitable node. */
+/** Returns one task for each slot of a changed service that was already pending, and still finds no suitable node. */
 function findStillPending(
   { copy, changedServiceIds }: SimulationRun,
   changes: SlotChanges | undefined,
@@ -208,7 +209,7 @@ function findStillPending(
   const pendingTasks = [...changedServiceIds]
     .flatMap(id => tasksOfService(copy.swarm, id))
     .filter(task => isLiveTask(task) && isUnschedulable(task) && !changes?.get(slotKey(task))?.pendingTask)
-  return pendingTasks
+  return [...new Map(pendingTasks.map(task => [slotKey(task), task])).values()]
     .map(task => {
       const name = describeSlot(task, nodeNames)
       return {

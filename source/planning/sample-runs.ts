@@ -1,4 +1,5 @@
-import { isLiveTask, slotKey } from '../simulator/state/objects.ts'
+import { isLiveTask, type StoredTask, slotKey } from '../simulator/state/objects.ts'
+import { tasksOfSlot } from '../simulator/state/store.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { SimulationRun } from './simulate-operations.ts'
 
@@ -35,11 +36,13 @@ export function sampleRuns<Run extends SimulationRun>(
 
 /**
  * An update can stop at a task without a suitable node. How many tasks it has replaced until then is random, so
- * the plan shows the run that replaced most.
+ * the plan shows the run that replaced most. A task that joins a pending one replaces nothing.
  */
-function countNewTasks({ copy }: SimulationRun): number {
-  return Object.values(copy.swarm.tasks).filter(task => isLiveTask(task) && !Object.hasOwn(copy.initial.tasks, task.id))
-    .length
+function countNewTasks({ copy: { swarm, initial } }: SimulationRun): number {
+  const isOld = ({ id }: StoredTask): boolean => Object.hasOwn(initial.tasks, id)
+  const isOldAndPending = (task: StoredTask) => isOld(task) && isLiveTask(task) && task.status.state === 'pending'
+  const newTasks = Object.values(swarm.tasks).filter(task => isLiveTask(task) && !isOld(task))
+  return newTasks.filter(task => !tasksOfSlot(swarm, slotKey(task)).some(isOldAndPending)).length
 }
 
 /**

@@ -89,6 +89,26 @@ test('an update with start-first does not finish if every node is full', () => {
   assert.deepEqual(plan.pendingTasks[0]?.possibleTasks, ['api.1', 'api.2', 'api.3'])
 })
 
+for (const [replicas, expected] of [
+  [4, ['new: one of api.1, api.2, api.3, api.4', 'old']],
+  [1, ['old']],
+] as const)
+  test(`an update with start-first lists a pending slot once, with ${replicas - 1} running tasks`, () => {
+    const constraints = replicas === 1 ? ['node.labels.gpu==yes'] : []
+    for (const seed of [1, 2, 3, 4, 5, 6]) {
+      const swarm = simulatedSwarm({ managers: 1, workers: 2, seed, images: QUICK })
+      const update = { Parallelism: 1, Order: 'start-first' }
+      swarm.create(serviceSpec('api', { replicas, constraints, maxReplicasPerNode: 1, update }))
+      swarm.pass(20_000)
+      assert.deepEqual(
+        rehearseOn(swarm, [forceUpdate(swarm, 'api')]).pendingTasks.map(({ wasPending, possibleTasks }) =>
+          wasPending ? 'old' : `new: one of ${possibleTasks.join(', ')}`,
+        ),
+        expected,
+      )
+    }
+  })
+
 test('an image that fails immediately: the update replaces two tasks before it pauses', () => {
   const swarm = swarmWith({ replicas: 3, update: { Parallelism: 1 } })
   const plan = rehearseOn(swarm, [changeImage(swarm, 'api', 'bad:2')], { defaults: BEHAVIOURS })
