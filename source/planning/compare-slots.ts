@@ -128,6 +128,7 @@ export function findNewTask({ before, after }: ComparedSlot, { failures }: Simul
 /**
  * Returns whether the operations changed the slot. A slot with failing tasks or an unfinished update would change
  * anyway. The operations then count only if they stop a task, start one with another spec, or let a pending one start.
+ * A change of the service prevents the automatic rollback of its update, so the stops of that rollback do not count.
  */
 function isCausedByOperations(slot: ComparedSlot, run: SimulationRun, baseline: SimulationRun | null): boolean {
   const { serviceId, sample, before, after } = slot
@@ -140,7 +141,8 @@ function isCausedByOperations(slot: ComparedSlot, run: SimulationRun, baseline: 
   if (hasSameTasks(before, slot.baseline) && isUpdateStuck(serviceId, baseline) && !isUpdateStuck(serviceId, run))
     return true
   if (!run.changedServiceIds.has(serviceId)) return false
-  if (run.stoppedSlots.has(slotKey(sample)) && !baseline.stoppedSlots.has(slotKey(sample))) return true
+  const isStoppedAnyway = baseline.stoppedSlots.has(slotKey(sample)) && !baseline.rollbackStarts.has(serviceId)
+  if (run.stoppedSlots.has(slotKey(sample)) && !isStoppedAnyway) return true
   const [lastTask, lastBaselineTask] = [after.at(-1), slot.baseline.at(-1)]
   if (lastTask === undefined || lastBaselineTask === undefined) return lastTask !== lastBaselineTask
   return !isSameSpec(lastTask.spec, lastBaselineTask.spec)

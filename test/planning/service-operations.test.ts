@@ -109,6 +109,28 @@ for (const [replicas, expected] of [
     }
   })
 
+describe('an update whose last task is starting, and will fail', () => {
+  function startUpdate(): SimulatedSwarm {
+    const swarm = swarmWith({ update: { FailureAction: 'rollback' } })
+    carryOut(swarm, changeImage(swarm, 'api', 'bad:1'))
+    swarm.pass(100)
+    return swarm
+  }
+
+  test('is not rolled back after another change of the service', () => {
+    const swarm = startUpdate()
+    const plan = rehearseOn(swarm, [changeImage(swarm, 'api', 'bad:1')], { defaults: BEHAVIOURS })
+    assert.deepEqual(formatGaps(plan), ['api 0 of 1 for good'])
+  })
+
+  test('is rolled back by the user, although Swarm would do that later', () => {
+    const swarm = startUpdate()
+    assert.deepEqual(formatEffects(rehearseOn(swarm, [rollBack(swarm, 'api')], { defaults: BEHAVIOURS })), [
+      'api.1 moves',
+    ])
+  })
+})
+
 test('an image that fails immediately: the update replaces two tasks before it pauses', () => {
   const swarm = swarmWith({ replicas: 3, update: { Parallelism: 1 } })
   const plan = rehearseOn(swarm, [changeImage(swarm, 'api', 'bad:2')], { defaults: BEHAVIOURS })

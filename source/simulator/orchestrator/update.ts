@@ -48,7 +48,8 @@ export function startUpdate(
   const state = service.updateStatus?.state
   if (state === 'paused' || state === 'rollback_paused') return
   const dirty = slots.filter(slot => isSlotDirty(swarm, service, slot))
-  if (dirty.length === 0) {
+  const isResumed = leaderMemory.isResuming && isUpdatingState(state)
+  if (dirty.length === 0 && !isResumed) {
     if (isUpdatingState(state)) markUpdateCompleted(world, swarm, service.id)
     return
   }
@@ -62,7 +63,7 @@ export function startUpdate(
       isLive: tasks.some(isLiveTask),
     })),
     busyWorkers: 0,
-    dirtySlotCount: dirty.length,
+    dirtySlotCount: (isResumed ? slots : dirty).length,
     awaitedTasks: newRecord(),
     newTasks: newRecord(),
     uncheckedTasks: [],
@@ -71,7 +72,7 @@ export function startUpdate(
     isMonitoring: false,
   }
   leaderMemory.updates[service.id] = update
-  if (leaderMemory.isResuming && isUpdatingState(state)) {
+  if (isResumed) {
     awaitBegunSlots(swarm, service, slots, update)
     awaitSecondTasks(swarm, service, dirty, update)
   }
