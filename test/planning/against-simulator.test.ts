@@ -67,6 +67,21 @@ const COMPETING = [239_304, 1, 2, 3].map((seed): [number, RandomCase] => [
   },
 ])
 
+/** The update replaces the running task only if it does not begin with the pending one. */
+const STUCK_UPDATE: [number, RandomCase] = [
+  756_344,
+  {
+    services: [
+      { name: 'api', replicas: 'global', memoryBytes: 3e9, constraints: ['node.role==worker'] },
+      { name: 'web', replicas: 'global', memoryBytes: 3e9 },
+      { name: 'agent', replicas: 2, memoryBytes: 3e9, constraints: ['node.hostname!=node2'] },
+    ],
+    before: [{ node: 'node1', availability: 'drain' }],
+    operation: swarm => forceUpdate(swarm, 'agent'),
+  },
+]
+const EXAMPLES = [...COMPETING, STUCK_UPDATE]
+
 test('a plan matches what the operation does in the swarm', () => {
   fc.assert(
     fc.property(
@@ -93,7 +108,7 @@ test('a plan matches what the operation does in the swarm', () => {
         assertPlanMatches(plan, first, slotsOf(driveSwarm(simulator, leader?.name)))
       },
     ),
-    { ...seeded(15 + COMPETING.length), examples: COMPETING },
+    { ...seeded(15 + EXAMPLES.length), examples: EXAMPLES },
   )
 })
 
@@ -118,6 +133,18 @@ const updateCase = fc.record({
   kind: fc.constantFrom(...KINDS),
   last: image,
 })
+
+/** The plan ends in the moment between the creation of a task and its assignment. */
+const JUST_CREATED = {
+  replicas: 3,
+  first: 'bad:1',
+  second: 'missing:1',
+  update: { Parallelism: 0, Delay: 0, FailureAction: 'pause' },
+  constraints: [],
+  passMs: 35_795,
+  kind: 'resume-update',
+  last: 'redis:8',
+} as const
 
 test('a plan shows every task that changes, whatever state the service is in', () => {
   fc.assert(
@@ -156,7 +183,7 @@ test('a plan shows every task that changes, whatever state the service is in', (
         }
       },
     ),
-    seeded(30),
+    { ...seeded(31), examples: [[272_035, JUST_CREATED]] },
   )
 })
 
@@ -168,7 +195,10 @@ function change({ simulator }: SimulatedSwarm, operation: Operation): void {
   )
 }
 
-/** The image and `ForceUpdate` of the assigned tasks, by slot. A rejected task counts until Swarm replaces it. */
+/**
+ * The image and `ForceUpdate` of the tasks, by slot, without the slots that find no suitable node. A rejected task counts
+ * until Swarm replaces it.
+ */
 const formatVersions = (swarm: SimulatedSwarm): string =>
   [
     ...Map.groupBy(
@@ -176,7 +206,7 @@ const formatVersions = (swarm: SimulatedSwarm): string =>
       ({ Slot }) => Slot,
     ),
   ]
-    .filter(([, tasks]) => !tasks.every(isPending))
+    .filter(([, tasks]) => !tasks.every(task => isPending(task) && task.Status?.Err))
     .map(([key, tasks]) => `${key}: ${tasks.map(({ Spec }) => `${Spec?.ContainerSpec?.Image} ${Spec?.ForceUpdate}`)}`)
     .toSorted()
     .join('; ')
@@ -223,13 +253,13 @@ function assertPlanMatches(plan: Plan, first: Slots, last: Slots): void {
       change === 'ends' || change === 'lost' ? 'gone' : change,
     ]),
   )
-  // The other services may get that room. The plan then has a range for their starts.
+  // The other services may get that room, and an update without room stops at a random slot. The plan then has a range.
   for (const [serviceId, moves] of Map.groupBy(plan.moves, ({ serviceId }) => serviceId)) {
     const [move] = moves
-    if (move?.count == null || moves.some(({ change }) => change !== 'starts')) continue
-    takeStarts(planned, serviceId)
-    const started = takeStarts(actual, serviceId)
-    assert.ok(started >= move.count.least && started <= move.count.most, `${move.service} starts ${started} tasks`)
+    if (move?.count == null || moves.some(({ change }) => change !== move.change)) continue
+    takeEffects(planned, serviceId, move.change)
+    const count = takeEffects(actual, serviceId, move.change)
+    assert.ok(count >= move.count.least && count <= move.count.most, `${move.service} ${move.change} ${count} tasks`)
   }
   const isRandom = (key: string) =>
     [...plan.pendingTasks, ...plan.moves].some(
@@ -248,11 +278,11 @@ function assertPlanMatches(plan: Plan, first: Slots, last: Slots): void {
   )
 }
 
-/** Removes the starts of a service, and returns their number. */
-function takeStarts(effects: Map<string, Effect>, serviceId: string): number {
-  const starts = [...effects].filter(([key, effect]) => key.startsWith(serviceId) && effect === 'starts')
-  for (const [key] of starts) effects.delete(key)
-  return starts.length
+/** Removes the effects of one kind on a service, and returns their number. */
+function takeEffects(effects: Map<string, Effect>, serviceId: string, kind: string): number {
+  const taken = [...effects].filter(([key, effect]) => key.startsWith(serviceId) && effect === kind)
+  for (const [key] of taken) effects.delete(key)
+  return taken.length
 }
 
 const isPending = ({ Status }: ApiTask): boolean => Status?.State === 'pending'
