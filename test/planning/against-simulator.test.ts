@@ -80,7 +80,21 @@ const STUCK_UPDATE: [number, RandomCase] = [
     operation: swarm => forceUpdate(swarm, 'agent'),
   },
 ]
-const EXAMPLES = [...COMPETING, STUCK_UPDATE]
+
+/** After the election, each node rejects its newest task. */
+const CROWDED_NODES: [number, RandomCase] = [
+  0,
+  {
+    services: [
+      { name: 'web', replicas: 'global', memoryBytes: 3e9 },
+      { name: 'api', replicas: 'global', memoryBytes: 3e9 },
+      { name: 'db', replicas: 'global', memoryBytes: 1e9 },
+    ],
+    before: [],
+    operation: swarm => onNode(swarm, 'demote', 'node1'),
+  },
+]
+const EXAMPLES = [...COMPETING, STUCK_UPDATE, CROWDED_NODES]
 
 test('a plan matches what the operation does in the swarm', () => {
   fc.assert(
@@ -89,7 +103,11 @@ test('a plan matches what the operation does in the swarm', () => {
       randomCase,
       (seed, { services, before, operation: createOperation }) => {
         const swarm = simulatedSwarm({ managers: 3, workers: 3, seed, memoryBytes: 6e9, images: { redis: {} } })
-        for (const { name, ...spec } of services) swarm.create(serviceSpec(name, spec))
+        for (const { name, ...spec } of services) {
+          swarm.create(serviceSpec(name, spec))
+          // A reading does not show the order of tasks that were created in the same millisecond.
+          swarm.pass(1)
+        }
         swarm.pass(SETTLED_MS)
         for (const { node, availability } of before) swarm.changeNode(node, { Availability: availability })
         swarm.pass(SETTLED_MS)
