@@ -14,6 +14,7 @@ import { seeded } from '../helpers/properties.ts'
 import { driveSwarm, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
 const SETTLED_MS = 120_000
+const NO_ROOM = 'insufficient resources'
 
 type RandomCase = {
   readonly services: readonly (Parameters<typeof serviceSpec>[1] & { readonly name: string })[]
@@ -287,12 +288,15 @@ function assertPlanMatches(plan: Plan, first: Slots, last: Slots): void {
   const pending = [...last]
     .filter(([key]) => isExact(key) && !isRandom(key))
     .flatMap(([key]) => (hasPending(first, key) ? [] : pendingIn(last, key)))
+  // An exception. The scheduler counts a node under its first obstacle, and chance decides which nodes become full.
+  const hasRandomNodes = plan.moves.some(({ to }) => (to?.length ?? 0) > 1)
+  const formatReason = (reason = '') => (hasRandomNodes && reason.includes(NO_ROOM) ? NO_ROOM : reason)
   assert.deepEqual(
     plan.pendingTasks
       .filter(({ serviceId, wasPending }) => !wasPending && isExact(serviceId) && !isRandom(serviceId))
-      .map(({ serviceId, reason }) => `${serviceId}: ${reason}`)
+      .map(({ serviceId, reason }) => `${serviceId}: ${formatReason(reason)}`)
       .toSorted(),
-    pending.map(({ ServiceID, Status }) => `${ServiceID}: ${Status?.Err}`).toSorted(),
+    pending.map(({ ServiceID, Status }) => `${ServiceID}: ${formatReason(Status?.Err)}`).toSorted(),
   )
 }
 
