@@ -95,7 +95,21 @@ const CROWDED_NODES: [number, RandomCase] = [
     operation: swarm => onNode(swarm, 'demote', 'node1'),
   },
 ]
-const EXAMPLES = [...COMPETING, STUCK_UPDATE, CROWDED_NODES]
+
+/** The task of agent is the oldest on its node, and the last that was assigned to it. */
+const ASSIGNED_LAST: [number, RandomCase] = [
+  0,
+  {
+    ...CROWDED_NODES[1],
+    services: [
+      { name: 'agent', replicas: 1, memoryBytes: 2e9 },
+      { name: 'web', replicas: 'global', memoryBytes: 3e9 },
+      { name: 'api', replicas: 'global', memoryBytes: 3e9 },
+      { name: 'db', replicas: 'global', memoryBytes: 1e9, constraints: ['node.role==worker'] },
+    ],
+  },
+]
+const EXAMPLES = [...COMPETING, STUCK_UPDATE, CROWDED_NODES, ASSIGNED_LAST]
 
 test('a plan matches what the operation does in the swarm', () => {
   fc.assert(

@@ -32,7 +32,7 @@ function enforceOnNode(world: World, swarm: Swarm, nodeId: string): void {
 function findNoncompliantTasks(swarm: Swarm, node: StoredNode): readonly StoredTask[] {
   const available = { nanoCpus: node.description.nanoCpus, memoryBytes: node.description.memoryBytes }
   const rejected: StoredTask[] = []
-  for (const task of tasksOfNode(swarm, node.id)) {
+  for (const task of tasksOfNode(swarm, node.id).toSorted((one, other) => one.createdAt - other.createdAt)) {
     if (!isLiveTask(task) || isTerminalTask(task)) continue
     const { NanoCPUs: nanoCpus = 0, MemoryBytes: memoryBytes = 0 } = task.spec.Resources?.Reservations ?? {}
     const fits = nanoCpus <= available.nanoCpus && memoryBytes <= available.memoryBytes
