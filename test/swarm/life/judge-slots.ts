@@ -6,6 +6,7 @@ import type { Task } from '../../../source/swarm/snapshot/task.ts'
 import { SIGNS } from '../../helpers/rendering/slot-pictures.ts'
 import { EPOCH_MS } from '../../helpers/simulated-swarm.ts'
 import type { Played, Second } from './play-history.ts'
+import { collectTrueTimes, type TrueTimes } from './true-times.ts'
 
 /** Compares the slots of a dashboard with the containers that really ran in the simulator, second by second. */
 
@@ -17,8 +18,10 @@ export const HEARTBEATS_S = 20
 export const STALE_LEADER_S = 20
 /** A new leader waits this long for each node, and keeps no trace of the time before it led. */
 export const NEW_LEADER_S = 35
-/** A start whose time Swarm has overwritten is taken to be no later than this after Swarm let the task start. */
+/** The manual says that a start which Swarm has overwritten is unknown for this long, and then shown as running. */
 const USUAL_START_S = 15
+/** Docker's default, which all services of the histories have. */
+const STOP_GRACE_S = 10
 
 /** A cell of one second, and what is needed to judge it. */
 type Cell = {
@@ -30,7 +33,10 @@ type Cell = {
 }
 
 /** The judge of one dashboard. `isWrong` has the rules, and each exception is something that Swarm can't know. */
-function createJudge({ seconds, successors, wrongClockId }: Played, listed: readonly Task[], hasWatched: boolean) {
+function createJudge(played: Played, listed: readonly Task[], hasWatched: boolean) {
+  const { seconds, successors, now } = played
+  const readAt = hasWatched ? [...seconds].flatMap(([at, { isAnswered }]) => (isAnswered ? at : [])) : [now]
+  const findTimes = collectTrueTimes(played, readAt)
   const between = (from: number, to: number) =>
     Array.from({ length: to - from + 1 }, (_, index) => seconds.get(from + index) ?? []).flat()
   const findFirst = (matches: (second: Second) => boolean) => [...seconds].find(([, second]) => matches(second))?.[0]
@@ -44,9 +50,10 @@ function createJudge({ seconds, successors, wrongClockId }: Played, listed: read
   function isWrong(cell: Cell): boolean {
     const { at, moment, life, slot, tasks } = cell
     const isUnseen = !hasWatched || !seconds.get(at)?.isAnswered
-    if (isUnseen && tasks.some(({ nodeId }) => hasUnprovenClock(nodeId))) return false
+    if (isUnseen && isShiftedByHiddenClock(cell)) return false
     if (!hasWatched && isCrashDatedAgain(cell)) return false
     if (moment === 'unknown' && isStoppedAtStart(cell)) return false
+    if (moment === 'unknown' && !hasWatched) return !(isStartUnknown(cell) || isEndUnknown(cell))
     if (moment === 'unknown' || moment === 'lost') {
       const around = between(at - TOLERANCE_S, at + (moment === 'lost' ? HEARTBEATS_S : TOLERANCE_S))
       return hasWatched && !around.some(second => isSilent(cell)(second) || !second.isAnswered)
@@ -68,9 +75,39 @@ function createJudge({ seconds, successors, wrongClockId }: Played, listed: read
   }
 
   /** A task was started and released between two readings. The release overwrites the time of the start. */
-  function isStoppedAtStart({ at, life: { start, ending, task } }: Cell): boolean {
-    const times = [start?.earliest, task.sighting.releasedAt ?? ending?.latest]
-    return times.every(time => time != null && Math.abs((time - EPOCH_MS) / 1000 - at) <= 1)
+  function isStoppedAtStart({ at, life }: Cell): boolean {
+    const { wasStartRead, startedAt, releasedAt } = findTimes(life.task.id)
+    return !wasStartRead && [startedAt, releasedAt].every(time => Math.abs(Math.floor(time) - at) <= 1)
+  }
+
+  /**
+   * A latecomer can't date a start that was overwritten, that came late, or that a wrong clock dated. Swarm keeps no trace
+   * of how long the task waited for the restart delay, for the old task, or for a node.
+   */
+  function isStartUnknown({ at, life }: Cell): boolean {
+    const times = findTimes(life.task.id)
+    const afterDelay = times.createdAt + times.restartDelayS
+    if (times.wasStartRead && times.clockS === 0 && times.startedAt <= afterDelay + USUAL_START_S) return false
+    if (times.hasLackedNode && (times.clockS !== 0 || at <= times.reportStoredAt + TOLERANCE_S)) return true
+    const stopS = [...successors.values()].includes(life.task.id) ? STOP_GRACE_S : 0
+    return at <= Math.max(times.permittedAt, afterDelay + stopS) + USUAL_START_S + TOLERANCE_S
+  }
+
+  /**
+   * A latecomer can't date an end that a wrong clock dated, or that the node reported after it was silent. With
+   * start-first, only the start of the next task shows when Swarm released this one.
+   */
+  function isEndUnknown(cell: Cell): boolean {
+    const { hasEnded, clockS, createdAt, releasedAt, reportStoredAt } = findTimes(cell.life.task.id)
+    if (!hasEnded) return false
+    if (clockS !== 0 || between(cell.at - TOLERANCE_S, Math.ceil(reportStoredAt)).some(isSilent(cell))) return true
+    const overlaps = (next: TrueTimes) => next.createdAt > createdAt && next.permittedAt < releasedAt
+    const hidesRelease = (next: TrueTimes) =>
+      overlaps(next) && !next.wasStartRead && cell.at >= next.createdAt - HEARTBEATS_S
+    // After a short drain, the next task of a global service appears as this one ends, like after a restart of the engine.
+    const looksLikeRestart = (next: TrueTimes) =>
+      cell.life.task.slot === 0 && next.createdAt > releasedAt && next.createdAt <= reportStoredAt + TOLERANCE_S
+    return cell.tasks.map(({ id }) => findTimes(id)).some(next => hidesRelease(next) || looksLikeRestart(next))
   }
 
   function isUnnoticedLoss(cell: Cell): boolean {
@@ -102,18 +139,23 @@ function createJudge({ seconds, successors, wrongClockId }: Played, listed: read
     near(cell).some(isSilent(cell)) &&
     (findFirst(second => second.failedTasks.has(cell.life.task.id)) ?? cell.at) < cell.at - HEARTBEATS_S
 
-  const isLongStart = ({ at, life: { start, task } }: Cell) =>
-    start !== null &&
-    start.latest - start.earliest >= USUAL_START_S * 1000 &&
-    at < (findFirst(second => second.runningTasks.has(task.id)) ?? Number.POSITIVE_INFINITY)
+  /** A task needed more than the usual time to start, and no reading had its start by a right clock. */
+  function isLongStart({ at, life }: Cell): boolean {
+    const { wasStartRead, clockS, permittedAt, startedAt } = findTimes(life.task.id)
+    return (!wasStartRead || clockS !== 0) && at >= permittedAt + USUAL_START_S - TOLERANCE_S && at < startedAt
+  }
 
-  /** Each time of the node's tasks is possible, although its clock is wrong. */
-  const hasUnprovenClock = (nodeId: string) =>
-    nodeId === wrongClockId &&
-    listed.every(
-      ({ nodeId: id, createdAt, sighting }) =>
-        id !== nodeId || (sighting.at >= createdAt - 2000 && sighting.at <= sighting.storedAt + 2000),
-    )
+  /** An error within the tolerance proves nothing, because healthy clocks differ too. */
+  const isClockProven = listed.some(({ id }) => findTimes(id).impossibleS > TOLERANCE_S)
+
+  /** No task proves that its node's clock is wrong, and the cell is between a timestamp of that node and the true time. */
+  function isShiftedByHiddenClock({ at, tasks }: Cell): boolean {
+    const isBetween = (one: number, other: number) =>
+      at >= Math.min(one, other) - TOLERANCE_S && at <= Math.max(one, other) + TOLERANCE_S
+    const isShifted = ({ clockS, timestamps }: TrueTimes) =>
+      clockS !== 0 && timestamps.some(timestamp => isBetween(timestamp, timestamp - clockS))
+    return !isClockProven && tasks.some(({ id }) => isShifted(findTimes(id)))
+  }
 
   return isWrong
 }

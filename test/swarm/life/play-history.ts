@@ -227,7 +227,12 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
   const machines = scenario.machines.map(one =>
     one.name === 'node4' ? { ...one, health: { clockOffsetMs: clockS * 1000 } } : one,
   )
-  const simulator = createSimulator(buildWorld({ ...scenario, machines }, seed, EPOCH_MS))
+  /** Each version of each task in the managers' store, oldest first, by task ID. */
+  const versions = new Map<string, readonly StoredTask[]>()
+  const simulator = createSimulator(buildWorld({ ...scenario, machines }, seed, EPOCH_MS), (_swarm, committed) => {
+    for (const { kind, after } of committed)
+      if (kind === 'task' && after !== null) versions.set(after.id, [...(versions.get(after.id) ?? []), after])
+  })
   const { world } = simulator
   const swarm = driveSwarm(simulator)
   if (historyLimit !== undefined) setHistoryLimit(swarm, historyLimit)
@@ -246,6 +251,8 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
   const seconds = new Map<number, Second>()
   /** The ID of the next task in the slot, by task ID. */
   const successors = new Map<string, string>()
+  /** When the container of a task started, in milliseconds of the world, by task ID. */
+  const starts = new Map<string, number>()
   const undo = new Map<string, { readonly at: number; readonly run: () => unknown }>()
 
   /** Returns false while the swarm has no leader that answers. */
@@ -269,6 +276,8 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
         hasSession(world, store(), one) && canCommit(world, store()) ? [] : (one.membership?.nodeId ?? ''),
       ),
     )
+    for (const { taskId, startedAt } of onMachines.flatMap(one => Object.values(one.containers)))
+      if (startedAt !== null) starts.set(taskId, startedAt)
     const running = onMachines
       .flatMap(one => Object.values(one.tasks).filter(task => one.containers[task.containerId]?.state === 'running'))
       .filter(({ status }) => status.state === 'running')
@@ -387,9 +396,12 @@ export function play({ seed, clockS, loginS = null, steps }: History, { historyL
   return {
     seconds,
     successors,
+    versions,
+    starts,
     watched,
     observations,
     wrongClockId: clockS === 0 ? null : world.machines.node4?.membership?.nodeId,
+    clockS,
     watcher,
     latecomer,
     now,

@@ -9,11 +9,17 @@ import { compareSlots, findMissedTasks } from './judge-slots.ts'
 import { compareSummaries } from './judge-summaries.ts'
 import { briefTraces, healthyHistories, healthyUpdates, histories, play } from './play-history.ts'
 
-/** Too rare in random histories: a service is down for many seconds before that is a problem. */
+/**
+ * Too rare in random histories: a service is down for many seconds before that is a problem. The crash then overwrites
+ * the time of the long start.
+ */
 const SLOW_REPLACEMENT = {
   seed: 1,
   clockS: 0,
-  steps: [{ change: { kind: 'update', service: 'db', image: 'slow:1' }, pauseS: 70 }],
+  steps: [
+    { change: { kind: 'update', service: 'db', image: 'slow:1' }, pauseS: 70 },
+    { change: { kind: 'crash', service: 'db' }, pauseS: 10 },
+  ],
 } as const
 
 /** node4 is back and fails again while the watcher sleeps. Its sleep begins just after it has lost its link. */
@@ -28,6 +34,9 @@ const UNSEEN_RETURN = {
     { change: { kind: 'stop', machine: 'node4', seconds: 120 }, pauseS: 10 },
   ],
 } as const
+
+/** One history can be mostly unknown to a latecomer. In this many, about a tenth of the running time is, with any seed. */
+const USUAL_RUNS = 16
 
 test('the slots and the summaries show what really ran, for a dashboard that watched and for one that starts afterwards', async () => {
   const counts = { watcher: {}, latecomer: {} } as Record<'watcher' | 'latecomer', Record<string, number>>
@@ -46,15 +55,17 @@ test('the slots and the summaries show what really ran, for a dashboard that wat
       ]
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
-    { ...seeded(16), examples: [[SLOW_REPLACEMENT], [UNSEEN_RETURN]], endOnFailure: true },
+    { ...seeded(USUAL_RUNS), examples: [[SLOW_REPLACEMENT], [UNSEEN_RETURN]], endOnFailure: true },
   )
+  if (seeded(USUAL_RUNS).numRuns >= USUAL_RUNS) {
+    for (const { running = 0, unknown = 0 } of Object.values(counts))
+      assert.ok(unknown < running / 4, 'unknown time is the exception')
+  }
   if (!HAS_USUAL_CASES) return
   assert.ok(summaries.outages >= 5, 'the histories have outages')
   assert.ok(summaries.silences >= 3, 'the histories have long times without data')
-  for (const { running = 0, waiting = 0, lost = 0, failed = 0, unknown = 0 } of Object.values(counts)) {
+  for (const { waiting = 0, lost = 0, failed = 0, unknown = 0 } of Object.values(counts))
     assert.ok(waiting > 0 && lost > 0 && failed > 0 && unknown > 0, 'the histories have all kinds of trouble')
-    assert.ok(unknown < running / 4, 'unknown time is the exception')
-  }
 })
 
 /** Two elections in a row: node4 is dead, and no leader lasts long enough to mark it as down. */
