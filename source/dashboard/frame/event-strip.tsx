@@ -145,7 +145,7 @@ function shortenErrors(state: State, entry: JournalEntry): JournalEntry {
   return { ...entry, happening: { ...happening, stop: { ...happening.stop, error: shorten(happening.stop.error) } } }
 }
 
-/** The list of events can have earlier ones, which the tasks show. */
+/** Says "new", because the list of events can have earlier ones, taken from the tasks. */
 const NO_EVENTS = 'No new events'
 
 /** More than fit into any strip. */

@@ -41,7 +41,7 @@ function explainFormerSwarm({ name }: InitSwarm, former: FormerSwarm): readonly 
   return former === 'shown' ? [warning('needless', SWARM, empty), rescue] : [rescue]
 }
 
-/** For a manager that had no quorum, and then reported no swarm. */
+/** Warns before a change on a manager that had no quorum, and then reported no swarm. */
 export const explainDeletedCopy = (name: string, change: 'An init' | 'A join'): Risk =>
   danger(
     'removal',

@@ -270,7 +270,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
   }
 }
 
-/** The new version may be the reason why the rotation has stopped. */
+/** Advises to continue the rotation, unless a service fails with the new version. */
 function remedyForOldVersion(
   { newVersion, renewed }: FindingOf<'mixed-versions'>,
   { detail }: Subject,

@@ -36,8 +36,8 @@ export function findPlannedRisks(plan: Plan, cluster: Cluster): readonly Risk[] 
 }
 
 /**
- * A plan assumes that a manager which is Ready but unreachable runs its tasks. One that has just died looks the same for
- * some seconds. That matters if the plan starts a task there, or if a service that loses tasks has others there.
+ * Warns if a plan relies on a manager that is Ready but unreachable, as a dead one is for some seconds. It relies on the
+ * manager if it starts a task there, or if a service that loses tasks has others there.
  */
 export function findDoubtfulManagers({ moves, shortages }: Plan, { quorum, nodeById }: Cluster): readonly Risk[] {
   return listMissingManagers(quorum).flatMap(({ nodeId }) => {
