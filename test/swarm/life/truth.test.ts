@@ -41,11 +41,13 @@ const USUAL_RUNS = 16
 test('the slots and the summaries show what really ran, for a dashboard that watched and for one that starts afterwards', async () => {
   const counts = { watcher: {}, latecomer: {} } as Record<'watcher' | 'latecomer', Record<string, number>>
   const summaries = { outages: 0, silences: 0 }
+  let historyCount = 0
   await fc.assert(
     fc.asyncProperty(histories, async history => {
       // Caches hold their weak references until the event loop turns.
       await setImmediate()
       const played = play(history)
+      historyCount += 1
       assert.deepEqual(findMissedTasks(played), [])
       const wrong = [
         ...compareSlots(played, 'watcher', counts.watcher),
@@ -57,7 +59,7 @@ test('the slots and the summaries show what really ran, for a dashboard that wat
     }),
     { ...seeded(USUAL_RUNS), examples: [[SLOW_REPLACEMENT], [UNSEEN_RETURN]], endOnFailure: true },
   )
-  if (seeded(USUAL_RUNS).numRuns >= USUAL_RUNS) {
+  if (historyCount >= USUAL_RUNS) {
     for (const { running = 0, unknown = 0 } of Object.values(counts))
       assert.ok(unknown < running / 4, 'unknown time is the exception')
   }
