@@ -122,7 +122,14 @@ function readDelays({ reading, app }: Onlookers, name: string) {
   const ageMs = (time = '') => app.now - Date.parse(time)
   const { State: update = '', CompletedAt } = service?.UpdateStatus ?? {}
   const isRunning = tasks.some(({ Status }) => Status?.State === 'running')
+  const failuresOfJob = tasks.filter(
+    ({ JobIteration, Status }) =>
+      JobIteration !== undefined &&
+      JobIteration.Index === service?.JobStatus?.JobIteration?.Index &&
+      ['failed', 'rejected'].includes(Status?.State ?? ''),
+  )
   return {
+    isRetried: Array.from(Map.groupBy(failuresOfJob, ({ Slot }) => Slot).values()).some(({ length }) => length < 3),
     isStarting: tasks.some(({ Status: { State = '', Err, Timestamp } = {}, UpdatedAt }) => {
       const limitMs = isRunning ? 5 * 60_000 : 30_000
       return STARTUP_STATES.includes(State) && !Err && ageMs(State === 'ready' ? UpdatedAt : Timestamp) < limitMs
@@ -169,7 +176,8 @@ function assertAgreement(seen: Onlookers, met: Set<string>): ReadonlyMap<string,
   for (const { name } of flapping) if (!status.has(name)) status.set(name, 'degraded')
 
   for (const name of new Set([...status.keys(), ...screen.keys(), ...watch.keys(), ...doctor.keys()])) {
-    const { isStarting, hasJustEnded } = readDelays(seen, name)
+    const { hasJustEnded, ...delays } = readDelays(seen, name)
+    const isStarting = delays.isStarting || delays.isRetried
     const [ofStatus, ofScreen, ofWatch, ofDoctor] = [status, screen, watch, doctor].map(one => one.get(name))
     const where = `${name} after ${seen.seconds} s: status ${ofStatus}, screen ${ofScreen}, watch ${ofWatch}, doctor ${ofDoctor}`
     assert.ok(ofStatus === ofDoctor || (isStarting && ofStatus !== undefined && ofDoctor !== 'critical'), where)
@@ -235,6 +243,7 @@ function checkHistory(context: TestContext, settings, history, met: Set<string>)
 
 /** Too rare in random histories. */
 const ROLLBACK = [{ seed: 1, historyLimit: 5 }, [[{ service: 'web', image: 'missing:1' }, 15]]]
+const RETRIED_JOB = [{ seed: 1, historyLimit: 3 }, [[{ service: 'job', image: 'missing:1' }, 10]]]
 const LOST_MANAGER = [{ seed: 1, historyLimit: 5 }, [[{ node: 'node1', action: 'kill' }, 20]]]
 const BLOCKED_UPDATE = [
   { seed: 1, historyLimit: 5 },
@@ -250,7 +259,7 @@ test('the screen, the doctor, status, watch and reports agree in random historie
     fc.property(swarms, histories, (settings, history) => checkHistory(context, settings, history, met)),
     {
       ...seeded(sweepRuns(24)),
-      examples: [ROLLBACK, LOST_MANAGER, BLOCKED_UPDATE],
+      examples: [ROLLBACK, RETRIED_JOB, LOST_MANAGER, BLOCKED_UPDATE],
       endOnFailure: true,
     },
   )
