@@ -317,6 +317,24 @@ const RECORDINGS: readonly Recording[] = [
       'edge traefik:3.4@sha256:859b9259a6e4d6d95548328d52fb85602cbe44f22058f178e9dbd857bd1278e9 1 of 3 tasks run',
     ],
   },
+  {
+    file: '79e5aab3/shop.jsonl',
+    segments: ['79e5aab3/shop.jsonl'],
+    moments: 258,
+    nodes: [
+      'm1 manager ready active 3 tasks zone=a',
+      'm2 manager ready drain 2 tasks zone=a swarmtop.maintenance=ops@bastion 2027-01-03T15:47:57Z swarmtop.availability=active@2027-01-03T15:47:57Z',
+      'm3 manager ready active 4 tasks zone=a',
+      'w1 worker ready active 5 tasks zone=b',
+      'w2 worker ready active 6 tasks zone=b',
+    ],
+    services: [
+      'api shop/api:1.9@sha256:884407ec9cc05d77e36e0b00b413e3e72c8a99aa91480153902666b25058f996 3 of 9 tasks run',
+      'db postgres:17@sha256:9dbb4664125bb18cc08edd4ff224909eca8e6fe074119a2c2b1451d5e19e7dbc 1 of 2 tasks run',
+      'queue shop/queue:2@sha256:d99b252f678922e959cd9f3dcd9bee5f3da24a317bb45d93c8a280bf437cde60 2 of 3 tasks run',
+      'web shop/web:3.2 2 of 6 tasks run',
+    ],
+  },
 ]
 
 for (const { file, segments, moments: count, nodes, services } of RECORDINGS) {
@@ -460,6 +478,7 @@ for (const [file, page] of [
   ['960e0389/shop.jsonl', '960e0389/shop.md'],
   ['dcce0583/shop.jsonl', 'dcce0583/shop.md'],
   ['217dd905/shop.jsonl', '217dd905/shop.md'],
+  ['79e5aab3/shop.jsonl', '79e5aab3/shop.md'],
 ] as const) {
   test(`the report of ${file} names at each time what it named then`, async () => {
     const reported = await reportRecording(stored(file), { from: null, to: null }, 'utc')
@@ -493,6 +512,7 @@ for (const name of [
   '5b5a130e/maintenance-in-hand.json',
   '960e0389/maintenance-rebooting.json',
   '960e0389/maintenance-asking.json',
+  '79e5aab3/maintenance-in-hand.json',
 ]) {
   test(`${name} can be continued`, async () => {
     // What cannot be read is put aside under another name.
@@ -658,6 +678,15 @@ for (const [file, expected] of [
     ],
   ],
   ['217dd905/silent.jsonl', [/23750 stopped responding/, /connected again after/]],
+  [
+    '79e5aab3/shop.jsonl',
+    [
+      /web lost the rollback/,
+      /drain m3 and w1: .*db stays down/,
+      /w1 is empty; db stays down/,
+      /queue\.2 .*of another replica/,
+    ],
+  ],
 ]) {
   test(`${file} has its events with their details in a replay`, async () => {
     const opened = await openReplay(stored(file))
