@@ -152,8 +152,10 @@ export function diagnoseSwarmState(info: ApiInfo): EngineProblem | null {
  */
 export function addNodeDetails(problem: EngineProblem, info: ApiInfo): EngineProblem {
   if (problem.kind === 'no-leader') {
+    const ownAddress = asText(info.Swarm?.NodeAddr)
     return {
       ...problem,
+      ...(ownAddress === '' ? {} : { ownAddress }),
       ...(info.Swarm?.RemoteManagers ? { managers: listManagerHosts(info) } : {}),
       ...(readScenarioLabel(info.Labels) === '' ? {} : { isSimulated: true }),
     }
@@ -168,8 +170,13 @@ export function addNodeDetails(problem: EngineProblem, info: ApiInfo): EnginePro
   }
   if (!('node' in problem) || problem.node !== '') return problem
   const node = asText(info.Name)
+  if (problem.kind === 'not-ready' && isManagerStopped(info)) return { ...problem, node, isStopped: true }
   return problem.kind === 'worker' ? { ...problem, node, managers: listManagerHosts(info) } : { ...problem, node }
 }
+
+/** `--force-new-cluster` stops the manager before it checks its arguments. Source: moby/moby daemon/cluster/swarm.go (Init) */
+const isManagerStopped = ({ Swarm: swarm }: ApiInfo): boolean =>
+  asText(swarm?.NodeID) === '' && asText(swarm?.Error).includes('client connection is closing')
 
 /** A node gets its ID when a manager accepts it, so a node with an ID is a member. */
 function describeJoining(info: ApiInfo): EngineProblem {

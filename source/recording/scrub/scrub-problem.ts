@@ -55,9 +55,14 @@ export function createProblemScrubber({ names, replaceSentences }: Replacers): S
       case 'api-version-refused':
         return { ...problem, detail: replaceSentences(problem.detail) }
       case 'no-leader': {
-        const { managers } = problem
+        const { managers, ownAddress } = problem
         const replacedManagers = managers === undefined ? {} : { managers: managers.map(replaceAddress) }
-        return { ...problem, detail: replaceSentences(problem.detail), ...replacedManagers }
+        return {
+          ...problem,
+          detail: replaceSentences(problem.detail),
+          ...replacedManagers,
+          ...(ownAddress !== undefined && { ownAddress: replaceAddress(ownAddress) }),
+        }
       }
       case 'hanging':
         return { ...problem, node: replaceNode(problem.node), paths: problem.paths.map(replaceApiPath) }

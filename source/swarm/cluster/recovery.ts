@@ -73,22 +73,24 @@ export function suggestRecovery(
     otherManagers: machines.filter(member => member !== survivor).map(toManager),
     autolock: lockedNames.length > 0 ? 'on' : readAutolock(cluster),
     locked: lockedNames,
-    command: formatForceCommand(findAdvertiseAddress(cluster, survivor)),
+    command: formatForceCommand(
+      chooseAddress(survivor === undefined ? [] : [removePort(survivor.address), cluster.snapshot.self.address]),
+    ),
   }
 }
 
 /** Suggests the recovery before the first reading. `addresses`: of all managers, as an engine without a leader lists them. */
 export function suggestRecoveryByAddresses(
   addresses: readonly string[],
+  ownAddress: string | undefined,
   locked: readonly string[],
   hasSeenLock: boolean,
 ): QuorumRecovery {
   const managers = addresses.map(address => ({ name: address, address: '' }))
   const majority = majorityOf(managers.length)
-  // The engine does not say which of several addresses is its own.
-  const up = managers.length === 1 ? managers : []
+  const up = managers.filter(({ name }) => managers.length === 1 || name === ownAddress || name === `[${ownAddress}]`)
   const [survivor = null] = up
-  const others = survivor === null ? managers : []
+  const others = managers.filter(manager => manager !== survivor)
   return {
     members: managers.length,
     majority,
@@ -100,7 +102,7 @@ export function suggestRecoveryByAddresses(
     otherManagers: others,
     autolock: hasSeenLock ? 'on' : 'unknown',
     locked,
-    command: formatForceCommand(ADDRESS_PATTERN.test(survivor?.name ?? '') ? addresses.join() : ADDRESS_PLACEHOLDER),
+    command: formatForceCommand(chooseAddress(survivor === null ? [] : [survivor.name, ownAddress ?? ''])),
   }
 }
 
@@ -114,11 +116,12 @@ const formatForceCommand = (address: string): string =>
 
 const toManager = ({ name, address }: QuorumMember): Manager => ({ name, address: removePort(address) })
 
-function findAdvertiseAddress(cluster: Cluster, survivor: QuorumMember | undefined): string {
-  if (survivor === undefined) return ADDRESS_PLACEHOLDER
-  const known = [removePort(survivor.address), cluster.snapshot.self.address]
-  return known.find(address => ADDRESS_PATTERN.test(address)) ?? ADDRESS_PLACEHOLDER
-}
+const chooseAddress = (known: readonly string[]): string =>
+  known.find(address => ADDRESS_PATTERN.test(address)) ?? ADDRESS_PLACEHOLDER
+
+/** Docker stops the manager before it checks the address, so a command with the placeholder must not be copied. */
+export const lacksAddress = ({ command }: QuorumRecovery): boolean =>
+  command === formatForceCommand(ADDRESS_PLACEHOLDER)
 
 const ADDRESS_PLACEHOLDER = 'ADDRESS'
 
@@ -182,7 +185,7 @@ function createNodeStep({ nodeId, name }: NodeIdentity, cluster: Cluster, areSev
     const whenBack = node.role === 'manager' ? ' (it becomes a manager again)' : ''
     const start = locksOnRestart(entry, cluster) ? 'start and unlock' : 'start'
     const how = areSeveralDown ? ' alone (several together can form a second swarm)' : whenBack
-    return step(false, `${entry.name} is down: ${start} it${how}, or remove it with docker node rm`)
+    return step(false, `${entry.name} is down: ${start} it${how}, or remove it and its labels with docker node rm`)
   }
   if (node.state !== 'ready') return step(false, `Waiting until ${entry.name} is Ready or Down`)
   if (node.role === 'worker') return step(true, `${entry.name} is a worker now`)

@@ -36,7 +36,13 @@ export type EngineProblem =
   | { readonly kind: 'worker'; readonly node: string; readonly managers: readonly string[] }
   | { readonly kind: 'locked'; readonly node: string }
   /** The manager is starting or stopping. `detail`: the engine's message. */
-  | { readonly kind: 'not-ready'; readonly node: string; readonly detail: string }
+  | {
+      readonly kind: 'not-ready'
+      readonly node: string
+      readonly detail: string
+      /** Docker has stopped the manager and does not start it again, as after a failed `--force-new-cluster`. */
+      readonly isStopped?: boolean
+    }
   /** The swarm component of the engine failed, and Docker keeps restarting it. */
   | { readonly kind: 'swarm-failed'; readonly node: string; readonly detail: string }
   /** The node was off or disconnected when its certificate had to be renewed. Managers no longer accept it. */
@@ -66,6 +72,8 @@ export type EngineProblem =
        * The managers that the engine last knew: addresses without the raft port. Missing if the engine reports none.
        */
       readonly managers?: readonly string[]
+      /** The engine's own address in the swarm. */
+      readonly ownAddress?: string
       /** The engine belongs to a simulation, whose control socket lists the machines. */
       readonly isSimulated?: boolean
     }
@@ -142,6 +150,8 @@ export function explainEngineProblem(problem: EngineProblem): string {
     case 'locked':
       return `The swarm on ${formatEngineInSentence(problem)} is locked; run docker swarm unlock there`
     case 'not-ready':
+      if (problem.isStopped)
+        return `The manager on ${formatEngineInSentence(problem)} has stopped; if that lasts, restart its engine: its containers then stop, and autolock asks for the key`
       return `Swarm is not ready on ${formatEngineInSentence(problem)}${formatDetail(problem.detail)}; try again soon, or use another manager`
     case 'swarm-failed':
       return explainSwarmFailure(problem)

@@ -126,7 +126,7 @@ describe('the remaining steps after a forced new cluster', () => {
   test('an old manager is done if it is a manager again, a worker or removed', () => {
     assert.equal(
       findNodeStep(outside('m2')),
-      '  m2 is down: start it (it becomes a manager again), or remove it with docker node rm',
+      '  m2 is down: start it (it becomes a manager again), or remove it and its labels with docker node rm',
     )
     assert.equal(findNodeStep(outside('m2', 'unknown')), '  Waiting until m2 is Ready or Down')
     assert.equal(
@@ -135,7 +135,7 @@ describe('the remaining steps after a forced new cluster', () => {
     )
     assert.equal(
       findNodeStep(apiNode({ name: 'm2', state: 'down' })),
-      '  m2 is down: start it, or remove it with docker node rm',
+      '  m2 is down: start it, or remove it and its labels with docker node rm',
     )
     assert.equal(findNodeStep(apiManager('m2')), 'x m2 is a manager again')
     assert.equal(findNodeStep(apiNode({ name: 'm2' })), 'x m2 is a worker now')

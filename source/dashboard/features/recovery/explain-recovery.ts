@@ -39,12 +39,16 @@ export function explainAfterNewCluster(
   detail: RecoveryDetail,
 ): readonly Passage[] {
   const name = survivor?.name ?? 'that manager'
-  const others = survivor === null ? 'the lost managers' : formatList(otherManagers.map(({ name }) => name))
+  // Before the first reading, a manager's name is its address, which `docker node rm` does not accept.
+  const others = survivor?.address ? formatList(otherManagers.map(({ name }) => name)) : 'the lost managers'
   const returning =
     otherManagers.length === 1
       ? 'If it returns before that, it joins again.'
       : "Until then, don't start them together: they can form a second swarm."
-  const remove: RecoveryAdvice = { action: `Remove ${others}`, rest: ` with docker node rm. ${returning}` }
+  const remove: RecoveryAdvice = {
+    action: `Remove ${others}`,
+    rest: ` with docker node rm, which deletes a node's labels. ${returning}`,
+  }
   const promote: RecoveryAdvice = { action: 'Promote workers', rest: ' until you have three managers.' }
   return [
     { text: 'Services, networks, secrets, configs and workers stay.' },

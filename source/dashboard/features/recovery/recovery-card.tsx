@@ -1,6 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { formatShortDuration } from '../../../basics/durations.ts'
+import { lacksAddress } from '../../../swarm/cluster/recovery.ts'
 import { span } from '../../../text/row.ts'
 import { GOOD, KEY, PLAIN, QUIET, STRONG } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
@@ -48,7 +49,9 @@ function LostQuorum({ body, content }: Props<'lost'>): ReactNode {
   const keys: readonly KeyHint[] = [
     ...(choices.length > 0 ? [['Enter', 'run'] as const] : []),
     ['Esc', 'close'],
-    ['c', canForce ? 'copy the command' : 'copy the unlock command'],
+    ...(canForce && lacksAddress(content.recovery)
+      ? []
+      : [['c', canForce ? 'copy the command' : 'copy the unlock command'] as const]),
     ...(canForce ? [['Tab', hasDetails ? 'back' : 'what to do after it'] as const] : []),
   ]
   return (

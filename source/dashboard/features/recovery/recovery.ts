@@ -4,6 +4,7 @@ import { UNLOCK_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import {
   findForcedCluster,
+  lacksAddress,
   listRecoverySteps,
   type QuorumRecovery,
   type RecoveryStep,
@@ -86,7 +87,9 @@ function isSurvivorStopped(state: State): boolean {
 function findCardWithoutReading(state: State): RecoveryCardContent | null {
   const addresses = listAddressesForRecovery(state)
   if (addresses.length === 0) return null
-  const recovery = suggestRecoveryByAddresses(addresses, listLockedManagers(state), state.swarm.polling.hasSeenLock)
+  const { link, hasSeenLock } = state.swarm.polling
+  const ownAddress = link.kind === 'no-leader' ? link.problem?.ownAddress : undefined
+  const recovery = suggestRecoveryByAddresses(addresses, ownAddress, listLockedManagers(state), hasSeenLock)
   return { kind: 'lost', recovery, choices: [] }
 }
 
@@ -184,11 +187,16 @@ function openStep(state: State, step: RecoveryStep | null): State {
 }
 
 /** The notice repeats the condition: it may be all that is left on the screen when the user pastes the command. */
-function copyCommand(state: State, { command, survivor, otherManagers, autolock, locked }: QuorumRecovery): Step {
+function copyCommand(state: State, recovery: QuorumRecovery): Step {
+  const { command, survivor, otherManagers, autolock, locked } = recovery
   if (autolock === 'on') {
     const unlock = formatUnlockCommand(state, locked)
     return copyText(state, unlock, `. Run it for each manager that has restarted: ${unlock}`)
   }
+  if (lacksAddress(recovery))
+    return stay(
+      notifyNoEffect(state, 'Not copied: type it with the Node Address of docker info. A wrong one stops the manager'),
+    )
   const unlocked = autolock === 'unknown' ? 'autolock is off and ' : ''
   const condition = otherManagers.length === 0 ? 'it' : `only if ${unlocked}docker node ls fails on all managers, and`
   return copyText(

@@ -98,7 +98,7 @@ describe('without a quorum', () => {
     const managers = ['10.0.0.1', '10.0.0.2', '10.0.0.3']
     for (let second = 0; second < 95; second++) answerWith(app, { ...NO_LEADER, managers })
     assert.match(show(app), warning)
-    assert.match(show(app, 60, 18), /Not with autolock.*c copy/s)
+    assert.match(show(app, 60, 18), /Not with autolock.*Esc close/s)
     assert.match(show(app.press('esc')), /:recovery shows the last resort/)
     assert.match(
       show(app.type(':recovery').press('enter')),
@@ -160,7 +160,7 @@ describe('a manager without a quorum that reports no swarm', () => {
 
   test('keeps the check of the other managers above a forced cluster', () => {
     const screen = show(answerWith(appWith(wellReading).refuse(91), NO_SWARM))
-    assert.match(screen, /1\. On m1, copy.*2\. Run docker node ls on m2 .*--force-new-cluster.*Esc close {2}c copy/s)
+    assert.match(screen, /1\. On m1, copy.*2\. Run docker node ls on m2 .*--force-new-cluster.*Esc close/s)
   })
 
   test('an engine that was never seen as a manager only gets a hint', () => {
