@@ -1,6 +1,6 @@
 import { formatNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
-import type { Cluster, ClusterNode } from '../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
 import { explainUntriedImage } from './consequences/any-update.ts'
@@ -10,7 +10,7 @@ import { findDataEffectOfNodeChange } from './data/data-effect.ts'
 import { explainWaitingTasks } from './data/shared-writes.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged } from './progress/progress.ts'
-import { warning } from './risks/risk.ts'
+import { type Risk, warning } from './risks/risk.ts'
 
 export type Activate = { readonly kind: 'activate' } & AvailabilityChange
 
@@ -50,12 +50,18 @@ function explainActivation(entry: ClusterNode, cluster: Cluster): readonly Conse
         ]),
     guess(info('Missing tasks of global services start there right away')),
     ...explainExpelled(activated(node), entry, cluster),
-    ...cluster.services
-      .filter(service => findAdmitted(activated(node), entry, service, cluster).length > 0)
-      .flatMap(waiting => [
-        ...explainUntriedImage(waiting),
-        ...explainWaitingTasks(waiting, waiting.service.template.version, cluster),
-      ]),
+    ...explainAdmittedUpdates(activated(node), entry, cluster),
     info("Tasks on other nodes don't move back. A force update spreads a service again."),
   ]
 }
+
+/** Warns of the updates that continue when the node, changed to `changed`, takes their waiting tasks. */
+export const explainAdmittedUpdates = (changed: Node, entry: ClusterNode, cluster: Cluster): readonly Risk[] =>
+  cluster.services
+    .filter(service => findAdmitted(changed, entry, service, cluster).length > 0)
+    .flatMap(waiting => explainWaitingUpdate(waiting, cluster))
+
+export const explainWaitingUpdate = (waiting: ClusterService, cluster: Cluster): readonly Risk[] => [
+  ...explainUntriedImage(waiting),
+  ...explainWaitingTasks(waiting, waiting.service.template.version, cluster),
+]

@@ -1,9 +1,11 @@
+import { formatShortDuration } from '../basics/durations.ts'
+import { DAY_MS } from '../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { isApiBelow } from '../swarm/cluster/engine-versions.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement.ts'
 import { createWantedFilter, haveSameTasks, readPreviousVersion } from '../swarm/cluster/task-version.ts'
 import { explainStoppedUpdate, findUpdateSlots } from '../swarm/cluster/update-progress.ts'
-import { judgePausedUpdate } from '../swarm/cluster/versions.ts'
+import { findLastUpdateTime, judgePausedUpdate } from '../swarm/cluster/versions.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { whyNothingDiffers } from '../swarm/snapshot/diff-specs.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
@@ -70,7 +72,11 @@ function explainRollback(entry: ClusterService, cluster: Cluster): readonly Cons
   const changes = listSettingChanges(present, previous)
   const old = readPreviousVersion(service)
   const next = { ...old, settings: { ...old.settings, updateConfig: old.settings.rollbackConfig } }
+  const ageMs = cluster.snapshot.takenAt - findLastUpdateTime(service)
   return [
+    ...(ageMs > DAY_MS
+      ? [{ ...info(`Undoes an update from ${formatShortDuration(ageMs)} ago`), isSetting: true }]
+      : []),
     ...joinMounts(changes).map(explainSettingChange),
     ...(changes.length === 0 ? [info(NOTHING_DIFFERS[whyNothingDiffers(present, previous)])] : []),
     ...(haveSameTasks(service, old)

@@ -75,6 +75,6 @@ test('a volume that is held on a node that is down needs that node, not another 
   const helps = reportAdvice(cluster)
     .find(({ kind }) => kind === 'pending')
     ?.helps.join()
-  assert.match(helps, /Bring w1 back, or remove it: it is down, and a task there holds v1/)
+  assert.match(helps, /Bring w1 back: a task there holds v1/)
   assert.doesNotMatch(helps, /can share/)
 })

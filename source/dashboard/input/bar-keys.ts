@@ -34,7 +34,7 @@ export function listBarKeys(state: State, maxWidth = Number.POSITIVE_INFINITY): 
     if (width > maxWidth) break
     if (binding.group === 'time' && hasTimeKey && !isClockPaused(state)) continue
     const isPossible = isUseful(state, binding)
-    if (!isPossible && !isPinned) continue
+    if ((!isPossible && !isPinned) || actionOf(binding).isMisleading?.(state)) continue
     const hint = toKeyHint(state, binding, key)
     keys.push({
       hint,

@@ -24,6 +24,8 @@ export type Action = KeyBinding & {
   readonly formatBarLabel?: (state: State) => string
   /** Whether the user probably needs the action now. It then comes first in the key bar. */
   readonly isUrgent?: (state: State) => boolean
+  /** Whether the key would be taken for advice that swarmtop does not give. The key bar then omits it. */
+  readonly isMisleading?: (state: State) => boolean
   /** Whether the key bar of the overview has the key, even while it is impossible. If false, that bar omits it. */
   readonly isPinned?: (state: State) => boolean
   /** Without an argument, the command does the same as the key. */

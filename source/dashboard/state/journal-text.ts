@@ -289,6 +289,7 @@ function describeDataLeft({
   isBack,
   isOfOtherSlot,
 }: SwarmEvent & { kind: 'data-left' }): EntryText {
+  if (from === '') return (what === 'data' ? warning : danger)(`${task} may have started without its data`)
   if (isOfOtherSlot)
     return warning(`${task} moved from ${from} to ${to}, and uses the ${what} of another replica there`)
   if (what === 'data')

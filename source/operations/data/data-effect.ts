@@ -1,6 +1,7 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
 import { hasRun } from '../../swarm/cluster/local-data.ts'
+import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { guess } from '../consequences/consequence.ts'
@@ -12,6 +13,7 @@ import {
   explainEmptyStart,
   explainMixedSlots,
   formatMounts,
+  isReturnToEarlierNode,
   type ResultWhenTied,
   type TasksLeavingData,
 } from './explain-data-loss.ts'
@@ -83,7 +85,7 @@ export const findDataEffectOfNodeChange = (changed: Node, entry: ClusterNode, co
 })
 
 /** Pending tasks that can then start on the node, while their data is on other nodes. */
-function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Risk[] {
+export function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Risk[] {
   return cluster.services.flatMap(service => {
     const data = findDataOfService(service, cluster)
     if (data === null || !data.isReplicated || data.persistentMounts.length === 0 || data.placeIds?.length === 0)
@@ -119,22 +121,24 @@ function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): r
 export function findDataEffectOfUpdate(service: Service, data: ServiceData | null, cluster: Cluster): DataEffect {
   if (data === null) return {}
   const nodes = data.nodes.filter(({ tasks }) => tasks > 0)
-  if (nodes.length === 0 || data.placeIds === null)
+  if (data.isDown || data.placeIds === null)
     return {
       otherRisks: explainRestartElsewhere(service, data, cluster),
       updatedServices: nodes.length === 0 ? [] : [data],
     }
   const ids = new Set(nodes.map(({ nodeId }) => nodeId))
   const isTied = !data.isReplicated || checkOtherNodes(service, ids, cluster) !== 'open'
+  const eligible = findEligibleNodes(service, cluster.nodes).map(({ node, name }) => ({ nodeId: node.id, name }))
+  const isReturn = isReturnToEarlierNode(data, eligible)
   const tasksLeaving = {
     data,
     tasks: data.desiredTasks,
     left: data.persistentMounts,
     from: nodes.map(({ name }) => name),
-    to: [],
+    to: isReturn ? eligible : [],
   }
   return {
-    tasksLeaving: isTied ? [] : [{ ...tasksLeaving, isCertain: false, whenTied: 'stays', next: service }],
+    tasksLeaving: isTied ? [] : [{ ...tasksLeaving, isCertain: isReturn, whenTied: 'stays', next: service }],
     updatedServices: [data],
     otherRisks: isTied && data.nodes.length > 1 ? explainSwappedNodes(service, data) : [],
   }

@@ -41,8 +41,7 @@ export function explainEmptyStart(start: (max: number) => string, where: string,
     data.placeIds === null
       ? explainUnknownPlace(data, max)
       : `${start(max)} empty on ${where}: the data of ${data.name} is on ${formatPlaces(data, max)}`
-  const isDown = data.nodes.every(({ tasks }) => tasks === 0)
-  return { ...danger('data-left', data, explain), ...(isDown ? offerTieBeforeStart(data) : {}) }
+  return { ...danger('data-left', data, explain), ...(data.isDown ? offerTieBeforeStart(data) : {}) }
 }
 
 /** For replicas with a volume each, if Swarm may give them each other's nodes. `start`: `may start`. */
@@ -66,8 +65,14 @@ export const listPlaceNames = ({ nodes, placeIds, home, desiredTasks }: ServiceD
     ? [home]
     : nodes.flatMap(({ nodeId, name }) => (desiredTasks > 1 || placeIds?.includes(nodeId) ? name : []))
 
-export const explainUnknownPlace = ({ name, persistentMounts }: ServiceData, max: number): string =>
-  `${name} may start without its data (${formatMounts(persistentMounts, max)}): ${UNKNOWN_PLACE}`
+export const explainUnknownPlace = ({ name, persistentMounts, isStranded }: ServiceData, max: number): string =>
+  isStranded
+    ? formatEmptyStartElsewhere(name, persistentMounts, max)
+    : `${name} may start without its data (${formatMounts(persistentMounts, max)}): ${UNKNOWN_PLACE}`
+
+/** The warning of advice, and of its confirmation, that lets a service run on another node. */
+export const formatEmptyStartElsewhere = (name: string, mounts: readonly Mount[], max?: number): string =>
+  `${name} starts empty unless that node has its data (${formatMounts(mounts, max)})${formatSharingCaveat(mounts).replace(', ', ', or ')}`
 
 const UNKNOWN_PLACE = "the task history doesn't show which node has it"
 
@@ -94,6 +99,13 @@ export const explainTasksLeavingData = (groups: readonly TasksLeavingData[]): re
 
 function explainLeavingTasks(group: TasksLeavingData): Risk {
   const { data, tasks, left, from, to, isCertain, isAbandoned = isCertain } = group
+  const leave = `${isCertain ? 'leaves' : 'may leave'} what it has written on ${formatList(from)}`
+  if (isReturnToEarlierNode(data, to))
+    return {
+      ...danger('data-unused', data, `${data.name} ${leave}`),
+      clause: leave,
+      ...(!isCertain && offerTieBeforeMove(group)),
+    }
   const isOne = tasks === 1
   const subject = isOne && data.desiredTasks <= 1 ? data.name : `${formatCount(tasks, 'task')} of ${data.name}`
   const verb = isCertain ? (isOne ? 'starts' : 'start') : 'may start'
@@ -104,7 +116,7 @@ function explainLeavingTasks(group: TasksLeavingData): Risk {
   const explain = (max: number): string => {
     if (data.placeIds === null) return explainUnknownPlace(data, max)
     return data.home !== null
-      ? `${data.name} ${isCertain ? 'leaves' : 'may leave'} what it has written on ${formatList(from, max)}. Its older data is on ${formatPlaces(data, max)}`
+      ? `${data.name} ${leave}. Its older data is on ${formatPlaces(data, max)}`
       : `${subject} ${start}: the data stays on ${formatList(from, max)} (${formatMounts(left, max)})${formatPathNote(left)}`
   }
   return {
@@ -115,6 +127,9 @@ function explainLeavingTasks(group: TasksLeavingData): Risk {
     ...offerTieBeforeMove(group),
   }
 }
+
+export const isReturnToEarlierNode = ({ earlierIds }: ServiceData, to: readonly NodeIdentity[]): boolean =>
+  to.length > 0 && to.every(({ nodeId }) => earlierIds.includes(nodeId))
 
 /** `starts without its data: its volume db stays on w1`. */
 export const formatStartWithoutData = (

@@ -35,7 +35,9 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
     ),
   )
   return [
-    ...explainTasksLeavingData(planned.flatMap(({ data, moves }) => findTasksLeavingData(data, moves, plan))),
+    ...explainTasksLeavingData(
+      planned.flatMap(({ data, moves }) => (data.isDown ? [] : findTasksLeavingData(data, moves, plan))),
+    ),
     ...planned.flatMap(({ data, moves }) => explainNewTasks(data, moves)),
     ...planned.flatMap(({ data, moves }) => explainPlannedSharing(data, moves, plan, cluster)),
     ...planned.flatMap(({ data, moves }) => explainPlannedBindings(data, moves, plan, cluster)),
@@ -181,12 +183,11 @@ const listArrivals = (moves: readonly PlannedMove[]): readonly Arrival[] =>
     to === null ? [] : { task, slot: Number(slot), to, isSure: surelyStarts(move) },
   )
 
-/** Covers new replicas and services that were not running. A global service has its own data on each node. */
+/** Covers new replicas and services that were not working. A global service has its own data on each node. */
 function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
-  const { persistentMounts, nodes, placeIds, slots } = data
-  const isDown = nodes.every(({ tasks }) => tasks === 0)
+  const { persistentMounts, nodes, placeIds, slots, isDown } = data
   if (persistentMounts.length === 0 || placeIds?.length === 0 || (!data.isReplicated && !isDown)) return []
-  const starts = listArrivals(moves.filter(({ change }) => change === 'starts'))
+  const starts = listArrivals(moves.filter(({ change }) => isDown || change === 'starts'))
   const listOwnNodeIds = ({ slot }: Arrival): readonly string[] => slots.find(one => one.slot === slot)?.nodeIds ?? []
   const mayMissOwnNode = (start: Arrival): boolean =>
     listOwnNodeIds(start).some(id => start.to.some(({ nodeId }) => nodeId !== id))

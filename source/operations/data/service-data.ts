@@ -1,9 +1,10 @@
 import { memoize, memoizePair } from '../../basics/memoize.ts'
-import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
-import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
-import { findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
+import { findAllowedNodes, isTiedToNode } from '../../swarm/cluster/placement.ts'
+import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
+import { findHome, findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
 import { listKeptDataNodes, readKeptReplicas } from '../../swarm/cluster/stacks.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
@@ -38,6 +39,12 @@ export type ServiceData = {
   readonly placeIds: readonly string[] | null
   /** The name of its known home, if its only task is elsewhere. */
   readonly home: string | null
+  /** The other nodes where its only slot has worked, unless it runs at its known home. A move there may be a repair. */
+  readonly earlierIds: readonly string[]
+  /** No task works now: it has none on a node, or only one in a crash loop. */
+  readonly isDown: boolean
+  /** No node meets its constraints. */
+  readonly isStranded: boolean
   /** Ties the service to the node with its data. `null` if that is several nodes, or if the service is already tied. */
   readonly tieCommand: string | null
   /** A sentence about what else that command does; `''` if it does nothing else. */
@@ -76,7 +83,8 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
   const ids = [...present.keys(), ...[...past].filter(id => !present.has(id) && cluster.nodeById.has(id))]
   const isReplicated = service.mode.kind === 'replicated'
   const hasSlotData = isReplicated && data.length > 0 && kept.length === 0
-  const place = hasSlotData ? findDataPlace(entry, [...present.keys()], cluster) : null
+  const allowed = findAllowedNodes(service, cluster.nodes)
+  const place = hasSlotData ? findDataPlace(entry, [...present.keys()], allowed, cluster) : null
   const placeIds = place === null ? (present.size > 0 ? [...present.keys()] : ids) : place.nodeIds
   const tie = (flags: readonly string[]): string | null =>
     isReplicated ? findTieCommand(entry, placeIds ?? [], flags, cluster) : null
@@ -102,6 +110,9 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
     lastNodes: entry.desired > 0 || kept.length === 1 ? nodes.slice(0, 1) : [],
     placeIds,
     home: place?.home ?? null,
+    earlierIds: place?.earlierIds ?? [],
+    isDown: present.size === 0 || place?.isDown === true,
+    isStranded: allowed.length === 0,
     tieCommand: tie([]),
     tieWithPreviousImage: previousImage === service.image ? null : tie(['--image', previousImage]),
     tieEffect: formatUpdateSideEffects(entry, cluster),
@@ -138,6 +149,10 @@ function listSlotData(entry: ClusterService, nodeIds: readonly string[], cluster
 /** The label may have any number. */
 const MAX_STOPPED_SLOTS = 1_000
 
+type DataPlace = Partial<Pick<ServiceData, 'home' | 'earlierIds' | 'isDown'>> & {
+  readonly nodeIds: ServiceData['placeIds']
+}
+
 /**
  * Finds the node with the data of a single replica: its home, or else the node where it works or has worked last.
  * `presentIds`: the nodes with its live tasks. Returns `null` if there is nothing to decide.
@@ -145,25 +160,31 @@ const MAX_STOPPED_SLOTS = 1_000
 function findDataPlace(
   entry: ClusterService,
   presentIds: readonly string[],
+  allowed: readonly ClusterNode[],
   cluster: Cluster,
-): { readonly nodeIds: ServiceData['placeIds']; readonly home: string | null } | null {
-  const { service, slots, desired } = entry
-  const allowed = findAllowedNodes(service, cluster.nodes)
-  if (desired > 1 || slots.length === 0 || allowed.length < 2) return null
+): DataPlace | null {
+  const { slots, desired } = entry
+  // Swarm deletes the tasks of a removed node.
+  const hasKnownNode = slots.some(({ tasks }) => tasks.some(({ nodeId }) => cluster.nodeById.has(nodeId)))
+  if (allowed.length === 0 && !hasKnownNode && hasServiceRun(entry)) return { nodeIds: null }
+  if (desired > 1 || slots.length === 0 || allowed.length === 1) return null
   // A service that starts again from 0 uses its first slot.
   const slot = slots.find(({ liveTask }) => liveTask !== null) ?? slots.find(({ number }) => number === 1)
-  if (slot === undefined) return { nodeIds: null, home: null }
+  if (slot === undefined) return { nodeIds: null }
   const stays = listStaysOfSlot(slot, entry, cluster)
-  const last = stays.at(-1)
-  if (last === undefined) return null
+  if (stays.length === 0) return null
+  const lastId = stays.at(-1)?.nodeId ?? ''
+  const isDown = !presentIds.includes(lastId)
+  const isAway = !isDown && findHome(stays)?.nodeId !== lastId
+  const earlierIds = stays.flatMap(({ nodeId }) => (isAway && nodeId !== null && nodeId !== lastId ? nodeId : []))
   const homeId = findHomeToKeep(stays)
   const home = allowed.find(({ node }) => node.id === homeId)
   if (home !== undefined) {
-    const isThere = presentIds.includes(home.node.id) || (presentIds.length === 0 && last.nodeId === homeId)
-    return { nodeIds: [home.node.id], home: isThere ? null : home.name }
+    const isThere = presentIds.includes(home.node.id) || (presentIds.length === 0 && lastId === homeId)
+    return { nodeIds: [home.node.id], home: isThere ? null : home.name, earlierIds, isDown }
   }
-  const isShown = last.nodeId !== null && (presentIds.length === 0 || presentIds.includes(last.nodeId))
-  return { nodeIds: isShown ? [last.nodeId] : null, home: null }
+  const isShown = cluster.nodeById.has(lastId) && (presentIds.length === 0 || !isDown)
+  return { nodeIds: isShown ? [lastId] : null, earlierIds, isDown }
 }
 
 const isPresent = ({ nodeId, state, desired }: Task): boolean => nodeId !== '' && isLive(desired) && !isTerminal(state)
@@ -174,8 +195,7 @@ function findTieCommand(
   flags: readonly string[],
   cluster: Cluster,
 ): string | null {
-  const isTied = service.constraints.some(constraint => /^\s*node\.(?:hostname|id)\s*==/i.test(constraint))
-  return nodeId === undefined || others.length > 0 || isTied || !cluster.nodeById.has(nodeId)
+  return nodeId === undefined || others.length > 0 || isTiedToNode(service) || !cluster.nodeById.has(nodeId)
     ? null
     : formatKeepOnNodeCommand(service.id, nodeId, cluster, flags)
 }

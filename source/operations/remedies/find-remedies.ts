@@ -1,5 +1,4 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
 import { needsLabel } from '../../swarm/cluster/placement.ts'
@@ -36,22 +35,23 @@ import {
 import { remediesForPendingSlot } from './remedies-for-pending.ts'
 import { listDataRecoverySteps, remediesForService } from './remedies-for-service.ts'
 import {
-  asTip,
+  activationRemedy,
   manualRemedy,
+  newNodeRemedy,
   operationRemedy,
   type Proposal,
   pruneRemedy,
   type Remedy,
   restartRemedy,
+  returnRemedy,
   viewRemedy,
 } from './remedy.ts'
 
 /** Returns the remedies for one subject of a finding, the most likely ones first. Names in commands are quoted. */
 export function findRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
   const proposals = [...remediesForAutolock(finding, subject, cluster), ...proposeRemedies(finding, subject, cluster)]
-  return finding.severity === 'advice'
-    ? guardRemedies(proposals.map(asTip), cluster)
-    : guardRemedies(proposals, cluster, cluster.serviceById.get(serviceIdOf(subject)))
+  const service = cluster.serviceById.get(serviceIdOf(subject))
+  return guardRemedies(proposals, cluster, { service, isTip: finding.severity === 'advice' })
 }
 
 function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Proposal[] {
@@ -62,21 +62,24 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
   const nodeWord = finding.subjects.length > 1 ? 'NODE' : name
   const restart = (words: string): Proposal => restartRemedy(words, { nodeId, name }, cluster, nodeWord)
   const showTasks = (words: string): Proposal =>
-    viewRemedy('why', words, formatServiceCommand(['ps', '--no-trunc'], serviceId, cluster))
+    viewRemedy('look', 'why', words, formatServiceCommand(['ps', '--no-trunc'], serviceId, cluster))
   switch (finding.kind) {
     case 'quorum-lost':
       return [
-        manualRemedy(`Bring back ${formatManagerCount(finding.majority - finding.reachable)} of the missing managers`),
+        manualRemedy(
+          'bring-back',
+          `Bring back ${formatManagerCount(finding.majority - finding.reachable)} of the missing managers`,
+        ),
       ]
     case 'low-disk':
       return [
         pruneRemedy(`Delete ${its} unused images with :prune ${nodeWord}`, nodeId),
-        manualRemedy(`On ${it}, see what else takes the space`, 'docker system df --verbose'),
+        manualRemedy('look', `On ${it}, see what else takes the space`, 'docker system df --verbose'),
       ]
     case 'unused-images':
       return [pruneRemedy(`Delete them with :prune ${nodeWord}`, nodeId)]
     case 'clock-off':
-      return [manualRemedy(`On ${it}, turn on time synchronisation`, 'sudo timedatectl set-ntp true')]
+      return [manualRemedy('other', `On ${it}, turn on time synchronisation`, 'sudo timedatectl set-ntp true')]
     case 'root-ends':
       return remediesForRootCertificate(cluster)
     case 'rotation-waits':
@@ -87,18 +90,18 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return remediesForNewAddress(nodeId, name, finding, cluster)
     case 'manager-moved':
       return [
-        manualRemedy(`Give ${name} its old address again; it can keep ${finding.own} as well`),
+        manualRemedy('bring-back', `Give ${name} its old address again; it can keep ${finding.own} as well`),
         rejoinRemedy(nodeId, name, cluster),
       ]
     case 'manager-unreachable':
-      return [manualRemedy(`Check ${its} engine, and port 2377 between it and the other managers`)]
+      return [manualRemedy('look', `Check ${its} engine, and port 2377 between it and the other managers`)]
     case 'manager-down': {
       const demotion = { kind: 'demote', nodeId, name } as const
-      if (finding.vote === 'kept') return [manualRemedy(`Check docker info and the engine's log on ${it}`)]
+      if (finding.vote === 'kept') return [manualRemedy('look', `Check docker info and the engine's log on ${it}`)]
       if (finding.vote === 'lost')
-        return [operationRemedy(`Demote ${it}: its machine joined again as another node`, demotion, cluster)]
+        return [operationRemedy('other', `Demote ${it}: its machine joined again as another node`, demotion, cluster)]
       if (subject.detail !== undefined) return remediesForMaintainedNode(nodeId, its, subject.detail)
-      return [manualRemedy(`Start ${its} machine`), ...remediesForDeadManager({ nodeId, name }, it, cluster)]
+      return [returnRemedy(`Start ${its} machine`, nodeId), ...remediesForDeadManager({ nodeId, name }, it, cluster)]
     }
     case 'agent-stuck':
       return [restartRemedy(`Restart the engine on ${name}`, { nodeId, name }, cluster)]
@@ -122,21 +125,38 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'update-rolled-back':
       return [showTasks('Check what failed')]
     case 'run-overdue':
-      return [operationRemedy('Start it now', { kind: 'force-update', serviceId, name: finding.service }, cluster)]
+      return [
+        operationRemedy('other', 'Start it now', { kind: 'force-update', serviceId, name: finding.service }, cluster),
+      ]
     case 'invalid-label':
-      return [manualRemedy('Set the label to true or false, or remove it')]
+      return [manualRemedy('other', 'Set the label to true or false, or remove it')]
     case 'mixed-versions':
       return [remedyForOldVersion(finding, subject, cluster)]
     case 'short-history': {
       const raise = { kind: 'set-history-limit', limit: DEFAULT_HISTORY_LIMIT, name } as const
-      return [manualRemedy(`Raise it with :history-limit ${raise.limit}`, formatDockerCommand(raise, cluster), raise)]
+      return [
+        manualRemedy(
+          'other',
+          `Raise it with :history-limit ${raise.limit}`,
+          formatDockerCommand(raise, cluster),
+          raise,
+        ),
+      ]
     }
     case 'no-node': {
-      if (finding.hasMatchingNodes) return [manualRemedy('Start or activate a node that meets its constraints')]
+      if (finding.hasMatchingNodes)
+        return [
+          manualRemedy('bring-back', 'Start a node that meets its constraints, or activate it if its work is finished'),
+        ]
       const service = cluster.serviceById.get(serviceId)?.service
       return service !== undefined && needsLabel(service)
-        ? [manualRemedy('Give a node the label that the service needs, or correct its constraints')]
-        : [manualRemedy('Add a node that meets its constraints, or correct them')]
+        ? [
+            newNodeRemedy(
+              'Give a node the label that the service needs, or correct its constraints',
+              service.constraints,
+            ),
+          ]
+        : [newNodeRemedy('Add a node that meets its constraints, or correct them', service?.constraints ?? [])]
     }
     case 'stuck-task':
       return [
@@ -146,7 +166,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'crash-loop':
       return [...remediesForFailure(finding.task, finding.spec, cluster), showTasks('Check what failed')]
     case 'data-left':
-      if (finding.missing.length > 1) return [manualRemedy('Copy the data from the old nodes, or restore a backup')]
+      if (finding.missing.length > 1) return [manualRemedy('look', 'Check that these replicas have their data')]
       // Only the first command can be run now: the second one would stop the service until its old node is back.
       return listDataRecoverySteps(finding.missing[0], cluster).map((step, index) =>
         index === 0 || step.command === ''
@@ -169,11 +189,15 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return remediesForDemoted(finding, { nodeId, name }, { it, its }, cluster)
     case 'node-flapping':
       return [
-        manualRemedy(`On ${it}, look for missed heartbeats and restarts`, 'journalctl --unit docker --since -30min'),
-        manualRemedy(`Check ${its} memory and CPU, and port 2377 between it and the managers`),
+        manualRemedy(
+          'look',
+          `On ${it}, look for missed heartbeats and restarts`,
+          'journalctl --unit docker --since -30min',
+        ),
+        manualRemedy('look', `Check ${its} memory and CPU, and port 2377 between it and the managers`),
       ]
     case 'engine-restarted':
-      return [manualRemedy(`On ${it}, see why it stopped`, 'journalctl --unit docker --since -30min')]
+      return [manualRemedy('look', `On ${it}, see why it stopped`, 'journalctl --unit docker --since -30min')]
     case 'stop-overdue': {
       const slot = cluster.serviceById.get(serviceId)?.slots.find(other => other.name === name)
       return slot === undefined
@@ -184,13 +208,14 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [
         showTasks('Check which tasks run'),
         operationRemedy(
+          'other',
           'Force an update, which leaves one task in each slot',
           { kind: 'force-update', serviceId, name: finding.service },
           cluster,
         ),
       ]
     case 'node-unready':
-      return [manualRemedy(`Check ${its} engine, and port 2377 between it and the managers`)]
+      return [manualRemedy('look', `Check ${its} engine, and port 2377 between it and the managers`)]
     case 'update-paused':
     case 'update-stalled':
     case 'update-blocked':
@@ -205,18 +230,18 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'unreserved-on-manager':
       return remediesForManagerWorkloads(nodeId, finding.services.get(nodeId) ?? [], cluster)
     case 'dead-counted': {
-      const isInMaintenance = cluster.nodes.some(
-        ({ node, name: n }) => finding.downNodes.includes(n) && readLock(node) !== null,
-      )
       const hasRejoined = cluster.nodes.every(
         ({ node, name: n }) => !finding.downNodes.includes(n) || findRejoinedNode(node.id, cluster) !== null,
       )
-      const usual = isInMaintenance ? 'Start the machine' : 'Bring the node back, or remove it'
-      const words = hasRejoined ? 'Remove the old entry' : usual
-      return remediesForOldAddress(cluster) ?? [manualRemedy(`${words}: its tasks then no longer count`)]
+      const words = hasRejoined ? 'Remove the old entry' : 'Bring the node back'
+      return (
+        remediesForOldAddress(cluster) ?? [
+          manualRemedy(hasRejoined ? 'other' : 'bring-back', `${words}: its tasks then no longer count`),
+        ]
+      )
     }
     case 'removed-counted':
-      return [manualRemedy(`Ignore it, or remove ${it} and create it again: the new service counts right`)]
+      return [manualRemedy('look', 'Ignore it: only the count is wrong')]
     case 'dead-double': {
       const newNode = findRejoinedNode(nodeId, cluster)
       const address = cluster.nodeById.get(nodeId)?.node.address
@@ -224,46 +249,38 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
         newNode === null || newNode.node.address === address
           ? `Remove ${it}`
           : `Remove ${it} if its machine is now ${newNode.name} at ${newNode.node.address}`
-      return [operationRemedy(words, { kind: 'remove-node', nodeId, name, isForced: false }, cluster)]
+      return [operationRemedy('other', words, { kind: 'remove-node', nodeId, name, isForced: false }, cluster)]
     }
-    case 'node-drained': {
-      const activation = { kind: 'activate', nodeId, name } as const
-      if (subject.detail !== undefined) {
-        return [
-          continueMaintenance(nodeId),
-          operationRemedy(`Activate ${it} if ${subject.detail} has finished`, activation, cluster),
-        ]
-      }
-      const isManager = cluster.nodeById.get(nodeId)?.node.role === 'manager'
-      return [
-        operationRemedy(
-          isManager ? `Activate ${it}, unless it should only manage the swarm` : `Activate ${it}`,
-          activation,
-          cluster,
-        ),
-      ]
+    case 'node-drained':
+    case 'node-paused': {
+      const entry = cluster.nodeById.get(nodeId)
+      if (entry === undefined) return []
+      return [readLock(entry.node) === null ? activationRemedy(entry, cluster, it) : continueMaintenance(nodeId)]
     }
-    case 'node-paused':
-      return [operationRemedy(`Activate ${it}`, { kind: 'activate', nodeId, name }, cluster)]
     case 'idle-node':
       return [
         {
-          ...viewRemedy('rebalance', 'See which services would move, and move them, with :rebalance'),
+          ...viewRemedy('other', 'rebalance', 'See which services would move, and move them, with :rebalance'),
           action: { kind: 'rebalance' },
         },
       ]
     case 'drained-with-tasks':
-      return [viewRemedy('open', 'Check which tasks', formatNodeCommand(['ps'], [nodeId], cluster))]
+      return [viewRemedy('look', 'open', 'Check which tasks', formatNodeCommand(['ps'], [nodeId], cluster))]
     case 'mixed-engines':
       return remediesForEngineVersion({ nodeId, name }, subject.detail ?? '', finding.usualVersion)
     case 'few-addresses':
       return remediesForNetwork(subject)
     case 'subnet-overlap':
-      return [manualRemedy('Replace the network with one whose --subnet is unused on all nodes')]
+      return [
+        manualRemedy(
+          'other',
+          'Move its services to a network with the same options, whose --subnet is unused on all nodes',
+        ),
+      ]
     case 'mixed-encryption':
       return [
-        manualRemedy('Update these nodes to Docker 29.2.1 or later'),
-        manualRemedy('Then test it with :check-network --traffic'),
+        manualRemedy('other', 'Update these nodes to Docker 29.2.1 or later, one after another (use :maintenance)'),
+        manualRemedy('look', 'Then test it with :check-network --traffic'),
       ]
     default:
       return assertNever(finding)
@@ -279,38 +296,41 @@ function remedyForOldVersion(
   const failing = cluster.services.find(
     entry => renewed.includes(entry.service.name) && isServiceFailing(entry, cluster),
   )
-  return manualRemedy(
-    failing === undefined
-      ? `Continue with :rotate ${detail} FILE, where FILE has the content of ${newVersion}`
-      : `First find out why ${failing.service.name} fails with ${newVersion}`,
-  )
+  return failing === undefined
+    ? manualRemedy('other', `Continue with :rotate ${detail} FILE, where FILE has the content of ${newVersion}`)
+    : manualRemedy('look', `First find out why ${failing.service.name} fails with ${newVersion}`)
 }
 
 const continueMaintenance = (nodeId: string): Proposal => ({
-  ...viewRemedy('maintenance', 'Continue its maintenance'),
+  ...viewRemedy('bring-back', 'maintenance', 'Continue its maintenance'),
   action: { kind: 'maintenance', nodeId },
 })
 
 const remediesForMaintainedNode = (nodeId: string, its: string, operator: string): readonly Proposal[] => [
   continueMaintenance(nodeId),
-  manualRemedy(`Start ${its} machine if ${operator} has finished`),
+  returnRemedy(`Start ${its} machine if ${operator} has finished`, nodeId),
 ]
 
 /** The user has to replace the words in capitals in these commands. */
 const remediesForNetwork = (subject: Subject): readonly Proposal[] =>
   subject.kind === 'network' && subject.isIngress
     ? [
-        manualRemedy('Publish ports in host mode, or stop tasks that are not needed'),
+        manualRemedy('other', 'Scale down services that are not needed'),
         manualRemedy(
+          'other',
           'Or replace the ingress network with a larger one; until then, no service can publish ports through it',
         ),
       ]
     : [
-        manualRemedy('Create a larger network: docker network create --driver overlay --subnet ADDRESS/22 NEW'),
         manualRemedy(
-          `Move services to it, and read the plan first: :plan ${formatShellCommand(['docker', 'service', 'update', '--network-add', 'NEW', '--network-rm', subject.name])} SERVICE`,
+          'other',
+          'Create a larger network with the same options: docker network create --driver overlay --subnet ADDRESS/22 NEW',
         ),
-        manualRemedy('Or stop tasks that are not needed'),
+        manualRemedy(
+          'other',
+          `Add all its services to it before any leaves the old one. Read the plan first: :plan docker service update --network-add NEW SERVICE`,
+        ),
+        manualRemedy('other', 'Or scale down services that are not needed'),
       ]
 
 const formatManagerCount = (count: number): string => (count > 1 ? String(count) : 'one')

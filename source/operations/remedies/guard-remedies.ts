@@ -1,11 +1,9 @@
 import { memoize } from '../../basics/memoize.ts'
-import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { NO_INVENTORY } from '../../swarm/cluster/inventory.ts'
 import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { findRemovedReference } from '../../swarm/cluster/removed-references.ts'
-import { findRollbackTarget, isUpdateFailing } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
-import { formatNodeConstraint } from '../changes/docker-command.ts'
 import type { Change } from '../consequences/explain-change.ts'
 import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
 import { explainLostQuorum, guardOperations } from '../guard-operation.ts'
@@ -16,85 +14,79 @@ import { findInventoryRisks } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import { listExpectedMoves } from '../risks/service-moves.ts'
+import type { AdviceContext } from './effect-rules.ts'
+import { applyEffectRules } from './effect-rules.ts'
 import {
+  asFirstChoice,
+  isDiagnostic,
   listChangeOperations,
   listingRemedy,
   listWarnings,
   manualRemedy,
-  operationRemedy,
   type Proposal,
   type Remedy,
-  updateRemedy,
+  tieRemedy,
 } from './remedy.ts'
 
 /**
- * Every remedy passes here before it is shown, and gets the risks that the question of its change would have without a
- * plan. Changes that the swarm would refuse are left out, and so are improvements that would do harm. If no change
- * remains, the result says why the first one was left out.
- * `broken`: the service whose problem the remedies are for.
+ * The gate: every remedy passes here before it is shown. The rule for its effect applies first. A change then gets the risks
+ * that its question would have without a plan. Changes that the swarm would refuse are left out, and so are improvements that
+ * would do harm. If no change remains, the result says why the first one was left out.
  */
 export function guardRemedies(
   proposals: readonly Proposal[],
   cluster: Cluster,
-  broken?: ClusterService,
+  context: AdviceContext = {},
 ): readonly Remedy[] {
-  const ordered = broken === undefined ? proposals : putRollbackFirst(proposals, broken, cluster)
-  const results = ordered.map(proposal => guardRemedy(proposal, cluster))
+  const results = applyEffectRules(proposals, cluster, context).map(remedy => guardChanges(remedy, cluster, context))
   const hasChange = results.some(result => typeof result !== 'string' && result.changes.length > 0)
   const explained = hasChange ? -1 : results.findIndex(result => typeof result === 'string')
-  return results.flatMap((result, index) => {
-    if (typeof result !== 'string') return [...guardRemedies(listTies(result, cluster), cluster), result]
-    return index === explained ? { ...manualRemedy(result), risks: [] } : []
+  const remedies = results.flatMap((result, index) => {
+    if (typeof result !== 'string') return [...listTies(result, cluster), result]
+    return index === explained ? { ...manualRemedy('look', result), risks: [] } : []
   })
+  // The rules may have dropped the first of several alternatives, or replaced two of them by one sentence.
+  const first = remedies.find(remedy => !isDiagnostic(remedy))
+  const worded = remedies.map(remedy => (remedy === first ? asFirstChoice(remedy) : remedy))
+  return [...new Map(worded.map(remedy => [`${remedy.instruction} ${remedy.command}`, remedy])).values()]
 }
 
 /** The steps that keep the services on their nodes which this remedy would untie. */
-function listTies({ risks }: Remedy, cluster: Cluster): readonly Proposal[] {
+function listTies({ risks }: Remedy, cluster: Cluster): readonly Remedy[] {
   const subjects = risks.flatMap(({ kind, subjects }) => (kind === 'untied' ? subjects : []))
   return subjects
-    .flatMap(({ id }) => cluster.serviceById.get(id)?.service ?? [])
-    .flatMap(service =>
-      findAllowedNodes(service, cluster.nodes).map(({ node, name }) => {
-        const update = { flags: ['--constraint-add', formatNodeConstraint(node.id, cluster)], tasks: 'kept' } as const
-        return listingRemedy([service.name], names =>
-          updateRemedy(`First limit ${names} to ${name}, ${ALSO_AT_SOURCE}`, service, update, cluster),
-        )
-      }),
-    )
+    .flatMap(({ id }) => cluster.serviceById.get(id) ?? [])
+    .flatMap(entry => {
+      const { service } = entry
+      const ties = findAllowedNodes(service, cluster.nodes).map(({ node, name }) =>
+        listingRemedy([service.name], names =>
+          tieRemedy(
+            `First limit ${names} to ${name}, ${ALSO_AT_SOURCE}`,
+            service,
+            { nodeId: node.id, tasks: 'kept' },
+            cluster,
+          ),
+        ),
+      )
+      return guardRemedies(ties, cluster, { service: entry, isTip: true })
+    })
 }
 
-/** Any other update resumes a paused one, and overwrites the spec to which a rollback returns. */
-function putRollbackFirst(
-  proposals: readonly Proposal[],
-  entry: ClusterService,
-  cluster: Cluster,
-): readonly Proposal[] {
-  const { id: serviceId, name, update } = entry.service
-  const now = cluster.snapshot.takenAt
-  if (update?.state !== 'paused' || !isUpdateFailing(entry, now) || findRollbackTarget(entry, now) === null)
-    return proposals
-  const rollback =
-    proposals.find(({ keyAction }) => keyAction === 'roll-back') ??
-    operationRemedy(
-      'Roll back first: the update is paused, and its new tasks fail',
-      { kind: 'roll-back', serviceId, name },
-      cluster,
-    )
-  return [rollback, ...proposals.filter(proposal => proposal !== rollback)]
-}
-
-/** Returns the remedy, or the reason why it is left out. */
-function guardRemedy(proposal: Proposal, cluster: Cluster): Remedy | string {
-  const { changes, isOptional, isTip } = proposal
-  if (changes.length === 0) return { ...proposal, risks: [] }
-  const refusal = findRefusal(proposal, cluster)
+/** Returns the remedy with the risks of its changes, or the reason why it is left out. */
+function guardChanges(remedy: Remedy, cluster: Cluster, { isTip }: AdviceContext): Remedy | string {
+  const { changes, isOptional } = remedy
+  if (changes.length === 0) return remedy
+  const refusal = findRefusal(remedy, cluster)
   if (refusal !== null) return refusal
-  const risks = findWarnings(changes, cluster)
+  const risks = [
+    ...remedy.risks,
+    ...findWarnings(changes, cluster).filter(({ kind }) => kind !== remedy.risks[0]?.kind),
+  ]
   const harms = risks.filter(
     risk => (isOptional && outweighsImprovement(risk)) || (isTip && risk.kind === 'stays-down'),
   )
   return harms.length === 0
-    ? { ...proposal, risks }
+    ? { ...remedy, risks }
     : `The usual fix is not safe now. ${listWarnings({ risks: harms })[0]?.text}`
 }
 

@@ -34,8 +34,8 @@ export function judgeCluster(
 function reportFinding(finding: Finding, cluster: Cluster): Advice {
   const { kind, severity, subjects } = finding
   const { takenAt } = cluster.snapshot
-  const remedies = subjects.flatMap(subject => findRemedies(finding, subject, cluster))
-  const steps = mergeRemedies(remedies).map(remedy => ({
+  const remedies = mergeRemedies(subjects, subject => findRemedies(finding, subject, cluster))
+  const steps = remedies.map(remedy => ({
     text: formatRemedy(remedy),
     commands: remedy.commands,
     hasWarning: remedy.risks.length > 0,
@@ -52,7 +52,7 @@ function reportFinding(finding: Finding, cluster: Cluster): Advice {
     ...explainFinding(finding, takenAt),
     steps,
     helps: steps.map(({ text }) => text),
-    commands: [...new Set(remedies.map(({ command }) => command))].filter(Boolean),
+    commands: [...new Set(remedies.flatMap(({ commands }) => commands))],
   }
 }
 

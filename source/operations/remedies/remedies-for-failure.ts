@@ -1,4 +1,3 @@
-import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { explainTaskState } from '../../swarm/cluster/explain-state.ts'
 import { discardsLog } from '../../swarm/cluster/log-driver.ts'
@@ -19,6 +18,7 @@ import {
   type Proposal,
   pruneRemedy,
   restartRemedy,
+  rollbackRemedy,
   updateRemedy,
   viewRemedy,
 } from './remedy.ts'
@@ -35,9 +35,9 @@ export function remediesForEndedTask(task: Task, service: Service, cluster: Clus
   const { id: serviceId, name, restartCondition } = service
   const replacing = formatReplacement(service, cluster)
   const restart = (words: string): Proposal =>
-    operationRemedy(`${words}${replacing}`, { kind: 'force-update', serviceId, name }, cluster)
+    operationRemedy('other', `${words}${replacing}`, { kind: 'force-update', serviceId, name }, cluster)
   const update = (words: string, ...flags: readonly string[]): Proposal =>
-    updateRemedy(`${words}${replacing}`, service, { flags, tasks: 'replaced' }, cluster)
+    updateRemedy('other', `${words}${replacing}`, service, { flags, tasks: 'replaced' }, cluster)
   // A forced update would give a timer only the same number of runs again.
   const isLimitedTimer =
     cluster.serviceById.get(serviceId)?.kind === 'timer' && service.settings.restart.maxAttempts > 0
@@ -65,8 +65,10 @@ export function remediesForEndedTask(task: Task, service: Service, cluster: Clus
   // Any other restart condition leaves a server down after each exit with 0, as when its machine shuts down.
   return [
     ...listFixes(task, service, cluster),
-    update('Start it, and restart it after every exit', '--restart-condition', 'any'),
-    ...(isAlwaysServer(service) ? [] : [manualRemedy(`If it is meant to end, label it ${KEEPS_RUNNING_LABEL}=false`)]),
+    update('If it should always run, restart it after every exit', '--restart-condition', 'any'),
+    ...(isAlwaysServer(service)
+      ? []
+      : [manualRemedy('other', `If it is meant to end, label it ${KEEPS_RUNNING_LABEL}=false`)]),
   ]
 }
 
@@ -90,8 +92,11 @@ export function remediesForStuckTask(
       ),
     ]
   const update = { kind: 'force-update', serviceId: service.id, name: service.name } as const
-  if (change === 'force-update') return [manualRemedy(next, '', update)]
-  return [manualRemedy(next, command), ...(alternative ? [manualRemedy(alternative.next, alternative.command)] : [])]
+  if (change === 'force-update') return [manualRemedy('other', next, '', update)]
+  return [
+    manualRemedy(change === undefined ? 'look' : 'other', next, command),
+    ...(alternative ? [manualRemedy('look', alternative.next, alternative.command)] : []),
+  ]
 }
 
 /** The remedies for the cause of the task's error. Empty if the cause is in the log of its program. */
@@ -108,27 +113,22 @@ export function listFixes(task: Task, service: Service, cluster: Cluster): reado
 
 /** Swarm completes an update whose tasks fail only after its monitor time. */
 function offerRollback(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
-  const { id: serviceId, name, update, hasPreviousSpec } = service
-  if (update?.state !== 'completed' || !hasPreviousSpec || task.createdAt < (update.startedAt ?? 0)) return []
-  if (isEvicted(task) || cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS) return []
-  return [
-    operationRemedy('If the last update is the cause, roll it back', { kind: 'roll-back', serviceId, name }, cluster),
-  ]
+  const { update } = service
+  if (update?.state !== 'completed' || task.createdAt < (update.startedAt ?? 0) || isEvicted(task)) return []
+  return [rollbackRemedy('If the last update is the cause, roll it back', service, cluster)]
 }
 
-/** An older update is not a likely cause. */
-const RECENT_UPDATE_MS = HOUR_MS
-
 function toProposal(fix: Fix, { nodeId }: Task, service: Service, cluster: Cluster): Proposal {
-  const { instruction, command, flags, effect } = fix
-  if (effect === 'restarts-engine')
+  const { effect, instruction, command, flags, change } = fix
+  if (change === 'restarts-engine')
     return restartRemedy(instruction, { nodeId, name: formatNodeName(nodeId, cluster) }, cluster)
-  if (effect === 'prunes-images') return pruneRemedy(instruction, nodeId)
-  if (effect === 'replaces-reference') return replaceReferenceRemedy(instruction, command ?? '', service)
-  if (flags === undefined) return manualRemedy(instruction, command)
-  return effect === 'keeps-tasks'
-    ? updateRemedy(instruction, service, { flags, tasks: 'kept' }, cluster)
+  if (change === 'prunes-images') return pruneRemedy(instruction, nodeId)
+  if (change === 'replaces-reference') return replaceReferenceRemedy(instruction, command ?? '', service)
+  if (flags === undefined) return manualRemedy(effect, instruction, command)
+  return change === 'keeps-tasks'
+    ? updateRemedy(effect, instruction, service, { flags, tasks: 'kept' }, cluster)
     : updateRemedy(
+        effect,
         `${instruction}${formatReplacement(service, cluster)}`,
         service,
         { flags, tasks: 'replaced' },
@@ -142,5 +142,7 @@ const formatReplacement = (service: Service, { serviceById }: Cluster): string =
 
 function offerLogs(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
   if (task.state === 'rejected' || !hasEndedByItself(task) || hasFailedToStart(task) || discardsLog(task)) return []
-  return [viewRemedy('logs', 'Read its logs', formatServiceCommand(['logs', '--tail', '50'], service.id, cluster))]
+  return [
+    viewRemedy('look', 'logs', 'Read its logs', formatServiceCommand(['logs', '--tail', '50'], service.id, cluster)),
+  ]
 }

@@ -9,7 +9,7 @@ import { findStepAfterDemotion } from '../consequences/replace-manager.ts'
 import { adviseTiesBeforeNewManager } from '../data/new-placement.ts'
 import { createSequence } from '../sequence.ts'
 import { harmsService } from './guard-remedies.ts'
-import { manualRemedy, operationRemedy, type Pronouns, type Proposal } from './remedy.ts'
+import { manualRemedy, operationRemedy, type Pronouns, type Proposal, returnRemedy } from './remedy.ts'
 
 /** For a node that has the role `manager`, but is no raft member. Swarm refuses to demote such a node. */
 export function remediesForUnjoined(
@@ -18,10 +18,12 @@ export function remediesForUnjoined(
   { it, its }: Pronouns,
   cluster: Cluster,
 ): readonly Proposal[] {
-  if (findRejoinedNode(node.nodeId, cluster) !== null) return [manualRemedy(`Remove the old entry ${node.name}`)]
+  if (findRejoinedNode(node.nodeId, cluster) !== null)
+    return [manualRemedy('other', `Remove the old entry ${node.name}`)]
   const removal = isDown
     ? [
         operationRemedy(
+          'other',
           `Remove ${it} if it never comes back`,
           { kind: 'remove-node', ...node, isForced: false },
           cluster,
@@ -30,20 +32,16 @@ export function remediesForUnjoined(
     : []
   if (origin !== 'promotion' && cluster.nodeById.get(node.nodeId)?.node.state !== 'ready')
     return [
-      manualRemedy(`Start ${its} machine: it joins the managers about a minute later`),
-      manualRemedy('If it runs, check its port 2377 and docker info there'),
+      returnRemedy(`Start ${its} machine: it joins the managers about a minute later`, node.nodeId),
+      manualRemedy('look', 'If it runs, check its port 2377 and docker info there'),
       ...removal,
     ]
   if (unreachableManagers.length > 0) {
-    return [
-      manualRemedy(`Bring ${formatAlternatives(unreachableManagers)} back`),
-      manualRemedy(`Or make ${node.name} leave the swarm and join again`, '', { kind: 'restart-engine', ...node }),
-      ...removal,
-    ]
+    return [manualRemedy('bring-back', `Bring ${formatAlternatives(unreachableManagers)} back`), ...removal]
   }
   return [
-    manualRemedy(`Check that the managers reach port 2377 on ${it} (firewall, proxy)`),
-    manualRemedy(`Run docker info on ${it}: it shows the error under Swarm`),
+    manualRemedy('look', `Check that the managers reach port 2377 on ${it} (firewall, proxy)`),
+    manualRemedy('look', `Run docker info on ${it}: it shows the error under Swarm`),
     ...removal,
   ]
 }
@@ -62,13 +60,21 @@ export function remediesForDemoted(
   const others = unreachableManagers.filter(name => name !== node.name)
   return [
     others.length > 0
-      ? manualRemedy(`Bring ${formatAlternatives(others)} back: the remaining managers need a majority`)
+      ? manualRemedy('bring-back', `Bring ${formatAlternatives(others)} back: the remaining managers need a majority`)
       : manualRemedy(
+          'look',
           `On ${cluster.quorum.leader?.name ?? 'the leader'}, look for the reason in the engine's log`,
           'journalctl -u docker',
         ),
     ...(findRejoinedNode(node.nodeId, cluster) === null
-      ? [operationRemedy(`Promote ${it} again if it should stay a manager`, { kind: 'promote', ...node }, cluster)]
+      ? [
+          operationRemedy(
+            'other',
+            `Promote ${it} again if it should stay a manager`,
+            { kind: 'promote', ...node },
+            cluster,
+          ),
+        ]
       : []),
   ]
 }
@@ -78,12 +84,14 @@ function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readon
   const { nodeId, name } = missing
   const node = cluster.nodeById.get(nodeId)?.node
   if (findRejoinedNode(nodeId, cluster) !== null)
-    return [manualRemedy(`${node?.manager === null ? 'Remove' : 'Demote'} the old entry ${name}`)]
+    return [manualRemedy('other', `${node?.manager === null ? 'Remove' : 'Demote'} the old entry ${name}`)]
   if (node?.manager === null)
     return [
-      manualRemedy(node.state === 'down' ? `Bring ${name} back` : `Check why ${name} has not joined the managers`),
+      node.state === 'down'
+        ? returnRemedy(`Bring ${name} back`, nodeId)
+        : manualRemedy('look', `Check why ${name} has not joined the managers`),
     ]
-  return [manualRemedy(`Bring ${name} back`), ...remediesForDeadManager(missing, name, cluster)]
+  return [returnRemedy(`Bring ${name} back`, nodeId), ...remediesForDeadManager(missing, name, cluster)]
 }
 
 /** The demotion, and the step that restores the number of managers. `it`: the word for the node. */
@@ -91,8 +99,10 @@ export function remediesForDeadManager(node: NodeIdentity, it: string, cluster: 
   const member = findMember(cluster.quorum, node.nodeId)
   const next = member === undefined ? null : findStepAfterDemotion(member, cluster)
   return [
-    operationRemedy(`Demote ${it} if it doesn't come back soon`, { kind: 'demote', ...node }, cluster),
-    ...(next === null ? [] : [{ ...manualRemedy(`After the demotion, ${next.text}`), keyAction: next.keyAction }]),
+    operationRemedy('other', `Demote ${it} if it doesn't come back soon`, { kind: 'demote', ...node }, cluster),
+    ...(next === null
+      ? []
+      : [{ ...manualRemedy('other', `After the demotion, ${next.text}`), keyAction: next.keyAction }]),
   ]
 }
 
@@ -124,17 +134,24 @@ export function remediesForManagers(cluster: Cluster): readonly Proposal[] {
   }
 }
 
-function listStepsToJoin(count: number, cluster: Cluster): readonly Proposal[] {
+const listStepsToJoin = (count: number, cluster: Cluster): readonly Proposal[] =>
+  putTiesFirst(joinRemedy(count, cluster.quorum.members.length), cluster)
+
+function putTiesFirst(newManager: Proposal, cluster: Cluster): readonly Proposal[] {
   const advice = adviseTiesBeforeNewManager(cluster)
-  return [...(advice === null ? [] : [manualRemedy(advice)]), joinRemedy(count, cluster.quorum.members.length)]
+  return advice === null ? [newManager] : [manualRemedy('tie', advice), newManager]
 }
 
 /** Two managers lose the quorum if either one fails. So a single manager gets two more at the same time. */
 function joinRemedy(count: number, managers: number): Proposal {
   if (managers === 1 && count === 1)
-    return manualRemedy('Add another machine as a worker, then promote two workers', 'docker swarm join-token worker')
+    return manualRemedy(
+      'other',
+      'Add another machine as a worker, then promote two workers',
+      'docker swarm join-token worker',
+    )
   const instruction = count === 1 ? 'Add another machine as a manager' : `Add ${count} more machines as managers`
-  return manualRemedy(instruction, 'docker swarm join-token manager')
+  return manualRemedy('other', instruction, 'docker swarm join-token manager')
 }
 
 /** Promotes a node in another zone first, so that the number of managers never drops. */
@@ -142,15 +159,21 @@ export function remediesForZone(zone: string, cluster: Cluster): readonly Propos
   const { recommendedChange } = cluster.quorum
   // One more manager may raise the majority above the number of reachable managers.
   if (recommendedChange?.kind === 'restore')
-    return [manualRemedy(`First bring ${formatList(recommendedChange.nodes.map(({ name }) => name))} back`)]
+    return [
+      manualRemedy('bring-back', `First bring ${formatList(recommendedChange.nodes.map(({ name }) => name))} back`),
+    ]
   const advice = cluster.quorum.advice.find(piece => piece.kind === 'one-zone')
-  const addMachine = manualRemedy('Add a machine in another zone as a manager', 'docker swarm join-token manager')
-  if (advice?.kind !== 'one-zone' || advice.move === null) return [addMachine]
+  const addMachine = manualRemedy(
+    'other',
+    'Add a machine in another zone as a manager',
+    'docker swarm join-token manager',
+  )
+  if (advice?.kind !== 'one-zone' || advice.move === null) return putTiesFirst(addMachine, cluster)
   const { promoted, demoted } = advice.move
   // One remedy, so that the demotion is not advised without the promotion.
   const instruction = `Promote ${promoted.name}, which is in another zone. Then use :demote ${demoted.name} in ${zone}`
-  const promotion = operationRemedy(instruction, { kind: 'promote', ...promoted }, cluster)
-  return [harmsService(promotion, cluster) ? addMachine : promotion]
+  const promotion = operationRemedy('other', instruction, { kind: 'promote', ...promoted }, cluster)
+  return harmsService(promotion, cluster) ? putTiesFirst(addMachine, cluster) : [promotion]
 }
 
 function changeRoles(
@@ -161,6 +184,7 @@ function changeRoles(
 ): Proposal {
   const [first, ...others] = nodes.map(node => ({ kind, ...node }))
   return {
+    effect: 'other',
     keyAction: kind,
     instruction,
     command: formatNodeCommand(

@@ -24,6 +24,7 @@ import {
   type Pronouns,
   type Proposal,
   restartRemedy,
+  returnRemedy,
   viewRemedy,
 } from './remedy.ts'
 
@@ -31,7 +32,7 @@ import {
 export function remediesForAutolock(finding: Finding, subject: Subject, cluster: Cluster): readonly Proposal[] {
   const { kind, subjects } = finding
   const unlock = (name: string): Proposal =>
-    manualRemedy(`Unlock ${name} if it has restarted; run there:`, UNLOCK_COMMAND)
+    manualRemedy('bring-back', `Unlock ${name} if it has restarted; run there:`, UNLOCK_COMMAND)
   if (subject.kind === 'managers') return listMaybeLocked(cluster).map(unlock)
   if (kind === 'dead-counted')
     return listMaybeLocked(cluster)
@@ -40,11 +41,15 @@ export function remediesForAutolock(finding: Finding, subject: Subject, cluster:
   const entry = subject.kind === 'node' ? cluster.nodeById.get(subject.id) : undefined
   if (entry === undefined || !locksOnRestart(entry, cluster)) return []
   if (NEEDS_RESTART.includes(kind))
-    return [manualRemedy('First get the unlock key: a manager needs it after a restart', UNLOCK_KEY_COMMAND)]
+    return [manualRemedy('look', 'First get the unlock key: a manager needs it after a restart', UNLOCK_KEY_COMMAND)]
   const hasRejoined = findRejoinedNode(entry.node.id, cluster) !== null
   if (!MISSING_MANAGER.includes(kind) || hasRejoined) return []
   // The doctor shows no commands for several subjects.
-  return [subjects.length > 1 ? manualRemedy(`Run ${UNLOCK_COMMAND} on each restarted manager`) : unlock(entry.name)]
+  return [
+    subjects.length > 1
+      ? manualRemedy('bring-back', `Run ${UNLOCK_COMMAND} on each restarted manager`)
+      : unlock(entry.name),
+  ]
 }
 
 const MISSING_MANAGER: readonly Finding['kind'][] = [
@@ -71,14 +76,18 @@ export function remediesForNewAddress(
 ): readonly Proposal[] {
   if (listed === own || listed === '' || own === '')
     return [restartRemedy(`Restart the engine on ${name}`, { nodeId, name }, cluster)]
-  const restoreAddress = manualRemedy(`Give ${name} the address ${listed} again; it can keep ${own} as well`)
+  const restoreAddress = manualRemedy(
+    'bring-back',
+    `Give ${name} the address ${listed} again; it can keep ${own} as well`,
+  )
   return cluster.quorum.members.length < 2 ? [restoreAddress] : [restoreAddress, rejoinRemedy(nodeId, name, cluster)]
 }
 
 /** A manager that leaves without a demotion still counts as a member, so the others may lose the quorum. */
 export const rejoinRemedy = (nodeId: string, name: string, cluster: Cluster): Proposal =>
   operationRemedy(
-    `Or demote ${name}, then make it leave the swarm and join again as a manager`,
+    'other',
+    `Or demote ${name}, then make it leave the swarm and join again as a manager; it loses its tasks, ID and labels`,
     { kind: 'demote', nodeId, name },
     cluster,
   )
@@ -91,7 +100,7 @@ export const rejoinRemedy = (nodeId: string, name: string, cluster: Cluster): Pr
 export function remediesForOldAddress({ nodes }: Cluster): readonly Proposal[] | null {
   const self = nodes.find(({ isSelf }) => isSelf)
   return self?.node.state === 'down'
-    ? [manualRemedy(`First give ${self.name} an address that the other nodes can reach`)]
+    ? [manualRemedy('bring-back', `First give ${self.name} an address that the other nodes can reach`)]
     : null
 }
 
@@ -101,7 +110,7 @@ export function remediesForOldAddress({ nodes }: Cluster): readonly Proposal[] |
  */
 export function remediesForDownNode(subject: Subject, { it, its }: Pronouns, cluster: Cluster): readonly Proposal[] {
   const entry = subject.kind === 'node' ? cluster.nodeById.get(subject.id) : undefined
-  if (entry === undefined) return [manualRemedy('Start the machine, or remove the node')]
+  if (entry === undefined) return []
   const { id: nodeId } = entry.node
   const { name } = entry
   const self = cluster.nodes.find(({ isSelf }) => isSelf)
@@ -111,12 +120,14 @@ export function remediesForDownNode(subject: Subject, { it, its }: Pronouns, clu
     ...(self !== undefined && isManagerUnreachable
       ? [
           manualRemedy(
+            'bring-back',
             `First check that ${self.name} still has the address ${findEngineAddresses(self, cluster.snapshot).listed}: no node can reach it`,
           ),
         ]
       : []),
-    manualRemedy(`Start ${its} machine`),
+    returnRemedy(`Start ${its} machine`, nodeId),
     operationRemedy(
+      'other',
       `Remove ${it} if it never comes back`,
       { kind: 'remove-node', nodeId, name, isForced: false },
       cluster,
@@ -129,7 +140,7 @@ export function remediesForOverdueStop({ nodeId, containerId }: Task, cluster: C
   const name = formatNodeName(nodeId, cluster)
   const command = containerId === '' ? '' : formatShellCommand(['docker', 'stop', containerId.slice(0, 12)])
   return [
-    manualRemedy(`On ${name}, stop the container of the old task`, command),
+    manualRemedy('other', `On ${name}, stop the container of the old task`, command),
     restartRemedy(`If that hangs or the task stays, restart the engine on ${name}`, { nodeId, name }, cluster),
   ]
 }
@@ -140,10 +151,10 @@ export function remediesForRootCertificate({ nodes, snapshot }: Cluster): readon
   return [
     ...(down.length === 0
       ? []
-      : [manualRemedy(`First start or remove ${formatList(down)}: the change waits for every node`)]),
+      : [manualRemedy('bring-back', `First start ${formatList(down)}: the change waits for every node`)]),
     snapshot.isRootRotating
-      ? manualRemedy('Wait for the rotation that has begun')
-      : manualRemedy('Rotate the root certificate while all nodes are running', 'docker swarm ca --rotate'),
+      ? manualRemedy('look', 'Wait for the rotation that has begun')
+      : manualRemedy('other', 'Rotate the root certificate while all nodes are running', 'docker swarm ca --rotate'),
   ]
 }
 
@@ -156,14 +167,16 @@ export function remediesForRotation(
 ): readonly Proposal[] {
   const isManager = cluster.nodeById.get(nodeId)?.node.role === 'manager'
   return [
-    manualRemedy(`Start ${its} machine: the rotation then continues`),
+    returnRemedy(`Start ${its} machine: the rotation then continues`, nodeId),
     isManager
       ? operationRemedy(
+          'other',
           `Demote ${it} if it never comes back, then remove it`,
           { kind: 'demote', nodeId, name },
           cluster,
         )
       : operationRemedy(
+          'other',
           `Remove ${it} if it never comes back`,
           { kind: 'remove-node', nodeId, name, isForced: false },
           cluster,
@@ -178,7 +191,12 @@ export function remediesForManagerWorkloads(
   cluster: Cluster,
 ): readonly Proposal[] {
   const entry = cluster.nodeById.get(nodeId)
-  const limits = listingRemedy(services, names => manualRemedy(`Reserve and limit memory for ${names}`))
+  const limits = listingRemedy(services, names =>
+    manualRemedy(
+      'other',
+      `Reserve and limit memory for ${names}. Read :plan first: the tasks restart, and may leave their data`,
+    ),
+  )
   if (entry === undefined || !canBeDrained(entry, cluster)) return [limits]
   const globals = tasksOnNode(entry, cluster).global.length === 0 ? '' : '; global services stop there too'
   const drain = { kind: 'drain', nodeId, name: entry.name } as const
@@ -187,6 +205,7 @@ export function remediesForManagerWorkloads(
     listingRemedy([entry.name], (names, count) =>
       optional(
         operationRemedy(
+          'other',
           `Or drain ${names}, so that ${count === 1 ? 'it only manages' : 'they only manage'} the swarm${globals}`,
           drain,
           cluster,
@@ -212,8 +231,10 @@ function canBeDrained(entry: ClusterNode, cluster: Cluster): boolean {
 /** A node with an unusual engine version is either outdated or was upgraded first. */
 export function remediesForEngineVersion(node: NodeIdentity, version: string, usual: string): readonly Proposal[] {
   if (compareNaturally(version, usual) >= 0)
-    return [manualRemedy(`Upgrade the other nodes to ${version}, one after another (use :maintenance)`)]
-  const upgrade = listingRemedy([node.name], names => viewRemedy('maintenance', `Upgrade ${names} to ${usual}`))
+    return [manualRemedy('other', `Upgrade the other nodes to ${version}, one after another (use :maintenance)`)]
+  const upgrade = listingRemedy([node.name], names =>
+    viewRemedy('other', 'maintenance', `Upgrade ${names} to ${usual}`),
+  )
   return [
     {
       ...upgrade,

@@ -4,9 +4,10 @@ import { memoizeLast } from '../../basics/memoize.ts'
 import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { formatCount } from '../../basics/text.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../swarm/cluster/format-obstacle.ts'
-import { findNodeLocalMounts, findPersistentMounts } from '../../swarm/cluster/local-data.ts'
+import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import {
   findUnusedNode,
@@ -14,7 +15,14 @@ import {
   mayBeDropped,
   type RejectedNode,
 } from '../../swarm/cluster/pending-tasks.ts'
-import { evaluatePlacement, findHeadroom, nodeMeetsConstraints } from '../../swarm/cluster/placement.ts'
+import {
+  canTakeTasks,
+  evaluatePlacement,
+  findAllowedNodes,
+  findHeadroom,
+  nodeMeetsConstraints,
+} from '../../swarm/cluster/placement.ts'
+import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
@@ -31,10 +39,18 @@ import { holdsResources } from '../../swarm/rules/task-states.ts'
 import { readStackLabel } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
-import { formatLock, readLock } from '../maintenance/lock.ts'
-import type { Operation } from '../operation.ts'
-import { offerHigherLimit } from './remedies-for-service.ts'
-import { asAlternative, manualRemedy, operationRemedy, type Proposal, updateRemedy } from './remedy.ts'
+import { readLock } from '../maintenance/lock.ts'
+import { higherLimitRemedy } from './remedies-for-service.ts'
+import {
+  activationRemedy,
+  asAlternative,
+  manualRemedy,
+  newNodeRemedy,
+  operationRemedy,
+  type Proposal,
+  returnRemedy,
+  updateRemedy,
+} from './remedy.ts'
 
 /**
  * Returns the remedies for a slot whose live task no node accepts. They are meant for all tasks of the service that are
@@ -59,6 +75,7 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
   if (dropped !== undefined && findUnusedNode(dropped, entry.service, cluster) !== null)
     return [
       operationRemedy(
+        'other',
         'Force an update: Swarm then schedules a new task',
         { kind: 'force-update', serviceId, name },
         cluster,
@@ -66,8 +83,8 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
     ]
   const isBound = tasks.some(({ nodeId }) => nodeId !== '')
   const rejected = listRejectedNodes(entry.service, tasks, cluster)
-  const pending = { entry, tasks, isBound, cluster }
-  // Bringing a node back changes no service, so it comes first.
+  const mayMove = !isBound && findAllowedNodes(entry.service, cluster.nodes).length !== 1
+  const pending: PendingService = { entry, tasks, isBound, effect: mayMove ? 'run-elsewhere' : 'other', cluster }
   const absent = rejected.filter(isOnlyAbsent)
   const others = (isBound ? rejected : keepClosest(rejected)).filter(node => !isOnlyAbsent(node))
   const returns = proposeForNodes(absent, pending)
@@ -95,6 +112,8 @@ type PendingService = {
   readonly entry: ClusterService
   readonly tasks: readonly Task[]
   readonly isBound: boolean
+  /** The effect of removing an obstacle from the nodes that the constraints allow. */
+  readonly effect: 'run-elsewhere' | 'other'
   readonly cluster: Cluster
 }
 
@@ -137,7 +156,7 @@ function proposeForObstacle(blocks: readonly Block[], pending: PendingService): 
     case 'platform':
       return proposeForPlatform(obstacle, blocks, pending)
     case 'port':
-      return [proposeForPort(obstacle, blocks, pending)]
+      return proposeForPort(obstacle, blocks, pending)
     case 'max-replicas':
       return proposeHigherLimit(obstacle, nodes, pending)
     case 'volume':
@@ -147,20 +166,27 @@ function proposeForObstacle(blocks: readonly Block[], pending: PendingService): 
   }
 }
 
+const mayShareNode = ({ entry, isBound }: PendingService): boolean =>
+  !isBound && entry.desired > 1 && entry.service.maxReplicasPerNode !== 1
+
 const nameNodes = (nodes: readonly ClusterNode[], { isBound }: PendingService): string =>
   (isBound ? formatList : formatAlternatives)(nodes.map(({ name }) => name))
 
 /** Swarm keeps the tasks that fit if only the placement changes. */
-function proposeUpdate(instruction: string, flags: readonly string[], { entry, cluster }: PendingService): Proposal {
+function proposeUpdate(
+  instruction: string,
+  flags: readonly string[],
+  { entry, effect, cluster }: PendingService,
+): Proposal {
   const isPlacement = flags[0]?.startsWith('--constraint-')
-  return updateRemedy(instruction, entry.service, { flags, tasks: isPlacement ? 'kept' : 'replaced' }, cluster)
+  return updateRemedy(
+    isPlacement ? 'run-elsewhere' : effect,
+    instruction,
+    entry.service,
+    { flags, tasks: isPlacement ? 'kept' : 'replaced' },
+    cluster,
+  )
 }
-
-/** The keys of operations act on the selected node or service, and here a slot is selected. */
-const keylessRemedy = (instruction: string, operation: Operation, cluster: Cluster): Proposal => ({
-  ...operationRemedy(instruction, operation, cluster),
-  keyAction: null,
-})
 
 /** An old entry never comes back. Its machine has joined again, with a new ID and without the labels. */
 function proposeForDownNodes(nodes: readonly ClusterNode[], pending: PendingService): readonly Proposal[] {
@@ -168,13 +194,15 @@ function proposeForDownNodes(nodes: readonly ClusterNode[], pending: PendingServ
   const absent = nodes.filter(({ node }) => findRejoinedNode(node.id, cluster) === null)
   const [old] = nodes
   const successor = old && findRejoinedNode(old.node.id, cluster)
-  if (absent.length > 0 || !successor) return [manualRemedy(`Bring ${nameNodes(absent, pending)} back`)]
+  if (absent.length > 0 || !successor)
+    return [returnRemedy(`Bring ${nameNodes(absent, pending)} back`, ...absent.map(({ node }) => node.id))]
   // Cloned machines share a hostname too.
   if (successor.node.address !== old.node.address)
     return [
-      manualRemedy(`Bring ${old.name} back`),
-      manualRemedy(
+      manualRemedy('bring-back', `Bring ${old.name} back`),
+      newNodeRemedy(
         `If its machine is now ${successor.name} at ${successor.node.address}, let that node meet the constraints`,
+        entry.service.constraints,
       ),
     ]
   const { constraints } = evaluatePlacement(entry.service, [successor])
@@ -182,14 +210,15 @@ function proposeForDownNodes(nodes: readonly ClusterNode[], pending: PendingServ
   const pin = unmet.find(text => /^\s*node\.id\s*==/i.test(text))
   if (pin === undefined)
     return [
-      manualRemedy(`Make ${successor.name}, the new entry of its machine, meet ${formatList(unmet) || 'its needs'}`),
+      newNodeRemedy(
+        `Make ${successor.name}, the new entry of its machine, meet ${formatList(unmet) || 'its needs'}`,
+        unmet,
+      ),
     ]
   const flags = ['--constraint-rm', pin, '--constraint-add', `node.id==${successor.node.id}`]
-  const doubt =
-    findPersistentMounts(entry).length > 0 ? `. ${entry.service.name} starts empty if the machine was reinstalled` : ''
   return [
     proposeUpdate(
-      `Replace the ID in its constraint: the machine has joined again as ${successor.name}${doubt}`,
+      `Replace the ID in its constraint: the machine has joined again as ${successor.name}`,
       flags,
       pending,
     ),
@@ -200,12 +229,7 @@ function proposeForDownNodes(nodes: readonly ClusterNode[], pending: PendingServ
 function proposeActivation(nodes: readonly ClusterNode[], { cluster }: PendingService): readonly Proposal[] {
   const unlocked = nodes.filter(({ node }) => readLock(node) === null)
   const chosen = unlocked.find(({ node }) => node.role === 'worker') ?? unlocked[0] ?? nodes[0]
-  if (chosen === undefined) return []
-  const { node, name } = chosen
-  const lock = readLock(node)
-  if (lock !== null) return [manualRemedy(`Wait for ${name}, which is in maintenance ${formatLock(lock)}`)]
-  const words = `Activate ${name}${node.role === 'manager' ? ', unless it should only manage the swarm' : ''}`
-  return [keylessRemedy(words, { kind: 'activate', nodeId: node.id, name }, cluster)]
+  return chosen === undefined ? [] : [{ ...activationRemedy(chosen, cluster), keyAction: null }]
 }
 
 /** `step`: the unit of a proposed reservation. `least`: Swarm refuses less than 4 MiB. */
@@ -224,13 +248,12 @@ function proposeForAmount(
   const fitting = findLargest(Math.floor(wanted / step), count => hasRoomFor(kind, count * step, nodes, pending))
   const steps = Math.floor(spareManagers(kind, fitting * step, nodes, pending.cluster) / step)
   const flags = [`--reserve-${kind}`, format(steps)]
+  const joinsReplicas = mayShareNode(pending)
   return [
-    ...(steps < least ? [] : [proposeUpdate(`Reserve less ${noun}, if that is enough for its tasks`, flags, pending)]),
-    manualRemedy(
-      pending.isBound
-        ? `Move other tasks away from ${nameNodes(nodes, pending)}`
-        : `Make room: add a node, or reserve less ${noun} for other services`,
-    ),
+    ...(steps < least
+      ? []
+      : [{ ...proposeUpdate(`Reserve less ${noun}, if that is enough for its tasks`, flags, pending), joinsReplicas }]),
+    manualRemedy(pending.effect, `Add ${noun} to ${nameNodes(nodes, pending)}`),
   ]
 }
 
@@ -302,8 +325,14 @@ function proposeForGenericResource(
   return [
     ...(holders.length === 0
       ? []
-      : [manualRemedy(`Scale down ${formatAlternatives([...new Set(holders)])} to free ${resource}`)]),
+      : [
+          manualRemedy(
+            pending.effect,
+            `If ${formatAlternatives([...new Set(holders)])} is not needed, scale it down to free ${resource}`,
+          ),
+        ]),
     manualRemedy(
+      pending.effect,
       `Add ${resource} to a node: list it under node-generic-resources in daemon.json, and restart the engine (use :maintenance)`,
     ),
     proposeUpdate(
@@ -328,8 +357,8 @@ function proposeForPlugins(
   return [
     // A short name is an alias, which does not show where the plugin comes from.
     plugin.name.includes('/')
-      ? manualRemedy(words, formatShellCommand(install, [plugin.name]))
-      : manualRemedy(`${words}: ${formatShellCommand([...install, '--alias', plugin.name])} PLUGIN`),
+      ? manualRemedy(pending.effect, words, formatShellCommand(install, [plugin.name]))
+      : manualRemedy(pending.effect, `${words}: ${formatShellCommand([...install, '--alias', plugin.name])} PLUGIN`),
     ...(plugin.type === 'Log' && plugin.name !== 'json-file'
       ? [proposeUpdate('Keep the logs on the nodes', ['--log-driver', 'json-file'], pending)]
       : []),
@@ -344,17 +373,27 @@ function proposeForConstraint({ constraint }: ObstacleOf<'constraint'>, pending:
   const isById = first?.operator === '==' && first.key.toLowerCase() === 'node.id'
   const isMet = parsed.ok && pending.cluster.nodes.some(({ node }) => nodeMeetsConstraints(node, parsed.constraints))
   if (isMet && first?.operator === '==' && /^node\.(?:id|hostname)$/i.test(first.key))
-    return [manualRemedy(`Remove ${constraint}, or the constraints that exclude that node`)]
+    return [manualRemedy('run-elsewhere', `Remove ${constraint}, or the constraints that exclude that node`)]
   const other = isById
     ? 'Replace the ID in its constraint: a new node never gets an old ID'
     : `Add a node that meets ${constraint}`
   return [
-    manualRemedy(label === undefined ? other : `Give a node the label ${label}=${first?.value}`),
+    newNodeRemedy(label === undefined ? other : adviseLabel(`${label}=${first?.value}`, pending), [constraint]),
     ...(findNodeLocalMounts(pending.entry.service).length > 0 ||
     (first?.key === 'node.role' && findBindings(pending.entry, pending.cluster).needsManager)
       ? []
       : [proposeUpdate('Remove the constraint, if it is wrong', ['--constraint-rm', constraint], pending)]),
   ]
+}
+
+/** `docker node rm` deletes the labels and the tasks of a node. Only the time of a join hints that its machine is back. */
+function adviseLabel(label: string, { entry, tasks, cluster }: PendingService): string {
+  // Swarm needs a while to notice that a node has left.
+  const leftAt = Math.max(entry.service.createdAt, (tasks[0]?.createdAt ?? 0) - MINUTE_MS)
+  const joined = cluster.nodes.flatMap(({ node, name }) => (node.createdAt > leftAt && canTakeTasks(node) ? name : []))
+  return joined.length === 0 || !hasServiceRun(entry)
+    ? `Give a node the label ${label}`
+    : `If its old node has joined again as ${formatAlternatives(joined)}, give that node the label ${label}`
 }
 
 /**
@@ -372,29 +411,34 @@ function proposeForPlatform(
   if (arm === undefined) {
     const name = formatOsAndArchitecture(platform)
     const other = pending.isBound ? `exclude ${name} with a constraint` : 'add a node that the image supports'
-    return [manualRemedy(`Use an image that is built for ${name}, or ${other}`)]
+    return [manualRemedy(pending.effect, `Use an image that is built for ${name}, or ${other}`)]
   }
   const { image, labels } = pending.entry.service
   const words = `Swarm doesn't match arm with ${arm.architecture}: set the image again, but not with ${CLI_WITHOUT_LOOKUP}`
   return [
     // swarmtop itself refuses an unchanged image.
     { ...proposeUpdate(words, ['--image', image], pending), action: undefined },
-    manualRemedy(
-      readStackLabel(labels) === ''
-        ? 'Create the service again, with any docker CLI'
-        : 'Deploy its stack with --resolve-image never',
-    ),
+    ...(readStackLabel(labels) === '' ? [] : [manualRemedy('other', 'Deploy its stack with --resolve-image never')]),
   ]
 }
 
-function proposeForPort({ port }: ObstacleOf<'port'>, blocks: readonly Block[], { entry }: PendingService): Proposal {
+function proposeForPort(
+  { port }: ObstacleOf<'port'>,
+  blocks: readonly Block[],
+  pending: PendingService,
+): readonly Proposal[] {
+  const { entry, effect } = pending
   const holders = new Set(blocks.flatMap(({ obstacle }) => (obstacle.kind === 'port' ? [obstacle.heldBy] : [])))
   holders.delete(entry.service.name)
-  return manualRemedy(
-    holders.size === 0
-      ? `Add a node, or publish ${port} in ingress mode`
-      : `Publish another port than ${port}, or take it from ${formatAlternatives([...holders])}`,
-  )
+  if (holders.size > 0)
+    return [manualRemedy(effect, `Publish another port than ${port}, which is in use by ${formatList([...holders])}`)]
+  return [
+    newNodeRemedy('Add a node', entry.service.constraints),
+    {
+      ...manualRemedy('run-elsewhere', `Publish ${port} in ingress mode, which opens it on every node`),
+      joinsReplicas: mayShareNode(pending),
+    },
+  ]
 }
 
 function proposeHigherLimit(
@@ -403,16 +447,21 @@ function proposeHigherLimit(
   pending: PendingService,
 ): readonly Proposal[] {
   const higher = limit + Math.ceil(pending.tasks.length / nodes.length)
-  const [raise] = offerHigherLimit('Raise the limit per node', higher, pending.entry, pending.cluster)
-  return [raise ?? manualRemedy('Add a node: two replicas on one node would write to the same data')]
+  const { service } = pending.entry
+  return [
+    higherLimitRemedy('Raise the limit per node', higher, service, pending.cluster),
+    newNodeRemedy('Add a node', service.constraints),
+  ]
 }
 
 function proposeForVolume({ source, refused }: ObstacleOf<'volume'>, pending: PendingService): readonly Proposal[] {
   const group = readVolumeGroup(source)
   const problems = [...Map.groupBy(refused, ({ problem }) => problem.kind).values()].flatMap(same => same.slice(0, 1))
   const remedies = problems.flatMap(problem => proposeForVolumeProblem(problem, pending))
-  if (group !== null) return [...remedies, manualRemedy(`Create a cluster volume with --group ${group}`)]
-  return refused.length > 0 ? remedies : [manualRemedy(`Create the cluster volume ${source}, or correct the mount`)]
+  if (group !== null) return [...remedies, manualRemedy('other', `Create a cluster volume with --group ${group}`)]
+  return refused.length > 0
+    ? remedies
+    : [manualRemedy('other', `Create the cluster volume ${source}, or correct the mount`)]
 }
 
 function proposeForVolumeProblem(
@@ -424,28 +473,33 @@ function proposeForVolumeProblem(
     case 'not-created':
       return [
         manualRemedy(
+          'look',
           `On each manager, check that the plugin ${driver} is enabled, and read the engine's log`,
           'docker plugin ls',
         ),
       ]
     case 'unavailable': {
       const command = formatShellCommand(['docker', 'volume', 'update', '--availability', 'active'], [name])
-      return [manualRemedy(`Activate the volume ${name}`, command)]
+      return [manualRemedy('other', `Activate the volume ${name}`, command)]
     }
     case 'read-only':
-      return [manualRemedy(`Mount ${name} read-only`)]
+      return [manualRemedy('other', `Mount ${name} read-only`)]
     case 'out-of-reach':
-      return [manualRemedy(`Add a node in ${formatTopologies(topologies)}`)]
+      return [manualRemedy('run-elsewhere', `Add a node in ${formatTopologies(topologies)}`)]
     case 'in-use':
       if (cluster.nodeById.get(problem.user.nodeId)?.node.state === 'down')
         return [
-          manualRemedy(`Bring ${problem.user.node} back, or remove it: it is down, and a task there holds ${name}`),
+          manualRemedy(
+            'bring-back',
+            `Bring ${problem.user.node} back: a task there holds ${name}. Remove the node only if its machine is off`,
+          ),
         ]
       return [
         manualRemedy(
+          'other',
           problem.user.service === entry.service.name
-            ? `Use a volume that several ${problem.rule === 'one-node' ? 'nodes' : 'tasks'} can share`
-            : `Stop ${problem.user.service} to free ${name}`,
+            ? 'Give each further replica its own volume'
+            : `If ${problem.user.service} is not needed, stop it to free ${name}`,
         ),
       ]
     default:
@@ -461,11 +515,9 @@ function proposeFewerReplicas({ service, slots }: ClusterService, cluster: Clust
   ).length
   if (mode.kind !== 'replicated' || replicas === 0 || replicas >= mode.replicas) return []
   if (findNodeLocalMounts(service).length > 0) return []
+  const scale = { kind: 'scale', serviceId, name, replicas } as const
+  // The key acts on the selected service, and here a slot is selected.
   return [
-    keylessRemedy(
-      `Run only ${formatCount(replicas, 'replica')}`,
-      { kind: 'scale', serviceId, name, replicas },
-      cluster,
-    ),
+    { ...operationRemedy('other', `Run only ${formatCount(replicas, 'replica')}`, scale, cluster), keyAction: null },
   ]
 }

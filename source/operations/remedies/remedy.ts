@@ -1,8 +1,11 @@
 import { formatNames } from '../../basics/name-lists.ts'
+import { isSameList } from '../../basics/objects.ts'
 import type { ShellWord } from '../../basics/shell-command.ts'
-import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import type { AdviceEffect } from '../../swarm/cluster/advice-effect.ts'
+import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import type { Subject } from '../../swarm/doctor/subject.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
-import { formatServiceCommand } from '../changes/docker-command.ts'
+import { formatNodeConstraint, formatServiceCommand } from '../changes/docker-command.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import type { Change } from '../consequences/explain-change.ts'
 import type { ServiceUpdate } from '../consequences/service-update.ts'
@@ -12,6 +15,7 @@ import { summariseByWeight } from '../risks/summarise-risks.ts'
 
 /** A remedy that has not passed `guardRemedies` yet. It must not be shown. */
 export type Proposal = {
+  readonly effect: AdviceEffect
   /** The name of the key binding that starts the operation or opens the view; `null` if there is no such key. */
   readonly keyAction: OperationKind | ViewAction | null
   /** `Activate w1`. */
@@ -24,8 +28,12 @@ export type Proposal = {
   readonly action?: RemedyAction | undefined
   /** It improves something that works, so it is not worth a danger. */
   readonly isOptional?: true
-  /** Its finding is a tip, so it must leave no running service down. */
-  readonly isTip?: true
+  /** The nodes that it brings back, or the one to which it ties a service. */
+  readonly nodeIds?: readonly string[]
+  /** The constraints that one more node meets afterwards. Other services may have them too. */
+  readonly meets?: readonly string[]
+  /** Afterwards, two tasks of the service may run on one node. */
+  readonly joinsReplicas?: boolean
   /** It replaces a removed secret or config. The swarm refuses every other change of such a service. */
   readonly replacesReference?: true
   /** The names in the instruction, and the same instruction for other names. `mergeRemedies` needs them. */
@@ -53,7 +61,7 @@ export const listChangeOperations = (changes: readonly Change[]): readonly Opera
   })
 
 /** Whether the remedy only shows more about the problem. */
-export const isDiagnostic = ({ keyAction }: Remedy): boolean =>
+export const isDiagnostic = ({ keyAction }: Proposal): boolean =>
   keyAction === 'why' || keyAction === 'logs' || keyAction === 'open'
 
 /** `risks`: shown between the instruction and the command. */
@@ -63,27 +71,68 @@ export type Remedy = Proposal & { readonly risks: readonly Risk[] }
 export type Pronouns = { readonly it: string; readonly its: string }
 
 /** A remedy without a key in swarmtop. */
-export const manualRemedy = (instruction: string, command = '', ...changes: readonly Change[]): Proposal => ({
-  keyAction: null,
-  instruction,
-  command,
-  changes,
-})
+export const manualRemedy = (
+  effect: AdviceEffect,
+  instruction: string,
+  command = '',
+  ...changes: readonly Change[]
+): Proposal => ({ effect, keyAction: null, instruction, command, changes })
 
 /** A remedy whose key opens a view. */
-export const viewRemedy = (keyAction: ViewAction, instruction: string, command = ''): Proposal => ({
-  keyAction,
-  instruction,
-  command,
-  changes: [],
-})
+export const viewRemedy = (
+  effect: AdviceEffect,
+  keyAction: ViewAction,
+  instruction: string,
+  command = '',
+): Proposal => ({ effect, keyAction, instruction, command, changes: [] })
 
 /** A remedy whose key starts an operation. */
-export const operationRemedy = (instruction: string, operation: Operation, cluster: Cluster): Proposal => ({
+export const operationRemedy = (
+  effect: AdviceEffect,
+  instruction: string,
+  operation: Operation,
+  cluster: Cluster,
+): Proposal => ({
+  effect,
   keyAction: operation.kind,
   instruction,
   command: formatDockerCommand(operation, cluster),
   changes: [operation],
+})
+
+export const rollbackRemedy = (instruction: string, { id, name }: Service, cluster: Cluster): Proposal =>
+  operationRemedy('go-back', instruction, { kind: 'roll-back', serviceId: id, name }, cluster)
+
+/** A remedy that brings back one of these nodes by hand. */
+export const returnRemedy = (instruction: string, ...nodeIds: readonly string[]): Proposal => ({
+  ...manualRemedy('bring-back', instruction),
+  nodeIds,
+})
+
+/** Managers are often drained on purpose. `it`: the word for the node. */
+export function activationRemedy({ node, name }: ClusterNode, cluster: Cluster, it = name): Proposal {
+  const isDrained = node.availability === 'drain'
+  const words = `Activate ${it}${isDrained ? ' if its work is finished' : ''}${node.role === 'manager' ? ', unless it should only manage the swarm' : ''}`
+  return {
+    ...operationRemedy('bring-back', words, { kind: 'activate', nodeId: node.id, name }, cluster),
+    nodeIds: [node.id],
+  }
+}
+
+/** The steps after which a node takes tasks again. They have no key, because a service is selected. `reason` ends the last one. */
+export function listReturnSteps(entry: ClusterNode, cluster: Cluster, reason = ''): readonly Proposal[] {
+  const { node, name } = entry
+  const steps = [
+    ...(node.state === 'down' ? [returnRemedy(`Start ${name}`, node.id)] : []),
+    ...(node.availability === 'active' ? [] : [{ ...activationRemedy(entry, cluster), keyAction: null }]),
+  ]
+  return steps.map(step => (step === steps.at(-1) ? reword(step, words => `${words}${reason}`) : step))
+}
+
+/** A remedy that gives a service one more node. `meets`: the constraints that this node then meets. */
+export const newNodeRemedy = (instruction: string, meets: readonly string[]): Proposal => ({
+  ...manualRemedy('run-elsewhere', instruction),
+  meets,
 })
 
 /** `tasks`: the effect of the flags on the tasks of the service. */
@@ -91,12 +140,14 @@ type UpdateFlags = { readonly flags: readonly ShellWord[]; readonly tasks: Servi
 
 /** A remedy that is a `docker service update`. The user has to insert a masked value, so it leaves no action. */
 export const updateRemedy = (
+  effect: AdviceEffect,
   instruction: string,
   service: Service,
   { flags, tasks }: UpdateFlags,
   cluster: Cluster,
 ): Proposal => ({
   ...manualRemedy(
+    effect,
     instruction,
     formatServiceCommand(['update', ...flags], service.id, cluster),
     describeUpdateOf(service, tasks),
@@ -104,8 +155,16 @@ export const updateRemedy = (
   ...(flags.every(flag => typeof flag === 'string') && { action: { kind: 'update', serviceId: service.id, flags } }),
 })
 
+/** Limits a service to a node. */
+export function tieRemedy(instruction: string, service: Service, { nodeId, tasks }: Tie, cluster: Cluster): Proposal {
+  const flags = ['--constraint-add', formatNodeConstraint(nodeId, cluster)]
+  return { ...updateRemedy('tie', instruction, service, { flags, tasks }, cluster), nodeIds: [nodeId] }
+}
+
+type Tie = Pick<UpdateFlags, 'tasks'> & { readonly nodeId: string }
+
 export const pruneRemedy = (instruction: string, nodeId: string): Proposal => ({
-  ...manualRemedy(instruction),
+  ...manualRemedy('other', instruction),
   action: { kind: 'prune', nodeId },
 })
 
@@ -121,7 +180,7 @@ export const describeUpdateOf = ({ id, name }: Service, tasks: ServiceUpdate['ta
  * `word`: for the node in that command, if several nodes share the instruction.
  */
 export function restartRemedy(instruction: string, node: NodeIdentity, cluster: Cluster, word = node.name): Proposal {
-  const restart = manualRemedy(instruction, '', { kind: 'restart-engine', ...node })
+  const restart = manualRemedy('other', instruction, '', { kind: 'restart-engine', ...node })
   const { nodeId } = node
   if (cluster.nodeById.get(nodeId)?.node.state !== 'ready') return restart
   return {
@@ -133,14 +192,23 @@ export function restartRemedy(instruction: string, node: NodeIdentity, cluster: 
 
 export const optional = (proposal: Proposal): Proposal => ({ ...proposal, isOptional: true })
 
-export const asTip = (proposal: Proposal): Proposal => ({ ...proposal, isTip: true })
-
 /** `status` prints all instructions as one paragraph, where they would read as steps. */
-export function asAlternative(remedy: Proposal): Proposal {
-  const { instruction } = remedy
-  if (instruction.startsWith('Or ')) return remedy
-  return { ...remedy, instruction: `Or ${instruction.slice(0, 1).toLowerCase()}${instruction.slice(1)}` }
+export const asAlternative = <R extends Proposal>(remedy: R): R =>
+  reword(remedy, words => (words.startsWith('Or ') ? words : `Or ${lowerFirstLetter(words)}`))
+
+export const asFirstChoice = (remedy: Remedy): Remedy =>
+  reword(remedy, words => words.replace(/^Or (.)/, (_, letter: string) => letter.toUpperCase()))
+
+function reword<R extends Proposal>(remedy: R, change: (instruction: string) => string): R {
+  const { instruction, listing } = remedy
+  return {
+    ...remedy,
+    instruction: change(instruction),
+    ...(listing && { listing: { ...listing, format: names => change(listing.format(names)) } }),
+  }
 }
+
+const lowerFirstLetter = (text: string): string => `${text.slice(0, 1).toLowerCase()}${text.slice(1)}`
 
 /** A remedy whose instruction differs between the subjects of a finding only in these names. */
 export function listingRemedy(names: readonly string[], create: (names: string, count: number) => Proposal): Proposal {
@@ -148,20 +216,37 @@ export function listingRemedy(names: readonly string[], create: (names: string, 
   return { ...createFor(names), listing: { names, format: listed => createFor(listed).instruction } }
 }
 
-/** The remedies for several subjects, with each instruction once. A merged remedy has the risks and the commands of all. */
+/**
+ * The remedies for several subjects, with each instruction once. A merged remedy has the risks and the commands of all. If it
+ * is meant for only some of the services, it names them.
+ */
 export function mergeRemedies(
-  remedies: readonly Remedy[],
+  subjects: readonly Subject[],
+  findRemedies: (subject: Subject) => readonly Remedy[],
 ): readonly (Remedy & { readonly commands: readonly string[] })[] {
+  const remedies = subjects.flatMap(subject => findRemedies(subject).map(remedy => ({ ...remedy, subject })))
   const groups = Map.groupBy(remedies, ({ instruction, listing }) => listing?.format([]) ?? instruction)
   return [...groups.values()].flatMap(group =>
-    group.slice(0, 1).map(first => ({
-      ...first,
-      instruction: first.listing?.format(group.flatMap(({ listing }) => listing?.names ?? [])) ?? first.instruction,
-      risks: [...new Set(group.flatMap(({ risks }) => risks))],
-      commands: [...new Set(group.map(({ command }) => command))].filter(Boolean),
-    })),
+    group.slice(0, 1).map(first => {
+      const listed = group.flatMap(({ listing }) => listing?.names ?? [])
+      const isAlone = subjects.length === 1 && group.length === 1
+      const words = first.listing === undefined || isAlone ? first.instruction : first.listing.format(listed)
+      const meant = group.map(({ subject }) => subject.name)
+      const isForSome = first.subject.kind === 'service' && meant.length < subjects.length && !isSameList(listed, meant)
+      return {
+        ...first,
+        instruction: isForSome ? addSubjects(words, formatNames(meant)) : words,
+        risks: [...new Set(group.flatMap(({ risks }) => risks))],
+        commands: [...new Set(group.map(({ command }) => command))].filter(Boolean),
+      }
+    }),
   )
 }
+
+const addSubjects = (words: string, names: string): string =>
+  words.startsWith('Or ')
+    ? `Or, for ${names}, ${words.slice('Or '.length)}`
+    : `For ${names}, ${lowerFirstLetter(words)}`
 
 /** The risks of a remedy as sentences without a full stop, the worst first. Untrusted text. */
 export function listWarnings({ risks }: Pick<Remedy, 'risks'>): readonly Consequence[] {

@@ -196,6 +196,7 @@ const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = 
   'may-stay-down': ['rejected', 'other-system', 'local-image', 'needs-login', 'long-outage', 'outage', 'shortage'],
   rejected: ['local-image', 'needs-login', 'other-system'],
   'local-image': ['needs-login'],
+  'data-left': ['data-unused'],
   'data-deleted': ['image-volume', 'no-volume'],
   'image-volume': ['no-volume'],
   'stays-short': MISSING_TASKS,

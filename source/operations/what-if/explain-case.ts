@@ -187,7 +187,7 @@ const OBVIOUS_GROUPS: Readonly<Record<ObviousCause, { readonly noun: string; rea
   'no-quorum': { noun: 'services' },
   tied: {
     noun: 'services that are tied to one node',
-    remedy: 'Keep any data on shared storage or replicate it, then let another node run them',
+    remedy: 'Move any data to shared storage, then let another node run them',
   },
   'one-replica': { noun: 'services with one replica' },
 }

@@ -8,6 +8,7 @@ import { findDataOfService } from '../../operations/data/service-data.ts'
 import { isWrittenByAll } from '../../operations/data/shared-writes.ts'
 import { createCandidate } from '../../operations/rebalance/candidate.ts'
 import { measureOccupancy } from '../../operations/rebalance/spread.ts'
+import { adviseAgainstNewNode, listUntiedServices } from '../../operations/remedies/other-services.ts'
 import type { Outage } from '../../operations/what-if/outage.ts'
 import type { CaseWarning, CauseAndRemedy, ServiceImpact } from '../../operations/what-if/what-if-case.ts'
 import { restartDelayMs } from '../../simulator/orchestrator/restart.ts'
@@ -47,7 +48,7 @@ export function explainFate(fate: SlotFate, context: FateContext): CauseAndRemed
     case 'failing':
       return {
         cause: `new tasks fail (${maskMessage(fate.successor.status.error) || 'they exit'})`,
-        remedy: 'Fix or roll back the service: a new task gets its present spec',
+        remedy: 'Fix the service: a new task gets its present spec',
       }
     case 'late':
       return restartDelayMs(fate.lost) > MAX_OUTAGE_MS / 2
@@ -110,7 +111,7 @@ export function explainLostBindings(
 
 const STAY_ON_MANAGERS = 'If it reads the swarm, add the constraint node.role==manager'
 const PLAY_CASE = 'Play the case in the dashboard with :what-if, and look at the task'
-const SHARE_DATA = 'Keep the data on shared storage or replicate it'
+const SHARE_DATA = 'Move the data to shared storage'
 
 function explainInterruption({ entry, cluster, lostIds, lostOn }: FateContext): CauseAndRemedy {
   const { mode } = entry.service
@@ -130,7 +131,7 @@ function explainInterruption({ entry, cluster, lostIds, lostOn }: FateContext): 
 /** A placement preference moves no running task, so it helps only together with a force update. */
 const suggestSpreading = memoizePair((entry: ClusterService, cluster: Cluster): string => {
   const isUneven = createCandidate(entry, cluster, measureOccupancy(cluster.nodes)).difference > 1
-  if (isUneven) return 'Spread the tasks with a force update or :rebalance'
+  if (isUneven) return 'Spread the tasks with :rebalance'
   return entry.service.settings.spreadPreferences.length > 0
     ? 'Add a replica for another node'
     : 'Add a placement preference and force an update, or add a replica for another node'
@@ -139,7 +140,10 @@ const suggestSpreading = memoizePair((entry: ClusterService, cluster: Cluster): 
 function explainNoRestart({ spec }: StoredTask): CauseAndRemedy {
   const { Condition, MaxAttempts = 0 } = spec.RestartPolicy ?? {}
   if (Condition === 'none')
-    return { cause: 'its restart condition is none', remedy: 'Set the restart condition to any' }
+    return {
+      cause: 'its restart condition is none',
+      remedy: 'If it should always run, set the restart condition to any',
+    }
   return MaxAttempts > 0
     ? { cause: 'its restart attempts are used up', remedy: 'Remove the limit of restart attempts, or raise it' }
     : { cause: 'Swarm creates no new task', remedy: PLAY_CASE }
@@ -151,6 +155,8 @@ function explainNoNode(task: StoredTask, context: FateContext): CauseAndRemedy {
   const { entry, cluster } = context
   if (findNodeLocalMounts(entry.service).length > 0)
     return { cause, remedy: `${SHARE_DATA}, before you let another node run the service` }
+  const endangered = listUntiedServices(kind === 'constraint' ? entry.service.constraints : [], cluster)
+  if (endangered.length > 0) return { cause, remedy: adviseAgainstNewNode(endangered) }
   const hasPort = kind === 'constraint' && listSolePorts(entry, cluster).length > 0
   return { cause, remedy: hasPort ? `${REMEDIES[kind]}. ${FOLLOW_HOST_PORT}` : REMEDIES[kind] }
 }
@@ -178,7 +184,7 @@ const REMEDIES: Readonly<Record<PlacementObstacle['kind'], string>> = {
   plugin: 'Install the plugin on another node',
   constraint: 'Let another node meet the constraints, or relax them',
   platform: 'Add a node of that platform, or build the image for the others',
-  port: 'Add a node, or publish the port through the routing mesh',
+  port: 'Add a node, or publish the port on all nodes, through the routing mesh',
   'max-replicas': 'Add a node, or raise the limit of replicas per node',
   volume: 'Use a volume that another node can attach while the lost one holds it',
 }

@@ -314,6 +314,7 @@ export type SwarmEvent = { readonly at: number } & (
   | {
       readonly kind: 'data-left'
       readonly task: string
+      /** `''` if failed tasks have replaced the history of the slot. */
       readonly from: string
       readonly to: string
       readonly what: 'volume' | 'data'

@@ -16,8 +16,8 @@ type StateExplanation = {
   readonly causes: string
   readonly next: string
   readonly command?: string
-  /** The change that `next` advises, for its guards. */
-  readonly change?: 'restart-engine' | 'force-update'
+  /** The change that `next` advises, for its guards. Without one, `next` only looks. */
+  readonly change?: 'restart-engine' | 'force-update' | 'by-hand'
   /** For a cause that is less likely. */
   readonly alternative?: NextStep
 }
@@ -117,7 +117,8 @@ function explainNew({ service }: TaskContext): StateExplanation {
         next:
           service !== null && isRollingBackWithNetworks(service)
             ? RECREATE_SERVICE_ADVICE
-            : 'Stop tasks that use its networks, or move the service to another network',
+            : 'If a network is full, scale down services that are not needed',
+        change: 'by-hand',
       }
 }
 

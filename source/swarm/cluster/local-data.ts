@@ -1,22 +1,13 @@
+import { formatShortDuration } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
-import { formatList } from '../../basics/name-lists.ts'
 import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
 import { stateRank } from '../rules/task-states.ts'
 import type { Mount } from '../snapshot/mount.ts'
 import type { Service } from '../snapshot/service.ts'
-import { formatNodeName, formatTaskName, type Task } from '../snapshot/task.ts'
-import type { Cluster, ClusterNode, ClusterService, ComparableCluster, Slot, SwarmEvent } from './cluster.ts'
+import { formatNodeName, type Task } from '../snapshot/task.ts'
+import type { Cluster, ClusterNode, ClusterService, Slot } from './cluster.ts'
 import { findAllowedNodes } from './placement.ts'
-import {
-  findHome,
-  findHomeToKeep,
-  isGap,
-  listStays,
-  predatesMounts,
-  type Stay,
-  sumWorkMs,
-  wasStopped,
-} from './slot-home.ts'
+import { findHome, findHomeToKeep, isGap, listStays, type Stay, sumWorkMs, wasStopped } from './slot-home.ts'
 import { isPersistent, listOpenedVolumes } from './task-volumes.ts'
 
 /** A slot that runs on one node, and has data on another. */
@@ -37,6 +28,10 @@ export type MissingData = {
   readonly nodeNames: readonly string[]
   /** When it began to work on the current node. */
   readonly movedAt: number
+  /** The name of the node where it worked before that. */
+  readonly movedFrom: string
+  /** Swarm may have deleted its first tasks on the current node. */
+  readonly mayHaveMovedEarlier: boolean
 }
 
 /**
@@ -49,12 +44,12 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   if (liveTask === null || entry?.service.mode.kind !== 'replicated' || !mayHaveLeftData(entry)) return null
   const { nodeId } = liveTask
   const stays = listStaysOfSlot(slot, entry, cluster)
-  const movedAt = findArrival(stays, nodeId)
-  if (movedAt === null || cluster.snapshot.takenAt - movedAt >= DAY_MS) return null
+  const move = findLastMove(stays, nodeId, cluster)
+  if (move === null || cluster.snapshot.takenAt - move.movedAt >= DAY_MS) return null
   const wasNodeUsed = entry.slots.some(
     other =>
       other.key !== slot.key &&
-      other.tasks.some(task => task.nodeId === nodeId && hasRun(task) && task.createdAt < movedAt),
+      other.tasks.some(task => task.nodeId === nodeId && hasRun(task) && task.createdAt < move.movedAt),
   )
   const workedOn = [...new Set(stays.flatMap(stay => cluster.nodeById.get(stay.nodeId ?? '') ?? []))]
   const allowed = findAllowedNodes(entry.service, workedOn)
@@ -67,16 +62,24 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   if (mounts.length === 0) return null
   const currentNodeName = formatNodeName(nodeId, cluster)
   const nodeNames = [...others.map(({ name }) => name), currentNodeName]
-  return { entry, slot, mounts, ...found, currentNodeName, nodeNames, movedAt }
+  return { entry, slot, mounts, ...found, currentNodeName, nodeNames, ...move }
 }
 
 export const listStaysOfSlot = (slot: Slot, entry: ClusterService, cluster: Cluster): readonly Stay[] =>
   listStays(slot, entry, findPersistentMounts(entry), cluster)
 
-/** When the slot began to work on this node after its last stay elsewhere. `null` if it has not yet. */
-function findArrival(stays: readonly Stay[], nodeId: string): number | null {
-  const lastElsewhere = stays.findLastIndex(stay => !isGap(stay) && stay.nodeId !== nodeId)
-  return stays.slice(lastElsewhere + 1).find(stay => stay.nodeId === nodeId)?.since ?? null
+/** The move to this node after the last stay elsewhere. `null` if the slot has not yet worked here since. */
+function findLastMove(
+  stays: readonly Stay[],
+  nodeId: string,
+  cluster: Cluster,
+): Pick<MissingData, 'movedAt' | 'movedFrom' | 'mayHaveMovedEarlier'> | null {
+  const index = stays.findLastIndex(stay => !isGap(stay) && stay.nodeId !== nodeId)
+  const later = stays.slice(index + 1)
+  const arrival = later.find(stay => stay.nodeId === nodeId)
+  if (arrival === undefined) return null
+  const movedFrom = formatNodeName(stays[index]?.nodeId ?? '', cluster)
+  return { movedAt: arrival.since, movedFrom, mayHaveMovedEarlier: arrival !== later[0] }
 }
 
 /** `nodeId`: where the slot runs. `others`: the other nodes where it has worked and may run. */
@@ -94,7 +97,8 @@ function chooseDataNode(
   if (homeId !== null && home === undefined) return null
   if (home !== undefined && findHomeToKeep(stays) !== null) return { evidence: 'home', dataNode: home }
   const leftId = findLeftNode(stays, nodeId)
-  const left = others.find(({ node }) => node.id === leftId) ?? home
+  const wasLongAtHome = stays.some(stay => stay.nodeId === homeId && stay.mostMs > MAX_VISIT_MS)
+  const left = others.find(({ node }) => node.id === leftId) ?? (wasLongAtHome ? home : undefined)
   const dataNode = left ?? others.at(-1)
   return dataNode === undefined ? null : { evidence: left === undefined ? 'visited' : 'left', dataNode }
 }
@@ -136,12 +140,13 @@ export function hasOnlyVisited(entry: ClusterService, nodeId: string, cluster: C
 }
 
 /** `db runs on node4, its volume dbdata stayed on node5`. Contains untrusted text from the cluster. */
-export function explainMissingData(missing: MissingData): string {
-  const { entry, slot, mounts, evidence, dataNode, currentNodeName, nodeNames } = missing
+export function explainMissingData(missing: MissingData, now: number): string {
+  const { entry, slot, mounts, evidence, dataNode, currentNodeName, movedAt, movedFrom } = missing
+  const age = `${missing.mayHaveMovedEarlier ? 'at least ' : ''}${formatShortDuration(now - movedAt)}`
   const name = entry.desired === 1 ? entry.service.name : slot.name
   const [data, caveat] = [formatDataInMounts(mounts), formatSharingCaveat(mounts)]
   return evidence === 'visited'
-    ? `${name} has worked on ${formatList(nodeNames)}; each has its own ${data}${caveat}`
+    ? `${name} moved from ${movedFrom} to ${currentNodeName} ${age} ago; each has its own ${data}${caveat}`
     : `${name} runs on ${currentNodeName}, its ${data} stayed on ${dataNode.name}${caveat}`
 }
 
@@ -158,55 +163,6 @@ function formatDataInMounts(mounts: readonly Mount[]): string {
   if (mounts.length > 1) return areVolumes(mounts) ? `${mounts.length} volumes` : 'data'
   return `${areVolumes(mounts) ? 'volume' : 'data in'} ${mounts.map(formatMountName).join()}`
 }
-
-/** Returns an event if a task started on another node than its predecessor, whose local data stayed behind. */
-export function findDataLeftEvents(
-  task: Task,
-  before: ComparableCluster,
-  after: ComparableCluster,
-): readonly SwarmEvent[] {
-  const { serviceId, nodeId, slot, createdAt, stateAt } = task
-  const entry = after.serviceById.get(serviceId)
-  if (entry?.service.mode.kind !== 'replicated') return []
-  const mounts = findPersistentMounts(entry)
-  if (mounts.length === 0) return []
-  // With a short task history, Swarm may already have deleted the predecessor. The earlier reading still has it.
-  const histories = [entry, before.serviceById.get(serviceId)].flatMap(one =>
-    one === undefined ? [] : indexTasksThatRan(one),
-  )
-  const [previous] = histories
-    .flatMap(({ tasksInSlot }) => tasksInSlot.get(slot) ?? [])
-    .filter(other => other.createdAt < createdAt)
-    .toSorted((one, other) => other.createdAt - one.createdAt)
-  if (previous === undefined || previous.nodeId === nodeId || predatesMounts(previous, task, mounts)) return []
-  // The stop has deleted the real predecessor.
-  if (wasStopped(entry) && previous.createdAt < entry.service.updatedAt) return []
-  const ranHere = (other: Task): boolean => other.nodeId === nodeId && other.createdAt < createdAt
-  const wasNodeUsed = histories.some(({ firstOnNode }) => (firstOnNode.get(nodeId) ?? createdAt) < createdAt)
-  const isBack = histories.some(({ tasksInSlot }) => tasksInSlot.get(slot)?.some(ranHere))
-  const hasSlotVolume = listOpenedVolumes(entry.service, task, after).some(({ isPerSlot }) => isPerSlot)
-  return [
-    {
-      at: stateAt,
-      kind: 'data-left',
-      task: entry.service.mode.replicas === 1 ? entry.service.name : formatTaskName(task, after),
-      from: formatNodeName(previous.nodeId, after),
-      to: formatNodeName(nodeId, after),
-      what: mounts.every(isPath) ? 'data' : 'volume',
-      isBack,
-      ...(wasNodeUsed && !isBack && !hasSlotVolume && { isOfOtherSlot: true }),
-    },
-  ]
-}
-
-/** Memoized, because an update can start thousands of tasks of one service between two readings. */
-const indexTasksThatRan = memoize(({ slots }: ClusterService) => {
-  const firstOnNode = new Map<string, number>()
-  for (const { nodeId, createdAt } of slots.flatMap(({ tasks }) => tasks.filter(hasRun))) {
-    firstOnNode.set(nodeId, Math.min(createdAt, firstOnNode.get(nodeId) ?? createdAt))
-  }
-  return { tasksInSlot: new Map(slots.map(({ number, tasks }) => [number, tasks.filter(hasRun)])), firstOnNode }
-})
 
 /** Whether the task may have written data. A rejected task has never run. */
 export const hasRun = ({ nodeId, state }: Task): boolean =>

@@ -73,8 +73,12 @@ export const findAwaitedNode = memoizeLast((service: Service, nodeById: Cluster[
 })
 
 /** Whether a constraint of the service asks for a label of the node or of its engine. */
-export const needsLabel = ({ constraints }: Service): boolean =>
+export const needsLabel = ({ constraints }: Pick<Service, 'constraints'>): boolean =>
   constraints.some(constraint => /^\s*(?:node|engine)\.labels\.[^!]*==/i.test(constraint))
+
+/** Whether a constraint of the service names its node. */
+export const isTiedToNode = ({ constraints }: Service): boolean =>
+  constraints.some(constraint => /^\s*node\.(?:hostname|id)\s*==/i.test(constraint))
 
 export const formatUnavailability = ({ state, availability }: Node): string =>
   state === 'down' ? 'down' : availability === 'drain' ? 'drained' : 'paused'

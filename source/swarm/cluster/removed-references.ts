@@ -39,7 +39,7 @@ export const isRollingBackWithNetworks = ({ update, networks }: Service): boolea
  * name.
  */
 export const RECREATE_SERVICE_ADVICE =
-  'If a network of the service was removed, remove the service and create it again. Otherwise, free addresses in its networks'
+  'Check its networks for free addresses. If one was removed, save the spec and the data, then create the service again on the same nodes; this stops all tasks'
 
 /**
  * Finds the missing secret or config in the error of a task; `null` if the service does not use it.

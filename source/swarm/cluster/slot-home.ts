@@ -1,14 +1,14 @@
 /* The rule for where the data of a slot is. The doctor, alerts, confirmations and `:stop` all use it. */
 
 import { sum } from '../../basics/amounts.ts'
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
+import { DAY_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { MAX_REPORT_DELAY_MS, SLACK_MS } from '../life/node-times.ts'
 import { hasEndedByItself } from '../life/outcome.ts'
 import { findEnding, findStart, type PlacedTask, placeTask } from '../life/task-times.ts'
 import type { Mount } from '../snapshot/mount.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, Slot } from './cluster.ts'
-import { hasCrashed } from './service-kind.ts'
+import { hasCrashed, type ServiceKind } from './service-kind.ts'
 import { isStoppedWithStack, listKeptDataNodes } from './stacks.ts'
 import { readPreviousVersion } from './task-version.ts'
 
@@ -66,13 +66,13 @@ export function findHome(stays: readonly Stay[]): Stay | null {
   return mayHideDay ? null : home
 }
 
-/** The known home, unless the slot has since been away for over an hour, and for longer than it has worked there. */
+/** The known home, unless the slot has since been away for longer than it has worked there. */
 export function findHomeToKeep(stays: readonly Stay[]): string | null {
   const home = findHome(stays)
   if (home?.nodeId == null) return null
   const { nodeId } = home
   const away = stays.slice(stays.indexOf(home)).filter(stay => stay.nodeId !== nodeId)
-  return sum(away.map(({ mostMs }) => mostMs)) < Math.max(HOUR_MS, sumWorkMs(stays, nodeId)) ? nodeId : null
+  return sum(away.map(({ mostMs }) => mostMs)) <= sumWorkMs(stays, nodeId) ? nodeId : null
 }
 
 /** The time for which the slot has certainly worked on a node. */
@@ -116,11 +116,13 @@ function listPeriods(
   if (start === null || predatesMounts(task, slot.at(-1) ?? task, mounts)) return gap
   const leastMs = isEndCertain ? Math.max(0, endAt - start.latest) : 0
   const mostMs = Math.max(0, endAt - start.earliest)
-  // In a crash loop, the running task is likely to fail too.
-  const judged = ending === null ? slot[index - 1] : task
-  const mayFailEarly = mostMs < MINUTE_MS && judged !== undefined && hasCrashed(judged, entry.kind)
-  return mayFailEarly ? gap : [{ nodeId: task.nodeId, since: start.earliest, leastMs, mostMs }, ...gap]
+  if (isFalseStart(task, slot[index - 1], mostMs, entry.kind)) return gap
+  return [{ nodeId: task.nodeId, since: start.earliest, leastMs, mostMs }, ...gap]
 }
+
+/** Whether a task that ran for `runMs` has not worked. After a crash, a task that runs or was stopped would probably fail too. */
+export const isFalseStart = (task: Task, previous: Task | undefined, runMs: number, kind: ServiceKind): boolean =>
+  runMs < MINUTE_MS && (hasCrashed(task, kind) || (previous !== undefined && hasCrashed(previous, kind)))
 
 /** False if the node has connected again and reported the task with a new time, or if Swarm has orphaned the task. */
 function hasReliableEndTime({ nodeId, state, updatedAt }: Task, { nodeById }: Cluster): boolean {

@@ -1,6 +1,6 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
-import { whyNothingDiffers } from '../snapshot/diff-specs.ts'
+import { diffSpecs, whyNothingDiffers } from '../snapshot/diff-specs.ts'
 import { asObject } from '../snapshot/read-field.ts'
 import { isJob, readService, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -70,8 +70,19 @@ export const readPreviousVersion = memoize(
 export const haveSameTasks = (one: Service, other: Service): boolean =>
   whyNothingDiffers(taskSpecOf(one), taskSpecOf(other)) === 'same'
 
+/** Whether the last update has changed nothing in the tasks but the counter of force updates. */
+export const isOnlyForced = memoize((service: Service): boolean => {
+  if (!service.hasPreviousSpec) return false
+  const [present, previous] = [service, readPreviousVersion(service)]
+    .map(taskSpecOf)
+    .map(spec => ({ ...spec, TaskTemplate: { ...asObject(spec.TaskTemplate), ForceUpdate: 0 } }))
+  // The docker CLI also sends empty fields, which are no settings.
+  const isSame = diffSpecs(previous, present).every(({ before, after }) => before === after)
+  return isSame && service.forceUpdate !== readPreviousVersion(service).forceUpdate
+})
+
 /** Source: moby/swarmkit manager/orchestrator/task.go (IsTaskDirty) */
-function taskSpecOf({ specs }: Service): unknown {
+function taskSpecOf({ specs }: Service): Readonly<Record<'TaskTemplate' | 'EndpointSpec', object | null | undefined>> {
   const { TaskTemplate, EndpointSpec } = asObject(specs.present as ApiServiceSpec)
   return { TaskTemplate, EndpointSpec }
 }

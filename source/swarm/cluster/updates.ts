@@ -13,6 +13,7 @@ import { findPendingCause } from './pending-tasks.ts'
 import { hasEndedBadly } from './service-kind.ts'
 import { findBlockedSlots } from './shortage.ts'
 import { countUpdatedSlots, findUpdateSlots, isUpdateRunning, type SlotProgress } from './update-progress.ts'
+import { isUpdateSuspect } from './versions.ts'
 
 /** The update of a service as shown in a list: `updating 1/4`, `stalled 1/4`, `updated 0/4`. */
 export type UpdateDescription = {
@@ -35,7 +36,7 @@ export function describeUpdate(entry: ClusterService, cluster: Cluster): UpdateD
     return { text: 'blocked', counts, problem: 'blocked' }
   // Beside a service, Docker's `completed` reads as if the service had ended.
   const words = update.state === 'completed' ? 'updated' : formatUpdateState(update)
-  return isFailingAfterUpdate(entry)
+  return isFailingAfterUpdate(entry) && isUpdateSuspect(entry, cluster.snapshot.takenAt)
     ? { text: words, counts: ` ${entry.running}/${entry.desired}`, problem: 'failing' }
     : { text: words, counts, problem: null }
 }

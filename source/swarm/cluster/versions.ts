@@ -4,7 +4,7 @@ import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { hasEndedBadly } from './service-kind.ts'
 import { findProofMs, isServiceBroken, lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
-import { haveSameTasks, readPreviousVersion } from './task-version.ts'
+import { haveSameTasks, isOnlyForced, readPreviousVersion } from './task-version.ts'
 import { findUpdateFailures, findUpdateSlots, hasUnfinishedUpdate } from './update-progress.ts'
 
 /** Whether a rollback leads to another version than the present one, and not to one that was rolled back. */
@@ -12,6 +12,32 @@ export const hasVersionToReturnTo = (service: Service): boolean =>
   service.hasPreviousSpec &&
   service.update?.state.startsWith('rollback') !== true &&
   !haveSameTasks(readPreviousVersion(service), service)
+
+/** Whether swarmtop may advise a rollback. After a force update, a rollback would only restart the same version. */
+export const isRollbackAdvisable = (entry: ClusterService, now: number): boolean =>
+  hasVersionToReturnTo(entry.service) && !isOnlyForced(entry.service) && isUpdateSuspect(entry, now)
+
+/** Whether the last update may be the cause of a failure: it is unfinished, is under an hour old, or has never worked. */
+export function isUpdateSuspect(entry: ClusterService, now: number): boolean {
+  const { service } = entry
+  return hasUnfinishedUpdate(service) || now - findLastUpdateTime(service) < HOUR_MS || hasNeverWorked(entry, now)
+}
+
+export const findLastUpdateTime = ({ update, updatedAt }: Service): number =>
+  update?.completedAt ?? update?.startedAt ?? updatedAt
+
+/** Whether the tasks since the last update leave no time for one that has worked, listed or deleted. */
+function hasNeverWorked({ service, kind, slots }: ClusterService, now: number): boolean {
+  const histories = slots.map(({ tasks }) =>
+    tasks.filter(({ createdAt }) => createdAt >= (service.update?.startedAt ?? now)),
+  )
+  const hasOnlyFailed = (tasks: readonly Task[]): boolean =>
+    tasks.every((task, index) => {
+      const since = tasks[index + 1]?.stateAt ?? findLastUpdateTime(service)
+      return (task.state === 'pending' || hasEndedBadly(task, kind)) && task.stateAt - since < PROOF.version.minMs
+    })
+  return histories.some(tasks => tasks.length > 0) && histories.every(hasOnlyFailed)
+}
 
 /**
  * The state of the new version in a paused update. `failing`: its tasks fail, or have not shown that they work. `working`:

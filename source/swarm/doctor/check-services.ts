@@ -125,9 +125,9 @@ export const SERVICE_EXPLANATIONS = {
     text: `The label ${KEEPS_RUNNING_LABEL} of ${first.name} is ignored: "${value}" is not true or false`,
     why: 'The spec and the tasks decide whether the service is meant to keep running',
   }),
-  'data-left': ({ service, subjects, missing: [missing, ...others] }) =>
+  'data-left': ({ service, subjects, missing: [missing, ...others] }, now) =>
     others.length === 0
-      ? { text: explainMissingData(missing), why: `${DATA_STAYS}. ${explainChoice(missing)}` }
+      ? { text: explainMissingData(missing, now), why: `${DATA_STAYS}. ${explainChoice(missing)}` }
       : {
           text: `${formatCount(subjects.length, 'slot')} of ${service} run without data that stayed on other nodes`,
           why: `${DATA_STAYS}. Data that they write now stays on their new nodes`,

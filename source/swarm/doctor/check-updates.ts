@@ -100,7 +100,7 @@ export const UPDATE_EXPLANATIONS = {
       why:
         newTasks === 'done'
           ? `All tasks have run well since, but Swarm does not end the pause by itself`
-          : `Old and new versions run side by side until you resume ${isRollback ? 'the rollback' : 'or roll back'}`,
+          : `Old and new versions run side by side while the ${what} is paused`,
     }
   },
   'update-stalled': (finding, now) => ({

@@ -68,12 +68,12 @@ export const PLACEMENT: ErrorStep = {
     {
       sentence: /^assigned node no longer meets constraints/,
       cause: explainEviction,
-      fixes: ({ node }) => [advise(`If no other node fits, undo the change of ${node}`)],
+      fixes: ({ node }) => [advise('other', `If its data is there, or no other node fits, undo the change of ${node}`)],
     },
     {
       sentence: /^attached to volume which is being drained/,
       cause: () => 'Its cluster volume is being drained',
-      fixes: () => [advise('Make the volume active again with docker volume update --availability active')],
+      fixes: () => [advise('other', 'Make the volume active again with docker volume update --availability active')],
     },
   ],
 }
@@ -98,8 +98,12 @@ function explainEviction({ task, service, node }: Failure): string {
 /** Only the engine of the task's node has the results of its health check. */
 export const inspectHealthCheck = (task: Task, node: string): Fix =>
   task.containerId === ''
-    ? advise('Correct the health check, or give the program a longer start period')
-    : { instruction: `On ${node}, see why the health check fails`, command: formatInspect(task, 'json .State.Health') }
+    ? advise('other', 'Correct the health check, or give the program a longer start period')
+    : {
+        effect: 'look',
+        instruction: `On ${node}, see why the health check fails`,
+        command: formatInspect(task, 'json .State.Health'),
+      }
 
 /** A task with a health check runs when a check has passed, and a failed task keeps the message of its last state. */
 const wasStarting = ({ message }: Task): boolean => message === 'starting'
@@ -116,13 +120,17 @@ export function extendStartPeriod({ template: { healthCheck } }: Task, service: 
   // An old task keeps its check until the update reaches its slot.
   if (service !== null && !isSameData(service.settings.healthCheck, healthCheck)) return []
   const minutes = Math.ceil((3 * allowedStartMs(healthCheck)) / MINUTE_MS)
-  return [fixWithFlags('If it only starts slowly, give it more time', '--health-start-period', `${minutes}m`)]
+  return [fixWithFlags('other', 'If it only starts slowly, give it more time', '--health-start-period', `${minutes}m`)]
 }
 
 function confirmOutOfMemory({ task, node }: Failure): readonly Fix[] {
   if (task.containerId === '') return []
   return [
-    { instruction: `On ${node}, check that it ran out of memory`, command: formatInspect(task, '.State.OOMKilled') },
+    {
+      effect: 'look',
+      instruction: `On ${node}, check that it ran out of memory`,
+      command: formatInspect(task, '.State.OOMKilled'),
+    },
   ]
 }
 
@@ -137,8 +145,13 @@ export function raiseMemoryLimit(failure: Failure): readonly Fix[] {
   const machine = cluster.nodeById.get(task.nodeId)?.node
   const capacity = machine?.capacity.memoryBytes || Number.POSITIVE_INFINITY
   return mebibytes * MEBIBYTE <= capacity - (machine === undefined ? 0 : findHeadroom(machine).memoryBytes)
-    ? [fixWithFlags('Raise the limit', '--limit-memory', `${mebibytes}M`)]
-    : [advise(`Make the program use less memory, or give it a larger node: ${node} has ${formatMemory(capacity)}`)]
+    ? [fixWithFlags('other', 'Raise the limit', '--limit-memory', `${mebibytes}M`)]
+    : [
+        advise(
+          'run-elsewhere',
+          `Make the program use less memory, or give it a larger node: ${node} has ${formatMemory(capacity)}`,
+        ),
+      ]
 }
 
 const MEBIBYTE = 2 ** 20

@@ -3,7 +3,6 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { findCurrentTask } from '../cluster/slot-task.ts'
 import { isSameVersion } from '../cluster/task-version.ts'
 import { hasFailedToStart } from '../life/outcome.ts'
-import type { Network } from '../snapshot/network.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
 import { CREATE } from './create-errors.ts'
 import { PLACEMENT, RUN } from './exit-errors.ts'
@@ -25,8 +24,13 @@ type ErrorExplanation = {
  * Looks up the error of a task. The step that the error names decides, because the same words of the kernel, such as
  * `connection refused`, have another cause in each step. An error without a row gets no cause.
  */
-export function explainError(task: Task, cluster: Cluster, networks: Failure['networks'] = null): ErrorExplanation {
-  const failure = collectFacts(task, cluster, networks)
+export function explainError(
+  task: Task,
+  cluster: Cluster,
+  networks: Failure['networks'] = null,
+  seen: Failure['seen'] = [],
+): ErrorExplanation {
+  const failure = { ...collectFacts(task, cluster), networks, seen }
   const error = task.error.slice(0, MAX_MATCHED_LENGTH).trimEnd()
   const possible = STEPS.filter(({ isPossible }) => isPossible?.(task) ?? true)
   const named = possible.find(({ marker }) => marker?.test(error))
@@ -55,7 +59,7 @@ function matchRow({ sentence, isRuledOut }: KnownError, error: string, failure: 
   return words === undefined || isRuledOut?.(failure, ...words) ? null : words
 }
 
-function collectFacts(task: Task, cluster: Cluster, networks: readonly Network[] | null): Failure {
+function collectFacts(task: Task, cluster: Cluster): Omit<Failure, 'networks' | 'seen'> {
   const entry = cluster.serviceById.get(task.serviceId)
   const service = entry?.service ?? null
   const running = (entry?.slots ?? []).flatMap(slot => (slot.isRunning ? (findCurrentTask(slot) ?? []) : []))
@@ -64,5 +68,5 @@ function collectFacts(task: Task, cluster: Cluster, networks: readonly Network[]
   // A node that runs this version itself does not differ from the others.
   const workingNodes = nodeIds.has(task.nodeId) ? [] : [...nodeIds].map(id => formatNodeName(id, cluster))
   const node = formatNodeName(task.nodeId, cluster) || 'its node'
-  return { task, service, node, running, workingNodes: formatNames(workingNodes), cluster, networks }
+  return { task, service, node, running, workingNodes: formatNames(workingNodes), cluster }
 }

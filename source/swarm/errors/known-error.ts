@@ -1,4 +1,5 @@
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
+import type { AdviceEffect } from '../cluster/advice-effect.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Network } from '../snapshot/network.ts'
 import type { Resources } from '../snapshot/node.ts'
@@ -37,6 +38,8 @@ export type Failure = {
   readonly node: string
   /** The running tasks of the service. */
   readonly running: readonly Task[]
+  /** Tasks of the service that Swarm may have deleted. */
+  readonly seen: readonly Task[]
   /** The names of the other nodes that run the same version of the service, as text; `''` if there are none. */
   readonly workingNodes: string
   readonly cluster: Cluster
@@ -44,31 +47,43 @@ export type Failure = {
   readonly networks: readonly Network[] | null
 }
 
-/** A fix that changes the swarm or restarts an engine must say so, by `flags` or `effect`: its guards depend on them. */
+/** A fix that changes the swarm or restarts an engine must say so, by `flags` or `change`: its guards depend on them. */
 export type Fix = {
+  readonly effect: AdviceEffect
   readonly instruction: string
   /** For a shell. */
   readonly command?: string
-  /** For a `docker service update`. It replaces the tasks of the service, unless the effect is `keeps-tasks`. */
+  /** For a `docker service update`. It replaces the tasks of the service, unless `change` is `keeps-tasks`. */
   readonly flags?: readonly ShellWord[]
-  readonly effect?: 'keeps-tasks' | 'replaces-reference' | 'restarts-engine' | 'prunes-images'
+  readonly change?: 'keeps-tasks' | 'replaces-reference' | 'restarts-engine' | 'prunes-images'
 }
 
-export const advise = (instruction: string): Fix => ({ instruction })
+export const advise = (effect: AdviceEffect, instruction: string): Fix => ({ effect, instruction })
 
-export const fixWithFlags = (instruction: string, ...flags: ShellWord[]): Fix => ({ instruction, flags })
+export const fixWithFlags = (effect: AdviceEffect, instruction: string, ...flags: ShellWord[]): Fix => ({
+  effect,
+  instruction,
+  flags,
+})
 
 /** A command for a shell on the task's node. `operands` may come from the cluster. */
-export const runOnNode = (node: string, purpose: string, command: string, ...operands: string[]): Fix => ({
+export const runOnNode = (
+  effect: AdviceEffect,
+  node: string,
+  purpose: string,
+  command: string,
+  ...operands: string[]
+): Fix => ({
+  effect,
   instruction: `On ${node}, ${purpose}`,
   command: formatShellCommand(command.split(' '), operands),
 })
 
 export const readEngineLog = (node: string): Fix =>
-  runOnNode(node, 'read the log of the engine', 'journalctl --unit docker --unit containerd --lines 50')
+  runOnNode('look', node, 'read the log of the engine', 'journalctl --unit docker --unit containerd --lines 50')
 
 /** An instruction to restart the engine or the machine of the task's node. */
-export const adviseRestart = (instruction: string): Fix => ({ instruction, effect: 'restarts-engine' })
+export const adviseRestart = (instruction: string): Fix => ({ effect: 'other', instruction, change: 'restarts-engine' })
 
 export const restartEngine = (node: string): Fix => adviseRestart(`Restart the engine on ${node}`)
 
@@ -76,7 +91,10 @@ export const restartEngine = (node: string): Fix => adviseRestart(`Restart the e
 export const hasOtherLimit = ({ task, service }: Failure, resource: keyof Resources): boolean =>
   service !== null && service.settings.limits[resource] !== task.limit[resource]
 
-export const LIMIT_CHANGED: Fix = advise('The service already has another limit: let its update reach this slot')
+export const LIMIT_CHANGED: Fix = advise(
+  'look',
+  'The service already has another limit: let its update reach this slot',
+)
 
 /** The same words are used for a full tmpfs or share, and for the kernel's limits on mounts, cgroups and keys. */
 export const DISK_FULL: KnownError = {
@@ -84,8 +102,8 @@ export const DISK_FULL: KnownError = {
     /(?<!mount to) \/(?!(?:sys|proc|dev|run|var\/run)\/)(?![^:]*\/(?:mounts|_data)\b)[^:]+: no space left on device/,
   cause: ({ node }) => `A disk of ${node} is full, or has no inodes left`,
   fixes: ({ node }) => [
-    { instruction: `Delete unused images with :prune ${node}`, effect: 'prunes-images' },
-    runOnNode(node, 'see what else takes the space', 'docker system df'),
+    { effect: 'other', instruction: `Delete unused images with :prune ${node}`, change: 'prunes-images' },
+    runOnNode('look', node, 'see what else takes the space', 'docker system df'),
   ],
 }
 
@@ -99,7 +117,7 @@ export const PLUGIN_MISSING: KnownError = {
     `The plugin ${plugin} is ${state === 'not found' ? 'not installed' : 'disabled'} on ${node}`,
   fixes: ({ node }, plugin, state) => [
     state === 'not found'
-      ? advise(`Install the plugin on ${node}, or correct its name`)
-      : runOnNode(node, 'enable the plugin', 'docker plugin enable', plugin),
+      ? advise('other', `Install the plugin on ${node}, or correct its name`)
+      : runOnNode('other', node, 'enable the plugin', 'docker plugin enable', plugin),
   ],
 }

@@ -32,12 +32,14 @@ export const LOG_DRIVER: ErrorStep = {
       sentence: /\blookup ([^\s:]+)(?: on |: )/,
       cause: ({ node }, host) =>
         `The log driver on ${node} can't resolve ${host}${host.includes('.') ? '' : '. It does not see the names of services'}`,
-      fixes: ({ node }) => [advise(`Give the log driver an address that ${node} itself can resolve and reach`)],
+      fixes: ({ node }) => [
+        advise('other', `Give the log driver an address that ${node} itself can resolve and reach`),
+      ],
     },
     {
       sentence: /dial unix \/run\/docker\/plugins\//,
       cause: ({ node }) => `The log plugin on ${node} does not answer`,
-      fixes: ({ node }) => [advise(`On ${node}, disable the plugin and enable it again`), readEngineLog(node)],
+      fixes: ({ node }) => [advise('other', `On ${node}, disable the plugin and enable it again`), readEngineLog(node)],
     },
     {
       // Only directly after the step: a cloud's driver also connects to the source of its credentials.
@@ -48,13 +50,13 @@ export const LOG_DRIVER: ErrorStep = {
     {
       sentence: /Unix syslog delivery error|journald is not enabled on this host/,
       cause: ({ node }) => `The log driver needs syslog or journald, which does not run on ${node}`,
-      fixes: ({ node }) => [advise(`Start it on ${node}, or choose another log driver`)],
+      fixes: ({ node }) => [advise('other', `Start it on ${node}, or choose another log driver`)],
     },
     {
       sentence: /The specified log group does not exist/,
       cause: () => 'The log group does not exist in CloudWatch',
       fixes: failure => [
-        advise('Create the group'),
+        advise('other', 'Create the group'),
         setLogOption(failure, 'Or add the log option awslogs-create-group=true', 'awslogs-create-group', 'true'),
       ],
     },
@@ -72,7 +74,7 @@ export const LOG_DRIVER: ErrorStep = {
         const instruction = 'Give the option a size such as 10m'
         const options = Object.entries(failure.service?.settings.logDriver?.options ?? {})
         const [name] = options.find(([key, value]) => key.endsWith('size') && value === size) ?? []
-        return [name === undefined ? advise(instruction) : setLogOption(failure, instruction, name, '10m')]
+        return [name === undefined ? advise('other', instruction) : setLogOption(failure, instruction, name, '10m')]
       },
     },
   ],
@@ -82,7 +84,7 @@ function reachCollector(failure: Failure): readonly Fix[] {
   const isFluentd = failure.service?.settings.logDriver?.name === 'fluentd'
   const async = 'Or add the log option fluentd-async=true: tasks then start without the collector'
   return [
-    advise('Start the collector, or correct its address in the log options'),
+    advise('other', 'Start the collector, or correct its address in the log options'),
     ...(isFluentd ? [setLogOption(failure, async, 'fluentd-async', 'true')] : []),
   ]
 }
@@ -95,7 +97,7 @@ function reachCollector(failure: Failure): readonly Fix[] {
 function setLogOption({ service }: Failure, instruction: string, option: string, value: ShellWord | null): Fix {
   const driver = service?.settings.logDriver ?? null
   // The driver is the default of the swarm or of the node.
-  if (driver === null) return advise(instruction)
+  if (driver === null) return advise('other', instruction)
   const kept = Object.entries(driver.options)
     .filter(([name]) => name !== option)
     .map(
@@ -104,6 +106,7 @@ function setLogOption({ service }: Failure, instruction: string, option: string,
     )
   const added = value === null ? [] : [typeof value === 'string' ? `${option}=${value}` : value]
   return fixWithFlags(
+    'other',
     instruction,
     '--log-driver',
     driver.name,

@@ -20,64 +20,66 @@ export const MOUNT: ErrorStep = {
     {
       sentence: /mount (target|source), must be an absolute path: (.*)/,
       cause: ({ node }, part, path) => `The ${part} of a mount, ${path}, is not an absolute path on ${node}`,
-      fixes: () => [advise('Give the mount an absolute path')],
+      fixes: () => [advise('other', 'Give the mount an absolute path')],
     },
     {
       sentence: /invalid volume mount source, must not be an absolute path: (.*)/,
       cause: (_, path) => `A mount of the type volume has the path ${path} as its source`,
-      fixes: () => [advise('Use type=bind for a path, or give the volume a name')],
+      fixes: () => [advise('other', 'Use type=bind for a path, or give the volume a name')],
     },
     {
       sentence: /for type "(\w+)": field (\w+Options) must not be specified/,
       cause: (_, type, options) => `A mount of the type ${type} has ${options}, which belong to another type`,
-      fixes: (_, __, options) => [advise(`Remove ${options} from the mount`)],
+      fixes: (_, __, options) => [advise('other', `Remove ${options} from the mount`)],
     },
     {
       sentence: /destination can't be '\/'/,
       cause: () => 'The target of a mount is /',
-      fixes: () => [advise('Choose another target')],
+      fixes: () => [advise('other', 'Choose another target')],
     },
     {
       sentence: /must use either propagation mode "rslave" or "rshared"/,
       cause: () => "A bind mount in Docker's own folder has a private propagation",
-      fixes: () => [advise('Set bind-propagation=rslave on the mount')],
+      fixes: () => [advise('other', 'Set bind-propagation=rslave on the mount')],
     },
     {
       sentence: /path (.+) is mounted on (.+) but it is not a shared (?:or slave )?mount/,
       cause: ({ node }, path, parent) =>
         `The mount of ${path} needs a shared propagation, and ${parent} on ${node} is private`,
-      fixes: ({ node }, _, parent) => [runOnNode(node, 'share the mount', 'sudo mount --make-rshared', parent)],
+      fixes: ({ node }, _, parent) => [
+        runOnNode('other', node, 'share the mount', 'sudo mount --make-rshared', parent),
+      ],
     },
     {
       sentence: /error while creating mount source path '([^']*)'/,
       cause: ({ node }, path) => `The engine on ${node} can neither open nor create ${path}`,
-      fixes: ({ node }, path) => [runOnNode(node, 'check the file system', 'findmnt --target', path)],
+      fixes: ({ node }, path) => [runOnNode('look', node, 'check the file system', 'findmnt --target', path)],
     },
     {
       sentence: /^create (\S+): (invalid|missing required) option(?: key)?: "([^"]*)"/,
       cause: (_, volume, fault, option) =>
         `The volume ${volume} ${fault === 'invalid' ? 'has the unknown' : 'lacks the'} option ${option}`,
-      fixes: () => [advise('Give a volume of the local driver the options type, o and device')],
+      fixes: () => [advise('other', 'Give a volume of the local driver the options type, o and device')],
     },
     {
       sentence: /VolumeDriver\.(Create|Mount): /,
       cause: ({ node }, call) => `The volume plugin on ${node} could not ${call.toLowerCase()} the volume`,
-      fixes: () => [advise('Follow the message of the plugin, at the end of the error')],
+      fixes: () => [advise('other', 'Follow the message of the plugin, at the end of the error')],
     },
     {
       sentence: /failed to (?:copy file info for|chown) .*: operation not permitted/,
       cause: () => "The engine may not copy the image's files into the empty volume, usually because of root_squash",
-      fixes: () => [advise('Set volume-nocopy on the mount, or export the share with no_root_squash')],
+      fixes: () => [advise('other', 'Set volume-nocopy on the mount')],
     },
     {
       sentence: /cannot access path (\S+): .*no such file or directory/,
       cause: (_, path) => `The subpath of a volume does not exist: ${path}`,
-      fixes: () => [advise('Create the folder in the volume')],
+      fixes: () => [advise('run-elsewhere', 'Create the folder in the volume')],
     },
     {
       sentence: /failed to expand templated (secret|config) /,
       cause: (_, kind) => `The template of a ${kind} has an error, or uses something that the service does not have`,
-      fixes: () => [advise('Correct the template, or add to the service what it uses')],
+      fixes: () => [advise('other', 'Correct the template, or add to the service what it uses')],
     },
     {
       sentence: /unable to get (secret|config) from \w+ store: \w+ \w+ not found/,
@@ -91,14 +93,14 @@ export const MOUNT: ErrorStep = {
     {
       sentence: /error resolving passed in (?:network volume|nfs) address: lookup ([^\s:]+)/,
       cause: ({ node }, host) => `${node} can't resolve the file server ${host}`,
-      fixes: ({ node }, host) => [runOnNode(node, 'check the name and the DNS', 'getent hosts', host)],
+      fixes: ({ node }, host) => [runOnNode('look', node, 'check the name and the DNS', 'getent hosts', host)],
     },
     {
       sentence:
         /local volume: mount .*: (?:connection refused|connection timed out|no route to host|network is unreachable)$/,
       cause: failure => `${failure.node} can't reach ${nameFileServer(failure)}${formatWorkingNodes(failure)}`,
       fixes: ({ node }) => [
-        advise(`Check that the server runs, and that ${node} can reach its port: 2049 for NFS, 445 for SMB`),
+        advise('look', `Check that the server runs, and that ${node} can reach its port: 2049 for NFS, 445 for SMB`),
         changeVolumeOptions(node),
       ],
     },
@@ -106,17 +108,26 @@ export const MOUNT: ErrorStep = {
       sentence: /local volume: mount \/\/.*: host is down$/,
       cause: failure =>
         `${failure.node} got no usable answer from ${nameFileServer(failure)}, usually because of the SMB version`,
-      fixes: ({ node }) => [advise('Set the option vers to a version that the server has'), changeVolumeOptions(node)],
+      fixes: ({ node }) => [
+        advise('other', 'Set the option vers to a version that the server has'),
+        changeVolumeOptions(node),
+      ],
     },
     {
       sentence: /local volume: mount (?:[^\s/]*:\/|\/\/).*: permission denied$/,
       cause: failure => `${failure.node} was refused by ${nameFileServer(failure)}${formatWorkingNodes(failure)}`,
-      fixes: ({ node }) => [advise(`Export the share to ${node}, or correct the login`), changeVolumeOptions(node)],
+      fixes: ({ node }) => [
+        advise('other', `Export the share to ${node}, or correct the login`),
+        changeVolumeOptions(node),
+      ],
     },
     {
       sentence: /local volume: mount (?:[^\s/]*:(\/[^:]*)|(\/\/[^:]*)):.*: no such file or directory$/,
       cause: (failure, nfs, smb) => `The path ${nfs || smb} does not exist on ${nameFileServer(failure)}`,
-      fixes: ({ node }) => [advise('Create the folder on the server, or correct the path'), changeVolumeOptions(node)],
+      fixes: ({ node }) => [
+        advise('other', 'Correct the path, or mount the disk on the server. Create the folder only for new data'),
+        changeVolumeOptions(node),
+      ],
     },
     {
       sentence: /local volume: mount (\/[^:]*):.*: no such file or directory$/,
@@ -126,18 +137,18 @@ export const MOUNT: ErrorStep = {
     {
       sentence: /local volume: mount .*: no such device$/,
       cause: ({ node }) => `The kernel of ${node} does not support the file system of the volume`,
-      fixes: ({ node }) => [advise(`On ${node}, install or load the module, such as nfs or cifs`)],
+      fixes: ({ node }) => [advise('other', `On ${node}, install or load the module, such as nfs or cifs`)],
     },
     {
       sentence: /(?:mounting "([^"]*)" to rootfs|mount `([^`]*)` to ).*not a directory/i,
       cause: ({ node }, runc, crun) =>
         `${runc || crun} on ${node} is a file and its target in the image a folder, or the other way round`,
-      fixes: () => [advise('Mount a file onto a file, and a folder onto a folder')],
+      fixes: () => [advise('other', 'Mount a file onto a file, and a folder onto a folder')],
     },
     {
       sentence: /to rootfs at "([^"]*)".*read-only file system/,
       cause: (_, target) => `The target ${target} does not exist, and is inside a read-only mount`,
-      fixes: () => [advise('Create the target in the outer mount, or choose another target')],
+      fixes: () => [advise('other', 'Create the target in the outer mount, or choose another target')],
     },
   ],
 }
@@ -151,7 +162,7 @@ function explainMissingPath(failure: Failure, path: string): string {
 
 /** No `mkdir`: an empty folder would let the task start without its data. */
 function providePath({ node }: Failure): readonly Fix[] {
-  return [advise(`Create the path on ${node}, correct it, or limit the service to nodes that have it`)]
+  return [advise('run-elsewhere', `Create the path on ${node}, correct it, or limit the service to nodes that have it`)]
 }
 
 function nameFileServer({ task }: Failure): string {
@@ -162,7 +173,7 @@ function nameFileServer({ task }: Failure): string {
 }
 
 const changeVolumeOptions = (node: string): Fix =>
-  advise(`New options need a new volume name: ${node} keeps the old options of an existing volume`)
+  advise('other', `New options need a new volume name: ${node} keeps the old options of an existing volume`)
 
 /** Managers do not remove an object that a service uses, so only a rollback brings back the reference. */
 function explainMissingReference({ task, service, node }: Failure, kind: string): string {
@@ -175,7 +186,8 @@ function explainMissingReference({ task, service, node }: Failure, kind: string)
 
 function replaceReference({ task, service }: Failure): readonly Fix[] {
   const reference = service === null ? null : findReferenceInError(task.error, service)
-  if (service === null || reference === null) return [advise('Create it again, then replace it in the service')]
+  if (service === null || reference === null)
+    return [advise('other', 'Create it again, then replace it in the service')]
   const { next, command } = explainReferenceReplacement(reference, service)
-  return [{ instruction: next, command, effect: 'replaces-reference' }]
+  return [{ effect: 'other', instruction: next, command, change: 'replaces-reference' }]
 }

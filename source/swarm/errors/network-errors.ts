@@ -31,19 +31,19 @@ export const NETWORK: ErrorStep = {
       isRuledOut: hasFreeAddresses,
       cause: ({ node }) =>
         `${node} got no address in a network of the service. Usually the network is full: each node needs an address too`,
-      fixes: () => [advise('Stop tasks that use its networks, or move the service to a larger network')],
+      fixes: () => [advise('other', 'If a network is full, scale down services that are not needed')],
     },
     {
       sentence: /external connectivity network: .*Pool overlaps with other one/,
       cause: ({ node }) => `The subnet of docker_gwbridge overlaps another network on ${node}`,
-      fixes: ({ node }) => [advise(`On ${node}, create one of the two networks again with another subnet`)],
+      fixes: ({ node }) => [advise('other', `On ${node}, remove the other local network if nothing uses it`)],
     },
     {
       sentence: /Pool overlaps with other one on this address space/,
       cause: explainOverlap,
       fixes: ({ node }) => [
-        runOnNode(node, 'find the other network', 'docker network ls'),
-        advise('Remove one of the two networks, and create it with another --subnet'),
+        runOnNode('look', node, 'find the other network', 'docker network ls'),
+        advise('other', `On ${node}, remove the other local network if nothing uses it`),
         adviseRestart(`If no network there has that subnet, restart the engine on ${node}`),
       ],
     },
@@ -51,7 +51,10 @@ export const NETWORK: ErrorStep = {
       sentence: /failed to allocate gateway \(([^\s)]*)\): Address already in use/,
       cause: ({ node }, address) =>
         `${node} already uses the gateway address ${address}, usually for a network that it has not cleaned up`,
-      fixes: ({ node }) => [runOnNode(node, 'look for the old network', 'docker network ls'), restartEngine(node)],
+      fixes: ({ node }) => [
+        runOnNode('look', node, 'look for the old network', 'docker network ls'),
+        restartEngine(node),
+      ],
     },
     {
       // The kernel's error for a port is in lower case.
@@ -62,17 +65,13 @@ export const NETWORK: ErrorStep = {
     {
       sentence: /error creating vxlan interface: file exists/,
       cause: ({ node }) => `${node} already has a VXLAN interface for this network, usually left by an earlier one`,
-      fixes: ({ node }) => [
-        runOnNode(node, 'find the old interface', 'ip -d link show type vxlan'),
-        advise('Delete that interface with ip link delete'),
-        adviseRestart(`Or reboot ${node}`),
-      ],
+      fixes: ({ node }) => [adviseRestart(`Reboot ${node}`)],
     },
     {
       sentence: /(?:creating (vxlan) interface|\((veth)\w+\) pair interfaces): operation not supported/,
       cause: ({ node }, vxlan, veth) => `The kernel of ${node} can't create ${vxlan || veth} interfaces`,
       fixes: ({ node }, vxlan, veth) => [
-        runOnNode(node, 'load the module', 'sudo modprobe', vxlan || veth),
+        runOnNode('other', node, 'load the module', 'sudo modprobe', vxlan || veth),
         adviseRestart(`If the kernel was upgraded, reboot ${node}`),
       ],
     },
@@ -80,44 +79,48 @@ export const NETWORK: ErrorStep = {
       sentence: /Bind for \S*:(\d+) failed: port is already allocated/,
       cause: ({ node }, port) => `Another container on ${node} publishes port ${port}`,
       fixes: ({ node }, port) => [
-        runOnNode(node, 'find the container', `docker ps --filter publish=${port}`),
-        advise('Stop that container, or publish another port'),
+        runOnNode('look', node, 'find the container', `docker ps --filter publish=${port}`),
+        advise('other', 'Publish another port, or stop that container if nothing needs it'),
       ],
     },
     {
       sentence: /no available IPv\d addresses on this network's address pools: (\S+)/,
       cause: ({ node }, network) => `The network ${network} has no free address on ${node}`,
       fixes: ({ node }, network) => [
-        runOnNode(node, 'see what holds the addresses', 'docker network inspect', network),
-        advise('Remove containers that are not needed, or create the network with a larger subnet'),
+        runOnNode('look', node, 'see what holds the addresses', 'docker network inspect', network),
+        advise('other', 'Remove containers that are not needed, or create the network with a larger subnet'),
       ],
     },
     {
       sentence:
         /non-overlapping IPv4 address pool among the defaults|predefined address pools have been fully subnetted/,
       cause: ({ node }) => `${node} has no free subnet for another local network`,
-      fixes: ({ node }) => [advise(`On ${node}, remove unused networks, or set default-address-pools in daemon.json`)],
+      fixes: ({ node }) => [
+        advise('other', `On ${node}, remove unused networks, or set default-address-pools in daemon.json`),
+      ],
     },
     {
       sentence: /\(([^\s()]+)\): conflicts with network \w+ \(([^\s()]+)\): networks have overlapping IPv/,
       cause: ({ node }, one, other) => `The subnets of the bridges ${one} and ${other} on ${node} overlap`,
-      fixes: ({ node }) => [advise(`On ${node}, create one of the two networks again with another subnet`)],
+      fixes: ({ node }) => [advise('other', `On ${node}, remove the other local network if nothing uses it`)],
     },
     {
       sentence: /configuration network "([^"]+)" does not exist/,
       cause: ({ node }, network) => `The config-only network ${network} is missing on ${node}`,
-      fixes: () => [advise('Create it with docker network create --config-only on each node that may run the service')],
+      fixes: () => [
+        advise('other', 'Create it with docker network create --config-only on each node that may run the service'),
+      ],
     },
     {
       sentence: /network (\S+) is already using parent interface (\S+)/,
       cause: ({ node }, network, parent) => `The network ${network} on ${node} already uses the interface ${parent}`,
-      fixes: () => [advise('Remove that network, or use a VLAN interface as the parent')],
+      fixes: () => [advise('other', 'Use a VLAN interface as the parent, or remove that network if nothing uses it')],
     },
     {
       sentence: /endpoint with name (\S+) already exists in network (\S+)/,
       cause: ({ node }, _, network) => `${node} still has an endpoint of this task in the network ${network}`,
       fixes: ({ node }, name, network) => [
-        runOnNode(node, 'remove the endpoint', 'docker network disconnect --force', network, name),
+        runOnNode('other', node, 'remove the endpoint', 'docker network disconnect --force', network, name),
       ],
     },
     {
@@ -145,8 +148,8 @@ export const NETWORK: ErrorStep = {
       sentence: /:(\d+)(?:\/\w+|: bind|:[\d.]+:\d+\/\w+)(?:: failed to listen on \w+ socket)?: address already in use/,
       cause: ({ node }, port) => `A program on ${node} listens on port ${port}`,
       fixes: ({ node }, port) => [
-        runOnNode(node, 'find the program', `sudo ss -lntup src :${port}`),
-        advise('Stop that program, or publish another port'),
+        runOnNode('look', node, 'find the program', `sudo ss -lntup src :${port}`),
+        advise('other', 'Publish another port, or stop that program if nothing needs it'),
       ],
     },
     {

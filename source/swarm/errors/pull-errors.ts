@@ -4,7 +4,6 @@ import { formatSystemConstraint, listSystems, listUsedSystems, mayChangeSystem }
 import { findAllowedNodes } from '../cluster/placement.ts'
 import { findRejectingNodes } from '../cluster/replacement.ts'
 import { repositoryOf } from '../rules/images.ts'
-import type { Task } from '../snapshot/task.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import type { KnownError } from './known-error.ts'
 import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, fixWithFlags, runOnNode } from './known-error.ts'
@@ -25,7 +24,7 @@ export const PULL: ErrorStep = {
     {
       sentence: /^No such image: sha256:/,
       cause: ({ node }) => `The service names an image by its ID, which can't be pulled, and ${node} does not have it`,
-      fixes: () => [advise('Push the image, and give the service its name and tag')],
+      fixes: () => [advise('other', 'Push the image, and give the service its name and tag')],
     },
     {
       sentence: /^No such image|no matching manifest for |image operating system "\w+" cannot be used/,
@@ -39,13 +38,13 @@ export const PULL: ErrorStep = {
       cause: failure => `${failure.node} could not pull the image. ${guessPullFailure(failure)}`,
       fixes: failure => [
         pullByHand(failure),
-        ...(isOnlyTagNew(failure) ? [advise('Correct the tag of the image, or push it')] : sendLogin(failure)),
+        ...(isOnlyTagNew(failure) ? [advise('other', 'Correct the tag of the image, or push it')] : sendLogin(failure)),
       ],
     }),
     {
       sentence: /toomanyrequests: |pull rate limit|429 Too Many Requests|from registry: too many requests/i,
       cause: ({ node }) => `The registry limits how many images ${node} may pull`,
-      fixes: failure => [...sendLogin(failure), advise('Or use a mirror of the registry')],
+      fixes: failure => [...sendLogin(failure), advise('other', 'Or use a mirror of the registry')],
     },
     {
       sentence: /no basic auth credentials/,
@@ -61,32 +60,32 @@ export const PULL: ErrorStep = {
     {
       sentence: /no matching manifest for |was found but (?:its platform \S+ )?does not match the specified platform/,
       cause: ({ node }) => `The image has no version for the platform of ${node}`,
-      fixes: () => [advise('Build the image for this platform, or limit the service to nodes that fit')],
+      fixes: () => [advise('other', 'Build the image for this platform')],
     },
     {
       sentence: /manifest unknown|^manifest for \S+ not found|^failed to resolve reference \S+ \S+: not found$/,
       cause: ({ task }) => `The registry does not have this ${task.image.includes('@') ? 'digest' : 'name or tag'}`,
-      fixes: () => [advise('Correct the tag of the image, or push it')],
+      fixes: () => [advise('other', 'Correct the tag of the image, or push it')],
     },
     {
       sentence: /repository name not known to registry/,
       cause: () => 'The registry does not have this repository',
-      fixes: () => [advise('Correct the name of the image, or push it')],
+      fixes: () => [advise('other', 'Correct the name of the image, or push it')],
     },
     {
       sentence: /from registry: service unavailable/,
       cause: () => 'The registry reports that it is unavailable',
-      fixes: () => [advise('Check the registry and its storage')],
+      fixes: () => [advise('look', 'Check the registry and its storage')],
     },
     {
       sentence: /(?:received unexpected HTTP status|unexpected status from .*): (5\d\d)\b/,
       cause: (_, status) => `The registry or its proxy answers with the server error ${status}`,
-      fixes: () => [advise('Check the registry and its proxy')],
+      fixes: () => [advise('look', 'Check the registry and its proxy')],
     },
     {
       sentence: /filesystem layer verification failed/,
       cause: ({ node }) => `A layer that ${node} downloaded does not match its digest`,
-      fixes: failure => [pullByHand(failure), advise('If it fails on all nodes, push the image again')],
+      fixes: failure => [pullByHand(failure), advise('other', 'If it fails on all nodes, push the image again')],
     },
   ],
   details: [
@@ -99,34 +98,42 @@ export const PULL: ErrorStep = {
     {
       sentence: /x509: certificate has expired/,
       cause: ({ node }) => `The certificate of the registry has expired, or the clock of ${node} is wrong`,
-      fixes: ({ node }) => [advise(`Renew the certificate, or set the clock of ${node}`)],
+      fixes: ({ node }) => [advise('other', `Renew the certificate, or set the clock of ${node}`)],
     },
     {
       sentence: /x509: certificate signed by unknown authority/,
       cause: ({ node }) => `${node} does not trust the certificate of the registry`,
-      fixes: ({ node }) => [advise(`On ${node}, put the registry's CA into /etc/docker/certs.d/HOST/ca.crt`)],
+      fixes: ({ node }) => [advise('other', `On ${node}, put the registry's CA into /etc/docker/certs.d/HOST/ca.crt`)],
     },
     {
       sentence: /x509: certificate is valid for .*, not (\S+)/,
       cause: (_, host) => `The certificate of the registry is not for the name ${host}`,
-      fixes: () => [advise('Give the registry a certificate for this name, or correct the name of the image')],
+      fixes: () => [advise('other', 'Give the registry a certificate for this name, or correct the name of the image')],
     },
     {
       sentence: /server gave HTTP response to HTTPS client/,
       cause: ({ node }) => `The registry has no TLS, and ${node} requires it`,
-      fixes: ({ node }) => [advise(`Give the registry a certificate, or list it in insecure-registries on ${node}`)],
+      fixes: ({ node }) => [
+        advise(
+          'other',
+          `Give the registry a certificate. Only in a trusted network, list it in insecure-registries on ${node}`,
+        ),
+      ],
     },
     {
       sentence: /\blookup ([^\s:]+)(?: on |: )/,
       cause: ({ node }, host) => `${node} can't resolve ${host}`,
-      fixes: ({ node }, host) => [runOnNode(node, 'check the name and the DNS', 'getent hosts', host)],
+      fixes: ({ node }, host) => [runOnNode('look', node, 'check the name and the DNS', 'getent hosts', host)],
     },
     {
       sentence:
         /connection refused|no route to host|network is unreachable|i\/o timeout|handshake timeout|Client\.Timeout|deadline exceeded/,
       cause: ({ node, workingNodes }) =>
         `${node} can't reach the registry or its proxy${workingNodes && `. The same version runs on ${workingNodes}`}`,
-      fixes: failure => [advise(`Check the registry, and the firewall of ${failure.node}`), pullByHand(failure)],
+      fixes: failure => [
+        advise('look', `Check the registry, and the firewall of ${failure.node}`),
+        pullByHand(failure),
+      ],
     },
   ],
 }
@@ -152,6 +159,7 @@ const findNodeSystem = ({ task, cluster }: Failure): string => cluster.nodeById.
 
 const keepOnSystem = (os: string): Fix =>
   fixWithFlags(
+    'other',
     `If the image is for ${capitalise(os)}, keep the service on such nodes`,
     '--constraint-add',
     formatSystemConstraint(os),
@@ -169,7 +177,7 @@ function addLocalBuild({ sentence, cause, fixes }: KnownError): KnownError {
         : cause(failure)
     },
     fixes: failure => {
-      const build = advise(`If the image was built on ${failure.node}, build or deploy it again`)
+      const build = advise('other', `If the image was built on ${failure.node}, build or deploy it again`)
       if (hasLostImage(failure)) return [build, ...fixes(failure)]
       return mayBeLocalBuild(failure) ? [...fixes(failure), build] : fixes(failure)
     },
@@ -179,23 +187,32 @@ function addLocalBuild({ sentence, cause, fixes }: KnownError): KnownError {
 const mayBeLocalBuild = ({ task, running }: Failure): boolean =>
   !task.image.includes('@') && !running.some(({ image, nodeId }) => image === task.image && nodeId === task.nodeId)
 
-/** Whether the image has run on the node. Rejected tasks soon replace the history, but a completed update stays. */
+/** Whether the image has run on the node. */
 function hasLostImage(failure: Failure): boolean {
-  const { task, cluster } = failure
-  const entry = cluster.serviceById.get(task.serviceId)
-  if (entry === undefined || !mayBeLocalBuild(failure)) return false
-  const { service, slots } = entry
-  const hasRunThere = (other: Task): boolean =>
-    other.nodeId === task.nodeId && other.image === task.image && other.containerId !== ''
-  // With `continue`, an update also completes if its tasks fail.
-  const hasWorked = service.update?.state === 'completed' && service.settings.updateConfig.failureAction !== 'continue'
+  const { task, service, cluster } = failure
+  if (service === null || !mayBeLocalBuild(failure)) return false
   return (
-    slots.some(({ tasks }) => tasks.some(hasRunThere)) ||
-    (hasWorked && service.image === task.image && findAllowedNodes(service, cluster.nodes).length === 1)
+    listNodesThatHadImage(failure).includes(task.nodeId) ||
+    (hasCompletedUpdate(failure) && findAllowedNodes(service, cluster.nodes).length === 1)
   )
 }
 
-/** A digest or a running task shows that the name and the tag are right. */
+/** Returns their IDs. */
+const listNodesThatHadImage = ({ task, seen, cluster }: Failure): readonly string[] =>
+  [...(cluster.tasksByService.get(task.serviceId) ?? []), ...seen].flatMap(({ image, containerId, nodeId }) =>
+    image === task.image && containerId !== '' ? nodeId : [],
+  )
+
+/**
+ * Whether an update shows that the image has run, also after rejected tasks have replaced the history. With `continue`, an
+ * update completes even if its tasks fail.
+ */
+const hasCompletedUpdate = ({ task, service }: Failure): boolean =>
+  service?.update?.state === 'completed' &&
+  service.settings.updateConfig.failureAction !== 'continue' &&
+  service.image === task.image
+
+/** A digest, or a task that has had a container, shows that the name and the tag are right. */
 function guessPullFailure(failure: Failure): string {
   const { task, node, running, cluster } = failure
   const access = `${node} can't reach the registry or has no login`
@@ -204,6 +221,9 @@ function guessPullFailure(failure: Failure): string {
   if (holders.some(({ nodeId }) => nodeId === task.nodeId)) return 'Another task runs it there'
   const names = formatNames(holders.map(({ nodeId }) => formatNodeName(nodeId, cluster)))
   if (names !== '') return `It runs on ${names}, so usually it was never pushed, or ${access}`
+  const earlier = listNodesThatHadImage(failure).map(id => formatNodeName(id, cluster))
+  if (earlier.length > 0) return `It has run on ${formatNames(earlier)}, so usually it was never pushed, or ${access}`
+  if (hasCompletedUpdate(failure)) return `It has run before, so usually it was never pushed, or ${access}`
   return `Usually the ${isOnlyTagNew(failure) ? 'tag' : 'name or tag'} is wrong, or ${access}`
 }
 
@@ -211,27 +231,32 @@ function guessPullFailure(failure: Failure): string {
 const isOnlyTagNew = (failure: Failure): boolean =>
   isRepositoryInUse(failure) &&
   !failure.task.image.includes('@') &&
-  failure.running.every(({ image }) => image !== failure.task.image)
+  failure.running.every(({ image }) => image !== failure.task.image) &&
+  listNodesThatHadImage(failure).length === 0
 
 const isRepositoryInUse = ({ task, running }: Failure): boolean =>
   running.some(({ image }) => repositoryOf(image) === repositoryOf(task.image))
 
 /** Registries give the same answer for a private repository and for one that does not exist. */
 function explainRefusal(failure: Failure): string {
-  const reason = isRepositoryInUse(failure) ? 'the repository was never pushed' : 'the name is wrong'
+  const isNameRight =
+    isRepositoryInUse(failure) || listNodesThatHadImage(failure).length > 0 || hasCompletedUpdate(failure)
+  const reason = isNameRight ? 'the repository was never pushed' : 'the name is wrong'
   return `The registry refused the image to ${failure.node}: the login is missing or has expired, or ${reason}`
 }
 
-const pullByHand = ({ node, task }: Failure): Fix => runOnNode(node, 'pull it to see why', 'docker pull', task.image)
+const pullByHand = ({ node, task }: Failure): Fix =>
+  runOnNode('look', node, 'pull it to see why', 'docker pull', task.image)
 
 /** Nodes receive the login of the user who updates the service, if the command sends it. Running tasks stay. */
 function sendLogin({ service }: Failure): readonly Fix[] {
   if (service === null) return []
   return [
     {
+      effect: 'other',
       instruction: 'If the registry needs a login, run docker login and send it with the service',
       flags: ['--with-registry-auth'],
-      effect: 'keeps-tasks',
+      change: 'keeps-tasks',
     },
   ]
 }

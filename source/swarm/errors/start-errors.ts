@@ -38,14 +38,14 @@ export const START: ErrorStep = {
     {
       sentence: /dial unix \S*containerd\.sock: /,
       cause: ({ node }) => `The engine on ${node} can't reach containerd`,
-      fixes: ({ node }) => [runOnNode(node, 'check containerd', 'systemctl status containerd')],
+      fixes: ({ node }) => [runOnNode('look', node, 'check containerd', 'systemctl status containerd')],
     },
   ],
   details: [
     {
       sentence: /unable to retrieve OCI runtime error .*(?:fork\/exec (\S+): no such file|exec: "([^"]*)": executable)/,
       cause: ({ node }, path, name) => `The runtime ${path || name} is missing on ${node}`,
-      fixes: ({ node }) => [advise(`Install it on ${node}, or correct default-runtime in daemon.json`)],
+      fixes: ({ node }) => [advise('other', `Install it on ${node}, or correct default-runtime in daemon.json`)],
     },
     {
       // The output of a hook can contain any of the sentences below.
@@ -57,7 +57,7 @@ export const START: ErrorStep = {
       fixes: ({ node, task }) => [
         task.error.includes('version mismatch')
           ? adviseRestart(`Reboot ${node} to load the new driver`)
-          : advise('Follow the output of the hook, at the end of the error'),
+          : advise('other', 'Follow the output of the hook, at the end of the error'),
       ],
     },
     {
@@ -77,33 +77,39 @@ export const START: ErrorStep = {
     {
       sentence: /chdir to cwd \("([^"]*)"\).*permission denied/,
       cause: (_, folder) => `The user of the container may not enter the working directory ${folder}`,
-      fixes: () => [advise('Correct the permissions of the folder, or the user of the service')],
+      fixes: () => [advise('other', 'Correct the permissions of the folder, or the user of the service')],
     },
     {
       sentence: /open sysctl \S+ file: reopen fd \d+: permission denied/,
       cause: ({ node, workingNodes }) =>
         `runc on ${node} may not set a sysctl. Usually ${node} is an LXC container whose AppArmor profile is older than runc${workingNodes && `. The same version runs on ${workingNodes}`}`,
-      fixes: ({ node }) => [advise(`Update LXC, Incus or Proxmox on the host of ${node}, or move ${node} to a VM`)],
+      fixes: ({ node }) => [
+        advise('other', `Update LXC, Incus or Proxmox on the host of ${node}; that may stop every node on this host`),
+      ],
     },
     {
       sentence: /sysctl ["`]([\w./-]+)["`] is not (?:in a separate kernel namespace|namespaced)/,
       cause: (_, name) => `The sysctl ${name} belongs to the whole machine, and a container can't set it`,
-      fixes: (_, name) => [fixWithFlags('Set it on the nodes, and remove it from the service', '--sysctl-rm', name)],
+      fixes: (_, name) => [
+        fixWithFlags('other', 'Set it on the nodes, and remove it from the service', '--sysctl-rm', name),
+      ],
     },
     {
       sentence: /(?:error setting rlimit type \d+|setrlimit `\w+`): operation not permitted/i,
       cause: ({ node }) => `A ulimit of the container is higher than ${node} allows`,
-      fixes: ({ node }) => [advise(`Lower the ulimit of the service, or raise the limit of containerd on ${node}`)],
+      fixes: ({ node }) => [
+        advise('other', `Lower the ulimit of the service, or raise the limit of containerd on ${node}`),
+      ],
     },
     {
       sentence: /unable to apply caps: operation not permitted/,
       cause: ({ node }) => `The runtime on ${node} lacks a capability that the container needs`,
-      fixes: ({ node }) => [advise(`Remove the capability from the service, or give it to ${node}`)],
+      fixes: ({ node }) => [advise('other', `Remove the capability from the service, or give it to ${node}`)],
     },
     {
       sentence: /sethostname: invalid argument/i,
       cause: () => 'The hostname of the container is longer than 64 characters',
-      fixes: () => [advise('Shorten it with --hostname')],
+      fixes: () => [advise('other', 'Shorten it with --hostname')],
     },
     {
       sentence: /container init was OOM-killed/,
@@ -114,12 +120,14 @@ export const START: ErrorStep = {
     {
       sentence: /error loading seccomp filter.*errno 524/,
       cause: ({ node }) => `The kernel of ${node} refuses more seccomp filters, usually at its limit for BPF programs`,
-      fixes: ({ node }) => [advise(`On ${node}, raise net.core.bpf_jit_limit, or update the kernel`)],
+      fixes: ({ node }) => [advise('other', `On ${node}, raise net.core.bpf_jit_limit`)],
     },
     {
       sentence: /error setting cgroup config .*\/((?:memory|cpu|pids)\.[\w.]+): no such file or directory/,
       cause: ({ node }, setting) => `The cgroups of ${node} do not have the setting ${setting}`,
-      fixes: ({ node }) => [advise(`Enable its controller on ${node}, or remove the limit from the service`)],
+      fixes: ({ node }) => [
+        adviseRestart(`Remove the limit from the service, or enable its controller and reboot ${node}`),
+      ],
     },
     {
       sentence: /mkdir \/sys\/fs\/cgroup\S*: (?:no space left on device|cannot allocate memory)/,
@@ -129,18 +137,18 @@ export const START: ErrorStep = {
     {
       sentence: /unable to create session key: disk quota exceeded/,
       cause: ({ node }) => `The kernel of ${node} is at its limit for keys. This is not about a disk`,
-      fixes: ({ node }) => [advise(`On ${node}, raise kernel.keys.maxkeys and kernel.keys.root_maxkeys`)],
+      fixes: ({ node }) => [advise('other', `On ${node}, raise kernel.keys.maxkeys and kernel.keys.root_maxkeys`)],
     },
     {
       sentence: /fork\/exec \S+: resource temporarily unavailable/,
       cause: ({ node }) => `${node} is at a limit for processes`,
-      fixes: ({ node }) => [advise(`On ${node}, find what starts them, or raise TasksMax and kernel.pid_max`)],
+      fixes: ({ node }) => [advise('other', `On ${node}, find what starts them, or raise TasksMax and kernel.pid_max`)],
     },
     {
       sentence: /: too many open files/,
       cause: ({ node }) => `containerd on ${node} is at a limit for open files`,
       fixes: ({ node }) => [
-        advise(`On ${node}, raise LimitNOFILE and fs.inotify.max_user_instances`),
+        advise('other', `On ${node}, raise LimitNOFILE and fs.inotify.max_user_instances`),
         readEngineLog(node),
       ],
     },
@@ -156,7 +164,9 @@ function blameImage({ node, workingNodes }: Failure, fault: string): string {
 }
 
 function correctImage({ node, task, workingNodes }: Failure, instruction: string): readonly Fix[] {
-  if (workingNodes === '') return [advise(instruction)]
-  const pull = task.image.includes('@') ? [] : [runOnNode(node, 'pull the image again', 'docker pull', task.image)]
-  return [...pull, advise(`Compare the mounted files on ${node} with those on ${workingNodes}`)]
+  if (workingNodes === '') return [advise('other', instruction)]
+  const pull = task.image.includes('@')
+    ? []
+    : [runOnNode('other', node, 'pull the image again', 'docker pull', task.image)]
+  return [...pull, advise('look', `Compare the mounted files on ${node} with those on ${workingNodes}`)]
 }

@@ -100,7 +100,7 @@ function explainBlockedTraffic(fault: NetworkFault & { readonly kind: 'blocked' 
     return {
       text,
       cause: `Docker ${formatList(versions)} do not encrypt alike`,
-      fix: 'update all nodes to Docker 29.2.1 or later',
+      fix: 'update all nodes to Docker 29.2.1 or later, one after another',
       confirm: { runOn: 'a manager', command: 'docker node ls', expected: 'shows the versions' },
     }
   }

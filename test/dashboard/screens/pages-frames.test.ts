@@ -142,7 +142,16 @@ const shopReading: Partial<ApiReading> = {
   ],
   services: [
     web,
-    { ...api, PreviousSpec: { ...api.Spec, TaskTemplate: { ...api.Spec.TaskTemplate, ForceUpdate: 1 } } },
+    {
+      ...api,
+      PreviousSpec: {
+        ...api.Spec,
+        TaskTemplate: {
+          ...api.Spec.TaskTemplate,
+          ContainerSpec: { ...api.Spec.TaskTemplate.ContainerSpec, User: 'api' },
+        },
+      },
+    },
     job,
     apiService({ name: 'agent', mode: { Global: {} }, status: [4, 4], constraints: ['node.hostname==w1'] }),
   ],

@@ -228,7 +228,10 @@ for (const size of [SMALL, { columns: 120, rows: 36 }, { columns: 200, rows: 50 
       await program.press('down')
     }
     for (const screen of screens) assert.doesNotMatch(screen, /…/)
-    assert.match(screens.join('\n'), /affects +adminer, authentik_redis/)
+    assert.match(
+      screens.join('\n'),
+      size === SMALL ? /For adminer, authentik_worker/ : /affects +adminer, authentik_redis/,
+    )
   })
 
   test(`at ${size.columns} columns, the slots fill their panel, and a lost node moves no panel`, async t => {

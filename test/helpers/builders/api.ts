@@ -195,6 +195,8 @@ type TaskFields = {
   readonly createdAgoMs?: number
   /** The time since the last change of the state. The default is the time since the creation. */
   readonly stateAgoMs?: number
+  /** For a task whose desired state has changed since. */
+  readonly updatedAgoMs?: number
 }
 
 /** By default a task that has been running for an hour. */
@@ -207,7 +209,7 @@ export function apiTask(fields: TaskFields): ApiTask {
     ID: fields.id ?? `task-${service}.${place}-${state}-${createdAgoMs}`,
     Version: { Index: 30 },
     CreatedAt: timeAgo(createdAgoMs),
-    UpdatedAt: timeAgo(fields.stateAgoMs ?? createdAgoMs),
+    UpdatedAt: timeAgo(fields.updatedAgoMs ?? fields.stateAgoMs ?? createdAgoMs),
     Labels: {},
     Spec: taskSpecOf({
       name: service,

@@ -270,6 +270,6 @@ describe('a store whose image declares no volume', () => {
   }
 
   test('gets no tip to scale', () => {
-    assert.match(findAdvice(withSearch(), 'single-replica').helps.join(), /^Give it a named volume/)
+    assert.match(findAdvice(withSearch(), 'single-replica').helps.join(), /^Save its data .* give it a named volume/)
   })
 })

@@ -25,14 +25,14 @@ test('several nodes have one operation each', () => {
   ])
 })
 
-test('for a node in maintenance, the first remedy is to continue the maintenance', () => {
+test('for a node in maintenance, the only remedy is to continue the maintenance', () => {
   const labels = { [LOCK_LABEL]: 'ops@bastion 2026-11-21T11:00:00Z' }
   const cluster = clusterOf({ nodes: [...three, apiNode({ name: 'w1', availability: 'drain', labels })] })
   const [finding] = diagnoseWithMaintenance(cluster, EMPTY_CONTEXT)
   assert.ok(finding)
   assert.deepEqual(
     findRemedies(finding, finding.subjects[0], cluster).map(({ keyAction }) => keyAction),
-    ['maintenance', 'activate'],
+    ['maintenance'],
   )
   assert.deepEqual(
     reportAdvice(cluster).map(({ text }) => text),
@@ -105,10 +105,10 @@ test('a full network is replaced by a larger one', () => {
     { kind: 'network', id: 'ingress', name: 'ingress', note: 'none of 5 addresses free' },
   ])
   assert.deepEqual(report?.helps, [
-    'Create a larger network: docker network create --driver overlay --subnet ADDRESS/22 NEW',
-    "Move services to it, and read the plan first: :plan docker service update --network-add NEW --network-rm 'my net' SERVICE",
-    'Or stop tasks that are not needed',
-    'Publish ports in host mode, or stop tasks that are not needed',
+    'Create a larger network with the same options: docker network create --driver overlay --subnet ADDRESS/22 NEW',
+    'Add all its services to it before any leaves the old one. Read the plan first: :plan docker service update --network-add NEW SERVICE',
+    'Or scale down services that are not needed',
+    'Scale down services that are not needed',
     'Or replace the ingress network with a larger one; until then, no service can publish ports through it',
   ])
   assert.deepEqual(report?.commands, [])

@@ -213,7 +213,7 @@ describe('a service that is tied to the old entry of a node', () => {
       adviceFor('pending', reading).commands.at(-1),
       "docker service update --constraint-rm 'node.id == old' --constraint-add node.id==new wiki",
     )
-    assert.match(adviceFor('pending', reading).helps.at(-1), /starts empty if the machine was reinstalled/)
+    assert.match(adviceFor('pending', reading).helps.at(-1), /starts empty unless that node has its data/)
     assert.doesNotMatch(printStatus(reading), /Bring/)
   })
 
@@ -226,7 +226,7 @@ describe('a service that is tied to the old entry of a node', () => {
   test('by a label needs that label on the new entry', () => {
     assert.match(
       adviceFor('pending', readingWith('node.labels.disk==ssd')).helps.at(-1),
-      /^Make w1#.* meet node\.labels\.disk==ssd$/,
+      /^Make w1#.* meet node\.labels\.disk==ssd\. Warning: wiki starts empty/,
     )
   })
 })

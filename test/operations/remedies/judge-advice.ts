@@ -1,70 +1,62 @@
-/* Judges the advice of `status` by the log of `watchWorld`. It shares no code with the rule about data. */
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
-import { applyCommand, changesSwarm } from '../../helpers/operations/apply-command.ts'
+/*
+ * Judges advice by the log of `watchWorld`. It has no rule for a home: it counts how long a service has worked in each
+ * volume.
+ */
+import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 
-/** swarmtop sees neither when an ended task started, nor when a node died. Its durations may be wrong by this much. */
-const MARGIN_MS = 3 * MINUTE_MS
+/** Two volumes whose work differs by less are as good as each other. */
+const MARGIN_MS = 20_000
 
 const sumMs = runs => runs.reduce((total, { ms }) => total + ms, 0)
 
-/** The truth about a slot. `work`: its runs that count, oldest first. `stays`: the same, grouped while the node is the same. */
+/** The truth about a slot. `runs`: oldest first. `workedMs`: in its volume on a node. `fullest`: the node with the most work. */
 export function readSlot({ log, simulator: { world } }, service, slot = 1) {
   const tasks = [...log.tasks.values()].filter(task => task.service === service && task.slot === slot)
-  const work = tasks
+  const runs = tasks
     .filter(({ from }) => from !== null)
     .map(task => ({ ...task, ms: (task.to ?? world.now) - task.from }))
-    .filter(({ hasFailed, ms }) => !hasFailed || ms >= MINUTE_MS)
     .toSorted((one, other) => one.from - other.from)
-  const stays = []
-  for (const run of work) {
-    if (stays.at(-1)?.[0].node === run.node) stays.at(-1).push(run)
-    else stays.push([run])
-  }
-  const homeStay = stays.findLast(runs => sumMs(runs) >= DAY_MS) ?? stays[0]
-  const workedMs = node => sumMs(work.filter(run => run.node === node))
-  const stored = log.stops.get(service)?.nodes ?? []
-  return { tasks, work, stays, homeStay, home: homeStay?.[0].node, stored, workedMs, now: world.now }
+  const workedMs = node => sumMs(runs.filter(run => run.node === node))
+  const hasLessWork = (node, other) => workedMs(node) + MARGIN_MS < workedMs(other)
+  const [fullest] = runs.map(({ node }) => node).toSorted((one, other) => workedMs(other) - workedMs(one))
+  return { tasks, runs, workedMs, hasLessWork, fullest, last: runs.at(-1)?.node }
 }
 
 /** The constraints of a step, also of one that has to wait, and so has its command in the text. */
 export const listPinnedNodes = text =>
   Array.from(text.matchAll(/--constraint-add '?node\.hostname==(\w+)/g), ([, node]) => node)
 
-/** Returns the faults of the findings about the data of a service with one replica. */
+/**
+ * A constraint must name a volume with more work than the service has done since it left, whatever its warning says. For a
+ * problem, half an hour of work is enough too.
+ */
 export function judgeDataAdvice(swarm, service, advice) {
-  const { home, stored, stays, workedMs, now } = readSlot(swarm, service)
-  const isHome = node => node === home || stored.includes(node)
-  const pinned = advice?.steps.flatMap(({ text, commands }) => listPinnedNodes([text, ...commands].join(' '))) ?? []
-  const faults = pinned.filter(node => !isHome(node)).map(node => `constraint to ${node}, but the home is ${home}`)
-  if (advice === undefined || advice.severity === 'advice') return faults
-  const [, named] = /stayed on (\w+)/.exec(advice.text)
-  if (!isHome(named) && workedMs(named) < HOUR_MS - MARGIN_MS) faults.push(`problem names ${named}, not ${home}`)
-  if (!isHome(named) && now - stays.at(-1)[0].from > HOUR_MS + MARGIN_MS) faults.push('problem long after the move')
-  return faults
+  const [, named] = /stayed on (\w+)/.exec(advice?.text ?? '') ?? []
+  if (named === undefined) return []
+  const { runs, workedMs } = readSlot(swarm, service)
+  const since = runs.slice(runs.findLastIndex(({ node, isBadVersion }) => node === named && !isBadVersion) + 1)
+  if (workedMs(named) + MARGIN_MS >= sumMs(since.filter(({ isBadVersion }) => !isBadVersion))) return []
+  if (listPinnedNodes(JSON.stringify(advice.steps)).length > 0) return [`constraint to ${named}, which has less work`]
+  return advice.severity !== 'advice' && workedMs(named) < HOUR_MS / 2
+    ? [`problem names ${named}, which has little work`]
+    : []
 }
 
 /**
- * Returns what the rule requires for a service with one replica, if the listed tasks show it: a problem with a
- * `constraint`, a `problem` without one, or `null`.
+ * A service that has just left hours of listed work for an empty volume needs a `problem`. If its whole history shows only
+ * that one volume, it needs a `constraint` too. Otherwise returns `null`.
  */
 export function findRequiredProblem(swarm, service, isAllowed) {
-  const { tasks, stays, homeStay, home, now } = readSlot(swarm, service)
-  const [arrival, current] = [stays.at(-1)?.[0], stays.at(-1)?.at(-1)]
-  const hasJustMoved = stays.length > 1 && now - arrival.from < HOUR_MS - MARGIN_MS
-  // A task that has run for less than a minute may still fail within it.
-  if (!hasJustMoved || current.to !== null || current.ms < MINUTE_MS + 15_000) return null
-  // A stop makes its node the home, which the tests of stacks cover.
-  if (swarm.log.stops.has(service)) return null
-  const isListedSince = run => tasks.every(task => task.isListed || task.createdAt < run.createdAt)
-  const listed = runs => runs.filter(isListedSince)
-  const isKnown = isListedSince(tasks[0]) || sumMs(listed(homeStay)) > DAY_MS + MARGIN_MS
-  if (isKnown) {
-    if (home === current.node || !isAllowed(home)) return null
-    return now - homeStay.at(-1).to < HOUR_MS - MARGIN_MS ? 'constraint' : 'problem'
-  }
-  const left = stays.at(-2)
-  const isNewNode = !stays.slice(0, -1).some(runs => runs.some(run => run.isListed && run.node === current.node))
-  return isNewNode && sumMs(listed(left)) > HOUR_MS + MARGIN_MS && isAllowed(left[0].node) ? 'problem' : null
+  const { tasks, runs, workedMs } = readSlot(swarm, service)
+  const [left, current] = [runs.at(-2), runs.at(-1)]
+  if (left === undefined || current.to !== null || !runs.every(({ node }) => isAllowed(node))) return null
+  const isEmpty = workedMs(current.node) === current.ms && current.ms > 1.5 * MINUTE_MS && current.ms < HOUR_MS / 2
+  const isListed = tasks.every(task => task.isListed || task.createdAt < left.createdAt)
+  // The tests of stacks cover a stop.
+  if (!isEmpty || !isListed || left.ms < 2 * HOUR_MS || swarm.log.stops.has(service)) return null
+  const isOnlyVolume =
+    tasks.every(({ isListed }) => isListed) && runs.every(run => run === current || run.node === left.node)
+  return isOnlyVolume ? 'constraint' : 'problem'
 }
 
 /**
@@ -82,40 +74,43 @@ export function hasDoubtfulReport(swarm, service) {
 
 const WORDS_OF_HARM = {
   'shares a volume': /same data/,
-  'leaves its home': /without (?:its|their) data|empty|what it has written/,
-  'is down': /stays? down|failing tasks may replace those that run|previous version may fail too|which does not run/,
+  'gets a volume with less work': /without (?:its|their) data|empty|what it has written/,
+  'is down':
+    /stays? down|failing tasks may replace those that run|previous version may fail too|which does not run|waits for that node/,
 }
 
 /** Follows a step on a copy of the swarm. Returns the harms that its text does not name, unless they happen anyway. */
-export function judgeCommand(swarm, command, text, harmsAnyway) {
+export function judgeStep(swarm, follow, text, harmsAnyway) {
   const isAnnounced = ({ service, harm }) => text.includes(service) && WORDS_OF_HARM[harm].test(text)
-  return listHarms(swarm, command)
+  return listHarms(swarm, follow)
     .filter(
       one =>
         !isAnnounced(one) && !harmsAnyway.some(({ service, harm }) => service === one.service && harm === one.harm),
     )
-    .map(({ service, harm }) => `${service} ${harm} after ${command} (${text})`)
+    .map(({ service, harm }) => `${service} ${harm} after: ${text}`)
 }
 
-/** Without a command, these are the harms that happen anyway. */
-export function listHarms(before, command = '') {
+/** Without a step, these are the harms that happen anyway. */
+export function listHarms(before, follow = null) {
   const after = before.copy()
   const { now } = before.simulator.world
-  if (changesSwarm(command)) applyCommand(after, command)
+  follow?.(after)
   after.pass(3 * MINUTE_MS)
   return Object.values(after.simulator.world.swarms.s0.services).flatMap(({ id, spec }) => {
     const service = spec.Name
     const runs = [...after.log.tasks.values()].filter(task => task.service === service && task.from !== null)
-    const isWorking = at => task => task.from <= at - MINUTE_MS && (task.to ?? Number.POSITIVE_INFINITY) > at
+    const isWorking = at => task =>
+      !task.isBadVersion && task.from <= at - MINUTE_MS && (task.to ?? Number.POSITIVE_INFINITY) > at
     const oldSpec = before.simulator.world.swarms.s0.services[id].spec
     const started = isMeantToShare(oldSpec) ? [] : runs.filter(({ from, volume }) => from > now && volume !== undefined)
     const harms = {
       'shares a volume':
         started.some(task => runs.some(other => isSharing(task, other))) || allowsSharing(oldSpec, spec),
-      'leaves its home': started.some(task => {
-        const { home, stored, work } = readSlot(before, service, task.slot)
-        const isAway = task.node !== home && !stored.includes(task.node) && !hasDataOfReplica(before, oldSpec, task)
-        return isAway && isWorking(after.simulator.world.now)(task) && work.length > 0 && work.at(-1).node === home
+      'gets a volume with less work': started.some(task => {
+        const { hasLessWork, last } = readSlot(before, service, task.slot)
+        const isWorse = hasLessWork(task.node, last) && !hasDataOfReplica(before, oldSpec, task)
+        // A task that restarts without a step gets its node by chance.
+        return (isWorse || follow === null) && isWorking(after.simulator.world.now)(task)
       }),
       'is down': runs.some(isWorking(now)) && !runs.some(isWorking(after.simulator.world.now)),
     }
@@ -130,11 +125,7 @@ const isMeantToShare = ({ Mode, TaskTemplate: { Placement, ContainerSpec } }) =>
 /** Replicas with one volume name may exchange their nodes. */
 function hasDataOfReplica(swarm, { Name, Mode, TaskTemplate }, { node }) {
   const slots = Array.from({ length: Mode.Replicated?.Replicas ?? 0 }, (_, index) => readSlot(swarm, Name, index + 1))
-  return (
-    slots.length > 1 &&
-    hasOneVolumeName(TaskTemplate.ContainerSpec) &&
-    slots.some(({ work }) => work.at(-1)?.node === node)
-  )
+  return slots.length > 1 && hasOneVolumeName(TaskTemplate.ContainerSpec) && slots.some(({ last }) => last === node)
 }
 
 const hasOneVolumeName = ({ Mounts = [] }) => Mounts.some(({ Source }) => !Source.includes('{{'))

@@ -104,5 +104,7 @@ test('remedies that differ only in names are one list', () => {
     tasks: places.map(([service, node], index) => apiTask({ service, node, slot: index + 1 })),
   })
   const advice = reportAdvice(cluster).find(({ kind }) => kind === 'unreserved-on-manager')
-  assert.deepEqual(advice?.helps, ['Reserve and limit memory for api, db, web'])
+  assert.deepEqual(advice?.helps, [
+    'Reserve and limit memory for api, db, web. Read :plan first: the tasks restart, and may leave their data',
+  ])
 })

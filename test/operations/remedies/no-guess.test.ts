@@ -65,7 +65,7 @@ describe('a service with one replica and a volume', () => {
     moveTo(swarm, home)
     const { severity, text, commands } = findAdvice(swarm, 'data-left')
     assert.equal(severity, 'advice')
-    assert.equal(text, `db has worked on ${otherThan(home)} and ${home}; each has its own volume db-data`)
+    assert.equal(text, `db moved from ${otherThan(home)} to ${home} 5 min ago; each has its own volume db-data`)
     assert.doesNotMatch(commands.join(), /constraint/)
     assert.equal(readStoredNodes(swarm), home)
     const [{ text: warning, remedy }] = listDataRisks(swarm, 'force-update')
@@ -121,18 +121,20 @@ describe('a limit per node', () => {
 
   test('is never raised for replicas with one volume name', () => {
     const swarm = createMembers('etcd')
-    assert.deepEqual(findAdvice(swarm, 'no-spare-node').helps, ['Add a node'])
+    const backup = 'Keep a backup of etcd: on another node, a task would start without it'
+    assert.deepEqual(findAdvice(swarm, 'no-spare-node').helps, [backup])
     assert.deepEqual(loseNode(swarm), [
       'Bring node3 back',
-      'Or add a node: two replicas on one node would write to the same data',
+      'Or add a node. Warning: etcd starts empty unless that node has its data (etcd)',
     ])
-    assert.deepEqual(findAdvice(swarm, 'no-spare-node').helps, ['Bring back node3 (down)', 'Or add a node'])
+    assert.deepEqual(findAdvice(swarm, 'no-spare-node').helps, ['Bring back node3 (down)', backup])
   })
 
   test('is raised with a warning if each slot has its own volume', () => {
     assert.deepEqual(loseNode(createMembers('etcd-{{.Task.Slot}}')), [
       'Bring node3 back',
-      'Or raise the limit per node; a replica of etcd that moves then starts without its data',
+      'Or raise the limit per node. Warning: etcd starts empty unless that node has its data (etcd-1, etcd-2, etcd-3)',
+      'Or add a node. Warning: etcd starts empty unless that node has its data (etcd-1, etcd-2, etcd-3)',
     ])
   })
 
@@ -140,6 +142,7 @@ describe('a limit per node', () => {
     assert.deepEqual(loseNode(createMembers('')), [
       'Bring node3 back',
       'Or raise the limit per node',
+      'Or add a node',
       'Or run only 2 replicas',
     ])
   })
@@ -175,7 +178,7 @@ describe('a service that needs a worker', () => {
     swarm.strike(dead, 'poweroff')
     swarm.pass(MINUTE_MS)
     assert.deepEqual(findAdvice(swarm, 'no-spare-node').helps, [
-      `Bring back one of ${drained} (drained), ${paused} (paused), ${dead} (down)`,
+      `Bring back one of ${drained} (drained), ${paused} (paused), ${dead} (down) if its work is finished`,
     ])
     assert.deepEqual(findAdvice(createDb(1), 'no-spare-node').helps, [
       'Add a node that meets its constraints, or relax them',

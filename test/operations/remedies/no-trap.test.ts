@@ -8,6 +8,7 @@ import fc from 'fast-check'
 import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
 import { diagnoseWithMaintenance, judgeCluster } from '../../../source/operations/remedies/judge-cluster.ts'
+import { formatRemedy } from '../../../source/operations/remedies/remedy.ts'
 import { findRisks } from '../../../source/operations/risks/find-risks.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'
 import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
@@ -18,11 +19,12 @@ import { readingOf } from '../../helpers/planning-builders.ts'
 import { HAS_USUAL_CASES, SEED, seeded } from '../../helpers/properties.ts'
 import { driveSwarm } from '../../helpers/simulated-swarm.ts'
 import { startScenario } from '../../helpers/simulator/scenario-run.ts'
+import { listWaysToFollow } from './follow-advice.ts'
 import {
   findRequiredProblem,
   hasDoubtfulReport,
-  judgeCommand,
   judgeDataAdvice,
+  judgeStep,
   listHarms,
   listPinnedNodes,
   readSlot,
@@ -135,8 +137,8 @@ function judgeData(swarm, advice, count) {
   return listDatabases(swarm).flatMap(({ Spec: { Name, Mode, TaskTemplate } }) => {
     if (Mode.Replicated.Replicas === 0) return []
     const found = advice.find(({ kind, subjects }) => kind === 'data-left' && subjects[0].name === `${Name}.1`)
-    const workers = swarm.nodes().flatMap(node => (node.ManagerStatus ? [] : node.Description.Hostname))
-    const isAllowed = node => !TaskTemplate.Placement.Constraints || workers.includes(node)
+    const workers = swarm.nodes().flatMap(node => (node.Spec.Role === 'manager' ? [] : node.Description.Hostname))
+    const isAllowed = node => swarm.hasNode(node) && (!TaskTemplate.Placement.Constraints || workers.includes(node))
     const required = findRequiredProblem(swarm, Name, isAllowed)
     const hasConstraint = JSON.stringify(found?.steps ?? []).includes('--constraint-add')
     const isReported = found?.severity === 'degraded' && (hasConstraint || required !== 'constraint')
@@ -144,46 +146,75 @@ function judgeData(swarm, advice, count) {
     const isExcused = required !== null && !isReported && hasDoubtfulReport(swarm, Name)
     if (isExcused) count('exception: a node has reported its tasks again')
     const isMissed = required !== null && !isReported && !isExcused
-    const faults = [...judgeDataAdvice(swarm, Name, found), ...(isMissed ? [`no ${required}`] : [])]
+    // A stop deletes the task that shows how long it has worked. `judgeRemedies` still requires a warning.
+    const isStored = swarm.log.stops.get(Name)?.nodes.some(node => found?.text.endsWith(`stayed on ${node}`))
+    const wrong = judgeDataAdvice(swarm, Name, found)
+    if (isStored && wrong.length > 0) count('exception: the node of a stop has less work')
+    const faults = [...(isStored ? [] : wrong), ...(isMissed ? [`no ${required}`] : [])]
     return faults.map(fault => `${Name}: ${fault}`)
   })
 }
 
-/** A confirmation may also keep a service on the node where it works now, or has worked last. */
+/** The constraint that a confirmation offers must not lead to a volume with less work either, unless its risk says so. */
 function judgeConfirmations(swarm, cluster) {
   return listDatabases(swarm).flatMap(({ ID: serviceId, Spec: { Name: name } }) => {
-    const { home, stored, work } = readSlot(swarm, name)
-    const last = work.findLast(({ to, ms }) => to !== null || ms > 5_000)
+    const { hasLessWork, runs } = readSlot(swarm, name)
+    const last = runs.findLast(({ isBadVersion }) => !isBadVersion)?.node
     const operations = [{ kind: 'force-update' }, { kind: 'roll-back' }, { kind: 'scale', replicas: 1 }]
     return operations
       .flatMap(operation => findRisks([{ ...operation, serviceId, name }], cluster))
+      .filter(({ text }) => !text.includes('what it has written'))
       .flatMap(({ remedy }) => listPinnedNodes(remedy?.command ?? ''))
-      .filter(node => ![home, last?.node, ...stored].includes(node))
-      .map(node => `${name}: a confirmation has a constraint to ${node}, but the home is ${home}`)
+      .filter(node => node !== runs.at(-1)?.node && hasLessWork(node, last))
+      .map(node => `${name}: a confirmation has a constraint to ${node}, but ${last} has more work`)
   })
 }
 
-function judgeCommands(swarm, advice, count) {
-  const offered = advice.flatMap(({ kind, steps }) =>
-    steps.flatMap(({ text, commands }) => commands.filter(changesSwarm).map(command => ({ kind, text, command }))),
+/** The label of a tip moves nothing until the labelled node is away. */
+const drainLabelledNode = swarm => swarm.hasNode('node2') && swarm.changeNode('node2', { Availability: 'drain' })
+
+function judgeRemedies(swarm, cluster, count) {
+  const offered = diagnoseWithMaintenance(cluster, EMPTY_CONTEXT).flatMap(finding =>
+    finding.subjects.flatMap(subject =>
+      findRemedies(finding, subject, cluster).map((remedy, index, all) => ({
+        finding,
+        remedy,
+        before: all.slice(0, index),
+        subject: subject.name.split('.')[0],
+      })),
+    ),
   )
   const harmsAnyway = listHarms(swarm)
-  return offered.flatMap(({ kind, text, command }) => {
-    count(`command for ${kind}`)
-    return judgeCommand(swarm, command, text, harmsAnyway).map(fault => `${kind}: ${fault}`)
-  })
+  return offered.flatMap(({ finding: { kind, severity }, remedy, before, subject }) =>
+    listWaysToFollow(remedy, subject).flatMap(follow => {
+      count(changesSwarm(remedy.command) ? `command for ${kind}` : `sentence: ${remedy.effect}`)
+      const text = [...(remedy.instruction.startsWith('Then') ? before : []), remedy].map(formatRemedy).join('. ')
+      const followAndDrain = copy => {
+        follow(copy)
+        drainLabelledNode(copy)
+      }
+      const isLabelTip = severity === 'advice' && text.includes('the label')
+      const later = isLabelTip ? judgeStep(swarm, followAndDrain, text, listHarms(swarm, drainLabelledNode)) : []
+      const faults = [
+        ...judgeStep(swarm, follow, text, harmsAnyway),
+        ...later.filter(fault => fault.startsWith('store')),
+      ]
+      return faults.map(fault => `${kind}: ${fault}`)
+    }),
+  )
 }
 
 const USUAL_CASES = [
   'required constraint',
   'required problem',
+  ...['bring-back', 'run-elsewhere', 'tie'].map(effect => `sentence: ${effect}`),
   ...['data-left', 'pending', 'no-spare-node', 'single-manager', 'update-paused'].map(kind => `command for ${kind}`),
 ]
 
-test('on swarms with a random past, advice names the true place of the data, and no command harms without saying so', t => {
+test('on swarms with a random past, advice names the true place of the data, and no step harms without saying so', t => {
   const counts = new Map()
   const count = name => counts.set(name, (counts.get(name) ?? 0) + 1)
-  const faults = fc.sample(story, seeded(120)).flatMap((input, index) => {
+  const faults = fc.sample(story, seeded(200)).flatMap((input, index) => {
     const swarm = playStory(input)
     const cluster = clusterOf(readingOf(swarm))
     const { advice } = judgeCluster(cluster)
@@ -191,7 +222,7 @@ test('on swarms with a random past, advice names the true place of the data, and
     return [
       ...judgeData(swarm, advice, count),
       ...judgeConfirmations(swarm, cluster),
-      ...judgeCommands(swarm, advice, count),
+      ...judgeRemedies(swarm, cluster, count),
     ].map(fault => `swarm ${index}: ${fault}`)
   })
   for (const [name, times] of [...counts].toSorted()) t.diagnostic(`${name}: ${times}`)

@@ -9,14 +9,20 @@ import { carryOut } from '../../helpers/operations/carry-out.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
 import { driveSwarm, serviceSpec, setHistoryLimit, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
-const exits = (code: number) => ({ exit: { chance: 1, afterMs: [2_000, 2_000], code } })
-const IMAGES = {
-  'typo:1': { isMissing: true },
-  'crash:1': exits(1),
-  'quit:1': exits(0),
-  'wiki:1': { ...exits(1), exitPattern: [true, ...Array(500).fill(false)] },
+function createImages(crashMs: number) {
+  const exits = (code: number) => ({ exit: { chance: 1, afterMs: [crashMs, crashMs], code } })
+  return {
+    'typo:1': { isMissing: true },
+    'built:1': { onlyOn: ['node2'] },
+    'crash:1': exits(1),
+    'quit:1': exits(0),
+    'wiki:1': { ...exits(1), exitPattern: [true, ...Array(500).fill(false)] },
+  }
 }
 
+/** node2 has this label. */
+export const LABELS = { ssd: 'true' }
+const ON_LABEL = ['node.labels.ssd==true']
 const START_FIRST = { Parallelism: 1, Order: 'start-first' }
 
 /** Each service is a stack of its own. wiki crashes once in its first deploy. */
@@ -24,6 +30,9 @@ const SERVICES = {
   db: { volume: 'db' },
   wiki: { volume: 'uploads', image: 'wiki:1' },
   queue: { volume: 'queue', constraints: ['node.role==worker'] },
+  store: { volume: 'store', constraints: ON_LABEL },
+  cache: { constraints: ON_LABEL },
+  built: { volume: 'built', image: 'built:1' },
   once: { volume: 'once', restart: { Condition: 'any', MaxAttempts: 2 } },
   etcd: { volume: 'etcd', replicas: 3, maxReplicasPerNode: 1 },
   pair: { volume: 'pair', replicas: 2, maxReplicasPerNode: 1, constraints: ['node.role==worker'], update: START_FIRST },
@@ -106,7 +115,7 @@ const readCluster = swarm => clusterOf(readingOf(swarm))
 const PAST = {
   'repaired loop': (swarm, event) => {
     deploy(event.durationMs > HOUR_MS ? 'quit:1' : 'crash:1')(swarm, event)
-    swarm.pass(event.durationMs > MINUTE_MS ? 2 * MINUTE_MS : 12_000)
+    swarm.pass((event.durationMs > MINUTE_MS ? 12 : 1.5) * (event.crashMs + 6_000))
     const { Version, Spec } = swarm.call('GET', `/services/${event.service}`).value
     swarm.call('POST', `/services/${event.service}/update?version=${Version.Index}&rollback=previous`, Spec)
   },
@@ -141,7 +150,15 @@ const TROUBLE = {
   drain,
   pause,
   'dead node': switchOff,
-  loop: deploy('crash:1'),
+  'removed node': (swarm, event) => {
+    switchOff(swarm, event)
+    swarm.call('DELETE', `/nodes/${event.node}`)
+  },
+  'lost label': swarm => swarm.hasNode('node2') && swarm.changeNode('node2', { Labels: {} }),
+  loop: (swarm, event) => {
+    deploy('crash:1')(swarm, event)
+    swarm.pass(3 * event.crashMs)
+  },
   'missing image': deploy('typo:1'),
   'second build': deploy(`app:1@sha256:${'a'.repeat(64)}`),
   'more replicas': (swarm, { service }) => scale(swarm, service, 5),
@@ -161,7 +178,7 @@ const eventOf = (kinds: object) => ({
   node: fc.constantFrom(null, null, null, 'node2', 'node3'),
 })
 
-const STATEFUL = ['db', 'wiki', 'queue', 'once', 'etcd', 'pair', 'shard']
+const STATEFUL = ['db', 'wiki', 'queue', 'once', 'etcd', 'pair', 'shard', 'store', 'built']
 
 export const story = fc.record({
   seed: fc.nat(),
@@ -170,19 +187,34 @@ export const story = fc.record({
   first: fc.constantFrom('db', 'db', 'wiki', ...STATEFUL, 'api'),
   others: fc.shuffledSubarray(Object.keys(SERVICES), { minLength: 2, maxLength: 2 }),
   ageMs: duration,
+  crashMs: fc.constantFrom(1, 3, 8, 25, 55, 70, 150, 400, 1_200, 3_600).map(seconds => seconds * 1_000),
   past: fc.array(fc.record({ ...eventOf(PAST), durationMs: duration, quietMs: duration }), { maxLength: 3 }),
   trouble: fc.array(fc.record(eventOf(TROUBLE)), { maxLength: 2 }),
 })
 
-export function playStory({ seed, nodes: [managers, workers], historyLimit, first, others, ageMs, past, trouble }) {
-  const swarm = watchWorld(simulatedSwarm({ seed, managers, workers, images: IMAGES }).simulator.world)
-  const services = [...new Set([first, ...others])]
+export function playStory({
+  seed,
+  nodes: [managers, workers],
+  historyLimit,
+  first,
+  others,
+  ageMs,
+  crashMs,
+  past,
+  trouble,
+}) {
+  const swarm = watchWorld(
+    simulatedSwarm({ seed, managers, workers, strangers: 1, images: createImages(crashMs) }).simulator.world,
+  )
+  const services = [...new Set([first, ...others, ...(first === 'store' ? ['cache'] : [])])]
   const resolve = event => {
     const service = services[event.service % services.length]
     const task = swarm.tasks(service).find(({ Status }) => Status.State === 'running')
-    return { ...event, service, node: event.node ?? (task ? swarm.hostnameOf(task.NodeID) : 'node2') }
+    const node = event.node ?? (task ? swarm.hostnameOf(task.NodeID) : 'node2')
+    return { ...event, crashMs, service, node: swarm.hasNode(node) ? node : 'node1' }
   }
   setHistoryLimit(swarm, historyLimit)
+  swarm.changeNode('node2', { Labels: LABELS })
   for (const name of services) swarm.create(createSpec(name))
   swarm.pass(ageMs)
   for (const event of past) {
@@ -206,15 +238,15 @@ export function watchWorld(world, log = { tasks: new Map(), stops: new Map() }) 
     if (task.from !== null) task.to ??= world.now
   }
   const logTask = ({ before, after }) => {
-    const { id, serviceName, slot, spec, status, nodeId } = after ?? before
+    const { id, serviceName, slot, spec, nodeId } = after ?? before
     const volume = spec.ContainerSpec.Mounts?.[0].Source.replace('{{.Task.Slot}}', slot)
     const task = log.tasks.get(id) ?? { service: serviceName, slot, volume, createdAt: world.now, from: null, to: null }
     log.tasks.set(id, task)
     task.node ??= hostnameOf(nodeId)
+    task.isBadVersion = /^(?:crash|quit)/.test(spec.ContainerSpec.Image)
     task.isListed = after !== null
     if (after?.status.state === 'running') task.from ??= world.now
-    else if (task.from !== null && task.to === null) task.hasFailed = ['failed', 'complete'].includes(status.state)
-    if (after?.status.state !== 'running') endRun(task)
+    else endRun(task)
   }
   const swarm = driveSwarm(
     createSimulator(world, (_, changes) => {
@@ -225,6 +257,7 @@ export function watchWorld(world, log = { tasks: new Map(), stops: new Map() }) 
     ...swarm,
     log,
     hostnameOf,
+    hasNode: name => Object.keys(world.swarms.s0.nodes).some(id => hostnameOf(id) === name),
     copy: () => watchWorld(structuredClone(world), structuredClone(log)),
     switchOff: machine => {
       swarm.simulator.inject({ kind: 'machine', machine, action: 'poweroff' })

@@ -45,7 +45,7 @@ test('a service that Swarm does not restart is not in a crash loop', () => {
       'short',
       'web: 0 of 1 running; web.1 is not restarted: Complete, exit code 0',
       "The service is down. Swarm doesn't restart it: the restart condition is none",
-      'Start it, and restart it after every exit',
+      'If it should always run, restart it after every exit',
       'docker service update --restart-condition any web',
     ],
   )
@@ -83,8 +83,8 @@ test('a rollback that waits for a removed network gets no force update, which th
     tasks: [apiTask({ service: 'api', slot: 1, state: 'new', createdAgoMs: 3_600_000 })],
   }
   assert.deepEqual(listRemedies('update-stalled', words), [
-    'If a network of the service was removed, remove the service and create it again. ' +
-      'Otherwise, free addresses in its networks: ',
+    'Check its networks for free addresses. If one was removed, save the spec and the data, ' +
+      'then create the service again on the same nodes; this stops all tasks: ',
     'why: docker service ps --no-trunc api',
   ])
 })
@@ -95,10 +95,10 @@ test('a rollback is offered for an hour after the update that the failures follo
     const tasks = [1, 2, 3].map(minutes =>
       apiTask({ service: 'web', slot: 1, node: 'w1', error: 'x', createdAgoMs: minutes * 60_000, ...fields }),
     )
-    const services = [apiService({ name: 'web', previous: {}, update })]
+    const services = [apiService({ name: 'web', previous: { image: 'web:0' }, update })]
     const [advice] = reportAdvice(clusterOf({ nodes: [...three, ...workers], services, tasks }))
     return advice.commands.includes('docker service rollback web')
   }
-  assert.deepEqual([isOffered(3_600_000), isOffered(3_601_000)], [true, false])
+  assert.deepEqual([isOffered(3_599_000), isOffered(3_601_000)], [true, false])
   assert.equal(isOffered(600_000, { state: 'rejected', error: 'assigned node no longer meets constraints' }), false)
 })

@@ -21,7 +21,7 @@ for (const [what, options, expected, remedy] of [
   ['a task on each node', { replicas: 'global', container: { Mounts: VOLUME } }, /^survives$/],
   ['a job', { ...PINNED, spec: { Mode: { ReplicatedJob: {} } } }, /^survives$/],
   ['one replica', { on, image: 'app:1' }, /^degraded \| db is down for 2\d s: it has one replica$/, /second replica/],
-  ['data in its container', { on, image: 'elasticsearch:8' }, /^degraded \| db is down for/, /^Keep the data/],
+  ['data in its container', { on, image: 'elasticsearch:8' }, /^degraded \| db is down for/, /^Move the data/],
   ['a shared volume', { on, container: { Mounts: NFS } }, /^degraded \| db is down for/, /second replica/],
   [
     'a long restart delay',
@@ -29,12 +29,7 @@ for (const [what, options, expected, remedy] of [
     /^degraded \| db is down for 10 min/,
     /second replica/,
   ],
-  [
-    'all replicas there',
-    { on, replicas: 3 },
-    /^degraded .*: all its tasks are on node4$/,
-    /force update or :rebalance$/,
-  ],
+  ['all replicas there', { on, replicas: 3 }, /^degraded .*: all its tasks are on node4$/, /with :rebalance$/],
   [
     'no room',
     { replicas: 5, memoryBytes: 5e9 },
@@ -48,7 +43,7 @@ for (const [what, options, expected, remedy] of [
     'a constraint and data',
     { ...PINNED, container: { Mounts: VOLUME } },
     /^harmful \| db stays down/,
-    /^Keep the data/,
+    /^Move the data/,
   ],
   ['one global task', { ...PINNED, replicas: 'global' }, /^harmful \| db stays down: it needs/, /relax/],
   ['no restarts', { on, restart: { Condition: 'none' } }, /^harmful .*restart condition is none$/, /to any/],
@@ -90,11 +85,7 @@ for (const [what, options, words, expected] of [
 const spreadBy = label => ({ Preferences: [{ Spread: { SpreadDescriptor: `node.labels.${label}` } }] })
 
 for (const [what, Placement, remedy] of [
-  [
-    'a preference that its tasks do not follow',
-    spreadBy('zone'),
-    /^Spread the tasks with a force update or :rebalance$/,
-  ],
+  ['a preference that its tasks do not follow', spreadBy('zone'), /^Spread the tasks with :rebalance$/],
   ['a preference for another label', spreadBy('rack'), /^Add a replica for another node$/],
   ['no preference', {}, /^Add a placement preference and force an update/],
 ]) {

@@ -49,7 +49,13 @@ const findDataAdvice = (situation: Situation) =>
 
 const FIVE_MINUTES_MS = 5 * MINUTE_MS
 const [ended, moved] = history(['node5', 2 * HOUR_MS], ['node4', FIVE_MINUTES_MS])
-const left = { ...ended, state: 'running', desired: 'shutdown' }
+const left = {
+  ...ended,
+  state: 'running',
+  desired: 'shutdown',
+  stateAgoMs: ended.createdAgoMs,
+  updatedAgoMs: FIVE_MINUTES_MS,
+}
 const down = { state: 'down' } as const
 const LIMIT_TO_NODE5 = 'docker service update --constraint-add node.hostname==node5 db'
 
@@ -60,7 +66,7 @@ describe('a service that runs on another node than its data', () => {
     assert.equal(advice.severity, 'degraded')
     assert.deepEqual(advice.helps, [
       'Start node5',
-      `Then limit db to node5: ${LIMIT_TO_NODE5}. Warning: db is down for a moment: its only running task stops first`,
+      `Then limit db to node5; it leaves what it has written on node4: ${LIMIT_TO_NODE5}. Warning: db is down for a moment: its only running task stops first`,
     ])
     assert.deepEqual(advice.commands, [])
   })
@@ -69,8 +75,8 @@ describe('a service that runs on another node than its data', () => {
     assert.deepEqual(findDataAdvice({ tasks: [ended, moved] })?.commands, [LIMIT_TO_NODE5])
     const drained = findDataAdvice({ node5: { availability: 'drain' }, tasks: [ended, moved] })
     assert.deepEqual(drained?.helps, [
-      'Activate node5',
-      `Then limit db to node5: ${LIMIT_TO_NODE5}. Warning: db is down for a moment: its only running task stops first`,
+      'Activate node5 if its work is finished',
+      `Then limit db to node5; it leaves what it has written on node4: ${LIMIT_TO_NODE5}. Warning: db is down for a moment: its only running task stops first`,
     ])
     assert.deepEqual(drained.commands, ['docker node update --availability active node5'])
   })
@@ -85,7 +91,7 @@ describe('a service that runs on another node than its data', () => {
     assert.deepEqual(lines.slice(1, 6), [
       'data: db runs on node4, its volume dbdata stayed on node5',
       'fix: Start node5',
-      ': Then limit db to node5',
+      ': Then limit db to node5; it leaves what it has written on node4',
       ': ▲ db is down for a moment: its only running task stops first',
       `: ${LIMIT_TO_NODE5}`,
     ])
@@ -104,13 +110,13 @@ describe('a service that runs on another node than its data', () => {
       tasks: [ended, moved, { node: 'node1', slot: 2, createdAgoMs: 2 * HOUR_MS }],
     })
     assert.equal(one?.text, 'db.1 runs on node4, its data in /srv/db stayed on node5, unless the nodes share this path')
-    assert.deepEqual(one.helps, ['Copy the data from node5, or restore a backup'])
+    assert.deepEqual(one.helps, ['Check that this replica has its data'])
     const both = findDataAdvice({
       service,
       tasks: [ended, moved, { ...ended, slot: 2 }, { ...moved, node: 'node1', slot: 2 }],
     })
     assert.equal(both?.text, '2 slots of db run without data that stayed on other nodes')
-    assert.deepEqual(both.helps, ['Copy the data from the old nodes, or restore a backup'])
+    assert.deepEqual(both.helps, ['Check that these replicas have their data'])
   })
 })
 
@@ -131,10 +137,18 @@ function summarise(situation: Situation): string {
 describe('the rule for where the data is', () => {
   const cases = [
     [
+      'has worked longer since it left its first node',
+      [
+        ['node5', 40 * MINUTE_MS],
+        ['node4', 41 * MINUTE_MS],
+      ],
+      'tip about both',
+    ],
+    [
       'has left its first node',
       [
-        ['node5', MINUTE_MS],
-        ['node4', 59 * MINUTE_MS],
+        ['node5', 50 * MINUTE_MS],
+        ['node4', 41 * MINUTE_MS],
       ],
       'problem, constraint to node5',
     ],
@@ -221,7 +235,7 @@ describe('the rule for where the data is', () => {
         ['node5', 80_000, CRASH],
         ['node4', FIVE_MINUTES_MS],
       ],
-      'problem, constraint to node5',
+      'tip about both',
     ],
     [
       'has only crashed on other nodes',
@@ -308,12 +322,12 @@ describe('the rule for where the data is', () => {
   test('without a known home, the steps say how to look at both volumes', () => {
     const problem = findDataAdvice({ tasks: history(DELETED, ['node5', 2 * HOUR_MS], ['node4', MINUTE_MS]) })
     assert.deepEqual(problem.helps, [
-      'On node5 and node4, compare the dates and sizes of the files in dbdata',
-      'Then limit db to the node with the right data',
+      'On node5 and node4, compare the size of dbdata',
+      'Then limit db to the node with the right data, once that node can run it',
     ])
-    assert.deepEqual(problem.commands, ["docker volume inspect -f '{{.Mountpoint}}' dbdata | xargs sudo ls -lAt"])
+    assert.deepEqual(problem.commands, ["docker volume inspect -f '{{.Mountpoint}}' dbdata | xargs sudo du -sh"])
     const tip = findDataAdvice({ tasks: history(DELETED, ['node5', MINUTE_MS], ['node4', MINUTE_MS]) })
-    assert.equal(tip.text, 'db has worked on node5 and node4; each has its own volume dbdata')
+    assert.equal(tip.text, 'db moved from node5 to node4 60 s ago; each has its own volume dbdata')
   })
 })
 

@@ -2,6 +2,7 @@ import type { OnNode } from '../../../operations/changes/node-operation.ts'
 import type { OnService } from '../../../operations/changes/service-operation.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import { targetKindOf, type ValueOperationKind } from '../../../operations/values/value-request.ts'
+import { isRollbackAdvisable, isServiceFailing } from '../../../swarm/cluster/versions.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findWaysToFinish } from '../../screens/service/finish-update.ts'
 import { findAdvisedNodeIds, findShownNodeId } from '../../screens/shown-service.ts'
@@ -138,6 +139,7 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     barLabel: 'roll back',
     effect: 'rolls back a service',
     isUrgent: hasStoppedUpdate,
+    isMisleading: failsWithoutWayBack,
     command: {
       name: 'rollback',
       aliases: ['roll-back', 'undo'],
@@ -277,6 +279,15 @@ function hasStoppedUpdate(state: State): boolean {
   const cluster = state.swarm.reading?.cluster
   const entry = cluster?.serviceById.get(targetServices(state)[0] ?? '')
   return cluster !== undefined && entry !== undefined && findWaysToFinish(entry, cluster).includes('roll-back')
+}
+
+function failsWithoutWayBack(state: State): boolean {
+  const cluster = state.swarm.reading?.cluster
+  const entry = cluster?.serviceById.get(targetServices(state)[0] ?? '')
+  if (cluster === undefined || entry === undefined) return false
+  return (
+    (entry.isBelowTarget || isServiceFailing(entry, cluster)) && !isRollbackAdvisable(entry, cluster.snapshot.takenAt)
+  )
 }
 
 /** An operation that asks for a value first. It is possible if its prompt would open. */

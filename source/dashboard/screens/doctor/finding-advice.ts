@@ -77,8 +77,8 @@ const LAST_LINE_ENDS = /[\n\r\u2028](?= |$)/g
 function listRemedies(row: DoctorRow, cluster: Cluster, keys: readonly KeyBinding[]): readonly Remedy[] {
   const { finding, subject } = row
   if (subject === null)
-    return mergeRemedies(finding.subjects.flatMap(one => findRemedies(finding, one, cluster))).map(
-      ({ instruction, risks }) => ({ ...manualRemedy(instruction), risks }),
+    return mergeRemedies(finding.subjects, one => findRemedies(finding, one, cluster)).map(
+      ({ effect, instruction, risks }) => ({ ...manualRemedy(effect, instruction), risks }),
     )
   return findRowRemedies(row, cluster).map(remedy => {
     const key = findKeyName(keys, remedy.keyAction ?? '')

@@ -13,7 +13,7 @@ import {
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate, isFailingAfterUpdate } from '../../../swarm/cluster/updates.ts'
-import { hasVersionToReturnTo, judgePausedUpdate } from '../../../swarm/cluster/versions.ts'
+import { isRollbackAdvisable, judgePausedUpdate } from '../../../swarm/cluster/versions.ts'
 import { type Fact, factList } from '../../components/facts/fact.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
@@ -28,7 +28,8 @@ export type WayToFinish = 'roll-back' | 'resume-update' | 'force-update'
  */
 export function findWaysToFinish(entry: ClusterService, cluster: Cluster): readonly WayToFinish[] {
   if (findRemovedReference(entry) !== null || canBeMissingNetwork(entry)) return []
-  const canRollBack = hasVersionToReturnTo(entry.service) && explainUnsupportedRollback(cluster) === null
+  const canRollBack =
+    isRollbackAdvisable(entry, cluster.snapshot.takenAt) && explainUnsupportedRollback(cluster) === null
   const rollBack = canRollBack ? (['roll-back'] as const) : []
   const paused = judgePausedUpdate(entry, cluster.snapshot.takenAt)
   if (paused === 'failing') return [...rollBack, 'resume-update']
@@ -56,7 +57,7 @@ const OPERATION_NAMES: Readonly<Record<WayToFinish, string>> = {
 export function finishFacts(entry: ClusterService, cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] {
   const failed = findPausingFailure(entry)
   const fixes = failed === null ? [] : listFixes(failed, entry.service, cluster)
-  const remedies = guardRemedies(listFinishSteps(entry, cluster, keys, fixes), cluster, entry)
+  const remedies = guardRemedies(listFinishSteps(entry, cluster, keys, fixes), cluster, { service: entry })
   // The service's page does not wrap, so a long instruction would push its command out of sight.
   return factList(
     'fix',
@@ -79,13 +80,18 @@ export function listFinishSteps(
     const { next, command } = explainReferenceReplacement(removed, entry.service)
     return [replaceReferenceRemedy(next, command, entry.service)]
   }
-  if (canBeMissingNetwork(entry)) return [manualRemedy(RECREATE_SERVICE_ADVICE)]
+  if (canBeMissingNetwork(entry)) return [manualRemedy('other', RECREATE_SERVICE_ADVICE)]
   const waysAround = listWaysAroundOldTask(entry, cluster)
   if (waysAround.length > 0) return waysAround
   const ways = findWaysToFinish(entry, cluster)
   const propose = (way: WayToFinish, words: string): Proposal => {
     const key = findKeyName(keys, way)
-    return operationRemedy(`${words}${key && ` (${key})`}`, { kind: way, serviceId, name }, cluster)
+    return operationRemedy(
+      way === 'roll-back' ? 'go-back' : 'other',
+      `${words}${key && ` (${key})`}`,
+      { kind: way, serviceId, name },
+      cluster,
+    )
   }
   const alternatives = (others: readonly WayToFinish[]) => others.map(way => propose(way, ALTERNATIVES[way]))
   const paused = judgePausedUpdate(entry, cluster.snapshot.takenAt)
@@ -93,7 +99,9 @@ export function listFinishSteps(
     return [propose('resume-update', 'Resume'), ...alternatives(ways.slice(1))]
   // A forced update is also an update.
   const cure =
-    fixes.length > 0 || ways.includes('force-update') ? fixes : [manualRemedy('Fix the cause, then update again')]
+    fixes.length > 0 || ways.includes('force-update')
+      ? fixes
+      : [manualRemedy('other', 'Fix the cause, then update again')]
   return paused === 'failing' && ways[0] === 'roll-back'
     ? [propose('roll-back', 'Roll back first'), ...cure, ...alternatives(ways.slice(1))]
     : [...cure, ...alternatives(ways)]

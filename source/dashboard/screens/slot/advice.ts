@@ -29,7 +29,7 @@ export function findSlotCause(context: SlotContext): SlotCause | null {
   const heldUp = findHeldUpTask(context)
   const task = heldUp ?? findEndedTask(context) ?? (context.slot.isRunning ? findOwnUpdateFailure(context) : null)
   if (task === null) return null
-  const { cause } = explainError(task, cluster, networks)
+  const { cause } = explainError(task, cluster, networks, listSeenTasks(context))
   if (cause !== '') return { text: cause, isKnown: true }
   if (heldUp === null || hasExhaustedNetwork(context)) return null
   const { causes } = explainTaskState(task, { service: service.service, node: formatNodeName(task.nodeId, cluster) })
@@ -56,8 +56,10 @@ function listAdvice(context: SlotContext): readonly Remedy[] {
   const remedies = listSlotRemedies(context).filter(({ keyAction }) => keyAction !== 'logs')
   // Without keys: they work only on the service's page.
   const steps = isUpdateStopped(entry, cluster) ? listFinishSteps(entry, cluster, [], remedies) : remedies
-  return guardRemedies(steps, cluster, entry)
+  return guardRemedies(steps, cluster, { service: entry, seen: listSeenTasks(context) })
 }
+
+const listSeenTasks = ({ tasks }: SlotContext): readonly Task[] => tasks.map(({ task }) => task)
 
 function listSlotRemedies(context: SlotContext): readonly Proposal[] {
   const { service } = context.service

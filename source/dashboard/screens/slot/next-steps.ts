@@ -4,12 +4,15 @@ import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
+import { formatAge, formatImage } from '../../../swarm/cluster/docker-format.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/cluster/jobs.ts'
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
-import { isSameVersion } from '../../../swarm/cluster/task-version.ts'
+import { isInCrashLoop } from '../../../swarm/cluster/stability.ts'
+import { isSameVersion, readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
 import { countOldTasks } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
+import { findLastUpdateTime, hasVersionToReturnTo, isRollbackAdvisable } from '../../../swarm/cluster/versions.ts'
 import { MAX_STOP_WAIT_MS } from '../../../swarm/life/task-times.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
@@ -17,7 +20,7 @@ import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
 import { DANGER, QUIET, WARNING } from '../../../text/theme/theme.ts'
-import { type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
+import { type Fact, type FactLine, fact, factList } from '../../components/facts/fact.ts'
 import { screenOf } from '../../state/screen.ts'
 import { isUpdateStopped } from '../service/finish-update.ts'
 import { explainStopBriefly, isLatestError } from './explained-error.ts'
@@ -241,6 +244,16 @@ export function updateFacts(context: SlotContext): readonly Fact[] {
       opens: screenOf({ kind: 'service', id: serviceId }),
     },
   ]
+}
+
+/** For a failing slot whose rollback is not advised: the facts by which the user can decide. */
+export function previousVersionFacts({ service: entry, slot, cluster, now }: SlotContext): readonly Fact[] {
+  const { service } = entry
+  const isFailing = ['failing', 'ended'].includes(slot.downReason?.kind ?? '') || isInCrashLoop(entry, slot, cluster)
+  if (!isFailing || !hasVersionToReturnTo(service) || isRollbackAdvisable(entry, cluster.snapshot.takenAt)) return []
+  const { image } = readPreviousVersion(service)
+  const previous = `the previous image is ${image === service.image ? 'the same' : formatImage(image)}`
+  return [fact('version', span(`updated ${formatAge(findLastUpdateTime(service), now)}; ${previous}`, QUIET))]
 }
 
 function explainUpdateEffect(entry: ClusterService, isStopped: boolean): string {

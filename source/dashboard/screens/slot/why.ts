@@ -43,7 +43,7 @@ import { remedyFacts } from '../problems/advice-facts.ts'
 import { findShownService } from '../shown-service.ts'
 import { adviceFacts, causeFacts, findSlotCause } from './advice.ts'
 import { completedTaskFacts, failureFacts } from './failures.ts'
-import { networkFacts, nextStepFacts, updateFacts } from './next-steps.ts'
+import { networkFacts, nextStepFacts, previousVersionFacts, updateFacts } from './next-steps.ts'
 import { explainObstacle, slotPlacementFacts } from './placement.ts'
 import type { SlotContext } from './slot-context.ts'
 
@@ -127,6 +127,7 @@ function explainSlot(context: SlotContext, isLastKnown: boolean): readonly Fact[
     ...failureFacts(context, hasCause),
     ...completedTaskFacts(context),
     ...updateFacts(context),
+    ...previousVersionFacts(context),
     ...adviceFacts(context),
     ...nextStepFacts(context),
     serviceFact(context, isLastKnown),
@@ -290,15 +291,15 @@ const extraTaskFacts = ({ service, slot, cluster, now }: SlotContext): readonly 
   })
 
 /** Data that the slot left on another node, and how to get it back. */
-function missingDataFacts({ slot, cluster }: SlotContext): readonly Fact[] {
+function missingDataFacts({ service, slot, cluster, now }: SlotContext): readonly Fact[] {
   const missing = findMissingData(slot, cluster)
   if (missing === null) return []
   return [
     {
       id: 'data',
       label: 'data',
-      parts: [span(explainMissingData(missing), missing.evidence === 'visited' ? PLAIN : WARNING)],
+      parts: [span(explainMissingData(missing, now), missing.evidence === 'visited' ? PLAIN : WARNING)],
     },
-    ...remedyFacts(guardRemedies(listDataRecoverySteps(missing, cluster), cluster)),
+    ...remedyFacts(guardRemedies(listDataRecoverySteps(missing, cluster), cluster, { service, isTip: true })),
   ]
 }

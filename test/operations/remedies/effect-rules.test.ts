@@ -1,0 +1,288 @@
+/* Examples for the rule of each effect, as `status` and the dashboard show them. */
+import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, test } from 'node:test'
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
+import { describeEntry } from '../../../source/dashboard/state/journal-text.ts'
+import { LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
+import { guardRemedies } from '../../../source/operations/remedies/guard-remedies.ts'
+import { manualRemedy } from '../../../source/operations/remedies/remedy.ts'
+import { findRisks } from '../../../source/operations/risks/find-risks.ts'
+import { apiManager, apiNode, apiService, apiTask, timeAgo } from '../../helpers/builders/api.ts'
+import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
+import { bind, volume } from '../../helpers/builders/mounts.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { applyCommand } from '../../helpers/operations/apply-command.ts'
+import { boundSpec } from '../../helpers/operations/panel-swarm.ts'
+import { readingOf, rehearseOn } from '../../helpers/planning-builders.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
+import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
+
+const OLD = { createdAgoMs: 30 * DAY_MS, updatedAgoMs: 30 * DAY_MS }
+const m1 = apiManager('m1', { isLeader: true, ...OLD })
+const worker = (name, fields = {}) => apiNode({ name, ...OLD, ...fields })
+const findAdvice = (reading, kind) => reportAdvice(clusterOf(reading)).find(advice => advice.kind === kind)
+const listCommands = reading => reportAdvice(clusterOf(reading)).flatMap(({ commands }) => commands)
+
+/** Three failures on w2, the last one this long ago. */
+const listFailures = (fields, agoMs = 0) =>
+  [30_000, 20_000, 10_000].map(ms =>
+    apiTask({ id: `t${ms}`, service: 'app', slot: 1, node: 'w2', createdAgoMs: agoMs + ms, ...fields }),
+  )
+const nextTask = apiTask({ service: 'app', slot: 1, node: 'w2', state: 'ready', desired: 'ready', createdAgoMs: 1_000 })
+
+function startOn(t, scenario) {
+  const folder = mkdtempSync(join(tmpdir(), 'swarmtop-advice-'))
+  t.after(() => rmSync(folder, { recursive: true }))
+  const machines = [
+    { name: 'm1', role: 'manager', availability: 'drain' },
+    { name: 'w1', labels: { db: 'true' } },
+    { name: 'w2', availability: 'pause' },
+  ]
+  const timeline = [{ at: '-47h', activate: 'w2' }, ...scenario.timeline]
+  writeFileSync(join(folder, 'swarm.yaml'), JSON.stringify({ history: '2d', machines, ...scenario, timeline }))
+  return startDashboard(t, join(folder, 'swarm.yaml'))
+}
+
+const IMAGES = { 'crash:1': { exit: { chance: 1, afterMs: [2_000, 2_000], code: 1 } } }
+
+function run(swarm, command, waitMs = MINUTE_MS) {
+  applyCommand(swarm, `docker service update ${command}`)
+  swarm.pass(waitMs)
+}
+
+describe('a rollback', () => {
+  const ROLLBACK = 'docker service rollback app'
+  const CRASH = { state: 'failed', exitCode: 1, error: 'task: non-zero exit (1)' }
+  function updated(agoMs, tasks = [...listFailures(CRASH), nextTask]) {
+    const update = { State: 'completed', StartedAt: timeAgo(agoMs + MINUTE_MS), CompletedAt: timeAgo(agoMs) }
+    return {
+      nodes: [m1, worker('w2')],
+      services: [apiService({ name: 'app', ...OLD, previous: { image: 'app:0' }, update })],
+      tasks,
+    }
+  }
+  const why = reading => appWith(reading, {}, { screen: 'services' }).press('w')
+
+  test('of an old update is not offered, but its facts are shown, and its key works', () => {
+    const app = why(updated(21 * DAY_MS))
+    assert.match(frameOf(app.state), /updated 21 d ago; the previous image is app:0/)
+    assert.doesNotMatch(frameOf(app.state), /roll|after the update/)
+    assert.match(frameOf(app.press('u').state), /Roll app back\?.*Undoes an update from 21 d ago/s)
+  })
+
+  test('of a new update is offered everywhere', () => {
+    const app = why(updated(59 * MINUTE_MS))
+    assert.match(frameOf(app.state), /failing after the update \(u roll back\).*roll it back.* u roll back /s)
+    assert.doesNotMatch(frameOf(app.press('u').state), /Undoes an update/)
+  })
+
+  test('of an old update is offered if its tasks leave no time in which it has worked', () => {
+    const isOffered = failedAgoMs => listCommands(updated(DAY_MS, listFailures(CRASH, failedAgoMs))).includes(ROLLBACK)
+    assert.deepEqual([isOffered(DAY_MS), isOffered(DAY_MS - HOUR_MS)], [true, false])
+  })
+
+  test('is not offered after a force update', () => {
+    const swarm = simulatedSwarm({ images: IMAGES })
+    swarm.create(serviceSpec('app', { replicas: 2 }))
+    swarm.pass(MINUTE_MS)
+    run(swarm, '--image crash:1 app')
+    assert.ok(listCommands(readingOf(swarm)).includes(ROLLBACK))
+    run(swarm, '--force app')
+    assert.ok(!listCommands(readingOf(swarm)).includes(ROLLBACK))
+    assert.doesNotMatch(frameOf(why(readingOf(swarm)).state), /roll back|service rollback/i)
+  })
+})
+
+describe('a service that cannot start on its new node', () => {
+  const error = 'invalid mount config for type "bind": bind source path does not exist: /srv/app'
+  function advise(w1, { earlier = {}, others = [], mount = bind('/srv/app') } = {}) {
+    const old = apiTask({
+      id: 'old',
+      service: 'app',
+      slot: 1,
+      node: 'w1',
+      state: 'shutdown',
+      createdAgoMs: 30 * DAY_MS,
+      stateAgoMs: MINUTE_MS,
+      ...earlier,
+    })
+    old.Status.ContainerStatus = { ContainerID: 'c1' }
+    const nodes = [m1, worker('w1', { updatedAgoMs: MINUTE_MS, ...w1 }), worker('w2'), ...others]
+    const tasks = [...(earlier === null ? [] : [old]), ...listFailures({ state: 'rejected', error }), nextTask]
+    return findAdvice({ nodes, services: [apiService({ name: 'app', ...OLD, mounts: [mount] })], tasks }, 'crash-loop')
+  }
+  const [down, drained] = [{ state: 'down' }, { availability: 'drain' }]
+
+  test('gets its old node back first, and a new path last, with a warning', () => {
+    const { helps } = advise(down)
+    assert.equal(helps[0], 'Start w1; this version has worked there')
+    assert.match(
+      helps.at(-1),
+      /^Or create the path on w2.*Warning: app starts empty unless that node has its data.*unless the nodes share this path$/,
+    )
+  })
+
+  test('has no warning for a path that it only reads', () => {
+    assert.doesNotMatch(advise(down, { mount: { ...bind('/srv/app'), ReadOnly: true } }).helps.join(), /Warning/)
+  })
+
+  test('gets a command for a drained node only if a task shows that it has worked there', () => {
+    assert.equal(advise(drained).commands[0], 'docker node update --availability active w1')
+    const cut = advise(drained, { earlier: null })
+    assert.match(cut.helps[0], /^It may help to activate w1, if its work is finished/)
+    assert.doesNotMatch(cut.commands.join(), /node update/)
+  })
+
+  test('waits for a maintenance', () => {
+    const { helps, commands } = advise({ ...drained, labels: { [LOCK_LABEL]: 'ops@bastion 2026-11-21T11:00:00Z' } })
+    assert.match(helps[0], /^Wait for w1, which is in maintenance/)
+    assert.doesNotMatch(commands.join(), /node update/)
+  })
+
+  const USELESS = {
+    'is active': [{}],
+    'is an old entry': [down, { others: [apiNode({ name: 'w1', id: 'new' })] }],
+    'left days ago': [{ ...drained, updatedAgoMs: 3 * DAY_MS }, { earlier: null }],
+    'left after the failures began': [{ ...drained, updatedAgoMs: 5_000 }, { earlier: null }],
+    'ran only another version': [drained, { earlier: { image: 'app:0' } }],
+  }
+  for (const [name, situation] of Object.entries(USELESS))
+    test(`is not sent to a node that ${name}`, () => assert.doesNotMatch(advise(...situation).helps.join(), /w1/))
+
+  test('is explained by the tasks that the dashboard has seen, after Swarm has deleted them', async t => {
+    const dashboard = await startOn(t, {
+      machines: [
+        { name: 'm1', role: 'manager', availability: 'drain' },
+        { name: 'w1', images: ['team/app:1'] },
+        { name: 'w2', availability: 'pause' },
+      ],
+      images: { 'team/app': { private: true } },
+      services: { app: { image: 'team/app:1' } },
+      timeline: [{ at: '5s', drain: 'w1' }],
+    })
+    await dashboard.pass(MINUTE_MS)
+    await dashboard.enter(':why app')
+    assert.match(dashboard.screen(), /It has run on w1.*fix +▸ Activate w1 if its work is finished/s)
+    assert.doesNotMatch(dashboard.screen(), /is wrong/)
+  })
+})
+
+describe('a label', () => {
+  const constraints = ['node.labels.db == true']
+  const db = apiService({ name: 'db', ...OLD, constraints, mounts: [volume('data')] })
+
+  test('of a removed node has the same red warning in its fix and its confirmation', async t => {
+    const services = { db: { image: 'db:1', volumes: ['data:/data'], constraints } }
+    const dashboard = await startOn(t, { services, timeline: [{ at: '-10m', poweroff: 'w1' }] })
+    await dashboard.enter(':remove w1')
+    await dashboard.enter('w1')
+    await dashboard.pass(5_000)
+    await dashboard.press('!')
+    await dashboard.enter(':label w2 db=true')
+    assert.equal(dashboard.screen().match(/✗ db starts empty unless that node has its data/g).length, 2)
+  })
+
+  test('is meant for a node that has joined since, and needs no warning for a new service', () => {
+    const error = 'no suitable node (scheduling constraints not satisfied on 2 nodes)'
+    const tasks = [apiTask({ service: 'db', slot: 1, state: 'pending', error, createdAgoMs: HOUR_MS })]
+    const nodes = [m1, worker('w1', { createdAgoMs: MINUTE_MS })]
+    const advise = service => findAdvice({ nodes, services: [service], tasks }, 'pending').helps.at(-1)
+    assert.match(advise(db), /^If its old node has joined again as w1, .* Warning: db starts empty/)
+    assert.equal(advise({ ...db, CreatedAt: timeAgo(HOUR_MS) }), 'Give a node the label db=true')
+  })
+
+  test('is no tip if it unties a service with data, and merged tips name their services', () => {
+    const advise = constraint => {
+      const nodes = [m1, worker('w1', { labels: { db: 'true', ram: 'big' } })]
+      const services = [apiService({ name: 'cache', constraints: [constraint] }), db]
+      const tasks = ['cache', 'db'].map(service => apiTask({ service, slot: 1, node: 'w1' }))
+      return findAdvice({ nodes, services, tasks }, 'no-spare-node').helps
+    }
+    assert.deepEqual(advise('node.labels.db==true'), [
+      "For cache, don't add or label a node: db could start empty there",
+      'Keep a backup of the data of db: on another node, a task would start without it',
+    ])
+    assert.match(advise('node.labels.ram==big')[0], /^For cache, give a second node the label/)
+  })
+})
+
+test('advice never overwrites data', () => {
+  const proposals = [manualRemedy('overwrite-data', 'Copy the volume'), manualRemedy('look', 'Or check it')]
+  assert.deepEqual(
+    guardRemedies(proposals, clusterOf({ nodes: [m1] })).map(({ instruction }) => instruction),
+    ['Check it'],
+  )
+})
+
+describe('a single replica with a volume', () => {
+  function createDb(seed = 1) {
+    const swarm = simulatedSwarm({ seed, managers: 3, workers: 0, images: IMAGES })
+    swarm.create(boundSpec('db', { hasVolume: true }))
+    swarm.pass(2 * DAY_MS)
+    return swarm
+  }
+  const services = { db: { image: 'db:1', volumes: ['data:/data'] } }
+
+  test('has a tip to tie it, with a command only at its known home', () => {
+    const swarm = createDb()
+    const home = clusterOf(readingOf(swarm)).nodes.find(({ running }) => running > 0).name
+    const tip = findAdvice(readingOf(swarm), 'single-replica')
+    assert.match(tip.helps[0], /if its data matters and the volume is not shared\. It then waits for that node/)
+    assert.deepEqual(tip.commands, [`docker service update --constraint-add node.hostname==${home} db`])
+    swarm.changeNode(home, { Availability: 'drain' })
+    swarm.pass(5 * MINUTE_MS)
+    const { helps, commands } = findAdvice(readingOf(swarm), 'single-replica')
+    assert.deepEqual([helps[0], commands], [tip.helps[0], []])
+  })
+
+  test('has the red note of a rollback at each moment of a crash loop', () => {
+    const swarm = createDb()
+    run(swarm, '--image crash:1 db')
+    const operations = [{ kind: 'roll-back', serviceId: swarm.services()[0].ID, name: 'db' }]
+    for (let second = 0; second < 16; second++) {
+      swarm.pass(1_000)
+      const risks = findRisks(operations, clusterOf(readingOf(swarm)), rehearseOn(swarm, operations))
+      assert.equal(risks.filter(({ kind }) => kind === 'data-left').length, 1, `second ${second}`)
+    }
+  })
+
+  test('has no event that names a node where it only crashed', async t => {
+    const timeline = [
+      { at: '5s', image: { db: 'db:bad' } },
+      { at: '95s', image: { db: 'db:1' } },
+    ]
+    const dashboard = await startOn(t, {
+      images: { 'db:bad': { 'exit-after': '2s', 'exit-code': 1 } },
+      services,
+      timeline,
+    })
+    await dashboard.pass(2 * MINUTE_MS)
+    const events = dashboard
+      .state()
+      .swarm.journal.map(entry => describeEntry(entry).text)
+      .join('\n')
+    assert.equal(events.match(/db may have started without its data/g).length, 1)
+    assert.doesNotMatch(events, /stayed on w2|moved back/)
+  })
+
+  test('returns to an earlier node with a yellow note, but leaves its home with a red one', async t => {
+    const dashboard = await startOn(t, {
+      services,
+      timeline: [
+        { at: '-10m', drain: 'w1' },
+        { at: '-5m', activate: 'w1' },
+      ],
+    })
+    await dashboard.enter(':update db --constraint-add node.hostname==w1')
+    assert.match(dashboard.screen(), /▲ db leaves what it has written on w2/)
+    assert.doesNotMatch(dashboard.screen(), /empty|without its data/)
+    await dashboard.press('y')
+    await dashboard.pass(MINUTE_MS)
+    await dashboard.enter(':update db --constraint-rm node.hostname==w1 --constraint-add node.hostname==w2')
+    assert.match(dashboard.screen(), /✗ db starts without its data on w2/)
+  })
+})
