@@ -4,8 +4,8 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { memoizePair } from '../../basics/memoize.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findFormerNode } from '../../swarm/cluster/former-node.ts'
-import { findNodeLocalMounts, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
-import { findAllowedNodes, formatUnavailability } from '../../swarm/cluster/placement.ts'
+import { findMissingData, findNodeLocalMounts, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
+import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { findRollbackTarget, isRollbackAdvisable, isUpdateFailing } from '../../swarm/cluster/versions.ts'
@@ -67,6 +67,8 @@ const isReturn = ({ effect }: Proposal): boolean => effect === 'bring-back'
 
 /** Returns the remedy, a safer one, or nothing. */
 function applyRule(remedy: Remedy, cluster: Cluster, { service, isTip = false }: AdviceContext): readonly Remedy[] {
+  if (remedy.joinsReplicas && service !== undefined && sharesDataOnNode(service.service))
+    return isTip ? [{ ...adviseToStay(service, [service], cluster), risks: [] }] : []
   switch (remedy.effect) {
     case 'look':
     case 'other':
@@ -111,7 +113,7 @@ function proposeReturn(service: ClusterService, cluster: Cluster, seen: readonly
   const { node, name } = former.entry
   if (former.isCertain) return listReturnSteps(former.entry, cluster, '; this version has worked there')
   const step = node.state === 'down' ? `start ${name}` : `activate ${name}, if its work is finished`
-  const words = `It may help to ${step}: it was ${formatUnavailability(node)} before these failures`
+  const words = `It may help to ${step}: the service may have worked there`
   return [returnRemedy(words, node.id)]
 }
 
@@ -134,21 +136,22 @@ const explainReturn = memoizePair((entry: ClusterNode, cluster: Cluster): readon
 
 /** On another node, a task starts without its local data. That may be worth it in an outage, but never for a tip. */
 function judgeNewPlace(remedy: Remedy, entry: ClusterService, isTip: boolean, cluster: Cluster): readonly Remedy[] {
-  const { meets, nodeIds, joinsReplicas } = remedy
+  const { meets, nodeIds } = remedy
   const waiting =
     meets === undefined && nodeIds === undefined ? [] : listWaitingServices(meets ?? entry.service.constraints, cluster)
   const endangered = [...new Set([entry, ...listUntiedServices(meets ?? [], cluster), ...waiting])].filter(mayHaveData)
   if (isTip && endangered.length > 0) return [{ ...adviseToStay(entry, endangered, cluster), risks: [] }]
   const risks = [
-    ...endangered.map(one =>
-      danger('data-left', one, formatEmptyStartElsewhere(one.service.name, listDataMounts(one, cluster))),
-    ),
+    ...endangered.map(one => warnOfEmptyStart(one, cluster)),
     ...waiting.flatMap(one => explainWaitingUpdate(one, cluster)),
   ]
-  const isSharing =
-    (joinsReplicas && sharesDataOnNode(entry.service)) || risks.some(({ kind }) => kind === 'shared-writes')
-  return isSharing ? [] : [{ ...remedy, risks }]
+  return risks.some(({ kind }) => kind === 'shared-writes') ? [] : [{ ...remedy, risks }]
 }
+
+const warnOfEmptyStart = memoizePair(
+  (entry: ClusterService, cluster: Cluster): Risk =>
+    danger('data-left', entry, formatEmptyStartElsewhere(entry.service.name, listDataMounts(entry, cluster))),
+)
 
 function adviseToStay(entry: ClusterService, endangered: readonly ClusterService[], cluster: Cluster): Proposal {
   if (!endangered.includes(entry)) return manualRemedy('look', adviseAgainstNewNode(endangered))
@@ -168,5 +171,7 @@ function mayNameNode({ nodeIds: [nodeId] = [] }: Remedy, entry: ClusterService |
   const [only, second] = findAllowedNodes(entry.service, cluster.nodes)
   if (second === undefined) return only?.node.id === nodeId
   const slot = entry.desired === 1 ? entry.slots.find(({ liveTask }) => liveTask !== null) : undefined
-  return slot !== undefined && findHomeToKeep(listStaysOfSlot(slot, entry, cluster)) === nodeId
+  // After hours on another node, the right data may be there.
+  if (slot === undefined || findMissingData(slot, cluster)?.evidence === 'visited') return false
+  return findHomeToKeep(listStaysOfSlot(slot, entry, cluster)) === nodeId
 }

@@ -4,7 +4,7 @@ import { memoize, memoizeText } from '../../basics/memoize.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
-import { isTiedToNode, needsLabel } from '../../swarm/cluster/placement.ts'
+import { findAllowedNodes, isTiedToNode, needsLabel } from '../../swarm/cluster/placement.ts'
 import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
 
 /** Whether the service has local data, and may have worked before. */
@@ -12,30 +12,39 @@ export const mayHaveData = memoize(
   (entry: ClusterService): boolean => findNodeLocalMounts(entry.service).length > 0 && hasServiceRun(entry),
 )
 
-/** The services with data that have one of these constraints. Any later restart may move them to a node that meets it. */
+/** The services with data that these constraints hold on their nodes. Any later restart may move them to one more such node. */
 export const listUntiedServices = (constraints: readonly string[], cluster: Cluster): readonly ClusterService[] =>
-  listMovableServices(cluster).withData.filter(({ service }) =>
-    service.constraints.some(text => isAmong(text, constraints)),
+  listMovableServices(cluster).held.filter(
+    entry => entry.service.constraints.some(text => isAmong(text, constraints)) && !needsOtherLabel(entry, constraints),
   )
 
-/** The services whose pending tasks may start on a node that has only the labels of these constraints. */
+/** The services whose pending tasks may start on a new node that meets these constraints. */
 export const listWaitingServices = (constraints: readonly string[], cluster: Cluster): readonly ClusterService[] =>
-  listMovableServices(cluster).waiting.filter(
-    ({ service }) => !needsLabel({ constraints: service.constraints.filter(text => !isAmong(text, constraints)) }),
-  )
+  listMovableServices(cluster).waiting.filter(entry => !needsOtherLabel(entry, constraints))
 
 export const adviseAgainstNewNode = (endangered: readonly ClusterService[]): string =>
-  `Don't add or label a node: ${formatList(endangered.map(({ service }) => service.name))} could start empty there`
+  `Don't add or label a node while ${formatList(endangered.map(({ service }) => service.name))} could start empty there`
 
-const listMovableServices = memoize(({ services }: Cluster) => {
+const listMovableServices = memoize(({ services, nodes }: Cluster) => {
   const movable = services.filter(({ service }) => service.mode.kind === 'replicated' && !isTiedToNode(service))
+  const isHeld = ({ service, desired }: ClusterService): boolean =>
+    needsLabel(service) || findAllowedNodes(service, nodes).length <= desired
   return {
-    withData: movable.filter(mayHaveData),
+    held: movable.filter(mayHaveData).filter(isHeld),
     waiting: movable.filter(({ slots }) => slots.some(({ liveTask }) => liveTask?.state === 'pending')),
   }
 })
 
+const needsOtherLabel = ({ service }: ClusterService, constraints: readonly string[]): boolean =>
+  needsLabel({ constraints: service.constraints.filter(text => !isAmong(text, constraints)) })
+
 const isAmong = (text: string, constraints: readonly string[]): boolean =>
   constraints.some(other => normalise(other) === normalise(text))
 
-const normalise = memoizeText(text => text.replaceAll(' ', '').toLowerCase())
+const normalise = memoizeText(text =>
+  text
+    .replaceAll(' ', '')
+    .toLowerCase()
+    .replace('role!=manager', 'role==worker')
+    .replace('role!=worker', 'role==manager'),
+)

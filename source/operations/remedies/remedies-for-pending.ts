@@ -7,7 +7,7 @@ import { formatCount } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../swarm/cluster/format-obstacle.ts'
-import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { findNodeLocalMounts, findPersistentMounts, hasRun } from '../../swarm/cluster/local-data.ts'
 import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import {
   findUnusedNode,
@@ -39,6 +39,7 @@ import { holdsResources } from '../../swarm/rules/task-states.ts'
 import { readStackLabel } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
+import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { higherLimitRemedy } from './remedies-for-service.ts'
 import {
@@ -85,7 +86,7 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
   const rejected = listRejectedNodes(entry.service, tasks, cluster)
   const mayMove = !isBound && findAllowedNodes(entry.service, cluster.nodes).length !== 1
   const pending: PendingService = { entry, tasks, isBound, effect: mayMove ? 'run-elsewhere' : 'other', cluster }
-  const absent = rejected.filter(isOnlyAbsent)
+  const absent = preferDataNodes(rejected.filter(isOnlyAbsent), entry)
   const others = (isBound ? rejected : keepClosest(rejected)).filter(node => !isOnlyAbsent(node))
   const returns = proposeForNodes(absent, pending)
   const changes = proposeForNodes(others, pending)
@@ -99,6 +100,15 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
 
 const isOnlyAbsent = ({ obstacles }: RejectedNode): boolean =>
   obstacles.every(({ kind }) => kind === 'state' || kind === 'availability')
+
+/** Keeps only the nodes where the waiting slots have left their data, if there are any. */
+function preferDataNodes(absent: readonly RejectedNode[], entry: ClusterService): readonly RejectedNode[] {
+  const ids = entry.slots.flatMap(({ isRunning, tasks }) =>
+    isRunning ? [] : tasks.filter(hasRun).map(({ nodeId }) => nodeId),
+  )
+  const withData = absent.filter(({ node }) => ids.includes(node.node.id))
+  return withData.length > 0 && findPersistentMounts(entry).length > 0 ? withData : absent
+}
 
 function proposeForNodes(rejected: readonly RejectedNode[], pending: PendingService): readonly Proposal[] {
   const blocks = rejected.flatMap(({ node, obstacles }) => obstacles.map(obstacle => ({ node, obstacle })))
@@ -253,7 +263,9 @@ function proposeForAmount(
     ...(steps < least
       ? []
       : [{ ...proposeUpdate(`Reserve less ${noun}, if that is enough for its tasks`, flags, pending), joinsReplicas }]),
-    manualRemedy(pending.effect, `Add ${noun} to ${nameNodes(nodes, pending)}`),
+    joinsReplicas && sharesDataOnNode(pending.entry.service)
+      ? newNodeRemedy('Add a node that can run it', pending.entry.service.constraints)
+      : manualRemedy(pending.effect, `Add ${noun} to ${nameNodes(nodes, pending)}`),
   ]
 }
 
@@ -366,7 +378,9 @@ function proposeForPlugins(
 }
 
 /** No node meets all constraints. A constraint of a service with local data is what keeps it with that data. */
-function proposeForConstraint({ constraint }: ObstacleOf<'constraint'>, pending: PendingService): readonly Proposal[] {
+function proposeForConstraint(obstacle: ObstacleOf<'constraint'>, pending: PendingService): readonly Proposal[] {
+  const { constraints } = evaluatePlacement(pending.entry.service, pending.cluster.nodes)
+  const constraint = constraints.find(({ met }) => met.length === 0)?.text ?? obstacle.constraint
   const parsed = parseConstraints([constraint])
   const [first] = parsed.ok ? parsed.constraints : []
   const label = first?.operator === '==' ? /^node\.labels\.(.+)$/i.exec(first.key)?.[1] : undefined

@@ -39,6 +39,7 @@ import { formatServiceCommand } from '../changes/docker-command.ts'
 import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
 import { FOLLOW_HOST_PORT } from '../data/moved-bindings.ts'
 import { ALSO_AT_SOURCE } from '../data/new-placement.ts'
+import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { readLock } from '../maintenance/lock.ts'
 import {
   asAlternative,
@@ -188,10 +189,16 @@ function stopFirstRemedy({ service, desired }: ClusterService, cluster: Cluster)
     }
   }
   if (desired === 1) return reorder('Stop the old task first', 1)
-  if (!hasVersionToReturnTo(service))
-    return reorder('Stop all old tasks first, and set the parallelism back afterwards', 0, '--update-parallelism', '0')
-  if (isOnlyForced(service))
+  // The waiting task could open the volume of one that is still stopping.
+  if (isOnlyForced(service) && sharesDataOnNode(service))
     return manualRemedy('look', 'Let it wait: its old tasks have the same version, and keep running')
+  if (!hasVersionToReturnTo(service) || isOnlyForced(service))
+    return reorder(
+      'If it can be down for a while, stop all old tasks first, and set the parallelism back afterwards',
+      0,
+      '--update-parallelism',
+      '0',
+    )
   return rollbackRemedy('Roll back, then update with --update-order stop-first', service, cluster)
 }
 

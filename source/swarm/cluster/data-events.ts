@@ -6,7 +6,7 @@ import type { Task } from '../snapshot/task.ts'
 import { formatNodeName, formatTaskName } from '../snapshot/task.ts'
 import type { ClusterService, ComparableCluster, SwarmEvent } from './cluster.ts'
 import { findPersistentMounts, hasRun, isPath } from './local-data.ts'
-import { findAllowedNodes } from './placement.ts'
+import { findEligibleNodes } from './placement.ts'
 import { isFalseStart, predatesMounts, wasStopped } from './slot-home.ts'
 import { lifetimeOf } from './stability.ts'
 import { isSameVersion } from './task-version.ts'
@@ -49,7 +49,7 @@ export function findDataLeftEvents(
   const isRestart = hasRun(last) && isSameVersion(last, task, service)
   if (previous === undefined) {
     const isHistoryCut = earlier.every(other => other.createdAt - service.createdAt > MINUTE_MS)
-    const mayHaveMoved = isHistoryCut && earlier.some(hasFailed) && findAllowedNodes(service, after.nodes).length > 1
+    const mayHaveMoved = isHistoryCut && earlier.some(hasFailed) && findEligibleNodes(service, after.nodes).length > 1
     return mayHaveMoved && !isRestart ? [{ ...event, from: '', isBack: false }] : []
   }
   if (previous.nodeId === nodeId || (isRestart && last.nodeId === nodeId) || predatesMounts(previous, task, mounts))

@@ -1,4 +1,4 @@
-import { DAY_MS } from '../../basics/time-units.ts'
+import { HOUR_MS } from '../../basics/time-units.ts'
 import { SLACK_MS } from '../life/node-times.ts'
 import { hasEndedByItself, hasFailedToStart } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -50,7 +50,7 @@ export function findFormerNode(entry: ClusterService, cluster: Cluster, seen: re
   const listedAt = cut?.tasks.findLast(hasFailedToStart)?.createdAt ?? 0
   const [latest] = absent
     .filter(
-      ({ node }) => node.updatedAt > Math.max(deployedAt, listedAt - DAY_MS) && node.updatedAt < listedAt + SLACK_MS,
+      ({ node }) => node.updatedAt > Math.max(deployedAt, listedAt - HOUR_MS) && node.updatedAt < listedAt + SLACK_MS,
     )
     .toSorted((one, other) => other.node.updatedAt - one.node.updatedAt)
   return latest === undefined ? null : { entry: latest, isCertain: false }

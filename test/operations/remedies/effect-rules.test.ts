@@ -203,10 +203,44 @@ describe('a label', () => {
       return findAdvice({ nodes, services, tasks }, 'no-spare-node').helps
     }
     assert.deepEqual(advise('node.labels.db==true'), [
-      "For cache, don't add or label a node: db could start empty there",
+      "For cache, don't add or label a node while db could start empty there",
       'Keep a backup of the data of db: on another node, a task would start without it',
     ])
     assert.match(advise('node.labels.ram==big')[0], /^For cache, give a second node the label/)
+  })
+})
+
+describe('a pending slot with data', () => {
+  const pending = apiTask({
+    id: 'next',
+    service: 'db',
+    slot: 1,
+    state: 'pending',
+    error: 'no suitable node',
+    createdAgoMs: MINUTE_MS,
+  })
+  const db = fields =>
+    apiService({ name: 'db', ...OLD, mounts: [volume('data')], constraints: ['node.role==worker'], ...fields })
+
+  test('gets the drained node with its data back, not another one', () => {
+    const nodes = [m1, ...['w1', 'w2'].map(name => worker(name, { availability: 'drain' }))]
+    const tasks = [apiTask({ service: 'db', slot: 1, node: 'w2', state: 'shutdown', stateAgoMs: MINUTE_MS }), pending]
+    assert.deepEqual(findAdvice({ nodes, services: [db()], tasks }, 'pending').commands.slice(1), [
+      'docker node update --availability active w2',
+    ])
+  })
+
+  test('is named in the advice for a new node of another service, unless it needs a label', () => {
+    const advise = (constraints, id) => {
+      const services = [db({ constraints }), apiService({ name: 'web', constraints: ['node.role==worker'] })]
+      const tasks = [pending, { ...pending, ID: 'web', ServiceID: services[1].ID }]
+      return reportAdvice(clusterOf({ nodes: [m1], services, tasks }))
+        .find(({ subjects }) => subjects[0].name === id)
+        .helps.join()
+    }
+    assert.match(advise(['node.role!=manager'], 'web.1'), /Warning: db starts empty/)
+    const labelled = ['node.role==worker', 'node.labels.db==true']
+    assert.doesNotMatch(advise(labelled, 'web.1'), /db/)
   })
 })
 

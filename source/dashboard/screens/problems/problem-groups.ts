@@ -1,4 +1,5 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
+import { readLock } from '../../../operations/maintenance/lock.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { formatUnavailability } from '../../../swarm/cluster/placement.ts'
 import { findBlockers, formatWaitingServices } from '../../../swarm/doctor/blockers.ts'
@@ -50,9 +51,13 @@ function explainBlocker(state: State, worst: ListedProblem, entry: ClusterNode |
   return entry.isAbsent ? cause : { ...worst.explain(state), text: `${status}; ${cause.text}` }
 }
 
-/** The drained or paused nodes that are up, and that services wait for. */
+/** The drained or paused nodes that are up, are in no maintenance, and that services wait for. */
 export function listNodesToActivate(state: State): readonly ClusterNode[] {
   const cluster = state.swarm.reading?.cluster
   const blockers = cluster === undefined ? [] : [...findBlockers(problemsOf(state), cluster).values()]
-  return [...new Set(blockers.flatMap(({ node }) => (node === null || node.isAbsent ? [] : node)))]
+  return [
+    ...new Set(
+      blockers.flatMap(({ node }) => (node === null || node.isAbsent || readLock(node.node) !== null ? [] : node)),
+    ),
+  ]
 }
