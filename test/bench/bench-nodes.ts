@@ -43,24 +43,33 @@ async function benchBytes(report: Report, lab: Lab): Promise<void> {
   report({ what: 'over ssh, for each task', value, unit: 'bytes', ratio, bar: { atMost: 60 } })
 }
 
-/** Both dashboards run at the same time. Their ssh processes count; the nodes' docker CLIs do not. */
+/** All dashboards run at the same time. Their ssh processes count; the nodes' docker CLIs do not. */
 async function benchProcessorTime(report: Report, PATH: string): Promise<void> {
   const command = [process.execPath, 'dist/cli.js', '--host', 'ssh://root@node1']
   const open = () => openTerminal({ command, columns: 120, rows: 36, env: { PATH } })
-  const [overview, tasks] = [open(), open()]
+  const [overview, tasks, afterTrends] = [open(), open(), open()]
   try {
-    for (const terminal of [overview, tasks]) await terminal.waitForScreen('● live')
+    for (const terminal of [overview, tasks, afterTrends]) await terminal.waitForScreen('● live')
     const startedAt = performance.now()
     tasks.press('4')
     await tasks.waitForScreen(/node2 .* [\d.]+% +[\d.]+[KM] /)
     report({ what: 'from the key to the first numbers', value: (performance.now() - startedAt) / 1000, unit: 's' })
+    afterTrends.press('9')
+    await afterTrends.waitForScreen('of all nodes')
+    afterTrends.press('1')
     await pause(15_000)
-    const [lookAtOverview, lookAtTasks] = [lookAt(overview), lookAt(tasks)]
+    const [lookAtOverview, lookAtTasks, lookAfterTrends] = [overview, tasks, afterTrends].map(one => lookAt(one))
     await pause(SECONDS * 1000)
-    const value = lookAtTasks().cpuPercent
-    const ratio = { times: value / lookAtOverview().cpuPercent, of: 'the overview' }
-    report({ what: 'processor time of the task list', value, unit: '% of a core', ratio })
+    const atRest = lookAtOverview().cpuPercent
+    for (const [screen, look] of [
+      ['the task list', lookAtTasks],
+      ['the overview after the trends', lookAfterTrends],
+    ] as const) {
+      const value = look().cpuPercent
+      const ratio = { times: value / atRest, of: 'the overview' }
+      report({ what: `processor time of ${screen}`, value, unit: '% of a core', ratio })
+    }
   } finally {
-    await Promise.all([overview.close(), tasks.close()])
+    await Promise.all([overview.close(), tasks.close(), afterTrends.close()])
   }
 }

@@ -1,5 +1,5 @@
 import type { InventoryNeeds } from '../../operations/risks/inventory-risks.ts'
-import { readNodesIfDue } from '../features/nodes/read-nodes.ts'
+import { readNodesIfDue, setKeepsTrends } from '../features/nodes/read-nodes.ts'
 import { checkImagesIfDue, dropOldInventories } from '../features/nodes/update-inventory.ts'
 import { listQuestionNeeds } from '../features/operations/question-inventory.ts'
 import { listNodesOfEdit } from '../features/operations/review-edit.ts'
@@ -37,7 +37,8 @@ export function readNeededNodes(state: State, before: State, event: AppEvent): S
     state.swarm.maintenance.run?.maintenance !== before.swarm.maintenance.run?.maintenance
   if (event.kind !== 'ticked' && !hasChanged) return stay(state)
   const { images, nodeIds } = findInventoryNeeds(state)
-  const asked = checkImagesIfDue(dropOldInventories(state), images)
+  const opensTrends = view.screen.kind === 'trends' && earlier.screen.kind !== 'trends'
+  const asked = checkImagesIfDue(dropOldInventories(opensTrends ? setKeepsTrends(state, true) : state), images)
   return andThen(asked, next => readNodesIfDue(next, findNodeNeeds(next, nodeIds)))
 }
 

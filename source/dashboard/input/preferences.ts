@@ -1,6 +1,7 @@
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { THEME_NAMES } from '../../text/theme/themes.ts'
 import { scaleStart } from '../components/slots/time-scale.ts'
+import { setKeepsTrends } from '../features/nodes/read-nodes.ts'
 import { findShownScale } from '../screens/place-panels.ts'
 import type { PromptCommand } from '../state/action.ts'
 import { notify, withUi } from '../state/change-state.ts'
@@ -59,10 +60,11 @@ function switchMouse(state: State, word: string): State {
 const withPreferences = (state: State, change: Partial<Preferences>): State =>
   withUi(state, { preferences: { ...state.ui.preferences, ...change } })
 
+/** Switching off also ends the measurements that the trends have started. */
 export function switchMeasuring(state: State): State {
   const isOn = !isMeasuring(state)
   const text = isOn ? 'The overview reads CPU and memory from the nodes' : 'The overview has stopped measuring'
-  return notify(withPreferences(state, { isMeasuring: isOn }), 'info', text)
+  return notify(withPreferences(setKeepsTrends(state, false), { isMeasuring: isOn }), 'info', text)
 }
 
 /**

@@ -17,7 +17,7 @@ export function sampleUsage(
 ): Pick<TrendSample, 'usage'> {
   const reports = [...usage].flatMap(([nodeId, all]) => {
     const last = all.at(-1)
-    return last !== undefined && Math.abs(now - last.at) < VALID_MS ? { nodeId, ...last } : []
+    return last !== undefined && Math.abs(now - last.at) < MAX_REPORT_AGE_MS ? { nodeId, ...last } : []
   })
   if (reports.length === 0) return {}
   const ids = reports.map(({ nodeId }) => nodeId)
@@ -33,8 +33,8 @@ export function sampleUsage(
   return { usage: fresh.length < reports.length ? { ...round, fresh: createRound(fresh) } : round }
 }
 
-/** Nodes are measured every 10 s. One late report leaves no gap. */
-const VALID_MS = 25_000
+/** Nodes are measured at least every 30 s. A late report leaves no gap. */
+export const MAX_REPORT_AGE_MS = 45_000
 
 /** A round waits for all nodes, but not for long. A round from the future means that the clock was set back. */
 function isDue({ takenAt }: UsageSample, reports: readonly { readonly at: number }[], now: number): boolean {

@@ -32,9 +32,9 @@ test('nodes have shares and services have sums, and a missing number is not 0', 
   )
 })
 
-test('a report counts for 25 s', () => {
-  assert.notEqual(sampleOf({ a: [0, {}] }, 24_999), undefined)
-  assert.equal(sampleOf({ a: [0, {}] }, 25_000), undefined)
+test('a report counts for 45 s', () => {
+  assert.notEqual(sampleOf({ a: [0, {}] }, 44_999), undefined)
+  assert.equal(sampleOf({ a: [0, {}] }, 45_000), undefined)
 })
 
 for (const [name, a, b, now, isNew] of [
@@ -42,7 +42,7 @@ for (const [name, a, b, now, isNew] of [
   ['one of two nodes has', 10_000, 0, 12_999, false],
   ['the other node is late', 10_000, 0, 13_000, true],
   ['both nodes have', 10_000, 10_000, 10_000, true],
-  ['a report has expired', 1000, 0, 25_000, true],
+  ['a report has expired', 1000, 0, 45_000, true],
   ['the clock was set back', 0, 0, 999, true],
 ] as const) {
   test(`a round ${isNew ? 'ends' : 'goes on'} if ${name}`, () => {

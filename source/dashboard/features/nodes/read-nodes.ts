@@ -10,13 +10,15 @@ import {
   needsManualRetry,
 } from '../../../swarm/nodes/node-problem.ts'
 import { listNeededImages } from '../../../swarm/nodes/unused-images.ts'
+import { listAllNodes } from '../../screens/usage/usage-table.ts'
 import { withPolling, withSwarm } from '../../state/change-state.ts'
 import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import { isQuorumLost } from '../../state/lost-quorum.ts'
-import { addNodeReport } from '../../state/node-reports.ts'
+import { addNodeReport, isMeasuring } from '../../state/node-reports.ts'
 import {
   isConnectionOpen,
+  MAX_READ_NODES,
   NODE_TOPICS,
   type NodeAnswer,
   type NodeAttempt,
@@ -28,9 +30,11 @@ import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 
 const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = { usage: 10_000, health: 2 * MINUTE_MS, inventory: 15_000 }
+/** For the trends, while no screen shows the use of a node. */
+const SLOW_USAGE_INTERVAL_MS = 30_000
 const MAX_LIMITED_REQUESTS = 4
 
-/** Sends the requests that are due for these needs. Nothing is sent to nodes that no screen needs. */
+/** Sends the requests that are due for these needs, and for the trends. Nothing is sent to other nodes. */
 export function readNodesIfDue(before: State, needs: NodeNeeds): Step {
   const { nodeRequests, reading, polling } = before.swarm
   const isSame = NODE_TOPICS.every(topic => needs[topic].join() === nodeRequests.needs[topic].join())
@@ -45,10 +49,30 @@ export function readNodesIfDue(before: State, needs: NodeNeeds): Step {
     const problem = nodeRequests.byNode.get(nodeId)?.usage?.problem
     return problem != null && hasNodeRefusedLogin(problem)
   }
-  return NODE_TOPICS.flatMap(topic => needs[topic].map(nodeId => ({ topic, nodeId })))
+  const all = { ...needs, usage: [...needs.usage, ...listDueForTrends(state, needs.usage)] }
+  return NODE_TOPICS.flatMap(topic => all[topic].map(nodeId => ({ topic, nodeId })))
     .toSorted((one, other) => Number(hasRefused(one.nodeId)) - Number(hasRefused(other.nodeId)))
     .reduce((step, { topic, nodeId }) => andThen(step, next => readIfDue(next, reading, nodeId, topic)), stay(state))
 }
+
+/**
+ * The nodes that are measured only so that their graphs have no gaps. Of a large swarm, these are the nodes that a screen
+ * has measured last. `shown`: those that the screen measures anyway.
+ */
+function listDueForTrends(state: State, shown: readonly string[]): readonly string[] {
+  const { keepsTrends, byNode } = state.swarm.nodeRequests
+  if (!keepsTrends && !isMeasuring(state)) return []
+  const ageOf = (nodeId: string): number => Math.abs(state.now - (byNode.get(nodeId)?.usage?.answeredAt ?? 0))
+  const up = listAllNodes(state)
+  return (up.length <= MAX_READ_NODES ? up : up.filter(id => byNode.get(id)?.usage !== undefined))
+    .filter(id => !shown.includes(id))
+    .toSorted((one, other) => ageOf(one) - ageOf(other))
+    .slice(0, MAX_READ_NODES - shown.length)
+    .filter(id => ageOf(id) >= SLOW_USAGE_INTERVAL_MS)
+}
+
+export const setKeepsTrends = (state: State, keepsTrends: boolean): State =>
+  withSwarm(state, { nodeRequests: { ...state.swarm.nodeRequests, keepsTrends } })
 
 function readIfDue(state: State, reading: Reading, nodeId: string, topic: NodeTopic): Step {
   const { now } = state

@@ -11,6 +11,7 @@ import { measureDisplayMs } from '../../state/clock.ts'
 import { findAllHealth, findTaskUsage, lacksMemoryCgroup, readTaskUsage } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
+import { MAX_REPORT_AGE_MS } from '../../state/usage-sample.ts'
 
 /** As in `docker stats`, 100% is one core. */
 function formatCpu(nanoCpus: number): string {
@@ -58,9 +59,13 @@ export function describeTaskTrend(state: State, task: Task, width: number): read
   const cellCount = Math.max(1, Math.floor((width - TEXT_COLUMNS) / 2))
   const cellMs = Math.max(MIN_CELL_MS, (last.at - first.at + 1) / cellCount)
   const cells = Map.groupBy(measured, ({ at }) => Math.min(cellCount - 1, Math.floor((at - first.at) / cellMs)))
+  // Other screens measure less than once in a cell.
+  const listValidAt = (time: number) =>
+    measured.filter(({ at }) => at <= time && time - at < MAX_REPORT_AGE_MS).slice(-1)
   const drawPart = (label: string, name: keyof Usage): Row => {
     const values = Array.from({ length: Math.max(...cells.keys()) + 1 }, (_, index) => {
-      const numbers = (cells.get(index) ?? []).flatMap(({ value }) => readTaskUsage(value, task)[name] ?? [])
+      const reports = cells.get(index) ?? listValidAt(first.at + index * cellMs)
+      const numbers = reports.flatMap(({ value }) => readTaskUsage(value, task)[name] ?? [])
       return numbers.length === 0 ? null : Math.max(...numbers)
     })
     const known = values.filter(value => value !== null)

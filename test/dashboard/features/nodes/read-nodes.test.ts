@@ -47,6 +47,34 @@ test('a node is measured every 10 s, until another screen opens', () => {
   assert.deepEqual(watchW1(app.press('1'), 25), [])
 })
 
+for (const [key, keysToStop] of [
+  ['9', ['%', '%']],
+  ['%', ['%']],
+] as const) {
+  test(`after ${key}, other screens measure every 30 s, until % is switched off`, () => {
+    const app = appWith(readingOf(workers(1))).press(key)
+    assert.deepEqual(watchW1(app, 11), [0, 10])
+    assert.deepEqual(watchW1(app.press('7'), 70), [29, 59])
+    assert.ok(app.state.swarm.trends.slice(1).every(({ usage }) => usage?.nodes.ids.length === 2))
+    assert.deepEqual(watchW1(app.press(...keysToStop), 70), [])
+  })
+}
+
+test('after the trends, a failed login keeps its pauses', () => {
+  const app = appWith(readingOf(workers(1))).press('9', '7')
+  assert.deepEqual(watchW1(app, 300, 'w1'), [0, 60, 240])
+})
+
+test('after the trends of a large swarm, only their nodes are measured', () => {
+  const reading = readingOf(workers(200))
+  const app = appWith(reading).press('9')
+  const watch = () => new Set(Array.from({ length: 40 }, () => answerNodes(app.readNext(reading))).flat())
+  const shown = watch()
+  app.press('7')
+  assert.deepEqual(watch(), shown)
+  assert.equal(shown.size, 48)
+})
+
 test('failures over ssh are repeated more and more rarely, and R repeats them at once', () => {
   const app = appWith(readingOf(workers(1))).press('2')
   assert.deepEqual(watchW1(app, 800, 'w1'), [0, 60, 240, 780])

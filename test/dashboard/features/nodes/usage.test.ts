@@ -144,10 +144,15 @@ test('the meters and graphs of a node have one colour for CPU and one for memory
   }
 })
 
-test('the trend of a task marks the time on another screen', async t => {
-  const program = await startDashboard(t, 'full-disk')
-  await program.press('4 7')
-  await program.pass(60_000)
-  await program.press('4')
-  assert.match(program.screen(), /CPU used [▁-█]·+[▁-█] peak/)
+test('the trend of a task has a gap only for the time in which measuring is off', async t => {
+  for (const [keys, bars] of [
+    ['4 7', /CPU used [▁-█]{5,} peak/],
+    ['% 4 7', /CPU used [▁-█]+·+[▁-█] peak/],
+  ] as const) {
+    const program = await startDashboard(t, 'full-disk')
+    await program.press(keys)
+    await program.pass(80_000)
+    await program.press('4')
+    assert.match(program.screen(), bars)
+  }
 })

@@ -204,11 +204,21 @@ test('all six nodes are visible beside sixty services, which begin with the larg
   assert.match(readPanel(program.screen(), 'Services').heading, / 1-5 of /)
 })
 
-test('the time on another screen is called not measured, in the large and the small graphs', async t => {
+test('the time on another screen leaves no gap', async t => {
+  const program = await startDashboard(t, 'quiet-day')
+  for (const key of ['1', '7', '9']) {
+    await program.press(key)
+    await program.pass(key === '7' ? 80_000 : 11_000)
+  }
+  assert.match(readPanel(program.screen(), 'node1').heading, /last 1 min 4\d s/)
+  assert.doesNotMatch(program.screen(), /not measured/)
+})
+
+test('the time after measuring was switched off is called not measured, in the large and the small graphs', async t => {
   const program = await startDashboard(t, 'quiet-day')
   for (const [key, ms] of [
     ['9', 21_000],
-    ['7', 50_000],
+    ['7 %', 50_000],
     ['9', 21_000],
   ] as const) {
     await program.press(key)
