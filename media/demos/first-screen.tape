@@ -34,7 +34,7 @@ Wait+Screen@60s /rolled back/
 Sleep 1s
 Show
 Caption "d drains a node, and shows its plan first"
-Shift+Tab
+Left
 Down@500ms 3
 Type "d"
 Sleep 2s

@@ -20,7 +20,10 @@ for (const second of [0, 12, 18]) {
     const dashboard = await startDashboard(t, 'quiet-day', SMALL)
     await dashboard.pass(second * 1000)
     for (const [keys, text] of [
-      ['d', /^Drain node1\?\nMoves .*\nnode1 stays a manager\. M prepares it for a reboot\.\n\$/],
+      [
+        'd',
+        /^Drain node1\?\nMoves .*\nStops 1 global task.*\nnode1 stays a manager\. M prepares it for a reboot\.\n\$/,
+      ],
       ['p enter', /^Promote node4 .*\n.*No tasks are affected\n4 managers are no safer than 3/],
       ['f', /^Force update checkout\?\nReplaces 4 tasks/],
     ]) {

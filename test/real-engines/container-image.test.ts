@@ -38,7 +38,7 @@ test('the manual is in the image, because messages point to it', async () => {
 
 test('the dashboard has colours and lines, and Ctrl+C removes the container', async t => {
   const dashboard = open(t)
-  await dashboard.waitForScreen(allShown('● live', '┌─ Nodes 2', row('node2', 'Ready')))
+  await dashboard.waitForScreen(allShown('● live', '← Nodes 2', row('node2', 'Ready')))
   assert.notEqual(dashboard.style('★ node1').colour, 'default')
   dashboard.press('ctrl+c')
   assert.equal((await dashboard.exited).exitCode, 0)

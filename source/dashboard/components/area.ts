@@ -13,3 +13,6 @@ export const titleWidth = (area: Area): number => area.width - BORDER_COLUMNS - 
 
 /** The border and the heading of a table. */
 export const TABLE_ROWS = BORDER_ROWS + 1
+
+/** The blanks around the title and the note of a panel, and a piece of the border between them. */
+export const NOTE_MARGIN = 3

@@ -13,6 +13,7 @@ import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../featu
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { type BarKey, listBackKey, listBarKeys, listFixedKeys, listPastKeys, toBarKey } from '../input/bar-keys.ts'
 import { listHelpKeys } from '../input/help-keys.ts'
+import { currentView } from '../state/screen.ts'
 import type { Notice, State } from '../state/state.ts'
 import { shortenName, typesetterOf } from '../state/typesetting.ts'
 
@@ -68,7 +69,7 @@ function UsefulKeys(): ReactNode {
 
 /**
  * As many of `keys` as fit at the left. `back` and the fixed keys are at the right, and give way only to pinned keys.
- * The overview acts on a node and on a service, so a wide bar names both before their keys. A narrow one names only the node.
+ * The overview acts on a node and on a service, so a wide bar names both before their keys. A narrow one names them after their first keys.
  */
 function Keys({
   keys: given,
@@ -80,9 +81,9 @@ function Keys({
   const state = useDashboardState()
   const { measure, countFitting } = useTypesetter()
   const width = useWidth() - 1
-  const namesOnlyNode = width < MIN_WIDTH_WITH_NAMES && width >= MIN_WIDTH_WITH_NODE
-  const { keys, fixed } = namesOnlyNode
-    ? fitNodeName(state, given, back, width)
+  const hasNamesInKeys = width < MIN_WIDTH_WITH_NAMES && width >= MIN_WIDTH_WITH_NODE
+  const { keys, fixed } = hasNamesInKeys
+    ? fitNames(state, given, back, width)
     : { keys: given, fixed: [...back, ...listFixedKeys(state)] }
   const pinned = keys.filter(({ isPinned }) => isPinned)
   const rightChoices = fixed.map((_, dropped) => [GAP, ...keyHintsRow(fixed.slice(dropped))])
@@ -126,9 +127,10 @@ type BarParts = { readonly keys: readonly BarKey[]; readonly fixed: readonly Key
 
 /**
  * Adds the node to its first pinned key, as in `d drain w1`, because the focus is usually in another list. The name takes
- * its room from the key of the filter, and is then cut, so that `back` and the first urgent key stay.
+ * its room from the key of the filter, and is then cut, so that `back` and the first urgent key stay. While the
+ * cursor is in the nodes, the service is named too if it fits.
  */
-function fitNodeName(state: State, keys: readonly BarKey[], back: readonly KeyHint[], width: number): BarParts {
+function fitNames(state: State, keys: readonly BarKey[], back: readonly KeyHint[], width: number): BarParts {
   const { measure } = typesetterOf(state)
   const fixedKeys = listFixedKeys(state)
   const first = keys.find(({ isPinned, subject }) => isPinned && subject === 'node')
@@ -147,8 +149,15 @@ function fitNodeName(state: State, keys: readonly BarKey[], back: readonly KeyHi
     const needed = all.filter(one => one.isPinned || one === urgent).map(drawKey)
     return measure(joinRows([...needed, keyHintsRow(fixed)], GAP)) <= width
   }
-  const choices = [arrange(NARROW_NAME_WIDTH, 0), arrange(NARROW_NAME_WIDTH, 1), arrange(MIN_NAME_WIDTH, 1)]
-  return choices.find(fits) ?? arrange(MIN_NAME_WIDTH, 1)
+  const withNode = [arrange(NARROW_NAME_WIDTH, 0), arrange(NARROW_NAME_WIDTH, 1)]
+  const withBoth = currentView(state).focus === 'nodes' ? withNode.map(parts => addServiceName(state, parts)) : []
+  return [...withBoth, ...withNode].find(fits) ?? arrange(MIN_NAME_WIDTH, 1)
+}
+
+function addServiceName(state: State, { keys, fixed }: BarParts): BarParts {
+  const name = shortenSubject(state, nameServices(state), NARROW_NAME_WIDTH)
+  const addName = (key: BarKey): BarKey => ({ ...key, hint: [key.hint[0], `${key.hint[1]} ${name}`.trim()] })
+  return { keys: keys.map(key => (key.isPinned && key.subject === 'service' ? addName(key) : key)), fixed }
 }
 
 const NARROW_NAME_WIDTH = 13
@@ -162,14 +171,19 @@ const nameNodes = (state: State): string =>
     'node',
   )
 
+const nameServices = (state: State): string =>
+  formatTargets(
+    targetServices(state).map(id => serviceTarget(state, id).name),
+    'service',
+  )
+
 const shortenSubject = (state: State, name: string, width: number): string =>
   dropDomain(shortenName(state, name, width), typesetterOf(state).domain)
 
 /** Each name gets half of `width`, and the room that the other one leaves. */
 function nameSubjects(state: State, width: number): Readonly<Record<'node' | 'service', Row>> {
   const { domain, measure } = typesetterOf(state)
-  const services = targetServices(state).map(id => serviceTarget(state, id).name)
-  const [node, service] = [nameNodes(state), formatTargets(services, 'service')]
+  const [node, service] = [nameNodes(state), nameServices(state)]
   const room = width - 2 * AFTER_NAME.length
   const draw = (name: string, other: string): Row => {
     const own = Math.max(MIN_NAME_WIDTH, Math.floor(room / 2), room - measure(dropDomain(other, domain)))

@@ -1,4 +1,3 @@
-import { sum } from '../../basics/amounts.ts'
 import { capitalise } from '../../basics/text.ts'
 import { type Row, span } from '../../text/row.ts'
 import { KEY, QUIET, selectedLook } from '../../text/theme/theme.ts'
@@ -15,35 +14,51 @@ import { shortenName, typesetterOf } from '../state/typesetting.ts'
 export type TabPart = { readonly row: Row; readonly target: MouseTarget | null }
 
 /**
- * The screens with their keys, in at most `width` cells: `[1 Overview] 2 Nodes 3 4`. The current tab continues with the
- * path to the open screen. The last tabs lose their names first.
+ * The screens with their keys, in at most `width` cells: `[1 Overview] 2 Nodes 3-9 more`. The current tab continues with
+ * the path to the open screen. One hint replaces the last tabs if they do not fit.
  */
 export function layoutTabs(state: State, width: number): readonly TabPart[] {
   const { measure } = typesetterOf(state)
   const tabs = listTabs(state)
-  const current = drawCurrentTab(state, tabs, Math.max(Math.min(width, MIN_PATH_WIDTH), width - 2 * tabs.length))
-  const others = tabs.filter(({ isCurrent }) => !isCurrent)
-  const measureWith = (named: number, gap: string) =>
-    measure(current.flatMap(({ row }) => row)) +
-    sum(
-      others
-        .map((tab, index) => formatTab(tab, index < named))
-        .map(text => (text === '' ? 0 : measure(text) + gap.length)),
-    )
-  const gap = measureWith(others.length, '  ') <= width ? '  ' : ' '
-  let named = others.length
-  while (named >= 0 && measureWith(named, gap) > width) named--
-  if (named < 0) return current
-  const drawn = tabs.flatMap((tab): readonly (readonly TabPart[])[] => {
-    if (tab.isCurrent) return [current]
-    const text = formatTab(tab, others.indexOf(tab) < named)
-    const row = [span(tab.key, KEY), span(text.slice(tab.key.length), QUIET)]
-    return text === '' ? [] : [[{ row, target: { kind: 'screen', name: tab.name } }]]
-  })
-  return drawn.flatMap((parts, index) => (index === 0 ? parts : [{ row: [span(gap)], target: null }, ...parts]))
+  const current = drawCurrentTab(state, tabs, Math.max(Math.min(width, MIN_PATH_WIDTH), width - MORE_WIDTH))
+  const arrange = (namedCount: number, gap: string): readonly TabPart[] => {
+    const named = tabs.filter(({ isCurrent }, index) => isCurrent || index < namedCount)
+    return [...named, ...foldTabs(tabs.slice(namedCount))].flatMap((tab, index) => [
+      ...(index === 0 ? [] : [{ row: [span(gap)], target: null }]),
+      ...(tab.isCurrent ? current : [drawTab(tab)]),
+    ])
+  }
+  const fits = (parts: readonly TabPart[]): boolean => measure(parts.flatMap(({ row }) => row)) <= width
+  const spacious = arrange(tabs.length, '  ')
+  if (fits(spacious)) return spacious
+  for (let namedCount = tabs.length; namedCount >= 0; namedCount--) {
+    const parts = arrange(namedCount, ' ')
+    if (fits(parts)) return parts
+  }
+  return current
 }
 
-const formatTab = ({ key, title }: Tab, isNamed: boolean): string => (isNamed ? `${key} ${title}`.trim() : key)
+const drawTab = ({ name, key, title }: Tab): TabPart => ({
+  row: [span(key, KEY), span(key === '' ? title : ` ${title}`, QUIET)],
+  target: { kind: 'screen', name },
+})
+
+/**
+ * `5-9 more`: one tab for those that have a key. Clicks on it go through their screens. A single tab keeps its name,
+ * because `9 more` reads as a count.
+ */
+function foldTabs(tabs: readonly Tab[]): readonly Tab[] {
+  const hidden = tabs.filter(({ key, isCurrent }) => key !== '' && !isCurrent)
+  const [first, second] = hidden
+  if (first === undefined || second === undefined) return hidden
+  const currentIndex = tabs.findIndex(({ isCurrent }) => isCurrent)
+  const next = hidden.find(tab => tabs.indexOf(tab) > currentIndex) ?? first
+  const keys = hidden.map(({ key }) => key)
+  const areDigits = hidden.every(({ name, key }) => key === String(TAB_SCREENS.indexOf(name) + 1))
+  return [{ ...next, key: areDigits ? `${first.key}-${keys.at(-1)}` : keys.join(' '), title: 'more' }]
+}
+
+const MORE_WIDTH = ' 1-9 more'.length
 
 /** The path is more important than the keys of other screens. */
 const MIN_PATH_WIDTH = 28

@@ -1,6 +1,7 @@
 import { formatList } from '../../basics/name-lists.ts'
 import { findActiveKey } from '../features/navigation/active-keys.ts'
-import { panelNames } from '../screens/registry.ts'
+import { formatArrowsToPanel } from '../screens/panels/focus-order.ts'
+import { findScreen, panelNames } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { formatKey, formatKeyGroup, type KeyGroup } from '../state/key-groups.ts'
@@ -74,8 +75,10 @@ function explainMisplacedKey(state: State, key: string): string | null {
 
 /** Names a way to a list that works here: the panel of this screen, else the key or the command of the list's screen. */
 function formatWayToList(state: State, list: 'nodes' | 'services' | 'tasks'): string {
-  const isPanel = panelNames(currentView(state).screen).includes(list)
-  const way = findWorkingKey(state, isPanel ? 'next-panel' : list) ?? `:${list}`
+  const { screen } = currentView(state)
+  const isPanel = panelNames(screen).includes(list)
+  const arrows = isPanel && screen.kind === 'overview' ? formatArrowsToPanel(state, findScreen(screen), list) : ''
+  const way = arrows || (findWorkingKey(state, isPanel ? 'next-panel' : list) ?? `:${list}`)
   return ` Go to the ${list} with ${way} first.`
 }
 

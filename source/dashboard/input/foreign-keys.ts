@@ -8,6 +8,7 @@ import { actionOf, isUseful } from './key-actions.ts'
 
 /** How a notice describes an action, after its key. */
 const PHRASES = {
+  activate: 'activates the node',
   back: 'goes back',
   'change-image': 'edits the service',
   copy: 'copies',
@@ -25,6 +26,7 @@ const PHRASES = {
   logs: 'shows the logs',
   mark: 'marks a row',
   'page-up': 'scrolls up',
+  promote: 'promotes',
   'remove-node': 'removes the node',
   'remove-secret': 'removes it',
   'remove-service': 'removes the service',
@@ -56,7 +58,7 @@ const FOREIGN_KEYS: readonly ForeignKey[] = [
   { keys: ['ctrl+a'], runs: 'command' },
   { keys: ['ctrl+r', 'ctrl+l'], runs: 'read-now' },
   { keys: ['ctrl+o'], runs: 'copy' },
-  { keys: ['delete', 'D', 'x'], names: REMOVE },
+  { keys: ['delete', 'x'], names: REMOVE },
   { keys: ['d'], names: [...REMOVE, 'inspect'] },
   { keys: ['f9', 'ctrl+k'], names: ['force-update', 'drain', ...REMOVE] },
   // A repeated yes to a question must not open another screen.
@@ -68,7 +70,7 @@ const FOREIGN_KEYS: readonly ForeignKey[] = [
   { keys: ['a'], names: ['shell'] },
   { keys: ['p'], names: ['logs'] },
   { keys: ['z'], names: ['roll-back'] },
-  { keys: ['A', 'C', 'M', 'P', 'S', 'T'], names: ['sort'] },
+  { keys: ['C', 'M', 'S', 'T'], names: ['sort'] },
   { keys: ['I'], names: ['flip-sort'], isTaken: true },
   { keys: ['N'], names: ['sort'], isTaken: true },
   { keys: ['<'], names: ['sort', 'first'], isTaken: true },
@@ -77,6 +79,11 @@ const FOREIGN_KEYS: readonly ForeignKey[] = [
   { keys: ['0'], names: ['services'] },
   { keys: ['ctrl+u'], names: ['page-up', 'filter'] },
   { keys: ['backspace'], names: ['back'] },
+  // The main keys with Caps Lock.
+  { keys: ['D'], names: ['drain'] },
+  { keys: ['A'], names: ['activate', 'sort'] },
+  { keys: ['P'], names: ['promote', 'sort'] },
+  { keys: ['F'], names: ['force-update'] },
   { keys: ['Q'], names: ['leave'] },
 ]
 

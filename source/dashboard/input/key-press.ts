@@ -6,6 +6,7 @@ import { findActiveBinding } from '../features/navigation/active-keys.ts'
 import { OWN_ALT_KEYS } from '../features/navigation/line-edit.ts'
 import { storeSelections } from '../features/navigation/views.ts'
 import { answerQuestion, pasteIntoQuestion } from '../features/operations/answer-question.ts'
+import { pressOtherTargetKey } from '../features/operations/other-target.ts'
 import { pressLoginKey } from '../features/operations/resolve-image.ts'
 import { pressDelayKey } from '../features/operations/switch-delay.ts'
 import { pressRecoveryKey, visibleRecoveryCard } from '../features/recovery/recovery.ts'
@@ -19,6 +20,7 @@ import { keyHint } from '../state/key-hints.ts'
 import { LAYOUT_NOTICE } from '../state/keyboard-layout.ts'
 import type { State } from '../state/state.ts'
 import { isTerminalTooSmall } from '../state/terminal-size.ts'
+import { isDockerCommand } from './docker-commands.ts'
 import { addOtherMeaning, explainUnboundKey, formatNoEffect } from './explain-key.ts'
 import { findForeignAction } from './foreign-keys.ts'
 import type { HelpChoice } from './help-entry.ts'
@@ -49,6 +51,7 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
       pressLoginKey(state, key) ??
       pressDelayKey(state, key) ??
       pressMaintenanceKey(state, key, isBatched) ??
+      pressOtherTargetKey(state, key) ??
       answerQuestion(state, key, isBatched)
     )
   if (navigation.isHelpOpen) return pressInHelp(state, key)
@@ -153,7 +156,10 @@ export function onPasted(state: State, text: string): Step {
   const { prompt } = state.ui.navigation
   if (state.swarm.operations.question !== null) return stay(pasteIntoQuestion(state, text))
   if (prompt !== null) return typeIntoPrompt(state, prompt, text)
-  const hint = keyHint(state, 'filter', key => `; press ${key} first to filter by it`)
+  const hint =
+    isDockerCommand(text) || text.startsWith(':')
+      ? keyHint(state, 'command', key => `; press ${key} first to run it`)
+      : keyHint(state, 'filter', key => `; press ${key} first to filter by it`)
   return stay(notifyNoEffect(state, `Pasted text is ignored here${hint}`))
 }
 

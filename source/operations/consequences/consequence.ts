@@ -11,6 +11,8 @@ export type Consequence = {
   readonly text: string
   /** The text for the details, if `text` leaves something out. */
   readonly fullText?: string
+  /** The text of an effect with 0, 1, 2 and more of its names, up to `MAX_SHOWN_NAMES`. */
+  readonly textsByNameCount?: readonly string[]
   /** The worst risk that the text describes. */
   readonly kind?: RiskKind
   /** The objects of the risks that the text describes. */

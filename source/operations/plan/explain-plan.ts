@@ -42,7 +42,7 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
     risks,
     consequences: consequences.filter(isShown).toSorted(compareBySeverity),
     summary: {
-      effects: summariseEffects(credible, findEffects(question.consequences)).filter(isShown),
+      effects: summariseEffects(credible, findEffects(question.consequences), cluster).filter(isShown),
       risks: summariseRisks(risks),
     },
     confirmation: chooseConfirmation(plan, question),
@@ -61,12 +61,12 @@ function withoutDurations(plan: Plan, risks: readonly Risk[]): Plan {
 }
 
 /** `Replicas: 3 → 5`, `Starts 2 tasks`, `Takes about 6 s`. `own`: the effects that the question had without the plan. */
-function summariseEffects(plan: Plan, own: readonly Consequence[]): readonly Consequence[] {
+function summariseEffects(plan: Plan, own: readonly Consequence[], cluster: Cluster): readonly Consequence[] {
   const known = own.filter(({ isGuess }) => isGuess !== true)
   const isCounted = known.length > 0 && plan.operations.every(({ kind }) => kind === 'force-update')
   const isCreation = plan.operations.some(({ kind }) => kind === 'create-service')
   const isEssential = plan.operations.some(({ kind }) => kind === 'change-image')
-  const tasks = isCounted ? [] : summarisePlannedMoves(plan).map(moves => ({ ...moves, isEssential }))
+  const tasks = isCounted ? [] : summarisePlannedMoves(plan, cluster).map(moves => ({ ...moves, isEssential }))
   return [
     ...known,
     ...explainQuorum(plan),

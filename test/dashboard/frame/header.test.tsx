@@ -19,7 +19,7 @@ test('a narrow header drops the least important parts first', () => {
   const { state } = appWith(wellReading, { isReadOnly: true })
   assert.match(
     renderLines(<Header />, { state, columns: 60 })[0] ?? '',
-    /^ \[1 Overview\] .* 9 +test {3}read-only {3}● live$/,
+    /^ \[1 Overview\] .*-9 more +test {3}read-only {3}● live$/,
   )
 })
 

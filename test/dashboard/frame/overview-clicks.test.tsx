@@ -36,7 +36,7 @@ for (const text of [/Quorum/, /★ m1/, /Running tasks/]) {
 test('a click selects a problem and its node, and a second click explains it', () => {
   const app = click(open(), /▲ m3/)
   assert.deepEqual([app.view.focus, app.view.screen.kind], ['problems', 'overview'])
-  assert.match(frameOf(app.state), /› ▲ m3[\s\S]*› m3 /)
+  assert.match(frameOf(app.state), /› ▲ m3[\s\S]* m3: d drain/)
   assert.equal(click(app, /▲ m3/).view.screen.kind, 'checks')
 })
 

@@ -84,8 +84,8 @@ test('in the history, the lanes are rows, but the legend, the time axis and the 
   const reading = { ...wellReading, services: [apiService({ name: 'api', replicas: 20 })], tasks }
   const screen = { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('api') } } as const
   const click = clicksOn(stateOn(screen, { ...SIZE, rows: 20, reading }))
-  assert.equal(click(/› +1 +w1/), '1')
-  assert.equal(click(/› +1 +w1/, 1), '1')
+  assert.equal(click(/› +1 ━/), '1')
+  assert.equal(click(/› +1 ━/, 1), '1')
   assert.equal(click(/┴/, -2), '4')
   assert.equal(click(/current +─ old/), 'panel')
   assert.equal(click(/┴/), 'panel')

@@ -12,7 +12,7 @@ test('the panels of a screen fill the body, side by side and one below the other
   const linesAt = (width: number) => renderLines(<Screen body={{ width, height: 30 }} />, { state, columns: width })
   const titles = linesAt(160)
     .filter(line => /^[┌┏]/.test(line))
-    .map(line => line.match(/(?<=[┌┏]. )\w+/g))
+    .map(line => line.match(/(?<=[┌┏]. (← )?)\w+/g))
   assert.deepEqual(titles, [['Quorum', 'Problems'], ['Nodes', 'Services'], ['Slots'], ['Events']])
   assert.deepEqual(
     linesAt(100).map(({ length }) => length),

@@ -18,12 +18,12 @@ function clickOn(app: App, text: string): App {
 }
 
 for (const [columns, keys, tabs] of [
-  [60, '1', '[1 Overview] 2 Nodes 3 Services 4 5 6 7 8 9'],
-  [60, '9', '1 Overview 2 Nodes 3 4 5 6 7 8 [9 Trends]'],
-  [60, '3 enter l', '[Services › … › logs api.1] 7 8 9'],
-  [80, '1', '[1 Overview] 2 Nodes 3 Services 4 Tasks 5 Stacks 6 7 8 9'],
-  [80, '!', '1 Overview 2 Nodes 3 Services 4 Tasks 5 6 7 8 9 [! Checks]'],
-  [80, 'enter', '[1 Overview › api] 2 Nodes 3 Services 4 Tasks 5 6 7 8 9'],
+  [60, '1', '[1 Overview] 2 Nodes 3 Services 4-9 more'],
+  [60, '9', '1 Overview 2 Nodes [9 Trends] 3-8 more'],
+  [60, '3 enter l', '[Services › api › logs api.1] 7-9 more'],
+  [80, '1', '[1 Overview] 2 Nodes 3 Services 4 Tasks 5 Stacks 6-9 more'],
+  [80, '!', '1 Overview 2 Nodes 3 Services 4 Tasks [! Checks] 5-9 more'],
+  [80, 'enter', '[1 Overview › api] 2 Nodes 3 Services 4 Tasks 5-9 more'],
   [107, '2', '1 Overview [2 Nodes] 3 Services 4 Tasks 5 Stacks 6 Swarm 7 Events 8 Matrix 9 Trends'],
   [200, '2 enter', '1 Overview  [2 Nodes › m1]  3 Services  4 Tasks  5 Stacks  6 Swarm  7 Events  8 Matrix  9 Trends'],
 ] as const) {
@@ -32,12 +32,12 @@ for (const [columns, keys, tabs] of [
   })
 }
 
-test('the header has all digits, the name of the swarm and the connection at every width', () => {
+test('the header has the current screen, the last digit, the name of the swarm and the connection at every width', () => {
   const app = appWith(wellReading).press('3', 'enter')
   for (let columns = 60; columns <= 200; columns += 7) {
     assert.match(
       headerOf(resize(app, columns)),
-      /1 .*2 .*\[3 Services › api\] .*4 .*5 .*6 .*7 .*8 .*9 .* test {2}(12:00 {2})?● live$/,
+      /\[3 Services › api\] .*(\d-9 more|9 Trends).* test {2}(12:00 {2})?● live$/,
     )
   }
 })
@@ -49,10 +49,21 @@ test('a tab shows the key from the configuration, or only its name if it has no 
   assert.match(tabsOf(clickOn(app, 'Services')), /^1 Overview +F2 Nodes +\[Services\] +4 Tasks /i)
 })
 
+test('the hint for more screens lists keys from the configuration', () => {
+  const app = resize(appWith(wellReading, { bindings: rebindKeys(KEY_ACTIONS, { matrix: ['f2'] }) }), 80)
+  assert.match(tabsOf(app), / 7 F2 9 more$/)
+})
+
+test('clicks on that hint go through its screens', () => {
+  const app = resize(appWith(wellReading), 80)
+  const titles = Array.from({ length: 4 }, () => /\[\d (\w+)/.exec(tabsOf(clickOn(app, 'more')))?.[1])
+  assert.deepEqual(titles, ['Swarm', 'Events', 'Matrix', 'Trends'])
+})
+
 for (const [text, screens] of [
   ['Overview', ['overview']],
   ['Nodes', ['overview', 'nodes']],
-  ['9', ['overview', 'trends']],
+  ['more', ['overview', 'events']],
   ['Services', ['overview', 'services']],
   ['api', ['overview', 'services', 'service']],
   ['logs', ['overview', 'services', 'service', 'logs']],

@@ -70,7 +70,7 @@ describe('on a screen without nodes and services', () => {
 
 test('a key of another list names a way there that works on this screen', async t => {
   for (const [place, key, notice] of [
-    ['1', 'b', 'b pauses a node. Go to the nodes with Tab first.'],
+    ['1', 'b', 'b pauses a node. Go to the nodes with ← first.'],
     [':secrets', 'b', 'b pauses a node. Go to the nodes with 2 first.'],
     ['3 l', 'b', 'b pauses a node. Go to the nodes with :nodes first.'],
     ['2 enter tab', 'J', 'J goes to the service of a task. Go to the tasks with Tab first.'],

@@ -19,11 +19,11 @@ test('the bar and the text of a slot both show that its node is absent', () => {
   const screen = { kind: 'service', ref: { kind: 'service', id: serviceIdOf('agent') } } as const
   const slots = linesOf({ screen, focus: 'slots' }, '┃').filter(line => /[━░]/.test(line))
   const expected = [
-    /m1 ━ 1 ━+ Running 3 h/,
-    /w1 ░░ w1 lost ░+ Node w1 is down \(60 min\)/,
-    /w2 ━ 1 ━+░░ w2 lost ░+ Node w2 does not report \(5 min\)/,
-    /w3 ━ 1 ━+░░ w3 lost ░+ Node w3 is disconnected \(5 min\)/,
-    /n… ░░ node-r lost ░+ Node node-removed was removed/,
+    /━ 1 ━+ m1 Running 3 h/,
+    /░░ w1 lost ░+ w1 Node w1 is down \(60 min\)/,
+    /━ 1 ━+░░ w2 lost ░+ w2 Node w2 does not report \(5 min\)/,
+    /━ 1 ━+░░ w3 lost ░+ w3 Node w3 is disconnected \(5 min\)/,
+    /░░ node-r lost ░+ no… Node node-removed was removed/,
   ]
   assert.equal(slots.length, expected.length)
   for (const [index, pattern] of expected.entries()) assert.match(slots[index] ?? '', pattern)

@@ -269,7 +269,7 @@ test('tasks that start or stop normally are counted, and are no problem', () => 
   assert.match(wide, /new +0\/2 .* 2 starting/)
   assert.match(wide, /old +1\/1 .* 1 stopping/)
   assert.match(small, /new +0\/2 +◐◐/)
-  assert.match(small, /2 m1 .* Stopping/)
+  assert.match(small, /2 .* m1 +Stopping/)
   assert.doesNotMatch(small + wide, /[▲✗]/)
 })
 

@@ -16,7 +16,7 @@ const LABELS = [
   [/1 Overview/, 'Screens', 'press the number'],
   [/Quorum/, 'Quorum', 'survives the loss of 1 manager'],
   [/mailer/, 'Problems', 'w shows the cause'],
-  [/─ Nodes/, 'Nodes and services', 'one ● for each task'],
+  [/← Nodes/, 'Nodes and services', 'one ● for each task'],
   [/› storefront/, 'Selection', 'your keys act on this row'],
   [/Slots of/, 'Slots', 'each replica over time'],
   [/↓.*●.*━/, 'Update', 'old version ─, new version ━'],

@@ -38,6 +38,7 @@ export function readPanel(frame: string, title: string): ShownPanel {
 export const readRows = (frame: string, title: string): readonly string[] =>
   readPanel(frame, title).rows.map(squeeze).filter(Boolean)
 
-const readBorder = (text = ''): string => squeeze(text.replace(/[─━]/g, ' '))
+/** Without the arrows that lead to the panel. */
+const readBorder = (text = ''): string => squeeze(text.replace(/[─━]/g, ' ')).replace(/^[←→]+ /, '')
 
 const squeeze = (text: string): string => text.replace(/ +/g, ' ').trim()

@@ -41,7 +41,7 @@ async function forceUpdate({ terminal, shows, agree }: Dashboard, engine: Docker
   await agree('Force update web?', /docker service update .*--force/)
   await shows('force update web: 5 tasks replaced', row('web', '5/5'))
   // A label can cover the whole line of the old task, up to the sign of its start.
-  await shows(...SLOTS.map(slot => new RegExp(`^│ +${slot} node\\d .*[─●].*[●◆] (1 )?force`, 'm')))
+  await shows(...SLOTS.map(slot => new RegExp(`^│ +${slot} .*[─●].*[●◆] (1 )?force`, 'm')))
   const after = await listRunningTasks(engine)
   const kept = after.filter(({ ID }) => before.some(task => task.ID === ID))
   assert.deepEqual([after.length, kept], [SLOTS.length, []])
@@ -58,7 +58,7 @@ async function drainAndActivate({ shows, onNode, agree, overview }: Dashboard, e
     until: tasks => tasks.length === SLOTS.length && tasks.every(task => task.NodeID !== NodeID),
   })
   await shows(new RegExp(`drain ${name}: \\d tasks? moved`), row(name, 'Drained'))
-  await shows('moved to ', row('web', '5/5'), ...(await expectSlots(engine)))
+  await shows(/moved (to|from) /, row('web', '5/5'), ...(await expectSlots(engine)))
   assert.equal((await node.inspect()).Spec.Availability, 'drain')
 
   await onNode(name, 'a')
@@ -83,7 +83,7 @@ async function expectSlots(engine: Docker): Promise<readonly RegExp[]> {
   return SLOTS.map(slot => {
     const { NodeID } = tasks.find(({ Slot }) => Slot === slot)
     const { Hostname } = nodes.find(({ ID }) => ID === NodeID).Description
-    return new RegExp(`^│ +${slot} ${Hostname} .*━━━ +Running`, 'm')
+    return new RegExp(`^│ +${slot} .*[━●◆].* ${Hostname} +Running`, 'm')
   })
 }
 

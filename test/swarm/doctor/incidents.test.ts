@@ -36,7 +36,7 @@ describe('a drain of tasks that take 40 s to stop', () => {
     assert.match(overview, /Draining, 2 stopping on node2/)
     assert.match(overview, /queue +✗ 0\/2 +↓↓/)
     assert.match(overview, /queue\.1 is still stopping on node2/)
-    assert.match(overview, /1 node2 .*━↓{5,} +Stopping 3\d s/)
+    assert.match(overview, /1 .*━↓{5,} node2 +Stopping 3\d s/)
     assert.match(seen.screen('2'), /node2 +Ready +Draining +2 stopping/)
     assert.match(seen.screen('4'), /node2 +Shutdown +Stopping 3\d s/)
     assert.match(seen.screen('8'), /draining.*queue +·· +↓↓/s)

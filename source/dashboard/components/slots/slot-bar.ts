@@ -20,7 +20,7 @@ export type BarNames = {
 
 /**
  * The time line of a slot: `── 2.7.1 ───┄● 2.8.0 ━━✗··◆ moved to w1 ━━`. Old versions are thin lines, so an update reads
- * as a staircase without colours too. `nodeId`: the node that is named beside the bar.
+ * as a staircase without colours too. `nodeId`: the present node, which is named after the bar.
  */
 export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, nodeId: string, glyphs: Glyphs): Row {
   // Neighbouring cells of one phase are the same object.
@@ -32,7 +32,10 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, node
   const signs = [...plain]
   const named: Version[] = []
   const started = new Set<TaskLife>()
-  for (const { from, to, life, kind } of findSegments(cells)) {
+  const segments = findSegments(cells)
+  const lastElsewhere = segments.findLast(({ life }) => ![nodeId, ''].includes(life.task.nodeId))
+  let namedNodeId: string | null = null
+  for (const { from, to, life, kind } of segments) {
     const { look } = signs[from] ?? span('')
     const version = names.versionOf(life.task)
     // Unknown time, and the failures of a start-first update, interrupt the line of a task.
@@ -41,15 +44,17 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, node
     if (isStart) signs[from] = span(hasMoved(life) ? glyphs.slot.moved : glyphs.slot.start, look)
     if (kind === 'waiting' && hasRunningPhase(life)) continue
     const node = names.nodeName(life.task.nodeId)
-    const labels =
+    const isFormerNode = lastElsewhere !== undefined && from <= lastElsewhere.from
+    const labels: readonly Label[] =
       kind === 'lost'
-        ? [`${node} lost`, node]
-        : listLabels(life, names, { nodeId, isStart, isNamed: version === named.at(-1) })
+        ? [`${node} lost`, node].map(withNode)
+        : listLabels(life, names, { isStart, isFormerNode, namedNodeId, isNamed: version === named.at(-1) })
     // Only a running task is recognisable by one sign before its label.
     const lead = kind === 'running' ? 1 : 2
-    const label = labels.find(text => text.length + 2 <= to - from - (2 * lead - 1) && isNarrowText(text))
+    const label = labels.find(({ text }) => text.length + 2 <= to - from - (2 * lead - 1) && isNarrowText(text))
     if (label === undefined) continue
-    write(signs, from + lead, ` ${label} `, look)
+    write(signs, from + lead, ` ${label.text} `, look)
+    if (label.hasNode) namedNodeId = life.task.nodeId
     if (kind !== 'lost') named.push(version)
   }
   for (const [version, first] of findUnnamedFailures(cells, names, named)) {
@@ -89,7 +94,7 @@ function write(signs: Span[], at: number, text: string, look: Look): void {
   for (const [index, sign] of text.split('').entries()) signs[at + index] = span(sign, look)
 }
 
-/** The row below a bar: the node of each task, and a pointer to the selected one. */
+/** The row below a bar: the node of each task if the slot has moved, and a pointer to the selected task. */
 export function taskCaptionsRow(
   cells: readonly TimeLineCell[],
   names: BarNames,
@@ -97,7 +102,9 @@ export function taskCaptionsRow(
   glyphs: Glyphs,
 ): Row {
   const signs = cells.map(() => span(' '))
-  for (const { from, to, life, kind } of findSegments(cells)) {
+  const segments = findSegments(cells)
+  const hasSeveralNodes = new Set(segments.map(({ life }) => life.task.nodeId)).size > 1
+  for (const { from, to, life, kind } of hasSeveralNodes ? segments : []) {
     const node = kind === 'running' ? names.nodeName(life.task.nodeId) : ''
     if (node.length + 2 < to - from && isNarrowText(node))
       write(signs, from + 2, node, life.task.id === selectedId ? KEY : QUIET)
@@ -170,24 +177,55 @@ function findSegments(cells: readonly TimeLineCell[]): readonly Segment[] {
 const hasMoved = ({ task, before }: TaskLife): boolean =>
   before !== null && task.nodeId !== '' && before.nodeId !== task.nodeId
 
-/** `isNamed`: the last label in the bar is of the same version. */
-type Place = { readonly nodeId: string; readonly isStart: boolean; readonly isNamed: boolean }
+/** The place of a task's line in its bar. */
+type Place = {
+  readonly isStart: boolean
+  /** The slot has left this node since, even if it came back. */
+  readonly isFormerNode: boolean
+  /** The last node that a label in the bar has named. */
+  readonly namedNodeId: string | null
+  /** The last label in the bar is of the same version. */
+  readonly isNamed: boolean
+}
 
-/** The texts that can stand in the line of a task, the longest first. They say how it differs from the one before. */
-function listLabels(life: TaskLife, names: BarNames, { nodeId, isStart, isNamed }: Place): readonly string[] {
+/** `hasNode`: the text names the node of its task. */
+type Label = { readonly text: string; readonly hasNode: boolean }
+
+const withNode = (text: string): Label => ({ text, hasNode: true })
+const withoutNode = (text: string): Label => ({ text, hasNode: false })
+
+/** The labels that can stand in the line of a task, the best first. They say how it differs from the one before. */
+function listLabels(life: TaskLife, names: BarNames, place: Place): readonly Label[] {
   const { task, before } = life
-  const node = task.nodeId === '' ? '' : names.nodeName(task.nodeId)
+  const { isStart, isNamed } = place
   const version = names.versionOf(task)
   const name = names.versionName(version.name)
   const isSameVersion = before === null || names.versionOf(before) === version
-  if (isStart && isSameVersion && hasMoved(life)) {
-    return [...(isNamed ? [] : [`${name} moved to ${node}`]), `moved to ${node}`, node]
-  }
-  if (isNamed) return []
+  const isOnlyMove = isStart && isSameVersion && hasMoved(life)
+  const nodes = listNodeLabels(life, names, place, isOnlyMove)
+  const addNodes = (starts: readonly string[]): readonly Label[] =>
+    nodes.flatMap(label => starts.map(start => ({ ...label, text: `${start} ${label.text}`.trim() })))
+  const formerNode = place.isFormerNode ? [withNode(names.nodeName(task.nodeId))] : []
+  if (isOnlyMove) return [...addNodes([...(isNamed ? [] : [`${name} moved`]), 'moved', '']), ...formerNode]
+  if (isNamed) return nodes
   const isSameImage = isStart && !isSameVersion && before?.image === task.image
   const ofChange = nameChange(before ?? task, task)
   const texts = isSameImage ? [`${name} ${ofChange[0]}`, ...ofChange] : [name]
-  return task.nodeId === nodeId || node === '' ? texts : [`${texts[0]} on ${node}`, ...texts]
+  return [...addNodes(texts), ...texts.map(withoutNode)]
+}
+
+/** `on w1`, `to w1`, and `from w2` if the line of the task before had no room for its node. */
+function listNodeLabels(life: TaskLife, { nodeName }: BarNames, place: Place, isOnlyMove: boolean): readonly Label[] {
+  const { task, before } = life
+  const { isStart, isFormerNode, namedNodeId } = place
+  const origin = before === null || before.nodeId === namedNodeId ? null : nodeName(before.nodeId)
+  if (task.nodeId === '') return origin === null ? [] : [withoutNode(`was on ${origin}`)]
+  const node = nodeName(task.nodeId)
+  const isMove = isStart && hasMoved(life)
+  const needsNode = isOnlyMove || (isFormerNode && (isMove || task.nodeId !== namedNodeId))
+  const own = needsNode ? [withNode(`${isOnlyMove ? 'to' : 'on'} ${node}`)] : []
+  if (!isMove || origin === null) return own
+  return isFormerNode ? [withNode(`from ${origin} to ${node}`), ...own] : [withoutNode(`from ${origin}`)]
 }
 
 /** For a new version with the same image. Only a rollback lowers the counter. */

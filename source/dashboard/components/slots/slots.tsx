@@ -7,37 +7,29 @@ import { useTypesetter } from '../contexts.ts'
 import { ListRow } from '../table/list.tsx'
 
 /** The widths of the parts of a slot's row. A part of width 0 is left out. */
-export type SlotColumns = Readonly<Record<'service' | 'number' | 'node' | 'bar' | 'status', number>>
+export type SlotColumns = Readonly<Record<'service' | 'number' | 'bar' | 'node' | 'status', number>>
 
 /** The parts of a slot's row. `service`: empty below the first slot of a service. */
 export type SlotParts = {
   readonly service: Row
   readonly number: string
-  readonly node: string
-  /** Replaces the number and the node in a row that stands for several slots: `4 slots`. */
-  readonly folded?: string
   readonly bar: Row
+  /** The present node, or `4 slots` in a row that stands for several. It may be one cell wider than its column. */
+  readonly node: Row
   readonly status: Row
 }
 
-/** A slot in a `<List>`, or beside one: its service, its number, its node, its time line and its state. */
+/** A slot in a `<List>`, or beside one: its service, its number, its time line, and then its present node and state. */
 export function SlotRow({ columns, parts }: { readonly columns: SlotColumns; readonly parts: SlotParts }): ReactNode {
   const { fit, fitDomain } = useTypesetter()
   const cell = (row: Row, width: number): Row => (width === 0 ? [] : [...fit(row, width), span(' ')])
-  const place =
-    parts.folded === undefined
-      ? [
-          ...cell([span(parts.number.padStart(columns.number), QUIET)], columns.number),
-          ...cell([span(parts.node)], columns.node),
-        ]
-      : fit([span(parts.folded, QUIET)], measureBeforeBar({ ...columns, service: 0 }))
   return (
     <ListRow>
       {[
         ...cell(parts.service, columns.service),
-        ...place,
+        ...cell([span(parts.number.padStart(columns.number), QUIET)], columns.number),
         ...cell(parts.bar, columns.bar),
-        span(' '),
+        ...cell(parts.node, columns.node + 1),
         ...fitDomain(parts.status, columns.status),
       ]}
     </ListRow>
@@ -46,11 +38,16 @@ export function SlotRow({ columns, parts }: { readonly columns: SlotColumns; rea
 
 /** Gives the time line the room that the other parts leave in a list of this width. */
 export function placeSlotColumns(others: Omit<SlotColumns, 'bar'>, width: number): SlotColumns {
-  return { ...others, bar: Math.max(0, width - measureBeforeBar(others) - others.status - 2) }
+  return {
+    ...others,
+    bar: Math.max(0, width - measureBeforeBar(others) - others.node - others.status - GAPS_AFTER_BAR),
+  }
 }
 
-export const measureBeforeBar = ({ service, number, node }: Omit<SlotColumns, 'bar' | 'status'>): number =>
-  sum([service, number, node].map(width => (width === 0 ? 0 : width + 1)))
+const GAPS_AFTER_BAR = 3
+
+export const measureBeforeBar = ({ service, number }: Pick<SlotColumns, 'service' | 'number'>): number =>
+  sum([service, number].map(width => (width === 0 ? 0 : width + 1)))
 
 /** The signs of a time line with their meanings. */
 export function slotLegend({ slot, waiting, cross }: Glyphs): readonly Row[] {

@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import { createContext, type ReactNode, use } from 'react'
 import { type Row, span } from '../../../text/row.ts'
-import { KEY, QUIET, selectedLook } from '../../../text/theme/theme.ts'
+import { KEY, PLAIN, QUIET, selectedLook } from '../../../text/theme/theme.ts'
 import { useGlyphs, useWidth } from '../contexts.ts'
 import { Line } from '../line.tsx'
 import { MARKER_COLUMNS, type Window } from './list-size.ts'
@@ -43,14 +43,14 @@ export function List<T>(props: ListProps<T> & { readonly children: (row: T) => R
 const MarkerContext = createContext({ isSelected: false, isMarked: false, isFocused: false })
 
 /**
- * A row of a list, or a line beside the list with the same indent. The pointer shows the selection on terminals without
- * colours and reverse video.
+ * A row of a list, or a line beside the list with the same indent. Only the list in focus has a pointer, because the
+ * arrow keys move that selection.
  */
 export function ListRow({ children }: { readonly children: Row }): ReactNode {
   const { isSelected, isMarked, isFocused } = use(MarkerContext)
   const { pointer, mark } = useGlyphs()
   if (!isSelected) return <Line isTableRow>{[isMarked ? span(` ${mark}`, KEY) : UNMARKED, ...children]}</Line>
-  const marker = span(`${pointer}${isMarked ? mark : ' '}`, KEY)
+  const marker = span(`${isFocused ? pointer : ' '}${isMarked ? mark : ' '}`, isFocused || isMarked ? KEY : PLAIN)
   return (
     <Line isTableRow>{[marker, ...children].map(({ text, look }) => span(text, selectedLook(look, isFocused)))}</Line>
   )

@@ -1,3 +1,4 @@
+import { listFocusOrder } from '../../screens/panels/focus-order.ts'
 import {
   findPanel,
   findScreen,
@@ -55,11 +56,7 @@ export function selectRow(state: State, panel: View['focus'], id: string | null)
  */
 export function moveFocus(state: State, direction: 1 | -1): State {
   const view = currentView(state)
-  const panels = findScreen(view.screen)
-    .panels.filter(
-      ({ name, isSkippedIfEmpty, rows }) => name === view.focus || !isSkippedIfEmpty || rows(state).length > 0,
-    )
-    .map(({ name }) => name)
+  const panels = listFocusOrder(state, findScreen(view.screen))
   if (panels.length < 2) return moveDetailFocus(state, direction) ?? state
   const index = panels.indexOf(view.focus)
   const focus = panels[(index + direction + panels.length) % panels.length] ?? view.focus

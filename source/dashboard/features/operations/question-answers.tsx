@@ -9,9 +9,12 @@ import { Line } from '../../components/line.tsx'
 import { REVEAL_KEY } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
+import type { State } from '../../state/state.ts'
+import { typesetterOf } from '../../state/typesetting.ts'
 import type { EditLine } from '../navigation/line-edit.ts'
 import { canConfirmWithEnter, hasMaskedValues, hasStrayText, isReadyForAnswer, typedLineOf } from './answer-question.ts'
 import { findOtherDrain } from './ask-question.ts'
+import { findUnfocusedTarget } from './other-target.ts'
 import { fitsNameInRow } from './scroll-question.ts'
 
 type Props = { readonly openQuestion: OpenQuestion }
@@ -19,6 +22,7 @@ type Props = { readonly openQuestion: OpenQuestion }
 /** The last rows of a question: the name to type, if there is one, and one row of keys. */
 export function Answers({ openQuestion }: Props): ReactNode {
   const state = useDashboardState()
+  const width = useWidth()
   const { question, isConfirmed, hasDetails } = openQuestion
   const { confirmation, obstacle } = question
   const details: KeyHint = ['?', hasDetails ? 'summary' : 'details']
@@ -41,17 +45,12 @@ export function Answers({ openQuestion }: Props): ReactNode {
       </Indented>
     )
   }
+  const answers = [...listAnswerKeys(openQuestion), ...(hasMaskedValues(openQuestion) ? [reveal] : []), details]
+  const hints = addOtherTargetKeys(state, answers, width - INDENT)
   return (
     <Indented>
       {confirmation.kind === 'type' && <TypedName name={confirmation.name} typed={typedLineOf(openQuestion)} />}
-      {isReadyForAnswer(state) ? (
-        <KeyHints
-          hints={[...listAnswerKeys(openQuestion), ...(hasMaskedValues(openQuestion) ? [reveal] : []), details]}
-          gap={GAP}
-        />
-      ) : (
-        <Line look={QUIET}>read first</Line>
-      )}
+      {isReadyForAnswer(state) ? <KeyHints hints={hints} gap={GAP} /> : <Line look={QUIET}>read first</Line>}
     </Indented>
   )
 }
@@ -90,6 +89,14 @@ function listAnswerKeys(openQuestion: OpenQuestion): readonly KeyHint[] {
     ['Esc', openQuestion.form === undefined ? 'cancel' : 'back', selectedAnswer === 'no'],
     ...(other === null ? [] : [['g', other.kind === 'graceful-drain' ? 'graceful' : 'plain'] as const]),
   ]
+}
+
+/** Adds `↑↓ other node` where these keys work, if the row has room for it. */
+function addOtherTargetKeys(state: State, hints: readonly KeyHint[], width: number): readonly KeyHint[] {
+  const target = findUnfocusedTarget(state)
+  if (target === null) return hints
+  const all: readonly KeyHint[] = [...hints, ['↑↓', `other ${target.kind}`]]
+  return typesetterOf(state).measure(keyHintsRow(all, { gap: GAP })) <= width ? all : hints
 }
 
 const CANCEL: KeyHint = ['Esc', 'cancel']

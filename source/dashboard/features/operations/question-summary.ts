@@ -1,3 +1,4 @@
+import { MAX_SHOWN_NAMES } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { type Consequence, colourOf, isNote, isRed } from '../../../operations/consequences/consequence.ts'
 import { isRisk } from '../../../operations/risks/risk.ts'
@@ -21,8 +22,32 @@ export function countRiskRows(risks: readonly Consequence[], countRows: CountRow
 const USUAL_RISK_ROWS = 4
 const MAX_RISK_ROWS = 9
 
-/** The first effect, and as many of the others as fit beside it. */
+/** The effects in a few rows. Lists of names get shorter before an effect is left out. */
 export function fitEffects(effects: readonly Consequence[], countRows: CountRows, cutSign: string): readonly Passage[] {
+  if (effects.every(({ textsByNameCount }) => textsByNameCount === undefined))
+    return fitFirstEffects(effects, countRows, cutSign)
+  const shorten = (nameCount: number): readonly Consequence[] =>
+    effects.map(effect => ({ ...effect, text: effect.textsByNameCount?.[nameCount] ?? effect.text }))
+  for (let nameCount = MAX_SHOWN_NAMES; nameCount >= 0; nameCount--) {
+    const rows = fitAllEffects(shorten(nameCount), countRows)
+    if (rows !== null) return rows
+  }
+  return fitFirstEffects(shorten(0), countRows, cutSign)
+}
+
+/** All effects in two rows, if possible with the break between two of them. `null` if they do not fit. */
+function fitAllEffects(effects: readonly Consequence[], countRows: CountRows): readonly Passage[] | null {
+  const join = (some: readonly Consequence[]): Passage => ({
+    text: some.map(({ text }) => text).join(' · '),
+    sign: INDENT,
+  })
+  const breakAt = effects.findIndex((_, last) => countRows(join(effects.slice(0, last + 1))) > 1)
+  const broken = breakAt > 0 ? [[effects.slice(0, breakAt), effects.slice(breakAt)].map(join)] : []
+  return [...broken, [join(effects)]].find(rows => countRows(...rows) <= MAX_EFFECT_ROWS) ?? null
+}
+
+/** The first effect, and as many of the others as fit beside it. */
+function fitFirstEffects(effects: readonly Consequence[], countRows: CountRows, cutSign: string): readonly Passage[] {
   const [first, ...others] = effects
   if (first === undefined) return []
   const countLines = (text: string) => countRows({ text, sign: INDENT })
@@ -31,7 +56,7 @@ export function fitEffects(effects: readonly Consequence[], countRows: CountRows
   for (const [index, effect] of others.entries()) {
     const longer = `${text} · ${effect.text}`
     if (countLines(longer) > countLines(text)) {
-      if (effect.isEssential) below = fitEffects(others.slice(index), countRows, cutSign)
+      if (effect.isEssential) below = fitFirstEffects(others.slice(index), countRows, cutSign)
       else if (effect.isEffect) text = `${text} ${cutSign}`
       break
     }

@@ -78,14 +78,15 @@ const MIN_HEIGHT_WITH_TASKS = 8
 
 /** The tasks of the slot, newest first. Newer tasks are left out until the selected one is visible. */
 function listTaskRows(state: State, { tasks }: Lane, selected: ObservedTask, count: number): readonly Row[] {
-  const { pointer } = typesetterOf(state).glyphs
+  // The same arrow marks the task below its slot, which has the cursor.
+  const { ascending } = typesetterOf(state).glyphs
   const newerCount = Math.max(0, count - MIN_HEIGHT_WITH_TASKS - 1)
   const first = Math.max(0, tasks.indexOf(selected) - newerCount)
   const timeWidth = formatTime(tasks.at(-1)?.task.createdAt ?? 0, state).length
   return tasks
     .slice(first, first + count)
     .map(({ task }) => [
-      span(task === selected.task ? `${pointer} ` : '  ', KEY),
+      span(task === selected.task ? `${ascending} ` : '  ', KEY),
       span(`${formatTime(task.createdAt, state).padStart(timeWidth)}  `, QUIET),
       ...joinRows([
         [drawStateAndNode(task, state)],

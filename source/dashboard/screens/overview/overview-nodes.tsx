@@ -15,7 +15,7 @@ import { useDashboardState } from '../../components/contexts.ts'
 import { keyHintsRow } from '../../components/key-hints.tsx'
 import { MIN_BAR_CELLS, meterRow } from '../../components/meter.ts'
 import { Panel } from '../../components/panel.tsx'
-import { visibleWindow } from '../../components/table/list-size.ts'
+import { listWidth, visibleWindow } from '../../components/table/list-size.ts'
 import { COLUMN_GAP } from '../../components/table/place-columns.ts'
 import { Table } from '../../components/table/table.tsx'
 import { countSigns, taskSignsRow } from '../../components/task-signs.ts'
@@ -75,16 +75,31 @@ function OverviewNodes(pane: PaneProps): ReactNode {
   const hasMeters = !isConfigured && (isWide || listVisibleColumns(state, own, pane).includes('cpu'))
   const isKindInHeading = own.columns?.some(({ title }) => title === `CPU ${meters}`)
   const advice = explainDraining(shown) ?? explainMeters(state, shown, meters)
+  const needsLegend = !isConfigured && !own.columns?.some(({ name }) => name === 'manager')
+  const notes = [advice, ...(needsLegend ? explainSigns(state) : [])].filter(({ length }) => length > 0)
+  const caption = typesetterOf(state).takeFitting(notes, span('  '), listWidth(pane))
   return (
     <Panel
       {...pane}
       note={hasMeters && !isKindInHeading ? METER_NOTES[meters] : ''}
       position={table.position}
-      caption={advice.length === 0 ? [] : addMargins(advice)}
+      caption={caption.length === 0 ? [] : addMargins(caption)}
     >
       <Table {...table} marks={pane.isFocused ? table.marks : []} columns={listColumns(state, own, pane.width)} />
     </Panel>
   )
+}
+
+/** The legend of a table that has no room for the roles, the most important entry first. */
+function explainSigns(state: State): readonly Row[] {
+  const { dot, star } = typesetterOf(state).glyphs
+  const connected = [span('*'), span(' connected', QUIET)]
+  const roles = [
+    [span(dot, GOOD), span(' manager', QUIET)],
+    [span(star, GOOD), span(' leader', QUIET)],
+  ]
+  // Small character sets use the asterisk for a role too.
+  return [dot, star].includes('*') ? roles : [...roles, connected]
 }
 
 /** The meaning of the meters. `mixed`: only some nodes are measured. `none`: all meters would be empty. */

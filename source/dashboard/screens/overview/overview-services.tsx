@@ -8,8 +8,9 @@ import {
 } from '../../../swarm/cluster/docker-format.ts'
 import { formatTaskTotal } from '../../../swarm/cluster/shortage.ts'
 import { isStoppedWithStack } from '../../../swarm/cluster/stacks.ts'
-import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
-import { isJob } from '../../../swarm/snapshot/service.ts'
+import { hasUnfinishedUpdate, isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
+import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
+import { findTag } from '../../../text/cut-name.ts'
 import { addMargins, type Row, type Span, span } from '../../../text/row.ts'
 import { GOOD, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
@@ -183,6 +184,9 @@ function chooseColumns(state: State, width: number, lines: readonly ServiceLine[
     },
     { name: 'signs', title: stacks ? STACK_SIGNS_TITLE : '', rank: 2, fixedWidth: signsWidth, cell: drawSigns },
   ]
+  const ratioWidth = Math.max(reservedWidth, `▲ ${mostTasks}/${mostTasks}`.length)
+  const imageWidth = listWidth({ width }) - nameWidth - ratioWidth - signsWidth - 3 * COLUMN_GAP
+  const drawImage = (entry: ClusterService, context: CellContext): Span => drawChangeOrImage(entry, context, imageWidth)
   const changes: readonly Column<ClusterService>[] =
     stacks === null && spare - signsWidth >= MIN_SPARE_FOR_CHANGES
       ? [
@@ -196,7 +200,7 @@ function chooseColumns(state: State, width: number, lines: readonly ServiceLine[
             cell: drawChangeOrMode,
           },
         ]
-      : [{ name: 'image', title: 'IMAGE', rank: 3, minWidth: changeWidth, isImage: true, cell: drawChangeOrImage }]
+      : [{ name: 'image', title: 'IMAGE', rank: 3, minWidth: changeWidth, isImage: true, cell: drawImage }]
   return [
     ...ofList('name').map(column => ({
       ...column,
@@ -265,12 +269,23 @@ function drawChangeOrMode(entry: ClusterService, context: CellContext): Span {
   return change.text === '' && entry.service.mode.kind === 'global' ? span('global', QUIET) : change
 }
 
-function drawChangeOrImage(entry: ClusterService, context: CellContext): Span {
+function drawChangeOrImage(entry: ClusterService, context: CellContext, width: number): Span {
   const change = drawChange(entry, context)
   const isDone =
     !isStoppedWithStack(entry.service) &&
     entry.service.update?.state === 'completed' &&
     change.look === QUIET &&
     findServiceIdleReason(entry) === null
-  return change.text === '' || isDone ? span(formatShortImage(entry.service.image)) : change
+  if (change.text === '' || isDone) return span(formatShortImage(entry.service.image))
+  const isResult = !isUpdateRunning(entry.service) && change.text === drawUpdate(entry, context).text
+  return isResult ? { ...change, text: addTag(change.text, entry.service, width) } : change
+}
+
+/** `1.8, rolled back`: the result of an update stays for long, so it has the tag that the service now has. */
+function addTag(result: string, { image, update }: Service, width: number): string {
+  const tag = findTag(formatShortImage(image)).slice(1)
+  if (tag === '') return result
+  const both = `${tag}, ${result}`
+  if (both.length <= width) return both
+  return update?.state === 'rollback_completed' ? `back to ${tag}` : result
 }

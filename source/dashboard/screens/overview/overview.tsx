@@ -4,6 +4,7 @@ import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { EVENTS, measureEventsWidth } from '../events/events.tsx'
 import { NODES } from '../nodes/nodes.tsx'
+import { formatArrowsToPanel } from '../panels/focus-order.ts'
 import { listPlacedPanels, placeAlone, shareWidth } from '../panels/layout.ts'
 import type { Band, PlacedPanel, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { SERVICES } from '../services/services.tsx'
@@ -16,6 +17,7 @@ import { measureNarrowNodes, measureReservedRole, OVERVIEW_NODES } from './overv
 import { measureNarrowServices, OVERVIEW_SERVICES } from './overview-services.tsx'
 import { measureProblems, PROBLEMS } from './problems-panel.tsx'
 import { measureQuorumWidth, QUORUM } from './quorum.tsx'
+import { listServiceLines } from './service-lines.ts'
 
 /** The first screen: quorum and problems, nodes and services, slots, and events and charts if there is room. */
 export const OVERVIEW_SCREEN = {
@@ -40,10 +42,32 @@ function layoutOverview(state: State, { width, height }: Area): ScreenLayout {
   const nodesWidth = measureNodesWidth(state, width)
   const takesEvents = height - minHealthHeight - listsHeight - measureSlots(state) < MIN_BAND_HEIGHT
   const nodes = placeNodes(state, { width: nodesWidth, height: listsHeight }, takesEvents)
-  const services = placeAlone(OVERVIEW_SERVICES, { width: width - nodesWidth, height: listsHeight })
+  const services = placeServices(state, { width: width - nodesWidth, height: listsHeight })
   const rest = placeRest(state, { width, height: height - healthHeight - listsHeight }, nodes.below?.flat() ?? [])
-  return { top: 0, bands: [placeHealth({ width, height: healthHeight }, quorumWidth), [nodes, services], ...rest] }
+  const lists = [nodes, services].map(placed => addFocusKeys(state, placed))
+  return { top: 0, bands: [placeHealth({ width, height: healthHeight }, quorumWidth), lists, ...rest] }
 }
+
+/** Shows the arrows to a list, unless a card or a prompt gets them. In a confirmation, they would select Yes. */
+function addFocusKeys(state: State, placed: PlacedPanel): PlacedPanel {
+  const { prompt, isHelpOpen } = state.ui.navigation
+  if (prompt !== null || isHelpOpen || state.swarm.operations.question !== null) return placed
+  return { ...placed, focusKeys: formatArrowsToPanel(state, OVERVIEW_SCREEN, placed.panel.name) }
+}
+
+/** A narrow list that scrolls has its count only in its position, which leaves room for the arrows. */
+function placeServices(state: State, area: Area): PlacedPanel {
+  const rows = area.height - TABLE_ROWS
+  const isCrowded = area.width < MIN_WIDTH_WITH_COUNT && listServiceLines(state, rows).length > rows
+  return placeAlone(
+    isCrowded && currentView(state).focus !== SERVICES.name ? UNCOUNTED_SERVICES : OVERVIEW_SERVICES,
+    area,
+  )
+}
+
+const UNCOUNTED_SERVICES: typeof OVERVIEW_SERVICES = { ...OVERVIEW_SERVICES, isCounted: false }
+/** Fits `→→ Services 100` and `100-110 of 200`. */
+const MIN_WIDTH_WITH_COUNT = 38
 
 /** Events and charts fill the rows that a longer list of services leaves below the nodes. */
 function placeNodes(state: State, { width, height }: Area, takesEvents: boolean): PlacedPanel {

@@ -7,8 +7,8 @@ import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { formatSubjects } from '../../../swarm/doctor/subject.ts'
 import { addMargins, joinRows, type Row, span, textOfRow } from '../../../text/row.ts'
-import { GOOD, KEY, QUIET, WARNING } from '../../../text/theme/theme.ts'
-import { type Area, BORDER_ROWS, titleWidth } from '../../components/area.ts'
+import { GOOD, KEY, QUIET, titleLook, WARNING } from '../../../text/theme/theme.ts'
+import { type Area, BORDER_ROWS, NOTE_MARGIN, titleWidth } from '../../components/area.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { List, ListRow, ListRows } from '../../components/table/list.tsx'
@@ -31,7 +31,7 @@ import { adviseWithoutLeader, type ListedProblem, listProblems } from '../proble
 import { problemLook } from '../problems/problems.ts'
 import { findShownNodeId } from '../shown-service.ts'
 import { drawProblems, measureProblem } from './problem-lines.ts'
-import { drawQuorumNote, isQuorumAlarming, NOTE_MARGIN, quorumAdviceRows } from './quorum.tsx'
+import { drawQuorumNote, isQuorumAlarming, quorumAdviceRows } from './quorum.tsx'
 
 /**
  * Names each broken service and node, with the age and the cause of its problem, and tips below them. Problems with one
@@ -73,8 +73,7 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
     banner === null || bannerHeight === 0 ? [] : drawBanner(state, banner, { width, height: bannerHeight })
   const { lines, hidden } = layOutProblems(state, { width, height: room - bannerRows.length }, pane.isFocused)
   useClickableRows(PROBLEMS.name, { top: BORDER_ROWS / 2, ids: lines.map(({ id }) => id) })
-  const worst = PROBLEMS.rows(state).find(({ severity }) => severity === 'critical') ?? PROBLEMS.rows(state)[0]
-  const title = pane.isFocused || worst === undefined ? pane.title : [span(textOfRow(pane.title), problemLook(worst))]
+  const title = drawTitle(state, pane)
   const hasQuorumPanel = pane.width < state.ui.size.columns
   const notes = [drawActivateHint(state), nameHidden(hidden, width)].filter(({ length }) => length > 0)
   const bannerArea = { width: notes.length === 0 ? width : Math.floor(width / 2), height: 1 }
@@ -110,6 +109,14 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
       </Panel>
     </Unfaded>
   )
+}
+
+/** The title in the colour of the worst problem. Above a service that is down, it has no count of 0. */
+function drawTitle(state: State, { title, isFocused }: PaneProps): Row {
+  if (isFocused) return title
+  const worst = PROBLEMS.rows(state).find(({ severity }) => severity === 'critical') ?? PROBLEMS.rows(state)[0]
+  if (worst !== undefined) return [span(textOfRow(title), problemLook(worst))]
+  return formatDownServices(state) === null ? title : [span('Problems', titleLook(isFocused))]
 }
 
 /**

@@ -6,7 +6,7 @@ import { listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
 import { joinRows, type Row, span } from '../../../text/row.ts'
 import { dropDomain } from '../../../text/short-names.ts'
 import { ALARM, DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
-import { BORDER_COLUMNS, BORDER_ROWS, titleWidth } from '../../components/area.ts'
+import { BORDER_COLUMNS, BORDER_ROWS, NOTE_MARGIN, titleWidth } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { drawLevel } from '../../components/level.ts'
 import { Lines } from '../../components/line.tsx'
@@ -65,9 +65,6 @@ function QuorumPanel(pane: PaneProps): ReactNode {
   return isQuorumOutdated(state) || isQuorumAlarming(state) ? <Unfaded>{panel}</Unfaded> : panel
 }
 
-/** The blanks around the title and the note of a panel, and a piece of the border between them. */
-export const NOTE_MARGIN = 3
-
 /** The quorum for the border of another panel, with as much detail as fits into `width`. */
 export function drawQuorumNote(state: State, width: number): Row {
   const quorum = state.swarm.reading?.cluster.quorum
@@ -100,11 +97,11 @@ function listSummaries(state: State, quorum: Quorum): readonly Row[] {
   if (isLeaderless(state)) return [[span('electing a leader', WARNING)]]
   if (isQuorumOutdated(state)) return [[span('last known', WARNING)]]
   if (members.length === 0) return []
-  const tolerance = [
-    span(`can lose ${toleratedLosses}`, toleratedLosses > 0 ? GOOD : isSingle(quorum) ? PLAIN : WARNING),
-  ]
+  const look = toleratedLosses > 0 ? GOOD : isSingle(quorum) ? PLAIN : WARNING
+  const tolerance = [span(`can lose ${toleratedLosses}`, look)]
   const totals = [formatCount(members.length, 'manager'), members.length]
-  return [...totals.map(total => joinRows([[span(`${reachable} of ${total}`)], tolerance])), tolerance]
+  const withNoun = [span(`can lose ${formatCount(toleratedLosses, 'manager')}`, look)]
+  return [...totals.map(total => joinRows([[span(`${reachable} of ${total}`)], tolerance])), withNoun, tolerance]
 }
 
 /** `1 of 3, need 2`. Without a leader, the managers that may vote are only an upper limit. */

@@ -99,6 +99,8 @@ export type PlacedPanel = {
   readonly panel: PanelDefinition
   readonly area: Area
   readonly tabs: readonly PanelDefinition[]
+  /** The keys that give the panel the focus. They stand before its title. */
+  readonly focusKeys?: string
   /** In the rows that the panel does not need, below its area. */
   readonly details?: readonly PlacedDetail[]
   /** Other panels in those rows. */

@@ -1,7 +1,8 @@
 import { Box } from 'ink'
 import { Fragment, type ReactNode } from 'react'
 import type { Row } from '../../../text/row.ts'
-import { QUIET } from '../../../text/theme/theme.ts'
+import { span } from '../../../text/row.ts'
+import { KEY, QUIET } from '../../../text/theme/theme.ts'
 import { titleWidth } from '../../components/area.ts'
 import { useDashboardState, useWidth, WidthContext } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
@@ -33,7 +34,7 @@ export function Panes({ bands }: { readonly bands: readonly Band[] }): ReactNode
 }
 
 /** Renders the component of a panel with its size, its title and its focus. */
-function Pane({ panel, area, tabs, details }: PlacedPanel): ReactNode {
+function Pane({ panel, area, tabs, details, focusKeys = '' }: PlacedPanel): ReactNode {
   const state = useDashboardState()
   const isFocused = currentView(state).focus === panel.name && !details?.some(detail => detail.isFocused)
   if (lacksTasks(state) && panel.worksWithoutTasks !== true) {
@@ -45,7 +46,8 @@ function Pane({ panel, area, tabs, details }: PlacedPanel): ReactNode {
       </Panel>
     )
   }
-  const title = panelTitle(state, { panel, tabs }, titleWidth(area))
+  const keys = focusKeys === '' ? [] : [span(`${focusKeys} `, KEY)]
+  const title = [...keys, ...panelTitle(state, { panel, tabs }, titleWidth(area))]
   return <panel.Component {...area} title={title} isFocused={isFocused} hasDetails={details !== undefined} />
 }
 

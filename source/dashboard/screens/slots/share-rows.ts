@@ -11,7 +11,14 @@ import type { State } from '../../state/state.ts'
 import { problemsOf, putProblemsFirst } from '../problems/problems.ts'
 import { idOfService } from '../services/services.tsx'
 import { isGroupedByStack } from '../services/stack-groups.ts'
-import { findLastChange, findSlotChange, findSpanStart, listShownSlots, NEWS_MS } from './slot-order.ts'
+import {
+  findLastChange,
+  findSlotChange,
+  findSpanStart,
+  listPresentSlots,
+  listShownSlots,
+  NEWS_MS,
+} from './slot-order.ts'
 import { type ShownSlot, showSlot } from './slot-picture.ts'
 
 /** The number of rows for each service, in the order of the picture. */
@@ -72,7 +79,8 @@ type Claim = Readonly<Record<'changed' | 'folded' | 'present' | 'whole', number>
 }
 
 function createClaim(state: State, entry: ClusterService): Claim {
-  const { service, slots } = entry
+  const slots = listPresentSlots(entry)
+  const { service } = entry
   const first = rankSlots(entry).slice(0, FIRST_SHARE)
   // An update gets its rows at the start, so that the staircase does not push other services down with each step.
   const changed = hasUnfinishedUpdate(service) ? first.length : first.filter(createChangeTest(state, entry)).length
@@ -92,7 +100,7 @@ const FIRST_SHARE = 6
 export function fitSlots(state: State, entry: ClusterService, count: number): readonly ShownSlot[] {
   const show = (slot: Slot) => showSlot(state, entry, slot)
   const listed = listShownSlots(state, entry)
-  if (count === 0 || count >= entry.slots.length) return listed.slice(0, count).map(show)
+  if (count === 0 || count >= listPresentSlots(entry).length) return listed.slice(0, count).map(show)
   const ranked = rankSlots(entry)
   const showFirst = (length: number) => {
     const chosen = new Set(ranked.slice(0, length))
@@ -139,8 +147,8 @@ export const countSlots = memoize((services: readonly ClusterService[]): number 
 )
 
 /** The slots that need attention most come first, then those that changed last. */
-export const rankSlots = memoize(({ slots }: ClusterService): readonly Slot[] =>
-  slots.toSorted(
+export const rankSlots = memoize((entry: ClusterService): readonly Slot[] =>
+  listPresentSlots(entry).toSorted(
     (one, other) =>
       rateSlotUrgency(other) - rateSlotUrgency(one) ||
       Number(isUnsettled(other)) - Number(isUnsettled(one)) ||

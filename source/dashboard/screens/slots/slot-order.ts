@@ -4,6 +4,7 @@ import { isSameList } from '../../../basics/objects.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { createEmptySlot } from '../../../swarm/cluster/build-slots.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
+import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
@@ -13,30 +14,44 @@ import { currentView } from '../../state/screen.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 
+/** The slots that Swarm lists for a service, as the picture orders them. Those that a scale has removed come last. */
+export const orderSlots = (state: State, entry: ClusterService): readonly Slot[] =>
+  appendRemoved(orderPresentSlots(state, entry), listScaledAway(entry))
+
+/** The same, with the removed slots that Swarm no longer lists, while their tasks are in the time span. */
+export const listShownSlots = (state: State, entry: ClusterService): readonly Slot[] =>
+  appendRemoved(orderPresentSlots(state, entry), appendRemoved(listScaledAway(entry), findRemovedSlots(state, entry)))
+
+const appendRemoved = memoizePair((slots: readonly Slot[], removed: readonly Slot[]) =>
+  removed.length === 0 ? slots : [...slots, ...removed.toSorted((one, other) => one.number - other.number)],
+)
+
 /**
- * The slots of a service as the picture lists them. Swarm updates slots in random order. While an update is the latest
- * news, they follow that order, so that it reads as a staircase. Otherwise they follow their numbers.
+ * Swarm updates slots in random order. During an update and shortly after it, they follow that order, so that it reads
+ * as a staircase. Otherwise they follow their numbers.
  */
-export function orderSlots(state: State, entry: ClusterService): readonly Slot[] {
-  const { service, slots } = entry
-  if (isJob(service)) return slots
+function orderPresentSlots(state: State, entry: ClusterService): readonly Slot[] {
+  const { service } = entry
+  if (isJob(service)) return entry.slots
   const { sorted, lastTurn } = sortByUpdate(entry, observedTasksBySlot(state.swarm.taskHistory, entry))
-  return hasUnfinishedUpdate(service) ||
-    lastTurn > Math.max(findNewsStart(state, entry), swarmNow(state) - STAIRCASE_MS)
-    ? sorted
-    : slots
+  const isRecent = swarmNow(state) - (service.update?.completedAt ?? lastTurn) < STAIRCASE_MS
+  return hasUnfinishedUpdate(service) || isRecent ? sorted : listPresentSlots(entry)
 }
 
-/** In a longer time span, the steps of an update share a few cells. */
-const STAIRCASE_MS = 30 * MINUTE_MS
+const STAIRCASE_MS = 2 * MINUTE_MS
 
-/** The present slots in their order, then those that a scale has removed, while their tasks are in the time span. */
-export const listShownSlots = (state: State, entry: ClusterService): readonly Slot[] =>
-  appendSlots(orderSlots(state, entry), findRemovedSlots(state, entry))
-
-const appendSlots = memoizePair((present: readonly Slot[], removed: readonly Slot[]) =>
-  removed.length === 0 ? present : [...present, ...removed],
+/** The slots of a service, without those that a scale has removed. */
+export const listPresentSlots = memoize((entry: ClusterService): readonly Slot[] =>
+  listScaledAway(entry).length === 0 ? entry.slots : entry.slots.filter(slot => !isUnused(slot)),
 )
+
+/** After a scale-down, Swarm deletes the last task of a slot and keeps the older ones. */
+const listScaledAway = memoize(({ service, slots }: ClusterService): readonly Slot[] =>
+  service.mode.kind === 'replicated' && slots.some(isUnused) ? slots.filter(isUnused) : NO_SLOTS,
+)
+
+const isUnused = (slot: Slot): boolean =>
+  findActiveTask(slot) === null && slot.downReason === null && slot.idleReason === null
 
 function findRemovedSlots(state: State, entry: ClusterService): readonly Slot[] {
   const deleted = state.swarm.taskHistory.services.get(entry.service.id)?.slots
@@ -86,10 +101,7 @@ const listRemovedSlots = memoizePair(
 )
 
 const takeLatest = memoizeLast((removed: readonly RemovedSlot[], count: number): readonly Slot[] =>
-  removed
-    .slice(0, count)
-    .map(({ slot }) => slot)
-    .sort((one, other) => one.number - other.number),
+  removed.slice(0, count).map(({ slot }) => slot),
 )
 
 /** Later changes are likely to be in a time span that follows the changes on this screen. */
@@ -101,19 +113,16 @@ function findNewsStart(state: State, entry: ClusterService): number {
 /** About as long as an update stays in a time span that follows later events. */
 export const NEWS_MS = 3 * MINUTE_MS
 
-const sortByUpdate = memoizePair(
-  ({ service, slots }: ClusterService, bySlot: ReadonlyMap<string, readonly ObservedTask[]>) => {
-    const turns = slots.map(slot => ({
-      slot,
-      turn: findTurn(bySlot.get(slot.key) ?? [], service.update?.startedAt ?? null),
-    }))
-    const sorted = turns
-      .toSorted((one, other) => (one.turn ?? NOT_YET) - (other.turn ?? NOT_YET))
-      .map(({ slot }) => slot)
-    const lastTurn = turns.reduce((last, { turn }) => Math.max(last, turn ?? 0), 0)
-    return { sorted: isSameList(sorted, slots) ? slots : sorted, lastTurn }
-  },
-)
+const sortByUpdate = memoizePair((entry: ClusterService, bySlot: ReadonlyMap<string, readonly ObservedTask[]>) => {
+  const slots = listPresentSlots(entry)
+  const turns = slots.map(slot => ({
+    slot,
+    turn: findTurn(bySlot.get(slot.key) ?? [], entry.service.update?.startedAt ?? null),
+  }))
+  const sorted = turns.toSorted((one, other) => (one.turn ?? NOT_YET) - (other.turn ?? NOT_YET)).map(({ slot }) => slot)
+  const lastTurn = turns.reduce((last, { turn }) => Math.max(last, turn ?? 0), 0)
+  return { sorted: isSameList(sorted, slots) ? slots : sorted, lastTurn }
+})
 
 const NOT_YET = Number.MAX_SAFE_INTEGER
 

@@ -1,4 +1,3 @@
-import { sum } from '../../../basics/amounts.ts'
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
@@ -32,6 +31,7 @@ import type { State } from '../../state/state.ts'
 import { formatHoursOrMinutes, formatTimeWindow } from '../../state/time-window.ts'
 import { measureNodeNames, typesetterOf } from '../../state/typesetting.ts'
 import { isGroupedByStack } from '../services/stack-groups.ts'
+import { listPresentSlots } from './slot-order.ts'
 import { slotStatusRow } from './slot-status.ts'
 import { type Versions, versionsOf } from './versions.ts'
 
@@ -67,11 +67,9 @@ export function arrangePicture(
   const widest = (texts: readonly string[], max: number) => Math.min(max, Math.max(0, ...texts.map(measure)))
   const byService = Map.groupBy(slots, ({ service }) => service)
   const maxNameWidth = Math.max(MIN_NAME_WIDTH, Math.floor(width / 6))
-  const number = widest(slots.map(formatNumber), maxNameWidth)
-  const foldedWidth = widest(slots.map(formatFolded), maxNameWidth) - measureBeforeBar({ service: 0, number, node: 0 })
   const others = {
-    number,
-    node: Math.max(foldedWidth, Math.min(maxNameWidth, measureNodeNames(state))),
+    number: widest(slots.map(formatNumber), maxNameWidth),
+    node: Math.max(widest(slots.map(formatFolded), maxNameWidth) - 1, Math.min(maxNameWidth, measureNodeNames(state))),
     status: Math.max(
       width >= MIN_WIDTH_FOR_IDLE && slots.some(({ service }) => service.kind !== 'server')
         ? IDLE_STATUS_WIDTH
@@ -79,31 +77,21 @@ export function arrangePicture(
       statusWidth,
     ),
   }
-  const labels = [...byService].map(([{ service }, shown]) => service.name + formatLeftOut(shown))
+  const labels = [...byService.keys()].map(({ service }) => service.name)
   const maxLabelWidth = isGroupedByStack(state) ? Math.max(STACK_LABEL_WIDTH, Math.floor(width / 4)) : width
   const labelRoom = Math.min(maxLabelWidth, placeSlotColumns({ ...others, service: 0 }, width).bar - MIN_BAR_CELLS)
-  const service = byService.size < 2 ? 0 : widest([PARTIAL_NOTE, ...labels], Math.max(MIN_NAME_WIDTH, labelRoom))
+  const service = byService.size < 2 ? 0 : widest(labels, Math.max(MIN_NAME_WIDTH, labelRoom))
   const columns = placeSlotColumns({ ...others, service }, width)
   return { columns, scale: chooseScale(state, byService, columns.bar) }
 }
 
-/** The slots of a service that its rows do not stand for. */
-export const countLeftOut = (shown: readonly ShownSlot[]): number =>
-  Math.max(0, (shown[0]?.service.slots.length ?? 0) - sum(shown.map(({ foldedCount = 1 }) => foldedCount)))
-
-/** Follows the name of a service that has only one row, and so no room for a note below its name. */
-export const formatLeftOut = (shown: readonly ShownSlot[]): string =>
-  shown.length === 1 && countLeftOut(shown) > 0 ? ` +${countLeftOut(shown)}` : ''
-
 function formatFolded({ foldedCount, service }: ShownSlot): string {
   if (foldedCount === undefined) return ''
-  return foldedCount === service.slots.length ? `${foldedCount} slots` : `+${foldedCount} more`
+  return foldedCount === listPresentSlots(service).length ? `${foldedCount} slots` : `+${foldedCount} more`
 }
 
 /** The time lines keep this width, however long the names are. */
 const MIN_BAR_CELLS = 22
-/** Stands below the name of a service that is shown in part. */
-const PARTIAL_NOTE = '6 of 100'
 /** Fits most names with the prefix of their stack. */
 const STACK_LABEL_WIDTH = 24
 const MIN_NAME_WIDTH = 12
@@ -167,11 +155,11 @@ export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: S
   const last = current === null ? findNewest(tasks) : undefined
   const isRemoved = slot === null || (slot.downReason === null && last?.removedAt != null)
   const nodeId = (current ?? last?.task)?.nodeId ?? ''
+  const node = nodeId === '' ? '-' : names.nodeName(nodeId)
   return {
     number: formatNumber(shown),
-    ...(shown.foldedCount !== undefined && { folded: formatFolded(shown) }),
-    node: nodeId === '' ? '-' : names.nodeName(nodeId),
     bar: drawBar(findCells(state, shown, scale), names, nodeId, typesetterOf(state).glyphs),
+    node: [shown.foldedCount === undefined ? span(node) : span(formatFolded(shown), QUIET)],
     status:
       isRemoved || cluster === undefined
         ? [span('Removed', QUIET)]
@@ -243,7 +231,8 @@ const MIN_ID_LENGTH = 6
 const MAX_VERSION_WIDTH = 16
 
 /** Global services have a slot for each node, and no number. */
-const formatNumber = ({ key }: ShownSlot): string => (/^\d{1,12}$/.test(key) ? key : '')
+const formatNumber = ({ key, foldedCount }: ShownSlot): string =>
+  foldedCount === undefined && /^\d{1,12}$/.test(key) ? key : ''
 
 /** The time axis, for the lower border of the panel. */
 export function drawAxisCaption(state: State, { columns, scale }: SlotPicture, isFocused: boolean): Row {

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { sum } from '../../../basics/amounts.ts'
 import { formatCount } from '../../../basics/text.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentTask, findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
@@ -7,7 +8,7 @@ import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { QUIET, STRONG } from '../../../text/theme/theme.ts'
-import { type Area, BORDER_ROWS } from '../../components/area.ts'
+import { type Area, BORDER_ROWS, NOTE_MARGIN, titleWidth } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { SlotRow } from '../../components/slots/slots.tsx'
@@ -15,7 +16,7 @@ import { List } from '../../components/table/list.tsx'
 import { formatPosition, visibleWindow } from '../../components/table/list-size.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { shortenName } from '../../state/typesetting.ts'
+import { shortenName, typesetterOf } from '../../state/typesetting.ts'
 import { shareFairly, WIDE_COLUMNS } from '../panels/layout.ts'
 import type { DetailPane, PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findFilter, findSelectedId, listRows } from '../panels/rows.ts'
@@ -25,13 +26,11 @@ import { problemLook, problemsOf } from '../problems/problems.ts'
 import { findShownService } from '../shown-service.ts'
 import { taskFields } from '../tasks/task-rows.ts'
 import { countSlots, fitSlots, rankSlots, shareRows } from './share-rows.ts'
-import { listShownSlots, orderSlots } from './slot-order.ts'
+import { listPresentSlots, listShownSlots, orderSlots } from './slot-order.ts'
 import {
   arrangePicture,
-  countLeftOut,
   drawAxisCaption,
   drawSlot,
-  formatLeftOut,
   formatScale,
   type ShownSlot,
   type SlotPicture,
@@ -96,13 +95,16 @@ function SlotsPanel(pane: PaneProps): ReactNode {
   const services = [...new Set([...own, ...others].map(({ service }) => service))]
   const drawRow = useSlotRows(picture)
   const more = services.length < 2 ? [] : [span(` and ${formatCount(services.length - 1, 'other service')}`, QUIET)]
+  const title = [...pane.title, ...more]
+  const leftOut = services.length < 2 ? [] : noteLeftOut([...own, ...others])
+  const noteWidth = list.position === '' ? titleWidth(pane) - typesetterOf(state).measure(title) - NOTE_MARGIN : 0
   return (
     <Panel
       {...pane}
-      title={[...pane.title, ...more]}
-      note={services.length === 0 ? '' : formatScale(state, picture.scale)}
+      title={title}
+      note={services.length === 0 ? '' : describePicture(state, picture, noteWidth)}
       position={list.position}
-      caption={services.length === 0 ? [] : drawAxisCaption(state, picture, pane.isFocused)}
+      caption={services.length === 0 ? [] : [...drawAxisCaption(state, picture, pane.isFocused), ...leftOut]}
     >
       <List {...list} height={0} marks={[]} selectedId={pane.isFocused ? list.selectedId : null}>
         {slot => own.flatMap((shown, index) => (shown.slot === slot ? [drawRow(shown, index, own)] : []))[0]}
@@ -110,6 +112,20 @@ function SlotsPanel(pane: PaneProps): ReactNode {
       {others.map(drawRow)}
     </Panel>
   )
+}
+
+/** The time span, and what the lines are if `width` has room for that. */
+function describePicture(state: State, { scale }: SlotPicture, width: number): string {
+  const text = `replica history, ${formatScale(state, scale)}`
+  return text.length <= width ? text : formatScale(state, scale)
+}
+
+/** Counts the slots of the shown services for which no row stands. */
+function noteLeftOut(shown: readonly ShownSlot[]): Row {
+  const counts = [...Map.groupBy(shown, ({ service }) => service)].map(([service, own]) =>
+    Math.max(0, listPresentSlots(service).length - sum(own.map(({ foldedCount = 1 }) => foldedCount))),
+  )
+  return sum(counts) === 0 ? [] : [span(`· ${formatCount(sum(counts), 'more slot')} `, QUIET)]
 }
 
 type SlotsOfServicesProps = DetailPane & { readonly title: string; readonly services: readonly ClusterService[] }
@@ -156,17 +172,12 @@ function useSlotRows(picture: SlotPicture): DrawRow {
   }
 }
 
-/** The name beside the first slot of a service. The second row says if slots are left out. */
+/** The name beside the first slot of a service. */
 function drawServiceLabel(state: State, all: readonly ShownSlot[], index: number, width: number): Row {
   const entry = all[index]?.service
-  const first = all.findIndex(({ service }) => service === entry)
-  if (entry === undefined || width === 0 || index > first + 1) return []
-  const shown = all.filter(({ service }) => service === entry)
-  if (index > first) return countLeftOut(shown) > 0 ? [span(`${shown.length} of ${entry.slots.length}`, QUIET)] : []
+  if (entry === undefined || width === 0 || entry === all[index - 1]?.service) return []
   const problem = problemsOf(state).get(entry.service.id)
-  const leftOut = formatLeftOut(shown)
-  const name = shortenName(state, entry.service.name, width - leftOut.length)
-  return [span(name, problem === undefined ? STRONG : problemLook(problem)), span(leftOut, QUIET)]
+  return [span(shortenName(state, entry.service.name, width), problem === undefined ? STRONG : problemLook(problem))]
 }
 
 /** `listed`: the rows of the shown service, and `own`: the visible ones. `anchorId`: the slot that the list scrolls to. */

@@ -106,7 +106,17 @@ describe('a bar shows', () => {
       ],
     ],
     ['a move', '━ 1.9 on w2 ━━━◆ moved to w1 ━', replaced(15, { node: 'w2' })],
-    ['a move in little room', '━ 1.9 on w2 ━━━━━◆ w1 ━━━━━━━━', replaced(13, { node: 'w2' })],
+    ['a move in little room', '━ 1.9 on w2 ━━━━━◆ to w1 ━━━━━', replaced(13, { node: 'w2' })],
+    ['the former node after a short line', '━ 1.9 ━◆ moved from w2 ━━━━━━━', replaced(23, { node: 'w2' })],
+    ['the same in an update', '─ 1.8 ─◆ 1.9 from w2 ━━━━━━━━━', replaced(23, { node: 'w2', image: 'api:1.8' })],
+    [
+      'the present node in the past, if the slot has come back to it',
+      '━ 1.9 on w1 ━◆ to w2 ━◆ to w1 ',
+      [
+        task('a', { state: 'shutdown', stateAgoMs: 16 * MINUTE_MS }),
+        ...replaced(8, { node: 'w2', createdAgoMs: 16 * MINUTE_MS }),
+      ],
+    ],
     ['a move in an update', '─ 1.8 on w2 ───◆ 1.9 ━━━━━━━━━', replaced(15, { node: 'w2', image: 'api:1.8' })],
     [
       'a pause of two seconds',

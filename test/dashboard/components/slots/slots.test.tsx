@@ -12,21 +12,21 @@ function lineOf(service: string, number: string, node: string): string {
   const parts = {
     service: [span(service)],
     number,
-    node,
+    node: [span(node)],
     bar: [span('━'.repeat(columns.bar))],
     status: [span('Running')],
   }
   return renderLines(<SlotRow columns={columns} parts={parts} />, { columns: 32 })[0]
 }
 
-test('numbers are aligned right, and nodes left', () => {
-  assert.equal(lineOf('', '9', 'w1'), '   9 w1     ━━━━━━━━━━━  Running')
-  assert.equal(lineOf('', '10', 'edge-2'), '  10 edge-2 ━━━━━━━━━━━  Running')
+test('numbers are aligned right, and the present node stands beside the state', () => {
+  assert.equal(lineOf('', '9', 'w1'), '   9 ━━━━━━━━━━━ w1      Running')
+  assert.equal(lineOf('', '10', 'edge-2'), '  10 ━━━━━━━━━━━ edge-2  Running')
 })
 
 test('the bar gets the room that the service and the number leave', () => {
-  assert.equal(lineOf('', '', 'w1'), '  w1     ━━━━━━━━━━━━━━  Running')
-  assert.equal(lineOf('api', '1', 'w1'), '  api   1 w1     ━━━━━━  Running')
+  assert.equal(lineOf('', '', 'w1'), '  ━━━━━━━━━━━━━━ w1      Running')
+  assert.equal(lineOf('api', '1', 'w1'), '  api   1 ━━━━━━ w1      Running')
 })
 
 test('each sign of the legend has one meaning, with every set of characters', () => {

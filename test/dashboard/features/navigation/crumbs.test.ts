@@ -59,7 +59,7 @@ const DRAWN: readonly (readonly [screens: readonly ScreenRef[], width: number, t
   [[{ kind: 'services' }, service('api'), logs('api')], 22, '[Services › … › logs]'],
   [[{ kind: 'services' }, service('api'), logs('api')], 14, '[… › logs]'],
   [[{ kind: 'services' }, service(long), logs(long)], 120, '[Services › … › logs]'],
-  [[service(long)], 54, '[1 › very-long-long-…long-long-name]'],
+  [[service(long)], 45, '[1 › very-long-long-…long-long-name]'],
   [[service('日本語')], 60, '[1 Overview › 日本語]'],
   [[service(nameWithEscape)], 60, '[1 Overview › a␛[31mred]'],
 ]

@@ -129,6 +129,7 @@ describe('the filter', () => {
     app.press('esc').happen({ kind: 'pasted', text: 'f\ny' })
     assert.equal(app.state.swarm.operations.question, null)
     assert.match(app.notice, /^Pasted text is ignored here; press \/ first to filter by it$/)
+    assert.match(app.happen({ kind: 'pasted', text: 'docker service ps web' }).notice, /; press : first to run it$/)
   })
 })
 

@@ -183,7 +183,7 @@ describe('an operation that is not possible', () => {
 
   test('says that its key needs a selected node', () => {
     assert.equal(appWith(wellReading).press('3', 'b').notice, 'b pauses a node. Go to the nodes with 2 first.')
-    assert.equal(appWith(wellReading).press('b').notice, 'b pauses a node. Go to the nodes with Tab first.')
+    assert.equal(appWith(wellReading).press('b').notice, 'b pauses a node. Go to the nodes with ← first.')
   })
 
   test('closes its question if the node has been drained in the meantime', () => {

@@ -21,7 +21,7 @@ test('the panel of the selected task takes its rows from the lanes, but never th
 })
 
 test('the lanes have blank rows between them if there is room', () => {
-  assert.match(renderScreen(lanes('api'), 17)[3], /^┃ 2 w1 /)
+  assert.match(renderScreen(lanes('api'), 17)[3], /^┃ 2 ━/)
   assert.equal(renderScreen(lanes('api'), 18)[3], '┃ ┃')
 })
 
@@ -36,10 +36,10 @@ test('the pointers and the panel of the task follow the selected lane', () => {
   app.state = lanes('api')
   const lines = renderScreen(app.press('down').state, 15)
   assert.deepEqual(lines.slice(1, 5), [
-    '┃ 1 m1 ━ 1 ━ Running 60 min ┃',
-    '┃ m1 ┃',
-    '┃ › 2 w1 ━ 1 ━ Running 60 min ┃',
-    '┃ ↑ w1 ┃',
+    '┃ 1 ━ 1 ━ m1 Running 60 min ┃',
+    '┃ ┃',
+    '┃ › 2 ━ 1 ━ w1 Running 60 min ┃',
+    '┃ ↑ ┃',
   ])
   assert.equal(lines[9], '┌─ Task api.2 ─┐')
   assert.match(lines[10], /^│ Running 60 min on w1 · api:1 /)
@@ -64,7 +64,7 @@ test('the cursor moves to earlier tasks with their details, and the span moves t
   const details = readRows(frame, 'Task api.1')
   assert.match(details[0], /^Failed 40 min ago on w2 /)
   assert.match(details[2], /non-zero exit \(137\)/)
-  assert.match(details.at(-1) ?? '', /^› 10:00:00 Failed 40 min ago on w2 · api:1 /)
+  assert.match(details.at(-1) ?? '', /^↑ 10:00:00 Failed 40 min ago on w2 · api:1 /)
 })
 
 test('a service that is not in the swarm is reported as not found', () => {

@@ -82,8 +82,9 @@ test('the line is no problem, and stays with the focus, a filter or a lost conne
   const filtered = appWith(STARTING)
   filtered.state = stateOf({ reading: STARTING, view: { focus: 'problems' } })
   const lost = appWith(STARTING).pass(1000).fail({ kind: 'unreachable', address: 'm1', detail: '' })
+  assert.doesNotMatch(frameOf(lost.state), /Problems 0/)
   for (const state of [filtered.state, filtered.press('/').type('web').state, lost.state]) {
-    assert.match(readPanel(frameOf(state), 'Problems').heading, /^Problems \D*0/)
+    assert.match(readPanel(frameOf(state), 'Problems').heading, /^Problems [^1-9]*$/)
     assert.equal(readRows(frameOf(state), 'Problems')[0], 'db is down while its task moves')
   }
 })

@@ -19,7 +19,7 @@ test('a quiet day has all five parts at 80x24', async t => {
   for (const seconds of [0, 7, 35, 55]) {
     await program.pass(seconds * SECOND_MS)
     const small = drawAt(program.state(), 80, 24)
-    assert.match(readPanel(small, 'Problems').heading, /Quorum ★ node1 leader ● node2 ● node3 can lose 1$/)
+    assert.match(readPanel(small, 'Problems').heading, /Quorum ★ node1 leader ● node2 ● node3 can lose 1( manager)?$/)
     for (const title of ['Nodes', 'Services', 'Slots']) assert.ok(readPanel(small, title), small)
     assert.match(readRows(small, 'Services').at(-1), /^storefront /)
   }

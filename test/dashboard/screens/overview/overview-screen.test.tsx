@@ -45,7 +45,10 @@ test('the problems have one, two or three rows, by the height of the terminal', 
 test('the slots of the selected service come first', () => {
   for (const name of ['api', 'web']) {
     const frame = draw({ reading: troubledReading, view: { selection: { services: serviceIdOf(name) } } })
-    assert.match(readPanel(frame, 'Slots').heading, new RegExp(`^Slots of ${name} and 2 other services last `))
+    assert.match(
+      readPanel(frame, 'Slots').heading,
+      new RegExp(`^Slots of ${name} and 2 other services replica history, last `),
+    )
     assert.match(readRows(frame, 'Slots')[0], new RegExp(`^${name} \\d `))
   }
 })
@@ -75,7 +78,7 @@ test('the name of a node takes 12 cells of a slot, or a sixth of a wider row', (
       services: [apiService({ name: 'api' })],
       tasks: apiTasks('api', [name]),
     }
-    return readRows(draw({ columns, reading }), 'Slots')[0].split(' ')[1]
+    return readRows(draw({ columns, reading }), 'Slots')[0].match(/(\S+) Running/)[1]
   }
   assert.equal(readName('worker-paris', 60), 'worker-paris')
   assert.equal(readName('worker-paris1', 83), 'worker…aris1')
@@ -193,7 +196,12 @@ describe('the meters', () => {
   test('have reservations in parentheses if only some nodes are measured', () => {
     const numbers = ['60% 10%', '(25%) (25%)', '? ?']
     assert.deepEqual(readMeters(quarter, ['m1'], true), ['Nodes 3 used (reserved)', 'CPU used MEM used', ...numbers])
-    assert.deepEqual(readMeters(quarter, ['m1'], true, 80), ['Nodes 3 used (reserved)', 'CPU MEM', ...numbers])
+    assert.deepEqual(readMeters(quarter, ['m1'], true, 80), [
+      'Nodes 3 used (reserved)',
+      'CPU MEM',
+      ...numbers,
+      '● manager ★ leader * connected',
+    ])
   })
 
   test('leave room for the roles, also beside names of two letters', () => {
@@ -211,10 +219,9 @@ describe('the problems', () => {
     for (let tabs = 0; tabs < 5 && app.view.focus !== 'problems'; tabs++) app.press('tab')
     return app
   }
+  /** The key bar names the node and the service. */
   const readSelected = ({ state }: App) =>
-    ['Problems', 'Nodes', 'Services'].map(
-      title => /› (?:[▲✗] )?(\S+)/.exec(readRows(frameOf(state), title).join('\n'))?.[1],
-    )
+    [/› [▲✗] (\S+)/, /(\S+): d drain/, /(\S+): f force/].map(pattern => pattern.exec(frameOf(state))?.[1])
 
   test('are skipped by Tab if there are none', () => {
     assert.notEqual(focusProblems(appWith(wellReading)).view.focus, 'problems')
@@ -281,7 +288,7 @@ test('marks are hidden while keys ignore them', () => {
 })
 
 test('the slots are unknown from the last data on while the swarm has no leader', () => {
-  assert.match(frameOf(appWith(wellReading).refuse(30).state), /━{20}~{20,} +Was running/)
+  assert.match(frameOf(appWith(wellReading).refuse(30).state), /━{20}~{20,} \w+ +Was running/)
 })
 
 describe('other swarms', () => {
@@ -330,7 +337,8 @@ describe('other swarms', () => {
         assert.equal(frame.split('\n').length, rows)
         assert.match(readPanels(frame)[0].heading, /Quorum .*(can lose \d|electing a leader)/)
         for (const title of ['Problems', 'Nodes', 'Services', 'Slots']) assert.notDeepEqual(readRows(frame, title), [])
-        for (const title of ['Nodes', 'Services']) assert.match(readRows(frame, title).join(), /›/)
+        assert.ok(readRows(frame, 'Nodes').length > 1)
+        assert.match(readRows(frame, 'Services').join(), /›/)
       }
       assert.match(drawAt(state, 120, 36, true), /^[\x20-\x7e\n]*$/)
     })
@@ -339,7 +347,7 @@ describe('other swarms', () => {
   test('one node: a single manager is no warning', () => {
     const frame = frameOf(swarms['one node'])
     assert.doesNotMatch(frame, /[▲✗]/)
-    assert.match(readRows(frame, 'Nodes')[1], /^› m1 \* Ready ★ Leader ●/)
+    assert.match(readRows(frame, 'Nodes')[1], /^m1 \* Ready ★ Leader ●/)
   })
 
   test('40 services: long names stay different, and keep their replicas', () => {

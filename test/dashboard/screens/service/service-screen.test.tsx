@@ -19,7 +19,7 @@ test('the summary has the status, the update and the settings', () => {
 
 test('the slots have their own panel from 19 rows on, and are a tab otherwise', () => {
   assert.deepEqual(upperBorders(renderScreen(service('api'), 19)).slice(1), [
-    '┌─ Slots of api ─ last 1 h ─┐',
+    '┌─ Slots of api ─ replica history, last 1 h ─┐',
     '┏━ [Tasks 3] Progress Details Last change ━┓',
   ])
   assert.deepEqual(upperBorders(renderScreen(service('api'), 18)).slice(1), [
@@ -28,8 +28,8 @@ test('the slots have their own panel from 19 rows on, and are a tab otherwise', 
 })
 
 test('the slots have a pointer only with the focus', () => {
-  assert.equal(renderScreen(service('api'), 19)[6], '│ 1 m1 ━ 1 ━ Running 60 min │')
-  assert.equal(renderScreen(service('api', { view: { focus: 'slots' } }), 19)[6], '┃ › 1 m1 ━ 1 ━ Running 60 min ┃')
+  assert.equal(renderScreen(service('api'), 19)[6], '│ 1 ━ 1 ━ m1 Running 60 min │')
+  assert.equal(renderScreen(service('api', { view: { focus: 'slots' } }), 19)[6], '┃ › 1 ━ 1 ━ m1 Running 60 min ┃')
 })
 
 test('a service that is not in the swarm is reported as not found', () => {

@@ -70,18 +70,18 @@ test('a broken slot is never folded', () => {
 })
 
 const readLabels = (screen: string) =>
-  readRows(screen, 'Slots').map(row => row.replace(/^› | (node\d|[\d.]{3,}) .*/g, ''))
+  readRows(screen, 'Slots').map(row =>
+    row.replace(/^› | ?[━─●].*?(?= (node\d|\d slots|\+\d more) )| (node\d|Running) .*/g, '').trim(),
+  )
 
 test('at 80x24 an update gets the rows of unchanged slots, and every slot is accounted for', async t => {
   const program = await startDashboard(t, 'quiet-day', { columns: 80, rows: 24 })
   await program.pass(10_000)
   assert.match(readPanel(program.screen(), 'Slots').heading, /^Slots of checkout and 2 other services /)
-  assert.match(
-    readLabels(program.screen()).join('|'),
-    /^checkout 4 slots.*\|mailer \+1 1\|storefront \d\|\d\|\d\|\+3 more/,
-  )
+  assert.match(readLabels(program.screen()).join('|'), /^checkout 4 slots.*\|mailer 1\|storefront \d\|\d\|\d\|\+3 more/)
+  assert.match(readPanel(program.screen(), 'Slots').caption, /now · 1 more slot$/)
   await program.pass(25_000)
-  assert.match(readLabels(program.screen()).join('|'), /storefront \d\|\d of 6 \d\|/)
+  assert.match(readPanel(program.screen(), 'Slots').caption, /now · [2-9] more slots$/)
   await program.press('down')
   assert.match(readLabels(program.screen())[0], /^edge-proxy 5 slots/)
   await program.press('up tab')

@@ -58,13 +58,22 @@ test('a force update is a staircase too', () => {
   for (const row of rows) assert.match(row, /─ 1\.8 .*[●◆] (1\.8 )?force/)
 })
 
-test('the staircase stays until the swarm changes more than three minutes after the update', () => {
+test('the numbers are in order again two minutes after the update has ended', () => {
   const session = watchUpdate('api:1.9')
   const order = readNumbers(session)
-  session.swarm.create(serviceSpec('web'))
-  assert.equal(readNumbers(session.pass(180)), order)
-  session.swarm.create(serviceSpec('mailer'))
-  assert.equal(readNumbers(session.pass(2)), '123456')
+  const { services, snapshot } = session.app.state.swarm.reading.cluster
+  const ageSeconds = Math.round((snapshot.takenAt - services[0].service.update.completedAt) / SECOND_MS)
+  assert.equal(readNumbers(session.pass(118 - ageSeconds)), order)
+  assert.equal(readNumbers(session.pass(4)), '123456')
+})
+
+test('removed slots come last, also if Swarm still lists their old tasks', () => {
+  const session = watchUpdate('api:1.9')
+  session.swarm.changeService('api', spec => ({ ...spec, Mode: { Replicated: { Replicas: 2 } } }))
+  for (const seconds of [15, 120]) {
+    const states = readSlots(session.pass(seconds)).map(row => /Running|Removed/.exec(row)?.[0])
+    assert.deepEqual(states, ['Running', 'Running', 'Removed', 'Removed', 'Removed', 'Removed'])
+  }
 })
 
 test('the staircase stays after a scale, with which Swarm drops the status of the update', () => {
@@ -84,7 +93,7 @@ test('a slot that a scale has removed stays while it is in the time span', () =>
   const app = appWith({ ...wellReading, tasks }).readNext(scaled(SECOND_MS))
   const listSlots = () => rowsOf(app.state, 'slots').map(({ name }) => name)
   assert.deepEqual(listSlots(), ['api.1', 'api.2', 'api.3'])
-  assert.match(readPanel(frameOf(app.state), 'Slots').rows[2] ?? '', /^ *3 w2 .*━■ +Removed/)
+  assert.match(readPanel(frameOf(app.state), 'Slots').rows[2] ?? '', /^ *3 .*━■ +w2 +Removed/)
   app
     .press('>')
     .pass(4 * MINUTE_MS)
