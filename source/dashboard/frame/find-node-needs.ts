@@ -37,7 +37,9 @@ export function readNeededNodes(state: State, before: State, event: AppEvent): S
     state.swarm.maintenance.run?.maintenance !== before.swarm.maintenance.run?.maintenance
   if (event.kind !== 'ticked' && !hasChanged) return stay(state)
   const { images, nodeIds } = findInventoryNeeds(state)
-  const opensTrends = view.screen.kind === 'trends' && earlier.screen.kind !== 'trends'
+  // The trends can also be the first screen.
+  const opensTrends =
+    view.screen.kind === 'trends' && (earlier.screen.kind !== 'trends' || state.swarm.nodeRequests.keepsTrends === null)
   const asked = checkImagesIfDue(dropOldInventories(opensTrends ? setKeepsTrends(state, true) : state), images)
   return andThen(asked, next => readNodesIfDue(next, findNodeNeeds(next, nodeIds)))
 }

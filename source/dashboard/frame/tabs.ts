@@ -21,13 +21,11 @@ export function layoutTabs(state: State, width: number): readonly TabPart[] {
   const { measure } = typesetterOf(state)
   const tabs = listTabs(state)
   const current = drawCurrentTab(state, tabs, Math.max(Math.min(width, MIN_PATH_WIDTH), width - MORE_WIDTH))
-  const arrange = (namedCount: number, gap: string): readonly TabPart[] => {
-    const named = tabs.filter(({ isCurrent }, index) => isCurrent || index < namedCount)
-    return [...named, ...foldTabs(tabs.slice(namedCount))].flatMap((tab, index) => [
+  const arrange = (namedCount: number, gap: string): readonly TabPart[] =>
+    [...tabs.slice(0, namedCount), ...foldTabs(tabs.slice(namedCount))].flatMap((tab, index) => [
       ...(index === 0 ? [] : [{ row: [span(gap)], target: null }]),
       ...(tab.isCurrent ? current : [drawTab(tab)]),
     ])
-  }
   const fits = (parts: readonly TabPart[]): boolean => measure(parts.flatMap(({ row }) => row)) <= width
   const spacious = arrange(tabs.length, '  ')
   if (fits(spacious)) return spacious
@@ -44,18 +42,20 @@ const drawTab = ({ name, key, title }: Tab): TabPart => ({
 })
 
 /**
- * `5-9 more`: one tab for those that have a key. Clicks on it go through their screens. A single tab keeps its name,
+ * `5-9 more`: one tab for all but the current one. Clicks on it go through their screens. A single tab keeps its name,
  * because `9 more` reads as a count.
  */
 function foldTabs(tabs: readonly Tab[]): readonly Tab[] {
-  const hidden = tabs.filter(({ key, isCurrent }) => key !== '' && !isCurrent)
+  const reachable = tabs.filter(({ key, isCurrent }) => key !== '' || isCurrent)
+  const hidden = reachable.filter(({ isCurrent }) => !isCurrent)
   const [first, second] = hidden
-  if (first === undefined || second === undefined) return hidden
+  if (first === undefined || second === undefined) return reachable
   const currentIndex = tabs.findIndex(({ isCurrent }) => isCurrent)
   const next = hidden.find(tab => tabs.indexOf(tab) > currentIndex) ?? first
   const keys = hidden.map(({ key }) => key)
   const areDigits = hidden.every(({ name, key }) => key === String(TAB_SCREENS.indexOf(name) + 1))
-  return [{ ...next, key: areDigits ? `${first.key}-${keys.at(-1)}` : keys.join(' '), title: 'more' }]
+  const more = { ...next, key: areDigits ? `${first.key}-${keys.at(-1)}` : keys.join(' '), title: 'more' }
+  return tabs.filter(tab => tab.isCurrent || tab === first).map(tab => (tab === first ? more : tab))
 }
 
 const MORE_WIDTH = ' 1-9 more'.length

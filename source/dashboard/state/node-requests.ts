@@ -13,8 +13,8 @@ export type NodeNeeds = { readonly [Topic in NodeTopic]: readonly string[] }
 /** The regular requests to the engines of nodes. */
 export type NodeRequests = {
   readonly needs: NodeNeeds
-  /** The user has opened the trends, so CPU and memory are measured on other screens too. */
-  readonly keepsTrends: boolean
+  /** The user has opened the trends, so CPU and memory are measured on other screens too. `null` until then. */
+  readonly keepsTrends: boolean | null
   readonly byNode: ReadonlyMap<string, RequestsToNode>
 }
 
@@ -52,7 +52,7 @@ export function isConnectionOpen(requests: RequestsToNode | undefined, host: num
 const OPEN_FOR_MS = 150_000
 
 const NO_NODE_NEEDS: NodeNeeds = { usage: [], health: [], inventory: [] }
-export const NO_NODE_REQUESTS: NodeRequests = { needs: NO_NODE_NEEDS, keepsTrends: false, byNode: new Map() }
+export const NO_NODE_REQUESTS: NodeRequests = { needs: NO_NODE_NEEDS, keepsTrends: null, byNode: new Map() }
 
 /** The most nodes that are read for one screen. */
 export const MAX_READ_NODES = 48

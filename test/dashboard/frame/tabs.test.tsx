@@ -19,10 +19,10 @@ function clickOn(app: App, text: string): App {
 
 for (const [columns, keys, tabs] of [
   [60, '1', '[1 Overview] 2 Nodes 3 Services 4-9 more'],
-  [60, '9', '1 Overview 2 Nodes [9 Trends] 3-8 more'],
+  [60, '9', '1 Overview 2 Nodes 3-8 more [9 Trends]'],
   [60, '3 enter l', '[Services › api › logs api.1] 7-9 more'],
   [80, '1', '[1 Overview] 2 Nodes 3 Services 4 Tasks 5 Stacks 6-9 more'],
-  [80, '!', '1 Overview 2 Nodes 3 Services 4 Tasks [! Checks] 5-9 more'],
+  [80, '!', '1 Overview 2 Nodes 3 Services 4 Tasks 5-9 more [! Checks]'],
   [80, 'enter', '[1 Overview › api] 2 Nodes 3 Services 4 Tasks 5-9 more'],
   [107, '2', '1 Overview [2 Nodes] 3 Services 4 Tasks 5 Stacks 6 Swarm 7 Events 8 Matrix 9 Trends'],
   [200, '2 enter', '1 Overview  [2 Nodes › m1]  3 Services  4 Tasks  5 Stacks  6 Swarm  7 Events  8 Matrix  9 Trends'],
@@ -37,7 +37,7 @@ test('the header has the current screen, the last digit, the name of the swarm a
   for (let columns = 60; columns <= 200; columns += 7) {
     assert.match(
       headerOf(resize(app, columns)),
-      /\[3 Services › api\] .*(\d-9 more|9 Trends).* test {2}(12:00 {2})?● live$/,
+      /^(?=.*(\d-9 more|9 Trends)).*\[3 Services › api\].* test {2}(12:00 {2})?● live$/,
     )
   }
 })

@@ -16,7 +16,7 @@ test('the example lists the services with ports', () => {
   assert.deepEqual(renderLines(screen, { state, columns: 30 }), [
     '┌─ Ports ────────────────────┐',
     '│   NAME  PORTS              │',
-    '│   web   *:8080->80/tcp     │',
+    '│ · web   *:8080->80/tcp     │',
     '│                            │',
     '└────────────────────────────┘',
   ])

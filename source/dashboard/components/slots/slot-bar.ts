@@ -33,7 +33,7 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, node
   const named: Version[] = []
   const started = new Set<TaskLife>()
   const segments = findSegments(cells)
-  const lastElsewhere = segments.findLast(({ life }) => ![nodeId, ''].includes(life.task.nodeId))
+  const lastElsewhere = segments.findLast(({ life, kind }) => kind !== 'waiting' && life.task.nodeId !== nodeId)
   let namedNodeId: string | null = null
   for (const { from, to, life, kind } of segments) {
     const { look } = signs[from] ?? span('')
@@ -44,7 +44,7 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, node
     if (isStart) signs[from] = span(hasMoved(life) ? glyphs.slot.moved : glyphs.slot.start, look)
     if (kind === 'waiting' && hasRunningPhase(life)) continue
     const node = names.nodeName(life.task.nodeId)
-    const isFormerNode = lastElsewhere !== undefined && from <= lastElsewhere.from
+    const isFormerNode = life.task.nodeId !== nodeId || from < (lastElsewhere?.from ?? 0)
     const labels: readonly Label[] =
       kind === 'lost'
         ? [`${node} lost`, node].map(withNode)

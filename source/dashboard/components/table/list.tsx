@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import { createContext, type ReactNode, use } from 'react'
 import { type Row, span } from '../../../text/row.ts'
 import { KEY, PLAIN, QUIET, selectedLook } from '../../../text/theme/theme.ts'
-import { useGlyphs, useWidth } from '../contexts.ts'
+import { useGlyphs, usePalette, useWidth } from '../contexts.ts'
 import { Line } from '../line.tsx'
 import { MARKER_COLUMNS, type Window } from './list-size.ts'
 
@@ -44,13 +44,17 @@ const MarkerContext = createContext({ isSelected: false, isMarked: false, isFocu
 
 /**
  * A row of a list, or a line beside the list with the same indent. Only the list in focus has a pointer, because the
- * arrow keys move that selection.
+ * arrow keys move that selection. Other lists have a faint bar, or a dot on a terminal without colours.
  */
 export function ListRow({ children }: { readonly children: Row }): ReactNode {
   const { isSelected, isMarked, isFocused } = use(MarkerContext)
   const { pointer, mark } = useGlyphs()
+  const faintPointer = usePalette().depth === 1 ? '·' : ' '
   if (!isSelected) return <Line isTableRow>{[isMarked ? span(` ${mark}`, KEY) : UNMARKED, ...children]}</Line>
-  const marker = span(`${isFocused ? pointer : ' '}${isMarked ? mark : ' '}`, isFocused || isMarked ? KEY : PLAIN)
+  const marker = span(
+    `${isFocused ? pointer : faintPointer}${isMarked ? mark : ' '}`,
+    isFocused || isMarked ? KEY : PLAIN,
+  )
   return (
     <Line isTableRow>{[marker, ...children].map(({ text, look }) => span(text, selectedLook(look, isFocused)))}</Line>
   )

@@ -10,9 +10,9 @@ const list = (props: Partial<ListProps<string>> = {}) => (
   </List>
 )
 
-test('the selected row has a pointer only with the focus', () => {
+test('the selected row has a pointer only with the focus, and otherwise a dot if there are no colours', () => {
   assert.deepEqual(renderLines(list({ selectedId: 'w1', isFocused: true })), ['  m1', '› w1', '  w2'])
-  assert.deepEqual(renderLines(list({ selectedId: 'w1' })), ['  m1', '  w1', '  w2'])
+  assert.deepEqual(renderLines(list({ selectedId: 'w1' })), ['  m1', '· w1', '  w2'])
   assert.deepEqual(renderLines(list({ selectedId: null, isFocused: true })), ['  m1', '  w1', '  w2'])
 })
 

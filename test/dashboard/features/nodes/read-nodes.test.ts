@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { goTo } from '../../../../source/dashboard/features/navigation/views.ts'
 import type { NodeProblem } from '../../../../source/swarm/nodes/node-problem.ts'
 import { apiManager, apiNode } from '../../../helpers/builders/api.ts'
 import { App, appWith } from '../../../helpers/dashboard/app.ts'
@@ -59,6 +60,13 @@ for (const [key, keysToStop] of [
     assert.deepEqual(watchW1(app.press(...keysToStop), 70), [])
   })
 }
+
+test('trends that are the first screen start these measurements too', () => {
+  const app = appWith(readingOf(workers(1)))
+  app.state = goTo(app.state, { kind: 'trends' })
+  watchW1(app, 2)
+  assert.deepEqual(watchW1(app.press('7'), 40), [29])
+})
 
 test('after the trends, a failed login keeps its pauses', () => {
   const app = appWith(readingOf(workers(1))).press('9', '7')

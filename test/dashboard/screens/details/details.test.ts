@@ -53,7 +53,7 @@ test('Tab reaches the details that can scroll, and the list keeps its selection'
     ['tab', /^Tasks on prod-app-fsn1-01 1-/, /staging_api\.1/],
     ['j j k', /^Tasks on prod-app-fsn1-01 2-/, /^(?!.*staging_api\.1)/s],
     ['G j', /-17 of 17$/, /storefront/],
-    ['k', /-16 of 17$/, /^[^›]*$/],
+    ['k', /-16 of 17$/, /· prod-app-fsn1-01/],
     ['tab G', /^Node prod-app-fsn1-01 \d+-(\d+) of \1$/, /platform/],
     ['tab j', /^Nodes/, /› prod-app-nbg1-02/],
     ['shift+tab', /^Node prod-app-nbg1-02 1-/, /availability/],

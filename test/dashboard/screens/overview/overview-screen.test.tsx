@@ -347,7 +347,7 @@ describe('other swarms', () => {
   test('one node: a single manager is no warning', () => {
     const frame = frameOf(swarms['one node'])
     assert.doesNotMatch(frame, /[▲✗]/)
-    assert.match(readRows(frame, 'Nodes')[1], /^m1 \* Ready ★ Leader ●/)
+    assert.match(readRows(frame, 'Nodes')[1], /^· m1 \* Ready ★ Leader ●/)
   })
 
   test('40 services: long names stay different, and keep their replicas', () => {
