@@ -4,6 +4,7 @@ import { diagnosisOf } from '../screens/doctor/diagnosis.ts'
 import { problemsOf } from '../screens/problems/problems.ts'
 import type { AppEvent } from '../state/event.ts'
 import { lacksTasks } from '../state/live-state.ts'
+import { NODE_TOPICS } from '../state/node-requests.ts'
 import type { State } from '../state/state.ts'
 
 /**
@@ -84,7 +85,8 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
 function isVisible(drawn: State, state: State): boolean {
   return (
     differs(drawn, state, ['now', 'newJournalEntries', 'swarm', 'ui', 'past']) ||
-    differs(drawn.swarm, state.swarm, ['polling', 'simulation', 'reading', 'trends']) ||
+    differs(drawn.swarm, state.swarm, ['polling', 'simulation', 'reading', 'trends', 'nodeRequests', 'nodeReports']) ||
+    hasNewsFromNodes(drawn, state) ||
     hasOtherContent(drawn, state) ||
     differs(drawn.ui, state.ui, ['lastBellAt']) ||
     differs(drawn.swarm.polling, state.swarm.polling, HIDDEN_POLLING_FIELDS) ||
@@ -112,6 +114,16 @@ export function hasOtherContent(drawn: State, state: State): boolean {
     diagnosisOf(drawn) !== diagnosisOf(state) ||
     problemsOf(drawn) !== problemsOf(state)
   )
+}
+
+/** Measurements that only continue the trends get no frame of their own. */
+function hasNewsFromNodes({ swarm: drawn }: State, { swarm }: State): boolean {
+  const isNeeded = [drawn, swarm].some(({ nodeRequests: { needs } }) =>
+    NODE_TOPICS.some(topic => needs[topic].length > 0),
+  )
+  return isNeeded
+    ? drawn.nodeRequests !== swarm.nodeRequests || drawn.nodeReports !== swarm.nodeReports
+    : drawn.nodeReports.health !== swarm.nodeReports.health
 }
 
 /** The header shows that an engine is reachable while its reading takes long. */

@@ -110,3 +110,23 @@ test('a tick only changes ages, also while the screen shows the past', () => {
   app.press(',').now += 1000
   assert.equal(rateEvent(app, { kind: 'ticked' }), 'time')
 })
+
+test('a measurement gets a frame only on a screen that shows it', () => {
+  for (const [keys, urgency] of [
+    [['9'], 'news'],
+    [['9', '7'], 'nothing'],
+  ] as const) {
+    const app = appWith(wellReading).press(...keys)
+    const [
+      {
+        requestId,
+        target: { node },
+      },
+    ] = app.nodeReads
+    const value = { nodeId: node.id, usage: { capacity: { nanoCpus: 1, memoryBytes: 1 }, tasks: {} } }
+    assert.equal(
+      rateEvent(app, { kind: 'node-answered', requestId, nodeId: node.id, result: { ok: true, value } }),
+      urgency,
+    )
+  }
+})
