@@ -59,6 +59,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/features/secrets/rotation-of-several',
     'dashboard/features/secrets/rotation-question',
     'dashboard/features/what-if/what-if',
+    'dashboard/first-screen',
     'dashboard/frame/mouse-target',
     'dashboard/input/bar-keys',
     'dashboard/input/help-menu',

@@ -205,13 +205,15 @@ function listLabels(life: TaskLife, names: BarNames, place: Place): readonly Lab
   const nodes = listNodeLabels(life, names, place, isOnlyMove)
   const addNodes = (starts: readonly string[]): readonly Label[] =>
     nodes.flatMap(label => starts.map(start => ({ ...label, text: `${start} ${label.text}`.trim() })))
-  const formerNode = place.isFormerNode ? [withNode(names.nodeName(task.nodeId))] : []
+  const node = names.nodeName(task.nodeId)
+  const formerNode = place.isFormerNode ? [withNode(node)] : []
   if (isOnlyMove) return [...addNodes([...(isNamed ? [] : [`${name} moved`]), 'moved', '']), ...formerNode]
   if (isNamed) return nodes
   const isSameImage = isStart && !isSameVersion && before?.image === task.image
   const ofChange = nameChange(before ?? task, task)
   const texts = isSameImage ? [`${name} ${ofChange[0]}`, ...ofChange] : [name]
-  return [...addNodes(texts), ...texts.map(withoutNode)]
+  const compact = nodes.some(({ hasNode }) => hasNode) ? [withNode(`${texts.at(-1)} ${node}`)] : []
+  return [...addNodes(texts), ...compact, ...texts.map(withoutNode)]
 }
 
 /** `on w1`, `to w1`, and `from w2` if the line of the task before had no room for its node. */

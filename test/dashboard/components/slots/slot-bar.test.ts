@@ -107,6 +107,7 @@ describe('a bar shows', () => {
     ],
     ['a move', '━ 1.9 on w2 ━━━◆ moved to w1 ━', replaced(15, { node: 'w2' })],
     ['a move in little room', '━ 1.9 on w2 ━━━━━◆ to w1 ━━━━━', replaced(13, { node: 'w2' })],
+    ['the former node in little room', '━ 1.9 w2 ━◆ moved to w1 ━━━━━━', replaced(20, { node: 'w2' })],
     ['the former node after a short line', '━ 1.9 ━◆ moved from w2 ━━━━━━━', replaced(23, { node: 'w2' })],
     ['the same in an update', '─ 1.8 ─◆ 1.9 from w2 ━━━━━━━━━', replaced(23, { node: 'w2', image: 'api:1.8' })],
     [
