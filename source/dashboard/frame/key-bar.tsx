@@ -69,7 +69,8 @@ function UsefulKeys(): ReactNode {
 
 /**
  * As many of `keys` as fit at the left. `back` and the fixed keys are at the right, and give way only to pinned keys.
- * The overview acts on a node and on a service, so a wide bar names both before their keys. A narrow one names them after their first keys.
+ * The overview acts on a node and on a service, so a wide bar names both before their keys. A narrow one names
+ * them after their first keys.
  */
 function Keys({
   keys: given,

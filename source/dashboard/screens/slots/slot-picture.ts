@@ -69,6 +69,7 @@ export function arrangePicture(
   const maxNameWidth = Math.max(MIN_NAME_WIDTH, Math.floor(width / 6))
   const others = {
     number: widest(slots.map(formatNumber), maxNameWidth),
+    // The count of folded slots may use one cell of the gap after the column.
     node: Math.max(widest(slots.map(formatFolded), maxNameWidth) - 1, Math.min(maxNameWidth, measureNodeNames(state))),
     status: Math.max(
       width >= MIN_WIDTH_FOR_IDLE && slots.some(({ service }) => service.kind !== 'server')

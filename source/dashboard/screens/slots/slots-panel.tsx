@@ -120,7 +120,7 @@ function describePicture(state: State, { scale }: SlotPicture, width: number): s
   return text.length <= width ? text : formatScale(state, scale)
 }
 
-/** Counts the slots of the shown services for which no row stands. */
+/** Counts the slots that are left out, although their service is shown. */
 function noteLeftOut(shown: readonly ShownSlot[]): Row {
   const counts = [...Map.groupBy(shown, ({ service }) => service)].map(([service, own]) =>
     Math.max(0, listPresentSlots(service).length - sum(own.map(({ foldedCount = 1 }) => foldedCount))),
