@@ -1,5 +1,5 @@
 # swarmtop for machines without Node; media/docs/install.md says how to use it.
-# BASE may be any image with Node 22.3 or later and npm. One without apk must contain ssh and docker.
+# BASE may be any image with Node 20.19 or later and npm. One without apk must contain ssh and docker.
 ARG BASE=node:24-alpine
 
 FROM $BASE AS build

@@ -1,3 +1,4 @@
+import './source/basics/polyfills.ts'
 import { join } from 'node:path'
 import { defineConfig } from 'rolldown'
 import { bundleBlessed, packFont, removeDebugOutput, trimDockerode } from './source/build/adapt-libraries.ts'

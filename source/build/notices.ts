@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Plugin } from 'rolldown'
 
@@ -42,11 +42,16 @@ export function formatPackageNotice(folder: string): string {
 const isWholeNotice = (text: string): boolean => /copyright/i.test(text) && /warrant/i.test(text)
 
 /** meow bundles other packages itself and lists their licences in a file of its own. */
-const NOTICE_FILES = ['[Ll][Ii][Cc][Ee][Nn][CcSs][Ee]*', 'NOTICE*', 'build/licenses.md']
+const BUNDLED_NOTICES = 'build/licenses.md'
+const NOTICE_FILE = /^(?:licen[cs]e|notice)/i
 
 function readNoticeFiles(folder: string): string {
-  const files = globSync(NOTICE_FILES, { cwd: folder }).toSorted()
-  return files.map(file => readFileSync(join(folder, file), 'utf8').trim()).join('\n\n')
+  const files = readdirSync(folder).filter(name => NOTICE_FILE.test(name))
+  if (existsSync(join(folder, BUNDLED_NOTICES))) files.push(BUNDLED_NOTICES)
+  return files
+    .toSorted()
+    .map(file => readFileSync(join(folder, file), 'utf8').trim())
+    .join('\n\n')
 }
 
 /** Empty for a package that is not listed, or has changed its licence. */

@@ -56,7 +56,7 @@ const npm = (...arguments_) => run([process.env.npm_execpath, ...arguments_])
 
 function build() {
   const { node } = process.versions
-  if (Number.parseInt(node, 10) < 22) fail(`swarmtop needs Node 22.3 or later, but this is Node ${node}\n`)
+  if (Number.parseInt(node, 10) < 20) fail(`swarmtop needs Node 20.19 or later, but this is Node ${node}\n`)
   if (!existsSync(BUNDLER)) {
     fail("swarmtop can't be built without its development packages: run npm install --include=dev\n")
   }

@@ -1,3 +1,4 @@
+import '../basics/polyfills.ts'
 import packageJson from '../../package.json' with { type: 'json' }
 import { EXIT_OK, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { exitAfterResult, exitOnSignals } from '../process/exit-process.ts'

@@ -1,3 +1,4 @@
+import '../basics/polyfills.ts'
 import { parentPort } from 'node:worker_threads'
 import { createPlanMessageHandler } from './worker-messages.ts'
 

@@ -11,14 +11,17 @@ export const checkPlatform = (platform: NodeJS.Platform): string | null =>
  */
 export function checkNodeVersion(version: string, command: readonly string[]): string | null {
   const [major = 0, minor = 0] = version.split('.').map(Number)
-  const isOld = major < MIN_NODE.major || (major === MIN_NODE.major && minor < MIN_NODE.minor)
+  const needed = major <= 20 ? MIN_NODE : MIN_NODE_22
+  const isOld = major < needed.major || (major === needed.major && minor < needed.minor)
   if (!isOld) return null
-  return `swarmtop: Node ${version} is too old, ${MIN_NODE.major}.${MIN_NODE.minor} or later is needed. This command runs it with Node 24:
+  return `swarmtop: Node ${version} is too old, ${needed.major}.${needed.minor} or later is needed. This command runs it with Node 24:
 npx -p node@24 node ${command.map(quote).join(' ')}\n`
 }
 
-/** The first version with `process.getBuiltinModule`. */
-const MIN_NODE = { major: 22, minor: 3 }
+/** Debian 13 has this version. */
+const MIN_NODE = { major: 20, minor: 19 }
+/** Node 20.19 is younger than Node 21 and 22.2, which lack `process.getBuiltinModule`. */
+const MIN_NODE_22 = { major: 22, minor: 3 }
 
 /** `quoteForShell` uses functions that older Nodes lack. */
 const quote = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`)

@@ -88,7 +88,9 @@ const getSecureContext = memoize(({ ca, cert, key, verify }: TlsMaterial): Secur
  * read them since version 22.15; `undefined` means Node's own list.
  */
 function readTrustedCertificates(): string[] | undefined {
-  const { getCACertificates } = process.getBuiltinModule('node:tls')
+  const { getCACertificates } = process.getBuiltinModule('node:tls') as {
+    getCACertificates?: (store: string) => string[]
+  }
   if (getCACertificates === undefined) return undefined
   return [...new Set([...getCACertificates('default'), ...getCACertificates('system')])]
 }
