@@ -18,6 +18,10 @@ export function visibleText(text: string, isAscii = false): string {
     .replace(ISOLATED_MARK, '◌')
 }
 
+/** Spells the symbols of the program's own texts in ASCII, and keeps all other characters. */
+export const spellSymbols = (text: string): string =>
+  text.replace(NOT_ASCII, symbol => ASCII_SPELLINGS[symbol] ?? symbol)
+
 /** The output of `--json`. */
 export const formatJsonOutput = (value: unknown): string => `${visibleJson(JSON.stringify(value, null, 2))}\n`
 

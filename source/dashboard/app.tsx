@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
-import { STRONG } from '../text/theme/theme.ts'
+import { type Palette, STRONG } from '../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from './components/area.ts'
 import {
   PaletteContext,
@@ -52,9 +52,10 @@ type ProviderProps = { readonly state: State; readonly children: ReactNode }
 
 /** The palette stays the same object, because a new one renders every line again. */
 export function DashboardProvider({ state, children }: ProviderProps): ReactNode {
-  const { theme } = state.ui.preferences
-  const { depth } = state.ui.terminal
-  const palette = useMemo(() => ({ theme, depth }), [theme, depth])
+  const { preferences, terminal } = state.ui
+  const { depth, isBackgroundUnknown } = terminal
+  const theme = isBackgroundUnknown && !preferences.isThemeChosen ? 'neutral' : preferences.theme
+  const palette = useMemo((): Palette => ({ theme, depth }), [theme, depth])
   return (
     <StateContext value={state}>
       <PaletteContext value={palette}>
@@ -123,7 +124,8 @@ function TooSmall({ size }: { readonly size: TerminalSize }): ReactNode {
       <Line look={STRONG}>The terminal is too small</Line>
       <Line>{`it has ${size.columns}x${size.rows},`}</Line>
       <Line>{`swarmtop needs ${MIN_TERMINAL_SIZE.columns}x${MIN_TERMINAL_SIZE.rows}`}</Line>
-      <Line>q quits</Line>
+      <Line>q quits. Try:</Line>
+      <Line look={STRONG}>swarmtop status</Line>
     </Box>
   )
 }

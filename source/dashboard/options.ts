@@ -10,6 +10,8 @@ export type Options = {
   readonly intervalMs: number
   readonly isReadOnly: boolean
   readonly isAscii: boolean
+  /** The user has set `ascii: false`, so the terminal's widths do not change the characters. */
+  readonly isUnicodeChosen?: true
   readonly hasColour: boolean
   readonly record: RecordOptions | null
   readonly castFile: string | null

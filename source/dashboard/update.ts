@@ -51,7 +51,7 @@ import { onWhatIfEvent, shareInventoryWithWhatIf } from './features/what-if/what
 import { readNeededNodes } from './frame/find-node-needs.ts'
 import { onPasted, pressKey, resolveAltKey } from './input/key-press.ts'
 import { onClicked, onWheeled } from './input/mouse.ts'
-import { onBackgroundReported } from './input/preferences.ts'
+import { onBackgroundReported, onCharsetReported } from './input/preferences.ts'
 import { onFolderListed } from './input/prompt.ts'
 import { addToJournal } from './state/add-to-journal.ts'
 import { withUi } from './state/change-state.ts'
@@ -131,6 +131,8 @@ function handleEvent(state: State, event: AppEvent): Step {
       return stay(withUi(state, { terminal: event.terminal }))
     case 'background-reported':
       return stay(onBackgroundReported(state, event.isLight))
+    case 'charset-reported':
+      return stay(onCharsetReported(state, event.charset))
     case 'installation-changed':
       return stay(withUi(state, { isProgramReplaced: event.isReplaced }))
     case 'key-pressed':

@@ -1,4 +1,5 @@
 import { type FileHandle, open } from 'node:fs/promises'
+import { withUi } from '../dashboard/state/change-state.ts'
 import type { AppEvent } from '../dashboard/state/event.ts'
 import { lacksTasks } from '../dashboard/state/live-state.ts'
 import type { State } from '../dashboard/state/state.ts'
@@ -73,7 +74,8 @@ export async function openCast(options: {
     const recorded = pending
     pending = null
     if (recorded === null || hasStopped) return
-    const { state } = recorded
+    // Players don't need the fallbacks for this terminal's widths and unknown background.
+    const state = withUi(recorded.state, { terminal: initialState.ui.terminal })
     // Later keys wait for their own frame, so that the times in the file never decrease.
     const events = pendingKeys.splice(0, pendingKeys.findLastIndex(({ at }) => at <= recorded.at) + 1)
     for (const label of takeNewMarkers(state)) events.push({ at: recorded.at, kind: 'marker', label })

@@ -37,6 +37,8 @@ export function isUtf8Locale({ LC_ALL, LC_CTYPE, LANG }: NodeJS.ProcessEnv): boo
 export const isOverSsh = ({ SSH_CONNECTION = '', SSH_TTY = '' }: NodeJS.ProcessEnv): boolean =>
   SSH_CONNECTION !== '' || SSH_TTY !== ''
 
+export const isInGnuScreen = ({ STY = '' }: NodeJS.ProcessEnv): boolean => STY !== ''
+
 /** Says why the dashboard can't run on this terminal and how to correct that. Null if it can run. */
 export function explainUnusableTerminal({ TERM = '' }: NodeJS.ProcessEnv): string | null {
   if (TERM === 'dumb') {

@@ -1,6 +1,6 @@
 import { cutEnd, cutMiddle, cutStart, splitGraphemes, textWidth } from '../basics/cells.ts'
 import { memoize, memoizeLast } from '../basics/memoize.ts'
-import { PRINTABLE, visibleText } from '../basics/visible-text.ts'
+import { PRINTABLE } from '../basics/visible-text.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { cutName, measureWidest } from './cut-name.ts'
 
@@ -8,7 +8,11 @@ import { cutName, measureWidest } from './cut-name.ts'
 export type ShortName = (name: string) => string
 
 /** `cutSign`: replaces a part of a name. `domain`: the end that all node names share. */
-export type Spelling = { readonly isAscii: boolean; readonly cutSign: string; readonly domain: string }
+export type Spelling = {
+  readonly toVisible: (text: string) => string
+  readonly cutSign: string
+  readonly domain: string
+}
 
 /**
  * Shortens names to `width` cells, with one cut sign at most, so that no two of `names` look alike. If a name is too
@@ -85,10 +89,10 @@ const findDomain = memoize((nodes: Cluster['snapshot']['nodes']): string => {
 })
 
 function shortenTogether(names: readonly string[], width: number, spelling: Spelling): ReadonlyMap<string, string> {
-  const { cutSign, isAscii } = spelling
-  const hasLongName = () => measureWidest(names.map(name => visibleText(name, isAscii))) > width
+  const { cutSign, toVisible } = spelling
+  const hasLongName = () => measureWidest(names.map(toVisible)) > width
   const domain = spelling.domain !== '' && hasLongName() ? spelling.domain : ''
-  const texts = new Map(names.map(name => [name, dropDomain(visibleText(name, isAscii), domain)]))
+  const texts = new Map(names.map(name => [name, dropDomain(toVisible(name), domain)]))
   const all = [...texts.values()]
   const nonAsciiCount = all.filter(text => !PRINTABLE.test(text)).length
   const short = new Map<string, string>()
@@ -108,8 +112,8 @@ function shortenTogether(names: readonly string[], width: number, spelling: Spel
   return short
 }
 
-function dropDomainIfTooLong(name: string, width: number, { isAscii, domain }: Spelling): string {
-  const whole = visibleText(name, isAscii)
+function dropDomainIfTooLong(name: string, width: number, { toVisible, domain }: Spelling): string {
+  const whole = toVisible(name)
   return textWidth(whole) <= width ? whole : dropDomain(whole, domain)
 }
 

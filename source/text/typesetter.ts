@@ -1,5 +1,6 @@
 import { cutEnd, cutMiddle, cutStart, dropCells, textWidth } from '../basics/cells.ts'
-import { visibleText } from '../basics/visible-text.ts'
+import { spellSymbols, visibleText } from '../basics/visible-text.ts'
+import { addFillers } from './ambiguous-width.ts'
 import { commandRows, toPrintableCommand } from './command.ts'
 import { cutImage } from './cut-name.ts'
 import type { Passage } from './passage.ts'
@@ -50,14 +51,24 @@ export type Typesetter = {
   readonly layOut: (passages: readonly Passage[], width: number) => readonly Row[]
 }
 
+const TO_VISIBLE: Readonly<Record<Charset, (text: string) => string>> = {
+  unicode: text => visibleText(text),
+  console: text => visibleText(text.replaceAll('✗', GLYPHS.console.cross)),
+  wide: text => addFillers(visibleText(spellSymbols(text))),
+  ascii: text => visibleText(text, true),
+}
+
 export function createTypesetter(charset: Charset, domain = ''): Typesetter {
   const glyphs = GLYPHS[charset]
-  const spelling: Spelling = { isAscii: charset === 'ascii', cutSign: glyphs.cut, domain }
-  const toVisible = (text: string) =>
-    visibleText(charset === 'console' ? text.replaceAll('✗', glyphs.cross) : text, spelling.isAscii)
-  const toPrintable = (command: string) => toPrintableCommand(command, spelling.isAscii)
+  const toVisible = TO_VISIBLE[charset]
+  const spelling: Spelling = { toVisible, cutSign: glyphs.cut, domain }
   const toVisibleRow = (row: Row) => row.map(({ text, look }) => span(toVisible(text), look))
   const truncate = (row: Row, width: number) => takeSpans(row, width).spans
+
+  function toPrintable(command: string): string {
+    const printable = toPrintableCommand(command, charset === 'ascii')
+    return toVisible(printable) === printable ? printable : toPrintableCommand(command, true)
+  }
 
   function measure(text: string | Row): number {
     if (typeof text === 'string') return textWidth(toVisible(text))

@@ -45,8 +45,8 @@ test('a terminal that is too small shows the required size, in the rows that it 
     'The terminal is too…',
     'it has 20x5,',
     'swarmtop needs 60x16',
-    'q quits',
-    '',
+    'q quits. Try:',
+    'swarmtop status',
   ])
   assert.deepEqual(linesOf(appWith(wellReading), 20, 2), ['The terminal is too…', 'it has 20x2,'])
 })

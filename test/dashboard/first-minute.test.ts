@@ -175,6 +175,15 @@ test('the theme follows the background until the user chooses one', async t => {
   assert.equal(dashboard.state().ui.preferences.theme, 'safe')
 })
 
+test('Ctrl+L leaves a confirmation as it is', async t => {
+  const dashboard = await startDashboard(t, 'quiet-day')
+  await dashboard.press('d')
+  await dashboard.pass(2000)
+  await dashboard.press('ctrl+l')
+  assert.doesNotMatch(dashboard.screen(), /Ctrl\+L/)
+  assert.match(dashboard.screen(), /Drain node1\?/)
+})
+
 test('an unconfirmed copy says that the terminal was asked', async t => {
   const dashboard = await startDashboard(t, 'quiet-day')
   await dashboard.dispatch({ kind: 'copied', isConfirmed: false, notice: { weight: 'info', text: ' checkout' } })

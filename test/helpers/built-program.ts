@@ -14,7 +14,7 @@ const DIST = join(import.meta.dirname, '../../dist')
 /** A scenario for tests in real time. The timeline of the default scenario kills a node by itself. */
 export const STILL_SWARM = join(import.meta.dirname, 'still-swarm.yaml')
 
-type Options = Pick<TerminalOptions, 'columns' | 'rows' | 'env'> & {
+type Options = Pick<TerminalOptions, 'columns' | 'rows' | 'env' | 'reportsBackground' | 'isAmbiguousWide'> & {
   /** A command that gets the program as its last arguments, such as a shell that sets a limit. */
   readonly wrapper?: readonly string[]
   /** A module that Node imports before the program. */
@@ -54,7 +54,13 @@ export function swarmtop(args: readonly string[], options: Options = {}) {
     /** Opens it in a terminal until the test ends, with a temporary home folder. */
     open: (t: TestScope): Terminal => {
       const home = options.env?.HOME ?? temporaryFolder(t)
-      const terminal = openTerminal({ command, columns, rows, env: { HOME: home, TMPDIR: home, ...options.env } })
+      const terminal = openTerminal({
+        ...options,
+        command,
+        columns,
+        rows,
+        env: { HOME: home, TMPDIR: home, ...options.env },
+      })
       atEnd(t, terminal.close)
       return terminal
     },

@@ -62,3 +62,13 @@ test('the end of a text is kept if its start is cut', () => {
   assert.equal(keepEnd('registry.example.com/api:1.9', 8), '…api:1.9')
   assert.equal(keepEnd('api:1.9', 8), 'api:1.9')
 })
+
+test('where ambiguous letters are wide, they count two cells, and a command has none of them', () => {
+  const { measure, toVisible, keepEnd, toPrintable } = createTypesetter('wide')
+  assert.deepEqual(['café', 'ä', '서울', '①', 'é\u0301'].map(measure), [5, 1, 4, 2, 2])
+  assert.equal(toVisible('▲ 서울 · 1 → 2\u001b'), '! 서울 - 1 -> 2␛')
+  assert.equal(toVisible(toVisible('café é\u0301')), toVisible('café é\u0301'))
+  assert.equal(keepEnd('ééé', 4), toVisible('~é'))
+  assert.equal(toPrintable("docker node update --label-add 'a=서울' m1"), "docker node update --label-add 'a=서울' m1")
+  assert.match(toPrintable("docker node update --label-add 'a=é·' m1"), /\\xc3\\xa9\\xc2\\xb7/)
+})

@@ -141,7 +141,7 @@ function simulationRow(state: State): Row {
 
 const SIMULATION_LOOK: Look = { role: 'series-4' }
 /** A copy has the names of the user's swarm, so it could be taken for it. */
-const COPY_LOOK: Look = { ...SIMULATION_LOOK, bold: true, inverse: true }
+const COPY_LOOK: Look = { ...SIMULATION_LOOK, inverse: true }
 
 /** The name from the command line or the context; that of the manager while a fallback host answers. */
 function sourceNameSpan(state: State, host: number): Span {

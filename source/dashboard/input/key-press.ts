@@ -37,6 +37,7 @@ import { reopenPrompt, searchHelp } from './search.ts'
  */
 export function pressKey(before: State, key: string, isBatched = false): Step {
   if (isBatched && endsComposition(before, key)) return stay(before)
+  if (key === REDRAW_KEY && isScreenCovered(before)) return stay(before)
   const lastSeenEntry =
     before.past === null ? newestEntryNumber(before.swarm.journal) : before.ui.navigation.lastSeenEntry
   const state = withNavigation(storeSelections(before), { notice: null, lastSeenEntry })
@@ -61,6 +62,12 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
   const pressed = pressRecoveryKey(state, card, key) ?? pressUnderCard(state, key)
   return pressed ?? stay(notifyNoEffect(state, formatNoEffect(state, key, 'Esc closes this card, Ctrl+C quits.')))
 }
+
+/** The terminal draws everything again for this key. So it is no wrong key in a confirmation or on a card. */
+export const REDRAW_KEY = 'ctrl+l'
+
+const isScreenCovered = (state: State): boolean =>
+  state.swarm.operations.question !== null || state.ui.navigation.isHelpOpen || visibleRecoveryCard(state) !== null
 
 /** An input method sends its text together with the Space or Enter that ends it. That key must not act on a row. */
 const endsComposition = ({ ui }: State, key: string): boolean =>

@@ -1,4 +1,5 @@
 import { MINUTE_MS } from '../../basics/time-units.ts'
+import type { Terminal } from '../../text/theme/terminal.ts'
 import { THEME_NAMES } from '../../text/theme/themes.ts'
 import { scaleStart } from '../components/slots/time-scale.ts'
 import { setKeepsTrends } from '../features/nodes/read-nodes.ts'
@@ -43,11 +44,30 @@ function changeTheme(state: State, name: string): State {
     : withPreferences(state, { theme, isThemeChosen: true })
 }
 
-export function onBackgroundReported(state: State, isLight: boolean): State {
-  const { preferences } = state.ui
+export function onBackgroundReported(state: State, isLight: boolean | null): State {
+  const { preferences, terminal } = state.ui
+  if (preferences.isThemeChosen) return state
+  if (isLight === null)
+    return preferences.isBackgroundInEnvironment ? state : withTerminal(state, { isBackgroundUnknown: true })
   const theme = isLight ? 'light' : DEFAULT_PREFERENCES.theme
-  return preferences.isThemeChosen || preferences.theme === theme ? state : withPreferences(state, { theme })
+  if (preferences.theme === theme && !terminal.isBackgroundUnknown) return state
+  return withPreferences(withTerminal(state, { isBackgroundUnknown: false }), { theme })
 }
+
+/** Changes the characters, and says why. A warning of the start stays in front of that. */
+export function onCharsetReported(state: State, charset: keyof typeof CHARSET_NOTICES): State {
+  const { notice } = state.ui.navigation
+  const text = notice === null ? CHARSET_NOTICES[charset] : `${notice.text}. ${CHARSET_NOTICES[charset]}`
+  return notify(withTerminal(state, { charset }), notice?.weight ?? 'info', text)
+}
+
+const CHARSET_NOTICES = {
+  wide: 'This terminal draws symbols two cells wide, so swarmtop uses ASCII symbols',
+  ascii: 'This terminal is not set to UTF-8, so swarmtop uses only ASCII',
+} as const
+
+const withTerminal = (state: State, change: Partial<Terminal>): State =>
+  withUi(state, { terminal: { ...state.ui.terminal, ...change } })
 
 /** Turns mouse support on, or leaves the mouse to the terminal. */
 function switchMouse(state: State, word: string): State {

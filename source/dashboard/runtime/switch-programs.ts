@@ -50,4 +50,9 @@ export function switchPrograms(main: Program): SwitchedProgram {
 }
 
 const USER_INPUT: ReadonlySet<Event['kind']> = new Set(['key-pressed', 'pasted', 'clicked', 'wheeled'])
-const FOR_BOTH: ReadonlySet<Event['kind']> = new Set(['resized', 'terminal-detected', 'background-reported'])
+const FOR_BOTH: ReadonlySet<Event['kind']> = new Set([
+  'resized',
+  'terminal-detected',
+  'background-reported',
+  'charset-reported',
+])

@@ -42,7 +42,10 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'resized'; readonly columns: number; readonly rows: number }
   | { readonly kind: 'installation-changed'; readonly isReplaced: boolean }
   | { readonly kind: 'terminal-detected'; readonly terminal: Terminal }
-  | { readonly kind: 'background-reported'; readonly isLight: boolean }
+  /** `isLight` is null if the terminal has not answered. */
+  | { readonly kind: 'background-reported'; readonly isLight: boolean | null }
+  /** The terminal would break frames with the usual characters. */
+  | { readonly kind: 'charset-reported'; readonly charset: 'wide' | 'ascii' }
   /**
    * `key`: as in the key table: `d`, `D`, `ctrl+d`, `enter`, `esc`, `up`, `pagedown`, `space`; or one of them
    * with Alt: `alt+b`. `isBatched`: the terminal sent it together with other characters.

@@ -150,6 +150,8 @@ export type Preferences = {
   readonly theme: ThemeName
   /** The user has set the theme, so the terminal's background does not change it. */
   readonly isThemeChosen?: true
+  /** The theme suits the background that the environment names, so the terminal need not report one. */
+  readonly isBackgroundInEnvironment?: true
   /** The time span of time lines. `latest`: it follows the latest events. `null`: everything that is known. */
   readonly windowMs: number | 'latest' | null
   /** Whether the overview reads CPU and memory from the nodes. `null`: only in a small simulation. */

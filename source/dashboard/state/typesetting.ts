@@ -1,6 +1,4 @@
-import { textWidth } from '../../basics/cells.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
-import { visibleText } from '../../basics/visible-text.ts'
 import type { ClusterService } from '../../swarm/cluster/cluster.ts'
 import { dropDomain, nodeDomain, nodeNames } from '../../text/short-names.ts'
 import type { Terminal } from '../../text/theme/terminal.ts'
@@ -15,13 +13,11 @@ export function typesetterOf({ ui, swarm: { reading } }: State): Typesetter {
 const reuseTypesetter = memoizeLast(({ charset }: Terminal, domain: string) => createTypesetter(charset, domain))
 
 /** The length of the longest name of a node, without the domain that all share. */
-export const measureNodeNames = ({ swarm: { reading }, ui: { terminal } }: State): number =>
-  reading === null
-    ? 0
-    : measureLongest(nodeNames(reading.cluster), nodeDomain(reading.cluster), terminal.charset === 'ascii')
+export const measureNodeNames = (state: State): number =>
+  state.swarm.reading === null ? 0 : measureLongest(nodeNames(state.swarm.reading.cluster), typesetterOf(state))
 
-const measureLongest = memoizeLast((names: readonly string[], domain: string, isAscii: boolean): number =>
-  names.reduce((longest, name) => Math.max(longest, textWidth(visibleText(dropDomain(name, domain), isAscii))), 1),
+const measureLongest = memoizeLast((names: readonly string[], { measure, domain }: Typesetter): number =>
+  names.reduce((longest, name) => Math.max(longest, measure(dropDomain(name, domain))), 1),
 )
 
 /** The name of a node or a service in `width` cells. It differs from all others, also from those out of sight. */

@@ -75,6 +75,7 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'shell-ended',
   'copied',
   'background-reported',
+  'charset-reported',
   'moment-not-found',
   'context-changed',
   'context-refused',

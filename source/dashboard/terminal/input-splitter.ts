@@ -106,7 +106,7 @@ const isUnfinished = (input: string): boolean =>
 /** Restores the first two characters of a terminal's answer if they have timed out, so that the rest is not typed. */
 function restoreAnswerStart(chunk: string): string {
   if (chunk.startsWith('11;rgb')) return `${ESC}]${chunk}`
-  return /^\?\d+;[\d;]*c/.test(chunk) ? `${ESC}[${chunk}` : chunk
+  return /^(?:\?\d+;[\d;]*c|\d+;\d+R)/.test(chunk) ? `${ESC}[${chunk}` : chunk
 }
 
 const TEXT = /^[^\u001b]+/

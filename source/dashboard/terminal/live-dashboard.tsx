@@ -7,7 +7,6 @@ import type { FrameLimits } from '../options.ts'
 import type { Program } from '../runtime/program.ts'
 import { type ClickableRows, ClickableRowsContext } from '../screens/panels/use-list.ts'
 import type { State } from '../state/state.ts'
-import { type BackgroundQuery, createBackgroundQuery } from './background-query.ts'
 import { delayResize } from './delay-resize.ts'
 import { diffOutput } from './diff-output.ts'
 import type { ExternalPrograms } from './external-program.ts'
@@ -15,10 +14,13 @@ import { filterInput, type MouseAction } from './filter-input.ts'
 import { drawOnChange, type Frames } from './frames.ts'
 import { useKeys } from './keyboard.ts'
 import { syncMouseMode } from './mouse-mode.ts'
+import { invalidateOnNewContent, isRedrawKey } from './redraw.ts'
+import { createTerminalQuery, type QueryTopics, type TerminalQuery } from './terminal-query.ts'
 
 type ShowOptions = {
   readonly program: Program
   readonly limits: FrameLimits
+  readonly queryTopics: QueryTopics
   readonly externalPrograms: ExternalPrograms
   readonly onDrawn: (state: State) => void
   /** Called after the first frame. */
@@ -28,15 +30,15 @@ type ShowOptions = {
 
 /** Gives the terminal to Ink until the program ends. Settles when the terminal is restored, also after an error. */
 export async function showDashboard(options: ShowOptions): Promise<void> {
-  const { program, limits, externalPrograms, onDrawn, onStarted, whenEnded } = options
+  const { program, limits, queryTopics, externalPrograms, onDrawn, onStarted, whenEnded } = options
   const frames = drawOnChange({ program, clock: SYSTEM_CLOCK, limits, output: process.stdout, onDrawn })
-  const output = delayResize(diffOutput(process.stdout, frames.onShown), externalPrograms.isOpen)
+  const diffed = diffOutput(process.stdout, frames.onShown)
+  invalidateOnNewContent(frames, diffed.invalidate)
+  const output = delayResize(diffed.stream, externalPrograms.isOpen)
   // Ink enables raw mode only after its first frame. Until then, the terminal would echo keys.
   process.stdin.setRawMode(true)
-  const background = createBackgroundQuery(SYSTEM_CLOCK, isLight =>
-    program.dispatch({ kind: 'background-reported', isLight }),
-  )
-  if (!program.state().ui.preferences.isThemeChosen) background.send(sequence => process.stdout.write(sequence))
+  const query = createTerminalQuery(SYSTEM_CLOCK, program.dispatch)
+  query.send(queryTopics, sequence => process.stdout.write(sequence))
   process.stdout.write(CLEAR_LINE)
   const { promise: whenFailed, reject: onError } = Promise.withResolvers<never>()
   const onResized = () => output.emitResize(screen.clear)
@@ -44,19 +46,19 @@ export async function showDashboard(options: ShowOptions): Promise<void> {
   const dashboard = (
     <ExitOnError onError={onError}>
       <ClickableRowsContext value={clickableRows}>
-        <LiveDashboard {...{ program, frames, externalPrograms, background, onResized }} />
+        <LiveDashboard {...{ program, frames, externalPrograms, query, onResized }} onRedraw={diffed.redraw} />
       </ClickableRowsContext>
     </ExitOnError>
   )
   const onMouse = (action: MouseAction) => dispatchMouseAction(program, clickableRows, action)
-  const stdin = filterInput(process.stdin, SYSTEM_CLOCK, onMouse, background.intercept)
+  const stdin = filterInput(process.stdin, SYSTEM_CLOCK, onMouse, query.intercept)
   const screen: Instance = restoreOnError(() => render(dashboard, { ...INK_OPTIONS, stdin, stdout: output.stream }))
   const whenStarted = screen.waitUntilRenderFlush().then(onStarted)
   try {
     await Promise.race([whenEnded, whenFailed, whenStarted.then(screen.waitUntilExit)])
   } finally {
     frames.stop()
-    await background.finishBefore(async () => {
+    await query.finishBefore(async () => {
       restoreOnError(screen.unmount)
       await screen.waitUntilExit()
     })
@@ -86,7 +88,7 @@ function restoreOnError<T>(paint: () => T): T {
 
 /** Turns off the marks around pasted text, leaves the alternate screen, and shows the cursor. */
 const RESTORE_TERMINAL = '\u001b[?2004l\u001b[?1049l\u001b[?25h'
-/** Erases the echo of keys that were typed before the start. */
+/** Erases the text of the query, and the echo of keys that were typed before the start. */
 const CLEAR_LINE = '\r\u001b[K'
 
 function dispatchMouseAction(program: Program, rows: ClickableRows, { column, row, ...action }: MouseAction): void {
@@ -114,23 +116,25 @@ export class ExitOnError extends Component<BoundaryProps, { readonly hasFailed: 
 
 type LiveProps = Pick<ShowOptions, 'program' | 'externalPrograms'> & {
   readonly frames: Frames
-  readonly background: BackgroundQuery
+  readonly query: TerminalQuery
   /** Called after the first frame for a new size of the terminal. */
   readonly onResized: () => void
+  /** Called for a key that draws the whole screen again. */
+  readonly onRedraw: () => void
 }
 
 /** Renders the frames of the program, and sends it the keys. */
-export function LiveDashboard({ program, frames, externalPrograms, background, onResized }: LiveProps): ReactNode {
+export function LiveDashboard({ program, frames, externalPrograms, query, onResized, onRedraw }: LiveProps): ReactNode {
   const { state } = useSyncExternalStore(frames.subscribe, frames.latest)
   const { size } = state.ui
   const { suspendTerminal } = useApp()
   useEffect(() => {
     const mouse = syncMouseMode(program, sequence => process.stdout.write(sequence))
     externalPrograms.setSuspendTerminal(run =>
-      mouse.suspendDuring(() => background.finishBefore(() => suspendTerminal(run))),
+      mouse.suspendDuring(() => query.finishBefore(() => suspendTerminal(run))),
     )
     return mouse.stop
-  }, [program, externalPrograms, background, suspendTerminal])
+  }, [program, externalPrograms, query, suspendTerminal])
   useEffect(() => () => clearScreen(externalPrograms), [externalPrograms])
   const [firstSize] = useState(size)
   useEffect(() => {
@@ -138,6 +142,7 @@ export function LiveDashboard({ program, frames, externalPrograms, background, o
   }, [size, firstSize, onResized])
   useKeys(
     (key, isBatched) => {
+      if (isRedrawKey(program.state(), key)) onRedraw()
       if (key === SUSPEND_KEY && !isBound(program.state(), key)) void externalPrograms.suspendProcess()
       else program.dispatch({ kind: 'key-pressed', key, ...(isBatched && { isBatched }) })
     },

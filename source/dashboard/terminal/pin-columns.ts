@@ -1,5 +1,6 @@
 import { textWidth } from '../../basics/cells.ts'
 import { NARROW } from '../../basics/fast-segmenter.ts'
+import { removeFillers } from '../../text/ambiguous-width.ts'
 
 /**
  * Keeps text in its columns on every terminal: the width of an emoji or a combining mark depends on the terminal's
@@ -18,7 +19,7 @@ export function pinColumns(output: string, columns: number): string {
     column += textWidth(text)
     return UNKNOWN_WIDTH.test(text) && column < columns ? `${text}\u001b[${column + 1}G\u001b[K` : text
   })
-  return `\u001b[?7l${pinned}\u001b[?7h`
+  return `\u001b[?7l${removeFillers(pinned)}\u001b[?7h`
 }
 
 const KNOWN_WIDTH = ` -~${NARROW}`

@@ -89,7 +89,8 @@ export async function runDashboard(
     },
     onBackgroundSignal: signal => {
       backgroundSignal = signal
-      releaseTerminal(process.stdout)
+      // The shell has the terminal, and the sequences that restore it would move the cursor away from the prompt.
+      discardOutput(process.stdout)
     },
   })
   onListening()
@@ -99,6 +100,10 @@ export async function runDashboard(
   const whenUnmounted = showDashboard({
     program,
     limits: options.frameLimits,
+    queryTopics: {
+      background: !options.preferences.isThemeChosen,
+      widths: !options.isAscii && !options.isUnicodeChosen,
+    },
     externalPrograms,
     onDrawn: state => cast.recorder?.recordFrame(state),
     onStarted: async () => {
@@ -120,8 +125,9 @@ export async function runDashboard(
   stopWatchingMemory()
   await cast.recorder?.close()
   await close()
+  // On exit, Ink shows the cursor again by writing to standard error, even if that is a file or a stalled terminal.
+  if (!process.stderr.isTTY) process.once('exit', () => discardOutput(process.stderr))
   if (!isResponsive) {
-    // On exit, Ink shows the cursor again by writing to standard error.
     disableBlockingWrites(process.stderr)
     process.exit(EXIT_OUTPUT)
   }
@@ -207,12 +213,9 @@ function printExitMessages(state: State, crash: unknown, castError: string | nul
   return failCommand(explainFailure(state, link.problem), EXIT_NO_READING)
 }
 
-/**
- * Discards all further output, for a process that ends in the background. The shell has the terminal then, and the
- * sequences that restore it would move the cursor away from the prompt. Callbacks of `write` are still called.
- */
-function releaseTerminal(terminal: NodeJS.WriteStream): void {
-  terminal.write = (_: unknown, ...rest: unknown[]) => {
+/** Discards all further output. Callbacks of `write` are still called. */
+function discardOutput(stream: NodeJS.WriteStream): void {
+  stream.write = (_: unknown, ...rest: unknown[]) => {
     const whenWritten = rest.at(-1)
     if (typeof whenWritten === 'function') process.nextTick(whenWritten)
     return true

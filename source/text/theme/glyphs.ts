@@ -197,6 +197,7 @@ const ASCII_GLYPHS: Glyphs = {
 export const GLYPHS: Readonly<Record<Charset, Glyphs>> = {
   unicode: UNICODE_GLYPHS,
   console: CONSOLE_GLYPHS,
+  wide: ASCII_GLYPHS,
   ascii: ASCII_GLYPHS,
 }
 

@@ -7,11 +7,11 @@ import type { TaskState } from '../../swarm/rules/task-states.ts'
 import type { UpdateState } from '../../swarm/rules/update-states.ts'
 import type { NodeState } from '../../swarm/snapshot/node.ts'
 import type { Depth } from './terminal.ts'
-import { type Role, SELECTION_COLOURS, type Style, THEMES, type ThemeName } from './themes.ts'
+import { type Role, SELECTION_COLOURS, type ShownTheme, type Style, THEMES } from './themes.ts'
 
 /** The colours in which looks are drawn. */
 export type Palette = {
-  readonly theme: ThemeName
+  readonly theme: ShownTheme
   readonly depth: Depth
   /** All text is quiet, whatever its look is. */
   readonly isFaded?: boolean
@@ -44,7 +44,7 @@ export const GOOD: Look = { role: 'good' }
 export const WARNING: Look = { role: 'warning' }
 export const DANGER: Look = { role: 'danger' }
 /** For the worst state of a swarm: it has no majority. */
-export const ALARM: Look = { role: 'danger', bold: true, inverse: true }
+export const ALARM: Look = { role: 'danger', inverse: true }
 export const KEY: Look = { role: 'key' }
 /** For facts that the user must not overlook: a simulation, read-only mode. */
 export const BADGE: Look = { role: 'badge' }
@@ -52,7 +52,7 @@ export const BADGE: Look = { role: 'badge' }
 /** Earlier versions of a service, the latest first. They repeat after the last one. */
 export const OLD_VERSIONS: readonly [Look, ...Look[]] = [{ role: 'old' }, { role: 'older' }]
 /** A search result. */
-export const HIT: Look = { role: 'warning', bold: true, inverse: true }
+export const HIT: Look = { role: 'warning', inverse: true }
 /** The name of a field beside its value. */
 export const FIELD: Look = { role: 'series-1' }
 
@@ -84,7 +84,10 @@ export function styleOf(look: Look, palette: Palette): Style {
   if (selection !== undefined) return styleOfSelected(look, selection, palette)
   const style = THEMES[theme][role][depth]
   if (bold === undefined && inverse === undefined) return style
-  return { ...style, ...(bold && { bold }), ...(inverse && { inverse }) }
+  if (!inverse && !style.inverse) return { ...style, ...(bold && { bold }) }
+  // Inverse text is never bold: PuTTY would brighten its dark letters.
+  const { bold: _, ...regular } = style
+  return { ...regular, inverse: true }
 }
 
 /**
@@ -100,8 +103,7 @@ function styleOfSelected({ selection: _, ...look }: Look, selection: 'focused' |
   }
   if (selection === 'unfocused') return styleOf({ ...look, bold: true }, palette)
   const isWarning = role === 'warning' || role === 'danger'
-  const bold = isWarning || role === 'strong' || look.bold === true
-  return styleOf({ ...(isWarning && { role }), inverse: true, bold }, palette)
+  return styleOf({ ...(isWarning && { role }), inverse: true }, palette)
 }
 
 export type TextWeight = 'good' | 'info' | 'warning' | 'danger'

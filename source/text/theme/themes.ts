@@ -25,7 +25,7 @@ export type Theme = Readonly<Record<Role, { readonly 16: Style; readonly 256: St
  * light ones. `safe` and `light` use hues that people with red-green colour blindness can distinguish, after Okabe and
  * Ito (https://jfly.uni-koeln.de/color/). The first 16 colours differ between terminals; the other 240 are fixed.
  */
-export const THEMES: Readonly<Record<ThemeName, Theme>> = {
+export const THEMES: Readonly<Record<ShownTheme, Theme>> = {
   safe: {
     ...commonStyles({ quiet: 246, faint: 240 }),
     good: colour(14, 43),
@@ -34,7 +34,7 @@ export const THEMES: Readonly<Record<ThemeName, Theme>> = {
     old: colour(12, 75),
     older: colour(13, 176),
     key: colour(6, 117, { bold: true }),
-    badge: colour(5, 175, { bold: true, inverse: true }),
+    badge: colour(5, 175, { inverse: true }),
     ...series([6, 75], [3, 214], [2, 79], [5, 175], [14, 229], [13, 147]),
   },
   dark: {
@@ -45,7 +45,7 @@ export const THEMES: Readonly<Record<ThemeName, Theme>> = {
     old: colour(12, 75),
     older: colour(13, 176),
     key: colour(6, 80, { bold: true }),
-    badge: colour(5, 176, { bold: true, inverse: true }),
+    badge: colour(5, 176, { inverse: true }),
     ...series([6, 80], [3, 221], [2, 78], [5, 176], [14, 111], [13, 216]),
   },
   light: {
@@ -53,11 +53,23 @@ export const THEMES: Readonly<Record<ThemeName, Theme>> = {
     good: colour(4, 26),
     warning: colour(5, 94),
     danger: colour(1, 125, { bold: true }),
-    old: colour(6, 23),
-    older: colour(2, 90),
-    key: colour(6, 24, { bold: true }),
-    badge: colour(5, 90, { bold: true, inverse: true }),
-    ...series([4, 26], [5, 90], [6, 23], [2, 22], [1, 125], [3, 94]),
+    old: colour(8, 23),
+    older: colour(0, 90),
+    key: colour(null, 24, { bold: true }),
+    badge: colour(5, 90, { inverse: true }),
+    ...series([4, 26], [5, 90], [8, 23], [12, 22], [1, 125], [0, 94]),
+  },
+  // Of the first 16 colours, only the reds, magenta and bright blue are readable on both white and black.
+  neutral: {
+    ...commonStyles({ quiet: 245, faint: 242 }),
+    good: colour(12, 31),
+    warning: colour(5, 136),
+    danger: colour(9, 197, { bold: true }),
+    old: colour(null, 104),
+    older: colour(null, 170),
+    key: colour(null, 32, { bold: true }),
+    badge: colour(5, 169, { inverse: true }),
+    ...series([12, 33], [5, 166], [null, 30], [null, 169], [9, 100], [1, 135]),
   },
   'high-contrast': {
     ...commonStyles({ quiet: 253, faint: 245 }),
@@ -66,20 +78,21 @@ export const THEMES: Readonly<Record<ThemeName, Theme>> = {
     faint: { 16: {}, 256: { colour: 245 } },
     good: colour(14, 87, { bold: true }),
     warning: colour(11, 229, { bold: true }),
-    danger: colour(9, 209, { bold: true, inverse: true }),
+    danger: colour(9, 209, { inverse: true }),
     old: colour(13, 219),
     older: colour(10, 120),
     key: colour(15, 159, { bold: true }),
-    badge: colour(13, 219, { bold: true, inverse: true }),
+    badge: colour(13, 219, { inverse: true }),
     ...series([14, 87], [11, 229], [10, 120], [13, 219], [15, 231], [7, 216]),
   },
 }
 
 /** The backgrounds of a selected row, and the colour of its plain text. `null`: the row is inverse. */
-export const SELECTION_COLOURS: Readonly<Record<ThemeName, SelectionColours | null>> = {
+export const SELECTION_COLOURS: Readonly<Record<ShownTheme, SelectionColours | null>> = {
   safe: { focused: 237, unfocused: 235, text: 254 },
   dark: { focused: 237, unfocused: 235, text: 254 },
   light: { focused: 252, unfocused: 254, text: 234 },
+  neutral: { focused: 236, unfocused: 234, text: 254 },
   'high-contrast': null,
 }
 
@@ -95,12 +108,12 @@ function commonStyles({ quiet, faint }: { readonly quiet: number; readonly faint
   }
 }
 
-/** `few`: for 16 colours. `many`: for 256 colours. */
-function colour(few: number, many: number, rest: Omit<Style, 'colour'> = {}) {
-  return { 16: { colour: few, ...rest }, 256: { colour: many, ...rest } }
+/** `few`: for 16 colours, or null for the default colour. `many`: for 256 colours. */
+function colour(few: number | null, many: number, rest: Omit<Style, 'colour'> = {}) {
+  return { 16: few === null ? rest : { colour: few, ...rest }, 256: { colour: many, ...rest } }
 }
 
-type Pair = readonly [few: number, many: number]
+type Pair = readonly [few: number | null, many: number]
 
 function series(one: Pair, two: Pair, three: Pair, four: Pair, five: Pair, six: Pair) {
   return {
@@ -112,6 +125,9 @@ function series(one: Pair, two: Pair, three: Pair, four: Pair, five: Pair, six: 
     'series-6': colour(...six),
   }
 }
+
+/** `neutral` replaces the default theme on an unknown background. It is readable on both white and black. */
+export type ShownTheme = ThemeName | 'neutral'
 
 export type ThemeName = (typeof THEME_NAMES)[number]
 

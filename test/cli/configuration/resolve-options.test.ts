@@ -65,6 +65,15 @@ describe('the resolved options', () => {
     )
   })
 
+  test('have no mouse in GNU screen', () => {
+    assert.equal(resolve({}, {}, { STY: '812.pts-0.m1' }).preferences.hasMouse, false)
+  })
+
+  test('know the background from COLORFGBG, and on the Linux console', () => {
+    const isKnown = environment => resolve({}, {}, environment).preferences.isBackgroundInEnvironment === true
+    assert.deepEqual([{ COLORFGBG: '15;0' }, { TERM: 'linux' }, { TERM: 'xterm' }].map(isKnown), [true, true, false])
+  })
+
   test('contain the light theme if the terminal has a light background', () => {
     const themeOn = (COLORFGBG: string) => resolve({}, {}, { COLORFGBG }).preferences.theme
     assert.deepEqual(['0;15', '0;default;7', '15;0', '7;8', 'nonsense'].map(themeOn), [

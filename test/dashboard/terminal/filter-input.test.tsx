@@ -3,9 +3,9 @@ import { PassThrough } from 'node:stream'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { render } from 'ink'
-import { createBackgroundQuery } from '../../../source/dashboard/terminal/background-query.ts'
 import { filterInput } from '../../../source/dashboard/terminal/filter-input.ts'
 import { useKeys } from '../../../source/dashboard/terminal/keyboard.ts'
+import { createTerminalQuery } from '../../../source/dashboard/terminal/terminal-query.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 
 const ESC = '\u001b'
@@ -26,14 +26,17 @@ async function receive(steps: readonly Step[]): Promise<readonly string[]> {
   const received: string[] = []
   const clock = new HeldClock()
   const terminal = Object.assign(new PassThrough(), { isTTY: true, setRawMode: () => {} })
-  const background = createBackgroundQuery(clock, isLight => received.push(isLight ? 'light' : 'dark'))
+  const query = createTerminalQuery(clock, ({ charset, isLight }) =>
+    received.push(charset ?? (isLight ? 'light' : 'dark')),
+  )
+  query.send({ background: false, widths: true }, () => {})
   const stdin = filterInput(
     terminal as unknown as NodeJS.ReadStream,
     clock,
     ({ column, row, ...action }) => {
       received.push(`${action.kind === 'click' ? action.button : `wheel ${action.steps}`} at ${column},${row}`)
     },
-    background.intercept,
+    query.intercept,
   )
   const note = (input: string) => received.push(input)
   const app = render(<Listener note={note} />, {
@@ -142,6 +145,8 @@ const ATTRIBUTES = `${ESC}[?62;22c`
 
 for (const [what, steps, received] of [
   ['between keys', [`a${WHITE}b${ATTRIBUTES}c`], ['a', 'light', 'b', 'c']],
+  ['about its cursor, in two parts', [`a${ESC}[24;`, 2000, '7Rb'], ['a', 'wide', 'b']],
+  ['about its cursor, whose start has timed out', [`${ESC}[`, 1000, '24;7R'], ['alt+[', 'wide']],
   ['with BEL and two digits', [`${ESC}]11;rgb:1E/1E/2E\u0007`], ['dark']],
   ['with an alpha channel', [`${ESC}]11;rgba:fdfd/f6f6/e3e3/ffff\u0007`], ['light']],
   ['without a colour', [`${ESC}]11;?\u0007${ATTRIBUTES}`], []],

@@ -12,10 +12,10 @@ const WHITE = '\u001b]11;rgb:ffff/ffff/ffff\u001b\\'
 const hasTheme = (terminal, theme) =>
   terminal.find('live') !== null && terminal.style('live').colour === THEMES[theme].good[256].colour
 
-test('a late answer of a white terminal changes the theme, also in the cast', async t => {
+test('an unknown background gets neutral colours, and a late answer changes the theme, also in the cast', async t => {
   const cast = join(temporaryFolder(t), 'demo.cast')
-  const terminal = swarmtop(['--simulate', STILL_SWARM, '--cast', cast]).open(t)
-  await terminal.waitForScreen(() => hasTheme(terminal, 'safe'))
+  const terminal = swarmtop(['--simulate', STILL_SWARM, '--cast', cast], { reportsBackground: false }).open(t)
+  await terminal.waitForScreen(() => hasTheme(terminal, 'neutral'))
   assert.ok(terminal.rawOutput().includes(QUERY))
   terminal.type(WHITE)
   await terminal.waitForScreen(() => hasTheme(terminal, 'light'))

@@ -30,7 +30,7 @@ export function openScreen(first: State, { isAscii = false }: FrameOptions = {})
   const { columns: cols, rows } = first.ui.size
   const terminal = new headless.Terminal({ cols, rows, allowProposedApi: true, logLevel: 'off' })
   const stdout = new MemoryStdout(terminal, cols, rows)
-  const output = delayResize(diffOutput(stdout as unknown as NodeJS.WriteStream))
+  const output = delayResize(diffOutput(stdout as unknown as NodeJS.WriteStream).stream)
   const options = { depth: 256, isAscii } as const
   let title = ''
   terminal.onTitleChange(named => {

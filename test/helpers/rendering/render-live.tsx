@@ -3,10 +3,10 @@ import { setImmediate } from 'node:timers/promises'
 import { render } from 'ink-testing-library'
 import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
 import type { Program } from '../../../source/dashboard/runtime/program.ts'
-import { createBackgroundQuery } from '../../../source/dashboard/terminal/background-query.ts'
 import { createExternalPrograms } from '../../../source/dashboard/terminal/external-program.ts'
 import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
 import { LiveDashboard } from '../../../source/dashboard/terminal/live-dashboard.tsx'
+import { createTerminalQuery } from '../../../source/dashboard/terminal/terminal-query.ts'
 import { atEnd, type TestScope } from '../process/at-end.ts'
 import { driveSwarm } from '../simulated-swarm.ts'
 import type { RunningDashboard } from '../start-dashboard.ts'
@@ -33,7 +33,8 @@ export function renderLive(test: TestScope, simulated: RunningDashboard) {
   const { stdin, lastFrame, unmount } = render(
     <LiveDashboard
       {...{ program, frames, externalPrograms }}
-      background={createBackgroundQuery(SYSTEM_CLOCK, () => {})}
+      query={createTerminalQuery(SYSTEM_CLOCK, () => {})}
+      onRedraw={() => {}}
       onResized={() => {}}
     />,
   )

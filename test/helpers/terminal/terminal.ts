@@ -1,5 +1,6 @@
 import { type IPty, spawn } from '@lydell/node-pty'
 import xterm, { type Terminal as Screen } from '@xterm/headless'
+import stringWidth from 'string-width'
 import { WAIT_LIMIT_MS } from '../process/wait-for.ts'
 import { bytesOfKey } from './keys.ts'
 import { type CellStyle, type Place, placeOf, screenLines, styleAt } from './screen.ts'
@@ -12,6 +13,8 @@ export type Terminal = {
   readonly type: (text: string) => void
   /** Pastes a text, with bracketed paste if the program has enabled it. */
   readonly paste: (text: string) => void
+  /** Shows the output of another program, such as `wall`. */
+  readonly print: (text: string) => Promise<void>
   /** The visible lines, without trailing spaces. */
   readonly lines: () => readonly string[]
   /** The visible lines as one text, without empty lines at its end. */
@@ -58,10 +61,15 @@ export type TerminalOptions = {
   /** Additional environment variables. Variables of this process, such as CI, are not passed on. */
   readonly env?: Readonly<Record<string, string>>
   readonly cwd?: string
+  /** False: the terminal does not report its black background, like PuTTY. */
+  readonly reportsBackground?: boolean
+  /** Like `xterm -cjk_width`. */
+  readonly isAmbiguousWide?: boolean
 }
 
 /** Starts a program in a terminal that is compatible with xterm. */
-export function openTerminal({ command, columns = 80, rows = 24, env = {}, cwd }: TerminalOptions): Terminal {
+export function openTerminal(options: TerminalOptions): Terminal {
+  const { command, columns = 80, rows = 24, env = {}, cwd, reportsBackground = true } = options
   const [file, ...args] = command
   if (file === undefined) throw new Error('openTerminal needs a command')
   const screen = new xterm.Terminal({ cols: columns, rows, scrollback: 1000, allowProposedApi: true, logLevel: 'off' })
@@ -72,6 +80,11 @@ export function openTerminal({ command, columns = 80, rows = 24, env = {}, cwd }
     cwd: cwd ?? process.cwd(),
     env: { ...plainEnvironment(), ...env },
     encoding: null,
+  })
+  if (options.isAmbiguousWide) widenAmbiguous(screen)
+  screen.parser.registerOscHandler(11, () => {
+    if (reportsBackground) pty.write('\u001b]11;rgb:0000/0000/0000\u001b\\')
+    return true
   })
   let title = ''
   screen.onTitleChange(named => {
@@ -90,6 +103,7 @@ export function openTerminal({ command, columns = 80, rows = 24, env = {}, cwd }
   return {
     press: keys => keys.split(' ').filter(Boolean).map(bytesOfKey).forEach(write),
     type: write,
+    print: printed => new Promise(resolve => screen.write(printed, resolve)),
     paste: pasted => write(screen.modes.bracketedPasteMode ? `\u001b[200~${pasted}\u001b[201~` : pasted),
     lines: () => screenLines(screen),
     screen: text,
@@ -130,6 +144,13 @@ export function openTerminal({ command, columns = 80, rows = 24, env = {}, cwd }
       screen.dispose()
     },
   }
+}
+
+function widenAmbiguous({ unicode }: Screen): void {
+  const wcwidth = (code: number) => stringWidth(String.fromCodePoint(code), { ambiguousIsNarrow: false }) as 0 | 1 | 2
+  // The lowest bit of the properties joins a character to the one before it. The width follows.
+  unicode.register({ version: 'wide', wcwidth, charProperties: code => wcwidth(code) << 1 })
+  unicode.activeVersion = 'wide'
 }
 
 /** The method `destroy` exists on Unix, but is missing in the types of node-pty. */

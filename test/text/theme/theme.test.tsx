@@ -20,7 +20,7 @@ test('with 256 colours, a selected row keeps its colours on a grey that is light
 
 test('with 16 colours, a selected row is inverse in the focused panel, where only warnings keep their colour', () => {
   const plain: Palette = { theme: 'safe', depth: 16 }
-  assert.deepEqual(styleOf(selectedLook(DANGER, true), plain), { ...styleOf(DANGER, plain), inverse: true })
+  assert.deepEqual(styleOf(selectedLook(DANGER, true), plain), { colour: 9, inverse: true })
   assert.deepEqual(styleOf(selectedLook(GOOD, true), plain), { inverse: true })
   assert.deepEqual(styleOf(selectedLook(QUIET, false), plain), { ...styleOf(QUIET, plain), bold: true })
 })

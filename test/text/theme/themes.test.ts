@@ -103,7 +103,12 @@ for (const theme of THEME_NAMES) {
   })
 }
 
-for (const theme of ['safe', 'light'] as const) {
+// The neutral colours can't differ in brightness.
+for (const [theme, minDistance] of [
+  ['safe', 30],
+  ['light', 30],
+  ['neutral', 25],
+] as const) {
   test(`good, warning and danger of the theme ${theme} differ for people with red-green colour blindness`, () => {
     const pairs = [
       ['good', 'warning'],
@@ -113,11 +118,62 @@ for (const theme of ['safe', 'light'] as const) {
     for (const eye of ['usual', 'protanope', 'deuteranope'] satisfies Eye[]) {
       for (const [one, other] of pairs) {
         const apart = distance(colourOf(theme, one), colourOf(theme, other), eye)
-        assert.ok(apart >= 30, `${one} and ${other} are ${apart.toFixed(0)} apart for a ${eye}`)
+        assert.ok(apart >= minDistance, `${one} and ${other} are ${apart.toFixed(0)} apart for a ${eye}`)
       }
     }
   })
 }
+
+const WHITE: Rgb = [255, 255, 255]
+const BLACK: Rgb = [0, 0, 0]
+
+const parseColours = (text: string) => text.split(' ').map(hex => [...Buffer.from(hex, 'hex')])
+const XTERM = parseColours(
+  '000000 cd0000 00cd00 cdcd00 0000ee cd00cd 00cdcd e5e5e5 7f7f7f ff0000 00ff00 ffff00 5c5cff ff00ff 00ffff ffffff',
+)
+const PUTTY = parseColours(
+  '000000 bb0000 00bb00 bbbb00 0000bb bb00bb 00bbbb bbbbbb 555555 ff5555 55ff55 ffff55 5555ff ff55ff 55ffff ffffff',
+)
+
+for (const [theme, terminal, depth, firstColours, backgrounds] of [
+  ['neutral', '256 colours', 256, [], [WHITE, ...DARK]],
+  ['neutral', "xterm's 16 colours", 16, XTERM, [WHITE, BLACK]],
+  ['neutral', "PuTTY's 16 colours", 16, PUTTY, [WHITE, BLACK]],
+  ['light', "xterm's 16 colours", 16, XTERM, [WHITE]],
+] as const) {
+  test(`with ${terminal}, all text of the theme ${theme} has a contrast of at least 3, also in a selected row`, () => {
+    const roles = Object.keys(THEMES[theme]).filter(role => role !== 'faint')
+    for (const look of roles.flatMap(role => [{ role }, selectedLook({ role }, true)])) {
+      const { colour, background, bold } = styleOf(look, { theme, depth })
+      if (colour === undefined) continue
+      // Both terminals make bold text bright.
+      const shown = firstColours[bold && colour < 8 ? colour + 8 : colour] ?? colourOfPalette(colour)
+      for (const paper of background === undefined ? backgrounds : [colourOfPalette(background)]) {
+        const ratio = contrast(shown, paper)
+        assert.ok(ratio >= 3, `${look.role} has ${ratio.toFixed(2)} on ${paper}`)
+      }
+    }
+  })
+}
+
+test('on a light terminal with 16 colours, keys are bold and have no colour', () => {
+  assert.deepEqual(styleOf({ role: 'key' }, { theme: 'light', depth: 16 }), { bold: true })
+})
+
+test('inverse text is never bold', () => {
+  for (const [theme, styles] of Object.entries(THEMES)) {
+    const looks = Object.keys(styles).flatMap(role => [
+      { role, bold: true },
+      { role, inverse: true },
+    ])
+    for (const look of looks.flatMap(look => [look, selectedLook(look, true), selectedLook(look, false)])) {
+      for (const depth of [16, 256]) {
+        const { bold, inverse } = styleOf(look, { theme, depth })
+        assert.ok(!(bold && inverse), JSON.stringify({ theme, depth, look }))
+      }
+    }
+  }
+})
 
 test('good and danger of the theme dark look similar to people with red-green colour blindness', () => {
   const apart = distance(colourOf('dark', 'good'), colourOf('dark', 'danger'), 'deuteranope')

@@ -13,7 +13,7 @@ const MAX_PROSE_COLUMNS = 100
 /** Formats Markdown for a terminal. Only code blocks can be wider than `columns`, so that they can be copied. */
 export function formatPage(markdown: string, columns: number, terminal: Terminal): string {
   // The terminal's own 16 colours suit its background, so the manual needs no configuration.
-  const palette: Palette = { theme: 'safe', depth: terminal.depth === 1 ? 1 : 16 }
+  const palette: Palette = { theme: 'neutral', depth: terminal.depth === 1 ? 1 : 16 }
   const lines = separateBlocks(layOutBlocks(Lexer.lex(markdown), columns, terminal))
   return lines.map(line => `${paintRow(line, palette).trimEnd()}\n`).join('')
 }

@@ -36,7 +36,7 @@ type AnsiStyle = {
 const PLAIN_STYLE: AnsiStyle = { foreground: '', background: '', bold: false, dim: false, inverse: false }
 
 function toLook({ foreground, background, bold, dim, inverse }: AnsiStyle): Look {
-  const parameters = [bold && '1', dim && '2', inverse && '7', foreground, background].filter(Boolean)
+  const parameters = [bold && !inverse && '1', dim && '2', inverse && '7', foreground, background].filter(Boolean)
   return parameters.length === 0 ? PLAIN : { ownColours: parameters.join(';') }
 }
 

@@ -19,6 +19,7 @@ const PAST_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'resized',
   'terminal-detected',
   'background-reported',
+  'charset-reported',
   'copied',
   'installation-changed',
   'key-pressed',

@@ -48,7 +48,7 @@ test('rows are separated if the first column is wrapped', () => {
 })
 
 test('a colour replaces the backticks', () => {
-  assert.equal(format('Press `d`.', 80, { depth: 256 }), 'Press \x1b[36md\x1b[39m.')
+  assert.equal(format('Press `d`.', 80, { depth: 256 }), 'Press \x1b[94md\x1b[39m.')
 })
 
 test('in ASCII, symbols are those of the dashboard', () => {
