@@ -1,21 +1,22 @@
-import { styleText } from 'node:util'
 import { textWidth } from '../basics/cells.ts'
 import { visibleText } from '../basics/visible-text.ts'
+import { detectTerminal } from '../process/capabilities.ts'
+import { paintRow } from '../text/paint.ts'
 import { span, textOfRow } from '../text/row.ts'
+import type { Depth } from '../text/theme/terminal.ts'
+import type { Look, Palette } from '../text/theme/theme.ts'
 import { wrapRow } from '../text/wrap.ts'
 
 /** `columns`: infinite for a file or a pipe. */
-export type TextOptions = { readonly isAscii: boolean; readonly hasColour: boolean; readonly columns: number }
-
-export type TextColour = 'red' | 'green' | 'yellow' | 'cyan' | 'dim' | 'bold'
+export type TextOptions = { readonly isAscii: boolean; readonly depth: Depth; readonly columns: number }
 
 export type Paragraphs = readonly (readonly string[])[]
 
-export function readTextOptions({ isAscii, hasColour }: Pick<TextOptions, 'isAscii' | 'hasColour'>): TextOptions {
+export function readTextOptions(given: { readonly isAscii: boolean; readonly hasColour: boolean }): TextOptions {
   const { isTTY, columns } = process.stdout
   return {
-    isAscii,
-    hasColour: hasColour && isTTY === true && process.stdout.hasColors(),
+    isAscii: given.isAscii,
+    depth: detectTerminal(given, process.env, process.stdout).depth,
     columns: isTTY && columns > 0 ? columns : Number.POSITIVE_INFINITY,
   }
 }
@@ -23,19 +24,21 @@ export function readTextOptions({ isAscii, hasColour }: Pick<TextOptions, 'isAsc
 export type Printer = {
   readonly columns: number
   readonly show: (text: string) => string
-  readonly paint: (colour: TextColour, text: string) => string
+  readonly paint: (look: Look, text: string) => string
   /** Wraps an untrusted text behind its label. `indent`: for the later rows; as wide as the label if left out. */
   readonly layOut: (label: string, text: string, indent?: string) => readonly string[]
 }
 
 const MIN_TEXT_COLUMNS = 30
 
-export function createPrinter({ isAscii, hasColour, columns }: TextOptions): Printer {
+export function createPrinter({ isAscii, depth, columns }: TextOptions): Printer {
+  // Commands don't ask the terminal for its background.
+  const palette: Palette = { theme: 'neutral', depth }
   const show = (text: string): string => visibleText(text, isAscii)
   return {
     columns,
     show,
-    paint: (colour, text) => (hasColour ? styleText(colour, text, { validateStream: false }) : text),
+    paint: (look, text) => paintRow([span(text, look)], palette),
     layOut: (label, text, indent = ' '.repeat(label.length)) => {
       const whole = show(label + text)
       if (textWidth(whole) <= columns) return [whole]

@@ -10,15 +10,16 @@ import { isRed, splitOffCause } from '../../../operations/consequences/consequen
 import { listOutputLines } from '../../../swarm/masking/docker-output.ts'
 import { toCodeBlock, toMarkdown } from '../../../text/markdown.ts'
 import { formatMarkdownTable } from '../../../text/tables.ts'
-import { createPrinter, joinParagraphs, type Printer, type TextColour, type TextOptions } from '../../printer.ts'
+import { DANGER, GOOD, KEY, type Look, QUIET, WARNING } from '../../../text/theme/theme.ts'
+import { createPrinter, joinParagraphs, type Printer, type TextOptions } from '../../printer.ts'
 import { formatComparisonAsMarkdown, formatComparisonAsText } from '../what-if/format-what-if.ts'
 
-const SIGN_COLOURS: Readonly<Record<PlanEntry['sign'], TextColour>> = { '+': 'green', '~': 'cyan', '-': 'yellow' }
-const RESULT_COLOURS: Readonly<Record<PlanResult, TextColour>> = {
-  unchanged: 'green',
-  changes: 'cyan',
-  harmful: 'red',
-  failed: 'red',
+const SIGN_LOOKS: Readonly<Record<PlanEntry['sign'], Look>> = { '+': GOOD, '~': KEY, '-': WARNING }
+const RESULT_LOOKS: Readonly<Record<PlanResult, Look>> = {
+  unchanged: GOOD,
+  changes: KEY,
+  harmful: DANGER,
+  failed: DANGER,
 }
 const signOf = (trouble: PlanTrouble): string => (isRed(trouble) ? '✗' : '!')
 
@@ -39,20 +40,20 @@ export function formatPlanAsText(plan: CommandPlan, options: TextOptions): strin
     (plan.unknowns.length === 0
       ? []
       : [UNKNOWNS_TITLE, ...plan.unknowns.flatMap(text => layOut('  ', text, INDENT))]
-    ).map(row => paint('dim', row)),
+    ).map(row => paint(QUIET, row)),
     ...(plan.whatIf === undefined ? [] : formatComparisonAsText(plan.whatIf, printer)),
   ]
   const areErrorsEvident =
     body.flat().length + notes.length < SCREEN_ROWS && trouble.every(one => one.weight !== 'danger' || isRed(one))
   const failing = areErrorsEvident ? [] : plan.objects.filter(hasError).map(formatObjectName)
   return joinParagraphs([
-    listUnplannedOutput(plan).map(line => paint('dim', visibleText(line, options.isAscii))),
+    listUnplannedOutput(plan).map(line => paint(QUIET, visibleText(line, options.isAscii))),
     ...body,
     [
       ...notes.flatMap(text => layOut('', text)),
       ...(failing.length === 0 ? [] : layOut('', `Errors above: ${formatList(failing)}`)),
       ...layOut('', `${capitaliseFirstLetter(verdict)}${counts && `: ${counts}`}`).map(row =>
-        paint('bold', paint(RESULT_COLOURS[judgePlan(plan)], row)),
+        paint({ ...RESULT_LOOKS[judgePlan(plan)], bold: true }, row),
       ),
     ],
   ])
@@ -65,7 +66,7 @@ function paintTrouble(trouble: PlanTrouble, { layOut, paint }: Printer): readonl
   const effectRows = layOut(label, splitOffCause(text)[0])
   return layOut(label, text).map((row, index) => {
     const { length } = effectRows[index] ?? ''
-    return length === 0 ? row : paint(isRed(trouble) ? 'red' : 'yellow', row.slice(0, length)) + row.slice(length)
+    return length === 0 ? row : paint(isRed(trouble) ? DANGER : WARNING, row.slice(0, length)) + row.slice(length)
   })
 }
 
@@ -77,7 +78,7 @@ function formatEntries(entries: readonly PlanEntry[], { columns, show, paint, la
     lines.every(({ text }) => start + measure(text) <= columns)
   const isTable = nameColumns <= MAX_NAME_COLUMNS && entries.every(({ lines }) => fits(lines, nameColumns + 4))
   return entries.flatMap(({ sign, name, lines }) => {
-    const label = paint(SIGN_COLOURS[sign], show(`${sign} ${name}`))
+    const label = paint(SIGN_LOOKS[sign], show(`${sign} ${name}`))
     const start = (isTable ? nameColumns : measure(name)) + 4
     if (!isTable && (lines.length > 1 || !fits(lines, start)))
       return [label, ...lines.flatMap(({ text }) => layOut(INDENT, text, `${INDENT}  `))]

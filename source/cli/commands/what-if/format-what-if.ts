@@ -22,19 +22,13 @@ import {
 } from '../../../operations/what-if/what-if-case.ts'
 import { toMarkdown } from '../../../text/markdown.ts'
 import { formatMarkdownRow, formatMarkdownTable, type PrintedCells } from '../../../text/tables.ts'
-import {
-  createPrinter,
-  joinParagraphs,
-  type Paragraphs,
-  type Printer,
-  type TextColour,
-  type TextOptions,
-} from '../../printer.ts'
+import { DANGER, GOOD, type Look, QUIET, WARNING } from '../../../text/theme/theme.ts'
+import { createPrinter, joinParagraphs, type Paragraphs, type Printer, type TextOptions } from '../../printer.ts'
 
 export function formatWhatIfAsText(report: WhatIfReport, options: TextOptions): string {
   const printer = createPrinter(options)
   const { paint } = printer
-  const verdict = paint('bold', paint(RESULT_COLOURS[findWorstResult(report.cases)], formatVerdict(report)))
+  const verdict = paint({ ...RESULT_LOOKS[findWorstResult(report.cases)], bold: true }, formatVerdict(report))
   return joinParagraphs([...layOutText(report, printer), [verdict]])
 }
 
@@ -62,10 +56,10 @@ function formatComparisonTitle(comparison: WhatIfComparison | null): string {
 const formatVerdict = ({ cases }: WhatIfReport): string =>
   `${formatCount(cases.length, 'case')}: ${formatCaseCounts(cases)}`
 
-const RESULT_COLOURS: Readonly<Record<CaseResult, TextColour>> = {
-  harmful: 'red',
-  degraded: 'yellow',
-  survives: 'green',
+const RESULT_LOOKS: Readonly<Record<CaseResult, Look>> = {
+  harmful: DANGER,
+  degraded: WARNING,
+  survives: GOOD,
 }
 /** A longer name gets a row of its own. */
 const MAX_NAME_COLUMNS = 20
@@ -81,16 +75,16 @@ function layOutText({ cases, presumptions }: WhatIfReport, { show, paint, layOut
   const indent = ' '.repeat(isTable ? longest + 4 : 4)
   const rows = eventful.flatMap(one => {
     const label = show(`${signOf(one)} ${one.name}`)
-    const painted = paint(isCaseRed(one) ? 'red' : 'yellow', label)
+    const painted = paint(isCaseRed(one) ? DANGER : WARNING, label)
     const [first = '', ...others] = listLines(one, cases).flatMap(text => layOut(indent, text, `${indent}  `))
     return [...(isTable ? [painted + first.slice(textWidth(label))] : [painted, first]), ...others]
   })
   const list = (title: string, texts: readonly string[]): readonly string[] =>
     texts.length === 0 ? [] : [title, ...texts.flatMap(text => layOut('  ', text, '    '))]
   return [
-    [...rows, ...formatSurvivors(cases).flatMap(text => layOut('✓ ', text).map(row => paint('green', row)))],
+    [...rows, ...formatSurvivors(cases).flatMap(text => layOut('✓ ', text).map(row => paint(GOOD, row)))],
     list('Fixes:', listRemedies(cases)),
-    list('Assumptions:', presumptions).map(row => paint('dim', row)),
+    list('Assumptions:', presumptions).map(row => paint(QUIET, row)),
   ]
 }
 
