@@ -97,9 +97,10 @@ export function styleOf(look: Look, palette: Palette): Style {
 function styleOfSelected({ selection: _, ...look }: Look, selection: 'focused' | 'unfocused', palette: Palette): Style {
   const { role = 'plain' } = look
   const colours = palette.depth === 256 ? SELECTION_COLOURS[palette.theme] : null
-  if (colours !== null) {
+  const background = colours?.[selection] ?? null
+  if (colours !== null && background !== null) {
     const style = styleOf(role === 'quiet' ? PLAIN : look, palette)
-    return { colour: colours.text, ...style, background: colours[selection] }
+    return { colour: colours.text, ...style, background }
   }
   if (selection === 'unfocused') return styleOf({ ...look, bold: true }, palette)
   const isWarning = role === 'warning' || role === 'danger'

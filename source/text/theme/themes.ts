@@ -87,16 +87,20 @@ export const THEMES: Readonly<Record<ShownTheme, Theme>> = {
   },
 }
 
-/** The backgrounds of a selected row, and the colour of its plain text. `null`: the row is inverse. */
+/**
+ * The backgrounds of a selected row, and the colour of its plain text. Without a background, the row is inverse in the
+ * focused panel, and bold in the others.
+ */
 export const SELECTION_COLOURS: Readonly<Record<ShownTheme, SelectionColours | null>> = {
   safe: { focused: 237, unfocused: 235, text: 254 },
   dark: { focused: 237, unfocused: 235, text: 254 },
   light: { focused: 252, unfocused: 254, text: 234 },
-  neutral: { focused: 236, unfocused: 234, text: 254 },
+  // A bar that is faint on black would be the loudest on white.
+  neutral: { focused: 236, unfocused: null, text: 254 },
   'high-contrast': null,
 }
 
-type SelectionColours = Readonly<Record<'focused' | 'unfocused' | 'text', number>>
+type SelectionColours = { readonly focused: number; readonly unfocused: number | null; readonly text: number }
 
 /** Plain text has the terminal's default colour, which users can read best. */
 function commonStyles({ quiet, faint }: { readonly quiet: number; readonly faint: number }) {
