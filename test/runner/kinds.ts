@@ -81,6 +81,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/screens/trends/trends-screen',
     'dashboard/terminal-safety',
     'dashboard/terminal/wire',
+    'dashboard/wide-symbols',
     'demo/pixels/gif-format',
     'engine/changes/swarm-tracker',
     'engine/http/request',
