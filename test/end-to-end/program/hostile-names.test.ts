@@ -123,6 +123,6 @@ test('names, labels, errors and log lines do not control the terminal on any scr
   terminal.press('ctrl+c')
   assert.deepEqual(await terminal.exited, { exitCode: 0, signal: 0 })
   assert.equal(terminal.title(), '')
-  const afterQuery = terminal.rawOutput().replace('\u001b]11;?\u001b\\\u001b[c', '')
+  const afterQuery = terminal.rawOutput().replace('\u001b[6n\u001b]11;?\u001b\\\u001b[c', '')
   assert.doesNotMatch(afterQuery.replace(ALLOWED_SEQUENCES, ''), /[\p{Cc}\p{Bidi_Control}]/u)
 })
