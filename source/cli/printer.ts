@@ -1,22 +1,25 @@
 import { textWidth } from '../basics/cells.ts'
 import { visibleText } from '../basics/visible-text.ts'
+import type { Options } from '../dashboard/options.ts'
 import { detectTerminal } from '../process/capabilities.ts'
 import { paintRow } from '../text/paint.ts'
 import { span, textOfRow } from '../text/row.ts'
-import type { Depth } from '../text/theme/terminal.ts'
 import type { Look, Palette } from '../text/theme/theme.ts'
 import { wrapRow } from '../text/wrap.ts'
 
 /** `columns`: infinite for a file or a pipe. */
-export type TextOptions = { readonly isAscii: boolean; readonly depth: Depth; readonly columns: number }
+export type TextOptions = { readonly isAscii: boolean; readonly palette: Palette; readonly columns: number }
 
 export type Paragraphs = readonly (readonly string[])[]
 
-export function readTextOptions(given: { readonly isAscii: boolean; readonly hasColour: boolean }): TextOptions {
+/** Commands don't ask the terminal for its background, so only the environment can name it. */
+export function readTextOptions(options: Options): TextOptions {
+  const { theme, isThemeChosen, isBackgroundInEnvironment } = options.preferences
+  const { depth } = detectTerminal(options, process.env, process.stdout)
   const { isTTY, columns } = process.stdout
   return {
-    isAscii: given.isAscii,
-    depth: detectTerminal(given, process.env, process.stdout).depth,
+    isAscii: options.isAscii,
+    palette: { theme: isThemeChosen || isBackgroundInEnvironment ? theme : 'neutral', depth },
     columns: isTTY && columns > 0 ? columns : Number.POSITIVE_INFINITY,
   }
 }
@@ -31,9 +34,7 @@ export type Printer = {
 
 const MIN_TEXT_COLUMNS = 30
 
-export function createPrinter({ isAscii, depth, columns }: TextOptions): Printer {
-  // Commands don't ask the terminal for its background.
-  const palette: Palette = { theme: 'neutral', depth }
+export function createPrinter({ isAscii, palette, columns }: TextOptions): Printer {
   const show = (text: string): string => visibleText(text, isAscii)
   return {
     columns,

@@ -27,7 +27,9 @@ export const renderPlanPicture = (): Promise<Buffer> =>
 async function runPlan(scope: TestScope): Promise<string> {
   // On a slow machine, the scenario would begin an update before the plan reads it, and stderr would get a notice.
   const wrapper = ['sh', '-c', 'exec "$@" 2> /dev/null', 'sh']
-  const terminal = swarmtop(['--speed', String(MIN_SPEED), ...PLAN_ARGUMENTS], { ...SIZE, wrapper }).open(scope)
+  // The picture has a dark background.
+  const env = { COLORFGBG: '15;0' }
+  const terminal = swarmtop(['--speed', String(MIN_SPEED), ...PLAN_ARGUMENTS], { ...SIZE, wrapper, env }).open(scope)
   assert.equal((await terminal.exited).exitCode, 1, terminal.screen())
   return terminal.rawOutput()
 }

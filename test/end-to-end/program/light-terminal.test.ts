@@ -35,3 +35,18 @@ test('a configured theme wins', async t => {
   await terminal.waitForScreen(() => hasTheme(terminal, 'dark'))
   assert.ok(!terminal.rawOutput().includes(QUERY))
 })
+
+test('a command has neutral colours, unless the environment or the configuration gives a theme', async t => {
+  const folder = temporaryFolder(t)
+  mkdirSync(join(folder, 'swarmtop'))
+  writeFileSync(join(folder, 'swarmtop/config.yaml'), 'theme: dark')
+  for (const [env, theme] of [
+    [{}, 'neutral'],
+    [{ COLORFGBG: '0;15' }, 'light'],
+    [{ XDG_CONFIG_HOME: folder }, 'dark'],
+  ]) {
+    const terminal = swarmtop(['what-if', '--simulate', STILL_SWARM], { env }).open(t)
+    await terminal.exited
+    assert.equal(terminal.style('✓').colour, THEMES[theme].good[256].colour)
+  }
+})

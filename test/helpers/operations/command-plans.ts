@@ -83,4 +83,4 @@ export const withTaskSettings =
 
 /** The plan as `swarmtop plan` writes it to a pipe. */
 export const printPlan = (plan: CommandPlan): string =>
-  formatPlanAsText(plan, { isAscii: false, depth: 1, columns: Number.POSITIVE_INFINITY })
+  formatPlanAsText(plan, { isAscii: false, palette: { theme: 'safe', depth: 1 }, columns: Number.POSITIVE_INFINITY })

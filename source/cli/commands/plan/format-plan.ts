@@ -10,14 +10,14 @@ import { isRed, splitOffCause } from '../../../operations/consequences/consequen
 import { listOutputLines } from '../../../swarm/masking/docker-output.ts'
 import { toCodeBlock, toMarkdown } from '../../../text/markdown.ts'
 import { formatMarkdownTable } from '../../../text/tables.ts'
-import { DANGER, GOOD, KEY, type Look, QUIET, WARNING } from '../../../text/theme/theme.ts'
+import { DANGER, FIELD, GOOD, type Look, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { createPrinter, joinParagraphs, type Printer, type TextOptions } from '../../printer.ts'
 import { formatComparisonAsMarkdown, formatComparisonAsText } from '../what-if/format-what-if.ts'
 
-const SIGN_LOOKS: Readonly<Record<PlanEntry['sign'], Look>> = { '+': GOOD, '~': KEY, '-': WARNING }
+const SIGN_LOOKS: Readonly<Record<PlanEntry['sign'], Look>> = { '+': GOOD, '~': FIELD, '-': WARNING }
 const RESULT_LOOKS: Readonly<Record<PlanResult, Look>> = {
   unchanged: GOOD,
-  changes: KEY,
+  changes: FIELD,
   harmful: DANGER,
   failed: DANGER,
 }

@@ -19,14 +19,14 @@ function planWith(label: string, output: string) {
 
 test('the text fits the terminal, and shows the output without repeated lines', () => {
   const plan = planWith('é', 'progress\nprogress\ndone\n')
-  const text = formatPlanAsText(plan, { isAscii: true, depth: 1, columns: 60 })
+  const text = formatPlanAsText(plan, { isAscii: true, palette: { theme: 'safe', depth: 1 }, columns: 60 })
   assert.match(text, /^progress\ndone\n\n~ shop_api\n {4}image redis:8 -> redis:9/)
   for (const line of text.split('\n')) assert.match(line, /^[ -~]{0,60}$/)
 })
 
 test('control characters of the swarm and of the command do not reach the terminal', () => {
   const plan = planWith('\u001b]0;title\u0007', '\u001b[2J\u009b31m\u0007')
-  const text = formatPlanAsText(plan, { isAscii: false, depth: 1, columns: 200 })
+  const text = formatPlanAsText(plan, { isAscii: false, palette: { theme: 'safe', depth: 1 }, columns: 200 })
   for (const printed of [text, formatPlanAsMarkdown(plan)]) assert.doesNotMatch(printed.replaceAll('\n', ''), /\p{Cc}/u)
 })
 
@@ -67,7 +67,7 @@ describe('a plan of 18 services', () => {
     },
     { output: names.map(name => `Updating service ${name} (id: abc)`).join('\n') },
   )
-  const text = formatPlanAsText(plan, { isAscii: false, depth: 1, columns: 80 })
+  const text = formatPlanAsText(plan, { isAscii: false, palette: { theme: 'safe', depth: 1 }, columns: 80 })
   const counts = '1 error, 2 warnings; 1 new, 6 changed, 1 removed'
 
   test('begins with the trouble and ends with the verdict in a terminal', () => {

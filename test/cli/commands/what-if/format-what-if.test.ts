@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatWhatIfAsMarkdown, formatWhatIfAsText } from '../../../../source/cli/commands/what-if/format-what-if.ts'
-import { THEMES } from '../../../../source/text/theme/themes.ts'
 import { simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 import { ACCEPTED, runService, setZones, VOLUME, whatIf } from '../../../helpers/what-if.ts'
 
-const PIPE = { isAscii: false, depth: 1, columns: Number.POSITIVE_INFINITY }
+const PIPE = { isAscii: false, palette: { theme: 'safe', depth: 1 }, columns: Number.POSITIVE_INFINITY }
 
 function createReport(services, zones) {
   const swarm = simulatedSwarm()
@@ -33,15 +32,6 @@ test('the text has the cases, then each remedy and presumption once', () => {
     '8 cases: 2 harmful, 6 survived',
     '',
   ])
-})
-
-test('the colours are those for an unknown background', () => {
-  const text = formatWhatIfAsText(createReport(['db'], 'abcab'), { ...PIPE, depth: 256 })
-  const { danger, good, quiet } = THEMES.neutral
-  assert.deepEqual(
-    new Set([...text.matchAll(/\[38;5;(\d+)m/g)].map(([, colour]) => Number(colour))),
-    new Set([danger, good, quiet].map(style => style[256].colour)),
-  )
 })
 
 const listRows = (swarm, words = '') =>
