@@ -4,8 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { waitFor } from '../helpers/process/wait-for.ts'
 import { median, type Report } from './figures.ts'
+import { type Build, besideOtherBuild, withBuilds } from './other-build.ts'
 import { pause } from './processes.ts'
 import { promised } from './promises.ts'
+import { OTHER_BUILD } from './settings.ts'
 import { LIMIT_MS, SHOWS_ALL, SHOWS_SERVICES, startDashboard, startWatchLoop, type Watched } from './watched.ts'
 
 const MIN_STARTS = 3
@@ -18,11 +20,11 @@ type Times = { readonly first: number; readonly all: number; readonly bare: numb
 export async function benchFirstFrame(report: Report, watched: Watched): Promise<void> {
   const cache = mkdtempSync(join(tmpdir(), 'swarmtop-bench-'))
   const env = { XDG_CACHE_HOME: cache }
-  const uncachedMs = await fillCache(watched, cache)
+  const uncachedMs = await fillCache(watched, { env })
   const runs: Times[] = []
   const startedAt = performance.now()
   while (runs.length < MIN_STARTS || (runs.length < MAX_STARTS && performance.now() - startedAt < LONGEST_MS)) {
-    runs.push({ bare: timeBareNode(), ...(await timeDashboard(watched, env)), loop: await timeWatchLoop(watched) })
+    runs.push({ bare: timeBareNode(), ...(await timeDashboard(watched, { env })), loop: await timeWatchLoop(watched) })
   }
   rmSync(cache, { recursive: true })
   const middle = (what: keyof Times) => median(runs.map(run => run[what]))
@@ -35,18 +37,36 @@ export async function benchFirstFrame(report: Report, watched: Watched): Promise
   })
   report({ what: 'first frame with all tasks', ...besideNode(middle('all')) })
   report({ what: 'first frame without a compile cache', ...besideNode(uncachedMs) })
+  if (OTHER_BUILD !== null) await withBuilds(builds => compareBuilds(report, watched, builds))
 }
+
+/** The builds take turns in starting first. */
+async function compareBuilds(report: Report, watched: Watched, builds: readonly Build[]): Promise<void> {
+  for (const build of builds) await fillCache(watched, build)
+  const starts = builds.map(build => ({ build, times: [] as number[] }))
+  for (let round = 0; round < MAX_STARTS; round += 1) {
+    for (const { build, times } of round % 2 === 0 ? starts : starts.toReversed()) {
+      times.push((await timeDashboard(watched, build)).first)
+    }
+  }
+  report({ what: 'first frame of both builds', unit: 'ms', ...besideOtherBuild(starts.map(one => median(one.times))) })
+}
+
+type Start = Pick<Build, 'env'> & Partial<Build>
 
 const BARE = 'a bare `node -e 0`'
 
 /** Returns the time to the first frame. */
-async function fillCache(watched: Watched, cache: string): Promise<number> {
+async function fillCache(watched: Watched, start: Start): Promise<number> {
   const startedAt = performance.now()
-  const terminal = startDashboard(watched, { env: { XDG_CACHE_HOME: cache } })
+  const terminal = startDashboard(watched, start)
   await terminal.waitForScreen(SHOWS_SERVICES, { limitMs: LIMIT_MS })
   const firstMs = performance.now() - startedAt
   await terminal.waitForScreen(SHOWS_ALL, { limitMs: LIMIT_MS })
-  await waitFor('the compile cache', async () => globSync('**/dashboard.*', { cwd: cache }).length > 0)
+  await waitFor(
+    'the compile cache',
+    async () => globSync('**/dashboard.*', { cwd: start.env.XDG_CACHE_HOME }).length > 0,
+  )
   await pause(500)
   await terminal.close()
   return firstMs
@@ -58,9 +78,9 @@ function timeBareNode(): number {
   return performance.now() - startedAt
 }
 
-async function timeDashboard(watched: Watched, env: Record<string, string>): Promise<Pick<Times, 'first' | 'all'>> {
+async function timeDashboard(watched: Watched, start: Start): Promise<Pick<Times, 'first' | 'all'>> {
   const startedAt = performance.now()
-  const terminal = startDashboard(watched, { env })
+  const terminal = startDashboard(watched, start)
   await terminal.waitForScreen(SHOWS_SERVICES, { limitMs: LIMIT_MS })
   const first = performance.now() - startedAt
   await terminal.waitForScreen(SHOWS_ALL, { limitMs: LIMIT_MS })
