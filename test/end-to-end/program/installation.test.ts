@@ -57,8 +57,8 @@ describe('a user starts swarmtop', { skip }, () => {
     await startDashboard(t, user, 'swarmtop')
   })
 
-  test('after npm install of a git URL into a project, on Node 22', async t => {
-    const user = await newUser(t, 22)
+  test('after npm install of a git URL into a project, on Node 20', async t => {
+    const user = await newUser(t, 20)
     await run('npm', ['init', '--yes'], user)
     await run('npm', ['install', '--cache', CACHE, `git+${pathToFileURL(clone)}`], user)
     await startDashboard(t, user, 'node_modules/.bin/swarmtop')
