@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { closeSync, fstatSync, openSync, readSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { Script } from 'node:vm'
 import zlib from 'node:zlib'
@@ -23,12 +23,13 @@ export type CompileCache = {
  */
 export function openCompileCache(folder: string | null): CompileCache {
   const loaded: CompiledFile[] = []
+  const nodeBuild = identifyNodeBuild()
   let isSaved = false
   process.on('exit', () => save(false))
   return { compile, save }
 
   function compile(filename: string, descriptor: number): Script {
-    const source = borrowContent(descriptor, wrapModule)
+    const source = borrowContent(descriptor, content => wrapModule(content, nodeBuild))
     if (folder === null || isSaved) return new Script(source.text, { filename })
     const compiled = compileWithCache(filename, source, join(folder, nameCacheFile(filename)))
     loaded.push(compiled)
@@ -43,12 +44,18 @@ export function openCompileCache(folder: string | null): CompileCache {
   }
 }
 
+/** V8 accepts bytecode from another build of Node with the same V8 version, and then runs it wrongly or crashes. */
+function identifyNodeBuild(): string {
+  const binary = statSync(process.execPath, { throwIfNoEntry: false })
+  return `${process.version} ${binary?.size} ${binary?.mtimeMs}`
+}
+
 type ModuleSource = { readonly text: string; readonly checksum: number }
 
 /** The build writes only ASCII. */
-const wrapModule = (content: Buffer): ModuleSource => ({
+const wrapModule = (content: Buffer, nodeBuild: string): ModuleSource => ({
   text: `(function (exports, require, module, __filename, __dirname) {${content.toString('latin1')}\n})`,
-  checksum: zlib.crc32(content),
+  checksum: zlib.crc32(content, zlib.crc32(nodeBuild)),
 })
 
 type CompiledFile = {
@@ -63,7 +70,7 @@ const nameCacheFile = (file: string): string =>
   `${basename(file).replace(/(-[\w-]{8})?\.js$/, '')}.node${Number.parseInt(process.versions.node, 10)}`
 
 /**
- * A cache file has a checksum of the source and the bytecode, of which V8 checks only the lengths. Then follow
+ * A cache file has a checksum of Node's build, the source and the bytecode, because V8 checks too little. Then follow
  * `isComplete` as a number, and the bytecode.
  */
 const COMPLETE_AT = 4

@@ -95,6 +95,21 @@ test('a damaged cache is replaced', async t => {
   }
 })
 
+test('the cache is replaced after an upgrade of Node, also to another build of the same version', async t => {
+  const folder = temporaryFolder(t)
+  const [node, preload] = [join(folder, 'node'), join(folder, 'preload.mjs')]
+  writeFileSync(preload, `process.execPath = ${JSON.stringify(node)}`)
+  const runAndFindCache = async () => {
+    await swarmtop(['--version'], { preload, env: { SWARMTOP_COMPILE_CACHE: folder } }).run()
+    return statSync(findMainCache(folder)).ino
+  }
+  writeFileSync(node, 'one build')
+  const first = await runAndFindCache()
+  assert.equal(await runAndFindCache(), first)
+  writeFileSync(node, 'another build')
+  assert.notEqual(await runAndFindCache(), first)
+})
+
 test('the folder in SWARMTOP_COMPILE_CACHE is used, and created if it does not exist', async t => {
   const folder = temporaryFolder(t)
   for (const SWARMTOP_COMPILE_CACHE of [makeFolder(join(folder, 'there'), 0o755), join(folder, 'new', 'folder')]) {

@@ -50,14 +50,15 @@ describe('the installed package on Node 20', { skip }, () => {
     const command = ['sh', '-c', 'exec swarmtop --simulate "$0" --speed 4 2>errors', STILL_SWARM]
     const terminal = openTerminal({ ...user, ...ROOM_FOR_DETAILS, command })
     atEnd(t, terminal.close)
+    const readErrors = () => readFileSync(join(folder, 'errors'), 'utf8')
     const { shows, onNode, agree } = controlByKeys(terminal)
-    await shows('● live')
+    await shows('● live').catch(error => assert.fail(`${readErrors()}${error.message}`))
     await onNode('node4', 'd')
     await agree('Drain node4?', /Moves web\.\d from node4 to /, /Takes about /)
     await shows(/drain node4: \d tasks? moved/)
     terminal.press('ctrl+c')
     assert.equal((await terminal.exited).exitCode, 0)
-    assert.equal(readFileSync(join(folder, 'errors'), 'utf8'), '')
+    assert.equal(readErrors(), '')
   })
 
   test('prints the status and a plan', async t => {
