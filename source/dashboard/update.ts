@@ -33,6 +33,7 @@ import { onNodeAnswered, readAfterPrune } from './features/nodes/read-nodes.ts'
 import { onTaskReached } from './features/nodes/restart-command.ts'
 import { onShellEnded } from './features/nodes/shell.ts'
 import { onImageChecked } from './features/nodes/update-inventory.ts'
+import { cancelQuestionPlan } from './features/operations/plan-question.ts'
 import { cancelUnwantedLookup, onImageLookedUp } from './features/operations/resolve-image.ts'
 import { onMembershipAnswered } from './features/operations/send-membership.ts'
 import { onOperationAnswered, onOperationFailed } from './features/operations/send-operation.ts'
@@ -107,6 +108,8 @@ function handleLive(before: State, event: AppEvent): Step {
 /** The features that react to any change of the state. The order matters only where a comment says so. */
 const AFTER_EACH_EVENT: readonly Transition<[before: State, event: AppEvent]>[] = [
   advanceSequences,
+  // Before `advanceMaintenance`, which may request a plan of its own.
+  cancelQuestionPlan,
   advanceMaintenance,
   cancelUnwantedPlan,
   cancelUnwantedLookup,

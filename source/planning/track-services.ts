@@ -10,7 +10,7 @@ import {
   slotKey,
 } from '../simulator/state/objects.ts'
 import { tasksOfNode, tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
-import type { StoreChange, Swarm } from '../simulator/state/swarm.ts'
+import type { StoreChange, Swarm, Update } from '../simulator/state/swarm.ts'
 import { LOOP_IN_PLAN } from '../swarm/cluster/stability.ts'
 import { hasEndedByItself, isEvicted } from '../swarm/life/outcome.ts'
 import { decideActivity } from '../swarm/rules/task-activity.ts'
@@ -59,18 +59,20 @@ export function keepsFailing(
  */
 export function isServiceSettled(swarm: Swarm, serviceId: string, failures: SlotFailures): boolean {
   const update = swarm.leaderMemory.updates[serviceId]
+  if (update !== undefined && !isUpdateBlocked(swarm, update)) return false
   const tasks = tasksOfService(swarm, serviceId)
   // A pending task may need the port, the memory or the place of a task that is still stopping.
   if (tasks.some(task => isStopping(swarm, task))) return false
-  if (update !== undefined) {
-    const awaited = Object.keys(update.awaitedTasks).map(id => swarm.tasks[id])
-    return (
-      awaited.length === update.busyWorkers &&
-      awaited.every(task => task !== undefined && lacksNodeOrNetwork(swarm, task))
-    )
-  }
+  if (update !== undefined) return true
   const isTimer = findKindInCopy(swarm, serviceId) === 'timer'
   return tasks.every(task => isTaskSettled(swarm, task, failures) || (isTimer && isLaterRun(swarm, task)))
+}
+
+/** Whether each worker of the update waits for a task without a node or a network. */
+function isUpdateBlocked(swarm: Swarm, { awaitedTasks, busyWorkers }: Update): boolean {
+  const awaited = Object.keys(awaitedTasks).map(id => swarm.tasks[id])
+  if (busyWorkers === 0 || awaited.length !== busyWorkers) return false
+  return awaited.every(task => task !== undefined && lacksNodeOrNetwork(swarm, task))
 }
 
 /** The task follows one that has ended by itself, so it starts after the restart delay, whatever the operations do. */

@@ -175,6 +175,8 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
         return false
       }
       simulator.advance(nextAt)
+      // The delay of an update can end without a change in the store.
+      for (const id of unsettledServices) if (id in swarm.leaderMemory.updates) updateSettled(id)
       recordTolerance(currentTolerance(copy))
     }
     simulator.advance(Math.max(world.now, lastChangeAt + stableMs))

@@ -1,7 +1,7 @@
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../basics/clock.ts'
 import { LimitedMap } from '../basics/limited-map.ts'
 import { LIMITS } from '../basics/limits.ts'
-import { MINUTE_MS } from '../basics/time-units.ts'
+import { MINUTE_MS, SECOND_MS } from '../basics/time-units.ts'
 import type { Engine } from '../engine/engine.ts'
 import type { MaintenancePlan, MaintenancePlanRequest } from '../operations/maintenance/maintenance-plan.ts'
 import { type Operation, updatesService } from '../operations/operation.ts'
@@ -20,6 +20,8 @@ import {
 import type { PlanWorkerMessage } from './worker-messages.ts'
 
 const IDLE_MS = MINUTE_MS
+/** The worker may finish an unwanted plan within this time, because a new worker starts slowly. */
+const UNWANTED_PLAN_MS = SECOND_MS
 
 type PlanRequest = { readonly host: number; readonly operations: readonly Operation[] }
 
@@ -34,6 +36,8 @@ export type WorkerPool = {
   readonly setReading: (host: number, reading: ApiReading) => void
   /** `readExistingIds`: asks a manager for the secrets, configs and networks, if the plan depends on them. */
   readonly plan: (request: PlanRequest, readExistingIds?: ReadExistingIds) => Promise<PoolAnswer<Plan>>
+  /** Drops the request of `plan`. */
+  readonly cancelPlan: () => void
   /** Uses a worker of its own, so that the plan of a question neither waits for it nor replaces it. */
   readonly planMaintenance: (host: number, request: MaintenancePlanRequest) => Promise<PoolAnswer<MaintenancePlan>>
   /** Uses a worker of its own too. Resolves with its error, or with null. */
@@ -76,7 +80,7 @@ export function createWorkerPool(
   let next: PendingPlan | null = null
   let maintenancePlan = new AbortController()
   let whatIf = new AbortController()
-  let idleTimer = { cancel: () => {} }
+  let endTimer = { cancel: () => {} }
 
   return {
     setReading: (host, reading) => void readings.set(host, reading),
@@ -93,6 +97,7 @@ export function createWorkerPool(
         next = { request, reading, readExistingIds, settle, settled: controller.signal }
         if (current === null) startNext()
       }),
+    cancelPlan: settleAll,
     planMaintenance: async (host, request) => {
       maintenancePlan.abort()
       maintenancePlan = new AbortController()
@@ -119,18 +124,23 @@ export function createWorkerPool(
     },
   }
 
-  /** Settles all requests without an answer. The worker must still finish the current one. */
+  /** Settles all requests without an answer. The worker is ended unless it finishes the current one soon. */
   function settleAll(): void {
     next?.settle(null)
     next = null
-    current?.settle(null)
+    if (current === null || current.settled.aborted) return
+    current.settle(null)
+    endTimer = clock.after(UNWANTED_PLAN_MS, () => {
+      endWorker()
+      startNext()
+    })
   }
 
   function startNext(): void {
-    idleTimer.cancel()
+    endTimer.cancel()
     if (next === null) {
       worker?.unref()
-      idleTimer = clock.after(IDLE_MS, endWorker)
+      endTimer = clock.after(IDLE_MS, endWorker)
       return
     }
     current = next
@@ -178,7 +188,7 @@ export function createWorkerPool(
   }
 
   function endWorker(): void {
-    idleTimer.cancel()
+    endTimer.cancel()
     void worker?.terminate()
     worker = null
     current = null

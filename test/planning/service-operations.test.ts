@@ -109,6 +109,21 @@ for (const [replicas, expected] of [
     }
   })
 
+test('an update settles when its last free worker has ended, although another service keeps failing', () => {
+  const swarm = simulatedSwarm({ images: { bad: BEHAVIOURS.images.bad, redis: {} } })
+  const update = { Parallelism: 2 }
+  const constraints = ['node.hostname==node4']
+  swarm.create(serviceSpec('loop', { image: 'bad:2' }))
+  swarm.create(serviceSpec('api', { replicas: 2, maxReplicasPerNode: 1, constraints, update }))
+  swarm.pass(60_000)
+  swarm.changeNode('node4', { Availability: 'drain' })
+  swarm.pass(60_000)
+  carryOut(swarm, forceUpdate(swarm, 'api'))
+  swarm.pass(60_000)
+  const plan = rehearseOn(swarm, [onNode(swarm, 'activate', 'node4')], { limits: { steps: 500 } })
+  assert.equal(plan.end.kind, 'converged')
+})
+
 describe('an update whose last task is starting, and will fail', () => {
   function startUpdate(): SimulatedSwarm {
     const swarm = swarmWith({ update: { FailureAction: 'rollback' } })

@@ -81,6 +81,33 @@ test('a replaced request stops waiting for the existing objects', async context 
   assert.deepEqual(answers.map(formatAnswer), ['2: api.1 moves node5 → node4'])
 })
 
+for (const way of ['cancelled', 'replaced'])
+  test(`a long plan that is ${way} ends its worker`, async () => {
+    const clock = new HeldClock(1_000_000)
+    const [workers, planning] = [[], Promise.withResolvers()]
+    const pool = createWorkerPool(clock, () => {
+      const worker = { isEnded: false, on() {}, ref() {}, unref() {} }
+      workers.push(worker)
+      return Object.assign(worker, {
+        postMessage: ({ kind }) => kind === 'request-plan' && planning.resolve(),
+        terminate: () => Object.assign(worker, { isEnded: true }),
+      })
+    })
+    pool.setReading(0, readingOf(simulatedSwarm()))
+    const answer = pool.plan({ host: 0, operations: [] })
+    await planning.promise
+    clock.advance(30_000)
+    assert.equal(workers[0].isEnded, false)
+    if (way === 'cancelled') pool.cancelPlan()
+    else pool.plan({ host: 0, operations: [] })
+    assert.equal(await answer, null)
+    clock.advance(1000)
+    assert.deepEqual(
+      workers.map(({ isEnded }) => isEnded),
+      way === 'cancelled' ? [true] : [true, false],
+    )
+  })
+
 function startPool(context: TestContext) {
   const clock = new HeldClock(1_000_000)
   const answers = []

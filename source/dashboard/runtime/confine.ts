@@ -89,6 +89,7 @@ const RULES: { readonly [Kind in Effect['kind']]: Rule<Effect & { readonly kind:
 
   // Plans and the history, which stay in memory.
   'request-plan': 'perform',
+  'cancel-plan': 'perform',
   'plan-maintenance': 'perform',
   'what-if': 'perform',
   'play-outage': 'perform',

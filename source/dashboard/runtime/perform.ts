@@ -119,6 +119,8 @@ export function createPerform(
       case 'plan-maintenance':
       case 'what-if':
         return performPlan(effect, { workers, engines, clock }, dispatch)
+      case 'cancel-plan':
+        return workers.cancelPlan()
       case 'play-outage': {
         const reading = workers.readingOf(effect.host)
         const fail = ({ message }: Error) => dispatch({ kind: 'copy-ended', error: message })

@@ -67,6 +67,7 @@ export type Effect =
       readonly host: number
       readonly operations: readonly Operation[]
     }
+  | { readonly kind: 'cancel-plan' }
   /** Runs the command on a copy of the swarm, and reports the plan. Ends the command of an earlier request. */
   | {
       readonly kind: 'plan-command'

@@ -73,17 +73,20 @@ export function startUpdate(
   }
   leaderMemory.updates[service.id] = update
   if (isResumed) {
-    awaitBegunSlots(swarm, service, slots, update)
     awaitSecondTasks(swarm, service, dirty, update)
+    awaitBegunSlots(swarm, service, slots, update)
   }
   markUpdateStarted(world, swarm, service.id)
   startNextSlots(world, swarm, service.id, update)
 }
 
-/** Gives a worker to each slot whose old task is already shut down, and whose new task is still starting or pending. */
+/**
+ * Gives the free workers to slots whose old task is already shut down, and whose new task is still starting or pending.
+ * Further slots in that state got their task from a restart.
+ */
 function awaitBegunSlots(swarm: Swarm, service: StoredService, slots: readonly TaskSlot[], update: Update): void {
   for (const task of slots.filter(slot => !isSlotDirty(swarm, service, slot)).flatMap(({ tasks }) => tasks)) {
-    if (!isLiveTask(task) || !isTaskBefore(task, 'running')) continue
+    if (!isLiveTask(task) || !isTaskBefore(task, 'running') || !hasFreeWorker(update)) continue
     const previous = tasksOfSlot(swarm, slotKey(task)).findLast(({ id }) => id !== task.id)
     if (previous === undefined || !isTaskDirty(service, previous, swarm.nodes[previous.nodeId])) continue
     update.awaitedTasks[task.id] = 'running'
@@ -150,8 +153,7 @@ function startNextSlots(world: World, swarm: Swarm, serviceId: string, update: U
   const service = swarm.services[serviceId]
   if (service === undefined) return
   const config = readUpdateConfig(update.spec, update.isRollback)
-  const workers = config.parallelism === 0 ? update.dirtySlotCount : config.parallelism
-  while (update.waitingSlots.length > 0 && update.busyWorkers < workers) {
+  while (update.waitingSlots.length > 0 && hasFreeWorker(update)) {
     const slot = update.waitingSlots.shift()
     if (slot === undefined) break
     update.busyWorkers++
@@ -161,6 +163,11 @@ function startNextSlots(world: World, swarm: Swarm, serviceId: string, update: U
   if (update.waitingSlots.length > 0 || update.busyWorkers > 0) return
   if (update.isStopped) delete swarm.leaderMemory.updates[serviceId]
   else startMonitoring(world, swarm, serviceId, update, config)
+}
+
+function hasFreeWorker({ spec, isRollback, busyWorkers, dirtySlotCount }: Update): boolean {
+  const { parallelism } = readUpdateConfig(spec, isRollback)
+  return busyWorkers < (parallelism === 0 ? dirtySlotCount : parallelism)
 }
 
 /** Starts the final monitoring period and first handles the failures that `onTaskEnded` has put off. */

@@ -200,7 +200,9 @@ export class App {
    * rehearsals, the search for hosts and allowed logins are left out.
    */
   asked(): readonly string[] {
-    const ofWorld = this.effects.filter(({ kind }) => !['request-plan', 'find-hosts', 'allow-logins'].includes(kind))
+    const ofWorld = this.effects.filter(
+      ({ kind }) => !['request-plan', 'cancel-plan', 'find-hosts', 'allow-logins'].includes(kind),
+    )
     const asked = ofWorld.map(effect => ('host' in effect ? `${effect.kind} ${effect.host}` : effect.kind))
     this.effects = []
     return asked

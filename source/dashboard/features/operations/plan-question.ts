@@ -47,6 +47,15 @@ function isNewPlanDue(
   return reading !== null && fingerprintSwarm(reading.cluster) !== swarmFingerprint
 }
 
+/** Ends the simulation of a question that was closed. Runs after every event. */
+export function cancelQuestionPlan(state: State, before: State): Step {
+  const isUnwanted = isPlanRunning(before) && state.swarm.operations.question === null
+  return isUnwanted ? { state, effects: [{ kind: 'cancel-plan' }] } : stay(state)
+}
+
+const isPlanRunning = ({ swarm: { operations } }: State): boolean =>
+  (operations.question?.planRequest?.requestId ?? null) !== null
+
 /** The plan and a yes wait for the registry, because its answer decides the digest and the platforms. */
 export const isLookupAwaited = ({ request }: OpenQuestion): boolean =>
   request.kind === 'image' && request.lookup === null

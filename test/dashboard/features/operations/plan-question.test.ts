@@ -32,6 +32,11 @@ describe('a plan', () => {
     assert.ok(!texts(app).some(text => /to other nodes/.test(text)))
   })
 
+  test('is cancelled if its question closes before it arrives', () => {
+    assert.deepEqual(effectKinds(askToDrain().press('esc')), ['request-plan', 'cancel-plan'])
+    assert.deepEqual(effectKinds(askToDrain().plan(harmless).press('esc')), ['request-plan'])
+  })
+
   test('holds back an earlier yes until it arrives', () => {
     const app = askToDrain()
     app.now += 400
