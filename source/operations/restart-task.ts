@@ -10,7 +10,6 @@ import { DEFAULT_STOP_GRACE_NS } from '../swarm/rules/service-defaults.ts'
 import { formatNodeName, formatTaskName, type Task } from '../swarm/snapshot/task.ts'
 import { acceptedOutcome, type Calls, refusedBy, refusedOutcome } from './changes/calls.ts'
 import type { OnService } from './changes/service-operation.ts'
-import { describeFailedTask } from './commands/follow-services.ts'
 import { type Consequence, guess, info, remark, toStepLine } from './consequences/consequence.ts'
 import { checkOtherNodes } from './consequences/open-nodes.ts'
 import { type DataEffect, findDataEffectOfUpdate } from './data/data-effect.ts'
@@ -25,7 +24,7 @@ import {
   running,
   type WatchedOperation,
 } from './progress/progress.ts'
-import { describeSlot, formatSlotState, hasEnded } from './progress/slot-state.ts'
+import { describeFailedTask, describeSlot, formatSlotState, hasEnded } from './progress/slot-state.ts'
 import { note } from './risks/risk.ts'
 import { describeOutage } from './risks/service-risks.ts'
 

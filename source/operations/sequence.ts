@@ -33,6 +33,8 @@ export type RotationDetails = {
   /** The IDs of the services that an interrupted run has finished. They are watched like those of this run. */
   readonly finishedEarlier: readonly string[]
   readonly reminder: Reminder | null
+  /** The command that continues it; `''` if the user has typed or edited a content. */
+  readonly command: string
 }
 
 /** The work that is left for the user when a sequence is done. `command`: `''` if there is none for it. */
@@ -45,6 +47,8 @@ export type WayBack = {
   readonly versions: readonly VersionChange[]
   /** One for each service of the rotation, even if it was not reached. A `to` is `''` if it is unknown. */
   readonly operations: readonly OperationOf<'replace-versions'>[]
+  /** The IDs of the services that the rotation has not changed. If they have its versions, those are someone else's. */
+  readonly unreached: readonly string[]
   /** The IDs of the services that failed before the rotation. */
   readonly failedBefore: readonly string[]
 }

@@ -2,14 +2,16 @@ import { MINUTE_MS } from '../basics/time-units.ts'
 import { type Tolerance, toleranceOf } from '../operations/consequences/tolerance.ts'
 import { listTargetServices, type Operation, secretKindOf } from '../operations/operation.ts'
 import type { PlannedBlock } from '../operations/plan/plan.ts'
+import { findMoveMonitorMs } from '../operations/progress/follow-drain.ts'
 import type { ResultDetail } from '../operations/progress/result-detail.ts'
 import type { InjectedFault } from '../simulator/machines.ts'
-import { isLiveTask } from '../simulator/state/objects.ts'
+import { isLiveTask, isReplicated, type StoredService } from '../simulator/state/objects.ts'
 import { tasksOfNode } from '../simulator/state/store.ts'
 import { STEADY_MS } from '../swarm/cluster/stability.ts'
 import { performOnSimulator } from './apply-operation.ts'
 import { currentTolerance, listVoterIds } from './copied-quorum.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
+import { readSpec } from './service-kinds.ts'
 import { findUnplacedSlots } from './track-services.ts'
 import { startTrial, type TrialResult } from './trial.ts'
 
@@ -54,6 +56,7 @@ export function simulateOperations(
   const refused: { operation: Operation; detail: ResultDetail }[] = []
   let blocked: PlannedBlock | null = null
   let isAnswered = true
+  let monitoredAt = 0
 
   for (const fault of faults) simulator.inject(fault)
   let isStable = faults.length === 0 || advanceUntilStable(STEADY_MS.tasks, world.now + FAULT_DETECTION_MS)
@@ -62,22 +65,37 @@ export function simulateOperations(
     const isLast = requested === operations.at(-1)
     const operation = identifyNewService(requested, copy)
     const unplacedBefore = isLast || blocked !== null ? null : findUnplacedSlots(swarm)
+    const monitored = listMonitoredServices(operation, copy)
     const outcome = performOnSimulator(simulator, copy, operation)
     isAnswered = outcome !== null
     if (outcome === null) break
     if (outcome.kind === 'refused') refused.push({ operation: requested, detail: outcome.detail })
     else isStable = advanceUntilStable(isLast ? STEADY_MS.tasks : NEXT_OPERATION_DELAY_MS)
+    monitoredAt = Math.max(
+      0,
+      ...monitored.map(({ id, spec }) => trial.findLastChange(id) + findMoveMonitorMs(readSpec(spec))),
+    )
+    if (!isLast) simulator.advance(Math.max(world.now, monitoredAt))
     if (unplacedBefore !== null) blocked ??= findBlock(operation, unplacedBefore, findUnplacedSlots(swarm))
     trial.recordTolerance(toleranceAfter(operation, copy))
   }
   simulator.advance(Math.max(world.now, untilMs))
+  const result = trial.result()
   return {
-    ...trial.result(),
+    ...result,
+    end: { ...result.end, afterMs: Math.max(result.end.afterMs, monitoredAt) },
     refused,
     blocked,
     isAnswered,
     changedServiceIds: new Set(operations.flatMap(listTargetServices).map(({ serviceId }) => serviceId)),
   }
+}
+
+/** The services whose tasks a drain moves. The dashboard monitors them before it reports the drain as done. */
+function listMonitoredServices(operation: Operation, { swarm }: SwarmCopy): readonly StoredService[] {
+  if (operation.kind !== 'drain') return []
+  const running = tasksOfNode(swarm, operation.nodeId).filter(({ status }) => status.state === 'running')
+  return [...new Set(running.flatMap(({ serviceId }) => swarm.services[serviceId] ?? []))].filter(isReplicated)
 }
 
 /** Runs with other seeds are compared by the IDs and names of services, so a new one must not get random ones. */

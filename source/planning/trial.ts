@@ -29,6 +29,8 @@ type Trial = {
   readonly advanceUntilStable: (stableMs: number, limits: AdvanceLimits) => boolean
   /** Records how many managers the swarm can lose at this moment, if it is the lowest number so far. */
   readonly recordTolerance: (tolerance: Tolerance) => void
+  /** When the service has last changed, on the copy's clock; 0 if it has not. */
+  readonly findLastChange: (serviceId: string) => number
   /** The number of steps that were simulated: a measure of the work that does not depend on the machine. */
   readonly stepCount: () => number
   readonly result: () => TrialResult
@@ -99,6 +101,7 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
     },
     advanceUntilStable,
     recordTolerance,
+    findLastChange: id => lastChanges.get(id) ?? 0,
     stepCount: () => steps,
     result: () => ({
       copy,

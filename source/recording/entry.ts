@@ -49,7 +49,9 @@ export type SequenceResult = SequenceLeftovers &
 export type SequenceLeftovers = {
   /** They keep an old version after a rotation, or the new one after its undo. */
   readonly leftOut?: readonly string[]
-  /** The sequence has overwritten the spec from before someone else's deploy. */
+  /** The sequence has left them out, because someone else's deploy has replaced their tasks. */
+  readonly deployed?: readonly string[]
+  /** From recordings of versions that overwrote the spec from before someone else's deploy. */
   readonly lostRollbacks?: readonly string[]
   /** The drains of the sequence have left them without their tasks. */
   readonly halted?: HaltedServices

@@ -38,7 +38,8 @@ function NoticeWithKeys({ notice }: { readonly notice: Notice }): ReactNode {
   const { measure, toPrintable } = useTypesetter()
   const width = useWidth() - 1
   if (notice.command !== undefined) {
-    const command = `$ ${toPrintable(notice.command)}`
+    const isForShell = !notice.command.startsWith(':')
+    const command = `${isForShell ? '$ ' : ''}${toPrintable(notice.command)}`
     if (measure(command) > width) return <Line look={QUIET}>make the window wider to see the command</Line>
     return <Line>{command}</Line>
   }

@@ -141,6 +141,11 @@ export function listExceptions(result: SequenceResult, { isUndo }: SequenceTitle
     ...formatClause(result.kind === 'converged' ? result.failing : [], 'still fails', 'still fail'),
     ...(result.halted === undefined ? [] : formatHaltedServices(result.halted)),
     ...formatClause(result.leftOut, `keeps ${version}`, `keep ${version}`),
+    ...formatClause(
+      result.deployed,
+      'is left out: a deploy has replaced its tasks',
+      'are left out: deploys have replaced their tasks',
+    ),
     ...formatClause(result.lostRollbacks, 'lost the rollback of a new deploy', 'lost the rollbacks of new deploys'),
   ]
 }

@@ -212,8 +212,10 @@ export type RunningSequence = {
   readonly finished: readonly FinishedService[]
   /** The IDs of the finished services whose operation has failed, in this run or in an interrupted one. */
   readonly stillFailing: readonly string[]
-  /** The names of the services that others have deployed since the confirmation, and that were updated after that. */
-  readonly lostRollbacks: readonly string[]
+  /** The IDs of the services whose spec it has changed. */
+  readonly changed: readonly string[]
+  /** The names of the services that it has left out, because a deploy has replaced their tasks. */
+  readonly deployed: readonly string[]
   /** The services that its drains have left without their tasks; `null` if there are none. */
   readonly halted: HaltedServices | null
   /** The IDs of the services that the confirmation expects to end with fewer working tasks. */

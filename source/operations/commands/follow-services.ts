@@ -1,23 +1,22 @@
 import { formatCount } from '../../basics/text.ts'
-import { SECOND_MS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
 import { isAwaitingRetry } from '../../swarm/cluster/jobs.ts'
 import { hasEndedBadly } from '../../swarm/cluster/service-kind.ts'
-import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasFailed } from '../../swarm/life/outcome.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { isLive } from '../../swarm/rules/task-states.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
 import { type Service, stackOf } from '../../swarm/snapshot/service.ts'
-import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { followJob, isReadingFinal, mayPauseBeHarmless } from '../progress/follow-update.ts'
 import {
   converged,
   failed,
+  formatMonitoringLeft,
   formatReplicaProgress,
   monitorTasks,
   type Progress,
@@ -25,7 +24,7 @@ import {
   type WatchedOperation,
 } from '../progress/progress.ts'
 import type { ResultDetail } from '../progress/result-detail.ts'
-import { describeSlot, hasEnded } from '../progress/slot-state.ts'
+import { describeFailedTask, describeSlot, hasEnded } from '../progress/slot-state.ts'
 
 /** `services`: the names of those in the plan. `stack`: other changed services of it are followed too. */
 type FollowedCommand = { readonly services: readonly string[]; readonly stack?: string }
@@ -60,7 +59,7 @@ function followServices(command: FollowedCommand, watch: WatchedOperation): Prog
   // The first reading may have begun before the command ended, and a task may fail soon after its start.
   const { steadySince, leftMs } = monitorTasks(watch)
   if (leftMs <= 0) return converged(describeServices(entries))
-  return { kind: 'running', text: `${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`, done, total, steadySince }
+  return { kind: 'running', text: formatMonitoringLeft(leftMs), done, total, steadySince }
 }
 
 /** A cron service that is scaled to 0 is not counted: it neither runs nor has completed. */
@@ -139,16 +138,6 @@ function createNewTaskCheck({ service }: ClusterService, before: Cluster): (task
 
 const isWaiting = ({ state, desired, error }: Task): boolean =>
   isLive(desired) && (state === 'new' || (state === 'pending' && error !== ''))
-
-export function describeFailedTask({ name }: Slot, task: Task, service: Service, after: Cluster): ResultDetail {
-  const at = after.snapshot.takenAt
-  const { state, error, nodeId, stateAt: since } = task
-  if (state === 'complete') {
-    const reason = { kind: 'failing', ...describeTaskEnd(task, service), nodeId, since, times: 1 } as const
-    return { kind: 'task-failed', slot: { slot: name, reason, node: formatNodeName(nodeId, after), at } }
-  }
-  return { kind: 'task-failed', slot: { slot: name, reason: { kind: 'new-task', state, error }, node: '', at } }
-}
 
 function hasConverged(entry: ClusterService, before: Cluster, after: Cluster): boolean {
   const { service, kind, running, desired } = entry

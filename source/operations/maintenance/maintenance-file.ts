@@ -111,6 +111,7 @@ const MAINTENANCE: Readonly<Record<keyof Maintenance, Shape>> = {
   clusterId: string,
   by: string,
   startedAt: number,
+  swarmStartedAt: { orMissing: number },
   manner: oneOf(['plain', 'graceful']),
   nodes: [NODE],
   held: {

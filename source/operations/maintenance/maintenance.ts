@@ -15,6 +15,8 @@ export type Maintenance = {
   /** The operator, as other users see the name: `ops@bastion`. */
   readonly by: string
   readonly startedAt: number
+  /** The time of the last reading before the start, on the swarm's clock. Missing in files of older versions. */
+  readonly swarmStartedAt?: number
   readonly manner: DrainMode
   /** In the proposed order. `findCurrentNode` sorts again each time, because the leader may change. */
   readonly nodes: readonly MaintainedNode[]
@@ -197,6 +199,7 @@ export const CHECK_KINDS = [
   'image',
   'port',
   'socket',
+  'deploy',
 ] as const
 
 export const OPERATION_FOR_AVAILABILITY = { active: 'activate', pause: 'pause', drain: 'drain' } as const

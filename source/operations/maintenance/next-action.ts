@@ -39,7 +39,13 @@ import {
   workProgressOf,
 } from './maintenance.ts'
 import { MASKED_WORK } from './node-work.ts'
-import { adoptAvailability, endTakeover, holdIfChangedByOthers } from './watch-other-users.ts'
+import {
+  adoptAvailability,
+  endTakeover,
+  holdIfChangedByOthers,
+  holdIfDeployed,
+  isDeployedSinceStart,
+} from './watch-other-users.ts'
 import { AWAITED_READING, awaitAccess, awaitEngine, testCondition, type WorkTurn, workOnNode } from './work-steps.ts'
 
 /** Depends only on its arguments, so a new session can continue a maintenance from its file. */
@@ -225,8 +231,8 @@ function moveNextService(
   }
   if (renewing !== null) return forceUpdateService(maintenance, node, renewing, entry, cluster)
   const { moved, left } = gracefulDrain(entry, cluster)
-  const [next] = moved
-  if (next === undefined) return startDrain(maintenance, node, left)
+  const next = moved.find(service => !isDeployedSinceStart(service, maintenance))
+  if (next === undefined) return holdIfDeployed(maintenance, node, moved[0]) ?? startDrain(maintenance, node, left)
   if (entry.node.availability === 'active' || !hasLockLabels(maintenance, node, entry))
     return closeNode(maintenance, node, entry, 'pause')
   const { id: serviceId, name, forceUpdate } = next.service
@@ -260,7 +266,8 @@ function forceUpdateService(
   const operation = { kind: 'force-update', serviceId: renewing.serviceId, name: renewing.name } as const
   if (forceUpdate <= renewing.forceUpdate) {
     // Someone else may have deployed the service since it was stored.
-    if (!gracefulDrain(entry, cluster).moved.includes(service)) return changeStep(maintenance, node, { renewing: null })
+    if (!gracefulDrain(entry, cluster).moved.includes(service) || isDeployedSinceStart(service, maintenance))
+      return changeStep(maintenance, node, { renewing: null })
     if (mayUpdateBegin(service.service, cluster)) return keepWaiting(`${renewing.name} has just been changed`)
     // Since the checks, swarmtop may have changed to an older manager.
     const [risk] = node.accepted.includes('api-version') ? [] : explainNewerManager([operation], cluster)

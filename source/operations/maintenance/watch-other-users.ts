@@ -1,6 +1,7 @@
-/* The reactions of a maintenance when another user changes its current node. Each returns `null` without such a change. */
+/* The reactions of a maintenance when another user changes its current node or its services. `null`: no such change. */
 
-import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
+import type { ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { hasDeployToUndo } from '../../swarm/cluster/task-version.ts'
 import { formatResultDetail } from '../progress/result-detail.ts'
 import { changeStep, type NextAction, putOnHold } from './action.ts'
 import { findAvailabilityOfOthers } from './earlier-availability.ts'
@@ -47,4 +48,22 @@ function holdIfUnlocked(maintenance: Maintenance, node: MaintainedNode, entry: C
   if (entry.node.manager === null || node.step === 'returning' || hasOwnLock(entry.node, maintenance)) return null
   const next = changeMaintainedNode(maintenance, node.nodeId, { step: 'draining' })
   return putOnHold(next, 'check', `the lock of ${entry.name} was removed by someone else`)
+}
+
+/** Whether a force update would overwrite the rollback of a deploy that came after the start of the maintenance. */
+export const isDeployedSinceStart = (
+  { service }: ClusterService,
+  { startedAt, swarmStartedAt }: Maintenance,
+): boolean =>
+  (service.update?.startedAt ?? service.updatedAt) > (swarmStartedAt ?? startedAt) && hasDeployToUndo(service)
+
+/** `deployed`: a service of a graceful drain that must not be force updated. */
+export function holdIfDeployed(
+  maintenance: Maintenance,
+  node: MaintainedNode,
+  deployed: ClusterService | undefined,
+): NextAction | null {
+  if (deployed === undefined || node.accepted.includes('deploy')) return null
+  const text = `${deployed.service.name} has a new deploy, and a force update would lose its rollback; if you continue, the drain moves it`
+  return putOnHold(maintenance, 'check', text, ['deploy'])
 }

@@ -3,19 +3,15 @@
  * sequence with the reading that the user has confirmed.
  */
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { hasDeployToUndo } from '../../swarm/cluster/task-version.ts'
 import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import { findRollbackTarget, hasVersionToReturnTo, isServiceFailing } from '../../swarm/cluster/versions.ts'
+import { findRollbackTarget, isServiceFailing } from '../../swarm/cluster/versions.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'
 import { readLock } from '../maintenance/lock.ts'
-import {
-  definitionOf,
-  isAlreadyDone,
-  listTargetServices,
-  type Operation,
-  type OperationOf,
-  updatesService,
-} from '../operation.ts'
+import { isAlreadyDone, listTargetServices, type Operation, type OperationOf, updatesService } from '../operation.ts'
+import { hasOldVersion } from '../secrets/replace-versions.ts'
 import type { SequenceStop } from '../sequence.ts'
 import { followDrain } from './follow-drain.ts'
 import { mayPauseBeHarmless, mayUpdateBegin } from './follow-update.ts'
@@ -66,6 +62,18 @@ export function findStopByOthers(
   }
   return null
 }
+
+/** Any update overwrites the previous spec, so a rollback would no longer undo the deploy. */
+export function findStopByDeploy(operation: Operation, readings: ComparedReadings): SequenceStop | null {
+  const target = listTargets(operation, readings).find(one => isDeployed(one) && changesSpec(operation, one.entry))
+  return target === undefined
+    ? null
+    : { kind: 'failed', name: target.entry.service.name, detail: { kind: 'new-deploy' } }
+}
+
+/** The step of a rotation only waits if its service has the new versions already. */
+export const changesSpec = (operation: Operation, { service }: ClusterService): boolean =>
+  operation.kind !== 'replace-versions' || hasOldVersion(operation.changes, service)
 
 export const isStopByOthers = (stop: SequenceStop): boolean =>
   stop.kind === 'failed' && STOPS_BY_OTHERS.includes(stop.detail.kind)
@@ -118,12 +126,14 @@ export const isRolledBackByOthers = (operation: Operation, readings: ComparedRea
       isSameSpec(target.entry.service.specs.present, target.known.service.specs.previous),
   )
 
-/** The names of the services whose new deploy can't be rolled back after the operation, which overwrites the previous spec. */
-export const listLostRollbacks = (operation: Operation, readings: ComparedReadings): readonly string[] =>
-  listTargets(operation, readings)
-    .filter(target => isChanged(target) && hasVersionToReturnTo(target.entry.service))
-    .filter(({ entry }) => definitionOf(operation).keepsWayBack?.(operation, entry) !== true)
-    .map(({ entry }) => entry.service.name)
+/** Whether a deploy since the confirmation has done the work of this force update. `pausedNodeId`: it must be left too. */
+export const isReplacedByDeploy = (operation: Operation, readings: ComparedReadings, pausedNodeId?: string): boolean =>
+  operation.kind === 'force-update' &&
+  listTargets(operation, readings).some(target => {
+    const knownIds = new Set(target.known.slots.map(({ liveTask }) => liveTask?.id))
+    const isOld = ({ id, nodeId }: Task): boolean => knownIds.has(id) || nodeId === pausedNodeId
+    return isDeployed(target) && !target.entry.slots.some(({ liveTask }) => liveTask !== null && isOld(liveTask))
+  })
 
 /** Why an undo must leave its node alone: the node is not as any of the `sent` operations has set it. Otherwise `null`. */
 export function findStopOfUndo(undo: Operation, sent: readonly Operation[], present: Cluster): SequenceStop | null {
@@ -149,3 +159,9 @@ const isChanged = ({ known, entry }: Target): boolean =>
   entry.service.version !== known.service.version &&
   (!isSameSpec(findUserSpec(known), findUserSpec(entry)) ||
     (entry.kind !== 'cron' && entry.service.update?.startedAt !== known.service.update?.startedAt))
+
+/** The status of an update that had just begun at the confirmation comes later, so the specs decide. */
+function isDeployed(target: Target): boolean {
+  const { known, entry } = target
+  return isChanged(target) && hasDeployToUndo(entry.service) && !isSameSpec(known.service.specs, entry.service.specs)
+}

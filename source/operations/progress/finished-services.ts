@@ -12,9 +12,10 @@ import {
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import { describeFailedTask } from '../commands/follow-services.ts'
+import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { isReadingFinal } from './follow-update.ts'
 import type { ResultDetail } from './result-detail.ts'
+import { describeFailedTask, type TaskFailure } from './slot-state.ts'
 
 /** A service that a sequence has changed. */
 export type FinishedService = {
@@ -30,13 +31,18 @@ export type FinishedService = {
   readonly finishedAt: number
   /** Set for an excused service, which must only keep its tasks. Otherwise `null`: no task may fail. */
   readonly tasksBefore: TaskCounts | null
+  /**
+   * Set after a drain: the keys of the slots that it has moved. Only their tasks count, and only once they have started,
+   * because the drain names the slots that no node can start.
+   */
+  readonly movedSlots?: readonly string[]
 }
 
 /** `crashFree`: those of the working slots that have had no recent crash. */
 type TaskCounts = { readonly working: number; readonly crashFree: number }
 
 /** `before` and `after`: the readings at both ends of the step. */
-type FinishedStep = { readonly before: Cluster; readonly after: Cluster; readonly isExcused: boolean }
+export type FinishedStep = { readonly before: Cluster; readonly after: Cluster; readonly isExcused: boolean }
 
 export function toFinishedService(entry: ClusterService, { before, after, isExcused }: FinishedStep): FinishedService {
   const { service, slots } = entry
@@ -54,11 +60,32 @@ export function toFinishedService(entry: ClusterService, { before, after, isExcu
   }
 }
 
-function countTasks(entry: ClusterService, cluster: Cluster): TaskCounts {
-  const working = listWorkingSlots(entry, cluster)
-  const crashFree = working.filter(slot => isCrashFree(slot, entry, cluster.snapshot.takenAt))
-  return { working: working.length, crashFree: crashFree.length }
+/** The replicated services whose slots worked on this node before its drain. A crash of any version counts against it. */
+export function listMovedServices(
+  nodeId: string,
+  { before, after }: Pick<FinishedStep, 'before' | 'after'>,
+): readonly FinishedService[] {
+  const node = before.nodeById.get(nodeId)
+  const services = new Set(node === undefined ? [] : tasksOnNode(node, before).moving.map(({ service }) => service))
+  return [...services].flatMap(old => {
+    const entry = after.serviceById.get(old.service.id)
+    const moved = listCrashFreeSlots(old, before).filter(({ liveTask }) => liveTask?.nodeId === nodeId)
+    if (entry === undefined || moved.length === 0) return []
+    return {
+      ...toFinishedService(entry, { before, after, isExcused: false }),
+      taskVersions: new Set(entry.slots.flatMap(({ tasks }) => tasks.map(({ template }) => template.version))),
+      movedSlots: moved.map(({ key }) => key),
+    }
+  })
 }
+
+const countTasks = (entry: ClusterService, cluster: Cluster): TaskCounts => ({
+  working: listWorkingSlots(entry, cluster).length,
+  crashFree: listCrashFreeSlots(entry, cluster).length,
+})
+
+const listCrashFreeSlots = (entry: ClusterService, cluster: Cluster): readonly Slot[] =>
+  listWorkingSlots(entry, cluster).filter(slot => isCrashFree(slot, entry, cluster.snapshot.takenAt))
 
 /** The failure of a finished service that stops its sequence, or `null`. Times after `until` do not count. */
 export function findStepFailure(
@@ -76,16 +103,17 @@ export function findStepFailure(
  * there is none, or if the service has another version by now.
  */
 export function findNewFailure(
-  { id, version, taskVersions, oldTaskIds }: FinishedService,
+  { id, version, taskVersions, oldTaskIds, movedSlots }: FinishedService,
   cluster: Cluster,
   until = Number.POSITIVE_INFINITY,
-): ResultDetail | null {
+): TaskFailure | null {
   const entry = cluster.serviceById.get(id)
   if (entry?.service.template.version !== version) return null
   const [first] = entry.slots
-    .filter(slot => !isAwaitingRetry(slot, entry))
+    .filter(slot => !isAwaitingRetry(slot, entry) && movedSlots?.includes(slot.key) !== false)
     .flatMap(slot => slot.tasks.map(task => ({ slot, task })))
     .filter(({ task }) => hasCrashed(task, entry.kind) && !isEvicted(task))
+    .filter(({ task }) => movedSlots === undefined || !hasFailedToStart(task))
     .filter(({ task }) => task.stateAt <= until && taskVersions.has(task.template.version) && !oldTaskIds.has(task.id))
     .toSorted((one, other) => one.task.stateAt - other.task.stateAt)
   return first === undefined ? null : describeFailedTask(first.slot, first.task, entry.service, cluster)

@@ -4,10 +4,13 @@ import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/clu
 import { isRecycling, isStartingNormally, isUnlikelyToRun, SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
 import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { mayGetNodeSoon } from '../../swarm/cluster/pending-tasks.ts'
+import { countDownSteady, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { hasEndedByItself } from '../../swarm/life/outcome.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findExpelled, findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
-import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
+import { type FinishedService, findNewFailure, listMovedServices } from './finished-services.ts'
+import { converged, failed, formatMonitoringLeft, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { describeSlot, formatSlotState, hasEnded } from './slot-state.ts'
@@ -15,6 +18,7 @@ import { describeSlot, formatSlotState, hasEnded } from './slot-state.ts'
 /**
  * A drain has converged when only tasks of jobs and next runs of timers are left on the node, and every slot that ran
  * there runs again, has completed, has no node or keeps failing. A slot that did not run before only has to leave the node.
+ * A slot that worked before is monitored like the new task of an update, and its crash fails the drain.
  */
 export function followDrain(
   node: ClusterNode,
@@ -29,14 +33,33 @@ export function followDrain(
 
   const waits = [...stopped, ...remaining.map(task => waitForStop(task, after))]
   const [first] = waits.toSorted((a, b) => b.urgency - a.urgency)
-  if (first === undefined) return converged(describeDrained(tasks, node, after))
-  if (isFailed && first.state !== null) return failed({ kind: 'tasks-lost', node: node.name, slot: first.state })
-  const halts = stopped.flatMap(({ halt }) => halt ?? [])
-  if (halts.length === waits.length) return converged(describeEmptied(node, halts))
+  const moved = listMovedServices(node.node.id, { before, after })
+  const [crash] = remaining.length > 0 ? [] : moved.flatMap(service => findNewFailure(service, after) ?? [])
+  const lostSlot = crash?.slot ?? (isFailed ? first?.state : null)
+  if (lostSlot) return failed({ kind: 'tasks-lost', node: node.name, slot: lostSlot })
+
   const total = countTasks(tasks, remaining)
   const done = total - waits.length
-  const others = waits.length > 1 ? ` and ${waits.length - 1} more` : ''
-  return running(`${done} of ${formatCount(total, 'task')} ${formatMoved(tasks)}, ${first.text}${others}`, done, total)
+  const report = (text: string): Progress =>
+    running(`${done} of ${formatCount(total, 'task')} ${formatMoved(tasks)}, ${text}`, done, total)
+  const halts = stopped.flatMap(({ halt }) => halt ?? [])
+  if (first !== undefined && halts.length < waits.length)
+    return report(waits.length > 1 ? `${first.text} and ${waits.length - 1} more` : first.text)
+  const leftMs = Math.max(...moved.flatMap(service => listMonitoringLeftMs(service, after)))
+  if (leftMs > 0) return report(formatMonitoringLeft(leftMs))
+  return converged(halts.length === 0 ? describeDrained(tasks, node, after) : describeEmptied(node, halts))
+}
+
+/** How long the moved task of a service must run before it counts: as long as Swarm monitors the task of an update. */
+export const findMoveMonitorMs = ({ settings }: Pick<Service, 'settings'>): number =>
+  Math.max(STEADY_MS.tasks, settings.updateConfig.monitorMs)
+
+function listMonitoringLeftMs({ id, movedSlots }: FinishedService, after: Cluster): readonly number[] {
+  const entry = after.serviceById.get(id)
+  if (entry === undefined) return []
+  return entry.slots
+    .flatMap(({ key, runningTasks }) => (movedSlots?.includes(key) ? runningTasks : []))
+    .map(({ stateAt }) => countDownSteady(stateAt, after.snapshot.takenAt, findMoveMonitorMs(entry.service)).leftMs)
 }
 
 /**

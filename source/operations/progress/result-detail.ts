@@ -126,6 +126,7 @@ export const RESULT_DETAILS = {
     ({ stop }) => `another update is paused: ${formatUpdateStop(stop)}`,
   ),
   'other-update-fails': detail({}, () => 'its tasks fail since another update'),
+  'new-deploy': detail({}, () => 'deployed since the confirmation, and another update would lose its rollback'),
   refused: detail({ text: 'engine-text' }, ({ text }) => explainRefusal(text)),
   'refused-after-demotion': detail(
     { reason: 'call-refusal', node: 'node' },

@@ -1,7 +1,9 @@
 import type { Cluster, Slot } from '../../swarm/cluster/cluster.ts'
 import { explainDownReason } from '../../swarm/cluster/down-reason.ts'
 import { findPendingCause } from '../../swarm/cluster/pending-tasks.ts'
-import { formatNodeName } from '../../swarm/snapshot/task.ts'
+import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
+import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import type { SlotState } from './recorded-fields.ts'
 
 /** `null` for a slot that runs. */
@@ -10,6 +12,18 @@ export function describeSlot({ name, downReason, liveTask }: Slot, cluster: Clus
   const node = 'nodeId' in downReason ? formatNodeName(downReason.nodeId, cluster) : ''
   const cause = findPendingCause(liveTask, cluster)
   return { slot: name, reason: downReason, node, at: cluster.snapshot.takenAt, ...(cause !== null && { cause }) }
+}
+
+export type TaskFailure = { readonly kind: 'task-failed'; readonly slot: SlotState }
+
+export function describeFailedTask({ name }: Slot, task: Task, service: Service, after: Cluster): TaskFailure {
+  const at = after.snapshot.takenAt
+  const { state, error, nodeId, stateAt: since } = task
+  if (state === 'complete') {
+    const reason = { kind: 'failing', ...describeTaskEnd(task, service), nodeId, since, times: 1 } as const
+    return { kind: 'task-failed', slot: { slot: name, reason, node: formatNodeName(nodeId, after), at } }
+  }
+  return { kind: 'task-failed', slot: { slot: name, reason: { kind: 'new-task', state, error }, node: '', at } }
 }
 
 /** `api.2 pending 5 seconds: w1 is drained`: one line. Contains errors from the cluster: untrusted text. */

@@ -1,4 +1,5 @@
 import { formatList } from '../../basics/name-lists.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findSecretUse } from '../../swarm/cluster/secret-use.ts'
 import type { Secret } from '../../swarm/snapshot/secret.ts'
@@ -61,6 +62,7 @@ export function prepareRotation(
     repairs: broken.flatMap(({ stage, entry }) => (stage === 'old' ? entry.service.id : [])),
     finishedEarlier: services.flatMap(({ stage, entry }) => (stage === 'done' ? entry.service.id : [])),
     reminder,
+    command: formatRotateCommand(rotation),
   }
   return {
     sequence:
@@ -73,6 +75,11 @@ export function prepareRotation(
     reminder,
   }
 }
+
+const formatRotateCommand = (rotation: Rotation): string =>
+  rotation.some(({ files }) => files.length === 0)
+    ? ''
+    : `:rotate ${formatShellCommand(rotation.flatMap(({ versions, files }) => [versions.named.name, ...files]))}`
 
 const toVersionChange = (part: NewVersion): VersionChange => ({
   kind: part.versions.kind,
@@ -120,10 +127,17 @@ function createWayBack(
   const coversEarlier = listVersionNames(earlierVersions).every(name => listVersionNames(versions).includes(name))
   const allVersions = coversEarlier ? versions : [...earlierVersions, ...versions]
   const failing = services.flatMap(({ failsSince, entry }) => (failsSince === 'before' ? entry.service.id : []))
+  const unreached = [
+    ...services
+      .filter(({ entry, undo }) => !undo.some(({ kind, from }) => usesSecret(entry.service, kind, from)))
+      .map(({ entry }) => entry.service.id),
+    ...others.map(({ serviceId }) => serviceId).filter(id => earlier?.unreached.includes(id)),
+  ]
   return {
     title: { ...title, names: listVersionNames(allVersions), isUndo: true },
     versions: allVersions,
     operations: [...own, ...others],
+    unreached,
     failedBefore: [...new Set([...failing, ...(earlier?.failedBefore ?? [])])],
   }
 }

@@ -71,7 +71,7 @@ export function isFinishedJob(entry: ClusterService, cluster: Cluster): boolean 
   return entry.kind === 'one-shot' && entry.desired > 0 && entry.idle >= entry.desired
 }
 
-const hasOldVersion = (changes: readonly VersionChange[], service: Service): boolean =>
+export const hasOldVersion = (changes: readonly VersionChange[], service: Service): boolean =>
   changes.some(({ kind, from }) => usesSecret(service, kind, from))
 
 const usesEither = (service: Service, { kind, from, to }: VersionChange): boolean =>

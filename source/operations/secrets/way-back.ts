@@ -13,12 +13,12 @@ export type EndedRotation = { readonly wayBack: WayBack; readonly isStopped: boo
 
 export type PreparedWayBack = { readonly sequence: Sequence; readonly consequences: readonly Consequence[] }
 
-/** The steps back for the services that have new versions, those that fail first. `null` if there are none. */
-export function prepareWayBack({ title, operations }: WayBack, cluster: Cluster): PreparedWayBack | null {
+/** The steps back for the services that have new versions from this rotation, those that fail first. `null` if there are none. */
+export function prepareWayBack({ title, operations, unreached }: WayBack, cluster: Cluster): PreparedWayBack | null {
   const updated = operations.flatMap(operation => {
     const entry = cluster.serviceById.get(operation.serviceId)
     const changes = entry === undefined ? [] : listOpenChanges(operation, entry)
-    if (entry === undefined || changes.length === 0) return []
+    if (entry === undefined || changes.length === 0 || unreached.includes(operation.serviceId)) return []
     return { entry, step: { ...operation, changes }, reason: explainKept(operation, entry, cluster) }
   })
   const steps = updated

@@ -226,9 +226,10 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
     return { kind, afterMs, ...(failing && { failing: failing.map(replaceService) }) }
   }
 
-  function replaceLeftovers({ leftOut, lostRollbacks, halted }: SequenceLeftovers): SequenceLeftovers {
+  function replaceLeftovers({ leftOut, deployed, lostRollbacks, halted }: SequenceLeftovers): SequenceLeftovers {
     return {
       ...(leftOut && { leftOut: leftOut.map(replaceService) }),
+      ...(deployed && { deployed: deployed.map(replaceService) }),
       ...(lostRollbacks && { lostRollbacks: lostRollbacks.map(replaceService) }),
       ...(halted && {
         halted: {

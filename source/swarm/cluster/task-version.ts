@@ -73,13 +73,27 @@ export const haveSameTasks = (one: Service, other: Service): boolean =>
 /** Whether the last update has changed nothing in the tasks but the counter of force updates. */
 export const isOnlyForced = memoize((service: Service): boolean => {
   if (!service.hasPreviousSpec) return false
-  const [present, previous] = [service, readPreviousVersion(service)]
-    .map(taskSpecOf)
-    .map(spec => ({ ...spec, TaskTemplate: { ...asObject(spec.TaskTemplate), ForceUpdate: 0 } }))
-  // The docker CLI also sends empty fields, which are no settings.
-  const isSame = diffSpecs(previous, present).every(({ before, after }) => before === after)
-  return isSame && service.forceUpdate !== readPreviousVersion(service).forceUpdate
+  const [present, previous] = [service, readPreviousVersion(service)].map(taskSpecOf).map(withoutForceUpdate)
+  return haveSameSettings(previous, present) && service.forceUpdate !== readPreviousVersion(service).forceUpdate
 })
+
+/** Whether a rollback would undo a deploy: the last change was more than a scale or a force update, and is in place. */
+export const hasDeployToUndo = memoize(({ hasPreviousSpec, update, specs }: Service): boolean => {
+  if (!hasPreviousSpec || update?.state.startsWith('rollback')) return false
+  const [present, previous] = [specs.present, specs.previous]
+    .map(spec => asObject(spec as ApiServiceSpec))
+    .map(spec => ({ ...withoutForceUpdate(spec), Mode: {} }))
+  return !haveSameSettings(previous, present)
+})
+
+const withoutForceUpdate = (spec: { readonly TaskTemplate?: object | null | undefined }): object => ({
+  ...spec,
+  TaskTemplate: { ...asObject(spec.TaskTemplate), ForceUpdate: 0 },
+})
+
+/** The docker CLI also sends empty fields, which are no settings. */
+const haveSameSettings = (one: unknown, other: unknown): boolean =>
+  diffSpecs(one, other).every(({ before, after }) => before === after)
 
 /** Source: moby/swarmkit manager/orchestrator/task.go (IsTaskDirty) */
 function taskSpecOf({ specs }: Service): Readonly<Record<'TaskTemplate' | 'EndpointSpec', object | null | undefined>> {

@@ -31,6 +31,8 @@ const oldTask = (slot: number, state: string): ApiTask =>
 const newTask = (slot: number, fields: Partial<Parameters<typeof apiTask>[0]>): ApiTask =>
   apiTask({ service: 'api', slot, createdAgoMs: 3 * SECOND_MS, ...fields })
 
+const STEADY = { node: 'w2', createdAgoMs: 10 * SECOND_MS }
+
 describe('a drain waits', () => {
   test('until the old tasks have stopped', () => {
     const ready = newTask(1, { state: 'ready', desired: 'ready', node: 'w2' })
@@ -80,15 +82,19 @@ describe('a drain waits', () => {
   })
 })
 
-test('a drain has converged when every slot runs again', () => {
-  const tasks = [
+test('a drain has converged when every slot has run for its monitor time', () => {
+  const tasks = createdAgoMs => [
     oldTask(1, 'shutdown'),
-    newTask(1, { node: 'w2' }),
-    oldTask(2, 'failed'),
-    newTask(2, { node: 'm1' }),
+    newTask(1, STEADY),
+    { ...oldTask(2, 'failed'), ID: apiTasks('api', ['w1', 'w1'])[1].ID },
+    newTask(2, { node: 'm1', createdAgoMs }),
     staying,
   ]
-  assert.deepEqual(follow({ tasks }), { kind: 'converged', text: '2 tasks moved, now on w2, m1' })
+  assert.match(follow({ tasks: tasks(3 * SECOND_MS) }).text, /^2 of 2 tasks moved, \d s of monitoring left$/)
+  assert.deepEqual(follow({ tasks: tasks(10 * SECOND_MS) }), {
+    kind: 'converged',
+    text: '2 tasks moved, now on w2, m1',
+  })
 })
 
 describe('a drain does not wait', () => {
@@ -121,13 +127,7 @@ describe('a drain does not wait', () => {
 
   test('for the tasks of a node that was switched off during the drain', () => {
     const off = apiNode({ name: 'w1', availability: 'drain', state: 'down' })
-    const tasks = [
-      oldTask(1, 'running'),
-      newTask(1, { node: 'w2' }),
-      oldTask(2, 'running'),
-      newTask(2, { node: 'w2' }),
-      staying,
-    ]
+    const tasks = [oldTask(1, 'running'), newTask(1, STEADY), oldTask(2, 'running'), newTask(2, STEADY), staying]
     assert.equal(follow({ nodes: [leader, off, w2], tasks }).text, '2 tasks moved, now on w2 (2)')
   })
 
@@ -144,7 +144,7 @@ describe('a drain of an empty node', () => {
   const stopped = [oldTask(1, 'shutdown'), oldTask(2, 'shutdown')]
   const crash = createdAgoMs => newTask(2, { node: 'w2', state: 'failed', exitCode: 1, error: 'exit', createdAgoMs })
   const restart = newTask(2, { node: 'w2', state: 'ready', desired: 'ready', createdAgoMs: SECOND_MS })
-  const moved = newTask(1, { node: 'w2' })
+  const moved = newTask(1, STEADY)
   const ended = text => ({ kind: 'converged', text })
 
   test('ends if tasks have no node', () => {
@@ -160,11 +160,20 @@ describe('a drain of an empty node', () => {
     assert.equal(follow({ tasks: [...stopped, moved, pending(2), staying, stopping] }).kind, 'running')
   })
 
-  test('ends after the second failure of a task, not after the first', () => {
-    const tasks = [...stopped, moved, staying, restart, crash(5 * SECOND_MS)]
-    assert.equal(follow({ tasks }).kind, 'running')
-    assert.equal(follow({ tasks: [...tasks, crash(3700 * SECOND_MS)] }).kind, 'running', 'before the drain')
-    assert.deepEqual(follow({ tasks: [...tasks, crash(10 * SECOND_MS)] }), ended('w1 is empty; api keeps failing'))
+  const tasks = [...stopped, moved, staying, restart, crash(5 * SECOND_MS)]
+
+  test('fails at the first crash of a slot that worked before', () => {
+    assert.deepEqual(follow({ tasks }), { kind: 'failed', text: 'w1 is empty, but api.2 failed: exit' })
+  })
+
+  test('ends after the second failure of a slot that crashed before, not after the first', () => {
+    const before = [...apiTasks('api', ['w1', 'w1', 'w2']), crash(60 * SECOND_MS)]
+    assert.equal(follow({ tasks }, before).kind, 'running')
+    assert.equal(follow({ tasks: [...tasks, crash(3700 * SECOND_MS)] }, before).kind, 'running', 'before the drain')
+    assert.deepEqual(
+      follow({ tasks: [...tasks, crash(10 * SECOND_MS)] }, before),
+      ended('w1 is empty; api keeps failing'),
+    )
   })
 })
 

@@ -195,7 +195,8 @@ function pressProposed(state: State, run: MaintenanceRun, action: MaintenanceAct
 export function startIfAccepted(state: State): Step {
   const { run } = state.swarm.maintenance
   if (run?.phase !== 'proposed' || !run.isAccepted) return stay(state)
-  const started = start(clearNodeMarks(state), run, { ...run.maintenance, startedAt: state.now })
+  const swarmStartedAt = state.swarm.reading?.cluster.snapshot.takenAt ?? state.now
+  const started = start(clearNodeMarks(state), run, { ...run.maintenance, startedAt: state.now, swarmStartedAt })
   return retryMachines(addMaintenanceEvents(started, [{ what: 'begun', nodes: maintainedNodeNames(run.maintenance) }]))
 }
 

@@ -1,4 +1,5 @@
 import { textWidth } from '../../../basics/cells.ts'
+import type { Operation } from '../../../operations/operation.ts'
 import { isStopByOthers } from '../../../operations/progress/changes-by-others.ts'
 import {
   type FinishedService,
@@ -8,7 +9,7 @@ import {
 import type { VersionChange } from '../../../operations/progress/recorded-fields.ts'
 import { usesSecret } from '../../../operations/secrets/secret-versions.ts'
 import { prepareWayBack } from '../../../operations/secrets/way-back.ts'
-import type { Reminder, Sequence, SequenceStop, WayBack } from '../../../operations/sequence.ts'
+import type { Reminder, Sequence, SequenceStop, SequenceTitle, WayBack } from '../../../operations/sequence.ts'
 import { findUpdatedServiceId, formatSequenceStop, listVersionNames } from '../../../operations/sequence.ts'
 import type { SequenceLeftovers, SequenceResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -24,8 +25,8 @@ import type { State } from '../../state/state.ts'
 
 /** Stores the result of a sequence that has reached its end, and begins to watch its services. */
 export function reportDone(state: State, running: RunningSequence): State {
-  const { sequence, finished, stillFailing } = running
-  const { title, rotation } = sequence
+  const { finished, stillFailing } = running
+  const { title, rotation } = toEndedSequence(running)
   const cluster = state.swarm.reading?.cluster
   const failing = finished
     .filter(
@@ -43,10 +44,18 @@ export function reportDone(state: State, running: RunningSequence): State {
   const done = addToJournal(watchSequence(state, running), [{ kind: 'sequence', title, result }])
   const kept = rotation === undefined ? done : keepWayBack(done, rotation.wayBack, false)
   if (rotation?.reminder) return remind(kept, rotation.reminder)
-  if (result.lostRollbacks) return notifyNotDone(kept, 'warning', listExceptions(result, title).join('; '))
+  if (result.deployed) return notifyNotDone(kept, 'warning', listExceptions(result, title).join('; '))
   return rotation !== undefined && canUndo(state, rotation.wayBack)
     ? notify(kept, 'info', `If something is wrong, ${formatUndoKey(state)} undoes the rotation`)
     : kept
+}
+
+/** The way back of a rotation gains the services that the sequence has changed. */
+export function toEndedSequence({ sequence, changed }: RunningSequence): Sequence {
+  const { rotation } = sequence
+  if (rotation === undefined) return sequence
+  const unreached = rotation.wayBack.unreached.filter(id => !changed.includes(id))
+  return { ...sequence, rotation: { ...rotation, wayBack: { ...rotation.wayBack, unreached } } }
 }
 
 /** The services that need the user after a sequence. After a lost answer, the last reading may be outdated for its service. */
@@ -55,14 +64,14 @@ export function listLeftovers(
   running: RunningSequence,
   stop?: SequenceStop,
 ): SequenceLeftovers {
-  const { lostRollbacks, halted } = running
+  const { deployed, halted } = running
   const isAnswerLost = stop?.kind === 'failed' && stop.detail.kind === 'no-answer'
   const leftOut = (reading === null ? [] : listLeftOut(running, reading.cluster)).filter(
     name => !isAnswerLost || name !== stop.name,
   )
   return {
     ...(leftOut.length > 0 && { leftOut }),
-    ...(lostRollbacks.length > 0 && { lostRollbacks }),
+    ...(deployed.length > 0 && { deployed }),
     ...(halted && { halted }),
   }
 }
@@ -93,7 +102,7 @@ function watchSequence(state: State, running: RunningSequence): State {
   const { finished } = running
   if (reading === null || finished.length === 0) return state
   // The operations are not kept: they have the content of new secrets.
-  const { title, rotation } = running.sequence
+  const { title, rotation } = toEndedSequence(running)
   const operationCount = running.sequence.operations.length
   const until = reading.cluster.snapshot.takenAt + STEADY_MS.sequence
   const watched = { title, operationCount, finished, until, ...(rotation && { rotation }) }
@@ -130,9 +139,11 @@ function checkDoneSequence(state: State, watched: WatchedSequence): State {
 /** Stores the result of a sequence that has stopped or failed, and offers the way back of a rotation. */
 export function reportStop(
   state: State,
-  { title, rotation }: Pick<Sequence, 'title' | 'rotation'>,
+  sequence: Pick<Sequence, 'title' | 'rotation'> & Partial<Pick<Sequence, 'operations'>>,
   result: SequenceResult & { readonly kind: 'broken-off' },
 ): State {
+  const { title, rotation, operations = [] } = sequence
+  const { stop } = result
   const ended = addToJournal(state, [{ kind: 'sequence', title, result }])
   const key = formatUndoKey(state)
   const undone = state.swarm.operations.rotations.find(({ wayBack }) => wayBack.title === title)?.wayBack
@@ -142,6 +153,17 @@ export function reportStop(
       'warning',
       `The undo has stopped: ${key} continues with the other services`,
     )
+  if (stop.kind === 'failed' && stop.detail.kind === 'new-deploy') {
+    const command = rotation?.command ?? formatNextCommands(title, operations.slice(result.done))
+    const advice = command === '' ? 'Repeat the change to continue' : 'To continue:'
+    const kept = rotation === undefined ? ended : keepWayBack(ended, rotation.wayBack, true)
+    return notifyNotDone(
+      kept,
+      'warning',
+      `Stopped to keep the rollback of a new deploy of ${stop.name}. ${advice}`,
+      command,
+    )
+  }
   // The event strip has no room for the reason, and the screen shows no failure of the user's own.
   if (rotation === undefined)
     return isStopByOthers(result.stop)
@@ -152,6 +174,12 @@ export function reportStop(
   const advice = isInterruption(result.stop) ? 'the same command continues it' : 'the cause is in :operations'
   const undo = canUndo(state, wayBack) ? `${key} undoes it, ` : ''
   return notifyNotDone(keepWayBack(ended, wayBack, true), 'warning', `The rotation has ${verb}: ${undo}${advice}`)
+}
+
+/** The commands for the open steps of a sequence; `''` if there are none. */
+function formatNextCommands({ action, names }: SequenceTitle, open: readonly Operation[]): string {
+  if (action === 'drain-gracefully') return `:drain-gracefully ${names.join(' ')}`
+  return open.flatMap(({ kind, name }) => (kind === 'force-update' ? `:force ${name}` : [])).join(', then ')
 }
 
 export const canUndo = ({ swarm: { reading } }: State, wayBack: WayBack): boolean =>

@@ -1,13 +1,21 @@
 import { guardOperation } from '../../../operations/guard-operation.ts'
 import { isAlreadyDone, type Operation, targetKeyOf, withoutSecrets } from '../../../operations/operation.ts'
 import {
+  changesSpec,
   explainWaitForOthers,
+  findStopByDeploy,
   findStopByOthers,
   findStopOfUndo,
+  isReplacedByDeploy,
   isRolledBackByOthers,
-  listLostRollbacks,
 } from '../../../operations/progress/changes-by-others.ts'
-import { checkKeptTasks, toFinishedService } from '../../../operations/progress/finished-services.ts'
+import {
+  checkKeptTasks,
+  type FinishedService,
+  type FinishedStep,
+  listMovedServices,
+  toFinishedService,
+} from '../../../operations/progress/finished-services.ts'
 import {
   addHaltedServices,
   explainHarmfulDrain,
@@ -32,7 +40,7 @@ import type { RunningSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { readForDecision } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
-import { dropWayBack, findLateFailure, listLeftovers, reportDone, reportStop } from './end-sequence.ts'
+import { dropWayBack, findLateFailure, listLeftovers, reportDone, reportStop, toEndedSequence } from './end-sequence.ts'
 import { findReasonToWait, sendOperation } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
@@ -61,20 +69,19 @@ export function advanceSequences(state: State): Step {
 }
 
 function advanceSequence(state: State, id: number): Step {
-  const found = state.swarm.operations.sequences.find(candidate => candidate.id === id)
-  if (found === undefined) return stay(state)
-  const { operationResult, clusterBefore } = found
-  if (operationResult === null) return found.operationId === null ? startNextOperation(state, found) : stay(state)
-  const running = addLostRollbacks(found, operationResult)
-  const serviceId = findUpdatedServiceId(running.sequence.operations[running.operationIndex]) ?? ''
+  const running = state.swarm.operations.sequences.find(candidate => candidate.id === id)
+  if (running === undefined) return stay(state)
+  const { operationResult, clusterBefore } = running
+  if (operationResult === null) return running.operationId === null ? startNextOperation(state, running) : stay(state)
+  const operation = running.sequence.operations[running.operationIndex]
+  const serviceId = findUpdatedServiceId(operation) ?? ''
   const isExcused = running.excused.includes(serviceId)
   const failsAsBefore = isExcused && operationResult.kind === 'failed' && isFailureOfTasks(operationResult.detail)
   if (operationResult.kind !== 'converged' && !failsAsBefore)
     return abortSequence(state, running, findStopReason(running, operationResult))
   const after = state.swarm.reading?.cluster
-  const entry = after?.serviceById.get(serviceId)
   const finished =
-    after && entry ? [toFinishedService(entry, { before: clusterBefore ?? after, after, isExcused })] : []
+    after && operation ? listFinishedServices(operation, { before: clusterBefore ?? after, after, isExcused }) : []
   return startNextOperation(state, {
     ...running,
     operationIndex: running.operationIndex + 1,
@@ -86,12 +93,10 @@ function advanceSequence(state: State, id: number): Step {
   })
 }
 
-function addLostRollbacks(running: RunningSequence, result: OperationResult): RunningSequence {
-  const { confirmed, clusterBefore: present, sent, lostRollbacks } = running
-  const operation = sent.at(-1)
-  const wasAccepted = result.kind !== 'failed' || isFailureOfTasks(result.detail)
-  if (operation === undefined || present === null || !wasAccepted) return running
-  return { ...running, lostRollbacks: [...lostRollbacks, ...listLostRollbacks(operation, { confirmed, present })] }
+function listFinishedServices(operation: Operation, step: FinishedStep): readonly FinishedService[] {
+  if (operation.kind === 'drain') return listMovedServices(operation.nodeId, step)
+  const entry = step.after.serviceById.get(findUpdatedServiceId(operation) ?? '')
+  return entry === undefined ? [] : [toFinishedService(entry, step)]
 }
 
 /**
@@ -118,12 +123,27 @@ function startNextOperation(state: State, running: RunningSequence): Step {
   const awaitedChange = explainWaitForOthers(operation, readings)
   if (awaitedChange !== null) return stay(updateSequence(state, { ...running, waitReason: awaitedChange }))
   if (isFullReadingAwaited(state)) return readFirst()
-  if (isAlreadyDone(operation, cluster) || isRolledBackByOthers(operation, readings))
-    return startNextOperation(state, { ...running, operationIndex: operationIndex + 1 })
+  return decideOperation(state, running, operation, cluster)
+}
+
+/** Sends the operation, leaves it out if others have done its work, or stops the sequence. */
+function decideOperation(state: State, running: RunningSequence, operation: Operation, cluster: Cluster): Step {
+  const { sequence, confirmed, finished, deployed } = running
+  const readings = { confirmed, present: cluster }
+  const leaveOut = (change: Partial<RunningSequence>): Step =>
+    startNextOperation(state, { ...running, ...change, operationIndex: running.operationIndex + 1 })
+  if (isAlreadyDone(operation, cluster) || isRolledBackByOthers(operation, readings)) {
+    const moved =
+      operation.kind === 'drain' ? listMovedServices(operation.nodeId, { before: confirmed, after: cluster }) : []
+    return leaveOut({ finished: [...finished, ...moved] })
+  }
   const stop = findStopBeforeOperation(state, running, operation, cluster)
-  return stop === null
-    ? sendNextOperation(state, { ...running, clusterBefore: cluster }, operation)
-    : abortSequence(state, running, stop)
+  if (stop !== null) return abortSequence(state, running, stop)
+  const pausedNodeId = sequence.operations.find(other => other.kind === 'pause')?.nodeId
+  if (isReplacedByDeploy(operation, readings, pausedNodeId))
+    return leaveOut({ deployed: [...deployed, operation.name] })
+  const deploy = findStopByDeploy(operation, readings)
+  return deploy === null ? sendNextOperation(state, running, operation, cluster) : abortSequence(state, running, deploy)
 }
 
 function findStopBeforeOperation(
@@ -155,9 +175,16 @@ function explainOlderManager({ confirmed }: RunningSequence, operation: Operatio
   return explainNewerManager([operation], cluster).find(({ weight }) => weight === 'danger')?.text ?? null
 }
 
-function sendNextOperation(state: State, running: RunningSequence, operation: Operation): Step {
-  const operationId = state.swarm.operations.lastId + 1
-  const next = { ...running, operationId, waitReason: null, sent: [...running.sent, operation] }
+function sendNextOperation(state: State, running: RunningSequence, operation: Operation, cluster: Cluster): Step {
+  const entry = cluster.serviceById.get(findUpdatedServiceId(operation) ?? '')
+  const next: RunningSequence = {
+    ...running,
+    operationId: state.swarm.operations.lastId + 1,
+    waitReason: null,
+    clusterBefore: cluster,
+    sent: [...running.sent, operation],
+    changed: entry && changesSpec(operation, entry) ? [...running.changed, entry.service.id] : running.changed,
+  }
   return sendOperation(updateSequence(state, next), operation, running.id)
 }
 
@@ -166,7 +193,7 @@ function abortSequence(state: State, running: RunningSequence, stop: SequenceSto
   const { sequence, confirmed, operationIndex: done } = running
   const leftovers = listLeftovers(state, running, stop)
   const result = { kind: 'broken-off', stop, done, of: sequence.operations.length, ...leftovers } as const
-  const ended = reportStop(removeSequence(state, running), sequence, result)
+  const ended = reportStop(removeSequence(state, running), toEndedSequence(running), result)
   const [first, ...rest] = sequence.undo
   const undoes = running.sent.filter(sent => sequence.undo.some(undo => targetKeyOf(undo) === targetKeyOf(sent)))
   const isOverruled = stop.kind === 'failed' && stop.detail.kind === 'availability-changed'
@@ -200,7 +227,8 @@ function addSequence(
     phase: 'going-on',
     waitReason: null,
     clusterBefore: null,
-    lostRollbacks: [],
+    changed: [],
+    deployed: [],
     halted: null,
     ...classifyServices(start.sequence, start.confirmed),
   }

@@ -35,15 +35,96 @@ for (const command of COMMANDS)
       assert.deepEqual(readImages(shared, 'web'), ['app:exits', 'app:1'])
     })
 
-    test('waits for a good deploy, and says that its rollback is gone', async t => {
+    const nextCommand = { f: ':force web, then :force worker', d: `:${command}`, r: /^:rotate cert \S+new\.pem/ }[
+      command[0]
+    ]
+
+    test('waits for a good deploy, and leaves its rollback', async t => {
       const { shared, user, finish } = await start(t, command)
       shared.deploy('web', 'good')
       await user.run('operations')
       shared.passUntil(() => /waiting for another update/.test(user.screen()))
-      assert.match(finish(), /: done in [^;]+; web lost the rollback of a new deploy$/)
-      if (!command.startsWith('rotate')) assert.equal(user.app.notice, 'web lost the rollback of a new deploy')
+      const result = finish()
+      assert.deepEqual(readImages(shared, 'web'), ['app:good', 'app:1'])
+      if (command.startsWith('rotate')) return assert.match(result, /stopped after 2 of 4: web: deployed since/)
+      assert.match(result, /: done in [^;]+; web is left out: a deploy has replaced its tasks$/)
+      assert.equal(user.app.notice, 'web is left out: a deploy has replaced its tasks')
+      assert.ok(user.session.sent.includes('force-update worker'))
     })
+
+    test('stops at a deploy that keeps the tasks, and names the command that continues', async t => {
+      const { shared, user, finish } = await start(t, command)
+      shared.swarm.changeService('web', spec => ({ ...spec, Labels: { ...spec.Labels, route: 'new' } }))
+      assert.match(finish(), /stopped after \d of \d: web: deployed since the confirmation/)
+      assert.equal(shared.swarm.call('GET', '/services/web').value.PreviousSpec.Labels.route, undefined)
+      const [text, shown] = user.screen().split('\n').slice(-2)
+      assert.match(text, /Stopped to keep the rollback of a new deploy of web. To continue:/)
+      assert.match(shown.trim(), RegExp(nextCommand))
+      await user.run(shown.trim().split(',')[0].slice(1))
+      await user.confirm()
+      assert.match(finish(), /: done in [^;]+$|deployed since the confirmation[^\n]*$/)
+      assert.ok(user.session.sent.some(request => request.endsWith(' web')))
+    })
+
+    for (const [name, change] of Object.entries({
+      'a scale': spec => ({ ...spec, Mode: { Replicated: { Replicas: 5 } } }),
+      'a deploy that changes nothing': spec => spec,
+      'a force update': spec => ({ ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: 7 } }),
+    }))
+      test(`continues after ${name}`, async t => {
+        const { shared, user, finish } = await start(t, command)
+        shared.swarm.changeService('web', change)
+        assert.match(finish(), /: done in [^;]+$/)
+        assert.ok(user.session.sent.some(request => request.endsWith(' web')))
+      })
   })
+
+test('a graceful maintenance holds at a new deploy, and then leaves that service to the drain', async t => {
+  const shared = createSharedSwarm(t)
+  const user = shared.open('first')
+  await user.maintain('node4', 'g')
+  shared.passUntil(() => user.session.sent.includes('force-update api'))
+  shared.swarm.changeService('web', spec => ({ ...spec, Labels: { ...spec.Labels, route: 'new' } }))
+  shared.passUntil(() => user.now().includes('On hold'))
+  assert.match(user.now().replaceAll('\n', ' '), /web has a new deploy, and a force update would lose its rollback/)
+  await user.press('W')
+  shared.passUntil(() => user.now().includes('Do your work'))
+  assert.ok(!user.session.sent.includes('force-update web'))
+})
+
+describe('the undo of a rotation', () => {
+  test('is not offered to a second person whose rotation has changed nothing', async t => {
+    const shared = createSharedSwarm(t)
+    const [first, second] = [shared.open('first'), shared.open('second')]
+    for (const user of [first, second]) await user.run('rotate cert ~/new.pem')
+    for (const user of [first, second]) {
+      await user.confirm()
+      finish(shared, user)
+    }
+    assert.equal(second.app.notice, 'The rotation has stopped: the cause is in :operations')
+    await second.press('Z')
+    assert.equal(second.app.state.swarm.operations.question, null)
+  })
+
+  test('leaves the services that a colleague has rotated after its stop', async t => {
+    const { shared, user, finish: finishFirst } = await start(t, 'rotate cert ~/new.pem')
+    await user.run('operations')
+    await user.press('x')
+    finishFirst()
+    const second = shared.open('second')
+    await second.run('rotate cert ~/new.pem')
+    await second.confirm()
+    finish(shared, second)
+    await user.run('revert')
+    await user.confirm()
+    finishFirst()
+    const { services } = shared.judge.readWorld()
+    assert.deepEqual(
+      SERVICES.map(name => services[name].secret),
+      ['cert', 'cert_v2', 'cert_v2'],
+    )
+  })
+})
 
 describe('a force update of a stack', () => {
   test('stops if the tasks of a completed deploy fail', async t => {

@@ -35,7 +35,7 @@ function askEngine(dashboard, node) {
     slot: `${services.get(ServiceID).Name}.${Slot}`,
     isOnNode: NodeID === nodeId,
     isRunning: Status.State === 'running',
-    isPending: Status.State === 'pending' && DesiredState !== 'shutdown',
+    isPending: Status.State === 'pending' && Boolean(Status.Err) && DesiredState !== 'shutdown',
   }))
   return { tasks, running: tasks.filter(({ isRunning }) => isRunning) }
 }
@@ -48,6 +48,8 @@ for (const scenario of ['quiet-day', 'home-lab', 'real-stacks']) {
     for (const node of names) {
       await suite.test(node, async t => {
         const dashboard = await startDashboard(t, scenario)
+        // In its first seconds, this scenario crashes a task, which may be a moved one.
+        if (scenario === 'quiet-day') await dashboard.pass(15_000)
         const slots = askEngine(dashboard, node)
           .running.filter(({ isOnNode, isReplica }) => isOnNode && isReplica)
           .map(({ slot }) => slot)
@@ -115,6 +117,44 @@ describe('a sequence of drains', () => {
     dashboard.simulator.world.images['api:1'] = { ...DEFAULT_BEHAVIOUR, startError: 'no such file' }
     const entry = await drainWorkers(dashboard)
     assert.match(describeEntry(entry).text, /stopped after 1 of 2: node5 has working tasks of api; api keeps failing/)
+  })
+
+  async function startWithLateCrash(t, { afterMs, update, isOld = false }) {
+    const dashboard = await startDashboard(t, 'maintenance')
+    const { images } = dashboard.simulator.world
+    const crashing = { ...DEFAULT_BEHAVIOUR, exit: { chance: 1, afterMs: [afterMs, afterMs], code: 1 } }
+    if (isOld) images['api:1'] = crashing
+    driveSwarm(dashboard.simulator, 'node1').create(serviceSpec('api', { image: 'api:1', replicas: 5, update }))
+    await dashboard.pass(60_000)
+    images['api:1'] = crashing
+    return dashboard
+  }
+
+  for (const [afterMs, update] of [[3000], [25_000, { Monitor: 30e9 }]])
+    test(`stops after the first node if a moved task exits after ${afterMs} ms, within its monitor time`, async t => {
+      const entry = await drainWorkers(await startWithLateCrash(t, { afterMs, update }))
+      assert.match(describeEntry(entry).text, /stopped after 0 of 2: node4 is empty, but api\.\d failed/)
+    })
+
+  test('becomes a failure if a moved task exits soon after the end', async t => {
+    const dashboard = await startWithLateCrash(t, { afterMs: 70_000 })
+    assert.match(describeEntry(await drainWorkers(dashboard)).text, /done in/)
+    await dashboard.pass(70_000)
+    assert.match(describeEntry(results(dashboard, 'sequence').at(-1)).text, /failed after its last step: api/)
+  })
+
+  test('is not failed by a slot that crashed before', async t => {
+    const dashboard = await startWithLateCrash(t, { afterMs: 12_000, update: { Monitor: 30e9 }, isOld: true })
+    assert.match(describeEntry(await drainWorkers(dashboard)).text, /done in/)
+  })
+
+  test('takes the time that its confirmation predicts, with the monitoring', async t => {
+    const dashboard = await startWithLateCrash(t, { afterMs: 3_600_000, update: { Monitor: 20e9 } })
+    await dashboard.press('2 down down down space end space d')
+    await dashboard.press('?')
+    const [, seconds] = /Takes about (\d+) s/.exec(dashboard.screen())
+    const { afterMs } = (await runToEnd(dashboard, 'sequence')).result
+    assert.ok(afterMs > 40_000 && Math.abs(afterMs - seconds * 1000) < 8000, `${afterMs} ms, not ${seconds} s`)
   })
 
   for (const [isAnnounced, result] of [
