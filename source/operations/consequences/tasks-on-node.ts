@@ -1,6 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
+import { findOverbooking, formatOverbookingCauses } from '../../swarm/cluster/overbooking.ts'
 import { findPlacementObstacle, nodeMeetsConstraints } from '../../swarm/cluster/placement.ts'
 import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { findUpdateSlots } from '../../swarm/cluster/update-progress.ts'
@@ -10,7 +11,7 @@ import { decideActivity, type TaskActivity } from '../../swarm/rules/task-activi
 import { isLive } from '../../swarm/rules/task-states.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import { warning } from '../risks/risk.ts'
+import { type Risk, warning } from '../risks/risk.ts'
 import { describeFailingSuccessor, describeLastingShortage, explainTie } from '../risks/service-risks.ts'
 import { type Consequence, guess } from './consequence.ts'
 
@@ -93,7 +94,9 @@ export function findExpelled(changed: Node, entry: ClusterNode, cluster: Cluster
 }
 
 export const hasExpelled = (changed: Node, entry: ClusterNode, cluster: Cluster): boolean =>
-  listAllTasks(findExpelled(changed, entry, cluster)).length + findRenewedByChange(changed, entry, cluster).length > 0
+  listAllTasks(findExpelled(changed, entry, cluster)).length + findRenewedByChange(changed, entry, cluster).length >
+    0 ||
+  (changed.availability === 'active' && findOverbooking(entry, cluster) !== null)
 
 /** The tasks that a change of a node stops. The plan shows where they start instead. */
 export function explainExpelled(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
@@ -114,7 +117,17 @@ export function explainExpelled(changed: Node, entry: ClusterNode, cluster: Clus
     .map(({ service: { service, desired } }) =>
       describeLastingShortage(service, { running: 0, desired }, desired > 1 ? null : explainTie(1)),
     )
-  return [...outages, ...guesses]
+  return [...outages, ...guesses, ...(changed.availability === 'active' ? explainOverbooking(entry, cluster) : [])]
+}
+
+/** The risk of any change that leaves this node active. A plan does not replace it, because each new task changes the order. */
+export function explainOverbooking(entry: ClusterNode, cluster: Cluster): readonly Risk[] {
+  const overbooking = findOverbooking(entry, cluster)
+  if (overbooking === null) return []
+  const names = overbooking.endangered.map(({ service }) => service.name)
+  const explain = (max: number): string =>
+    `May stop tasks of ${formatNames(names, max)}: with ${formatOverbookingCauses(overbooking)}, ${entry.name} has more reservations than it can hold`
+  return [{ ...warning('stops-tasks', overbooking.endangered, explain), hasUnplannedTasks: true }]
 }
 
 /**

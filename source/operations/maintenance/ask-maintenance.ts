@@ -33,7 +33,7 @@ export function askBeforeMaintenance(
   const risks = [...ofChecks, ...ofPlan]
   if (risks.length === 0) return null
   const lines = [...warnings, ...explainChecks(checks), ...ofPlan].toSorted(compareBySeverity)
-  const effects = [info('The maintenance will not hold for these risks, unless they grow'), ...notes.map(info)]
+  const effects = [info(explainHolds(checks)), ...notes.map(info)]
   const manager = checks.find(({ check }) => check.kind === 'quorum' && check.verdict === 'bad')?.node
   return {
     action: { kind: 'maintenance', action: isStarted ? 'continue' : 'start', risks },
@@ -44,6 +44,14 @@ export function askBeforeMaintenance(
     commands: [],
     confirmation: manager === undefined ? { kind: 'default-no' } : confirmByTypedName([{ ...manager, kind: 'drain' }]),
   }
+}
+
+/** A yes does not lift a refusal. */
+function explainHolds(checks: readonly OpenCheck[]): string {
+  const refused = new Set(checks.flatMap(({ node, check }) => (check.verdict === 'refused' ? node.name : [])))
+  return refused.size === 0
+    ? 'The maintenance will not hold for these risks, unless they grow'
+    : `The maintenance will wait at ${formatNames([...refused])} until the refusal is solved, but not for the other risks`
 }
 
 /** A risk with a remedy keeps its own line. Nodes with the same text share one. */

@@ -31,6 +31,7 @@ import { createUnplacedExplainer } from './explain-unplaced.ts'
 import { findAdvice, listLoweredLimits, type StackService } from './find-advice.ts'
 import { listKnownValues } from './known-values.ts'
 import { listUnknowns } from './list-unknowns.ts'
+import { findNodeProblems } from './node-problems.ts'
 import { findServiceProblems, type ServiceEffects } from './service-problems.ts'
 import type { Write } from './writes.ts'
 
@@ -93,6 +94,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   )
   const quorumProblems = [...risks.flatMap(risk => describeQuorumRisk(risk, plan)), ...findWrongDemotions(nodes, run)]
   if (quorumProblems.length > 0) affectedIds.add(before.cluster.id)
+  const nodeProblems = findNodeProblems(writes, run, plan, cluster)
   const context = {
     run,
     watchedIds: input.watchedIds,
@@ -109,7 +111,11 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
       return {
         ...object,
         tasks: null,
-        problems: [...refusals, ...(object.kind === 'swarm' ? quorumProblems : findBrokenRollbacks(compared, run))],
+        problems: [
+          ...refusals,
+          ...(object.kind === 'swarm' ? quorumProblems : findBrokenRollbacks(compared, run)),
+          ...(nodeProblems.get(id) ?? []),
+        ],
       }
     const own = risksById.get(id)?.map(({ risk }) => risk) ?? []
     const effects = { ...selectEffects(plan, compared, movesById.get(id) ?? [], run), risks: own }

@@ -60,7 +60,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
         ? { ...problem, severity: 'warning' as const }
         : problem,
     ),
-    ...describe('may-stay-down', 'rejected', 'long-outage', 'outage'),
+    ...describe('may-stay-down', 'rejected', 'other-system', 'long-outage', 'outage'),
     ...findRepeatedFailure(effects, context.run),
     ...describe('loses-rollback', 'data-misplaced', 'mount-moved', 'data-deleted', 'shared-writes'),
     ...data.slice(0, 1),
@@ -125,6 +125,7 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
     }
     case 'may-stay-down':
     case 'worker-socket':
+    case 'other-system':
     case 'rejected':
       return warning('failing', clause)
     case 'loses-rollback':

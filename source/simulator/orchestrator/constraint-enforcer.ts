@@ -1,4 +1,6 @@
+import { compareTexts } from '../../basics/text.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
+import { countsCompletedJobs } from '../../swarm/rules/task-states.ts'
 import { hasGenericResources, matchesConstraints } from '../scheduler/filters.ts'
 import { distinct } from '../state/key-set.ts'
 import { isLiveTask, isTerminalTask, type StoredNode, type StoredTask } from '../state/objects.ts'
@@ -28,16 +30,21 @@ function enforceOnNode(world: World, swarm: Swarm, nodeId: string): void {
   if (rejected.length > 0) transact(world, swarm, transaction => rejectTasks(world, transaction, rejected))
 }
 
-/** Checks the oldest tasks first: if resources run short, newer tasks are rejected. */
+/**
+ * Checks the tasks in the order of their IDs: if resources run short, the later ones are rejected. Pending tasks of global
+ * services count too. On older engines, so do completed job tasks, which keep their state.
+ */
 function findNoncompliantTasks(swarm: Swarm, node: StoredNode): readonly StoredTask[] {
   const available = { nanoCpus: node.description.nanoCpus, memoryBytes: node.description.memoryBytes }
   const rejected: StoredTask[] = []
-  for (const task of tasksOfNode(swarm, node.id).toSorted((one, other) => one.createdAt - other.createdAt)) {
-    if (!isLiveTask(task) || isTerminalTask(task)) continue
+  const countsJobs = countsCompletedJobs(swarm.nodes[swarm.raft.leaderId]?.description.engineVersion ?? '')
+  for (const task of tasksOfNode(swarm, node.id).toSorted((one, other) => compareTexts(one.id, other.id))) {
+    const isCompletedJob = task.desiredState === 'complete' && task.status.state === 'complete'
+    if (!isLiveTask(task) || (isTerminalTask(task) && !(isCompletedJob && countsJobs))) continue
     const { NanoCPUs: nanoCpus = 0, MemoryBytes: memoryBytes = 0 } = task.spec.Resources?.Reservations ?? {}
     const fits = nanoCpus <= available.nanoCpus && memoryBytes <= available.memoryBytes
     if (!fits || !matchesConstraints(findTemplate(swarm, task), node) || !hasGenericResources(node, task)) {
-      rejected.push(task)
+      if (!isCompletedJob) rejected.push(task)
       continue
     }
     available.nanoCpus -= Number(nanoCpus)

@@ -3,7 +3,8 @@ import { formatDuration } from '../../basics/durations.ts'
 import { isSameData } from '../../basics/objects.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
-import { findHeadroom } from '../cluster/placement.ts'
+import { findOverbooking, formatOverbookingCauses, type Overbooking } from '../cluster/overbooking.ts'
+import { findAllowedNodes, findHeadroom } from '../cluster/placement.ts'
 import type { Service } from '../snapshot/service.ts'
 import { type HealthCheck, shortestHealthCheckMs } from '../snapshot/service-settings.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -68,7 +69,7 @@ export const PLACEMENT: ErrorStep = {
     {
       sentence: /^assigned node no longer meets constraints/,
       cause: explainEviction,
-      fixes: ({ node }) => [advise('other', `If its data is there, or no other node fits, undo the change of ${node}`)],
+      fixes: failure => [advise('other', formatEvictionAdvice(failure))],
     },
     {
       sentence: /^attached to volume which is being drained/,
@@ -84,7 +85,11 @@ function ignoresMemoryLimits({ task, cluster: { snapshot } }: Failure): boolean 
 }
 
 /** The same sentence is used for a node that has lost CPUs or memory. */
-function explainEviction({ task, service, node }: Failure): string {
+function explainEviction(failure: Failure): string {
+  const { task, service, node } = failure
+  const overbooking = findOverbookingOf(failure)
+  if (overbooking !== null)
+    return `At a change of ${node}, Swarm found too many reservations there: it also counts ${formatOverbookingCauses(overbooking)}`
   const { reservation, genericReservations } = task
   const hasReservation = reservation.nanoCpus + reservation.memoryBytes + genericReservations.length > 0
   const hasConstraints = !hasReservation || service === null || service.constraints.length > 0
@@ -93,6 +98,23 @@ function explainEviction({ task, service, node }: Failure): string {
     ...(hasReservation ? ['no longer had the resources that the task reserves'] : []),
   ]
   return `${node} ${unmet.join(', or ')}`
+}
+
+/** Undoing the change of an overbooked node would be one more change. */
+function formatEvictionAdvice(failure: Failure): string {
+  const [cause] = findOverbookingOf(failure)?.causes ?? []
+  if (cause === undefined) return `If its data is there, or no other node fits, undo the change of ${failure.node}`
+  return cause.kind === 'job'
+    ? `If you no longer need the job ${cause.service.name}, remove it. Docker 29.6 on the managers also ends this`
+    : `Make room on ${failure.node} for ${cause.service.name}, or lower its reservation`
+}
+
+/** `null` too if the node does not meet the constraints of the service, which explains the rejection by itself. */
+function findOverbookingOf({ task, service, cluster }: Failure): Overbooking | null {
+  const entry = cluster.nodeById.get(task.nodeId)
+  if (entry === undefined || service === null || findAllowedNodes(service, [entry]).length === 0) return null
+  const overbooking = findOverbooking(entry, cluster, task.stateAt)
+  return overbooking?.endangered.some(other => other.service.id === service.id) ? overbooking : null
 }
 
 /** Only the engine of the task's node has the results of its health check. */

@@ -1,3 +1,5 @@
+import { compareNaturally } from '../../basics/text.ts'
+
 /** In Swarm's order (`moby/swarmkit api/types.proto`, TaskState). A task's state only moves forward in this list. */
 export const TASK_STATES = [
   'new',
@@ -42,3 +44,6 @@ export const isUnassigned = (state: string): boolean => stateRank(state) < ASSIG
 
 /** True if a task in this observed state reserves CPU and memory: from its assignment to a node until it has ended. */
 export const holdsResources = (state: string): boolean => stateRank(state) >= ASSIGNED && stateRank(state) <= RUNNING
+
+/** Whether a leader with this engine counts the reservations of completed job tasks when it checks a changed node. */
+export const countsCompletedJobs = (engineVersion: string): boolean => compareNaturally(engineVersion, '29.6') < 0

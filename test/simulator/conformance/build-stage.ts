@@ -86,7 +86,8 @@ export function buildStage(options: StageOptions): StageContext {
 }
 
 function buildMachines({ nodes = {}, leader, images = {}, seed = 1 }: StageOptions): World {
-  const plain = emptyScenario({ managers: 1, workers: 0 })
+  // The cases follow the present SwarmKit, which older engines lack in part.
+  const plain = emptyScenario({ managers: 1, workers: 0, engines: ['29.6.0'] })
   const [template] = plain.machines
   assert.ok(template)
   const machine = (name: string, { role = 'worker', cpus = 64, memoryBytes = 64e9, labels = {} }: StageNode) => ({

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
+import { formatTrouble, listTrouble } from '../../../source/operations/commands/list-trouble.ts'
 import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.ts'
 import { createQuestion } from '../../../source/operations/questions/create-question.ts'
 import { planOperations } from '../../../source/planning/plan-operations.ts'
@@ -8,6 +10,7 @@ import { createSimulator } from '../../../source/simulator/simulator.ts'
 import { explainError } from '../../../source/swarm/errors/explain-error.ts'
 import { apiManager, apiNode, apiService, apiTask } from '../../helpers/builders/api.ts'
 import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { planRequests } from '../../helpers/operations/command-plans.ts'
 import { onNode, readingOf } from '../../helpers/planning-builders.ts'
 import { driveSwarm, EPOCH_MS, emptyScenario } from '../../helpers/simulated-swarm.ts'
 
@@ -44,6 +47,26 @@ test('a drain and a force update warn of a node with another operating system, o
   const update = { kind: 'force-update', serviceId: swarm.services()[0].ID, name: 'web' }
   for (const operation of [onNode(swarm, 'drain', 'node2'), update])
     assert.deepEqual(listNotes(swarm, operation), [[NOTE], [NOTE]], operation.kind)
+})
+
+test('the plan of a drain command has the warnings of its confirmation, and no error', () => {
+  const swarm = mixedSwarm({})
+  swarm.create({
+    Name: 'agent',
+    Mode: { Global: {} },
+    TaskTemplate: { ContainerSpec: { Image: 'agent:1' }, Placement: { Constraints: ['node.hostname==node2'] } },
+  })
+  swarm.changeNode('node2', { Labels: { 'swarmtop.maintenance': 'ops@second' } })
+  swarm.pass(60_000)
+  const plan = planRequests(swarm, ({ changeNode }) => changeNode('node2', { Availability: 'drain' }))
+  const texts = listTrouble(plan).map(trouble => formatTrouble(trouble, 3))
+  assert.deepEqual(texts, [
+    'node node2: node2 is in maintenance by ops@second: ask before you change it',
+    NOTE,
+    'web: no task runs for 6 s',
+    'agent: runs nowhere: no active node meets node.hostname==node2',
+  ])
+  assert.equal(judgePlan(plan), 'changes')
 })
 
 for (const [name, swarm] of [

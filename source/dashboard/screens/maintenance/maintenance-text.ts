@@ -23,6 +23,7 @@ import { explainStoppedReplicas } from '../../../operations/maintenance/maintena
 import { decideNextAction } from '../../../operations/maintenance/next-action.ts'
 import { findUnevenServices } from '../../../operations/rebalance/suggest-rebalance.ts'
 import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { formatTimeSince, measureDisplayMs } from '../../state/clock.ts'
 import { findKeyName, keyHint } from '../../state/key-hints.ts'
 import { findMachineStatus, listPlannedShortages, type MaintenanceRun } from '../../state/maintenance.ts'
@@ -266,9 +267,19 @@ function formatHoldReason(state: State, maintenance: Maintenance): string {
   const { held } = maintenance
   const { reading } = state.swarm
   if (held?.by !== 'check' || reading === null) return held?.reason ?? ''
-  if (findCurrentNode(maintenance, reading.cluster)?.step !== 'checks') return held.reason
+  const node = findCurrentNode(maintenance, reading.cluster)
+  if (node === null || held.cause !== undefined || !isDrainAhead(node, reading.cluster)) return held.reason
   const next = decideNextAction({ ...maintenance, held: null }, maintenanceInputOf(state, reading))
-  return next.kind === 'changed' && next.maintenance.held === null ? 'the checks pass now' : held.reason
+  if (next.kind === 'changed') return next.maintenance.held?.reason ?? CHECKS_PASS
+  return next.kind === 'waits' ? held.reason : CHECKS_PASS
+}
+
+const CHECKS_PASS = 'the checks pass now'
+
+/** After the drain, a hold is about an event, such as a removed lock. That reason stays true. */
+function isDrainAhead({ step, nodeId, isUndrained }: MaintainedNode, { nodeById }: Cluster): boolean {
+  if (step !== 'moving' && step !== 'draining') return step === 'testing' || step === 'checks'
+  return !isUndrained && nodeById.get(nodeId)?.node.availability !== 'drain'
 }
 
 function heldLines(state: State, run: MaintenanceRun, node: MaintainedNode): readonly MaintenanceLine[] {

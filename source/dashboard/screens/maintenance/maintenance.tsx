@@ -231,10 +231,10 @@ function describeNow(state: State): readonly Passage[] {
   const instructions = maintenanceLines(state).map(({ text }) => text)
   const isInReason = state.swarm.maintenance.run?.maintenance.held?.by === 'check' && row?.node?.step === 'checks'
   const isAbove = ({ verdict, text }: NodeCheck): boolean =>
-    (isInReason && hasWork(state)) || (verdict !== 'waits' && instructions.some(line => line.includes(text)))
+    verdict !== 'waits' && instructions.some(line => line.includes(text))
   const checks = findRowChecks(state, row).flatMap(check => {
-    if (!isAbove(check)) return check
-    return check.remedies?.length ? { ...check, text: 'as above' } : []
+    if (check.remedies?.length) return isAbove(check) ? { ...check, text: 'as above' } : check
+    return isAbove(check) || (isInReason && hasWork(state)) ? [] : check
   })
   if (row !== null && hasWork(state)) {
     const failed = checks.filter(({ verdict }) => verdict === 'bad' || verdict === 'refused')

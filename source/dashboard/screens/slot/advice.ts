@@ -10,6 +10,7 @@ import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { isInCrashLoop } from '../../../swarm/cluster/stability.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
+import { isEvicted } from '../../../swarm/life/outcome.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { span } from '../../../text/row.ts'
@@ -17,6 +18,7 @@ import { PLAIN, WARNING } from '../../../text/theme/theme.ts'
 import { type Fact, fact } from '../../components/facts/fact.ts'
 import { remedyFacts } from '../problems/advice-facts.ts'
 import { isUpdateStopped, listFinishSteps } from '../service/finish-update.ts'
+import { MAX_FAILURE_AGE_MS } from './explained-error.ts'
 import { findFailureLook } from './failures.ts'
 import { findHeldUpTask, hasExhaustedNetwork } from './next-steps.ts'
 import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
@@ -27,7 +29,8 @@ type SlotCause = { readonly text: string; readonly isKnown: boolean }
 export function findSlotCause(context: SlotContext): SlotCause | null {
   const { service, cluster, networks } = context
   const heldUp = findHeldUpTask(context)
-  const task = heldUp ?? findEndedTask(context) ?? (context.slot.isRunning ? findOwnUpdateFailure(context) : null)
+  const updateFailure = context.slot.isRunning ? findOwnUpdateFailure(context) : null
+  const task = heldUp ?? findEndedTask(context) ?? updateFailure ?? findEviction(context)
   if (task === null) return null
   const { cause } = explainError(task, cluster, networks, listSeenTasks(context))
   if (cause !== '') return { text: cause, isKnown: true }
@@ -81,4 +84,11 @@ function findEndedTask({ service: entry, slot, tasks, cluster }: SlotContext): T
   // With start-first, the old task keeps the slot running.
   const failed = slot.isRunning ? findPausingFailure(entry) : null
   return failed !== null && slot.tasks.includes(failed) ? failed : null
+}
+
+/** The last ended task, if the managers have rejected it while it ran. That error alone misleads, so it gets its cause. */
+function findEviction({ slot, tasks, now }: SlotContext): Task | null {
+  const last = tasks.find(({ task }) => isTerminal(task.state))?.task
+  const isRelevant = last !== undefined && (slot.downReason !== null || now - last.stateAt < MAX_FAILURE_AGE_MS)
+  return isRelevant && isEvicted(last) ? last : null
 }

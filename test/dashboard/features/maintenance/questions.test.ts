@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { serviceSpec } from '../../../helpers/simulated-swarm.ts'
-import { createWorld, screenOf, untilUser } from './work-world.ts'
+import { createWorld, propose, screenOf, untilStep, untilUser } from './work-world.ts'
 
 /** Collects the screens that stay while a step is saved. On a slow disk, the user has time to answer them. */
 function watchSaves({ app }) {
@@ -42,4 +42,54 @@ test('a maintenance with commands asks to go on only after its first node', () =
   assert.match(screenOf(untilUser(session.press('enter'))), /Finished: 3 nodes/)
   assert.match(shown(), /node2 .* recovering/)
   assert.doesNotMatch(shown(), /go on\?/)
+})
+
+const readWords = session => screenOf(session).replace(/[\s│┃]+/g, ' ')
+
+/** db has its data on node2, and is not tied to it. */
+function createWorldWithData() {
+  const world = createWorld()
+  const setOthers = Availability => {
+    for (const name of ['node1', 'node3', 'node4', 'node5']) world.swarm.changeNode(name, { Availability })
+  }
+  const spec = serviceSpec('db', { image: 'postgres:17' })
+  spec.TaskTemplate.ContainerSpec.Mounts = [{ Type: 'volume', Source: 'db', Target: '/var/lib/postgresql/data' }]
+  setOthers('pause')
+  world.swarm.create(spec)
+  world.swarm.pass(60_000)
+  setOthers('active')
+  return world
+}
+
+test('the question says that a refusal makes the maintenance wait', () => {
+  const world = createWorldWithData()
+  world.swarm.strike('node3', 'poweroff')
+  world.swarm.pass(60_000)
+  const text = readWords(world.start('node2 -- up').pass(2))
+  assert.match(
+    text,
+    /Refused: Without node2 you lose the quorum.*The maintenance will wait at node2 until the refusal is solved/,
+  )
+  assert.doesNotMatch(text, /will not hold/)
+})
+
+test('a check has its own words below a hold that is about another one', () => {
+  const world = createWorldWithData()
+  world.swarm.strike('node3', 'poweroff')
+  world.swarm.pass(60_000)
+  const session = world.start('node2 -- up').pass(2).press('y').pass(5)
+  assert.match(readWords(session), /On hold: Without node2 you lose the quorum.* data .*db/)
+  assert.doesNotMatch(readWords(session), /as above/)
+})
+
+test('a hold just before the drain says when its check passes again', () => {
+  const world = createWorld()
+  world.swarm.changeNode('node3', { Availability: 'drain' })
+  world.swarm.create(serviceSpec('api', { replicas: 5, update: { Order: 'start-first', Parallelism: 1, Delay: 2e9 } }))
+  world.swarm.pass(30_000)
+  const session = untilStep(propose(world.open(), 'node2').press('g', 'enter'), 'node2 moving')
+  world.swarm.strike('node3', 'poweroff')
+  assert.match(readWords(untilUser(session)), /On hold: Without node2 you lose the quorum/)
+  world.swarm.strike('node3', 'start')
+  assert.match(readWords(session.pass(90)), /On hold: the checks pass now/)
 })

@@ -9,30 +9,42 @@ const UPDATES = fc.record({
   Order: fc.constantFrom('start-first', 'stop-first'),
   FailureAction: fc.constantFrom('pause', 'rollback', 'continue'),
   Parallelism: fc.constantFrom(1, 2, 4),
+  Monitor: fc.constantFrom(5e9, 5e9, 12e9, 30e9),
 })
 
 const upTo = max => fc.noBias(fc.nat(max))
 const NODES = fc.constantFrom('node1', 'node2', 'node3', 'node4')
 
-const CASES = fc.record({
-  seed: fc.integer({ min: 1, max: 1_000_000 }),
-  managers: fc.constantFrom(3, 3, 5),
-  updates: fc.array(UPDATES, { minLength: 3, maxLength: 3 }),
-  action: fc.constantFrom('force', 'rotate', 'drain', 'by hand', 'graceful', 'reboot'),
-  node: NODES,
-  wasDrained: fc.constantFrom(false, false, false, true),
-  disturbance: fc.constantFrom(
-    ...['none', 'good deploy', 'bad deploy', 'drain', 'second maintenance', 'takeover', 'lost answer', 'hangup'],
-  ),
-  /** In seconds after the yes. The first seconds have most of the requests. */
-  disturbedAt: fc.oneof(upTo(3), upTo(20), upTo(60)),
-  /** When the user stops or aborts; `null` for never. */
-  stoppedAt: fc.option(upTo(50), { freq: 2 }),
-  service: fc.constantFrom(...SERVICES),
-  otherNode: NODES,
-  /** Chooses between the two forms of each disturbance. */
-  isVariant: fc.boolean(),
-})
+const CASES = fc
+  .record({
+    seed: fc.integer({ min: 1, max: 1_000_000 }),
+    managers: fc.constantFrom(3, 3, 5),
+    updates: fc.array(UPDATES, { minLength: 3, maxLength: 3 }),
+    action: fc.constantFrom('force', 'rotate', 'drain', 'drains', 'by hand', 'graceful', 'reboot'),
+    node: NODES,
+    wasDrained: fc.constantFrom(false, false, false, true),
+    disturbance: fc.constantFrom(
+      ...['none', 'good deploy', 'bad deploy', 'drain', 'second maintenance', 'takeover', 'lost answer', 'hangup'],
+      ...['broken tasks', 'second rotation'],
+    ),
+    /** In seconds after the yes. The first seconds have most of the requests. */
+    disturbedAt: fc.oneof(upTo(3), upTo(20), upTo(60)),
+    /** The run time of a version that fails. */
+    exitsAfterMs: fc.oneof(upTo(9), upTo(119)).map(seconds => (1 + seconds) * 1000),
+    /** When the user stops or aborts; `null` for never. */
+    stoppedAt: fc.option(upTo(50), { freq: 2 }),
+    service: fc.constantFrom(...SERVICES),
+    otherNode: NODES,
+    /** Chooses between the two forms of each disturbance. */
+    isVariant: fc.boolean(),
+  })
+  .map(given => ({ ...given, action: chooseAction(given) }))
+
+/** Two disturbances would seldom meet the action that they matter for. */
+function chooseAction({ action, disturbance, seed }) {
+  if (disturbance === 'second rotation') return 'rotate'
+  return disturbance === 'broken tasks' && seed % 2 === 0 ? 'drains' : action
+}
 
 test('dashboards do no harm, and report the truth, while others change the swarm', async t => {
   await fc.assert(
@@ -41,7 +53,7 @@ test('dashboards do no harm, and report the truth, while others change the swarm
   )
 })
 
-const SEQUENCES = { force: 'force shop', rotate: 'rotate cert ~/new.pem', drain: 'drain-gracefully NODE' }
+const SEQUENCES = { force: 'force shop', rotate: 'rotate cert ~/new.pem', drain: 'drain-gracefully NODE', drains: null }
 
 async function play(t, given) {
   const { action, node, disturbance, disturbedAt, stoppedAt } = given
@@ -53,19 +65,24 @@ async function play(t, given) {
   // The loss of the first request must be prepared before the yes.
   let isDisturbed = disturbance === 'lost answer' && disturbedAt < 2
   if (isDisturbed) disturb()
+  // This person reads the confirmation before the first one has said yes.
+  if (disturbance === 'second rotation' && given.isVariant) await askForSecondRotation(shared)
   await begin(first, given)
   for (let second = 0; shared.operators.some(({ isBusy }) => isBusy()); second += 1) {
-    assert.ok(second < 900, `It never ends: ${shared.operators.map(({ screen }) => screen()).join('\n')}`)
+    assert.ok(second < 1500, `It never ends: ${shared.operators.map(({ screen }) => screen()).join('\n')}`)
     if (!isDisturbed && second >= disturbedAt && shared.findManager() !== undefined) {
       isDisturbed = true
       await disturb()
     }
     if (second === stoppedAt) await stop(shared, shared.operators[0], action)
     // After a bad deploy, a maintenance waits for the service until its user gives up.
-    if (second === 200 && disturbance === 'bad deploy') first.wantsAbort = true
+    if (second === 400 && ['bad deploy', 'broken tasks'].includes(disturbance)) first.wantsAbort = true
     shared.pass()
     for (const operator of [...shared.operators]) await attend(shared, operator)
-    if (action === 'rotate' && given.isVariant) await undoRotation(shared.operators[0])
+    if (action === 'rotate' && given.isVariant && disturbance !== 'second rotation')
+      await undoRotation(shared.operators[0])
+    if (disturbance === 'second rotation' && isDisturbed && !first.isBusy())
+      await undoRotation(shared.operators[1], 'ops@second')
   }
   // Nothing continues a graceful drain after a hangup.
   const mayStayPaused = action === 'drain' && first.session.isDead
@@ -78,15 +95,31 @@ async function play(t, given) {
   )
 }
 
-async function begin(operator, { action, node }) {
+async function begin(operator, { action, node, isVariant }) {
+  if (action === 'drains') {
+    operator.drainsSeveral = true
+    await operator.press('2', 'G', 'up', ...(isVariant ? ['up', 'space'] : []), 'space', 'space', 'd')
+    return operator.confirm()
+  }
   if (action === 'graceful') return operator.maintain(node, 'g')
   if (!(action in SEQUENCES)) return operator.maintain(action === 'reboot' ? `${node} --reboot` : node)
   await operator.run(SEQUENCES[action].replace('NODE', node))
   await operator.confirm()
 }
 
+async function askForSecondRotation(shared) {
+  const second = shared.open('second')
+  second.write('other.pem', 'battery-staple')
+  await second.run('rotate cert ~/other.pem')
+}
+
 const DISTURBANCES = {
   none() {},
+  'broken tasks': shared => shared.breakNewTasks(),
+  async 'second rotation'(shared, _, { isVariant }) {
+    if (!isVariant) await askForSecondRotation(shared)
+    await shared.operators[1].confirm()
+  },
   'good deploy': (shared, _, { service, isVariant }) => shared.deploy(service, 'good', { isFromFile: isVariant }),
   'bad deploy': (shared, _, { service, isVariant }) => shared.deploy(service, isVariant ? 'exits' : 'missing'),
   drain: (shared, _, { node, otherNode, isVariant }) => shared.setAvailability(isVariant ? otherNode : node, 'drain'),
@@ -128,8 +161,8 @@ async function stop(shared, operator, action) {
   }
 }
 
-async function undoRotation(operator) {
-  if (operator.isBusy() || operator.hasUndone || operator.name !== 'ops@first') return
+async function undoRotation(operator, name = 'ops@first') {
+  if (operator.isBusy() || operator.hasUndone || operator.name !== name) return
   operator.hasUndone = true
   await operator.run('revert')
   await operator.confirm()

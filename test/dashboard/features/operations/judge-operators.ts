@@ -15,18 +15,20 @@ export function createJudge({ world }) {
   const wanted = Object.fromEntries(readNodes().map(([name, spec]) => [name, spec.availability]))
   const setBy = {}
   const deployedBy = {}
+  const rotatedBy = {}
   const firstTaskIds = new Set(Object.keys(stored.tasks))
 
   function readWorld() {
     const tasks = Object.values(stored.tasks)
-    const services = Object.values(stored.services).map(({ id, spec, updateStatus }) => {
+    const services = Object.values(stored.services).map(({ id, spec, previous, updateStatus }) => {
       const { Image, Secrets } = spec.TaskTemplate.ContainerSpec
       const own = tasks.filter(({ serviceId }) => serviceId === id)
       const facts = {
         state: updateStatus?.state ?? 'updating',
         deployedBy: deployedBy[spec.Name],
         secret: Secrets[0].SecretName,
-        isGoodDeploy: Image.endsWith(':good'),
+        hasRollback: previous !== null && previous.spec.TaskTemplate.ContainerSpec.Image !== Image,
+        monitorMs: Number(spec.UpdateConfig.Monitor) / 1e6,
         hasFailed: own.some(task => task.spec.ContainerSpec.Image === Image && task.status.error !== ''),
         hasFirstTasks: own.some(task => firstTaskIds.has(task.id) && task.desiredState === 'running'),
       }
@@ -41,17 +43,19 @@ export function createJudge({ world }) {
         { availability, lock: labels[LOCK]?.split(' ')[0], setBy: setBy[name], wanted: wanted[name], isEmpty },
       ]
     })
-    return { services: Object.fromEntries(services), nodes: Object.fromEntries(nodes) }
+    return { services: Object.fromEntries(services), nodes: Object.fromEntries(nodes), tasks, now: world.now }
   }
 
   /** `operator` has `name`, the texts of its `confirmations`, and the nodes that it has `takenOver`. */
   function watch(operator) {
     let seen = readWorld()
     let hasReadSinceRequest = true
-    const overwritten = []
+    /** The tasks that worked on the nodes of its drains. */
+    const drainedTasks = []
+    let newVersion = 'cert_v2'
 
     function judgeServiceUpdate({ kind, name, changes }) {
-      const { state, hasFailed, isGoodDeploy, secret, ...service } = seen.services[name]
+      const { state, hasFailed, hasRollback, secret, ...service } = seen.services[name]
       // With the new version in place, a rotation only waits.
       if (kind === 'replace-versions' && secret === changes[0].to) return
       const isNamed = new RegExp(`(running|paused) (update|rollback) of ${name}|${name}.* already fail`)
@@ -59,7 +63,15 @@ export function createJudge({ world }) {
         assert.ok(!UNFINISHED.includes(state), `${kind} ${name} was sent into an update that is ${state}`)
         assert.ok(!hasFailed || operator.hasConfirmedSinceDeploy, `${kind} ${name} has spread a deploy that fails`)
       }
-      if (service.deployedBy === 'pipeline' && isGoodDeploy && !operator.hasConfirmedSinceDeploy) overwritten.push(name)
+      const isNewDeploy = service.deployedBy === 'pipeline' && !operator.hasConfirmedSinceDeploy
+      assert.ok(!isNewDeploy || !hasRollback, `${kind} ${name} has overwritten the previous spec of a new deploy`)
+      if (kind === 'replace-versions' && operator.hasUndone)
+        assert.equal(
+          rotatedBy[name],
+          operator.name,
+          `${operator.name} has undone the rotation of ${name} by another person`,
+        )
+      if (kind === 'replace-versions') rotatedBy[name] = operator.name
       deployedBy[name] = operator.name
     }
 
@@ -76,12 +88,40 @@ export function createJudge({ world }) {
       setBy[name] = operator.name
     }
 
+    /** A maintenance asks its user after each node, so only the drains of a sequence count. */
+    function judgeDrain({ nodeId, name }) {
+      const listSlot = ({ serviceId, slot }) =>
+        seen.tasks.filter(task => task.serviceId === serviceId && task.slot === slot)
+      for (const drained of drainedTasks) {
+        const [moved] = listSlot(drained)
+          .filter(({ createdAt }) => createdAt > drained.createdAt)
+          .toSorted((one, other) => one.createdAt - other.createdAt)
+        const { state, at } = moved?.status ?? {}
+        const { monitorMs } = seen.services[drained.serviceName]
+        const where = `${drained.serviceName}.${drained.slot}`
+        assert.ok(
+          state !== 'failed' || at - moved.createdAt > monitorMs,
+          `${name} is drained after ${where} has failed`,
+        )
+        // Readings are a second apart, so a start is known only to the second.
+        assert.ok(
+          state !== 'running' || seen.now - at >= monitorMs - 1000,
+          `${name} is drained while ${where} is still monitored`,
+        )
+      }
+      const hasWorked = task =>
+        task.status.state === 'running' &&
+        task.desiredState === 'running' &&
+        seen.now - task.status.at > 5000 &&
+        listSlot(task).every(({ status }) => status.error === '')
+      drainedTasks.push(...seen.tasks.filter(task => task.nodeId === nodeId && hasWorked(task)))
+    }
+
     function judgeSequenceResult(text) {
       const services = Object.entries(seen.services)
       const [, clauses = ''] = /: done in [^;]*(.*)/.exec(text) ?? []
       const listNamed = words => clauses.split('; ').find(clause => clause.includes(words)) ?? ''
       const [, node] = /drain (\w+) gracefully/.exec(text) ?? []
-      for (const name of overwritten.splice(0)) assert.ok(listNamed('rollback').includes(name), `${name}: ${text}`)
       if (text.startsWith('force'))
         for (const [name, one] of services) assert.ok(!one.hasFirstTasks, `${name}: ${text}`)
       if (text.startsWith('rotate'))
@@ -89,9 +129,9 @@ export function createJudge({ world }) {
           assert.equal(listNamed('old version').includes(name), secret === 'cert', `${name} has ${secret}: ${text}`)
       if (text.startsWith('undo the rotation'))
         for (const [name, { secret }] of services)
-          assert.ok(secret === 'cert' || listNamed('new version').includes(name), `${name}: ${text}`)
+          assert.ok(secret !== newVersion || listNamed('new version').includes(name), `${name}: ${text}`)
       if (text.startsWith('undo drain')) assert.equal(seen.nodes[node].availability, 'active', text)
-      if (text.startsWith('drain')) {
+      if (text.startsWith('drain') && node !== undefined) {
         assert.ok(seen.nodes[node].availability === 'drain' && seen.nodes[node].isEmpty, text)
         if (seen.nodes[node].lock === undefined) wanted[node] = 'drain'
       }
@@ -102,14 +142,18 @@ export function createJudge({ world }) {
         seen = readWorld()
         hasReadSinceRequest = true
       },
-      onRequest(operation) {
+      onRequest(operation, lost) {
         assert.ok(
           hasReadSinceRequest,
           `${operation.kind} ${operation.name} was decided on a reading from before a request`,
         )
         hasReadSinceRequest = false
+        if (operation.kind === 'create-secret') newVersion = operation.name
         if ('serviceId' in operation) judgeServiceUpdate(operation)
         if ('nodeId' in operation) judgeNodeUpdate(operation)
+        if (operation.kind !== 'drain' || !operator.drainsSeveral) return
+        judgeDrain(operation)
+        if (lost !== 'request') wanted[operation.name] = 'drain'
       },
       /** `text`: of a new entry in the journal. */
       onReport(text) {
@@ -117,7 +161,6 @@ export function createJudge({ world }) {
         const isDone = text.includes(': done in ')
         if (isDone || node !== undefined) assert.ok(hasReadSinceRequest, `reported before a new reading: ${text}`)
         if (isDone) judgeSequenceResult(text)
-        else if (/ stopped after /.test(text)) overwritten.length = 0
         if (node === undefined) return
         const { lock, availability, ...facts } = seen.nodes[node]
         assert.notEqual(lock, operator.name, text)

@@ -16,15 +16,21 @@ export const SERVICES = ['api', 'web', 'worker']
 const REBOOT = { runningSeconds: 12, offSeconds: 20 }
 
 const IMAGES = {
-  'app:exits': { exit: { chance: 1, afterMs: [2000, 2000], code: 1 } },
   'app:missing': { isMissing: true },
   'app:good': {},
   'app:1': {},
 }
 
-/** The services of the stack `shop` use the secret `cert`. `updates`: their update settings, in the order of `SERVICES`. */
-export function createSharedSwarm(t, { seed = 1, managers = 3, updates = [], availabilities = {} } = {}) {
-  const swarm = simulatedSwarm({ seed, managers, images: IMAGES })
+/**
+ * The services of the stack `shop` use the secret `cert`. `updates`: their update settings, in the order of `SERVICES`.
+ * `exitsAfterMs`: the run time of the tag `exits`.
+ */
+export function createSharedSwarm(
+  t,
+  { seed = 1, managers = 3, updates = [], availabilities = {}, exitsAfterMs = 2000 } = {},
+) {
+  const exit = { chance: 1, afterMs: [exitsAfterMs, exitsAfterMs], code: 1 }
+  const swarm = simulatedSwarm({ seed, managers, images: { ...IMAGES, 'app:exits': { exit } } })
   const SecretID = swarm.call('POST', '/secrets/create', { Name: 'cert', Data: btoa('first') }).value.ID
   const Secrets = [{ SecretID, SecretName: 'cert', File: TLS_FILE }]
   for (const [name, Availability] of Object.entries(availabilities)) swarm.changeNode(name, { Availability })
@@ -75,9 +81,9 @@ export function createSharedSwarm(t, { seed = 1, managers = 3, updates = [], ava
   function open(user, earlier) {
     const files = earlier?.session.files ?? new Map()
     const options = { session: user, files, machines: ['node1', 'node2', 'node3'] }
-    const { session, app, press, run, screen } = startSecretSession(t, { swarm, options })
+    const { session, app, press, run, screen, write } = startSecretSession(t, { swarm, options })
     const operator = {
-      ...{ name: `ops@${user}`, session, app, press, run, screen },
+      ...{ name: `ops@${user}`, session, app, press, run, screen, write },
       ...{ confirmations: [], takenOver: [...(earlier?.takenOver ?? [])], hasConfirmedSinceDeploy: false },
       /** Decides whether a request or its answer is lost. */
       lose: () => null,
@@ -119,8 +125,9 @@ export function createSharedSwarm(t, { seed = 1, managers = 3, updates = [], ava
       return reading
     }
     session.onRequest = operation => {
-      watcher.onRequest(operation)
-      return operator.lose(operation)
+      const lost = operator.lose(operation)
+      watcher.onRequest(operation, lost)
+      return lost
     }
     app.observe = (_event, _before, after) => {
       for (const entry of after.newJournalEntries) watcher.onReport(describeEntry(entry).text)
@@ -157,6 +164,11 @@ export function createSharedSwarm(t, { seed = 1, managers = 3, updates = [], ava
         Object.assign(spec.TaskTemplate.ContainerSpec, { Image: `app:${tag}` }, isFromFile && { Secrets })
         return spec
       })
+    },
+    /** Running tasks keep working, and each new one exits, as if a database had gone. */
+    breakNewTasks() {
+      const { images } = swarm.simulator.world
+      images['app:1'] = images['app:exits']
     },
     setAvailability(name, Availability) {
       judge.onColleague(name, Availability)
