@@ -263,7 +263,7 @@ function createNodeFinder(runs: SimulationRuns, nodeNames: NodeNames): (keys: re
     const lists = runs.flatMap(({ copy, possibleNodeIds }) =>
       keys
         .flatMap(key => [...tasksOfSlot(copy.swarm, key).filter(isLiveTask), ...findCompletedRun(copy, key)])
-        .filter(task => task.nodeId !== '' && copy.initial.tasks[task.id]?.nodeId !== task.nodeId)
+        .filter(task => task.nodeId !== '' && !wasOnNode(copy.initial.tasks[task.id], task.nodeId))
         .flatMap(({ id, nodeId }) => {
           const possible = sortValidNodes(copy, possibleNodeIds.get(id) ?? [])
           return possible?.some(node => node.nodeId === nodeId) ? [possible] : [possible, toSortedNodes([nodeId])]
@@ -273,6 +273,10 @@ function createNodeFinder(runs: SimulationRuns, nodeNames: NodeNames): (keys: re
     return others.length === 0 ? first : sortNodes([first, ...others].flatMap(nodes => nodes ?? []))
   }
 }
+
+/** A task of a global service has its node while it is still pending. */
+const wasOnNode = (task: StoredTask | undefined, nodeId: string): boolean =>
+  task?.nodeId === nodeId && task.status.state !== 'pending'
 
 export function sortNodes(nodes: readonly NodeIdentity[]): PlannedMove['to'] {
   const unique = [...new Map(nodes.map(node => [node.nodeId, node])).values()]

@@ -96,7 +96,7 @@ export function findExpelled(changed: Node, entry: ClusterNode, cluster: Cluster
 export const hasExpelled = (changed: Node, entry: ClusterNode, cluster: Cluster): boolean =>
   listAllTasks(findExpelled(changed, entry, cluster)).length + findRenewedByChange(changed, entry, cluster).length >
     0 ||
-  (changed.availability === 'active' && findOverbooking(entry, cluster) !== null)
+  (changed.availability === 'active' && explainOverbooking(entry, cluster).length > 0)
 
 /** The tasks that a change of a node stops. The plan shows where they start instead. */
 export function explainExpelled(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
@@ -124,10 +124,16 @@ export function explainExpelled(changed: Node, entry: ClusterNode, cluster: Clus
 export function explainOverbooking(entry: ClusterNode, cluster: Cluster): readonly Risk[] {
   const overbooking = findOverbooking(entry, cluster)
   if (overbooking === null) return []
-  const names = overbooking.endangered.map(({ service }) => service.name)
-  const explain = (max: number): string =>
-    `May stop tasks of ${formatNames(names, max)}: with ${formatOverbookingCauses(overbooking)}, ${entry.name} has more reservations than it can hold`
-  return [{ ...warning('stops-tasks', overbooking.endangered, explain), hasUnplannedTasks: true }]
+  const { endangered, causes } = overbooking
+  const jobs = causes.filter(({ kind }) => kind === 'job')
+  const reason = `with ${formatOverbookingCauses(overbooking)}, ${entry.name} has more reservations than it can hold`
+  const effects = [
+    ...(endangered.length === 0 ? [] : [`stop tasks of ${formatNames(endangered.map(({ service }) => service.name))}`]),
+    ...(jobs.length === 0 ? [] : ['run completed tasks again']),
+  ]
+  if (effects.length === 0) return []
+  const text = `May ${effects.join(', and ')}: ${reason}`
+  return [{ ...warning('stops-tasks', [...endangered, ...jobs], text), hasUnplannedTasks: true }]
 }
 
 /**

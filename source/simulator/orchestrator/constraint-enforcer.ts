@@ -32,7 +32,7 @@ function enforceOnNode(world: World, swarm: Swarm, nodeId: string): void {
 
 /**
  * Checks the tasks in the order of their IDs: if resources run short, the later ones are rejected. Pending tasks of global
- * services count too. On older engines, so do completed job tasks, which keep their state.
+ * services count too. On older engines, so do completed job tasks, which run again if they are rejected.
  */
 function findNoncompliantTasks(swarm: Swarm, node: StoredNode): readonly StoredTask[] {
   const available = { nanoCpus: node.description.nanoCpus, memoryBytes: node.description.memoryBytes }
@@ -44,7 +44,7 @@ function findNoncompliantTasks(swarm: Swarm, node: StoredNode): readonly StoredT
     const { NanoCPUs: nanoCpus = 0, MemoryBytes: memoryBytes = 0 } = task.spec.Resources?.Reservations ?? {}
     const fits = nanoCpus <= available.nanoCpus && memoryBytes <= available.memoryBytes
     if (!fits || !matchesConstraints(findTemplate(swarm, task), node) || !hasGenericResources(node, task)) {
-      if (!isCompletedJob) rejected.push(task)
+      rejected.push(task)
       continue
     }
     available.nanoCpus -= Number(nanoCpus)

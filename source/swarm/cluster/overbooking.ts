@@ -32,7 +32,7 @@ export function findOverbooking(
   const isExceeded = (['nanoCpus', 'memoryBytes'] as const).some(
     key => sum([...used, ...unused].map(({ reservation }) => reservation[key])) > entry.node.capacity[key],
   )
-  if (!isExceeded || unused.length === 0 || used.length === 0) return null
+  if (!isExceeded || unused.length === 0) return null
   const listServices = (some: readonly Task[]): readonly ClusterService[] => [
     ...new Set(some.flatMap(({ serviceId }) => cluster.serviceById.get(serviceId) ?? [])),
   ]

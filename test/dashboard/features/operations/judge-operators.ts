@@ -126,7 +126,7 @@ export function createJudge({ world }) {
         for (const [name, one] of services) assert.ok(!one.hasFirstTasks, `${name}: ${text}`)
       if (text.startsWith('rotate'))
         for (const [name, { secret }] of services)
-          assert.equal(listNamed('old version').includes(name), secret === 'cert', `${name} has ${secret}: ${text}`)
+          assert.equal(listNamed('old version').includes(name), secret < newVersion, `${name} has ${secret}: ${text}`)
       if (text.startsWith('undo the rotation'))
         for (const [name, { secret }] of services)
           assert.ok(secret !== newVersion || listNamed('new version').includes(name), `${name}: ${text}`)

@@ -35,9 +35,9 @@ function isStoppedByLabel(swarm) {
 const readScreen = (swarm, command) =>
   frameOf(new AppOnSwarm(swarm).type(`:${command}`).press('enter').pass(1).app.state).replace(/[\s│┃]+/g, ' ')
 
-for (const [cause, words] of [
-  ['agent', 'the pending task of agent'],
-  ['job', 'the completed tasks of the job backup'],
+for (const [cause, words, effect] of [
+  ['agent', 'the pending task of agent', 'stop tasks of db'],
+  ['job', 'the completed tasks of the job backup', 'stop tasks of db, and run completed tasks again'],
 ])
   describe(`a node that is overbooked by ${words}`, () => {
     test('loses its database at some changes, as their plans say', () => {
@@ -58,7 +58,7 @@ for (const [cause, words] of [
     })
 
     test('has a warning in the confirmation, and in the plan of a command', () => {
-      const warning = `May stop tasks of db: with ${words}, node1 has more reservations than it can hold`
+      const warning = `May ${effect}: with ${words}, node1 has more reservations than it can hold`
       assert.ok(readScreen(createSwarm(cause), 'label node1 disk=ssd').includes(warning))
       const plan = planRequests(createSwarm(cause), ({ changeNode }) => changeNode('node1', LABELS))
       assert.deepEqual(
@@ -73,6 +73,25 @@ for (const [cause, words] of [
       assert.match(readScreen(swarm, 'why db'), RegExp(`too many reservations there: it also counts ${words}`))
     })
   })
+
+test('a completed task that Swarm rejects runs again', () => {
+  const listStates = seed => {
+    const swarm = createSwarm('job', { seed })
+    isStoppedByLabel(swarm)
+    return swarm
+      .tasks('backup')
+      .map(({ Status }) => Status.State)
+      .toSorted()
+      .join(' ')
+  }
+  assert.deepEqual(new Set(SEEDS.map(listStates)), new Set(['complete complete', 'complete complete rejected']))
+})
+
+test('the plan names the node of a pending global task that gets room', () => {
+  const swarm = createSwarm('agent')
+  const { objects } = planRequests(swarm, ({ call }) => call('DELETE', '/services/db'))
+  assert.deepEqual(objects.find(({ name }) => name === 'agent').tasks.slots[0].to, ['node1'])
+})
 
 for (const [name, options] of [
   ['on Docker 29.6', { engine: '29.6.0' }],
