@@ -2,6 +2,7 @@ import { assertNever } from '../basics/assert-never.ts'
 import { formatList } from '../basics/name-lists.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
 import { formatCount } from '../basics/text.ts'
+import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
 import { isUnlikelyToRun } from '../swarm/cluster/down-reason.ts'
@@ -33,7 +34,6 @@ import {
   converged,
   describeReplicas,
   failed,
-  formatMonitoringLeft,
   formatReplicaProgress,
   monitorTasks,
   type Progress,
@@ -259,6 +259,6 @@ function formatReason(waiting: readonly Slot[], after: Cluster): string {
 
 function reportMonitoring(replicas: number, { steadySince, leftMs }: SteadyTime): Progress {
   if (replicas === 0 || leftMs <= 0) return converged({ kind: 'running', running: replicas })
-  const text = `${replicas} of ${replicas} running, ${formatMonitoringLeft(leftMs)}`
+  const text = `${replicas} of ${replicas} running, ${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`
   return { kind: 'running', text, done: replicas, total: replicas, steadySince }
 }

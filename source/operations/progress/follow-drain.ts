@@ -1,29 +1,30 @@
 import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { isRecycling, isStartingNormally, isUnlikelyToRun, SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
 import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { mayGetNodeSoon } from '../../swarm/cluster/pending-tasks.ts'
+import { hasRecycledItself } from '../../swarm/cluster/service-kind.ts'
 import { countDownSteady, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { hasEndedByItself } from '../../swarm/life/outcome.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findExpelled, findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { type FinishedService, findNewFailure, listMovedServices } from './finished-services.ts'
-import { converged, failed, formatMonitoringLeft, type Progress, running, type WatchedOperation } from './progress.ts'
+import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { describeSlot, formatSlotState, hasEnded } from './slot-state.ts'
+
+type DrainReadings = Pick<WatchedOperation, 'before' | 'after'>
 
 /**
  * A drain has converged when only tasks of jobs and next runs of timers are left on the node, and every slot that ran
  * there runs again, has completed, has no node or keeps failing. A slot that did not run before only has to leave the node.
  * A slot that worked before is monitored like the new task of an update, and its crash fails the drain.
  */
-export function followDrain(
-  node: ClusterNode,
-  { before, after }: Pick<WatchedOperation, 'before' | 'after'>,
-): Progress {
+export function followDrain(node: ClusterNode, { before, after }: DrainReadings): Progress {
   const earlier = before.nodeById.get(node.node.id)
   const tasks = earlier === undefined ? NO_TASKS : tasksOnNode(earlier, before)
   const remaining = findRemainingTasks(node, after)
@@ -45,8 +46,8 @@ export function followDrain(
   const halts = stopped.flatMap(({ halt }) => halt ?? [])
   if (first !== undefined && halts.length < waits.length)
     return report(waits.length > 1 ? `${first.text} and ${waits.length - 1} more` : first.text)
-  const leftMs = Math.max(...moved.flatMap(service => listMonitoringLeftMs(service, after)))
-  if (leftMs > 0) return report(formatMonitoringLeft(leftMs))
+  const leftMs = Math.max(...moved.flatMap(service => listMonitoringLeftMs(service, { before, after })))
+  if (leftMs > 0) return report(`monitoring for ${Math.ceil(leftMs / SECOND_MS)} s`)
   return converged(halts.length === 0 ? describeDrained(tasks, node, after) : describeEmptied(node, halts))
 }
 
@@ -54,11 +55,18 @@ export function followDrain(
 export const findMoveMonitorMs = ({ settings }: Pick<Service, 'settings'>): number =>
   Math.max(STEADY_MS.tasks, settings.updateConfig.monitorMs)
 
-function listMonitoringLeftMs({ id, movedSlots }: FinishedService, after: Cluster): readonly number[] {
+/** A worker that has recycled itself since the move has shown that it works, and may never reach a long monitor time. */
+function listMonitoringLeftMs(
+  { id, movedSlots }: FinishedService,
+  { before, after }: DrainReadings,
+): readonly number[] {
   const entry = after.serviceById.get(id)
   if (entry === undefined) return []
+  const hasRecycled = (task: Task): boolean => task.createdAt >= before.snapshot.takenAt && hasRecycledItself(task)
   return entry.slots
-    .flatMap(({ key, runningTasks }) => (movedSlots?.includes(key) ? runningTasks : []))
+    .flatMap(({ key, tasks, runningTasks }) =>
+      movedSlots?.includes(key) && !tasks.some(hasRecycled) ? runningTasks : [],
+    )
     .map(({ stateAt }) => countDownSteady(stateAt, after.snapshot.takenAt, findMoveMonitorMs(entry.service)).leftMs)
 }
 

@@ -1,6 +1,5 @@
 import type { Integer } from '../../basics/exact-json.ts'
 import { formatCount } from '../../basics/text.ts'
-import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { countDownSteady, STEADY_MS, type SteadyTime } from '../../swarm/cluster/stability.ts'
 import { formatResultDetail, type ResultDetail } from './result-detail.ts'
@@ -60,5 +59,3 @@ export function monitorTasks({ previous, after }: WatchedOperation, monitorMs = 
   const since = previous?.kind === 'running' ? (previous.steadySince ?? null) : null
   return countDownSteady(since, after.snapshot.takenAt, monitorMs)
 }
-
-export const formatMonitoringLeft = (leftMs: number): string => `${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`

@@ -90,7 +90,7 @@ test('a drain has converged when every slot has run for its monitor time', () =>
     newTask(2, { node: 'm1', createdAgoMs }),
     staying,
   ]
-  assert.match(follow({ tasks: tasks(3 * SECOND_MS) }).text, /^2 of 2 tasks moved, \d s of monitoring left$/)
+  assert.match(follow({ tasks: tasks(3 * SECOND_MS) }).text, /^2 of 2 tasks moved, monitoring for \d s$/)
   assert.deepEqual(follow({ tasks: tasks(10 * SECOND_MS) }), {
     kind: 'converged',
     text: '2 tasks moved, now on w2, m1',

@@ -119,10 +119,10 @@ describe('a sequence of drains', () => {
     assert.match(describeEntry(entry).text, /stopped after 1 of 2: node5 has working tasks of api; api keeps failing/)
   })
 
-  async function startWithLateCrash(t, { afterMs, update, isOld = false }) {
+  async function startWithLateCrash(t, { afterMs, update, isOld = false, code = 1 }) {
     const dashboard = await startDashboard(t, 'maintenance')
     const { images } = dashboard.simulator.world
-    const crashing = { ...DEFAULT_BEHAVIOUR, exit: { chance: 1, afterMs: [afterMs, afterMs], code: 1 } }
+    const crashing = { ...DEFAULT_BEHAVIOUR, exit: { chance: 1, afterMs: [afterMs, afterMs], code } }
     if (isOld) images['api:1'] = crashing
     driveSwarm(dashboard.simulator, 'node1').create(serviceSpec('api', { image: 'api:1', replicas: 5, update }))
     await dashboard.pass(60_000)
@@ -145,6 +145,11 @@ describe('a sequence of drains', () => {
 
   test('is not failed by a slot that crashed before', async t => {
     const dashboard = await startWithLateCrash(t, { afterMs: 12_000, update: { Monitor: 30e9 }, isOld: true })
+    assert.match(describeEntry(await drainWorkers(dashboard)).text, /done in/)
+  })
+
+  test('ends although a worker recycles itself within its monitor time', async t => {
+    const dashboard = await startWithLateCrash(t, { afterMs: 70_000, update: { Monitor: 90e9 }, code: 0 })
     assert.match(describeEntry(await drainWorkers(dashboard)).text, /done in/)
   })
 
