@@ -23,7 +23,7 @@ Sleep 3s
 Type "?"
 Sleep 4s
 Type "y"
-Wait+Screen@60s /3 tasks moved, now on/
+Wait+Screen@60s /tasks moved, now on/
 Sleep 3s
 
 # And it is given tasks again.

@@ -12,9 +12,11 @@ import { resumesUpdate } from '../consequences/any-update.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { isAlreadyDone, listTargetServices, type Operation, type OperationOf, updatesService } from '../operation.ts'
 import { hasOldVersion } from '../secrets/replace-versions.ts'
+import { stemOf } from '../secrets/secret-versions.ts'
 import type { SequenceStop } from '../sequence.ts'
 import { followDrain } from './follow-drain.ts'
 import { mayPauseBeHarmless, mayUpdateBegin } from './follow-update.ts'
+import type { VersionChange } from './recorded-fields.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { findUserSpec } from './review-failure.ts'
 
@@ -69,6 +71,19 @@ export function findStopByDeploy(operation: Operation, readings: ComparedReading
   return target === undefined
     ? null
     : { kind: 'failed', name: target.entry.service.name, detail: { kind: 'new-deploy' } }
+}
+
+/** A second rotation has given the service another version. Leaving it out would end with mixed versions, and say "done". */
+export function findStopByRotation(operation: Operation, { serviceById }: Cluster): SequenceStop | null {
+  if (operation.kind !== 'replace-versions') return null
+  const service = serviceById.get(operation.serviceId)?.service
+  const hasOtherVersion = ({ kind, from, to }: VersionChange): boolean => {
+    const names = service?.[`${kind}s`].map(({ name }) => name) ?? []
+    return !names.includes(from) && !names.includes(to) && names.some(name => stemOf(name) === stemOf(to))
+  }
+  return operation.changes.some(hasOtherVersion)
+    ? { kind: 'failed', name: operation.name, detail: { kind: 'service-changed' } }
+    : null
 }
 
 /** The step of a rotation only waits if its service has the new versions already. */

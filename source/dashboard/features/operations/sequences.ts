@@ -5,6 +5,7 @@ import {
   explainWaitForOthers,
   findStopByDeploy,
   findStopByOthers,
+  findStopByRotation,
   findStopOfUndo,
   isReplacedByDeploy,
   isRolledBackByOthers,
@@ -132,6 +133,8 @@ function decideOperation(state: State, running: RunningSequence, operation: Oper
   const readings = { confirmed, present: cluster }
   const leaveOut = (change: Partial<RunningSequence>): Step =>
     startNextOperation(state, { ...running, ...change, operationIndex: running.operationIndex + 1 })
+  const rival = sequence.title.isUndo ? null : findStopByRotation(operation, cluster)
+  if (rival !== null) return abortSequence(state, running, rival)
   if (isAlreadyDone(operation, cluster) || isRolledBackByOthers(operation, readings)) {
     const moved =
       operation.kind === 'drain' ? listMovedServices(operation.nodeId, { before: confirmed, after: cluster }) : []

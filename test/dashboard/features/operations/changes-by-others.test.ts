@@ -92,6 +92,16 @@ test('a graceful maintenance holds at a new deploy, and then leaves that service
   assert.ok(!user.session.sent.includes('force-update web'))
 })
 
+test('a rotation stops at a service that a second person has given another version', async t => {
+  const { shared, finish: finishFirst } = await start(t, 'rotate cert ~/new.pem')
+  const SecretID = shared.swarm.call('POST', '/secrets/create', { Name: 'cert_v3', Data: btoa('third') }).value.ID
+  shared.swarm.changeService('web', spec => {
+    Object.assign(spec.TaskTemplate.ContainerSpec.Secrets[0], { SecretID, SecretName: 'cert_v3' })
+    return spec
+  })
+  assert.match(finishFirst(), /stopped after 2 of 4: web: changed by someone else since the confirmation/)
+})
+
 describe('the undo of a rotation', () => {
   test('is not offered to a second person whose rotation has changed nothing', async t => {
     const shared = createSharedSwarm(t)

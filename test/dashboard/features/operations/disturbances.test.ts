@@ -84,8 +84,9 @@ async function play(t, given) {
     if (disturbance === 'second rotation' && isDisturbed && !first.isBusy())
       await undoRotation(shared.operators[1], 'ops@second')
   }
-  // Nothing continues a graceful drain after a hangup.
-  const mayStayPaused = action === 'drain' && first.session.isDead
+  // Nothing continues a graceful drain after a hangup. A lost request of its undo is reported, and is not repeated.
+  const isUndoLost = first.results().some(text => /^undo drain .* stopped .*no answer/.test(text))
+  const mayStayPaused = action === 'drain' && (first.session.isDead || isUndoLost)
   if (!mayStayPaused) shared.judge.judgeNodesAtEnd()
   if (disturbance !== 'none') return
   const troubles = first.app.journal().filter(text => /on hold|stopped after|failed after/.test(text))
