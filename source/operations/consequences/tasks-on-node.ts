@@ -94,9 +94,7 @@ export function findExpelled(changed: Node, entry: ClusterNode, cluster: Cluster
 }
 
 export const hasExpelled = (changed: Node, entry: ClusterNode, cluster: Cluster): boolean =>
-  listAllTasks(findExpelled(changed, entry, cluster)).length + findRenewedByChange(changed, entry, cluster).length >
-    0 ||
-  (changed.availability === 'active' && explainOverbooking(entry, cluster).length > 0)
+  explainExpelled(changed, entry, cluster).length > 0
 
 /** The tasks that a change of a node stops. The plan shows where they start instead. */
 export function explainExpelled(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
@@ -120,7 +118,7 @@ export function explainExpelled(changed: Node, entry: ClusterNode, cluster: Clus
   return [...outages, ...guesses, ...(changed.availability === 'active' ? explainOverbooking(entry, cluster) : [])]
 }
 
-/** The risk of any change that leaves this node active. A plan does not replace it, because each new task changes the order. */
+/** The risk of any change that leaves this node active. A plan does not replace it, because it depends on random task IDs. */
 export function explainOverbooking(entry: ClusterNode, cluster: Cluster): readonly Risk[] {
   const overbooking = findOverbooking(entry, cluster)
   if (overbooking === null) return []

@@ -86,7 +86,7 @@ export function findStopByRotation(operation: Operation, { serviceById }: Cluste
     : null
 }
 
-/** The step of a rotation only waits if its service has the new versions already. */
+/** Whether the step sends an update. A rotation sends none to a service that has the new versions already. */
 export const changesSpec = (operation: Operation, { service }: ClusterService): boolean =>
   operation.kind !== 'replace-versions' || hasOldVersion(operation.changes, service)
 
@@ -141,7 +141,10 @@ export const isRolledBackByOthers = (operation: Operation, readings: ComparedRea
       isSameSpec(target.entry.service.specs.present, target.known.service.specs.previous),
   )
 
-/** Whether a deploy since the confirmation has done the work of this force update. `pausedNodeId`: it must be left too. */
+/**
+ * Whether a deploy since the confirmation has done the work of this force update. `pausedNodeId`: the node of a graceful
+ * drain, on which no task of the service may remain.
+ */
 export const isReplacedByDeploy = (operation: Operation, readings: ComparedReadings, pausedNodeId?: string): boolean =>
   operation.kind === 'force-update' &&
   listTargets(operation, readings).some(target => {
