@@ -1,5 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
-import { hasEndedByItself, hasFailedOrWasLost } from '../life/outcome.ts'
+import { hasEndedByItself, hasFailed, hasFailedOrWasLost } from '../life/outcome.ts'
 import { isLive } from '../rules/task-states.ts'
 import { isUnfinishedUpdateState, isUpdatingState } from '../rules/update-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
@@ -41,13 +41,13 @@ export function countOldTasks(entry: ClusterService): number {
 }
 
 /** The newest failure of a paused update. Swarm soon deletes the task that paused it, if the next ones fail too. */
-export function findPausingFailure(entry: ClusterService): Task | null {
+export function findPausingFailure(entry: Pick<ClusterService, 'service' | 'slots'>): Task | null {
   const state = entry.service.update?.state
   return state === 'paused' || state === 'rollback_paused' ? (findUpdateFailures(entry)[0] ?? null) : null
 }
 
 /** The tasks that have failed since the update began, newest first. Tasks of slots that run again are included. */
-export function findUpdateFailures(entry: ClusterService): readonly Task[] {
+export function findUpdateFailures(entry: Pick<ClusterService, 'service' | 'slots'>): readonly Task[] {
   const { update } = entry.service
   if (update === null || !hasUnfinishedUpdate(entry.service)) return []
   const since = update.startedAt ?? 0
@@ -93,12 +93,12 @@ function findSlotProgress(slot: Slot, isNew: (task: Task) => boolean): SlotProgr
 /** The task that made Swarm pause an update or roll it back. `name`: `web.2`. */
 type StoppingTask = { readonly name: string; readonly task: Task }
 
-/** Without `names`, the node is left out. */
+/** If Swarm has deleted the task that paused an update, a later failure stands for it. Without `names`, the node is left out. */
 export function findUpdateStop(
   entry: Pick<ClusterService, 'service' | 'slots'>,
   names: Pick<NameLookup, 'nodeById'> | null = null,
 ): UpdateStop {
-  const failure = findTaskThatStoppedUpdate(entry)
+  const failure = findTaskThatStoppedUpdate(entry) ?? findLaterFailure(entry)
   if (failure === null) return { kind: 'message', message: readUpdateMessage(entry.service) }
   const { state, error, nodeId } = failure.task
   const node = nodeId === '' || names === null ? '' : formatNodeName(nodeId, names)
@@ -110,6 +110,14 @@ export function findUpdateStop(
     error,
     ...(hasProbablyFailedHealthCheck(failure.task) && { isProbablyUnhealthy: true }),
   }
+}
+
+/** The newest failed task of the version whose update is paused. A task that was lost with its node shows no cause. */
+function findLaterFailure(entry: Pick<ClusterService, 'service' | 'slots'>): StoppingTask | null {
+  if (findPausingFailure(entry) === null) return null
+  const task = findUpdateFailures(entry).filter(hasFailed).find(createWantedFilter(entry))
+  const slot = task && entry.slots.find(({ tasks }) => tasks.includes(task))
+  return task && slot ? { name: slot.name, task } : null
 }
 
 /** `web.2 rejected on w1: No such image: web:2`. Untrusted text. */

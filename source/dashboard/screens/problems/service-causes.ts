@@ -6,7 +6,7 @@ import { hasEndedUnexpectedly, type ServiceKind } from '../../../swarm/cluster/s
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
 import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
-import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { findTaskThatStoppedUpdate, findUpdateStop } from '../../../swarm/cluster/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
@@ -49,7 +49,7 @@ function explainOther(state: State, finding: Finding, entry: ClusterService, nee
       return { text, age: since(finding.since) }
     }
     case 'update-paused': {
-      const reason = findTaskThatStoppedUpdate(entry) === null ? 'a new task failed' : finding.message
+      const reason = findUpdateStop(entry).kind === 'message' ? 'a new task failed' : finding.message
       const text = `${finding.isRollback ? 'rollback' : 'update'} paused${needsReason ? `: ${reason}` : ''}`
       return { text, age: since(findStopTime(entry)) }
     }
