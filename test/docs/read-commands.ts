@@ -4,12 +4,12 @@ import { readBlocks, readInlineCode } from './markdown.ts'
 
 /** The ways to start swarmtop, after any variables. `ExecStart` is that of a systemd unit. */
 const PROGRAM =
-  /^(?:[A-Z_]+=\S* )*(?:(?:\$ |sudo |ExecStart=\S*\/)?swarmtop|npx \S*swarmtop\S*|npm (?:start|run (?:-s )?swarmtop)(?: --)?)(?: |$)/
+  /^(?:[A-Z_]+=\S* )*(?:(?:\$ |sudo )?swarmtop|ExecStart=.* swarmtop\)|npx \S*swarmtop\S*|npm (?:start|run (?:-s )?swarmtop)(?: --)?)(?: |$)/
 
 /** The arguments of each swarmtop command in the blocks, sentences and tables of a page. */
 export function readCommands(page: string): readonly (readonly string[])[] {
   const lines = readBlocks(page)
-    .filter(({ language }) => ['sh', 'bash', 'ini'].includes(language))
+    .filter(({ language }) => ['sh', 'bash'].includes(language))
     .flatMap(({ text }) => text.replace(/\\\n */g, '').split('\n'))
   return [...lines, ...readInlineCode(page)]
     .flatMap(splitCommands)

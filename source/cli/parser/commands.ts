@@ -95,13 +95,13 @@ export const COMMANDS = {
   watch: {
     forms: [
       {
-        usage: '[--on-trouble COMMAND] [--retry 15m] [--for 30s]',
+        usage: '[--on-trouble COMMAND] [--retry 24h] [--for 30s]',
         help: 'print a line when a problem has lasted 30 s and when it ends; COMMAND receives the problem as JSON on standard input',
       },
     ],
     summary: 'report problems, for example by mail',
     operands: [],
-    example: "swarmtop watch --on-trouble 'mail -s swarm ops@example.com' --retry 15m",
+    example: "swarmtop watch --on-trouble 'mail -s swarm ops@example.com' --retry 24h",
     page: 'scripts',
   },
   plan: {

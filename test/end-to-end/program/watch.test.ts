@@ -40,6 +40,13 @@ test('the command gets the environment of the user', async context => {
   await terminal.waitForScreen('seen: *,.')
 })
 
+test('a time in place of a command gets a warning, and watch goes on', async context => {
+  const host = `unix://${join(temporaryFolder(context), 'docker.sock')}`
+  const terminal = swarmtop(['watch', '--host', host, '--for', '0', '--heartbeat', '1m']).open(context)
+  await terminal.waitForScreen('--heartbeat takes a command, not a time')
+  await terminal.waitForScreen('begin critical')
+})
+
 test('a failed command runs once and suggests --retry, and with that flag it is repeated', async context => {
   const folder = temporaryFolder(context)
   const watch = (command: string, ...flags: string[]) =>
@@ -63,7 +70,7 @@ test('a failed command runs once and suggests --retry, and with that flag it is 
     readUntil(watch(`mkdir ${folder}/tried 2>&- && exit 7; echo "$SWARMTOP_SUMMARY"`, '--retry', '1m'), /attempt/),
   ])
   const subject = 'swarmtop: The command for "engine" (begin)'
-  assert.deepEqual(single, [`${subject} failed with exit code 7. To repeat failed commands, add --retry 15m`])
+  assert.deepEqual(single, [`${subject} failed with exit code 7. To repeat failed commands, add --retry 24h`])
   assert.equal(repeated[0], `${subject} failed with exit code 7. It is repeated for up to 1 min`)
   assert.match(repeated[1], /^critical \[swarm \S+\] No data\. There is no Docker socket at /)
   assert.deepEqual(repeated.slice(2), [`${subject} succeeded at attempt 2`])

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { SECOND_MS } from '../../../basics/time-units.ts'
+import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import { findReadingSource } from '../../../dashboard/state/hosts.ts'
 import type { State } from '../../../dashboard/state/state.ts'
 import { maskTextStrictly } from '../../../swarm/masking/mask-text.ts'
@@ -60,6 +60,16 @@ export function describeChange(change: ProblemChange, state: State, machine: str
   const line = `${alert.time} ${event} ${severity}${finalState === null ? '' : ` ${after}`}: ${alert.text}${remark}`
   return { alert, causeId: causeKey === undefined ? null : createId(causeKey), line }
 }
+
+/** Adds the age to the summary of an alert that is sent late, because a phone shows only the time of its arrival. */
+export function addAge(alert: Alert, now: number): Alert {
+  const ageMs = now - Date.parse(alert.time)
+  if (ageMs <= MAX_UNMENTIONED_AGE_MS) return alert
+  const age = ` (this message is ${formatShortDuration(ageMs)} old)`
+  return { ...alert, summary: `${truncate(alert.summary, MAX_SUMMARY_LENGTH - age.length)}${age}` }
+}
+
+const MAX_UNMENTIONED_AGE_MS = 2 * MINUTE_MS
 
 const createId = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 16)
 

@@ -11,14 +11,14 @@ import type { Settings, State } from '../../../dashboard/state/state.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { type EngineProblem, isCountedLogin, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
-import { findBlockers } from '../../../swarm/doctor/blockers.ts'
+import { type Blocker, findBlockers } from '../../../swarm/doctor/blockers.ts'
 import { findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
 import { diagnose, EMPTY_CONTEXT } from '../../../swarm/doctor/diagnose.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
-import { listSwarmProblems, type SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
+import { listSwarmProblems, type SwarmProblem, type SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
 import { createNoLeaderProblem, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
-import { formatSummaryClause, listNodeEffects } from './summary.ts'
+import { joinSummary, listAbsentManagers, listNodeEffects, listServiceClauses } from './summary.ts'
 import { followCrashLoops, isNormalStart, isOnlyRecycling } from './unsettled-services.ts'
 
 /**
@@ -54,7 +54,12 @@ export function createProblemFinder(machine: string, forMs: number): (state: Sta
     })
     const { problems, starting } = findProblems(state, cluster, findings, machine)
     const held = [...starting.filter(entry => !isOnlyRecycling(entry)), ...findUnprovenServices(cluster, findings)]
-    const heldKeys = new Set(held.map(({ service }) => nameKey('service', service.name, cluster)))
+    // An election makes the state of a node unknown until the node reports.
+    const unknownNodes = cluster.nodes.filter(({ node }) => node.state === 'unknown')
+    const heldKeys = new Set([
+      ...held.map(({ service }) => nameKey('service', service.name, cluster)),
+      ...unknownNodes.map(({ node }) => nodeKey(node.id)),
+    ])
     return { now, time: state.now, data, problems, heldKeys, endTexts: explainRemainingData(findings, cluster) }
   }
 }
@@ -75,9 +80,8 @@ function findProblems(
   machine: string,
 ): { readonly problems: readonly OpenProblem[]; readonly starting: readonly ClusterService[] } {
   const blockers = findBlockers(findBrokenObjects(cluster, findings), cluster)
-  const listed = listSwarmProblems(cluster, findings)
   const byKey = Map.groupBy(
-    listed.filter(({ severity }) => severity !== 'advice'),
+    listSwarmProblems(cluster, findings).filter(({ severity }) => severity !== 'advice'),
     ({ object, kind }) => {
       if (object.kind === 'quorum') return quorumKey(state, machine)
       return kind === 'data-left' && 'name' in object ? dataKey(object.name, cluster) : keyOf(object, cluster)
@@ -94,20 +98,35 @@ function findProblems(
     const cause = blockers.get(id)?.node
     const node = subject.kind === 'quorum' ? findAwaitedManager(state) : (cause ?? cluster.nodeById.get(id))
     const maintenance = explainMaintenance(node ?? null)
-    const effects = subject.kind === 'node' ? listNodeEffects(id, listed, blockers, cluster) : []
     return {
       key,
       severity,
       subject,
       object: createProblemReport(worst).object,
       text: joinClauses(...all.map(problem => createProblemReport(problem).text), maintenance),
-      summary: joinClauses(...all.map(formatSummaryClause), ...effects, maintenance),
+      summary: joinSummary(maintenance, ...listSummaryClauses(all, state, blockers, cluster)),
       minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
       ...(cause && { causeKey: nodeKey(cause.node.id) }),
     }
   })
   const starting = starts.flatMap(([, [first]]) => cluster.serviceById.get(findObjectId(first?.object)) ?? [])
   return { problems, starting }
+}
+
+/** `problems`: those of one object. */
+function listSummaryClauses(
+  problems: readonly SwarmProblem[],
+  state: State,
+  blockers: ReadonlyMap<string, Blocker>,
+  cluster: Cluster,
+): readonly string[] {
+  const object = problems[0]?.object
+  const service = cluster.serviceById.get(findObjectId(object))
+  if (service !== undefined) return listServiceClauses(problems, service)
+  const texts = problems.map(({ text }) => text)
+  const node = cluster.nodeById.get(findObjectId(object))
+  if (node !== undefined) return [...texts, ...listNodeEffects(node, blockers, cluster)]
+  return object?.kind === 'quorum' ? [...texts, ...listAbsentManagers(state)] : texts
 }
 
 const findObjectId = (object: SwarmProblemObject | undefined): string => (object && 'id' in object ? object.id : '')
@@ -160,9 +179,7 @@ function findNoDataProblem(state: State, machine: string, silentMs: number): Ope
   const isCertain =
     (link.kind === 'failed' && haveAllHostsFailed(state)) || (link.kind === 'no-leader' && link.phase === 'no-quorum')
   if (!isCertain && silentMs < MAX_SILENCE_MS) return null
-  const text = explainNoData(state, silentMs)
-  const summary = link.kind === 'failed' ? `No data. ${text}` : text
-  const problem = { severity: 'critical', text, summary, lastedMs: silentMs } as const
+  const problem = { severity: 'critical', ...explainNoData(state, silentMs), lastedMs: silentMs } as const
   if (isLeaderMissing(state)) return { ...problem, object: 'quorum', key: quorumKey(state, machine) }
   const key = `engine ${nameEngine(state.settings, machine)}`
   // A stuck login outlasts the lost link, whose alert may have been sent.
@@ -180,17 +197,27 @@ const isLoginStuck = (problem: EngineProblem): boolean =>
   needsUserLogin(problem) || (problem.kind === 'ssh' && isCountedLogin(problem))
 
 /** A maintenance replaces the advice, except for a locked manager, which does not return by itself. */
-function explainNoData(state: State, silentMs: number): string {
+function explainNoData(state: State, silentMs: number): Pick<OpenProblem, 'text' | 'summary'> {
   const { link } = state.swarm.polling
   const maintenance = explainMaintenance(findAwaitedManager(state))
-  if (link.kind === 'failed' && (maintenance === null || link.problem.kind === 'locked'))
-    return joinClauses(explainFailure(state, link.problem), maintenance ?? explainOtherManagers(state))
-  if (link.kind === 'no-leader' && link.phase === 'no-quorum')
-    return createNoLeaderProblem(maintenance ?? explainNeededManagers(link.problem?.managers?.length ?? null)).text
+  const absent = isLeaderMissing(state) ? listAbsentManagers(state) : []
+  const summarize = (fact: string, advice: string | null): string =>
+    maintenance === null ? joinSummary(fact, ...absent, advice) : joinSummary(maintenance, fact, ...absent)
+
+  if (link.kind === 'failed' && (maintenance === null || link.problem.kind === 'locked')) {
+    const [failure, advice] = [explainFailure(state, link.problem), explainOtherManagers(state)]
+    return { text: joinClauses(failure, maintenance ?? advice), summary: summarize(`No data. ${failure}`, advice) }
+  }
+  if (link.kind === 'no-leader' && link.phase === 'no-quorum') {
+    const advice = explainNeededManagers(link.problem?.managers?.length ?? null)
+    const { text } = createNoLeaderProblem(maintenance ?? advice)
+    return { text, summary: summarize('The swarm has no leader', advice) }
+  }
+  const duration = formatShortDuration(silentMs)
   const [fact, advice] = isLeaderMissing(state)
-    ? ['The swarm has had no leader', 'check that more than half of its managers are up and connected']
-    : ['No data', 'check the engine and the connection to it']
-  return `${fact} for ${formatShortDuration(silentMs)}; ${maintenance ?? advice}`
+    ? [`The swarm has had no leader for ${duration}`, 'check that more than half of its managers are up and connected']
+    : [`No data for ${duration}`, 'check the engine and the connection to it']
+  return { text: joinClauses(fact, maintenance ?? advice), summary: summarize(fact, advice) }
 }
 
 function explainMaintenance(entry: ClusterNode | null): string | null {

@@ -10,20 +10,23 @@ const MAX_PAUSE_MS = MINUTE_MS
 type QueueOptions = {
   /** Resolves with null, or with the rest of a sentence about what went wrong. */
   readonly send: (alert: Alert) => Promise<string | null>
-  /** How long a failed message is repeated, from its first attempt. 0: not at all. */
+  /** How long a failed message is repeated, from its first attempt, unless its problem is still open. 0: not at all. */
   readonly retryMs: number
   readonly clock: Clock
+  /** Not called for the failures of an overdue message, which can go on for days. */
   readonly onAttempt: (attempt: Attempt) => void
   /** Called for a begin if the queue is full. */
   readonly onSkipped: (alert: Alert) => void
 }
 
-/** `number` counts from 1. `failure`: the result of `send`. `isLast`: the message has left the queue. */
 export type Attempt = {
   readonly alert: Alert
+  /** Counts from 1. */
   readonly number: number
+  /** The result of `send`. */
   readonly failure: string | null
-  readonly isLast: boolean
+  /** The state of the message after the attempt. */
+  readonly outcome: 'sent' | 'waiting' | 'overdue' | 'dropped'
 }
 
 type Message = {
@@ -47,6 +50,11 @@ export class AlertQueue {
   readonly #options: QueueOptions
   /** In the order of their arrival, including the one that is being sent. */
   #waiting: readonly Message[] = []
+  /**
+   * By the ID of their alerts: messages whose time for retries has ended while their problem is open. They are tried once a
+   * minute, when no other message is due.
+   */
+  readonly #overdue = new Map<string, Message>()
   #sending: Message | null = null
   /** Problems whose begin found no room. */
   readonly #skipped = new Set<string>()
@@ -58,12 +66,16 @@ export class AlertQueue {
   }
 
   get hasFailedMessage(): boolean {
-    return this.#waiting.some(({ attempts }) => attempts > 0)
+    return this.#overdue.size > 0 || this.#waiting.some(({ attempts }) => attempts > 0)
   }
 
   /** Without retries, a problem that ends before its begin was sent is not sent at all. */
   add(alert: Alert, causeId: string | null): void {
     const { event, id } = alert
+    const overdue = this.#overdue.get(id)
+    this.#overdue.delete(id)
+    // Lets the `worse` replace it, as it replaces any waiting message.
+    if (overdue !== undefined && event === 'worse') this.#waiting = [...this.#waiting, overdue]
     const last = this.#waiting.findLast(message => message.alert.id === id)
     const isBeginWaiting = last?.alert.event === 'begin' && last !== this.#sending
     const wasSkipped = this.#skipped.delete(id)
@@ -121,7 +133,8 @@ export class AlertQueue {
   }
 
   async #sendDue(): Promise<void> {
-    for (let next = findNext(this.#waiting); next !== undefined; next = findNext(this.#waiting)) await this.#send(next)
+    const findDue = () => findNext(this.#waiting) ?? findNext([...this.#overdue.values()])
+    for (let next = findDue(); next !== undefined; next = findDue()) await this.#send(next)
     if (this.#waiting.length > 0) this.#planRound()
     else {
       this.#nextRound?.cancel()
@@ -133,17 +146,42 @@ export class AlertQueue {
   async #send(message: Message): Promise<void> {
     const { send, retryMs, clock, onAttempt } = this.#options
     const { alert } = message
+    const wasOverdue = this.#overdue.has(alert.id)
     message.expiresAt = Math.min(message.expiresAt, clock.monotonicNow() + retryMs)
     this.#sending = message
     const failure = await send(alert)
     this.#sending = null
     message.attempts += 1
     message.isDue = false
-    const isLast = failure === null || clock.monotonicNow() >= message.expiresAt
-    if (isLast) this.#remove(message)
-    else this.#mergeWorse(alert.id)
-    if (failure === null) this.#retryCauseEarly(message)
-    onAttempt({ alert, number: message.attempts, failure, isLast })
+    const outcome = failure === null ? this.#onSent(message) : this.#onFailed(message)
+    if (failure === null || !wasOverdue) onAttempt({ alert, number: message.attempts, failure, outcome })
+  }
+
+  #onSent(message: Message): Attempt['outcome'] {
+    this.#remove(message)
+    this.#overdue.delete(message.alert.id)
+    this.#retryCauseEarly(message)
+    return 'sent'
+  }
+
+  #onFailed(message: Message): Attempt['outcome'] {
+    const { retryMs, clock } = this.#options
+    const { id, event } = message.alert
+    if (retryMs > 0) this.#mergeWorse(id)
+    if (clock.monotonicNow() < message.expiresAt) return 'waiting'
+    this.#remove(message)
+    const isOutdated = event === 'end' || this.#waiting.some(({ alert }) => alert.id === id)
+    if (retryMs === 0 || isOutdated) return 'dropped'
+    this.#repeatOverdue(message)
+    return 'overdue'
+  }
+
+  #repeatOverdue(message: Message): void {
+    this.#overdue.set(message.alert.id, message)
+    this.#options.clock.after(MAX_PAUSE_MS, () => {
+      message.isDue = true
+      if (this.#sending === null) void this.#sendDue()
+    })
   }
 
   /** The pause is shortened so that a message has its last attempt when its time ends. */

@@ -1,6 +1,6 @@
 import { hostname } from 'node:os'
 import { SYSTEM_CLOCK } from '../../../basics/clock.ts'
-import { formatDuration } from '../../../basics/durations.ts'
+import { formatDuration, parseDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { visibleJson, visibleText } from '../../../basics/visible-text.ts'
 import { connect } from '../../../dashboard/entry-points/connect.ts'
@@ -8,7 +8,7 @@ import { watchMemory } from '../../../process/limit-memory.ts'
 import { formatMessage } from '../../../process/messages.ts'
 import type { ParsedCommand } from '../../parser/parsed-command.ts'
 import type { SourceContext } from '../../reading/open-source.ts'
-import { type Alert, describeChange } from './alert.ts'
+import { type Alert, addAge, describeChange } from './alert.ts'
 import { createDescriptorWriter } from './descriptor-writer.ts'
 import { createProblemFinder } from './find-open-problems.ts'
 import { followProblems } from './follow-problems.ts'
@@ -35,6 +35,8 @@ export function runWatch(
   const follow = followProblems(forMs)
   let isFirst = true
 
+  warnOfTime('--on-trouble', command, 'To delay alerts, use --for')
+  warnOfTime('--heartbeat', heartbeat, 'It runs that command once a minute')
   print(`${new Date().toISOString()} watching ${source.name}`)
   const { program } = connect({ options, source, hasHistory: false })
   watchMemory()
@@ -59,9 +61,15 @@ export function runWatch(
   program.subscribe(() => pace(SYSTEM_CLOCK.monotonicNow()))
 }
 
+/** Warns if the command of a flag is a time. That is no reason to stop, because the other commands may work. */
+function warnOfTime(flag: string, command: string | null, hint: string): void {
+  if (command !== null && parseDuration(command) !== null)
+    printError(`${flag} takes a command, not a time such as ${command}. ${hint}`)
+}
+
 const createQueue = (command: string, retryMs: number): AlertQueue =>
   new AlertQueue({
-    send: alert => runAlertCommand(alert, command),
+    send: alert => runAlertCommand(addAge(alert, SYSTEM_CLOCK.now()), command),
     retryMs,
     clock: SYSTEM_CLOCK,
     onAttempt: attempt => reportAttempt(attempt, retryMs),
@@ -86,13 +94,15 @@ async function runHeartbeat(command: string): Promise<void> {
 }
 
 /** Reports the first failure of a message, and how its retries ended. */
-function reportAttempt({ alert, number, failure, isLast }: Attempt, retryMs: number): void {
+function reportAttempt({ alert, number, failure, outcome }: Attempt, retryMs: number): void {
   const subject = `The command for "${alert.object}" (${alert.event})`
-  if (failure === null) {
+  const printFailure = (remark: string) => printError(`${subject} ${failure}. ${remark}`)
+  if (outcome === 'sent') {
     if (number > 1) printError(`${subject} succeeded at attempt ${number}`)
-  } else if (retryMs === 0) printError(`${subject} ${failure}. To repeat failed commands, add --retry 15m`)
-  else if (isLast) printError(`${subject} ${failure}. The message is dropped after ${formatCount(number, 'attempt')}`)
-  else if (number === 1) printError(`${subject} ${failure}. It is repeated for up to ${formatDuration(retryMs)}`)
+  } else if (retryMs === 0) printFailure('To repeat failed commands, add --retry 24h')
+  else if (outcome === 'dropped') printFailure(`The message is dropped after ${formatCount(number, 'attempt')}`)
+  else if (outcome === 'overdue') printFailure('It is repeated once a minute while the problem is open')
+  else if (number === 1) printFailure(`It is repeated for up to ${formatDuration(retryMs)}`)
 }
 
 const reportSkippedAlert = ({ object }: Alert): void =>

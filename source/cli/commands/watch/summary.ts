@@ -1,13 +1,18 @@
 /* The parts of an alert's `summary`, which is for people. Unlike its `text`, their wording may change. All are untrusted. */
 
 import { formatClause } from '../../../basics/name-lists.ts'
+import { listKnownManagers, mayVote } from '../../../dashboard/state/manager-states.ts'
 import type { State } from '../../../dashboard/state/state.ts'
 import { parseHost } from '../../../engine/endpoints/parse-host.ts'
-import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { formatLocked } from '../../../swarm/cluster/autolock.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { isStartingNormally } from '../../../swarm/cluster/down-reason.ts'
 import { formatShortage } from '../../../swarm/cluster/shortage.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
+import { findUpdateStop, isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { Blocker } from '../../../swarm/doctor/blockers.ts'
 import type { SwarmProblem } from '../../../swarm/doctor/verdict.ts'
+import { listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
 import type { ProblemChange } from './follow-problems.ts'
 
 /**
@@ -21,22 +26,61 @@ export function nameSwarm({ settings: { source, hosts }, swarm: { reading } }: S
   return parsed.ok && 'host' in parsed.address ? parsed.address.host : reading?.cluster.snapshot.self.name || machine
 }
 
-/** Adds a cause for tasks that start normally, because the dashboard's text has none. */
-export const formatSummaryClause = ({ text, isStarting }: SwarmProblem): string =>
-  isStarting ? `${text}; new tasks are starting` : text
+/** Joins the clauses of a summary. A clause with a capital letter begins a sentence. */
+export const joinSummary = (...clauses: readonly (string | null)[]): string =>
+  clauses
+    .filter(clause => clause !== null)
+    .reduce((summary, clause) => `${summary}${/^[A-Z]/.test(clause) ? '.' : ';'} ${clause}`)
 
-/** The effects of a node's problem: the services that wait for the node, and for a manager the warnings about the quorum. */
+/** The problems of a service in the dashboard's words, with a cause for a normal start, and no error twice. */
+export function listServiceClauses(problems: readonly SwarmProblem[], entry: ClusterService): readonly string[] {
+  const operation = entry.service.update?.state.startsWith('rollback') ? 'rollback' : 'update'
+  return problems.flatMap(({ kind, text, isStarting }, index) => {
+    if (kind === 'update-paused' && hasErrorOfPause(problems.slice(0, index), entry))
+      return `the ${operation} is paused`
+    if ((kind === 'short' || kind === 'stuck-task') && isReplacingTasks(entry)) {
+      const subject = operation === 'update' ? 'an update' : 'a rollback'
+      return [text, `${subject} is replacing its ${entry.desired === 1 ? 'task' : 'tasks'}`]
+    }
+    return isStarting ? [text, 'new tasks are starting'] : text
+  })
+}
+
+/** Whether one of the problems quotes the error that has paused the update of the service. */
+function hasErrorOfPause(problems: readonly SwarmProblem[], entry: ClusterService): boolean {
+  const stop = findUpdateStop(entry)
+  return stop.kind === 'task' && stop.error !== '' && problems.some(({ text }) => text.includes(stop.error))
+}
+
+/** Whether an update or a rollback runs, and the missing tasks are on their way without an error. */
+const isReplacingTasks = ({ service, kind, slots }: ClusterService): boolean =>
+  kind === 'server' &&
+  isUpdateRunning(service) &&
+  slots.every(slot => slot.downReason === null || isStartingNormally(slot))
+
+/**
+ * The effects of a node's problem: the services that wait for the node, and for a manager the risk to the quorum. Other
+ * advice about the managers is left out, because it can wait for the morning, and a manager may only be rebooting.
+ */
 export function listNodeEffects(
-  nodeId: string,
-  problems: readonly SwarmProblem[],
+  { node }: ClusterNode,
   blockers: ReadonlyMap<string, Blocker>,
-  { nodeById, serviceById }: Cluster,
+  { serviceById, snapshot, quorum }: Cluster,
 ): readonly string[] {
-  const waiting = [...blockers].flatMap(([id, { key }]) => (key === nodeId && serviceById.get(id)?.service.name) || [])
-  const isManager = nodeById.get(nodeId)?.node.manager != null
+  const waiting = [...blockers].flatMap(([id, { key }]) => (key === node.id && serviceById.get(id)?.service.name) || [])
+  const advice = quorum.advice.filter(({ kind }) => kind === 'no-tolerance')
+  const warnings = node.manager === null ? [] : listQuorumWarnings({ snapshot, quorum: { ...quorum, advice } })
+  return [...formatClause(waiting, 'waits for it', 'wait for it'), ...warnings.map(({ text }) => text)]
+}
+
+/** Names the managers without a vote. They may be up: a leader that is cut off reports the others as unreachable. */
+export function listAbsentManagers(state: State): readonly string[] {
+  const absent = listKnownManagers(state).filter(manager => !mayVote(manager))
+  const locked = absent.flatMap(({ name, condition }) => (condition === 'locked' ? name : []))
+  const others = absent.flatMap(({ name, condition }) => (condition === 'locked' ? [] : name))
   return [
-    ...formatClause(waiting, 'waits for it', 'wait for it'),
-    ...problems.flatMap(({ object, text }) => (isManager && object.kind === 'quorum' ? text : [])),
+    ...(locked.length === 0 ? [] : [formatLocked(locked)]),
+    ...formatClause(others, 'was last seen unreachable', 'were last seen unreachable'),
   ]
 }
 
@@ -48,8 +92,11 @@ export type FinalState = {
 }
 
 export function describeFinalState({ problem, isUnsolved }: ProblemChange, cluster: Cluster | null): FinalState {
-  const { subject, text, summary } = problem
+  const { subject, object, text, summary } = problem
   if (isUnsolved) return { text }
+  if (object === 'engine') return { text: 'Data arrives again' }
+  if (object === 'quorum' && cluster?.quorum.leader)
+    return { text: `The swarm has a leader again: ${cluster.quorum.leader.name}` }
   if (cluster !== null && subject?.kind === 'node') return describeNode(subject.name, cluster.nodeById.get(subject.id))
   const ofService = cluster !== null && subject?.kind === 'service' ? describeService(subject.name, cluster) : null
   return ofService ?? { text: `it was: ${summary}` }

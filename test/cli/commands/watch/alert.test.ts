@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { describeChange } from '../../../../source/cli/commands/watch/alert.ts'
+import { addAge, describeChange } from '../../../../source/cli/commands/watch/alert.ts'
 import type { ProblemChange } from '../../../../source/cli/commands/watch/follow-problems.ts'
 import { App } from '../../../helpers/dashboard/app.ts'
 
@@ -73,4 +73,12 @@ test('the end of a problem that is not solved does not say that it is', () => {
   const text = 'db still runs on w2, and its data is still on w1'
   const { summary } = alertOf({ event: 'end', isUnsolved: true, text, lastedMs: 3600_000 })
   assert.equal(summary, `closed after 60 min [swarm m1] ${text}`)
+})
+
+test('a summary that is over two minutes late says how old it is', () => {
+  const sendAfter = (ms: number, alert = alertOf()) => addAge(alert, Date.parse(alert.time) + ms)
+  assert.deepEqual(sendAfter(120_000), alertOf())
+  assert.deepEqual(sendAfter(121_000), { ...alertOf(), summary: `${alertOf().summary} (this message is 2 min old)` })
+  const { summary } = sendAfter(28 * 60_000, alertOf({ text: 'x'.repeat(2000) }))
+  assert.deepEqual([summary.length, summary.split('…')[1]], [1000, ' (this message is 28 min old)'])
 })

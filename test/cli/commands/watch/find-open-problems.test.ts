@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
+import { describeChange } from '../../../../source/cli/commands/watch/alert.ts'
 import { createProblemFinder } from '../../../../source/cli/commands/watch/find-open-problems.ts'
 import { followProblems } from '../../../../source/cli/commands/watch/follow-problems.ts'
 import { HEADLESS_LOGIC } from '../../../../source/dashboard/headless.ts'
@@ -17,13 +18,17 @@ function watch(hosts: readonly string[] = ['unix:///m1.sock'], { forMs = 30_000,
   const app = new App({ hosts, bindings: [], ...settings })
   app.logic = HEADLESS_LOGIC
   const changes: string[] = []
+  /** Without their status and the name of the swarm. */
+  const summaries: string[] = []
   const observe = createProblemFinder('here', forMs)
   const follow = followProblems(forMs)
   let pausedMs = 0
   app.observe = (cause, _before, state) => {
     if (cause.kind === 'resumed') pausedMs += cause.pausedMs
     const observation = observe(state, state.now - pausedMs)
-    for (const { event, problem } of observation === null ? [] : follow(observation)) {
+    for (const change of observation === null ? [] : follow(observation)) {
+      const { event, problem } = change
+      summaries.push(describeChange(change, state, 'here').alert.summary.split('] ')[1])
       changes.push(`${(state.now - NOW) / 1000} ${event} ${problem.severity} ${problem.object}: ${problem.text}`)
     }
   }
@@ -31,7 +36,7 @@ function watch(hosts: readonly string[] = ['unix:///m1.sock'], { forMs = 30_000,
   const read = (seconds: number, reading: Partial<ApiReading> = wellReading) => {
     for (let second = 0; second < seconds; second += 1) app.readNext(reading)
   }
-  return { app, changes, read }
+  return { app, changes, summaries, read }
 }
 
 /** Without an update, the missing task has waited for too long. */
@@ -95,8 +100,50 @@ test('an election is reported only after 60 s, and once', () => {
   assert.deepEqual(changes, [`160 begin critical quorum: ${text}`, `231 end critical quorum: ${text}`])
 })
 
+const withUnreachable = (...names: string[]) => ({
+  nodes: ['m1', 'm2', 'm3'].map(name =>
+    apiManager(name, names.includes(name) ? { reachability: 'unreachable' } : { isLeader: name === 'm1' }),
+  ),
+})
+
+for (const [names, clause] of [
+  [[], ''],
+  [['m2'], 'm2 was last seen unreachable; '],
+  [['m2', 'm3'], 'm2 and m3 were last seen unreachable; '],
+]) {
+  test(`a lost quorum names the ${names.length} unreachable managers, and its end the leader`, () => {
+    const { app, summaries, read } = watch()
+    read(1, withUnreachable(...names))
+    app.refuse(100)
+    read(31)
+    assert.match(summaries[0], new RegExp(`^The swarm has had no leader for \\d+ s; ${clause}check that more than`))
+    assert.deepEqual(summaries.slice(1), ['The swarm has a leader again: m1'])
+  })
+}
+
+test('a leader without a majority names the unreachable managers', () => {
+  const { summaries, read } = watch()
+  read(31, withUnreachable('m2', 'm3'))
+  assert.equal(
+    summaries[0],
+    'The leader reaches 1 of 3 managers, and 2 are needed; m2 and m3 were last seen unreachable',
+  )
+})
+
+test('the alert of a node does not end while an election has made its state unknown', () => {
+  const { summaries, read } = watch()
+  const withState = (state: string) => ({
+    nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', state, updatedAgoMs: 0 })],
+  })
+  read(31, withState('down'))
+  read(25, withState('ready'))
+  read(10, withState('unknown'))
+  read(1, withState('ready'))
+  assert.deepEqual(summaries.slice(1), ['w1 is ready'])
+})
+
 test('an engine that refuses every connection is a problem until data arrives again', () => {
-  const { app, changes, read } = watch()
+  const { app, changes, summaries, read } = watch()
   for (let second = 0; second < 40; second += 1) {
     app.pass(1000)
     if (app.state.swarm.polling.inFlight !== null) app.fail(REFUSED)
@@ -107,6 +154,7 @@ test('an engine that refuses every connection is a problem until data arrives ag
   read(31)
   assert.equal(changes.length, 2)
   assert.match(changes[1] ?? '', / end critical engine: /)
+  assert.deepEqual(summaries, [`No data. ${text}`, 'Data arrives again'])
 })
 
 test('a failed engine is not reported while another manager answers', () => {
@@ -283,15 +331,18 @@ for (const [seconds, expected] of [
 const labels = { 'swarmtop.maintenance': 'ops@bastion 2026-11-21T11:58:00Z' }
 const BY = 'is in maintenance by ops@bastion since 2026-11-21 11:58 UTC'
 
-for (const [problem, expected] of [
-  [REFUSED, `No data for 30 s; m1 ${BY}`],
-  [{ kind: 'locked', node: 'm1' }, `The swarm on m1 is locked; run docker swarm unlock there; m1 ${BY}`],
+const LOCKED = 'The swarm on m1 is locked; run docker swarm unlock there'
+
+for (const [problem, expected, summary] of [
+  [REFUSED, `No data for 30 s; m1 ${BY}`, 'No data for 30 s'],
+  [{ kind: 'locked', node: 'm1' }, `${LOCKED}; m1 ${BY}`, `No data. ${LOCKED}`],
 ]) {
   test(`the alert names the maintenance of the only manager: ${problem.kind}`, () => {
-    const { app, changes, read } = watch()
+    const { app, changes, summaries, read } = watch()
     read(1, { nodes: [apiManager('m1', { isLeader: true, labels })] })
     failFor(app, 40, problem)
     assert.deepEqual(changes, [`31 begin critical engine: ${expected}`])
+    assert.deepEqual(summaries, [`m1 ${BY}. ${summary}`])
   })
 }
 

@@ -14,6 +14,7 @@ const IMAGES = {
     exit: { chance: 1, afterMs: [70_000, 130_000] as const, code: 0 },
   },
   'brief:1': { startMs: [70_000, 70_000] as const, exit: { chance: 1, afterMs: [20_000, 20_000] as const, code: 0 } },
+  'done:1': { exit: { chance: 1, afterMs: [60_000, 60_000] as const, code: 0 } },
   'missing:1': { isMissing: true },
   'crash:3m': crashesAfter(180_000),
   'crash:3s': crashesAfter(3000),
@@ -110,7 +111,7 @@ test('two updates in a row are no first start, even if Swarm has deleted the tas
     seen.pass(20, 5)
   }
   assert.deepEqual(seen.pass(20, 5).alerts, ['begin critical service shop'])
-  assert.match(seen.notices[0].alert.summary, /shop: 0 of 1 running; new tasks are starting$/)
+  assert.match(seen.notices[0].alert.summary, /shop: 0 of 1 running; an update is replacing its task$/)
 })
 
 test('the alert of a pool of recycling workers ends, although one of them is always starting', context => {
@@ -126,6 +127,16 @@ test('the alert of a pool of recycling workers ends, although one of them is alw
 
 test('tasks that exit with 0 soon after a slow start have not recycled themselves', context => {
   assert.match(watch(context, 'brief:1', 1).pass(300, 5).notices[0]?.alert.summary, /shop: 0 of 1 running; exit code 0/)
+})
+
+test('a single replica with on-failure that soon exits with 0 has an alert only with its label', context => {
+  const listAlerts = (Labels: Record<string, string>) => {
+    const swarm = simulatedSwarm({ managers: 1, workers: 0, images: IMAGES })
+    swarm.create({ ...serviceSpec('shop', { image: 'done:1', restart: { Condition: 'on-failure' } }), Labels })
+    return new Onlookers(context, swarm).pass(120, 5).alerts
+  }
+  assert.deepEqual(listAlerts({}), [])
+  assert.deepEqual(listAlerts({ 'swarmtop.keeps-running': 'true' }), ['begin critical service shop'])
 })
 
 describe('the alert of a crash loop', () => {

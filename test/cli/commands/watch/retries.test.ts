@@ -60,23 +60,90 @@ test('the pauses grow to a minute, and the last attempt is at the end of the tim
   assert.equal(queue.hasFailedMessage, false)
   await passUntil(199)
   assert.equal(queue.hasFailedMessage, true)
+  add('end api')
   await passUntil(1000)
   assert.equal(queue.hasFailedMessage, false)
-  add('end api')
-  await passUntil(1003)
+  const seconds = [0, 2, 6, 14, 30, 62, 122, 182, 200]
+  assert.deepEqual(
+    attempts.flatMap(({ message, second }) => (message === 'begin api' ? second : [])),
+    seconds,
+  )
+  assert.equal(attempts.at(-1)?.second, 400)
+})
+
+test('after its time, the alert of an open problem is tried once a minute, and counts as failed until it arrives', async () => {
+  const { add, passUntil, attempts, listArrived, queue } = createQueue(failUntil(190), 20_000)
+  add('begin db!')
+  await passUntil(199)
+  assert.equal(queue.hasFailedMessage, true)
+  await passUntil(1000)
   assert.deepEqual(
     attempts.map(({ second }) => second),
-    [0, 2, 6, 14, 30, 62, 122, 182, 200, 1000, 1002],
+    [0, 2, 6, 14, 20, 80, 140, 200],
+  )
+  assert.deepEqual([listArrived(), queue.hasFailedMessage], [['begin db!'], false])
+})
+
+test('so is a problem that has become critical', async () => {
+  const { add, passUntil, listArrived } = createQueue(
+    (_, second) => (second > 5 && second < 100 ? 'fails' : 'takes'),
+    20_000,
+  )
+  add('begin db')
+  await passUntil(10)
+  add('worse db!')
+  await passUntil(1000)
+  assert.deepEqual(listArrived(), ['begin db', 'worse db!'])
+})
+
+for (const answer of ['fails', 'hangs'] as const) {
+  for (const [next, arrived] of [
+    ['end api', 'end api'],
+    ['worse api!', 'begin api!'],
+  ]) {
+    test(`"${next}" replaces an overdue alert whose command ${answer}`, async () => {
+      const { add, passUntil, listArrived, attempts, queue } = createQueue(
+        message => (message === 'begin api' ? answer : 'takes'),
+        20_000,
+      )
+      add('begin api')
+      await passUntil(150)
+      add(next)
+      await passUntil(1000)
+      assert.deepEqual([listArrived(), attempts.at(-1)?.message, queue.hasFailedMessage], [[arrived], arrived, false])
+    })
+  }
+}
+
+test('overdue alerts take no room, and other messages keep their short pauses', async () => {
+  const { add, passUntil, attempts, skipped } = createQueue(() => 'fails', 20_000)
+  add(...Array.from({ length: 101 }, (_, index) => `begin w${index}`))
+  await passUntil(300)
+  add('begin db! w1')
+  await passUntil(306)
+  const seconds = attempts.flatMap(({ message, second }) => (message === 'begin db!' ? second : []))
+  assert.deepEqual([seconds, skipped], [[300, 302, 306], []])
+})
+
+test('other messages go before overdue ones', async () => {
+  const { add, passUntil, attempts } = createQueue(message => (message.endsWith('!') ? 'hangs' : 'takes'), 20_000)
+  add('begin api!', 'begin db!', 'begin web!')
+  await passUntil(200)
+  add('begin w1')
+  await passUntil(300)
+  assert.deepEqual(
+    attempts.slice(3, 5).map(({ message }) => message),
+    ['begin api!', 'begin w1'],
   )
 })
 
 test('without retries, each command runs once', async () => {
   const { add, passUntil, attempts } = createQueue(() => 'fails', 0)
-  add('begin api', 'worse api!', 'end api!')
+  add('begin api', 'worse api!', 'end api!', 'begin db')
   await passUntil(1000)
   assert.deepEqual(
     attempts.map(({ message }) => message),
-    ['begin api', 'worse api!', 'end api!'],
+    ['begin api', 'worse api!', 'end api!', 'begin db'],
   )
 })
 

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { Onlookers } from '../../../helpers/dashboard/onlookers.ts'
-import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+import { driveSwarm, serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+import { startScenario } from '../../../helpers/simulator/scenario-run.ts'
 
 /** node2 has been off for a minute, and these services run only there. */
 function loseNode(context: TestContext, services: readonly string[], managers = 1): Onlookers {
@@ -30,9 +31,73 @@ test('a dead node comes first, its services have the cause of the dashboard, and
   assert.match(auth.alert.text, /^auth has nothing running, 1 wanted: no suitable node/)
 })
 
-test('a dead manager has its effect on the quorum', context => {
-  assert.match(listSummaries(loseNode(context, [], 3)).join(), /node2 is down.*; If one more manager fails, you can't/)
+const NO_TOLERANCE = "If one more manager fails, you can't change the swarm"
+
+test('a dead manager has its effect on the quorum, and no advice to demote it', context => {
+  assert.deepEqual(listSummaries(loseNode(context, [], 3)), [
+    `degraded [swarm node1] node2 is down and unreachable: heartbeat failure. ${NO_TOLERANCE}`,
+  ])
 })
+
+test('a maintenance comes first', context => {
+  const swarm = simulatedSwarm()
+  swarm.create(serviceSpec('db', { constraints: ['node.hostname == node2'] }))
+  swarm.changeNode('node2', { Labels: { 'swarmtop.maintenance': 'ops@bastion 2026-11-21T11:58:00Z' } })
+  const seen = new Onlookers(context, swarm).pass(10, 5)
+  swarm.strike('node2', 'poweroff')
+  const maintenance = 'node2 is in maintenance by ops@bastion since 2026-11-21 11:58 UTC'
+  assert.deepEqual(listSummaries(seen.pass(70, 5)), [
+    `degraded [swarm node1] ${maintenance}; node2 is down and unreachable: heartbeat failure; db waits for it. ${NO_TOLERANCE}`,
+    `critical [swarm node1] ${maintenance}; db: 0 of 1 running; node2 is down, and no other node meets node.hostname == node2`,
+  ])
+})
+
+/** The summaries of the 45 s after a deploy of `web:2`, which behaves like `image`. */
+function deploy(context: TestContext, image: object, options: Parameters<typeof serviceSpec>[1]) {
+  const swarm = simulatedSwarm({ managers: 1, workers: 0, images: { 'web:2': image } })
+  swarm.create(serviceSpec('web', { ...options, image: 'web:1' }))
+  const seen = new Onlookers(context, swarm).pass(30, 5)
+  swarm.changeService('web', () => serviceSpec('web', { ...options, image: 'web:2' }))
+  return seen.pass(45, 5)
+}
+
+test('a paused update has its cause, although Swarm has deleted the task that paused it', context => {
+  const seen = deploy(context, { isMissing: true }, { update: { Parallelism: 1, Order: 'start-first' } })
+  assert.deepEqual(listSummaries(seen), [
+    'degraded [swarm node1] The update of web is paused: web.1 rejected on node1: No such image: web:2',
+  ])
+  const { text } = seen.notices[0].alert
+  const [, taskId] = /^The update of web is paused: update paused due to .* of task (\w+)$/.exec(text)
+  assert.ok(seen.swarm.tasks().every(({ ID }) => ID !== taskId))
+})
+
+test('the error of a paused update is named once', context => {
+  assert.deepEqual(listSummaries(deploy(context, { isMissing: true }, {})), [
+    'critical [swarm node1] web: 0 of 1 running; No such image: web:2; the update is paused',
+  ])
+})
+
+test('an update that leaves no task running does not read like a crash', context => {
+  const seen = deploy(context, { startMs: [50_000, 50_000] }, {})
+  assert.deepEqual(listSummaries(seen), [
+    'critical [swarm node1] web: 0 of 1 running; web.1 is still Starting on node1; an update is replacing its task',
+  ])
+  assert.equal(seen.notices[0].alert.text, 'web has nothing running, 1 wanted')
+})
+
+test('an update whose task fails is not called a replacement', context => {
+  const seen = deploy(context, { isMissing: true }, { update: { FailureAction: 'continue', Monitor: 120e9 } })
+  assert.deepEqual(listSummaries(seen), ['critical [swarm node1] web: 0 of 1 running; No such image: web:2'])
+})
+
+for (const name of ['crash-loop', 'lost-quorum', 'stuck-update', 'two-zones']) {
+  test(`the first summaries of ${name} fit into 200 characters`, context => {
+    const { simulator } = startScenario(name)
+    const seen = new Onlookers(context, driveSwarm(simulator, Object.keys(simulator.world.machines)[0])).pass(60, 5)
+    assert.ok(seen.notices.length > 0)
+    for (const summary of listSummaries(seen)) assert.ok(summary.length <= 200, summary)
+  })
+}
 
 test('an end says that the service was scaled to 0 or removed, or that the node was', context => {
   const seen = loseNode(context, ['auth', 'db'])
