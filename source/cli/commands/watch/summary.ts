@@ -73,9 +73,12 @@ export function listNodeEffects(
   return [...formatClause(waiting, 'waits for it', 'wait for it'), ...warnings.map(({ text }) => text)]
 }
 
-/** Names the managers without a vote. They may be up: a leader that is cut off reports the others as unreachable. */
+/**
+ * Names the managers that have no vote and can come back. They may be up, because a leader that is cut off reports the others
+ * as unreachable.
+ */
 export function listAbsentManagers(state: State): readonly string[] {
-  const absent = listKnownManagers(state).filter(manager => !mayVote(manager))
+  const absent = listKnownManagers(state).filter(manager => !mayVote(manager) && manager.condition !== 'old-entry')
   const locked = absent.flatMap(({ name, condition }) => (condition === 'locked' ? name : []))
   const others = absent.flatMap(({ name, condition }) => (condition === 'locked' ? [] : name))
   return [

@@ -121,6 +121,13 @@ for (const [names, clause] of [
   })
 }
 
+test('a lost quorum names a locked manager as locked', () => {
+  const { app, summaries, read } = watch(['unix:///m1.sock', 'unix:///m2.sock'])
+  read(1, withUnreachable('m2', 'm3'))
+  app.pass(1000).fail(REFUSED).fail({ kind: 'locked', node: 'm2' }).refuse(70)
+  assert.match(summaries.join(), /; m2 is locked; m3 was last seen unreachable; /)
+})
+
 test('a leader without a majority names the unreachable managers', () => {
   const { summaries, read } = watch()
   read(31, withUnreachable('m2', 'm3'))
