@@ -1,3 +1,4 @@
+import { OTHER_CONTENT } from '../swarm/masking/docker-output.ts'
 import { type ComparedSecret, type EngineResult, failedResult, okResult } from './engine.ts'
 import type { EngineClient } from './http/client.ts'
 import { requestText } from './http/request.ts'
@@ -18,5 +19,5 @@ export async function hasContent(
   if (answer.ok) return failedResult({ kind: 'bad-answer', path, detail: 'not the expected refusal' })
   const message = answer.problem.kind === 'http' ? answer.problem.message : ''
   if (message.includes('update out of sequence')) return okResult(true)
-  return message.includes('only updates to Labels are allowed') ? okResult(false) : answer
+  return message.includes(OTHER_CONTENT) ? okResult(false) : answer
 }

@@ -17,7 +17,13 @@ import { type UserCommand, wordsOf } from '../../operations/commands/user-comman
 import { type PlannedCommand, type PlanOptions, planCommand } from '../../planning/sandbox/plan-command.ts'
 import { openCopyInWorker, type StartPlanWorker } from '../../planning/worker-calls.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
-import { DAEMON_ERROR, findLastError, listMessages } from '../../swarm/masking/docker-output.ts'
+import {
+  DAEMON_ERROR,
+  explainOtherContent,
+  findLastError,
+  listMessages,
+  OTHER_CONTENT,
+} from '../../swarm/masking/docker-output.ts'
 import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import type { Effect } from '../state/effect.ts'
@@ -129,8 +135,13 @@ function findError(command: UserCommand, ended: ProgramEnd, environment: NodeJS.
   const isDocker = basename(wordsOf(command)[0] ?? '') === 'docker'
   const mask = createOutputMasker(wordsOf(command), { variables: [], secrets: listSecretValues(environment) })
   const output = mask(ended.output)
-  return isDocker ? findLastError(output) : (listMessages(output).findLast(line => line.includes(DAEMON_ERROR)) ?? '')
+  const error = isDocker ? findLastError(output) : listMessages(output).findLast(line => line.includes(DAEMON_ERROR))
+  // No plan predicts this refusal for a secret.
+  const [, kind, name] = (error?.includes(OTHER_CONTENT) && FAILED_UPDATE.exec(error)) || []
+  return kind && name ? explainOtherContent(kind, name) : (error ?? '')
 }
+
+const FAILED_UPDATE = /failed to update (secret|config) (\S+): /
 
 const digestFiles = (command: UserCommand): Promise<string> =>
   digestStackFiles(command.kind === 'deploy' ? command.files : [])

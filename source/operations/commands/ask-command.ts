@@ -1,3 +1,4 @@
+import { capitaliseFirstLetter } from '../../basics/text.ts'
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { LOGIN_SWITCH, LOGIN_SWITCH_KEY } from '../changes/image-resolution.ts'
@@ -95,14 +96,14 @@ const explainTrouble = (trouble: PlanTrouble): Consequence => ({
 })
 
 function explainPlan(plan: CommandPlan): readonly Consequence[] {
-  const { trouble, entries, unchanged, notes } = explainCommandPlan(plan)
+  const { trouble, entries, unchanged, notes, verdict } = explainCommandPlan(plan)
   const isTable = entries.every(({ name }) => name.length <= MAX_NAME_COLUMNS && /^[ -~]*$/.test(name))
   const nameColumns = isTable ? Math.max(0, ...entries.map(({ name }) => name.length)) : 0
   return [
     ...trouble.map(explainTrouble),
     ...entries.flatMap(entry => explainEntry(entry, nameColumns)),
     ...(unchanged === '' ? [] : [{ ...info(unchanged), label: '= ' }]),
-    ...(judgePlan(plan) === 'unchanged' ? ['Nothing changes'] : notes).map(info),
+    ...(judgePlan(plan) === 'unchanged' ? [capitaliseFirstLetter(verdict)] : notes).map(info),
     ...(plan.unknowns.length === 0 ? [] : [info(UNKNOWNS_TITLE)]),
     ...plan.unknowns.map(text => ({ ...info(text), label: '    ' })),
   ]

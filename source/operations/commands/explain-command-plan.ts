@@ -3,7 +3,7 @@ import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { formatTolerance, formatToleranceChange } from '../consequences/tolerance.ts'
 import { type CommandPlan, isAffected, judgePlan, type PlanResult } from './command-plan.ts'
-import { explainPlannedObject, type PlanEntry } from './explain-planned-object.ts'
+import { explainPlannedObject, formatObjectName, type PlanEntry } from './explain-planned-object.ts'
 import { listTrouble, type PlanTrouble } from './list-trouble.ts'
 
 /** A plan in words, for the terminal, for Markdown and for the question of the dashboard. Texts are untrusted. */
@@ -36,9 +36,19 @@ export function explainCommandPlan(plan: CommandPlan): PlanText {
     entries,
     unchanged: kinds.length === 0 ? '' : `${formatList(kinds)} unchanged`,
     notes: listNotes(plan),
-    verdict: VERDICTS[judgePlan(plan)],
+    verdict: formatPlanResult(plan),
     counts: formatCounts(trouble, entries),
   }
+}
+
+/** `the swarm changes`. A plan without changes says what it could not compare. */
+export function formatPlanResult(plan: CommandPlan): string {
+  const result = judgePlan(plan)
+  if (result !== 'unchanged' || plan.unknowns.length === 0) return VERDICTS[result]
+  const secrets = plan.objects.filter(({ kind, problems }) => kind === 'secret' && problems.length === 0)
+  return secrets.length === 0
+    ? 'nothing changes, as far as the plan can predict'
+    : `nothing changes, but the plan can't compare the content of ${formatList(secrets.map(formatObjectName))}`
 }
 
 export const UNKNOWNS_TITLE = "The plan can't predict:"

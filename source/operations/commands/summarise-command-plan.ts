@@ -1,5 +1,5 @@
 import { formatList, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
-import { formatCount } from '../../basics/text.ts'
+import { capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
 import { formatTolerance } from '../consequences/tolerance.ts'
@@ -7,7 +7,7 @@ import { isConfirmedByNodes } from '../risks/inventory-risks.ts'
 import { createClauseRisk, danger, type Risk, SWARM, warning } from '../risks/risk.ts'
 import { impliesKind } from '../risks/risk-kinds.ts'
 import { type CommandPlan, isAffected, judgePlan, type PlannedObject, type PlannedProblem } from './command-plan.ts'
-import { explainCommandDuration } from './explain-command-plan.ts'
+import { explainCommandDuration, formatPlanResult } from './explain-command-plan.ts'
 import { explainPlannedObject, formatObjectName, type PlanEntry } from './explain-planned-object.ts'
 import { isHarmlessAdvice, listDoubts } from './list-trouble.ts'
 
@@ -15,7 +15,8 @@ import { isHarmlessAdvice, listDoubts } from './list-trouble.ts'
 export function summariseCommandEffects(plan: CommandPlan): readonly Consequence[] {
   const { objects } = plan
   const entries = objects.filter(isAffected).map(explainPlannedObject)
-  if (entries.length === 0) return judgePlan(plan) === 'unchanged' ? [info('Nothing changes')] : []
+  if (entries.length === 0)
+    return judgePlan(plan) === 'unchanged' ? [info(capitaliseFirstLetter(formatPlanResult(plan)))] : []
   const effects = [
     ...explainChange('Changes', objects, ({ change }) => change === 'changed'),
     ...explainChange('Creates', objects, ({ change }) => change === 'created'),

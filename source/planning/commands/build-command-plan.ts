@@ -14,6 +14,7 @@ import { buildCluster } from '../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { judgeVotes } from '../../swarm/cluster/votes.ts'
 import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
+import { explainOtherContent, OTHER_CONTENT } from '../../swarm/masking/docker-output.ts'
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
@@ -206,7 +207,8 @@ function selectEffects(
 function findRefusals({ kind, name }: ComparedObject, writes: readonly Write[], end: CommandEnd): PlannedProblem[] {
   const texts = writes.flatMap(write => (write.kind === kind && write.name === name ? (write.refusal ?? []) : []))
   const severity = end.exitCode === 0 ? 'warning' : 'error'
-  return [...new Set(texts)].map(text => ({ severity, kind: 'refused', text: `refused: ${text}` }))
+  const explain = (text: string): string => (text.includes(OTHER_CONTENT) ? explainOtherContent(kind, name) : text)
+  return [...new Set(texts)].map(text => ({ severity, kind: 'refused', text: `refused: ${explain(text)}` }))
 }
 
 /** Swarm removes a secret, config or network that only the previous spec of a service has. */

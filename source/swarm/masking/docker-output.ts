@@ -30,6 +30,13 @@ const ERROR_HEADING =
 
 export const DAEMON_ERROR = 'Error response from daemon: '
 
+/** Swarm's refusal to update a secret or config with other content. */
+export const OTHER_CONTENT = 'only updates to Labels are allowed'
+
+/** Replaces `OTHER_CONTENT`, which names neither the cause nor a way out. */
+export const explainOtherContent = (kind: string, name: string): string =>
+  `a ${kind} can't change. Give it a new "name:" in the stack file, or use :rotate ${name} FILE`
+
 /** Whether the line is part of the docker CLI's notice about keys of a stack file that it ignores. */
 export const isIgnoredKeyNotice = (line: string): boolean =>
   /^(?:Ignoring (?:unsupported|deprecated) options:|container_name: Setting |expose: Exposing )/.test(line)

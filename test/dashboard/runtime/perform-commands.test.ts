@@ -53,6 +53,12 @@ test('a failure reports the error of docker, and no other output of a script', a
   assert.deepEqual(await run(t, 'echo hunter2; exit 3', { isScript: true }), failure(''))
 })
 
+test('a deploy that fails on an edited secret says what to do', async t => {
+  const error = 'failed to update secret shop_key: Error response from daemon: only updates to Labels are allowed'
+  const text = `a secret can't change. Give it a new "name:" in the stack file, or use :rotate shop_key FILE`
+  assert.deepEqual(await run(t, `echo ${error}; exit 1`), refusedOutcome({ kind: 'command-failed', exitCode: 1, text }))
+})
+
 test('a failure does not quote a value, even if only an earlier line shows that it is one', async t => {
   const outcome = await run(t, `printf '%s\\n' 'You may need to escape any $ with another $.' hunter2; exit 1`)
   assert.deepEqual(outcome, refusedOutcome({ kind: 'command-failed', exitCode: 1, text: '•••' }))

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
-import { listCommandRisks } from '../../../source/operations/commands/summarise-command-plan.ts'
+import {
+  listCommandRisks,
+  summariseCommandEffects,
+} from '../../../source/operations/commands/summarise-command-plan.ts'
 import { listChangedFields } from '../../../source/planning/commands/compare-objects.ts'
 import type { ApiService, ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import {
@@ -198,6 +201,23 @@ describe('the copy', () => {
       assert.equal(sendData(client, 'configs', 'settings', 'a=2'), 400)
     })
     assert.deepEqual(plan.unknowns, ["A secret's content. Swarm refuses the command if it differs: key"])
+  })
+
+  test('says what to do about an edited config', () => {
+    const plan = planRequests(createShop(), client => sendData(client, 'configs', 'settings', 'a=2'), { exitCode: 1 })
+    const text = printPlan(plan).replace(/\s+/g, ' ')
+    assert.match(
+      text,
+      /config settings: refused: a config can't change\. Give it a new "name:" .*:rotate settings FILE/,
+    )
+  })
+
+  test('says in its verdict that it could not compare a secret', () => {
+    const plan = planRequests(createShop(), client => sendData(client, 'secrets', 'key', 'other'))
+    const verdict = "Nothing changes, but the plan can't compare the content of secret key"
+    assert.equal(judgePlan(plan), 'unchanged')
+    assert.equal(printPlan(plan).trimEnd().split('\n').at(-1), verdict)
+    assert.equal(summariseCommandEffects(plan)[0].text, verdict)
   })
 
   test('reports the version of the real engine, and accepts its API version', () => {

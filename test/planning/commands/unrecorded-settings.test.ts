@@ -78,6 +78,7 @@ test('the plan names a config whose content it cannot compare', () => {
   assert.deepEqual(planRequests(whole, update).unknowns, [])
   const recorded = { ...whole, configs: whole.configs.map(RECORDERS.config.record) }
   assert.match(planRequests(recorded, update).unknowns.join(), /^A config's content.*: settings$/)
+  assert.match(printPlan(planRequests(recorded, update)), /\nNothing changes, as far as the plan can predict\n$/)
 })
 
 test('a plan for a real swarm compares all settings', () => {
