@@ -17,7 +17,7 @@ import { explainAdmitted } from '../data/data-effect.ts'
 import { formatEmptyStartElsewhere, formatMounts } from '../data/explain-data-loss.ts'
 import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { formatLock, readLock } from '../maintenance/lock.ts'
-import { danger, type Risk } from '../risks/risk.ts'
+import { danger, type Risk, warning } from '../risks/risk.ts'
 import { adviseAgainstNewNode, listUntiedServices, listWaitingServices, mayHaveData } from './other-services.ts'
 import {
   asAlternative,
@@ -85,6 +85,8 @@ function applyRule(remedy: Remedy, cluster: Cluster, { service, isTip = false }:
       return []
     case 'go-back':
       return service !== undefined && isRollbackAdvisable(service, cluster.snapshot.takenAt) ? [remedy] : []
+    case 'new-version':
+      return service === undefined ? [remedy] : [{ ...remedy, risks: [warnOfNewVersion(service, cluster)] }]
     default:
       return assertNever(remedy.effect)
   }
@@ -152,6 +154,14 @@ const warnOfEmptyStart = memoizePair(
   (entry: ClusterService, cluster: Cluster): Risk =>
     danger('data-left', entry, formatEmptyStartElsewhere(entry.service.name, listDataMounts(entry, cluster))),
 )
+
+/** A newer program may convert its files, and the old one can't read them afterwards. */
+function warnOfNewVersion(entry: ClusterService, cluster: Cluster): Risk {
+  const text = `${entry.service.name} may get a newer version`
+  if (!mayHaveData(entry)) return warning('new-version', entry, text)
+  const data = formatMounts(listDataMounts(entry, cluster))
+  return danger('data-converted', entry, `${text}, which may change its data in ${data} for good: make a backup first`)
+}
 
 function adviseToStay(entry: ClusterService, endangered: readonly ClusterService[], cluster: Cluster): Proposal {
   if (!endangered.includes(entry)) return manualRemedy('look', adviseAgainstNewNode(endangered))

@@ -110,6 +110,8 @@ export const RISK_COLOURS = {
   unmeasured: 'yellow',
   unchangeable: 'red',
   'other-image': 'yellow',
+  /** A tag may name a newer version than the one that has run. */
+  'new-version': 'yellow',
   'replaces-login': 'yellow',
   'unconfirmed-image': 'yellow',
   'not-graceful': 'yellow',
@@ -129,6 +131,8 @@ export const RISK_COLOURS = {
   'data-unused': 'yellow',
   /** The next restart of a task leaves its data behind, or moves its only host port. */
   'data-exposed': 'yellow',
+  /** A newer version may convert the data, and no rollback undoes that. */
+  'data-converted': 'red',
   'missing-files': 'yellow',
   'history-deleted': 'red',
   'hides-failures': 'yellow',

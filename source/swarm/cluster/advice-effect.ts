@@ -15,4 +15,6 @@ export type AdviceEffect =
   | 'overwrite-data'
   /** Rolls a service back. */
   | 'go-back'
+  /** Gives a service a build that it may never have run. */
+  | 'new-version'
   | 'other'

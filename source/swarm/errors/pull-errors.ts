@@ -1,9 +1,9 @@
 import { formatNames } from '../../basics/name-lists.ts'
-import { capitalise } from '../../basics/text.ts'
+import { capitalise, capitaliseFirstLetter } from '../../basics/text.ts'
 import { formatSystemConstraint, listSystems, listUsedSystems, mayChangeSystem } from '../cluster/operating-systems.ts'
 import { findAllowedNodes } from '../cluster/placement.ts'
 import { findRejectingNodes } from '../cluster/replacement.ts'
-import { repositoryOf } from '../rules/images.ts'
+import { removeDigest, repositoryOf } from '../rules/images.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import type { KnownError } from './known-error.ts'
 import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, fixWithFlags, runOnNode } from './known-error.ts'
@@ -38,7 +38,8 @@ export const PULL: ErrorStep = {
       cause: failure => `${failure.node} could not pull the image. ${guessPullFailure(failure)}`,
       fixes: failure => [
         pullByHand(failure),
-        ...(isOnlyTagNew(failure) ? [advise('other', 'Correct the tag of the image, or push it')] : sendLogin(failure)),
+        ...(isOnlyTagNew(failure) ? [CORRECT_TAG] : sendLogin(failure)),
+        ...replaceDigest(failure, { isCertain: false }),
       ],
     }),
     {
@@ -64,8 +65,8 @@ export const PULL: ErrorStep = {
     },
     {
       sentence: /manifest unknown|^manifest for \S+ not found|^failed to resolve reference \S+ \S+: not found$/,
-      cause: ({ task }) => `The registry does not have this ${task.image.includes('@') ? 'digest' : 'name or tag'}`,
-      fixes: () => [advise('other', 'Correct the tag of the image, or push it')],
+      cause: failure => `The registry does not have this ${hasDigest(failure) ? 'digest' : 'name or tag'}`,
+      fixes: failure => (hasDigest(failure) ? replaceDigest(failure, { isCertain: true }) : [CORRECT_TAG]),
     },
     {
       sentence: /repository name not known to registry/,
@@ -165,6 +166,22 @@ const keepOnSystem = (os: string): Fix =>
     formatSystemConstraint(os),
   )
 
+const CORRECT_TAG: Fix = advise('other', 'Correct the tag of the image, or push it')
+
+const hasDigest = ({ task }: Failure): boolean => task.image.includes('@')
+
+/** For a digest that the registry has deleted. A guess gets no command. The image of an old task would undo an update. */
+function replaceDigest(failure: Failure, { isCertain }: { readonly isCertain: boolean }): readonly Fix[] {
+  const { task, service } = failure
+  if (!hasDigest(failure) || service?.image !== task.image) return []
+  const image = removeDigest(task.image)
+  const hasTag = image !== repositoryOf(image)
+  const step = hasTag ? `set the image to ${image} again, without the digest` : 'set an image that the registry has'
+  if (!isCertain) return [advise('new-version', `If the registry has deleted the digest, ${step}`)]
+  const fix = advise('new-version', capitaliseFirstLetter(step))
+  return [hasTag ? { ...fix, flags: ['--image', image] } : fix]
+}
+
 /** An image without a digest may have been built on its node. After a prune, no pull brings it back. */
 function addLocalBuild({ sentence, cause, fixes }: KnownError): KnownError {
   return {
@@ -216,7 +233,7 @@ const hasCompletedUpdate = ({ task, service }: Failure): boolean =>
 function guessPullFailure(failure: Failure): string {
   const { task, node, running, cluster } = failure
   const access = `${node} can't reach the registry or has no login`
-  if (task.image.includes('@')) return `It has a digest, so usually the registry has deleted it, or ${access}`
+  if (hasDigest(failure)) return `It has a digest, so usually the registry has deleted it, or ${access}`
   const holders = running.filter(({ image }) => image === task.image)
   if (holders.some(({ nodeId }) => nodeId === task.nodeId)) return 'Another task runs it there'
   const names = formatNames(holders.map(({ nodeId }) => formatNodeName(nodeId, cluster)))
@@ -230,7 +247,7 @@ function guessPullFailure(failure: Failure): string {
 /** Whether tasks run other tags of the repository, and nothing shows that this tag exists. */
 const isOnlyTagNew = (failure: Failure): boolean =>
   isRepositoryInUse(failure) &&
-  !failure.task.image.includes('@') &&
+  !hasDigest(failure) &&
   failure.running.every(({ image }) => image !== failure.task.image) &&
   listNodesThatHadImage(failure).length === 0
 

@@ -36,6 +36,11 @@ export const ADVISED_COMMANDS: readonly AdvisedCommand[] = [
     reason: 'replaces no task, unless it resumes an update',
   },
   {
+    pattern: /^docker service update --image [^\s@]+ \S+$/,
+    reason: 'replaces a digest that no node can pull; its warning names the newer version',
+    flags: { '--image': set('TaskTemplate.ContainerSpec.Image', String) },
+  },
+  {
     pattern: /^docker service update --update-order stop-first (--update-parallelism 0 )?\S+$/,
     reason: 'continues an update that waits',
     flags: {

@@ -8,8 +8,10 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts
 import { describeEntry } from '../../../source/dashboard/state/journal-text.ts'
 import { LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
 import { guardRemedies } from '../../../source/operations/remedies/guard-remedies.ts'
-import { manualRemedy } from '../../../source/operations/remedies/remedy.ts'
+import { listFixes } from '../../../source/operations/remedies/remedies-for-failure.ts'
+import { formatRemedy, manualRemedy } from '../../../source/operations/remedies/remedy.ts'
 import { findRisks } from '../../../source/operations/risks/find-risks.ts'
+import { RISK_COLOURS } from '../../../source/operations/risks/risk-kinds.ts'
 import { apiManager, apiNode, apiService, apiTask, timeAgo } from '../../helpers/builders/api.ts'
 import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
 import { bind, volume } from '../../helpers/builders/mounts.ts'
@@ -318,5 +320,44 @@ describe('a single replica with a volume', () => {
     await dashboard.pass(MINUTE_MS)
     await dashboard.enter(':update db --constraint-rm node.hostname==w1 --constraint-add node.hostname==w2')
     assert.match(dashboard.screen(), /✗ db starts without its data on w2/)
+  })
+})
+
+describe('a deleted digest', () => {
+  const DIGEST = `@sha256:${'4d'.repeat(32)}`
+  const IMAGE = `team/app:1${DIGEST}`
+  function advise(error, { image = IMAGE, ...service } = {}, taskImage = image) {
+    const failures = listFailures({ state: 'rejected', error, image: taskImage })
+    const reading = { nodes: [m1, worker('w2')], services: [apiService({ name: 'app', image, ...OLD, ...service })] }
+    const cluster = clusterOf({ ...reading, tasks: failures })
+    const [entry] = cluster.services
+    const proposals = listFixes(cluster.snapshot.tasks[0], entry.service, cluster)
+    return guardRemedies(proposals, cluster, { service: entry }).at(-1)
+  }
+  const colourOf = ({ risks: [{ kind, text }] }) => [RISK_COLOURS[kind], text]
+
+  test('is replaced by the present build of its tag, which may be newer', () => {
+    for (const error of ['manifest unknown', `failed to resolve reference "${IMAGE}": ${IMAGE}: not found`]) {
+      assert.equal(advise(error).command, 'docker service update --image team/app:1 app')
+      assert.deepEqual(colourOf(advise(error)), ['yellow', 'app may get a newer version'])
+    }
+  })
+
+  test('gets a red warning for a service with local data', () => {
+    assert.deepEqual(colourOf(advise('manifest unknown', { mounts: [volume('files')] })), [
+      'red',
+      'app may get a newer version, which may change its data in files for good: make a backup first',
+    ])
+  })
+
+  test('is only a sentence after the login if the error has no reason', () => {
+    const last = advise(`No such image: ${IMAGE}`)
+    assert.match(formatRemedy(last), /^If the registry has deleted the digest, .* may get a newer version$/)
+    assert.equal(last.command, '')
+  })
+
+  test('gets no command without a tag, or after the service got another image', () => {
+    assert.equal(advise('manifest unknown', { image: `team/app${DIGEST}` }).command, '')
+    assert.equal(advise('manifest unknown', { image: 'team/app:2' }, IMAGE)?.command ?? '', '')
   })
 })
