@@ -2,6 +2,7 @@
 
 import { assertNever } from '../../basics/assert-never.ts'
 import { memoizePair } from '../../basics/memoize.ts'
+import { findEngineAddresses } from '../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findFormerNode } from '../../swarm/cluster/former-node.ts'
 import { findMissingData, findNodeLocalMounts, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
@@ -52,8 +53,9 @@ export function applyEffectRules(
   const rollback = broken === undefined ? [] : proposeUrgentRollback(proposals, broken, cluster)
   const needsReturn = broken !== undefined && proposals.length > 0 && !proposals.some(isReturn)
   const returns = needsReturn ? proposeReturn(broken, cluster, seen) : proposals.filter(isReturn)
+  const managerCheck = isTip && service !== undefined ? [] : proposeManagerCheck(returns, cluster)
   // A look at the problem is no fix, and keeps its place above them.
-  const first = [...rollback, ...proposals.slice(0, 1).filter(isDiagnostic), ...returns]
+  const first = [...rollback, ...proposals.slice(0, 1).filter(isDiagnostic), ...managerCheck, ...returns]
   const remedies = [...first, ...proposals.filter(proposal => !first.includes(proposal))].flatMap(proposal =>
     applyRule({ ...proposal, risks: [] }, cluster, context),
   )
@@ -118,6 +120,24 @@ function proposeReturn(service: ClusterService, cluster: Cluster, seen: readonly
   const words = `It may help to ${step}: the service may have worked there`
   return [returnRemedy(words, node.id)]
 }
+
+/** If all other nodes are Down, they may be running, and unable to reach the manager. */
+function proposeManagerCheck(
+  returns: readonly Proposal[],
+  { nodes, nodeById, snapshot }: Cluster,
+): readonly Proposal[] {
+  const awaited = returns.flatMap(({ nodeIds = [] }) => nodeIds.flatMap(id => nodeById.get(id) ?? []))
+  if (!awaited.some(isLostWorker)) return []
+  const [self, other] = nodes.filter(({ node }) => node.state !== 'down')
+  if (!self?.isSelf || other !== undefined) return []
+  const { listed } = findEngineAddresses(self, snapshot)
+  const check = `First check that ${self.name} still has the address ${listed}, and that its port 2377 is open`
+  return [manualRemedy('bring-back', `${check}. If it has a new address, add the old one again`)]
+}
+
+/** A maintenance explains why a node is off. So does a recovery for a manager: the last one has no quorum without it. */
+const isLostWorker = ({ node }: ClusterNode): boolean =>
+  node.state === 'down' && node.role === 'worker' && readLock(node) === null
 
 /** An old entry never comes back. A node in maintenance belongs to its operator, so a service has to wait for it. */
 function judgeReturn(remedy: Remedy, service: ClusterService | undefined, cluster: Cluster): readonly Remedy[] {

@@ -1,7 +1,6 @@
 import { formatList } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { compareNaturally } from '../../basics/text.ts'
-import { findEngineAddresses } from '../../swarm/cluster/absent-node.ts'
 import { listMaybeLocked, locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
@@ -104,27 +103,12 @@ export function remediesForOldAddress({ nodes }: Cluster): readonly Proposal[] |
     : null
 }
 
-/**
- * For a node that is Down. If all other nodes are Down, a wrong address of the connected manager is the more likely
- * cause.
- */
 export function remediesForDownNode(subject: Subject, { it, its }: Pronouns, cluster: Cluster): readonly Proposal[] {
   const entry = subject.kind === 'node' ? cluster.nodeById.get(subject.id) : undefined
   if (entry === undefined) return []
   const { id: nodeId } = entry.node
   const { name } = entry
-  const self = cluster.nodes.find(({ isSelf }) => isSelf)
-  const others = cluster.nodes.filter(other => other !== self)
-  const isManagerUnreachable = others.length > 1 && others.every(({ node }) => node.state === 'down')
   return [
-    ...(self !== undefined && isManagerUnreachable
-      ? [
-          manualRemedy(
-            'bring-back',
-            `First check that ${self.name} still has the address ${findEngineAddresses(self, cluster.snapshot).listed}: no node can reach it`,
-          ),
-        ]
-      : []),
     returnRemedy(`Start ${its} machine`, nodeId),
     operationRemedy(
       'other',

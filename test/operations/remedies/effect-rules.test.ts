@@ -361,3 +361,30 @@ describe('a deleted digest', () => {
     assert.equal(advise('manifest unknown', { image: 'team/app:2' }, IMAGE)?.command ?? '', '')
   })
 })
+
+describe('a node that is down', () => {
+  const CHECK = /First check that m1 still has the address [\d.]+, and that its port 2377 is open/
+  const down = (name, fields = {}) => worker(name, { state: 'down', ...fields })
+  const withWorkers = (...workers) => ({
+    nodes: [m1, ...workers],
+    services: [apiService({ name: 'app', constraints: ['node.hostname==w1'], ...OLD })],
+    tasks: [apiTask({ service: 'app', slot: 1, state: 'pending', error: 'no suitable node', createdAgoMs: HOUR_MS })],
+  })
+  const printAdvice = reading => JSON.stringify(reportAdvice(clusterOf(reading)))
+
+  test('may be unable to reach the manager, if no other node does', () => {
+    for (const reading of [withWorkers(down('w1')), withWorkers(down('w1'), down('w2'))]) {
+      assert.match(JSON.stringify(findAdvice(reading, 'node-down')), new RegExp(`${CHECK.source}.*Start .* machine`))
+      const { state } = appWith(reading, {}, { screen: 'services' }).press('w')
+      assert.match(frameOf(state), /First check that m1 still has the address.*Bring w1 back/s)
+    }
+  })
+
+  test('is no sign of that beside a node that reports, or in a maintenance', () => {
+    assert.doesNotMatch(printAdvice(withWorkers(down('w1'), worker('w2'))), CHECK)
+    assert.doesNotMatch(
+      printAdvice(withWorkers(down('w1', { labels: { [LOCK_LABEL]: 'ops@bastion 2026-11-21T11:00:00Z' } }))),
+      CHECK,
+    )
+  })
+})
