@@ -10,7 +10,13 @@ import { hasFailedToStart } from '../life/outcome.ts'
 import { deletesEndedTasks, hidesCrashLoops } from '../rules/history-limit.ts'
 import { isJob } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import { type CheckResult, type Explanations, groupIntoFinding, rateShortage } from './finding.ts'
+import {
+  type CheckResult,
+  type DiagnosisContext,
+  type Explanations,
+  groupIntoFinding,
+  rateShortage,
+} from './finding.ts'
 import { formatSubjects, type Subject, SWARM_SUBJECT, slotSubject } from './subject.ts'
 
 /** Finds the slots of a service that are in a crash loop, and those that run again after failures. */
@@ -18,8 +24,10 @@ export const checkFailures = (entry: ClusterService, { snapshot }: Cluster): rea
   failureCheckOf(entry, snapshot.swarm.historyLimit)(snapshot.takenAt)
 
 /** The cause depends on other objects, so it is not cached with the service. */
-export const addLoopCause = (result: CheckResult, cluster: Cluster): CheckResult =>
-  result.kind === 'crash-loop' ? { ...result, cause: explainError(result.task, cluster).cause } : result
+export function addLoopCause(result: CheckResult, cluster: Cluster, { networks }: DiagnosisContext): CheckResult {
+  if (result.kind !== 'crash-loop') return result
+  return { ...result, cause: explainError(result.task, cluster, networks.length === 0 ? null : networks).cause }
+}
 
 /** Old failures stay in the slots for days, and each reading checks them. */
 const failureCheckOf = memoizeLast((entry: ClusterService, historyLimit: number) =>

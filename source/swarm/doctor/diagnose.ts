@@ -48,7 +48,7 @@ export function diagnose(
   others: readonly CheckResult[] = [],
 ): readonly Finding[] {
   const results = [...CACHED_CHECKS.flatMap(({ check }) => check(cluster, context)), ...others]
-  return toFindings(results.flatMap(result => separateMaintained(result, context)))
+  return toFindings(results.flatMap(result => separateMaintained(addLoopCause(result, cluster, context), context)))
 }
 
 /**
@@ -113,7 +113,7 @@ type Check =
 const CACHED_CHECKS: readonly Check[] = CHECKS.map(({ reads, check }) => {
   if (reads === 'context') return { reads, check }
   if (reads === 'objects') return { reads, check: memoizeUntilChanged(check) }
-  return { reads, check: memoize((cluster: Cluster) => check(cluster).map(result => addLoopCause(result, cluster))) }
+  return { reads, check: memoize(check) }
 })
 
 const toFindings = (results: readonly CheckResult[]): readonly Finding[] =>

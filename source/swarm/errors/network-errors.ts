@@ -136,9 +136,16 @@ export const NETWORK: ErrorStep = {
     {
       // Managers do not remove a network that a task uses, so only the node's copy can be missing.
       sentence: /(?:^|: )network (\S+) not found$/,
-      cause: ({ node, networks }, id) =>
-        `${node} did not have the network ${networks?.find(network => network.id === id)?.name ?? id} when the task joined it`,
+      cause: (failure, id) =>
+        `${failure.node} did not have the network ${nameNetwork(failure, id)} when the task joined it`,
       fixes: ({ node }) => [adviseRestart(`If the next tasks fail too, restart the engine on ${node}`)],
+    },
+    {
+      // The bridge driver stores its networks by ID, and loads them again at each start: moby/moby issue 37087.
+      sentence: /^network (\S+) exists$/,
+      cause: (failure, id) =>
+        `${failure.node} has an old copy of the network ${nameNetwork(failure, id)}, usually left by an engine that was killed`,
+      fixes: () => [advise('other', 'Replace it with a new overlay network: the engine keeps the copy on its disk')],
     },
     // Errors about the plugins of volumes and logs name their step.
     PLUGIN_MISSING,
@@ -160,6 +167,8 @@ export const NETWORK: ErrorStep = {
     },
   ],
 }
+
+const nameNetwork = ({ networks }: Failure, id: string): string => networks?.find(one => one.id === id)?.name ?? id
 
 /** An estimate does not count: it can't see addresses that the managers have leaked. */
 function hasFreeAddresses(failure: Failure): boolean {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
+import { judgeCluster } from '../../../source/operations/remedies/judge-cluster.ts'
 import { explainError, STEPS } from '../../../source/swarm/errors/explain-error.ts'
 import { hasFailedToStart } from '../../../source/swarm/life/outcome.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
@@ -288,4 +289,12 @@ describe('an image that may have been built on its node', () => {
     assert.match(causeAfter('blog:3'), /^w1 no longer has the image/)
     assert.match(causeAfter('blog:2'), /^w1 could not pull the image/)
   })
+})
+
+test('status names a network of which a node has an old copy', () => {
+  const networks = readNetworkList([{ Id: 'k2v7x0q9', Name: 'public', Driver: 'bridge', Scope: 'swarm' }])
+  const { advice } = judgeCluster(clusterOf(readingWithFailure({ error: 'network k2v7x0q9 exists' })), { networks })
+  const { why, helps } = advice.find(({ kind }) => kind === 'crash-loop')
+  assert.match(why, /w1 has an old copy of the network public,/)
+  assert.match(helps[0], /new overlay network/)
 })
