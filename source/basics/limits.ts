@@ -42,6 +42,8 @@ export const LIMITS = {
     membership: 2 * MINUTE_MS,
     /** Swarm waits for a silent node until that node is down. Over ssh, the first call includes a login. */
     logTail: 15 * SECOND_MS,
+    /** After the first lines. Swarm sometimes sends all lines, and never ends the answer. */
+    logTailSilence: 3 * SECOND_MS,
     planReading: 90 * SECOND_MS,
     /** Networks, secrets and configs together, for a plan or an export. */
     lists: 30 * SECOND_MS,

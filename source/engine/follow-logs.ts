@@ -3,7 +3,7 @@ import { type Clock, withTimeout } from '../basics/clock.ts'
 import { LIMITS } from '../basics/limits.ts'
 import type { LogSource } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
-import { createLineReader, createPartJoiner, type LogLine } from '../swarm/logs/line.ts'
+import { createLineReader, createPartJoiner, dropCursorCodes, type LogLine } from '../swarm/logs/line.ts'
 import { createLogTail, type LogTail } from '../swarm/logs/tail.ts'
 import { type EngineResult, failedResult, type LogListener, type LogStart, okResult } from './engine.ts'
 import type { EngineClient } from './http/client.ts'
@@ -42,15 +42,7 @@ export async function readLogTail(
   clock: Clock,
 ): Promise<EngineResult<LogTail>> {
   const path = `/tasks/${encodeURIComponent(taskId)}/logs`
-  const query = { ...LOG_OPTIONS, follow: false, tail: LIMITS.logTail.lines }
-  const limitMs = LIMITS.callsMs.logTail
-  const body = await withTimeout(clock, limitMs, async limit => {
-    const call = { method: 'GET', path, query, signal: AbortSignal.any([signal, limit]), clock } as const
-    const answer = await requestBytes(client, call)
-    return !answer.ok && limit.aborted
-      ? failedResult({ kind: 'over-limit', path, limit: 'time', amount: limitMs })
-      : answer
-  })
+  const body = await requestTail(client, path, signal, clock)
   if (!body.ok) return body
   const parser = new LogFrameParser()
   const frames = parser.push(body.value)
@@ -59,6 +51,34 @@ export async function readLogTail(
   const readFrame = createFrameReader(text => errors.push(text))
   const texts = [...frames, ...parser.flush()].flatMap(frame => readFrame(frame)?.text ?? [])
   return okResult(createLogTail(texts, errors[0] ?? ''))
+}
+
+/** Swarm sometimes never ends its answer, so the body also ends when it falls silent, or at the time limit. */
+async function requestTail(
+  client: EngineClient,
+  path: string,
+  signal: AbortSignal,
+  clock: Clock,
+): Promise<EngineResult<Buffer>> {
+  const query = { ...LOG_OPTIONS, follow: false, tail: LIMITS.logTail.lines }
+  const { logTail: limitMs, logTailSilence: silenceMs } = LIMITS.callsMs
+  const chunks: Buffer[] = []
+  const silence = new AbortController()
+  let timer: ReturnType<Clock['after']> | undefined
+  const onChunk = (chunk: Buffer): void => {
+    chunks.push(chunk)
+    timer?.cancel()
+    timer = clock.after(silenceMs, () => silence.abort())
+  }
+  return withTimeout(clock, limitMs, async limit => {
+    const end = AbortSignal.any([signal, limit, silence.signal])
+    const answer = await requestBytes(client, { method: 'GET', path, query, signal: end, clock, onChunk })
+    timer?.cancel()
+    if (answer.ok || !(limit.aborted || silence.signal.aborted)) return answer
+    return chunks.length > 0
+      ? okResult(Buffer.concat(chunks))
+      : failedResult({ kind: 'over-limit', path, limit: 'time', amount: limitMs })
+  })
 }
 
 function readStream(answer: Readable, path: string, signal: AbortSignal, listener: LogListener): void {
@@ -104,7 +124,8 @@ function createFrameReader(onEngineError: (text: string) => void): (frame: LogFr
       return null
     }
     const isWhole = text.endsWith('\n') || payload.length < PART_BYTES || payload.length >= LIMITS.streams.logFrameBytes
-    return join({ ...readLine(text.replace(/\r*\n$/, '')), isError: stream === STDERR, isWhole })
+    const line = join({ ...readLine(text.replace(/\r*\n$/, '')), isError: stream === STDERR, isWhole })
+    return line && dropCursorCodes(line)
   }
 }
 

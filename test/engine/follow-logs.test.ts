@@ -70,6 +70,23 @@ async function startLog(t: TestContext) {
   return { ...fake, engine, received, stream: await stream.promise }
 }
 
+test('Codes that erase or move are dropped, and hide no text', async t => {
+  const { received, stream } = await startLog(t)
+  const table = {
+    'pull  10%\rpull  60%\r\x1b[Kpull 100%': 'pull  10% pull  60% pull 100%',
+    '\x1b[2K\x1b[1G\x1b[?25lcleared\x1b[?25h': 'cleared',
+    'a \x1b[01;31m\x1b[Kfound\x1b[m\x1b[K word': 'a \x1b[01;31mfound\x1b[m word',
+    '\x1b7up\x1b[2Adown\x1b8\x1b[2J\x1b[H': 'up down',
+    '\x1b]0;title\x07': '\x1b]0;title\x07',
+  }
+  for (const text of Object.keys(table)) stream.write(logFrame({ time: TIME, origin: ORIGIN, text }))
+  await received.until(({ lines }) => lines.length === Object.keys(table).length)
+  assert.deepEqual(
+    received.lines.map(({ text }) => text),
+    Object.values(table),
+  )
+})
+
 test('New lines are followed, with their times and origins', async t => {
   const { received, stream, requests } = await startLog(t)
   stream.write(logFrame({ time: TIME, origin: ORIGIN, text: 'one' }))

@@ -72,3 +72,19 @@ test('A silent node ends the call at the time limit', async context => {
     problem: { kind: 'over-limit', path: PATH, limit: 'time', amount: 15_000 },
   })
 })
+
+test('An answer that never ends gives the lines that have arrived', async context => {
+  const { clock, read } = await startEngine(context, (_, response) =>
+    response.write(logFrame({ ...PREFIX, text: 'panic' })),
+  )
+  const waits = Promise.withResolvers<void>()
+  const after = clock.after.bind(clock)
+  context.mock.method(clock, 'after', (delayMs, call) => {
+    if (delayMs === LIMITS.callsMs.logTailSilence) waits.resolve()
+    return after(delayMs, call)
+  })
+  const answer = read()
+  await waits.promise
+  clock.advance(LIMITS.callsMs.logTailSilence)
+  assert.deepEqual(await answer, { ok: true, value: { lines: ['panic'], missingLogs: '' } })
+})

@@ -20,6 +20,8 @@ type ReadOptions = Pick<EngineCall, 'path' | 'signal'> & {
   readonly onHeaders?: (headers: IncomingHttpHeaders) => void
   /** Called for the headers, whatever the status, and for each piece of the body. */
   readonly onProgress?: () => void
+  /** Receives each piece of the body that is within its limit. */
+  readonly onChunk?: (chunk: Buffer) => void
   /** With a clock other than the system's, a long list is parsed without yielding to the event loop. */
   readonly clock?: Clock
 }
@@ -191,7 +193,7 @@ function describeInvalidJson(body: string): string {
  */
 export function readAnswerBody(
   answer: IncomingMessage,
-  { path, signal, onProgress, clock }: ReadOptions,
+  { path, signal, onProgress, onChunk, clock }: ReadOptions,
   last?: Buffer,
 ): Promise<EngineResult<Buffer>> {
   const body = new AnswerBuffer(last)
@@ -211,7 +213,9 @@ export function readAnswerBody(
   answer.on('end', () => finish(okResult(body.finish())))
   answer.on('data', (chunk: Buffer) => {
     onProgress?.()
-    if (meter.admit(chunk.length)) body.append(chunk)
+    if (!meter.admit(chunk.length)) return
+    body.append(chunk)
+    onChunk?.(chunk)
   })
   if (answer.closed) onClose()
   else if (!answer.complete) addAbortSignal(signal, answer)

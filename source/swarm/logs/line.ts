@@ -9,7 +9,7 @@ export type LogLine = {
   readonly isError: boolean
   /** All lines that one task sends through one stream share this object. */
   readonly origin: LogOrigin
-  /** Untrusted text, including escape sequences, without the line break. */
+  /** Untrusted text, including colours and unknown escape sequences, without the line break. */
   readonly text: string
 }
 
@@ -112,3 +112,23 @@ export function createPartJoiner(): (part: LogPart) => LogLine | null {
 }
 
 const MAX_INCOMPLETE_LINES = 1000
+
+/**
+ * Drops the codes with which progress bars and `grep --color` erase text and move the cursor. They are not obeyed, because
+ * that would hide text. A move between two texts becomes a space.
+ */
+export function dropCursorCodes(line: LogLine): LogLine {
+  const text = line.text.replace(CURSOR_CODES, (codes: string, at: number) => {
+    const isBetweenTexts = at > 0 && at + codes.length < line.text.length
+    return isBetweenTexts && MOVES.test(codes) ? ' ' : ''
+  })
+  return text === line.text ? line : { ...line, text }
+}
+
+const CSI = '\x1b\\['
+/** Carriage return, backspace, and the codes for a row or a column. */
+const MOVE = `[\r\b]|${CSI}[\\d;]*[A-Hf]`
+/** Erases a line or the screen; saves, restores, hides or shows the cursor. */
+const ERASE_OR_MARK = `${CSI}(?:\\d?[JK]|[su]|\\?25[hl])|\x1b[78]`
+const MOVES = new RegExp(MOVE)
+const CURSOR_CODES = new RegExp(`(?:${MOVE}|${ERASE_OR_MARK})+`, 'g')

@@ -29,7 +29,7 @@ describe('a log on a simulation', () => {
     await terminal.waitForScreen(/counter +4\/4/)
     terminal.press('l')
     await terminal.waitForScreen(screen => /following/.test(screen) && /counter\.1@\S+ +\| counted \d+/.test(screen))
-    const screen = await terminal.waitForScreen(/counter\.\d@\S+ +! alarm \d+ ␛\[2J␛\]0;taken over␇/)
+    const screen = await terminal.waitForScreen(/counter\.\d@\S+ +! alarm \d+ ␛\]0;taken over␇/)
     assert.equal(screen.split('\n').length, 36)
 
     // A log that fits the screen cannot be scrolled.
@@ -47,7 +47,7 @@ describe('a log on a simulation', () => {
     terminal.press('enter')
     await terminal.waitForScreen(/Saved to /)
     const saved = readFileSync(join(folder, 'saved.log'), 'utf8')
-    assert.match(saved, /^(counter\.\d@node\d ! alarm \d+ ␛\[2J␛\]0;taken over␇\n)+$/)
+    assert.match(saved, /^(counter\.\d@node\d ! alarm \d+ ␛\]0;taken over␇\n)+$/)
 
     terminal.press('esc')
     await terminal.waitForScreen(shown => !shown.includes('</alarm>') && /\| steady/.test(shown))
