@@ -48,7 +48,8 @@ export function explainOtherPaths(entry: ClusterService, next: Service, cluster:
       const isFound = versions.some(version => isSameData(before.mounted, version?.mounted ?? null, kept))
       return isFound ? [] : explainMisplacedData(entry, before.mounted, after.path, kept)
     }
-    const isRepair = before.mounted === null && kept.successors.some(mount => mount === after.mounted?.mount)
+    const isRepair =
+      before.isKnown && before.mounted === null && kept.successors.some(mount => mount === after.mounted?.mount)
     return isRepair ? [] : guessOtherPath(entry, kept)
   })
 }

@@ -2,9 +2,17 @@
 
 import { posix } from 'node:path'
 import type { ApiServiceSpec } from '../api/service.ts'
-import { findDefaultDataPath, guessDataFolder, guessStore, listStoresAt, type Store } from '../rules/data-folders.ts'
+import {
+  findDefaultDataPath,
+  guessDataFolder,
+  guessStore,
+  hasKnownFolder,
+  listStoresAt,
+  type Store,
+} from '../rules/data-folders.ts'
+import { storesNothing } from '../rules/store-commands.ts'
 import { isWithinPath, type Mount } from '../snapshot/mount.ts'
-import { asTexts } from '../snapshot/read-field.ts'
+import { asList, asText, asTexts } from '../snapshot/read-field.ts'
 import type { Service } from '../snapshot/service.ts'
 import { type Inventory, NO_INVENTORY } from './inventory.ts'
 
@@ -17,8 +25,9 @@ type TaskData = {
   readonly isSeen: boolean
 }
 
-/** `null` if the service is not a store, or if its data is in a mount. */
+/** `null` if the service stores nothing, or if its data is in a mount. */
 export function findTaskData(service: Service, { nodes }: Inventory): TaskData | null {
+  if (storesNothing(readContainer(service).words)) return null
   const seen = [...nodes.values()].find(({ volumes }) => volumes.has(service.id))?.volumes.get(service.id)
   const declared = seen ?? [guessDataFolder(service.image) ?? []].flat()
   if (declared.length === 0) return guessContainerData(service)
@@ -45,17 +54,25 @@ export type MountedData = {
   readonly pathInSource: string
 }
 
-/** `null` if the service is not a well-known store. `mounted` is `null` if no mount has its folder. */
-export function findStoreData(
-  service: Service,
-): { readonly path: string; readonly mounted: MountedData | null } | null {
+type StoreData = {
+  readonly path: string
+  /** False if the store may have another folder. */
+  readonly isKnown: boolean
+  /** `null` if no mount has the folder. */
+  readonly mounted: MountedData | null
+}
+
+/** `null` if the service is not a well-known store. */
+export function findStoreData(service: Service): StoreData | null {
   const store = guessStore(service.image)
   if (store === null) return null
-  const path = findSetPath(service, [store]) ?? findDefaultDataPath(store, service.image)
+  const setPath = findSetPath(service, [store])
+  const path = setPath ?? findDefaultDataPath(store, service.image)
+  const isKnown = setPath !== null || hasKnownFolder(store, service.image)
   const mount = findMountOfPath(service, path, guessDataFolder(service.image))
-  if (mount === null) return { path, mounted: null }
+  if (mount === null) return { path, isKnown, mounted: null }
   const pathInSource = posix.resolve('/', mount.subpath ?? '', posix.relative(posix.resolve('/', mount.target), path))
-  return { path, mounted: { mount, path, pathInSource } }
+  return { path, isKnown, mounted: { mount, path, pathInSource } }
 }
 
 /** Finds the unmounted data of a store whose image declares no volume. */
@@ -82,9 +99,17 @@ function findSetPath(service: Service, stores: readonly Store[]): string | null 
 const RANGE_OF_DRIVES = /\{(\w+)\.\.\.\w+\}/g
 
 /** A line for each variable, and one for the command. */
-function formatSettings({ specs }: Service): string {
+function formatSettings(service: Service): string {
+  const { variables, words } = readContainer(service)
+  return [...variables, words.join(' ')].join('\n')
+}
+
+function readContainer({ specs }: Service): {
+  readonly variables: readonly string[]
+  readonly words: readonly string[]
+} {
   const { Env, Command, Args } = (specs.present as ApiServiceSpec | undefined)?.TaskTemplate?.ContainerSpec ?? {}
-  return [...asTexts(Env), [Command, Args].flatMap(asTexts).join(' ')].join('\n')
+  return { variables: asTexts(Env), words: [...asList(Command), ...asList(Args)].map(asText) }
 }
 
 /** The innermost mount that has the path. `declared`: the volume of the image, which hides a mount above it. */

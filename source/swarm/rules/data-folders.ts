@@ -88,3 +88,7 @@ export function findDefaultDataPath({ folder }: Store, image: string): string {
   const [, major] = /^:(\d+)/.exec(readTag(image)) ?? []
   return folder === '/var/lib/postgresql' && major !== undefined ? `${folder}/${major}/docker` : folder
 }
+
+/** A tag such as `latest` may stand for a PostgreSQL before version 18, which has another folder. */
+export const hasKnownFolder = ({ folder }: Store, image: string): boolean =>
+  folder !== '/var/lib/postgresql' || /^:\d/.test(readTag(image))

@@ -2,9 +2,11 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
 import { colourOf } from '../../../source/operations/consequences/consequence.ts'
+import { mayKeepDataInTasks } from '../../../source/swarm/cluster/store-data.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { carryOut } from '../../helpers/operations/carry-out.ts'
 import { planRequests, printPlan, withContainer } from '../../helpers/operations/command-plans.ts'
-import { scale, serviceIdIn } from '../../helpers/planning-builders.ts'
+import { readingOf, scale, serviceIdIn } from '../../helpers/planning-builders.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { askWithPlan, editService } from '../risks/play-confirmation.ts'
 
@@ -53,6 +55,13 @@ describe('an update that keeps a volume', () => {
     ['moves PGDATA with it', at(DATA), { ...at('/pg'), Env: ['PGDATA=/pg'] }, ''],
     ['adds a slash to its path', at(DATA), at(`${DATA}/`), ''],
     ['changes only the tag', at(DATA), { Image: 'postgres:alpine' }, ''],
+    [
+      'moves it for a PostgreSQL without a version',
+      { ...at(DATA), Image: 'postgres:latest' },
+      at(PARENT),
+      `yellow db may not find its data: db moves from ${DATA} to ${PARENT}`,
+    ],
+    ['moves it to the folder of PostgreSQL 18', { ...at(DATA), Image: 'postgres:18' }, at(PARENT), ''],
     ['moves it to the data of a database', at(PARENT), at(DATA), ''],
     [
       'moves it in another program',
@@ -70,6 +79,18 @@ describe('an update that keeps a volume', () => {
       const symbol = expected.startsWith('red') ? '✗' : '!'
       assert.equal(printPlan(plan).includes(expected.replace(/^\w+ db/, `${symbol} db:`)), true, printPlan(plan))
     })
+})
+
+test('a store loses no data with its tasks if its command stores none', () => {
+  const isWarned = Args => {
+    const [{ service }] = clusterOf(readingOf(swarmWith({ Image: 'redis:7', Args }))).services
+    return mayKeepDataInTasks(service)
+  }
+  assert.deepEqual([['redis-server'], ['redis-server', '--save', ''], ['redis-cli']].map(isWarned), [
+    true,
+    false,
+    false,
+  ])
 })
 
 test('a service without a task is warned too', () => {
