@@ -170,6 +170,9 @@ function explainSshFailure(
   const [, reason] = /(?:connect failed|connect to host \S+ port \d+): (.+)/.exec(stderr) ?? []
   if (reason === undefined) return null
   return /refused/i.test(reason)
-    ? advise(`${name} refuses ssh connections: start sshd there, then check with`, 'ssh', ...login)
-    : advise(`Can't reach ${name} with ssh (${reason.trim()}): check the network, then`, 'ssh', ...login)
+    ? advise(`${name} refuses ssh connections: start sshd there, ${SET_PORT}; then check with`, 'ssh', ...login)
+    : advise(`Can't reach ${name} with ssh (${reason.trim()}): check the network, ${SET_PORT}; then`, 'ssh', ...login)
 }
+
+/** Nodes are reached by address, so a rule for a hostname in `~/.ssh/config` does not apply. */
+const SET_PORT = 'or set its port under "nodes:" in the configuration'

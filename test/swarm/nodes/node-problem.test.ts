@@ -28,7 +28,7 @@ test('each failure of ssh has its reason, and a command that helps', () => {
     ],
     [
       'channel 0: open failed: connect failed: Connection refused',
-      /^w1 refuses ssh connections/,
+      /^w1 refuses ssh connections: start sshd there, or set its port under "nodes:"/,
       'ssh -J ops@m1 ops@10.0.0.4',
     ],
     ['channel 0: open failed: connect failed: No route to host', /\(No route to host\)/, 'ssh -J ops@m1 ops@10.0.0.4'],
