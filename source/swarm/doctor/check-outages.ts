@@ -93,7 +93,7 @@ const isJustReplaced = ({ slot: { tasks, liveTask }, task }: LostTask): boolean 
 
 /** `restarted, and 11 tasks are starting`. A slot that neither starts nor runs has a problem of its own. */
 export function formatRestart({ times, starting, running }: FindingOf<'engine-restarted'>): string {
-  const tasks = starting + running
+  const tasks = starting > 0 ? starting : running
   const restarted = times < MIN_OUTAGES ? 'restarted' : `restarted ${times} times`
   const verb = starting > 0 ? `${tasks === 1 ? 'is' : 'are'} starting` : 'recovered'
   return tasks === 0 ? restarted : `${restarted}, and ${formatCount(tasks, 'task')} ${verb}`

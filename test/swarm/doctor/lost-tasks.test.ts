@@ -6,6 +6,7 @@ import { listProblems } from '../../../source/dashboard/screens/problems/problem
 import { isRoutine } from '../../../source/dashboard/state/journal.ts'
 import { describeEntry } from '../../../source/dashboard/state/journal-text.ts'
 import type { JournalEntry } from '../../../source/dashboard/state/observations.ts'
+import { formatRestart } from '../../../source/swarm/doctor/check-outages.ts'
 import { NOW } from '../../helpers/builders/api.ts'
 import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
@@ -179,4 +180,9 @@ test('a removed node keeps its name in the slots', context => {
   const screen = seen.pass(10, 5).screen()
   assert.match(screen, / on node3 ━/)
   assert.doesNotMatch(screen, new RegExp(id.slice(0, 6)))
+})
+
+test('a restart counts only the tasks that still start', () => {
+  assert.equal(formatRestart({ times: 1, starting: 1, running: 3 }), 'restarted, and 1 task is starting')
+  assert.equal(formatRestart({ times: 1, starting: 0, running: 4 }), 'restarted, and 4 tasks recovered')
 })
