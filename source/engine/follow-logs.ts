@@ -42,42 +42,41 @@ export async function readLogTail(
   clock: Clock,
 ): Promise<EngineResult<LogTail>> {
   const path = `/tasks/${encodeURIComponent(taskId)}/logs`
-  const body = await requestTail(client, path, signal, clock)
-  if (!body.ok) return body
+  const answer = await requestTail(client, path, signal, clock)
+  if (!answer.ok) return answer
   const parser = new LogFrameParser()
-  const frames = parser.push(body.value)
+  const frames = parser.push(answer.value.body)
   if (frames === null) return failedResult({ kind: 'bad-answer', path, detail: 'not a log stream' })
   const errors: string[] = []
   const readFrame = createFrameReader(text => errors.push(text))
   const texts = [...frames, ...parser.flush()].flatMap(frame => readFrame(frame)?.text ?? [])
+  if (answer.value.isCut && texts.length + errors.length === 0)
+    return failedResult({ kind: 'over-limit', path, limit: 'time', amount: LIMITS.callsMs.logTail })
   return okResult(createLogTail(texts, errors[0] ?? ''))
 }
 
-/** Swarm sometimes never ends its answer, so the body also ends when it falls silent, or at the time limit. */
+/** Swarm sometimes never ends its answer, so the body is cut when it falls silent, or at the time limit. */
 async function requestTail(
   client: EngineClient,
   path: string,
   signal: AbortSignal,
   clock: Clock,
-): Promise<EngineResult<Buffer>> {
+): Promise<EngineResult<{ readonly body: Buffer; readonly isCut: boolean }>> {
   const query = { ...LOG_OPTIONS, follow: false, tail: LIMITS.logTail.lines }
-  const { logTail: limitMs, logTailSilence: silenceMs } = LIMITS.callsMs
   const chunks: Buffer[] = []
   const silence = new AbortController()
   let timer: ReturnType<Clock['after']> | undefined
   const onChunk = (chunk: Buffer): void => {
     chunks.push(chunk)
     timer?.cancel()
-    timer = clock.after(silenceMs, () => silence.abort())
+    timer = clock.after(LIMITS.callsMs.logTailSilence, () => silence.abort())
   }
-  return withTimeout(clock, limitMs, async limit => {
-    const end = AbortSignal.any([signal, limit, silence.signal])
-    const answer = await requestBytes(client, { method: 'GET', path, query, signal: end, clock, onChunk })
+  return withTimeout(clock, LIMITS.callsMs.logTail, async limit => {
+    const cut = AbortSignal.any([limit, silence.signal])
+    const call = { method: 'GET', path, query, signal: AbortSignal.any([signal, cut]), clock, onChunk } as const
+    const answer = await requestBytes(client, call)
     timer?.cancel()
-    if (answer.ok || !(limit.aborted || silence.signal.aborted)) return answer
-    return chunks.length > 0
-      ? okResult(Buffer.concat(chunks))
-      : failedResult({ kind: 'over-limit', path, limit: 'time', amount: limitMs })
+    return answer.ok || cut.aborted ? okResult({ body: Buffer.concat(chunks), isCut: !answer.ok }) : answer
   })
 }
 

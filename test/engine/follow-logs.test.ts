@@ -77,6 +77,7 @@ test('Codes that erase or move are dropped, and hide no text', async t => {
     '\x1b[2K\x1b[1G\x1b[?25lcleared\x1b[?25h': 'cleared',
     'a \x1b[01;31m\x1b[Kfound\x1b[m\x1b[K word': 'a \x1b[01;31mfound\x1b[m word',
     '\x1b7up\x1b[2Adown\x1b8\x1b[2J\x1b[H': 'up down',
+    'wait |\b/\b-': 'wait |/-',
     '\x1b]0;title\x07': '\x1b]0;title\x07',
   }
   for (const text of Object.keys(table)) stream.write(logFrame({ time: TIME, origin: ORIGIN, text }))

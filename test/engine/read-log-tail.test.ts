@@ -73,10 +73,9 @@ test('A silent node ends the call at the time limit', async context => {
   })
 })
 
-test('An answer that never ends gives the lines that have arrived', async context => {
-  const { clock, read } = await startEngine(context, (_, response) =>
-    response.write(logFrame({ ...PREFIX, text: 'panic' })),
-  )
+/** Reads an answer that sends these bytes and never ends. */
+async function readUntilSilent(context: TestContext, body: Buffer) {
+  const { clock, read } = await startEngine(context, (_, response) => response.write(body))
   const waits = Promise.withResolvers<void>()
   const after = clock.after.bind(clock)
   context.mock.method(clock, 'after', (delayMs, call) => {
@@ -86,5 +85,11 @@ test('An answer that never ends gives the lines that have arrived', async contex
   const answer = read()
   await waits.promise
   clock.advance(LIMITS.callsMs.logTailSilence)
-  assert.deepEqual(await answer, { ok: true, value: { lines: ['panic'], missingLogs: '' } })
+  return answer
+}
+
+test('An answer that never ends gives the lines that have arrived', async context => {
+  const frame = logFrame({ ...PREFIX, text: 'panic' })
+  assert.deepEqual(await readUntilSilent(context, frame), { ok: true, value: { lines: ['panic'], missingLogs: '' } })
+  assert.equal((await readUntilSilent(context, frame.subarray(0, 12))).problem.limit, 'time')
 })

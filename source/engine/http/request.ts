@@ -20,7 +20,7 @@ type ReadOptions = Pick<EngineCall, 'path' | 'signal'> & {
   readonly onHeaders?: (headers: IncomingHttpHeaders) => void
   /** Called for the headers, whatever the status, and for each piece of the body. */
   readonly onProgress?: () => void
-  /** Receives each piece of the body that is within its limit. */
+  /** Receives each piece of a successful answer that is within its limit. */
   readonly onChunk?: (chunk: Buffer) => void
   /** With a clock other than the system's, a long list is parsed without yielding to the event loop. */
   readonly clock?: Clock
@@ -54,7 +54,7 @@ async function readSuccess(
   return status >= 200 && status < 300 ? readAnswerBody(answer, call, last) : readRefusal(client, answer, call)
 }
 
-async function readRefusal(client: EngineClient, answer: IncomingMessage, call: ReadOptions) {
+async function readRefusal(client: EngineClient, answer: IncomingMessage, { onChunk: _, ...call }: ReadOptions) {
   const body = await readAnswerBody(answer, call)
   if (!body.ok) return body
   const { statusCode: status = 0 } = answer

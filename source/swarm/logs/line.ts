@@ -126,9 +126,9 @@ export function dropCursorCodes(line: LogLine): LogLine {
 }
 
 const CSI = '\x1b\\['
-/** Carriage return, backspace, and the codes for a row or a column. */
-const MOVE = `[\r\b]|${CSI}[\\d;]*[A-Hf]`
-/** Erases a line or the screen; saves, restores, hides or shows the cursor. */
-const ERASE_OR_MARK = `${CSI}(?:\\d?[JK]|[su]|\\?25[hl])|\x1b[78]`
+/** Carriage return, and the codes for a row or a column. */
+const MOVE = `\r|${CSI}[\\d;]*[A-Hf]`
+/** Erases a character, a line or the screen; saves, restores, hides or shows the cursor. */
+const ERASE_OR_MARK = `\x08|${CSI}(?:\\d?[JK]|[su]|\\?25[hl])|\x1b[78]`
 const MOVES = new RegExp(MOVE)
 const CURSOR_CODES = new RegExp(`(?:${MOVE}|${ERASE_OR_MARK})+`, 'g')
