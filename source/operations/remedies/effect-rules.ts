@@ -132,7 +132,8 @@ function proposeManagerCheck(
   if (!self?.isSelf || other !== undefined) return []
   const { listed } = findEngineAddresses(self, snapshot)
   const check = `First check that ${self.name} still has the address ${listed}, and that its port 2377 is open`
-  return [manualRemedy('bring-back', `${check}. If it has a new address, add the old one again`)]
+  const next = 'Restore that address unless another machine has taken it. Then look at each node that is down'
+  return [manualRemedy('bring-back', `${check}. ${next}`)]
 }
 
 /** A maintenance explains why a node is off. So does a recovery for a manager: the last one has no quorum without it. */

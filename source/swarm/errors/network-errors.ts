@@ -145,7 +145,12 @@ export const NETWORK: ErrorStep = {
       sentence: /^network (\S+) exists$/,
       cause: (failure, id) =>
         `${failure.node} has an old copy of the network ${nameNetwork(failure, id)}, usually left by an engine that was killed`,
-      fixes: () => [advise('other', 'Replace it with a new overlay network: the engine keeps the copy on its disk')],
+      fixes: () => [
+        advise(
+          'other',
+          'The node keeps the copy on its disk, so create an overlay network with a new name, and move the services to it',
+        ),
+      ],
     },
     // Errors about the plugins of volumes and logs name their step.
     PLUGIN_MISSING,

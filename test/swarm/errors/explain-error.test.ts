@@ -296,5 +296,5 @@ test('status names a network of which a node has an old copy', () => {
   const { advice } = judgeCluster(clusterOf(readingWithFailure({ error: 'network k2v7x0q9 exists' })), { networks })
   const { why, helps } = advice.find(({ kind }) => kind === 'crash-loop')
   assert.match(why, /w1 has an old copy of the network public,/)
-  assert.match(helps[0], /new overlay network/)
+  assert.match(helps[0], /overlay network with a new name/)
 })
