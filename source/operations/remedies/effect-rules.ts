@@ -132,11 +132,11 @@ function proposeManagerCheck(
   if (!self?.isSelf || other !== undefined) return []
   const { listed } = findEngineAddresses(self, snapshot)
   const check = `First check that ${self.name} still has the address ${listed}, and that its port 2377 is open`
-  const next = 'Restore that address unless another machine has taken it. Then look at each node that is down'
+  const next = 'If the address is gone, restore it unless another machine has it. Then look at each node that is down'
   return [manualRemedy('bring-back', `${check}. ${next}`)]
 }
 
-/** A maintenance explains why a node is off. So does a recovery for a manager: the last one has no quorum without it. */
+/** Leaves out nodes that are down for a known reason: a maintenance, or a former manager after a recovery of the quorum. */
 const isLostWorker = ({ node }: ClusterNode): boolean =>
   node.state === 'down' && node.role === 'worker' && readLock(node) === null
 
