@@ -1,7 +1,7 @@
 import { formatList, formatNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { isServiceBroken } from '../swarm/cluster/stability.ts'
+import { isServiceBroken } from '../swarm/cluster/slot-condition.ts'
 import type { SecretKind } from '../swarm/rules/secret-rules.ts'
 import {
   formatOperationKind,

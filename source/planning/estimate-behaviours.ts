@@ -13,7 +13,7 @@ import { tasksOfService } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import type { World } from '../simulator/state/world.ts'
 import { endsByItself, hasEndedUnexpectedly, type ServiceKind } from '../swarm/cluster/service-kind.ts'
-import { LOOP_IN_PLAN } from '../swarm/cluster/stability.ts'
+import { PROOF } from '../swarm/cluster/stability.ts'
 import { hasEndedByItself, isEvicted, isMissingImage } from '../swarm/life/outcome.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { findMissingObjectId } from './copy-resources.ts'
@@ -137,7 +137,7 @@ function listRepeatedFailures(
     ({ status }) => hasEndedUnexpectedly(status, kind) && status.at > -FAILURE_MEMORY_MS && !isOneOff(status),
   )
   const failed = dropOutlivedFailures(recent, tasks, service)
-  return failed.length < LOOP_IN_PLAN.failures ? [] : failed.toSorted((one, other) => one.status.at - other.status.at)
+  return failed.length < PROOF.plan.crashes ? [] : failed.toSorted((one, other) => one.status.at - other.status.at)
 }
 
 /** `failed`: oldest first. */
@@ -171,7 +171,7 @@ const isOneOff = ({ state, error }: StoredTask['status']): boolean =>
 /** A task that has run for longer than its command should take shows that the command does not end. */
 function hasOutlivedCommand(tasks: readonly StoredTask[], { exit }: ImageBehaviour): boolean {
   const longest = exit?.afterMs[1] ?? 0
-  return exit !== null && tasks.some(task => hasRunFor(task, longest + LOOP_IN_PLAN.proofMs))
+  return exit !== null && tasks.some(task => hasRunFor(task, longest + PROOF.plan.run.maxMs))
 }
 
 /**

@@ -11,7 +11,7 @@ import {
 } from '../simulator/state/objects.ts'
 import { tasksOfNode, tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
 import type { StoreChange, Swarm, Update } from '../simulator/state/swarm.ts'
-import { LOOP_IN_PLAN } from '../swarm/cluster/stability.ts'
+import { PROOF } from '../swarm/cluster/stability.ts'
 import { hasEndedByItself, isEvicted } from '../swarm/life/outcome.ts'
 import { decideActivity } from '../swarm/rules/task-activity.ts'
 import { avoidsCause, type FailureSeries } from './failure-causes.ts'
@@ -38,7 +38,7 @@ export function isCrashLooping(failures: SlotFailures, task: StoredTask): boolea
   return (
     entry !== undefined &&
     entry.specVersion === task.specVersion &&
-    entry.count >= LOOP_IN_PLAN.failures &&
+    entry.count >= PROOF.plan.crashes &&
     !avoidsCause(entry, task)
   )
 }
@@ -48,7 +48,7 @@ export function keepsFailing(
   { failures, failuresBefore }: { readonly failures: SlotFailures; readonly failuresBefore: SlotFailures },
   task: StoredTask,
 ): boolean {
-  const hasRunLong = task.status.state === 'running' && task.status.at < -LOOP_IN_PLAN.proofMs
+  const hasRunLong = task.status.state === 'running' && task.status.at < -PROOF.plan.run.maxMs
   return isCrashLooping(failures, task) || (isCrashLooping(failuresBefore, task) && !hasRunLong)
 }
 

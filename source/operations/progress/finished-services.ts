@@ -7,8 +7,8 @@ import {
   isLikelyToWork,
   listCrashingSlots,
   listWorkingSlots,
-  STEADY_MS,
-} from '../../swarm/cluster/stability.ts'
+} from '../../swarm/cluster/slot-condition.ts'
+import { STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'

@@ -1,5 +1,5 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { isServiceBroken } from '../../swarm/cluster/stability.ts'
+import { isServiceBroken } from '../../swarm/cluster/slot-condition.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasNoSteadyNewTask, isServiceFailing } from '../../swarm/cluster/versions.ts'

@@ -7,7 +7,7 @@
 import type { Service } from '../snapshot/service.ts'
 import type { ClusterService, Slot, SlotOwner } from './cluster.ts'
 import { findFailureSeries } from './failure-series.ts'
-import { CRASH_LOOP } from './stability.ts'
+import { PROOF, RECENT_CRASH_MS } from './stability.ts'
 
 /** Whether a task of a job has failed and is not restarted. */
 export const isFailedJob = ({ kind, slots }: ClusterService): boolean =>
@@ -18,9 +18,9 @@ export const isFailedJob = ({ kind, slots }: ClusterService): boolean =>
  * restart delay, a loop would show only after hours.
  */
 export function isAwaitingRetry({ liveTask, tasks }: Slot, owner: SlotOwner): boolean {
-  const isSoon = owner.service.settings.restart.delayMs <= CRASH_LOOP.latestMs
+  const isSoon = owner.service.settings.restart.delayMs <= RECENT_CRASH_MS
   if (owner.kind !== 'job' || liveTask === null || !isSoon) return false
-  return findFailureSeries(tasks, owner).length < CRASH_LOOP.failures
+  return findFailureSeries(tasks, owner).length < PROOF.crashLoop.crashes
 }
 
 export const FAILED_JOB_RUNS_AGAIN = 'But each new leader runs it again, and so does the end of another task of the job'

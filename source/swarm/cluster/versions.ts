@@ -3,7 +3,8 @@ import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { hasEndedBadly } from './service-kind.ts'
-import { findProofMs, isServiceBroken, lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
+import { isServiceBroken } from './slot-condition.ts'
+import { findProofMs, lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
 import { haveSameTasks, isOnlyForced, readPreviousVersion } from './task-version.ts'
 import { findUpdateFailures, findUpdateSlots, hasUnfinishedUpdate } from './update-progress.ts'
 
@@ -34,7 +35,7 @@ function hasNeverWorked({ service, kind, slots }: ClusterService, now: number): 
   const hasOnlyFailed = (tasks: readonly Task[]): boolean =>
     tasks.every((task, index) => {
       const since = tasks[index + 1]?.stateAt ?? findLastUpdateTime(service)
-      return (task.state === 'pending' || hasEndedBadly(task, kind)) && task.stateAt - since < PROOF.version.minMs
+      return (task.state === 'pending' || hasEndedBadly(task, kind)) && task.stateAt - since < PROOF.version.run.minMs
     })
   return histories.some(tasks => tasks.length > 0) && histories.every(hasOnlyFailed)
 }
@@ -101,7 +102,7 @@ function hasWorked(entry: ClusterService): boolean {
   const tasks = listTasksSince(entry, update?.startedAt ?? updatedAt)
   return (
     update?.state === 'completed' &&
-    tasks.some(task => task.state === 'running' || lifetimeOf(task) >= PROOF.version.minMs)
+    tasks.some(task => task.state === 'running' || lifetimeOf(task) >= PROOF.version.run.minMs)
   )
 }
 
@@ -110,6 +111,6 @@ const listTasksSince = ({ slots }: ClusterService, since: number): readonly Task
 
 /** Whether a task has run for a while, and clearly longer than the tasks that failed by their version. */
 function isProven(task: Task, failures: readonly Task[], now: number): boolean {
-  if (task.state !== 'running') return task.state !== 'pending' && lifetimeOf(task) >= PROOF.version.maxMs
-  return now - task.stateAt >= findProofMs(failures, 'version')
+  if (task.state !== 'running') return task.state !== 'pending' && lifetimeOf(task) >= PROOF.version.run.maxMs
+  return now - task.stateAt >= findProofMs(failures, PROOF.version.run)
 }

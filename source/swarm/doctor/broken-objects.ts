@@ -1,7 +1,7 @@
 import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
+import { findJustFailedSlots } from '../cluster/crash-loops.ts'
 import { findBlockedSlots, findBrokenSlots } from '../cluster/shortage.ts'
-import { findJustFailedSlots } from '../cluster/stability.ts'
 import { findTroubledServices } from '../cluster/troubled.ts'
 import { type Finding, isLastingProblem } from './finding.ts'
 import type { Subject } from './subject.ts'

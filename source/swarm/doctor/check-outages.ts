@@ -6,7 +6,7 @@ import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { isStartingNormally } from '../cluster/down-reason.ts'
 import { groupByCause, toFailureFacts } from '../cluster/failure-series.ts'
 import { endsByItself } from '../cluster/service-kind.ts'
-import { CRASH_LOOP, JUST_FAILED_MS } from '../cluster/stability.ts'
+import { JUST_FAILED_MS, PROOF, RECENT_CRASH_MS } from '../cluster/stability.ts'
 import { findTroubledServices, findTroubledSlots } from '../cluster/troubled.ts'
 import { MAX_REPORT_DELAY_MS } from '../life/node-times.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -48,7 +48,7 @@ export function checkEngineRestarts({ services, nodeById, snapshot }: Cluster): 
     const [node, [latest = []]] = [nodeById.get(nodeId), restarts]
     const [since = 0, ...earlier] = restarts.map(([{ task }]) => task.stateAt)
     const times =
-      now - since < CRASH_LOOP.latestMs ? 1 + earlier.filter(at => now - at < CRASH_LOOP.withinMs).length : 1
+      now - since < RECENT_CRASH_MS ? 1 + earlier.filter(at => now - at < PROOF.crashLoop.withinMs).length : 1
     const slots = latest.filter(isJustReplaced).map(({ slot }) => slot)
     const starting = slots.filter(isStartingNormally).length
     const isLasting = starting > 0 || times >= MIN_OUTAGES

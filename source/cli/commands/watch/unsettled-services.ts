@@ -2,12 +2,13 @@
  * Finds services that are neither broken nor proven healthy: their tasks start normally, or their crash loop may continue.
  * `watch` neither begins nor ends an alert for them, because each message may wake a person.
  */
+
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { isRecycling } from '../../../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
 import { hasCrashed, hasRecycledItself } from '../../../swarm/cluster/service-kind.ts'
 import { findBrokenSlots } from '../../../swarm/cluster/shortage.ts'
-import { findProofMs } from '../../../swarm/cluster/stability.ts'
+import { findProofMs, PROOF } from '../../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import type { SwarmProblem } from '../../../swarm/doctor/verdict.ts'
@@ -78,7 +79,7 @@ export function followCrashLoops(): (cluster: Cluster, findings: readonly Findin
 function mayCrashAgain({ tasks, liveTask, idleReason }: Slot, { kind }: ClusterService, now: number): boolean {
   const [latest, earlier] = tasks.filter(task => hasCrashed(task, kind))
   if (latest === undefined || earlier === undefined || liveTask === null || idleReason !== null) return false
-  const proofMs = findProofMs([latest, earlier], 'alert')
+  const proofMs = findProofMs([latest, earlier], PROOF.alert.run)
   const isProof = (task: Task): boolean =>
     task.state === 'running' ? now - task.stateAt >= proofMs : hasRecycledItself(task)
   return !tasks.slice(0, tasks.indexOf(latest)).some(isProof)

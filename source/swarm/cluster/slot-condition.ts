@@ -1,0 +1,79 @@
+import { hasFailed, hasFailedToStart } from '../life/outcome.ts'
+import { measureSeenRuntime } from '../life/task-life.ts'
+import { isTerminal } from '../rules/task-states.ts'
+import type { Service } from '../snapshot/service.ts'
+import type { Task } from '../snapshot/task.ts'
+import type { Cluster, ClusterService, Slot } from './cluster.ts'
+import { isInCrashLoop, isRecentCrash } from './crash-loops.ts'
+import { isUnlikelyToRun, SLOW_STARTUP_MS } from './down-reason.ts'
+import { findFailureSeries } from './failure-series.ts'
+
+import { lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
+
+/** Whether a maintenance must expect that a running slot fails again. */
+export function isLikelyToFailAgain({ isRunning, tasks }: Slot, now: number): boolean {
+  const { crashes: failures, withinMs } = PROOF.maintenance
+  return isRunning && tasks.filter(task => hasFailed(task) && now - task.stateAt < withinMs).length >= failures
+}
+
+/** Whether the service is in a crash loop, or below its target. The restart of a task that has worked does not count. */
+export function isServiceBroken(entry: ClusterService, cluster: Cluster): boolean {
+  const isRestarting = (slot: Slot): boolean =>
+    slot.downReason?.kind === 'failing' && slot.tasks.some(task => hasJustWorked(task, slot, entry, cluster))
+  return entry.slots.some(slot => isInCrashLoop(entry, slot, cluster) || (isUnlikelyToRun(slot) && !isRestarting(slot)))
+}
+
+/** Whether the slot has had no recent crash. */
+export const isCrashFree = ({ tasks }: Slot, { kind }: ClusterService, now: number): boolean =>
+  !tasks.some(task => isRecentCrash(task, kind, now))
+
+/**
+ * The slots with recent crashes of their present version, once one of them has had several: slots that lack room take
+ * turns. A slot whose old task still runs is left out.
+ */
+export function listCrashingSlots(entry: ClusterService, now: number): readonly Slot[] {
+  const countCrashes = ({ tasks }: Slot): number =>
+    findFailureSeries(tasks, entry).filter(task => isRecentCrash(task, entry.kind, now)).length
+  const hasOldTask = ({ runningTasks, liveTask }: Slot): boolean =>
+    runningTasks.some(({ template }) => template.version !== liveTask?.template.version)
+  const crashed = entry.slots.filter(slot => countCrashes(slot) > 0 && !hasOldTask(slot))
+  return crashed.some(slot => countCrashes(slot) >= PROOF.newLoop.crashes) ? crashed : []
+}
+
+/** The slots that have a steady task, or restart after one. In a crash loop, their number varies less than `running`. */
+export const listWorkingSlots = (entry: ClusterService, cluster: Cluster): readonly Slot[] =>
+  entry.kind === 'server' ? entry.slots.filter(slot => isWorking(slot, entry, cluster)) : []
+
+/** Whether a slot runs or starts without a recent crash before it, as after a drain or with a slow pull. */
+export function isLikelyToWork(slot: Slot, { kind }: ClusterService, now: number): boolean {
+  const last = slot.tasks.find(({ state }) => isTerminal(state))
+  const followsCrash = last !== undefined && isRecentCrash(last, kind, now)
+  return slot.liveTask !== null && !isUnlikelyToRun(slot) && !followsCrash
+}
+
+/** The longest usual time from the end of a task until its successor is steady. */
+export function estimateRestartMs({ settings: { restart, healthCheck } }: Service): number {
+  const firstCheckMs = healthCheck === null ? 0 : healthCheck.startPeriodMs + healthCheck.intervalMs
+  return restart.delayMs + SLOW_STARTUP_MS + firstCheckMs + STEADY_MS.tasks
+}
+
+function isWorking(slot: Slot, entry: ClusterService, cluster: Cluster): boolean {
+  if (slot.runningTasks.some(({ stateAt }) => cluster.snapshot.takenAt - stateAt >= STEADY_MS.tasks)) return true
+  const last = slot.tasks.find(({ state }) => isTerminal(state))
+  return last !== undefined && hasJustWorked(last, slot, entry, cluster)
+}
+
+/** Whether the task has just ended after a steady run, and its slot restarts the same version. */
+const hasJustWorked = (task: Task, { liveTask }: Slot, { service }: ClusterService, { snapshot }: Cluster): boolean =>
+  isTerminal(task.state) &&
+  task.template.version === liveTask?.template.version &&
+  snapshot.takenAt - task.stateAt < estimateRestartMs(service) &&
+  hasRunSteadily(task, service)
+
+/** For a task that was never seen alive, the lifetime must leave time for the restart delay and the start. */
+function hasRunSteadily(task: Task, { settings }: Service): boolean {
+  const { earlier } = task.sighting
+  if (earlier !== null)
+    return earlier.state === 'running' && (measureSeenRuntime(task) ?? lifetimeOf(task)) >= STEADY_MS.tasks
+  return !hasFailedToStart(task) && lifetimeOf(task) >= settings.restart.delayMs + 2 * STEADY_MS.tasks
+}
