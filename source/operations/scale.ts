@@ -5,8 +5,8 @@ import { formatCount } from '../basics/text.ts'
 import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
-import { isUnlikelyToRun } from '../swarm/cluster/down-reason.ts'
 import { findBindings } from '../swarm/cluster/node-bindings.ts'
+import { isUnlikelyToRun, judgeSlot } from '../swarm/cluster/slot-condition.ts'
 import type { SteadyTime } from '../swarm/cluster/stability.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { formatTaskName } from '../swarm/snapshot/task.ts'
@@ -40,7 +40,7 @@ import {
   running,
   type WatchedOperation,
 } from './progress/progress.ts'
-import { describeSlot, formatSlotState, hasEnded } from './progress/slot-state.ts'
+import { describeSlot, formatSlotState } from './progress/slot-state.ts'
 import { danger, note, type Risk, warning } from './risks/risk.ts'
 import { formatPresentValues, parseCount } from './values/typed-value.ts'
 
@@ -234,7 +234,8 @@ function followScale({ replicas }: Scale, entry: ClusterService, watch: WatchedO
   const waiting = entry.slots.filter(({ downReason }) => downReason !== null)
   const leaving = entry.slots.flatMap(({ stoppingTasks }) => stoppingTasks)
   const [first] = leaving
-  const ended = waiting.every(hasEnded) && isReadingFinal(entry.service, after) ? waiting[0] : undefined
+  const ended =
+    waiting.every(slot => judgeSlot(slot) === 'ended') && isReadingFinal(entry.service, after) ? waiting[0] : undefined
   const slot = ended === undefined ? null : describeSlot(ended, after)
   if (slot !== null) return failed({ kind: 'task-failed', slot })
   const done = entry.kind === 'server' ? entry.running : entry.idle

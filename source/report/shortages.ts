@@ -4,10 +4,11 @@ import { listNames } from '../basics/name-lists.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
-import { isStartingNormally, SLOW_STARTUP_MS } from '../swarm/cluster/down-reason.ts'
+import { SLOW_STARTUP_MS } from '../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../swarm/cluster/replacement.ts'
 import { hasRecycledItself } from '../swarm/cluster/service-kind.ts'
 import { formatShortage, formatShortageCause } from '../swarm/cluster/shortage.ts'
+import { judgeSlot } from '../swarm/cluster/slot-condition.ts'
 import { isUpdateRunning } from '../swarm/cluster/update-progress.ts'
 import { rateShortage } from '../swarm/doctor/finding.ts'
 import { mayHaveEndedWithEngine } from '../swarm/life/outcome.ts'
@@ -101,7 +102,7 @@ const hasFailedStart = ({ service, slots }: ClusterService, { snapshot }: Compar
   )
 
 const hasFault = (slot: Slot): boolean =>
-  slot.downReason !== null && slot.downReason.kind !== 'no-task' && !isStartingNormally(slot)
+  slot.downReason !== null && slot.downReason.kind !== 'no-task' && judgeSlot(slot) !== 'starting'
 
 function continueShortage(
   history: ShortageHistory,

@@ -5,6 +5,7 @@ import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
 import { isAwaitingRetry } from '../../swarm/cluster/jobs.ts'
 import { hasEndedBadly } from '../../swarm/cluster/service-kind.ts'
+import { judgeSlot } from '../../swarm/cluster/slot-condition.ts'
 import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasFailed } from '../../swarm/life/outcome.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
@@ -24,7 +25,7 @@ import {
   type WatchedOperation,
 } from '../progress/progress.ts'
 import type { ResultDetail } from '../progress/result-detail.ts'
-import { describeFailedTask, describeSlot, hasEnded } from '../progress/slot-state.ts'
+import { describeFailedTask, describeSlot } from '../progress/slot-state.ts'
 
 /** `services`: the names of those in the plan. `stack`: other changed services of it are followed too. */
 type FollowedCommand = { readonly services: readonly string[]; readonly stack?: string }
@@ -121,7 +122,8 @@ function findStoppedUpdate(entry: ClusterService, before: Cluster, after: Cluste
 
 /** A task from before the command has ended although it should not have, and neither Swarm nor the command replaces it. */
 function findEndedSlot({ service, slots }: ClusterService, after: Cluster): ResultDetail | null {
-  const ended = isUpdateRunning(service) || !isReadingFinal(service, after) ? undefined : slots.find(hasEnded)
+  if (isUpdateRunning(service) || !isReadingFinal(service, after)) return null
+  const ended = slots.find(slot => judgeSlot(slot) === 'ended')
   const slot = ended === undefined ? null : describeSlot(ended, after)
   return slot === null ? null : { kind: 'task-failed', slot }
 }
@@ -158,7 +160,7 @@ function isRunAwaited(entry: ClusterService, before: Cluster): boolean {
   const hasCompleted = ({ tasks }: Slot): boolean => tasks.some(task => isNew(task) && task.state === 'complete')
   return slots.some(slot =>
     isSameRun
-      ? hasEnded(slot) || (kind === 'one-shot' && isRetrying(slot))
+      ? judgeSlot(slot) === 'ended' || (kind === 'one-shot' && isRetrying(slot))
       : (slot.liveTask ?? slot.downReason) !== null && slot.idleReason === null && !hasCompleted(slot),
   )
 }

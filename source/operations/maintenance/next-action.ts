@@ -3,8 +3,8 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
-import { isUnlikelyToRun } from '../../swarm/cluster/down-reason.ts'
 import { isTaskOver } from '../../swarm/cluster/find-activity.ts'
+import { judgeSlot } from '../../swarm/cluster/slot-condition.ts'
 import { countDownSteady, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
@@ -343,8 +343,7 @@ const listStartingSlots = ({ services }: Cluster): readonly string[] =>
     .filter(({ kind, isBelowTarget }) => kind === 'server' && isBelowTarget)
     .flatMap(({ slots }) => slots.filter(isStarting).map(({ name }) => name))
 
-const isStarting = (slot: Slot): boolean =>
-  slot.downReason !== null && slot.downReason.kind !== 'on-down-node' && !isUnlikelyToRun(slot)
+const isStarting = (slot: Slot): boolean => judgeSlot(slot) === 'starting' || slot.downReason?.kind === 'unreported'
 
 const findUnfinishedTasks = ({ tasks }: ClusterNode, cluster: Cluster): readonly Task[] =>
   tasks.filter(task => task.serviceId !== '' && !isTaskOver(task, cluster))

@@ -2,10 +2,11 @@ import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { isRecycling, isStartingNormally, isUnlikelyToRun, SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
+import { SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
 import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { mayGetNodeSoon } from '../../swarm/cluster/pending-tasks.ts'
 import { hasRecycledItself } from '../../swarm/cluster/service-kind.ts'
+import { isRecycling, isUnlikelyToRun, judgeSlot } from '../../swarm/cluster/slot-condition.ts'
 import { countDownSteady, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { hasEndedByItself } from '../../swarm/life/outcome.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -15,7 +16,7 @@ import { type FinishedService, findNewFailure, listMovedServices } from './finis
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import type { ResultDetail } from './result-detail.ts'
-import { describeSlot, formatSlotState, hasEnded } from './slot-state.ts'
+import { describeSlot, formatSlotState } from './slot-state.ts'
 
 type DrainReadings = Pick<WatchedOperation, 'before' | 'after'>
 
@@ -90,7 +91,8 @@ function awaitsSuccessor(task: Task, after: Cluster): boolean {
   const slot = slotOf(task, after)
   if (slot === undefined || task.state !== 'running') return false
   if (slot.liveTask?.id === task.id) return true
-  if (slot.downReason?.kind !== 'failing') return isStartingNormally(slot)
+  const condition = judgeSlot(slot)
+  if (condition !== 'failing') return condition === 'starting'
   return !slot.tasks.some(other => other.createdAt > task.createdAt && hasEndedByItself(other))
 }
 
@@ -133,7 +135,7 @@ function waitForSlot(task: Task, after: Cluster): readonly Wait[] {
   return [
     {
       text: formatSlotState(state),
-      urgency: hasEnded(slot) ? ENDED : isUnlikelyToRun(slot) ? UNLIKELY_TO_RUN : NEEDS_TIME,
+      urgency: judgeSlot(slot) === 'ended' ? ENDED : isUnlikelyToRun(slot) ? UNLIKELY_TO_RUN : NEEDS_TIME,
       state,
       halt: findHalt(slot, task, after),
     },
@@ -147,7 +149,7 @@ function findHalt(slot: Slot, drained: Task, after: Cluster): Halt | null {
   if (keepsFailing(slot, drained, after) && !isRecycling(slot)) return { entry, isFailing: true }
   const isRefused = downReason?.kind === 'pending' && downReason.error !== ''
   const hasNoNode = isRefused && liveTask !== null && !mayGetNodeSoon(liveTask, tasks, entry.service, after)
-  return hasNoNode || hasEnded(slot) ? { entry, isFailing: false } : null
+  return hasNoNode || judgeSlot(slot) === 'ended' ? { entry, isFailing: false } : null
 }
 
 /**

@@ -34,6 +34,3 @@ export function formatSlotState({ slot, reason, node, at, cause }: SlotState): s
   const line = explainDownReason(plain, () => node, at)
   return `${slot} ${line.charAt(0).toLowerCase()}${line.slice(1)}`
 }
-
-/** Whether Swarm does not restart the task. */
-export const hasEnded = ({ downReason }: Slot): boolean => downReason?.kind === 'ended'

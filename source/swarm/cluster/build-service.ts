@@ -6,8 +6,8 @@ import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { buildSlots, type NodeLookup } from './build-slots.ts'
 import type { ClusterService, Slot } from './cluster.ts'
-import { isStartingNormally } from './down-reason.ts'
 import { endsByItself, findServiceKind, isAlwaysServer } from './service-kind.ts'
+import { hasCondition } from './slot-condition.ts'
 
 /** Groups the tasks of a service by slot, and counts the running ones. */
 export function buildService(
@@ -104,7 +104,7 @@ const countSurplus = ({ tasks }: Slot): number =>
  */
 function hasTooFewActive(service: Service, slots: readonly Slot[], remaining: number): boolean {
   const maxConcurrent = service.mode.kind === 'replicated-job' ? service.mode.maxConcurrent : remaining
-  const active = slots.filter(slot => slot.isRunning || isStartingNormally(slot)).length
+  const active = slots.filter(slot => hasCondition(slot, ['working', 'starting'])).length
   return active < Math.min(maxConcurrent, remaining)
 }
 

@@ -8,7 +8,6 @@ import type { Task } from '../snapshot/task.ts'
 import type { DownReason, NodeIndex, Slot, SlotOwner, StartupState } from './cluster.ts'
 import { findFailureSeries, selectLatestCause } from './failure-series.ts'
 import { findActivity } from './find-activity.ts'
-import { hasRecycledItself } from './service-kind.ts'
 import { describeTaskEnd, formatFailureReason, type TaskEnd } from './task-end.ts'
 
 /**
@@ -76,22 +75,6 @@ export function findCurrentDownReason(
   if (downReason?.kind !== 'failing' || liveTask === null || isTerminal(liveTask.state)) return downReason
   const startup = findStartupReason(liveTask)
   return startup.kind === 'under-way' && now - startup.since >= SLOW_STARTUP_MS ? startup : downReason
-}
-
-/** Whether the slot is on its way to a running task, without an error. */
-export function isStartingNormally({ downReason }: Slot): boolean {
-  if (downReason?.kind === 'pending') return downReason.error === ''
-  return downReason?.kind === 'under-way' || downReason?.kind === 'waiting-to-start' || downReason?.kind === 'stopping'
-}
-
-/** Whether the slot is down only until the successor of a task that has recycled itself runs. */
-export const isRecycling = (slot: Slot): boolean =>
-  isStartingNormally(slot) && slot.tasks[1] !== undefined && hasRecycledItself(slot.tasks[1])
-
-/** Whether the slot will probably not run by itself. */
-export function isUnlikelyToRun({ downReason }: Slot): boolean {
-  if (downReason?.kind === 'pending') return downReason.error !== ''
-  return downReason?.kind === 'failing' || downReason?.kind === 'ended' || downReason?.kind === 'no-task'
 }
 
 /** A task that stays in one startup state for longer is slow. */

@@ -6,15 +6,10 @@ import { MAX_STOP_WAIT_MS } from '../life/task-times.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, ComparableCluster, DownReason, Slot } from './cluster.ts'
-import {
-  findCurrentDownReason,
-  findReplacementBlocker,
-  formatStartupState,
-  isRecycling,
-  SLOW_STARTUP_MS,
-} from './down-reason.ts'
+import { findCurrentDownReason, findReplacementBlocker, formatStartupState, SLOW_STARTUP_MS } from './down-reason.ts'
 import { isAwaitingRetry } from './jobs.ts'
 import { findPendingCause } from './pending-tasks.ts'
+import { isRecycling } from './slot-condition.ts'
 import type { StuckSlot } from './stuck-slots.ts'
 import { formatFailureReason, type TaskEnd } from './task-end.ts'
 

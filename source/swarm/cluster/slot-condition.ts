@@ -3,12 +3,56 @@ import { measureSeenRuntime } from '../life/task-life.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { Cluster, ClusterService, Slot } from './cluster.ts'
+import type { Cluster, ClusterService, DownReason, Slot } from './cluster.ts'
 import { isInCrashLoop, isRecentCrash } from './crash-loops.ts'
-import { isUnlikelyToRun, SLOW_STARTUP_MS } from './down-reason.ts'
+import { SLOW_STARTUP_MS } from './down-reason.ts'
 import { findFailureSeries } from './failure-series.ts'
+import { hasRecycledItself } from './service-kind.ts'
 
 import { lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
+
+export type SlotCondition =
+  /** A task runs. */
+  | 'working'
+  /** A task is on its way, without an error. */
+  | 'starting'
+  /** The last task has crashed, and Swarm tries again. */
+  | 'failing'
+  /** No node accepts the task, or Swarm has created none. */
+  | 'waiting'
+  /** The task has ended although it should not have, and Swarm does not restart it. */
+  | 'ended'
+  /** The node of the task is down, or does not report. */
+  | 'unknown'
+  /** No task should run now: the slot has completed, waits for its next run, or was scaled away. */
+  | 'finished'
+
+export function judgeSlot({ isRunning, downReason }: Slot): SlotCondition {
+  if (downReason === null) return isRunning ? 'working' : 'finished'
+  if (downReason.kind === 'pending') return downReason.error === '' ? 'starting' : 'waiting'
+  return CONDITION_BY_REASON[downReason.kind]
+}
+
+const CONDITION_BY_REASON: Readonly<Record<Exclude<DownReason['kind'], 'pending'>, SlotCondition>> = {
+  'under-way': 'starting',
+  'waiting-to-start': 'starting',
+  stopping: 'starting',
+  failing: 'failing',
+  'no-task': 'waiting',
+  ended: 'ended',
+  unreported: 'unknown',
+  'on-down-node': 'unknown',
+}
+
+export const hasCondition = (slot: Slot, conditions: readonly SlotCondition[]): boolean =>
+  conditions.includes(judgeSlot(slot))
+
+/** Whether the slot will probably not run by itself. */
+export const isUnlikelyToRun = (slot: Slot): boolean => hasCondition(slot, ['failing', 'waiting', 'ended'])
+
+/** Whether the slot is down only until the successor of a task that has recycled itself runs. */
+export const isRecycling = (slot: Slot): boolean =>
+  judgeSlot(slot) === 'starting' && slot.tasks[1] !== undefined && hasRecycledItself(slot.tasks[1])
 
 /** Whether a maintenance must expect that a running slot fails again. */
 export function isLikelyToFailAgain({ isRunning, tasks }: Slot, now: number): boolean {

@@ -3,9 +3,9 @@ import { formatCount } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
-import { isStartingNormally } from '../cluster/down-reason.ts'
 import { groupByCause, toFailureFacts } from '../cluster/failure-series.ts'
 import { endsByItself } from '../cluster/service-kind.ts'
+import { judgeSlot } from '../cluster/slot-condition.ts'
 import { JUST_FAILED_MS, PROOF, RECENT_CRASH_MS } from '../cluster/stability.ts'
 import { findTroubledServices, findTroubledSlots } from '../cluster/troubled.ts'
 import { MAX_REPORT_DELAY_MS } from '../life/node-times.ts'
@@ -50,7 +50,7 @@ export function checkEngineRestarts({ services, nodeById, snapshot }: Cluster): 
     const times =
       now - since < RECENT_CRASH_MS ? 1 + earlier.filter(at => now - at < PROOF.crashLoop.withinMs).length : 1
     const slots = latest.filter(isJustReplaced).map(({ slot }) => slot)
-    const starting = slots.filter(isStartingNormally).length
+    const starting = slots.filter(slot => judgeSlot(slot) === 'starting').length
     const isLasting = starting > 0 || times >= MIN_OUTAGES
     const hasJustEnded = slots.some(({ runningTasks: [task] }) => now - (task?.stateAt ?? 0) < JUST_FAILED_MS)
     if (node === undefined || !(isLasting || hasJustEnded)) return []

@@ -6,8 +6,8 @@ import type { State } from '../../../dashboard/state/state.ts'
 import { parseHost } from '../../../engine/endpoints/parse-host.ts'
 import { formatLocked } from '../../../swarm/cluster/autolock.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { isStartingNormally } from '../../../swarm/cluster/down-reason.ts'
 import { formatShortage } from '../../../swarm/cluster/shortage.ts'
+import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
 import { findUpdateStop, isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { Blocker } from '../../../swarm/doctor/blockers.ts'
@@ -56,7 +56,7 @@ function hasErrorOfPause(problems: readonly SwarmProblem[], entry: ClusterServic
 const isReplacingTasks = ({ service, kind, slots }: ClusterService): boolean =>
   kind === 'server' &&
   isUpdateRunning(service) &&
-  slots.every(slot => slot.downReason === null || isStartingNormally(slot))
+  slots.every(slot => hasCondition(slot, ['working', 'finished', 'starting']))
 
 /**
  * The effects of a node's problem: the services that wait for the node, and for a manager the risk to the quorum. Other

@@ -4,10 +4,10 @@
  */
 
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { isRecycling } from '../../../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
 import { hasCrashed, hasRecycledItself } from '../../../swarm/cluster/service-kind.ts'
 import { findBrokenSlots } from '../../../swarm/cluster/shortage.ts'
+import { isRecycling } from '../../../swarm/cluster/slot-condition.ts'
 import { findProofMs, PROOF } from '../../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'

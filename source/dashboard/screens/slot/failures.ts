@@ -1,6 +1,5 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
-import { isUnlikelyToRun } from '../../../swarm/cluster/down-reason.ts'
 import {
   createFailureKey,
   type EndedTaskGroup,
@@ -10,6 +9,7 @@ import {
   groupFailures,
 } from '../../../swarm/cluster/failures.ts'
 import { hasHealthCheck, hasRecycledItself } from '../../../swarm/cluster/service-kind.ts'
+import { isUnlikelyToRun } from '../../../swarm/cluster/slot-condition.ts'
 import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
