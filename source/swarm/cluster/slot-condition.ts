@@ -8,15 +8,16 @@ import { isInCrashLoop, isRecentCrash } from './crash-loops.ts'
 import { SLOW_STARTUP_MS } from './down-reason.ts'
 import { findFailureSeries } from './failure-series.ts'
 import { hasRecycledItself } from './service-kind.ts'
-
-import { lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
+import { lifetimeOf, PROOF, type Proof, STEADY_MS } from './stability.ts'
 
 export type SlotCondition =
-  /** A task runs. */
+  /** A task runs, and has given the proof. */
   | 'working'
+  /** A task runs, but crashes put the slot in doubt: the task may be the next to crash. */
+  | 'unproven'
   /** A task is on its way, without an error. */
   | 'starting'
-  /** The last task has crashed, and Swarm tries again. */
+  /** Swarm tries again after crashes, and no task runs yet. */
   | 'failing'
   /** No node accepts the task, or Swarm has created none. */
   | 'waiting'
@@ -27,7 +28,29 @@ export type SlotCondition =
   /** No task should run now: the slot has completed, waits for its next run, or was scaled away. */
   | 'finished'
 
-export function judgeSlot({ isRunning, downReason }: Slot): SlotCondition {
+/** `proof`: a row of `PROOF`. `entry`: the service of the slot. */
+export type Demand = { readonly proof: Proof; readonly entry: ClusterService; readonly cluster: Cluster }
+
+/** Without a demand, only the present counts: a slot works if a task runs. */
+export function judgeSlot(slot: Slot, demand?: Demand): SlotCondition {
+  const present = readPresentCondition(slot)
+  if (demand === undefined || slot.liveTask === null || present === 'finished') return present
+  const isInDoubt = isInCrashLoop(demand.entry, slot, demand.cluster)
+  if (slot.isRunning) return isInDoubt ? 'unproven' : 'working'
+  return isInDoubt ? 'failing' : present
+}
+
+export const hasCondition = (slot: Slot, conditions: readonly SlotCondition[], demand?: Demand): boolean =>
+  conditions.includes(judgeSlot(slot, demand))
+
+/** Whether the slot will probably not run by itself. */
+export const isUnlikelyToRun = (slot: Slot): boolean => hasCondition(slot, ['failing', 'waiting', 'ended'])
+
+/** Whether the slot is down only until the successor of a task that has recycled itself runs. */
+export const isRecycling = (slot: Slot): boolean =>
+  judgeSlot(slot) === 'starting' && slot.tasks[1] !== undefined && hasRecycledItself(slot.tasks[1])
+
+function readPresentCondition({ isRunning, downReason }: Slot): SlotCondition {
   if (downReason === null) return isRunning ? 'working' : 'finished'
   if (downReason.kind === 'pending') return downReason.error === '' ? 'starting' : 'waiting'
   return CONDITION_BY_REASON[downReason.kind]
@@ -43,16 +66,6 @@ const CONDITION_BY_REASON: Readonly<Record<Exclude<DownReason['kind'], 'pending'
   unreported: 'unknown',
   'on-down-node': 'unknown',
 }
-
-export const hasCondition = (slot: Slot, conditions: readonly SlotCondition[]): boolean =>
-  conditions.includes(judgeSlot(slot))
-
-/** Whether the slot will probably not run by itself. */
-export const isUnlikelyToRun = (slot: Slot): boolean => hasCondition(slot, ['failing', 'waiting', 'ended'])
-
-/** Whether the slot is down only until the successor of a task that has recycled itself runs. */
-export const isRecycling = (slot: Slot): boolean =>
-  judgeSlot(slot) === 'starting' && slot.tasks[1] !== undefined && hasRecycledItself(slot.tasks[1])
 
 /** Whether a maintenance must expect that a running slot fails again. */
 export function isLikelyToFailAgain({ isRunning, tasks }: Slot, now: number): boolean {

@@ -43,6 +43,8 @@ export const PROOF = {
     withinMs: 15 * MINUTE_MS,
     run: { factor: 1.5, minMs: JUST_FAILED_MS, maxMs: 2 * MINUTE_MS },
   },
+  /** A screen explains a slot. It doubts only the crash loops, as every caller does. */
+  screen: {},
   /** `watch` ends the alert about a crash loop. It waits longer than the doctor, because each message may wake a person. */
   alert: { crashes: 2, run: { factor: 2, minMs: JUST_FAILED_MS, maxMs: 15 * MINUTE_MS } },
   /** A maintenance counts the tasks that were missing before it. It must decide while a loop has only begun. */

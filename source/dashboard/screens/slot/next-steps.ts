@@ -4,11 +4,12 @@ import { formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
-import { isInCrashLoop } from '../../../swarm/cluster/crash-loops.ts'
 import { formatAge, formatImage } from '../../../swarm/cluster/docker-format.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/cluster/jobs.ts'
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
+import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
+import { PROOF } from '../../../swarm/cluster/stability.ts'
 import { isSameVersion, readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
 import { countOldTasks } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
@@ -249,7 +250,7 @@ export function updateFacts(context: SlotContext): readonly Fact[] {
 /** For a failing slot whose rollback is not advised: the facts by which the user can decide. */
 export function previousVersionFacts({ service: entry, slot, cluster, now }: SlotContext): readonly Fact[] {
   const { service } = entry
-  const isFailing = ['failing', 'ended'].includes(slot.downReason?.kind ?? '') || isInCrashLoop(entry, slot, cluster)
+  const isFailing = hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: PROOF.screen, entry, cluster })
   if (!isFailing || !hasVersionToReturnTo(service) || isRollbackAdvisable(entry, cluster.snapshot.takenAt)) return []
   const { image } = readPreviousVersion(service)
   const previous = `the previous image is ${image === service.image ? 'the same' : formatImage(image)}`
