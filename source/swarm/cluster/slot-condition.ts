@@ -7,8 +7,8 @@ import type { Cluster, ClusterService, DownReason, Slot } from './cluster.ts'
 import { isInCrashLoop, isRecentCrash } from './crash-loops.ts'
 import { SLOW_STARTUP_MS } from './down-reason.ts'
 import { findFailureSeries } from './failure-series.ts'
-import { hasRecycledItself } from './service-kind.ts'
-import { lifetimeOf, PROOF, type Proof, STEADY_MS } from './stability.ts'
+import { hasCrashed, hasRecycledItself } from './service-kind.ts'
+import { findProofMs, lifetimeOf, PROOF, type Proof, STEADY_MS } from './stability.ts'
 
 export type SlotCondition =
   /** A task runs, and has given the proof. */
@@ -35,7 +35,7 @@ export type Demand = { readonly proof: Proof; readonly entry: ClusterService; re
 export function judgeSlot(slot: Slot, demand?: Demand): SlotCondition {
   const present = readPresentCondition(slot)
   if (demand === undefined || slot.liveTask === null || present === 'finished') return present
-  const isInDoubt = isInCrashLoop(demand.entry, slot, demand.cluster)
+  const isInDoubt = isInCrashLoop(demand.entry, slot, demand.cluster) || hasOpenCrashes(slot, demand)
   if (slot.isRunning) return isInDoubt ? 'unproven' : 'working'
   return isInDoubt ? 'failing' : present
 }
@@ -65,6 +65,20 @@ const CONDITION_BY_REASON: Readonly<Record<Exclude<DownReason['kind'], 'pending'
   ended: 'ended',
   unreported: 'unknown',
   'on-down-node': 'unknown',
+}
+
+/** Whether the slot has as many crashes as the proof names, and no later task has outlived them. */
+function hasOpenCrashes({ tasks }: Slot, { proof, entry, cluster }: Demand): boolean {
+  const { crashes: count, withinMs = Number.POSITIVE_INFINITY, run } = proof
+  if (count === undefined) return false
+  const now = cluster.snapshot.takenAt
+  const crashes = tasks.filter(task => hasCrashed(task, entry.kind) && now - task.stateAt < withinMs).slice(0, count)
+  const [latest] = crashes
+  if (latest === undefined || crashes.length < count) return false
+  if (run === undefined) return true
+  const hasOutlived = (task: Task): boolean =>
+    task.state === 'running' ? now - task.stateAt >= findProofMs(crashes, run) : hasRecycledItself(task)
+  return !tasks.slice(0, tasks.indexOf(latest)).some(hasOutlived)
 }
 
 /** Whether a maintenance must expect that a running slot fails again. */

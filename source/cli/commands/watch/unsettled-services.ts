@@ -5,10 +5,9 @@
 
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
-import { hasCrashed, hasRecycledItself } from '../../../swarm/cluster/service-kind.ts'
 import { findBrokenSlots } from '../../../swarm/cluster/shortage.ts'
-import { isRecycling } from '../../../swarm/cluster/slot-condition.ts'
-import { findProofMs, PROOF } from '../../../swarm/cluster/stability.ts'
+import { hasCondition, isRecycling } from '../../../swarm/cluster/slot-condition.ts'
+import { PROOF } from '../../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import type { SwarmProblem } from '../../../swarm/doctor/verdict.ts'
@@ -65,22 +64,12 @@ function wasInterrupted(task: Task | undefined): boolean {
 export function followCrashLoops(): (cluster: Cluster, findings: readonly Finding[]) => readonly ClusterService[] {
   let unproven: readonly ClusterService[] = []
 
-  return ({ serviceById, snapshot }, findings) => {
+  return (cluster, findings) => {
     const looping = findings.flatMap(finding => (finding.kind === 'crash-loop' ? finding.spec : []))
     const ids = new Set([...looping, ...unproven.map(({ service }) => service)].map(({ id }) => id))
-    unproven = [...ids]
-      .flatMap(id => serviceById.get(id) ?? [])
-      .filter(entry => entry.slots.some(slot => mayCrashAgain(slot, entry, snapshot.takenAt)))
+    const isUnproven = (entry: ClusterService): boolean =>
+      entry.slots.some(slot => hasCondition(slot, ['unproven', 'failing'], { proof: PROOF.alert, entry, cluster }))
+    unproven = [...ids].flatMap(id => cluster.serviceById.get(id) ?? []).filter(isUnproven)
     return unproven
   }
-}
-
-/** Whether no task of the slot has clearly outlived its last two crashed ones. */
-function mayCrashAgain({ tasks, liveTask, idleReason }: Slot, { kind }: ClusterService, now: number): boolean {
-  const [latest, earlier] = tasks.filter(task => hasCrashed(task, kind))
-  if (latest === undefined || earlier === undefined || liveTask === null || idleReason !== null) return false
-  const proofMs = findProofMs([latest, earlier], PROOF.alert.run)
-  const isProof = (task: Task): boolean =>
-    task.state === 'running' ? now - task.stateAt >= proofMs : hasRecycledItself(task)
-  return !tasks.slice(0, tasks.indexOf(latest)).some(isProof)
 }
