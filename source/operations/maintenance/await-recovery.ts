@@ -2,8 +2,8 @@ import { formatDuration } from '../../basics/durations.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { isLikelyToFailAgain } from '../../swarm/cluster/slot-condition.ts'
-import { countDownSteady, STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { judgeSlot } from '../../swarm/cluster/slot-condition.ts'
+import { countDownSteady, PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
 import { formatBusyMachine, isMachineBusy } from './check-access.ts'
 import { mayAwaitStarts } from './check-node.ts'
@@ -50,9 +50,12 @@ function explainUnrecovered({ services, nodes }: Cluster, { missingBefore }: Wor
 const countMissing = ({ kind, desired, running }: ClusterService): number => (kind === 'server' ? desired - running : 0)
 
 /** A slot in a crash loop counts as missing, even if its task runs at this moment. */
-export function listMissingTasks({ services, snapshot }: Cluster): WorkProgress['missingBefore'] {
-  return services.flatMap(entry => {
-    const count = countMissing(entry) + entry.slots.filter(slot => isLikelyToFailAgain(slot, snapshot.takenAt)).length
+export function listMissingTasks(cluster: Cluster): WorkProgress['missingBefore'] {
+  return cluster.services.flatMap(entry => {
+    const unproven = entry.slots.filter(
+      slot => judgeSlot(slot, { proof: PROOF.maintenance, entry, cluster }) === 'unproven',
+    )
+    const count = countMissing(entry) + unproven.length
     return count > 0 ? { serviceId: entry.service.id, count } : []
   })
 }

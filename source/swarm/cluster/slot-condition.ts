@@ -1,4 +1,4 @@
-import { hasFailed, hasFailedToStart } from '../life/outcome.ts'
+import { hasFailedToStart } from '../life/outcome.ts'
 import { measureSeenRuntime } from '../life/task-life.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
@@ -79,12 +79,6 @@ function hasOpenCrashes({ tasks }: Slot, { proof, entry, cluster }: Demand): boo
   const hasOutlived = (task: Task): boolean =>
     task.state === 'running' ? now - task.stateAt >= findProofMs(crashes, run) : hasRecycledItself(task)
   return !tasks.slice(0, tasks.indexOf(latest)).some(hasOutlived)
-}
-
-/** Whether a maintenance must expect that a running slot fails again. */
-export function isLikelyToFailAgain({ isRunning, tasks }: Slot, now: number): boolean {
-  const { crashes: failures, withinMs } = PROOF.maintenance
-  return isRunning && tasks.filter(task => hasFailed(task) && now - task.stateAt < withinMs).length >= failures
 }
 
 /** Whether the service is in a crash loop, or below its target. The restart of a task that has worked does not count. */
