@@ -1,14 +1,10 @@
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
+import { isRecentCrash } from '../../swarm/cluster/crash-loops.ts'
+import { findFailureSeries } from '../../swarm/cluster/failure-series.ts'
 import { isAwaitingRetry } from '../../swarm/cluster/jobs.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
-import {
-  estimateRestartMs,
-  isCrashFree,
-  isLikelyToWork,
-  listCrashingSlots,
-  listWorkingSlots,
-} from '../../swarm/cluster/slot-condition.ts'
-import { STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { type Demand, estimateRestartMs, hasCondition, type SlotCondition } from '../../swarm/cluster/slot-condition.ts'
+import { PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -84,8 +80,15 @@ const countTasks = (entry: ClusterService, cluster: Cluster): TaskCounts => ({
   crashFree: listCrashFreeSlots(entry, cluster).length,
 })
 
+const listWorkingSlots = (entry: ClusterService, cluster: Cluster): readonly Slot[] =>
+  selectSlots(['working', 'unproven'], { proof: PROOF.step, entry, cluster })
+
 const listCrashFreeSlots = (entry: ClusterService, cluster: Cluster): readonly Slot[] =>
-  listWorkingSlots(entry, cluster).filter(slot => isCrashFree(slot, entry, cluster.snapshot.takenAt))
+  selectSlots(['working'], { proof: PROOF.blame, entry, cluster })
+
+/** Only a server must keep its tasks. */
+const selectSlots = (conditions: readonly SlotCondition[], demand: Demand): readonly Slot[] =>
+  demand.entry.kind === 'server' ? demand.entry.slots.filter(slot => hasCondition(slot, conditions, demand)) : []
 
 /** The failure of a finished service that stops its sequence, or `null`. Times after `until` do not count. */
 export function findStepFailure(
@@ -144,16 +147,30 @@ export function checkKeptTasks(finished: FinishedService, cluster: Cluster): Kep
 
 /** A slot is lost if it is down, or if it had no crash before and is in a loop now. */
 function compareTasks(before: TaskCounts, entry: ClusterService, cluster: Cluster): KeptTasks {
-  const now = cluster.snapshot.takenAt
   const isShort = ({ length }: readonly Slot[], count: number): boolean => length < Math.min(count, entry.desired)
-  const working = new Set(listWorkingSlots(entry, cluster))
-  const expected = entry.slots.filter(slot => working.has(slot) || isLikelyToWork(slot, entry, now))
-  if (isShort(expected, before.working)) return { kind: 'fewer-tasks', running: working.size, before: before.working }
-  const crashing = new Set(listCrashingSlots(entry, now))
-  const lasting = expected.filter(slot => !crashing.has(slot))
+  const working = listWorkingSlots(entry, cluster)
+  const isLost = (slot: Slot): boolean =>
+    slot.liveTask === null || hasCondition(slot, ['failing', 'waiting', 'ended'], { proof: PROOF.step, entry, cluster })
+  const expected = entry.slots.filter(slot => !isLost(slot))
+  if (isShort(expected, before.working)) return { kind: 'fewer-tasks', running: working.length, before: before.working }
+  const looping = new Set(findNewLoop(entry, cluster.snapshot.takenAt))
+  const lasting = expected.filter(slot => !looping.has(slot))
   if (isShort(lasting, before.crashFree))
     return { kind: 'fewer-tasks', running: lasting.length, before: before.crashFree }
-  return { kind: isShort([...working], before.working) ? 'open' : 'kept' }
+  return { kind: isShort(working, before.working) ? 'open' : 'kept' }
+}
+
+/**
+ * The slots in which the present version has crashed recently, once one of them has had several crashes. This is a question
+ * about the whole service, because slots that lack room take turns. A slot whose old task still runs is left out.
+ */
+function findNewLoop(entry: ClusterService, now: number): readonly Slot[] {
+  const countCrashes = ({ tasks }: Slot): number =>
+    findFailureSeries(tasks, entry).filter(task => isRecentCrash(task, entry.kind, now)).length
+  const hasOldTask = ({ runningTasks, liveTask }: Slot): boolean =>
+    runningTasks.some(({ template }) => template.version !== liveTask?.template.version)
+  const crashed = entry.slots.filter(slot => countCrashes(slot) > 0 && !hasOldTask(slot))
+  return crashed.some(slot => countCrashes(slot) >= PROOF.newLoop.crashes) ? crashed : []
 }
 
 /** A task that has had no node for longer than a restart takes. A running update waits only for its own tasks. */

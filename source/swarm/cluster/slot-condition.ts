@@ -4,20 +4,19 @@ import { isTerminal } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, DownReason, Slot } from './cluster.ts'
-import { isInCrashLoop, isRecentCrash } from './crash-loops.ts'
+import { isInCrashLoop } from './crash-loops.ts'
 import { SLOW_STARTUP_MS } from './down-reason.ts'
-import { findFailureSeries } from './failure-series.ts'
 import { hasCrashed, hasRecycledItself } from './service-kind.ts'
-import { findProofMs, lifetimeOf, PROOF, type Proof, STEADY_MS } from './stability.ts'
+import { findProofMs, lifetimeOf, type Proof, STEADY_MS } from './stability.ts'
 
 export type SlotCondition =
   /** A task runs, and has given the proof. */
   | 'working'
   /** A task runs, but crashes put the slot in doubt: the task may be the next to crash. */
   | 'unproven'
-  /** A task is on its way, without an error. */
+  /** A task is on its way without an error, or has not run for long enough. */
   | 'starting'
-  /** Swarm tries again after crashes, and no task runs yet. */
+  /** Swarm tries again after crashes, and no task runs steadily yet. */
   | 'failing'
   /** No node accepts the task, or Swarm has created none. */
   | 'waiting'
@@ -36,8 +35,9 @@ export function judgeSlot(slot: Slot, demand?: Demand): SlotCondition {
   const present = readPresentCondition(slot)
   if (demand === undefined || slot.liveTask === null || present === 'finished') return present
   const isInDoubt = isInCrashLoop(demand.entry, slot, demand.cluster) || hasOpenCrashes(slot, demand)
-  if (slot.isRunning) return isInDoubt ? 'unproven' : 'working'
-  return isInDoubt ? 'failing' : present
+  if (isSteady(slot, demand)) return isInDoubt ? 'unproven' : 'working'
+  if (isInDoubt) return 'failing'
+  return present === 'working' ? 'starting' : present
 }
 
 export const hasCondition = (slot: Slot, conditions: readonly SlotCondition[], demand?: Demand): boolean =>
@@ -69,10 +69,11 @@ const CONDITION_BY_REASON: Readonly<Record<Exclude<DownReason['kind'], 'pending'
 
 /** Whether the slot has as many crashes as the proof names, and no later task has outlived them. */
 function hasOpenCrashes({ tasks }: Slot, { proof, entry, cluster }: Demand): boolean {
-  const { crashes: count, withinMs = Number.POSITIVE_INFINITY, run } = proof
+  const { crashes: count, withinMs = Number.POSITIVE_INFINITY, onlyLastTask, run } = proof
   if (count === undefined) return false
   const now = cluster.snapshot.takenAt
-  const crashes = tasks.filter(task => hasCrashed(task, entry.kind) && now - task.stateAt < withinMs).slice(0, count)
+  const ended = listEndedTasks(tasks).slice(0, onlyLastTask ? 1 : undefined)
+  const crashes = ended.filter(task => hasCrashed(task, entry.kind) && now - task.stateAt < withinMs).slice(0, count)
   const [latest] = crashes
   if (latest === undefined || crashes.length < count) return false
   if (run === undefined) return true
@@ -88,45 +89,21 @@ export function isServiceBroken(entry: ClusterService, cluster: Cluster): boolea
   return entry.slots.some(slot => isInCrashLoop(entry, slot, cluster) || (isUnlikelyToRun(slot) && !isRestarting(slot)))
 }
 
-/** Whether the slot has had no recent crash. */
-export const isCrashFree = ({ tasks }: Slot, { kind }: ClusterService, now: number): boolean =>
-  !tasks.some(task => isRecentCrash(task, kind, now))
-
-/**
- * The slots with recent crashes of their present version, once one of them has had several: slots that lack room take
- * turns. A slot whose old task still runs is left out.
- */
-export function listCrashingSlots(entry: ClusterService, now: number): readonly Slot[] {
-  const countCrashes = ({ tasks }: Slot): number =>
-    findFailureSeries(tasks, entry).filter(task => isRecentCrash(task, entry.kind, now)).length
-  const hasOldTask = ({ runningTasks, liveTask }: Slot): boolean =>
-    runningTasks.some(({ template }) => template.version !== liveTask?.template.version)
-  const crashed = entry.slots.filter(slot => countCrashes(slot) > 0 && !hasOldTask(slot))
-  return crashed.some(slot => countCrashes(slot) >= PROOF.newLoop.crashes) ? crashed : []
-}
-
-/** The slots that have a steady task, or restart after one. In a crash loop, their number varies less than `running`. */
-export const listWorkingSlots = (entry: ClusterService, cluster: Cluster): readonly Slot[] =>
-  entry.kind === 'server' ? entry.slots.filter(slot => isWorking(slot, entry, cluster)) : []
-
-/** Whether a slot runs or starts without a recent crash before it, as after a drain or with a slow pull. */
-export function isLikelyToWork(slot: Slot, { kind }: ClusterService, now: number): boolean {
-  const last = slot.tasks.find(({ state }) => isTerminal(state))
-  const followsCrash = last !== undefined && isRecentCrash(last, kind, now)
-  return slot.liveTask !== null && !isUnlikelyToRun(slot) && !followsCrash
-}
-
 /** The longest usual time from the end of a task until its successor is steady. */
 export function estimateRestartMs({ settings: { restart, healthCheck } }: Service): number {
   const firstCheckMs = healthCheck === null ? 0 : healthCheck.startPeriodMs + healthCheck.intervalMs
   return restart.delayMs + SLOW_STARTUP_MS + firstCheckMs + STEADY_MS.tasks
 }
 
-function isWorking(slot: Slot, entry: ClusterService, cluster: Cluster): boolean {
-  if (slot.runningTasks.some(({ stateAt }) => cluster.snapshot.takenAt - stateAt >= STEADY_MS.tasks)) return true
-  const last = slot.tasks.find(({ state }) => isTerminal(state))
-  return last !== undefined && hasJustWorked(last, slot, entry, cluster)
+function isSteady(slot: Slot, { proof: { steadyMs, restart }, entry, cluster }: Demand): boolean {
+  const hasRunLong = ({ stateAt }: Task): boolean =>
+    steadyMs === undefined || cluster.snapshot.takenAt - stateAt >= steadyMs
+  if (slot.runningTasks.some(hasRunLong)) return true
+  const [last] = listEndedTasks(slot.tasks)
+  return restart === 'once' && last !== undefined && hasJustWorked(last, slot, entry, cluster)
 }
+
+const listEndedTasks = (tasks: readonly Task[]): readonly Task[] => tasks.filter(({ state }) => isTerminal(state))
 
 /** Whether the task has just ended after a steady run, and its slot restarts the same version. */
 const hasJustWorked = (task: Task, { liveTask }: Slot, { service }: ClusterService, { snapshot }: Cluster): boolean =>

@@ -22,10 +22,19 @@ export const STEADY_MS = {
 
 /** The evidence that a caller needs before a slot or an update counts as working. An omitted field demands nothing. */
 export type Proof = {
+  /** How long a task must have run. */
+  readonly steadyMs?: number
+  /**
+   * A slot whose steady task has just ended still counts as running while Swarm restarts it. `once`: until the next task
+   * ends too, whatever keeps the slot down. `while-failing`: through further crashes, but only if they keep it down.
+   */
+  readonly restart?: 'once' | 'while-failing'
   /** The number of crashes that put a slot in doubt. */
   readonly crashes?: number
   /** Older crashes and older updates cause no doubt. */
   readonly withinMs?: number
+  /** A crash causes no doubt once a later task has ended in another way, as in a drain. */
+  readonly onlyLastTask?: true
   /** The run that ends the doubt. Without one, only `withinMs` ends it. */
   readonly run?: ProvingRun
 }
@@ -49,6 +58,10 @@ export const PROOF = {
   alert: { crashes: 2, run: { factor: 2, minMs: JUST_FAILED_MS, maxMs: 15 * MINUTE_MS } },
   /** A maintenance counts the tasks that were missing before it. It must decide while a loop has only begun. */
   maintenance: { crashes: 2, withinMs: 2 * MINUTE_MS },
+  /** A sequence counts the slots that work around a step. In a crash loop, this number varies less than `running`. */
+  step: { steadyMs: STEADY_MS.tasks, restart: 'once', crashes: 1, withinMs: RECENT_CRASH_MS, onlyLastTask: true },
+  /** A sequence or a drain is to blame if a slot that has given this proof crashes afterwards. */
+  blame: { steadyMs: STEADY_MS.tasks, restart: 'once', crashes: 1, withinMs: RECENT_CRASH_MS },
   /** A sequence or a drain sees a loop that its own step has begun. */
   newLoop: { crashes: 2 },
   /** The failure of an operation is withdrawn. The run is short, because the user is waiting. */
