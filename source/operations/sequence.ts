@@ -1,7 +1,7 @@
 import { formatList, formatNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { isServiceBroken } from '../swarm/cluster/slot-condition.ts'
+import { hasBrokenSlot } from '../swarm/cluster/slot-condition.ts'
 import type { SecretKind } from '../swarm/rules/secret-rules.ts'
 import {
   formatOperationKind,
@@ -116,7 +116,7 @@ export function listExcusedServices({ operations, rotation }: Sequence, cluster:
   return [...finishedEarlier, ...operations.flatMap(operation => findUpdatedServiceId(operation) ?? [])]
     .filter(id => !repairs.includes(id))
     .flatMap(id => cluster.serviceById.get(id) ?? [])
-    .filter(entry => isServiceBroken(entry, cluster))
+    .filter(entry => hasBrokenSlot(entry, cluster))
 }
 
 /** `null` unless the operation is an update of a single service. */

@@ -1,5 +1,5 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { isServiceBroken } from '../../swarm/cluster/slot-condition.ts'
+import { hasBrokenSlot } from '../../swarm/cluster/slot-condition.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasNoSteadyNewTask, isServiceFailing } from '../../swarm/cluster/versions.ts'
@@ -163,5 +163,5 @@ function findStartOfFailure(
   { cluster, failedBefore }: Context,
 ): RotatedService['failsSince'] {
   if (wasRotated && !failedBefore.has(entry.service.id) && isServiceFailing(entry, cluster)) return 'rotation'
-  return isServiceBroken(entry, cluster) ? 'before' : null
+  return hasBrokenSlot(entry, cluster) ? 'before' : null
 }

@@ -7,7 +7,7 @@ import type { Cluster, ClusterService, DownReason, Slot } from './cluster.ts'
 import { isInCrashLoop } from './crash-loops.ts'
 import { SLOW_STARTUP_MS } from './down-reason.ts'
 import { hasCrashed, hasRecycledItself } from './service-kind.ts'
-import { findProofMs, lifetimeOf, type Proof, STEADY_MS } from './stability.ts'
+import { findProofMs, lifetimeOf, PROOF, type Proof, STEADY_MS } from './stability.ts'
 
 export type SlotCondition =
   /** A task runs, and has given the proof. */
@@ -42,6 +42,12 @@ export function judgeSlot(slot: Slot, demand?: Demand): SlotCondition {
 
 export const hasCondition = (slot: Slot, conditions: readonly SlotCondition[], demand?: Demand): boolean =>
   conditions.includes(judgeSlot(slot, demand))
+
+/** Whether a slot is in a crash loop or will not run by itself. The restart of a task that has worked does not count. */
+export const hasBrokenSlot = (entry: ClusterService, cluster: Cluster): boolean =>
+  entry.slots.some(slot =>
+    hasCondition(slot, ['unproven', 'failing', 'waiting', 'ended'], { proof: PROOF.broken, entry, cluster }),
+  )
 
 /** Whether the slot will probably not run by itself. */
 export const isUnlikelyToRun = (slot: Slot): boolean => hasCondition(slot, ['failing', 'waiting', 'ended'])
@@ -82,13 +88,6 @@ function hasOpenCrashes({ tasks }: Slot, { proof, entry, cluster }: Demand): boo
   return !tasks.slice(0, tasks.indexOf(latest)).some(hasOutlived)
 }
 
-/** Whether the service is in a crash loop, or below its target. The restart of a task that has worked does not count. */
-export function isServiceBroken(entry: ClusterService, cluster: Cluster): boolean {
-  const isRestarting = (slot: Slot): boolean =>
-    slot.downReason?.kind === 'failing' && slot.tasks.some(task => hasJustWorked(task, slot, entry, cluster))
-  return entry.slots.some(slot => isInCrashLoop(entry, slot, cluster) || (isUnlikelyToRun(slot) && !isRestarting(slot)))
-}
-
 /** The longest usual time from the end of a task until its successor is steady. */
 export function estimateRestartMs({ settings: { restart, healthCheck } }: Service): number {
   const firstCheckMs = healthCheck === null ? 0 : healthCheck.startPeriodMs + healthCheck.intervalMs
@@ -99,17 +98,18 @@ function isSteady(slot: Slot, { proof: { steadyMs, restart }, entry, cluster }: 
   const hasRunLong = ({ stateAt }: Task): boolean =>
     steadyMs === undefined || cluster.snapshot.takenAt - stateAt >= steadyMs
   if (slot.runningTasks.some(hasRunLong)) return true
-  const [last] = listEndedTasks(slot.tasks)
-  return restart === 'once' && last !== undefined && hasJustWorked(last, slot, entry, cluster)
+  const ended = listEndedTasks(slot.tasks)
+  const isRestarted = (task: Task): boolean => hasJustWorked(task, slot, entry.service, cluster.snapshot.takenAt)
+  if (restart === 'once') return ended.slice(0, 1).some(isRestarted)
+  return restart === 'while-failing' && slot.downReason?.kind === 'failing' && ended.some(isRestarted)
 }
 
 const listEndedTasks = (tasks: readonly Task[]): readonly Task[] => tasks.filter(({ state }) => isTerminal(state))
 
 /** Whether the task has just ended after a steady run, and its slot restarts the same version. */
-const hasJustWorked = (task: Task, { liveTask }: Slot, { service }: ClusterService, { snapshot }: Cluster): boolean =>
-  isTerminal(task.state) &&
+const hasJustWorked = (task: Task, { liveTask }: Slot, service: Service, now: number): boolean =>
   task.template.version === liveTask?.template.version &&
-  snapshot.takenAt - task.stateAt < estimateRestartMs(service) &&
+  now - task.stateAt < estimateRestartMs(service) &&
   hasRunSteadily(task, service)
 
 /** For a task that was never seen alive, the lifetime must leave time for the restart delay and the start. */

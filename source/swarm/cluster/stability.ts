@@ -58,6 +58,8 @@ export const PROOF = {
   alert: { crashes: 2, run: { factor: 2, minMs: JUST_FAILED_MS, maxMs: 15 * MINUTE_MS } },
   /** A maintenance counts the tasks that were missing before it. It must decide while a loop has only begun. */
   maintenance: { crashes: 2, withinMs: 2 * MINUTE_MS },
+  /** A change treats a service as broken. A single crash of a working task is no reason. */
+  broken: { restart: 'while-failing' },
   /** A sequence counts the slots that work around a step. In a crash loop, this number varies less than `running`. */
   step: { steadyMs: STEADY_MS.tasks, restart: 'once', crashes: 1, withinMs: RECENT_CRASH_MS, onlyLastTask: true },
   /** A sequence or a drain is to blame if a slot that has given this proof crashes afterwards. */

@@ -3,7 +3,7 @@ import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { hasEndedBadly } from './service-kind.ts'
-import { isServiceBroken } from './slot-condition.ts'
+import { hasBrokenSlot } from './slot-condition.ts'
 import { findProofMs, lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
 import { haveSameTasks, isOnlyForced, readPreviousVersion } from './task-version.ts'
 import { findUpdateFailures, findUpdateSlots, hasUnfinishedUpdate } from './update-progress.ts'
@@ -74,7 +74,7 @@ export function isServiceFailing(entry: ClusterService, cluster: Cluster): boole
   const { takenAt } = cluster.snapshot
   const paused = judgePausedUpdate(entry, takenAt)
   if (paused !== null && paused !== 'done') return true
-  return isServiceBroken(entry, cluster) || (isUpdateFailing(entry, takenAt) && hasNoSteadyNewTask(entry, cluster))
+  return hasBrokenSlot(entry, cluster) || (isUpdateFailing(entry, takenAt) && hasNoSteadyNewTask(entry, cluster))
 }
 
 /** Whether no task of the last update has run for long. After an hour, Swarm may have deleted the tasks that have. */
