@@ -7,7 +7,7 @@ import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { mayGetNodeSoon } from '../../swarm/cluster/pending-tasks.ts'
 import { hasRecycledItself } from '../../swarm/cluster/service-kind.ts'
 import { isRecycling, isUnlikelyToRun, judgeSlot } from '../../swarm/cluster/slot-condition.ts'
-import { countDownSteady, STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { countDownSteady, PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { hasEndedByItself } from '../../swarm/life/outcome.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
@@ -143,22 +143,28 @@ function waitForSlot(task: Task, after: Cluster): readonly Wait[] {
 }
 
 function findHalt(slot: Slot, drained: Task, after: Cluster): Halt | null {
-  const { downReason, liveTask, tasks } = slot
+  const { liveTask, tasks } = slot
   const entry = after.serviceById.get(drained.serviceId)
   if (entry === undefined) return null
-  if (keepsFailing(slot, drained, after) && !isRecycling(slot)) return { entry, isFailing: true }
-  const isRefused = downReason?.kind === 'pending' && downReason.error !== ''
-  const hasNoNode = isRefused && liveTask !== null && !mayGetNodeSoon(liveTask, tasks, entry.service, after)
-  return hasNoNode || judgeSlot(slot) === 'ended' ? { entry, isFailing: false } : null
+  if (hasLoopedSinceDrain(slot, drained, after) && !isRecycling(slot)) return { entry, isFailing: true }
+  const condition = judgeSlot(slot)
+  const hasNoNode =
+    condition === 'waiting' && liveTask !== null && !mayGetNodeSoon(liveTask, tasks, entry.service, after)
+  return hasNoNode || condition === 'ended' ? { entry, isFailing: false } : null
 }
 
 /**
- * Whether the slot has failed twice since the drain. A short task history hides these failures. A task that was created
- * long after the drain, and waits for its restart delay, then counts instead.
+ * Whether waiting longer for a slot is useless, because it has failed several times since the drain. Unlike the condition
+ * of the slot, this ignores all earlier crashes. A short task history hides the failures. A task that was created long
+ * after the drain, and waits for its restart delay, then counts instead.
  */
-function keepsFailing({ downReason, liveTask, tasks }: Slot, drained: Task, { nodeById, snapshot }: Cluster): boolean {
+function hasLoopedSinceDrain(
+  { downReason, liveTask, tasks }: Slot,
+  drained: Task,
+  { nodeById, snapshot }: Cluster,
+): boolean {
   const failures = tasks.filter(task => task.createdAt > drained.createdAt && hasEndedByItself(task))
-  if (downReason?.kind === 'failing' && failures.length > 1) return true
+  if (downReason?.kind === 'failing' && failures.length >= PROOF.newLoop.crashes) return true
   const drainedAt = nodeById.get(drained.nodeId)?.node.updatedAt ?? snapshot.takenAt
   const isHistoryShort = [0, 1, 2].includes(snapshot.swarm.historyLimit)
   const awaitsRestart = downReason?.kind === 'failing' || downReason?.kind === 'waiting-to-start'
