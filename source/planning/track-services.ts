@@ -33,6 +33,10 @@ export function countFailure(failures: SlotFailures, last: StoredTask): void {
   }
 }
 
+/**
+ * Whether the simulation predicts that this task fails too. It shares only its thresholds with `judgeSlot`: a simulation has
+ * no readings, and counts each failure when it happens.
+ */
 export function isCrashLooping(failures: SlotFailures, task: StoredTask): boolean {
   const entry = failures.get(slotKey(task))
   return (
@@ -43,13 +47,13 @@ export function isCrashLooping(failures: SlotFailures, task: StoredTask): boolea
   )
 }
 
-/** Includes failures before the simulation, unless the task had already run for a while. */
+/** Like `isCrashLooping`, but a loop from before the simulation counts too, unless the task had outlived it by then. */
 export function keepsFailing(
   { failures, failuresBefore }: { readonly failures: SlotFailures; readonly failuresBefore: SlotFailures },
   task: StoredTask,
 ): boolean {
-  const hasRunLong = task.status.state === 'running' && task.status.at < -PROOF.plan.run.maxMs
-  return isCrashLooping(failures, task) || (isCrashLooping(failuresBefore, task) && !hasRunLong)
+  const hasOutlivedLoop = task.status.state === 'running' && task.status.at < -PROOF.plan.run.maxMs
+  return isCrashLooping(failures, task) || (isCrashLooping(failuresBefore, task) && !hasOutlivedLoop)
 }
 
 /**
