@@ -15,7 +15,7 @@ import { buildCluster, compareServices } from '../swarm/cluster/build-cluster.ts
 import { buildService, dependsOnClock, hasOutdatedKind } from '../swarm/cluster/build-service.ts'
 import type { NodeLookup } from '../swarm/cluster/build-slots.ts'
 import type { Cluster, ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
-import { isTroubled } from '../swarm/cluster/troubled.ts'
+import { isNotable } from '../swarm/cluster/notable.ts'
 import { dateSlotsOf } from '../swarm/life/date-tasks.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
@@ -46,7 +46,7 @@ export class IncrementalCluster {
   #nodeCluster: Cluster = buildNodeCluster({}, [])
   /** The IDs of the services, in the order of their names. */
   #serviceOrder: readonly string[] = []
-  #troubled: readonly ClusterService[] = []
+  #notable: readonly ClusterService[] = []
   /** The swarm's info at the last `takeDiff` that returned a diff. */
   #swarmInfo = readSwarmInfo({})
   /** The time of the reading at the last `takeDiff`, even if that returned `null`. */
@@ -67,7 +67,7 @@ export class IncrementalCluster {
   get troubledParts(): Cluster {
     const { nodes } = this.#nodeCluster.snapshot
     const snapshot = { ...this.#nodeCluster.snapshot, ...readSwarmInfo(this.#info), nodes }
-    return { ...this.#nodeCluster, snapshot, services: this.#troubled, serviceById: this.#clusterServices }
+    return { ...this.#nodeCluster, snapshot, services: this.#notable, serviceById: this.#clusterServices }
   }
 
   replace({ info, nodes, services, tasks, specs }: RecordedState): void {
@@ -114,7 +114,7 @@ export class IncrementalCluster {
     const servicesBefore = this.#rebuildServices(affectedServiceIds)
     if (services.size > 0)
       this.#serviceOrder = [...this.#clusterServices.values()].sort(compareServices).map(({ service }) => service.id)
-    this.#troubled = this.#serviceOrder.flatMap(id => this.#clusterServices.get(id) ?? []).filter(isTroubled)
+    this.#notable = this.#serviceOrder.flatMap(id => this.#clusterServices.get(id) ?? []).filter(isNotable)
     const servicesAfter = [...affectedServiceIds].flatMap(id => this.#clusterServices.get(id) ?? [])
     const tasksAfter = taskChanges.flatMap(change => this.#tasks.get(changedItem(change).id) ?? [])
     for (const keys of [nodes, services, tasks]) keys.clear()

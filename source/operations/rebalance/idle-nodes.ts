@@ -1,7 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import { isSameList } from '../../basics/objects.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { findIrregularSlots, findTroubledServices } from '../../swarm/cluster/troubled.ts'
+import { findIrregularSlots, findNotableServices } from '../../swarm/cluster/notable.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { checkFailures } from '../../swarm/doctor/check-failures.ts'
 import { type CheckResult, groupIntoFinding } from '../../swarm/doctor/finding.ts'
@@ -24,13 +24,13 @@ import { suggestRebalance } from './suggest-rebalance.ts'
  * The slots of a crash loop do not count, because the tip would come and go with each attempt.
  */
 export const checkIdleNodes = memoize((cluster: Cluster): readonly CheckResult[] => {
-  const troubled = findTroubledServices(cluster.services).filter(hasReplicas)
-  const loops = troubled.flatMap(entry => checkFailures(entry, cluster)).filter(({ kind }) => kind === 'crash-loop')
+  const notable = findNotableServices(cluster.services).filter(hasReplicas)
+  const loops = notable.flatMap(entry => checkFailures(entry, cluster)).filter(({ kind }) => kind === 'crash-loop')
   const loopingSlots = new Set(loops.flatMap(({ subjects }) => subjects.map(({ name }) => name)))
   const isMoving = (entry: ClusterService) =>
     isUpdateRunning(entry.service) ||
     findIrregularSlots(entry).some(slot => !loopingSlots.has(slot.name) && isSlotMoving(slot))
-  if (troubled.some(isMoving)) return []
+  if (notable.some(isMoving)) return []
   const isIdle = ({ tasks }: ClusterNode) =>
     !tasks.some(task => {
       const entry = isLive(task.desired) ? cluster.serviceById.get(task.serviceId) : undefined

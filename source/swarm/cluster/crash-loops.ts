@@ -7,9 +7,9 @@ import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, Slot } from './cluster.ts'
 import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from './failure-series.ts'
+import { findNotableSlots } from './notable.ts'
 import { hasCrashed, hasEndedUnexpectedly, type ServiceKind } from './service-kind.ts'
 import { findProofMs, JUST_FAILED_MS, PROOF, RECENT_CRASH_MS } from './stability.ts'
-import { findTroubledSlots } from './troubled.ts'
 
 /** The latest failure comes first. */
 export type FailingSlot = { readonly slot: Slot; readonly failures: readonly [Task, ...Task[]] }
@@ -56,7 +56,7 @@ type Rules = {
 
 /** Does not depend on the clock, so it is cached. */
 const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[] =>
-  findTroubledSlots(entry)
+  findNotableSlots(entry)
     .map(failureFinderOf(entry.service, entry.kind))
     .filter(failing => failing !== null),
 )

@@ -4,7 +4,7 @@ import { type PlacementObstacle, preparePipeline } from '../rules/scheduler-filt
 import type { Node, Resources } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { Cluster, ClusterNode } from './cluster.ts'
+import type { Cluster, ClusterNode, ClusterService } from './cluster.ts'
 import { readTaskNeeds, toPlacementNode, viewCluster } from './scheduler-view.ts'
 
 type NodeEntry = { readonly node: Node }
@@ -119,3 +119,12 @@ export function listNodesForTask(task: Task | null, { nodes, nodeById }: Cluster
 export function findHeadroom({ capacity, manager }: Node): Resources {
   return { nanoCpus: capacity.nanoCpus * 0.1, memoryBytes: capacity.memoryBytes * (manager === null ? 0.1 : 0.25) }
 }
+
+/**
+ * Swarm creates no task for a global service that no node can take, so nothing is pending. A job or a one-shot service
+ * that has run needs no node.
+ */
+export const hasNoNode = ({ service: { mode }, kind, desired, slots }: ClusterService): boolean =>
+  (mode.kind === 'global' || mode.kind === 'global-job') &&
+  desired === 0 &&
+  (kind === 'job' || kind === 'one-shot' ? slots.length === 0 : slots.every(slot => slot.idleReason === null))

@@ -9,39 +9,35 @@ import type { Cluster, ClusterService, ComparableCluster, DownReason, Slot } fro
 import { findCurrentDownReason, findReplacementBlocker, formatStartupState, SLOW_STARTUP_MS } from './down-reason.ts'
 import { isAwaitingRetry } from './jobs.ts'
 import { findPendingCause } from './pending-tasks.ts'
-import { isRecycling } from './slot-condition.ts'
+import { isRecycling, judgeSlot } from './slot-condition.ts'
 import type { StuckSlot } from './stuck-slots.ts'
 import { formatFailureReason, type TaskEnd } from './task-end.ts'
 
-/** The slots that keep a service below its target, and are not simply starting. */
-export const findBrokenSlots = (entry: ClusterService, now: number): readonly Slot[] =>
-  entry.isBelowTarget ? entry.slots.filter(slot => isBroken(slot, entry, now)) : []
+/** The slots that make a shortage a problem: they are down, and not within the usual time for a start or a retry. */
+export const findProblemSlots = (entry: ClusterService, now: number): readonly Slot[] =>
+  entry.isBelowTarget ? entry.slots.filter(slot => isProblem(slot, entry, now)) : []
 
-function isBroken(slot: Slot, entry: ClusterService, now: number): boolean {
-  const { service, running } = entry
-  const { downReason, tasks } = slot
+function isProblem(slot: Slot, entry: ClusterService, now: number): boolean {
+  const { downReason } = slot
   if (downReason === null) return false
-  const downMs = now - (downReason.kind === 'no-task' ? service.updatedAt : downReason.since)
-  const isRequested = tasks[1]?.isRestarted === true || (running > 0 && isRecycling(slot))
-  const delayMs = downReason.kind === 'waiting-to-start' && isRequested ? service.settings.restart.delayMs : 0
-  const isSlow = downMs >= SLOW_STARTUP_MS + delayMs
-  switch (downReason.kind) {
-    case 'under-way':
-      // A pull or a health check can take minutes. `findStuckSlots` finds a task that is stuck in one of them.
-      return isSlow && (running === 0 || (downReason.state !== 'preparing' && downReason.state !== 'starting'))
-    case 'pending':
-      return isSlow || downReason.error !== ''
-    case 'waiting-to-start':
-    case 'stopping':
-      // Swarm waits for the old task, and for the restart delay.
-      return running === 0 ? isSlow : downMs >= Math.max(MAX_STOP_WAIT_MS, delayMs) + SLOW_STARTUP_MS
-    case 'no-task':
-      return isSlow
-    case 'failing':
-      return !isAwaitingRetry(slot, entry)
-    default:
-      return true
+  if (downReason.kind === 'no-task') return now - entry.service.updatedAt >= SLOW_STARTUP_MS
+  const condition = judgeSlot(slot)
+  if (condition === 'starting') return now - downReason.since >= findUsualStartMs(slot, downReason, entry)
+  return condition !== 'failing' || !isAwaitingRetry(slot, entry)
+}
+
+/** How long a starting slot may stay in one step. A service without a running task gets less time. */
+function findUsualStartMs(slot: Slot, reason: DownReason, { service, running }: ClusterService): number {
+  if (reason.kind === 'pending') return SLOW_STARTUP_MS
+  if (reason.kind === 'under-way') {
+    // A pull or a health check can take minutes. `findStuckSlots` finds a task that is stuck in one of them.
+    const mayTakeLong = running > 0 && (reason.state === 'preparing' || reason.state === 'starting')
+    return mayTakeLong ? Number.POSITIVE_INFINITY : SLOW_STARTUP_MS
   }
+  // Swarm waits for the old task, and for the restart delay.
+  const isRequested = slot.tasks[1]?.isRestarted === true || (running > 0 && isRecycling(slot))
+  const delayMs = reason.kind === 'waiting-to-start' && isRequested ? service.settings.restart.delayMs : 0
+  return SLOW_STARTUP_MS + (running === 0 ? delayMs : Math.max(MAX_STOP_WAIT_MS, delayMs))
 }
 
 /** The slots whose old task runs while no node accepts the new one. A task that is stopping may still make room. */

@@ -1,8 +1,8 @@
 import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { findJustFailedSlots } from '../cluster/crash-loops.ts'
-import { findBlockedSlots, findBrokenSlots } from '../cluster/shortage.ts'
-import { findTroubledServices } from '../cluster/troubled.ts'
+import { findNotableServices } from '../cluster/notable.ts'
+import { findBlockedSlots, findProblemSlots } from '../cluster/shortage.ts'
 import { type Finding, isLastingProblem } from './finding.ts'
 import type { Subject } from './subject.ts'
 
@@ -30,7 +30,7 @@ export function findBrokenObjects(cluster: Cluster, findings: readonly Finding[]
   const faults = shown.flatMap(one =>
     one.kind === 'network-fault' ? createObject('swarm', one.id, 'network', [one]) : [],
   )
-  const services = findTroubledServices(cluster.services).flatMap(entry => {
+  const services = findNotableServices(cluster.services).flatMap(entry => {
     const { id, name } = entry.service
     const own = byOwner.get(id)
     return own === undefined ? [] : [createObject('service', id, name, own, collectSlots(entry, own, cluster))]
@@ -84,7 +84,7 @@ const RUNNING_KINDS: ReadonlySet<Finding['kind']> = new Set(['stop-overdue', 'du
 function collectSlots(entry: ClusterService, findings: readonly Finding[], cluster: Cluster): readonly Slot[] {
   const subjects = findings.flatMap(({ kind, subjects }) => (RUNNING_KINDS.has(kind) ? [] : subjects))
   const now = cluster.snapshot.takenAt
-  const others = [...findBrokenSlots(entry, now), ...findJustFailedSlots(entry, now), ...findBlockedSlots(entry)]
+  const others = [...findProblemSlots(entry, now), ...findJustFailedSlots(entry, now), ...findBlockedSlots(entry)]
   const keys = new Set([
     ...subjects.flatMap(one => (one.kind === 'slot' ? [one.slot] : [])),
     ...others.map(({ key }) => key),

@@ -1,7 +1,7 @@
 import { formatList } from '../../basics/name-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
-import { findIrregularServices, findIrregularSlots } from '../cluster/troubled.ts'
+import { findIrregularServices, findIrregularSlots } from '../cluster/notable.ts'
 import { isUpdateRunning } from '../cluster/update-progress.ts'
 import { findStopBegin } from '../life/task-times.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'

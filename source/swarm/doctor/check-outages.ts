@@ -4,10 +4,10 @@ import { MINUTE_MS } from '../../basics/time-units.ts'
 import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { groupByCause, toFailureFacts } from '../cluster/failure-series.ts'
+import { findNotableServices, findNotableSlots } from '../cluster/notable.ts'
 import { endsByItself } from '../cluster/service-kind.ts'
 import { judgeSlot } from '../cluster/slot-condition.ts'
 import { JUST_FAILED_MS, PROOF, RECENT_CRASH_MS } from '../cluster/stability.ts'
-import { findTroubledServices, findTroubledSlots } from '../cluster/troubled.ts'
 import { MAX_REPORT_DELAY_MS } from '../life/node-times.ts'
 import type { Task } from '../snapshot/task.ts'
 import {
@@ -72,7 +72,7 @@ type LostTask = { readonly slot: Slot; readonly task: Task }
 
 /** The restarts of each engine by the ID of its node, the latest first. */
 const groupRestarts = memoize((services: readonly ClusterService[]) => {
-  const restarts = groupByCause(findTroubledServices(services).flatMap(listLostTasks), ({ task }) =>
+  const restarts = groupByCause(findNotableServices(services).flatMap(listLostTasks), ({ task }) =>
     toFailureFacts(task),
   )
   return Map.groupBy(restarts, ([{ task }]) => task.nodeId)
@@ -80,7 +80,7 @@ const groupRestarts = memoize((services: readonly ClusterService[]) => {
 
 /** Other kinds of services have lost a run, which is their own problem. */
 const listLostTasks = memoize((entry: ClusterService): readonly LostTask[] =>
-  (endsByItself(entry.kind) ? [] : findTroubledSlots(entry))
+  (endsByItself(entry.kind) ? [] : findNotableSlots(entry))
     .filter(({ tasks }) => tasks.some(isLostWithEngine))
     .flatMap(slot => slot.tasks.filter(isLostWithEngine).map(task => ({ slot, task }))),
 )

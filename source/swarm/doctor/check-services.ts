@@ -7,8 +7,8 @@ import { readAcceptance } from '../cluster/accepted-risk.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts'
 import type { MissingData } from '../cluster/local-data.ts'
 import { explainMissingData, findMissingData, isPath, mayHaveLeftData } from '../cluster/local-data.ts'
+import { findNotableServices } from '../cluster/notable.ts'
 import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
-import { findTroubledServices } from '../cluster/troubled.ts'
 import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
 import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
 import { formatSubjects, serviceSubject, slotSubject } from './subject.ts'
@@ -82,7 +82,7 @@ export const checkLabels = ({ services }: JoinedParts): readonly CheckResult[] =
 
 /** Finds services that do not run on the nodes with their data. */
 export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
-  findTroubledServices(cluster.services).flatMap(entry => {
+  findNotableServices(cluster.services).flatMap(entry => {
     if (!mayHaveLeftData(entry)) return []
     const [first, ...others] = entry.slots.flatMap(slot => findMissingData(slot, cluster) ?? [])
     if (first === undefined) return []

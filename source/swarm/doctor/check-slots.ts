@@ -4,11 +4,12 @@ import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { formatStartupState, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { explainTaskState } from '../cluster/explain-state.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../cluster/jobs.ts'
+import { findNotableServices, isIrregular } from '../cluster/notable.ts'
 import { explainPendingTasks, findPendingCause, findUnusedNode } from '../cluster/pending-tasks.ts'
-import { evaluatePlacement, explainMissingNodes } from '../cluster/placement.ts'
-import { findBrokenSlots, formatShortage, formatShortageCause } from '../cluster/shortage.ts'
+import { evaluatePlacement, explainMissingNodes, hasNoNode } from '../cluster/placement.ts'
+import { findProblemSlots, formatShortage, formatShortageCause } from '../cluster/shortage.ts'
+import { judgeSlot } from '../cluster/slot-condition.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
-import { findIrregularSlots, findTroubledServices, hasNoNode, isIrregular } from '../cluster/troubled.ts'
 import { explainError } from '../errors/explain-error.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import { checkFailures } from './check-failures.ts'
@@ -18,8 +19,9 @@ import { formatSubjects, serviceSubject, slotSubject } from './subject.ts'
 /** Finds slots that should run and do not. Slots of a service with the same reason share a finding. */
 export function checkSlots(cluster: Cluster): readonly CheckResult[] {
   const { services, snapshot } = cluster
-  return findTroubledServices(services).flatMap(service => {
+  return findNotableServices(services).flatMap(service => {
     const failures = checkFailures(service, cluster)
+    // A shortcut for the many services that have failures only in their history.
     if (!isIrregular(service)) return failures
     const causes = [
       ...failures.filter(({ kind }) => kind === 'crash-loop'),
@@ -41,37 +43,27 @@ const LONG_PENDING_MS = MINUTE_MS
 
 function findPending(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const now = cluster.snapshot.takenAt
-  const waiting = findIrregularSlots(service).flatMap(slot => {
+  const waiting = service.slots.flatMap(slot => {
     const { downReason } = slot
     if (downReason?.kind !== 'pending' || (downReason.error === '' && now - downReason.since < LONG_PENDING_MS))
       return []
     return [{ slot, error: slot.liveTask?.error ?? '', since: downReason.since }]
   })
-  return [...Map.groupBy(waiting, ({ error }) => error)].flatMap(([error, group], index) =>
-    groupIntoFinding(
+  return [...Map.groupBy(waiting, ({ error }) => error)].flatMap(([error, group], index) => {
+    const slots = group.map(({ slot }) => slot)
+    const firstTask = slots[0]?.liveTask ?? null
+    return groupIntoFinding(
       group.map(({ slot, since }) => slotSubject(service, slot, { since })),
       {
         id: `pending ${service.service.id} ${index}`,
         kind: 'pending',
         severity: rateShortage(service),
         service: service.service.name,
-        isDropped: group
-          .slice(0, 1)
-          .some(
-            ({ slot: { liveTask } }) =>
-              liveTask !== null && findUnusedNode(liveTask, service.service, cluster) !== null,
-          ),
-        cause:
-          error &&
-          (explainPendingSlots(
-            service,
-            group.map(({ slot }) => slot),
-            cluster,
-          ) ??
-            error),
+        isDropped: firstTask !== null && findUnusedNode(firstTask, service.service, cluster) !== null,
+        cause: error && (explainPendingSlots(service, slots, cluster) ?? error),
       },
-    ),
-  )
+    )
+  })
 }
 
 function explainPendingSlots({ service }: ClusterService, slots: readonly Slot[], cluster: Cluster): string | null {
@@ -81,9 +73,9 @@ function explainPendingSlots({ service }: ClusterService, slots: readonly Slot[]
   return explainMissingNodes(service, cluster.nodeById) ?? explainPendingTasks(service, tasks, cluster)
 }
 
-/** Stuck tasks in the same step share a finding. */
+/** A task is stuck if it stays in one step of its start for much too long. Tasks in the same step share a finding. */
 function findStuckTasks(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
-  const stuck = findStuckSlots({ ...service, slots: findIrregularSlots(service) }, cluster.snapshot.takenAt)
+  const stuck = findStuckSlots(service, cluster.snapshot.takenAt)
   return [...Map.groupBy(stuck, ({ downReason }) => downReason.state)].flatMap(([state, group]) => {
     const [first] = group
     if (first?.liveTask == null) return []
@@ -108,8 +100,8 @@ function findStuckTasks(service: ClusterService, cluster: Cluster): readonly Che
 function findBelowTarget(entry: ClusterService, cluster: Cluster, isExplained: boolean): readonly CheckResult[] {
   const { service, kind, isBelowTarget, running, desired } = entry
   if (!isBelowTarget) return []
-  const broken = findBrokenSlots(entry, cluster.snapshot.takenAt)
-  const ended = broken.filter(({ downReason }) => downReason?.kind === 'ended')
+  const down = findProblemSlots(entry, cluster.snapshot.takenAt)
+  const ended = down.filter(slot => judgeSlot(slot) === 'ended')
   if (isExplained && ended.length === 0) return []
   const lastTask = ended[0]?.tasks[0] ?? null
   return [
@@ -118,20 +110,20 @@ function findBelowTarget(entry: ClusterService, cluster: Cluster, isExplained: b
       kind: 'short',
       severity: rateShortage(entry),
       subjects: [serviceSubject(entry)],
-      ...(broken.length === 0 && !lacksNewTasks(entry, cluster.snapshot.takenAt) && { phase: 'starting' }),
+      ...(down.length === 0 && !lacksNewTasks(entry, cluster.snapshot.takenAt) && { phase: 'starting' }),
       running,
       desired,
       serviceKind: kind,
       cause: formatShortageCause(ended.length > 0 ? { service, slots: ended } : entry, cluster),
       lastTask,
       lastCause: lastTask === null ? '' : explainError(lastTask, cluster).cause,
-      hasTaskOnDownNode: broken.some(({ downReason }) => downReason?.kind === 'on-down-node'),
+      hasTaskOnDownNode: down.some(({ downReason }) => downReason?.kind === 'on-down-node'),
       spec: service,
     },
   ]
 }
 
-/** A job has no slots for the tasks that Swarm has not created. */
+/** Whether Swarm has not created the missing tasks of a job in time. No slot shows that. */
 function lacksNewTasks({ service, slots }: ClusterService, now: number): boolean {
   if (slots.some(({ downReason }) => downReason !== null)) return false
   const changedAt = slots.reduce((at, { tasks }) => Math.max(at, tasks[0]?.stateAt ?? 0), service.updatedAt)
@@ -156,7 +148,7 @@ function findMissingNodes(entry: ClusterService, { nodes, nodeById }: Cluster): 
 }
 
 function findOverdueRuns(entry: ClusterService, now: number): readonly CheckResult[] {
-  const subjects = findIrregularSlots(entry).flatMap(slot =>
+  const subjects = entry.slots.flatMap(slot =>
     slot.idleReason?.kind === 'next-run' && now - slot.idleReason.at >= OVERDUE_MS
       ? [slotSubject(entry, slot, { since: slot.idleReason.at })]
       : [],

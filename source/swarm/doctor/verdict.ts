@@ -1,11 +1,11 @@
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../cluster/cluster.ts'
+import { findNotableNodes, isNotable } from '../cluster/notable.ts'
 import { findMember } from '../cluster/quorum.ts'
 import { formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
 import { isRecycling } from '../cluster/slot-condition.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
 import { formatFailureReason } from '../cluster/task-end.ts'
-import { findNotableNodes, isTroubled } from '../cluster/troubled.ts'
 import { formatStalledUpdate } from '../cluster/updates.ts'
 import type { Service } from '../snapshot/service.ts'
 import { formatNodeName } from '../snapshot/task.ts'
@@ -62,7 +62,7 @@ export function listSwarmProblems(cluster: Cluster, findings: readonly Finding[]
     }),
     ...cluster.services
       .filter(({ service }) => byOwner.has(service.id))
-      .filter(isTroubled)
+      .filter(isNotable)
       .flatMap(entry => {
         const { id, name } = entry.service
         return attachObject(

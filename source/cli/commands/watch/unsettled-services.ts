@@ -5,7 +5,7 @@
 
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
-import { findBrokenSlots } from '../../../swarm/cluster/shortage.ts'
+import { findProblemSlots } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition, isRecycling } from '../../../swarm/cluster/slot-condition.ts'
 import { PROOF } from '../../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
@@ -29,7 +29,7 @@ export function isNormalStart({ object, kind, severity, isStarting }: SwarmProbl
   // Without a history, a crash loop looks like a start.
   if (isStarting && severity === 'degraded') return isHistoryKept || areTasksRequested || isUpdateRunning(entry.service)
   const isFirstStart = !hasServiceRun(entry) || (isHistoryKept && areTasksRequested)
-  const slow = findBrokenSlots(entry, cluster.snapshot.takenAt)
+  const slow = findProblemSlots(entry, cluster.snapshot.takenAt)
   const isUnderWay = slow.length > 0 && slow.every(({ downReason }) => downReason?.kind === 'under-way')
   return isFirstStart && (isStarting === true || isUnderWay)
 }

@@ -1,7 +1,7 @@
 import { splitGraphemes } from '../../../basics/cells.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { isDraining } from '../../../swarm/cluster/find-activity.ts'
-import { hasNoNode } from '../../../swarm/cluster/troubled.ts'
+import { hasNoNode } from '../../../swarm/cluster/placement.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { joinRows, type Row, span } from '../../../text/row.ts'
 import { nodeNames } from '../../../text/short-names.ts'

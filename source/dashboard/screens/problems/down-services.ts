@@ -1,7 +1,7 @@
 import { formatNames } from '../../../basics/name-lists.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
+import { findIrregularServices } from '../../../swarm/cluster/notable.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
-import { findIrregularServices } from '../../../swarm/cluster/troubled.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import type { State } from '../../state/state.ts'

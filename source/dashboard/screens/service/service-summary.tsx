@@ -12,9 +12,9 @@ import {
   formatServiceMode,
   formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
+import { hasNoNode } from '../../../swarm/cluster/placement.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { shortenStartError } from '../../../swarm/cluster/task-end.ts'
-import { hasNoNode } from '../../../swarm/cluster/troubled.ts'
 import {
   describeUpdate,
   findStalledUpdate,

@@ -5,9 +5,9 @@ import { joinedPartsOf, memoizeUntilChanged } from '../../../swarm/cluster/build
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
 import { formatTaskPorts } from '../../../swarm/cluster/docker-format.ts'
 import { hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
+import { findNotableServices, findNotableSlots, findOldestRecentFailure } from '../../../swarm/cluster/notable.ts'
 import { findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
-import { findOldestRecentFailure, findTroubledServices, findTroubledSlots } from '../../../swarm/cluster/troubled.ts'
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
@@ -113,7 +113,7 @@ function allTasks(cluster: Cluster): readonly TaskRow[] {
 const orderAllTasks = memoizeLast((cluster: JoinedParts, since: number): readonly TaskRow[] => {
   const rows = [...cluster.services.flatMap(tasksOfService), ...tasksWithoutService(cluster)]
   const urgencies = new Map<Task, number>()
-  for (const slot of findTroubledServices(cluster.services).flatMap(findTroubledSlots)) {
+  for (const slot of findNotableServices(cluster.services).flatMap(findNotableSlots)) {
     const task = slot.downReason === null ? null : findMostRelevantTask(slot)
     if (task !== null) urgencies.set(task, rateSlotUrgency(slot))
   }

@@ -1,26 +1,28 @@
+/*
+ * Filters for speed, which decide nothing. Checks that depend on the clock run for every reading, but only on the *notable*
+ * objects: those that can have a problem. A notable service or slot is *irregular* if the reason is not only in its history.
+ */
+
 import { memoize } from '../../basics/memoize.ts'
 import { hasFailedOrWasLost } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterNode, ClusterService, JoinedParts, Slot } from './cluster.ts'
 import { findReplacementBlocker } from './down-reason.ts'
 import { mayHaveLeftData } from './local-data.ts'
+import { hasNoNode } from './placement.ts'
 import { countsAsFailure } from './service-kind.ts'
 import { isAgentProbablyStopped } from './stopped-agent.ts'
 
-/**
- * The services that can have a problem, now or when time has passed. Checks that depend on the clock run for every
- * reading, but only on these services. A check for a new kind of problem may need a new condition here.
- */
-export const findTroubledServices = memoize((services: readonly ClusterService[]): readonly ClusterService[] =>
-  services.filter(isTroubled),
+/** A check for a new kind of problem may need a new condition here. */
+export const findNotableServices = memoize((services: readonly ClusterService[]): readonly ClusterService[] =>
+  services.filter(isNotable),
 )
 
-export const isTroubled = memoize(
+export const isNotable = memoize(
   (entry: ClusterService): boolean =>
-    isIrregular(entry) || findTroubledSlots(entry).length > 0 || mayHaveLeftData(entry),
+    isIrregular(entry) || findNotableSlots(entry).length > 0 || mayHaveLeftData(entry),
 )
 
-/** Whether the trouble is in the present. Most troubled services only have failures in their history. */
 export const isIrregular = memoize(
   (entry: ClusterService): boolean =>
     entry.isBelowTarget ||
@@ -44,20 +46,11 @@ const isSlotIrregular = (slot: Slot): boolean =>
   findReplacementBlocker(slot) !== null
 
 /** The irregular slots, and those with a failed task. */
-export const findTroubledSlots = memoize(({ slots, kind }: ClusterService): readonly Slot[] =>
+export const findNotableSlots = memoize(({ slots, kind }: ClusterService): readonly Slot[] =>
   slots.filter(slot => isSlotIrregular(slot) || slot.tasks.some(task => countsAsFailure(task, kind))),
 )
 
-/**
- * Swarm creates no task for a global service that no node can take, so nothing is pending. A job or a one-shot service
- * that has run needs no node.
- */
-export const hasNoNode = ({ service: { mode }, kind, desired, slots }: ClusterService): boolean =>
-  (mode.kind === 'global' || mode.kind === 'global-job') &&
-  desired === 0 &&
-  (kind === 'job' || kind === 'one-shot' ? slots.length === 0 : slots.every(slot => slot.idleReason === null))
-
-/** Like `findTroubledServices`: the managers, and the workers that are not simply ready and active. */
+/** The managers, and the workers that are not simply ready and active. */
 export const findNotableNodes = memoize((nodes: readonly ClusterNode[]): readonly ClusterNode[] =>
   nodes.filter(entry => {
     const { role, manager, state, availability } = entry.node
