@@ -2,8 +2,9 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatImage } from '../../swarm/cluster/docker-format.ts'
+import { isUpdateFailing, judgePausedUpdate } from '../../swarm/cluster/update-condition.ts'
 import { explainStoppedUpdate } from '../../swarm/cluster/update-progress.ts'
-import { findRollbackTarget, isUpdateFailing, judgePausedUpdate } from '../../swarm/cluster/versions.ts'
+import { findRollbackTarget } from '../../swarm/cluster/versions.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 
 /** The risks of every `docker service update`, whatever it changes. */

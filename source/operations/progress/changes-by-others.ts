@@ -2,10 +2,12 @@
  * Colleagues and pipelines change the swarm after a confirmation too. These rules compare the reading before each step of a
  * sequence with the reading that the user has confirmed.
  */
+
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasDeployToUndo } from '../../swarm/cluster/task-version.ts'
+import { isServiceFailing } from '../../swarm/cluster/update-condition.ts'
 import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import { findRollbackTarget, isServiceFailing } from '../../swarm/cluster/versions.ts'
+import { findRollbackTarget } from '../../swarm/cluster/versions.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'

@@ -1,12 +1,12 @@
 import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { Cluster, ClusterService } from './cluster.ts'
+import type { ClusterService } from './cluster.ts'
 import { hasEndedBadly } from './service-kind.ts'
-import { hasBrokenSlot } from './slot-condition.ts'
-import { findProofMs, lifetimeOf, PROOF, STEADY_MS } from './stability.ts'
+import { lifetimeOf, PROOF } from './stability.ts'
 import { haveSameTasks, isOnlyForced, readPreviousVersion } from './task-version.ts'
-import { findUpdateFailures, findUpdateSlots, hasUnfinishedUpdate } from './update-progress.ts'
+import { isUpdateFailing, judgePausedUpdate } from './update-condition.ts'
+import { hasUnfinishedUpdate } from './update-progress.ts'
 
 /** Whether a rollback leads to another version than the present one, and not to one that was rolled back. */
 export const hasVersionToReturnTo = (service: Service): boolean =>
@@ -41,51 +41,6 @@ function hasNeverWorked({ service, kind, slots }: ClusterService, now: number): 
 }
 
 /**
- * The state of the new version in a paused update. `failing`: its tasks fail, or have not shown that they work. `working`:
- * they have run for a while, and some slots have old tasks. `done`: all slots run it.
- */
-export type PausedUpdate = 'failing' | 'working' | 'done'
-
-/** `null` without a paused update. */
-export function judgePausedUpdate(entry: ClusterService, now: number): PausedUpdate | null {
-  const state = entry.service.update?.state
-  if (state !== 'paused' && state !== 'rollback_paused') return null
-  const slots = findUpdateSlots(entry)
-  const renewed = slots.filter(({ stage }) => stage !== 'old')
-  const failures = findUpdateFailures(entry)
-  const works = renewed.length > 0 && renewed.every(one => one.stage === 'new' && isProven(one.task, failures, now))
-  if (!works) return 'failing'
-  return renewed.length === slots.length ? 'done' : 'working'
-}
-
-/** Whether the last update has brought tasks that fail, and none that has worked. A rollback is then the way out. */
-export function isUpdateFailing(entry: ClusterService, now: number): boolean {
-  const { update } = entry.service
-  if (update === null || update.state.startsWith('rollback')) return false
-  if (update.state === 'paused') return judgePausedUpdate(entry, now) === 'failing'
-  const tasks = listTasksSince(entry, update.startedAt ?? 0)
-  const failures = tasks.filter(task => hasEndedBadly(task, entry.kind))
-  const hasCompleted = entry.kind !== 'server' && tasks.some(({ state }) => state === 'complete')
-  return failures.length > 0 && !hasCompleted && !tasks.some(task => isProven(task, failures, now))
-}
-
-/** Whether the service is broken, or has a version that is in doubt: its update is paused, or is new and has had a crash. */
-export function isServiceFailing(entry: ClusterService, cluster: Cluster): boolean {
-  const { takenAt } = cluster.snapshot
-  const paused = judgePausedUpdate(entry, takenAt)
-  if (paused !== null && paused !== 'done') return true
-  return hasBrokenSlot(entry, cluster) || (isUpdateFailing(entry, takenAt) && hasNoSteadyNewTask(entry, cluster))
-}
-
-/** Whether no task of the last update has run for long. After an hour, Swarm may have deleted the tasks that have. */
-export function hasNoSteadyNewTask(entry: ClusterService, { snapshot: { takenAt } }: Cluster): boolean {
-  const since = entry.service.update?.startedAt ?? 0
-  const hasRunLong = ({ state, createdAt, stateAt }: Task): boolean =>
-    createdAt >= since && (state === 'running' ? takenAt : stateAt) - createdAt > STEADY_MS.sequence
-  return takenAt - since < HOUR_MS && !entry.slots.some(({ tasks }) => tasks.some(hasRunLong))
-}
-
-/**
  * The previous version of a service, while a rollback to it may be needed: the update has not finished, or none of its
  * tasks has worked. Otherwise `null`.
  */
@@ -108,9 +63,3 @@ function hasWorked(entry: ClusterService): boolean {
 
 const listTasksSince = ({ slots }: ClusterService, since: number): readonly Task[] =>
   slots.flatMap(({ tasks }) => tasks.filter(({ createdAt }) => createdAt >= since))
-
-/** Whether a task has run for a while, and clearly longer than the tasks that failed by their version. */
-function isProven(task: Task, failures: readonly Task[], now: number): boolean {
-  if (task.state !== 'running') return task.state !== 'pending' && lifetimeOf(task) >= PROOF.version.run.maxMs
-  return now - task.stateAt >= findProofMs(failures, PROOF.version.run)
-}

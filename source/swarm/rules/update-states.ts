@@ -13,6 +13,9 @@ export type UpdateState = (typeof UPDATE_STATES)[number]
 export const isUpdatingState = (state: string | null | undefined): boolean =>
   state === 'updating' || state === 'rollback_started'
 
+export const isPausedState = (state: string | null | undefined): boolean =>
+  state === 'paused' || state === 'rollback_paused'
+
 /** Whether an update or a rollback runs or is paused. */
 export const isUnfinishedUpdateState = (state: string | null | undefined): boolean =>
-  isUpdatingState(state) || state === 'paused' || state === 'rollback_paused'
+  isUpdatingState(state) || isPausedState(state)

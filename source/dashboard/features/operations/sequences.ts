@@ -34,7 +34,7 @@ import {
 import type { OperationResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { compareEngineVersions } from '../../../swarm/cluster/engine-versions.ts'
-import { isServiceFailing } from '../../../swarm/cluster/versions.ts'
+import { isServiceFailing } from '../../../swarm/cluster/update-condition.ts'
 import { withOperations } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { RunningSequence } from '../../state/operations.ts'

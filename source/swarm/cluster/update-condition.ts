@@ -1,0 +1,79 @@
+import { HOUR_MS } from '../../basics/time-units.ts'
+import { isPausedState } from '../rules/update-states.ts'
+import type { Task } from '../snapshot/task.ts'
+import type { Cluster, ClusterService } from './cluster.ts'
+import { hasEndedBadly } from './service-kind.ts'
+import { hasBrokenSlot } from './slot-condition.ts'
+import { findProofMs, lifetimeOf, PROOF, type Proof, STEADY_MS } from './stability.ts'
+import { findUpdateFailures, findUpdateSlots, isUpdateRunning } from './update-progress.ts'
+
+/** The condition of the latest update or rollback of a service. */
+export type UpdateCondition =
+  /** The service was never updated. */
+  | 'none'
+  /** No new task has failed, and none has given the proof yet. */
+  | 'unproven'
+  /** New tasks have failed, and none has given the proof. In a paused update, each new task must give it. */
+  | 'failing'
+  /** The new tasks work, and some slots still have old ones. */
+  | 'working'
+  /** The new tasks work, and no slot is left to update, even if Swarm keeps the update paused. */
+  | 'done'
+
+type UpdateProof = Proof & Required<Pick<Proof, 'run'>>
+
+export function judgeUpdate(entry: ClusterService, now: number, proof: UpdateProof = PROOF.version): UpdateCondition {
+  const { service, kind, slots } = entry
+  if (service.update === null) return 'none'
+  if (isPausedState(service.update.state)) return judgePause(entry, now, proof)
+  const since = service.update.startedAt ?? 0
+  const newTasks = slots.flatMap(({ tasks }) => tasks.filter(({ createdAt }) => createdAt >= since))
+  const failures = newTasks.filter(task => hasEndedBadly(task, kind))
+  const hasCompleted = kind !== 'server' && newTasks.some(({ state }) => state === 'complete')
+  if (hasCompleted || newTasks.some(task => isProven(task, failures, now, proof)))
+    return isUpdateRunning(service) ? 'working' : 'done'
+  return failures.length > 0 ? 'failing' : 'unproven'
+}
+
+/** A pause shows that a new task has failed, even if Swarm has deleted it. So a paused update is never `unproven`. */
+export type PausedUpdate = Extract<UpdateCondition, 'failing' | 'working' | 'done'>
+
+/** Like `judgeUpdate`, but `null` unless the update or rollback is paused. */
+export const judgePausedUpdate = (entry: ClusterService, now: number): PausedUpdate | null =>
+  isPausedState(entry.service.update?.state) ? judgePause(entry, now, PROOF.version) : null
+
+/** Like `judgeUpdate`, but a rollback does not count. If an update fails, a rollback is the way out. */
+export const isUpdateFailing = (entry: ClusterService, now: number, proof?: UpdateProof): boolean =>
+  !entry.service.update?.state.startsWith('rollback') && judgeUpdate(entry, now, proof) === 'failing'
+
+/** Whether the service is broken, or has a version that is in doubt: its update is paused, or is new and has had a crash. */
+export function isServiceFailing(entry: ClusterService, cluster: Cluster): boolean {
+  const { takenAt } = cluster.snapshot
+  const paused = judgePausedUpdate(entry, takenAt)
+  if (paused !== null && paused !== 'done') return true
+  return hasBrokenSlot(entry, cluster) || (isUpdateFailing(entry, takenAt) && hasNoSteadyNewTask(entry, cluster))
+}
+
+/** Whether no task of the last update has run for long. After an hour, Swarm may have deleted the tasks that have. */
+export function hasNoSteadyNewTask(entry: ClusterService, { snapshot: { takenAt } }: Cluster): boolean {
+  const since = entry.service.update?.startedAt ?? 0
+  const hasRunLong = ({ state, createdAt, stateAt }: Task): boolean =>
+    createdAt >= since && (state === 'running' ? takenAt : stateAt) - createdAt > STEADY_MS.sequence
+  return takenAt - since < HOUR_MS && !entry.slots.some(({ tasks }) => tasks.some(hasRunLong))
+}
+
+function judgePause(entry: ClusterService, now: number, proof: UpdateProof): PausedUpdate {
+  const slots = findUpdateSlots(entry)
+  const reached = slots.filter(({ stage }) => stage !== 'old')
+  const failures = findUpdateFailures(entry)
+  const works =
+    reached.length > 0 && reached.every(one => one.stage === 'new' && isProven(one.task, failures, now, proof))
+  if (!works) return 'failing'
+  return reached.length === slots.length ? 'done' : 'working'
+}
+
+/** Whether a task has clearly outlived the failed ones. A task that has ended needs the longest run of the proof. */
+function isProven(task: Task, failures: readonly Task[], now: number, { run }: UpdateProof): boolean {
+  if (task.state !== 'running') return task.state !== 'pending' && lifetimeOf(task) >= run.maxMs
+  return now - task.stateAt >= findProofMs(failures, run)
+}
