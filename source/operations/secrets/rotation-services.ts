@@ -1,7 +1,8 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasBrokenSlot } from '../../swarm/cluster/slot-condition.ts'
+import { PROOF } from '../../swarm/cluster/stability.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
-import { hasNoSteadyNewTask, isServiceFailing } from '../../swarm/cluster/update-condition.ts'
+import { isServiceFailing, judgeUpdate } from '../../swarm/cluster/update-condition.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'
@@ -126,7 +127,7 @@ function describeService(entry: ClusterService, rotation: Rotation, context: Con
   const earlierStep = earlier?.wayBack.operations.find(({ serviceId }) => serviceId === service.id)
   const undoOfEarlier = earlierStep ? listOpenChanges(earlierStep, entry).filter(({ to }) => to !== '') : []
   const undoOfLastUpdate = listUndoOfLastUpdate(service, files)
-  const wasJustRotated = undoOfLastUpdate.length > 0 && (resumesUpdate(entry) || hasNoSteadyNewTask(entry, cluster))
+  const wasJustRotated = undoOfLastUpdate.length > 0 && isUpdateInDoubt(entry, cluster)
   const failsSince = findStartOfFailure(entry, earlierStep !== undefined || wasJustRotated, context)
   const stage = findStage(entry, hasAllVersions, cluster)
 
@@ -141,6 +142,11 @@ function describeService(entry: ClusterService, rotation: Rotation, context: Con
   const changes = files.map(file => ({ ...file, from: findOldVersion(file.to) ?? '' }))
   const undo = undoSoFar.length > 0 ? undoSoFar : files.map(file => ({ ...file, to: '' }))
   return { entry, stage, failsSince, changes, undo }
+}
+
+function isUpdateInDoubt(entry: ClusterService, { snapshot }: Cluster): boolean {
+  const condition = judgeUpdate(entry, snapshot.takenAt, PROOF.recentUpdate)
+  return condition === 'unproven' || condition === 'failing' || resumesUpdate(entry)
 }
 
 const isNewerThan = ({ isStored, versions }: NewVersion, { updatedAt }: Service): boolean =>

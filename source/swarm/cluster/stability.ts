@@ -70,6 +70,8 @@ export const PROOF = {
   operation: { run: { factor: 2, minMs: 30 * SECOND_MS, maxMs: 10 * MINUTE_MS } },
   /** A plan predicts a loop. Few crashes are enough, because a simulated failure repeats. */
   plan: { crashes: 2, run: fixedRun(MINUTE_MS) },
+  /** A failure of a service is blamed on its update. After an hour, Swarm may have deleted the tasks that have worked. */
+  recentUpdate: { withinMs: HOUR_MS, run: fixedRun(STEADY_MS.sequence) },
   /** The warnings that protect a rollback end. A task that fails after `maxMs` does not fail because of its version. */
   version: { run: { factor: 2, minMs: 5 * MINUTE_MS, maxMs: HOUR_MS } },
 } as const satisfies Record<string, Proof>

@@ -1,15 +1,14 @@
-import { HOUR_MS } from '../../basics/time-units.ts'
 import { isPausedState } from '../rules/update-states.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { hasEndedBadly } from './service-kind.ts'
 import { hasBrokenSlot } from './slot-condition.ts'
-import { findProofMs, lifetimeOf, PROOF, type Proof, STEADY_MS } from './stability.ts'
+import { findProofMs, lifetimeOf, PROOF, type Proof } from './stability.ts'
 import { findUpdateFailures, findUpdateSlots, isUpdateRunning } from './update-progress.ts'
 
 /** The condition of the latest update or rollback of a service. */
 export type UpdateCondition =
-  /** The service was never updated. */
+  /** The service was never updated, or longer ago than the proof looks back. */
   | 'none'
   /** No new task has failed, and none has given the proof yet. */
   | 'unproven'
@@ -27,6 +26,7 @@ export function judgeUpdate(entry: ClusterService, now: number, proof: UpdatePro
   if (service.update === null) return 'none'
   if (isPausedState(service.update.state)) return judgePause(entry, now, proof)
   const since = service.update.startedAt ?? 0
+  if (now - since >= (proof.withinMs ?? Number.POSITIVE_INFINITY)) return 'none'
   const newTasks = slots.flatMap(({ tasks }) => tasks.filter(({ createdAt }) => createdAt >= since))
   const failures = newTasks.filter(task => hasEndedBadly(task, kind))
   const hasCompleted = kind !== 'server' && newTasks.some(({ state }) => state === 'complete')
@@ -46,20 +46,12 @@ export const judgePausedUpdate = (entry: ClusterService, now: number): PausedUpd
 export const isUpdateFailing = (entry: ClusterService, now: number, proof?: UpdateProof): boolean =>
   !entry.service.update?.state.startsWith('rollback') && judgeUpdate(entry, now, proof) === 'failing'
 
-/** Whether the service is broken, or has a version that is in doubt: its update is paused, or is new and has had a crash. */
+/** Whether the service has a broken slot, a pause that has left work undone, or a recent update that fails. */
 export function isServiceFailing(entry: ClusterService, cluster: Cluster): boolean {
-  const { takenAt } = cluster.snapshot
-  const paused = judgePausedUpdate(entry, takenAt)
-  if (paused !== null && paused !== 'done') return true
-  return hasBrokenSlot(entry, cluster) || (isUpdateFailing(entry, takenAt) && hasNoSteadyNewTask(entry, cluster))
-}
-
-/** Whether no task of the last update has run for long. After an hour, Swarm may have deleted the tasks that have. */
-export function hasNoSteadyNewTask(entry: ClusterService, { snapshot: { takenAt } }: Cluster): boolean {
-  const since = entry.service.update?.startedAt ?? 0
-  const hasRunLong = ({ state, createdAt, stateAt }: Task): boolean =>
-    createdAt >= since && (state === 'running' ? takenAt : stateAt) - createdAt > STEADY_MS.sequence
-  return takenAt - since < HOUR_MS && !entry.slots.some(({ tasks }) => tasks.some(hasRunLong))
+  const now = cluster.snapshot.takenAt
+  const paused = judgePausedUpdate(entry, now)
+  const isUpdateAtFault = paused === null ? isUpdateFailing(entry, now, PROOF.recentUpdate) : paused !== 'done'
+  return isUpdateAtFault || hasBrokenSlot(entry, cluster)
 }
 
 function judgePause(entry: ClusterService, now: number, proof: UpdateProof): PausedUpdate {
