@@ -72,6 +72,8 @@ export const PROOF = {
   plan: { crashes: 2, run: fixedRun(MINUTE_MS) },
   /** A failure of a service is blamed on its update. After an hour, Swarm may have deleted the tasks that have worked. */
   recentUpdate: { withinMs: HOUR_MS, run: fixedRun(STEADY_MS.sequence) },
+  /** A service that is down can do without its rollback: the new version has run, or has worked before it failed. */
+  downService: { run: { factor: 0, minMs: 0, maxMs: 5 * MINUTE_MS } },
   /** The warnings that protect a rollback end. A task that fails after `maxMs` does not fail because of its version. */
   version: { run: { factor: 2, minMs: 5 * MINUTE_MS, maxMs: HOUR_MS } },
 } as const satisfies Record<string, Proof>

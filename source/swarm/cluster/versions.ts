@@ -1,11 +1,15 @@
+/*
+ * Decides whether a rollback leads anywhere, and whether swarmtop may advise it.
+ */
+
 import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
 import { hasEndedBadly } from './service-kind.ts'
-import { lifetimeOf, PROOF } from './stability.ts'
+import { PROOF } from './stability.ts'
 import { haveSameTasks, isOnlyForced, readPreviousVersion } from './task-version.ts'
-import { isUpdateFailing, judgePausedUpdate } from './update-condition.ts'
+import { isUpdateFailing, judgeUpdate } from './update-condition.ts'
 import { hasUnfinishedUpdate } from './update-progress.ts'
 
 /** Whether a rollback leads to another version than the present one, and not to one that was rolled back. */
@@ -21,14 +25,17 @@ export const isRollbackAdvisable = (entry: ClusterService, now: number): boolean
 /** Whether the last update may be the cause of a failure: it is unfinished, is under an hour old, or has never worked. */
 export function isUpdateSuspect(entry: ClusterService, now: number): boolean {
   const { service } = entry
-  return hasUnfinishedUpdate(service) || now - findLastUpdateTime(service) < HOUR_MS || hasNeverWorked(entry, now)
+  return hasUnfinishedUpdate(service) || now - findLastUpdateTime(service) < HOUR_MS || hasFailedSinceUpdate(entry, now)
 }
 
 export const findLastUpdateTime = ({ update, updatedAt }: Service): number =>
   update?.completedAt ?? update?.startedAt ?? updatedAt
 
-/** Whether the tasks since the last update leave no time for one that has worked, listed or deleted. */
-function hasNeverWorked({ service, kind, slots }: ClusterService, now: number): boolean {
+/**
+ * Whether the service has failed without a break since its last update. Unlike `judgeUpdate`, this needs certainty: the
+ * listed tasks must leave no time for a deleted one that has worked.
+ */
+function hasFailedSinceUpdate({ service, kind, slots }: ClusterService, now: number): boolean {
   const histories = slots.map(({ tasks }) =>
     tasks.filter(({ createdAt }) => createdAt >= (service.update?.startedAt ?? now)),
   )
@@ -47,19 +54,8 @@ function hasNeverWorked({ service, kind, slots }: ClusterService, now: number): 
 export function findRollbackTarget(entry: ClusterService, now: number): Service | null {
   const { service, kind, running, desired } = entry
   if (kind === 'job' || !hasVersionToReturnTo(service)) return null
-  const isUnfinished = hasUnfinishedUpdate(service) && judgePausedUpdate(entry, now) !== 'done'
-  const hasNeverRun = kind === 'server' && running === 0 && desired > 0 && !hasWorked(entry)
+  const isUnfinished = hasUnfinishedUpdate(service) && judgeUpdate(entry, now) !== 'done'
+  const isDown = kind === 'server' && running === 0 && desired > 0
+  const hasNeverRun = isDown && judgeUpdate(entry, now, PROOF.downService) !== 'done'
   return isUnfinished || hasNeverRun || isUpdateFailing(entry, now) ? readPreviousVersion(service) : null
 }
-
-function hasWorked(entry: ClusterService): boolean {
-  const { update, updatedAt } = entry.service
-  const tasks = listTasksSince(entry, update?.startedAt ?? updatedAt)
-  return (
-    update?.state === 'completed' &&
-    tasks.some(task => task.state === 'running' || lifetimeOf(task) >= PROOF.version.run.minMs)
-  )
-}
-
-const listTasksSince = ({ slots }: ClusterService, since: number): readonly Task[] =>
-  slots.flatMap(({ tasks }) => tasks.filter(({ createdAt }) => createdAt >= since))
