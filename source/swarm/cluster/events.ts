@@ -14,7 +14,7 @@ import { findPendingCause } from './pending-tasks.ts'
 import { countsAsFailure, type ServiceKind } from './service-kind.ts'
 import { hasProbablyFailedHealthCheck } from './task-end.ts'
 import { findUpdateStop, readUpdateMessage } from './update-progress.ts'
-import { isFailingAfterUpdate } from './updates.ts'
+import { isShortAfterUpdate } from './updates.ts'
 
 /**
  * Finds the events between two readings, oldest first. Two readings of different swarms have none. The time of an event
@@ -206,7 +206,7 @@ function compareService(
       to: current.update.state,
       message: readUpdateMessage(current),
       ...(stop.kind === 'task' && { stop }),
-      ...(isFailingAfterUpdate(entry) && { below: { running: entry.running, desired: entry.desired } }),
+      ...(isShortAfterUpdate(entry) && { below: { running: entry.running, desired: entry.desired } }),
     })
   }
   return events

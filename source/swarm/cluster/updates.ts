@@ -36,16 +36,16 @@ export function describeUpdate(entry: ClusterService, cluster: Cluster): UpdateD
     return { text: 'blocked', counts, problem: 'blocked' }
   // Beside a service, Docker's `completed` reads as if the service had ended.
   const words = update.state === 'completed' ? 'updated' : formatUpdateState(update)
-  return isFailingAfterUpdate(entry) && isUpdateSuspect(entry, cluster.snapshot.takenAt)
+  return isShortAfterUpdate(entry) && isUpdateSuspect(entry, cluster.snapshot.takenAt)
     ? { text: words, counts: ` ${entry.running}/${entry.desired}`, problem: 'failing' }
     : { text: words, counts, problem: null }
 }
 
 /**
- * Whether tasks keep ending after a completed update. Swarm completes an update when each new task has run once, even
- * if the tasks fail later.
+ * Whether the service is below its target although Swarm has completed its update, and a new task has ended badly. Swarm
+ * completes an update when each new task has run once. Unlike `judgeUpdate`, this describes only the present.
  */
-export function isFailingAfterUpdate({ service, kind, slots, isBelowTarget }: ClusterService): boolean {
+export function isShortAfterUpdate({ service, kind, slots, isBelowTarget }: ClusterService): boolean {
   const { state = null, startedAt = null } = service.update ?? {}
   if (!isBelowTarget || isJob(service) || startedAt === null) return false
   if (state !== 'completed' && state !== 'rollback_completed') return false

@@ -13,7 +13,7 @@ import {
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { judgePausedUpdate } from '../../../swarm/cluster/update-condition.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
-import { findStalledUpdate, isFailingAfterUpdate } from '../../../swarm/cluster/updates.ts'
+import { findStalledUpdate, isShortAfterUpdate } from '../../../swarm/cluster/updates.ts'
 import { isRollbackAdvisable } from '../../../swarm/cluster/versions.ts'
 import { type Fact, factList } from '../../components/facts/fact.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
@@ -35,7 +35,7 @@ export function findWaysToFinish(entry: ClusterService, cluster: Cluster): reado
   const paused = judgePausedUpdate(entry, cluster.snapshot.takenAt)
   if (paused === 'failing') return [...rollBack, 'resume-update']
   if (paused !== null) return ['resume-update', ...(paused === 'done' ? [] : rollBack)]
-  if (isFailingAfterUpdate(entry)) return rollBack
+  if (isShortAfterUpdate(entry)) return rollBack
   const stalled = findStalledUpdate(entry, cluster)
   if (stalled === null) return findBlockedSlots(entry).length > 0 ? rollBack : []
   return stalled.isUnplaced ? rollBack : ['force-update', ...rollBack]
