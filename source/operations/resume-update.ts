@@ -3,6 +3,7 @@ import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { createWantedFilter } from '../swarm/cluster/task-version.ts'
 import { judgePausedUpdate } from '../swarm/cluster/update-condition.ts'
 import { explainStoppedUpdate } from '../swarm/cluster/update-progress.ts'
+import { isPausedState } from '../swarm/rules/update-states.ts'
 import { asObject, asText } from '../swarm/snapshot/read-field.ts'
 import { type Calls, readObject } from './changes/calls.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
@@ -39,7 +40,7 @@ export const resumeUpdate: OperationDefinition<ResumeUpdate> = {
 }
 
 function guardResume({ name, update }: ClusterService['service']): string | null {
-  if (update?.state === 'paused' || update?.state === 'rollback_paused') return null
+  if (isPausedState(update?.state)) return null
   const state = update === null ? 'no update' : update.state.replace('_', ' ')
   return `${name} has no paused update (${state})`
 }

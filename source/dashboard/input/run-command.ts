@@ -5,6 +5,7 @@ import { acceptValue, type Parsed } from '../../operations/values/typed-value.ts
 import { parseValue } from '../../operations/values/value-request.ts'
 import { isMachineAction } from '../../swarm/api/simulation.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { isPausedState } from '../../swarm/rules/update-states.ts'
 import { explainAmbiguity, findByKinds, listNamed } from '../features/navigation/find-by-name.ts'
 import { push } from '../features/navigation/views.ts'
 import { askForOperations } from '../features/operations/ask-question.ts'
@@ -48,7 +49,7 @@ const NO_TRANSLATION = 'No key does exactly this: run it in a shell, or try :pla
 function isUpdatePaused(state: State, translation: Translation): boolean {
   const [named] = translation.kind === 'show' ? findByKinds(state, ['service'], translation.name) : []
   const update = state.swarm.reading?.cluster.serviceById.get(named?.id ?? '')?.service.update
-  return update?.state === 'paused' || update?.state === 'rollback_paused'
+  return isPausedState(update?.state)
 }
 
 function explainUnknownCommand({ swarm }: State, word: string): string {

@@ -5,6 +5,7 @@ import { formatImage } from '../../swarm/cluster/docker-format.ts'
 import { isUpdateFailing, judgePausedUpdate } from '../../swarm/cluster/update-condition.ts'
 import { explainStoppedUpdate } from '../../swarm/cluster/update-progress.ts'
 import { findRollbackTarget } from '../../swarm/cluster/versions.ts'
+import { isPausedState } from '../../swarm/rules/update-states.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 
 /** The risks of every `docker service update`, whatever it changes. */
@@ -61,8 +62,7 @@ export function explainUntriedImage(entry: ClusterService): readonly Risk[] {
 }
 
 /** Whether any change of the service stops more of its tasks, because it resumes a paused update. */
-export const resumesUpdate = ({ service: { update } }: ClusterService): boolean =>
-  update?.state === 'paused' || update?.state === 'rollback_paused'
+export const resumesUpdate = ({ service: { update } }: ClusterService): boolean => isPausedState(update?.state)
 
 /**
  * Every update of a job starts a new iteration, even if it changes nothing.

@@ -5,6 +5,7 @@ import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { findMember } from '../../swarm/cluster/quorum.ts'
 import { isUnlikelyToRun } from '../../swarm/cluster/slot-condition.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
+import { isPausedState } from '../../swarm/rules/update-states.ts'
 import { explainMissingVote } from '../consequences/engine-restart.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { formatTolerance, toleranceNow, toleranceWithoutHosts } from '../consequences/tolerance.ts'
@@ -221,7 +222,7 @@ function checkUpdates(entry: ClusterNode, cluster: Cluster): NodeCheck {
   const { moving, lost, global } = tasksOnNode(entry, cluster)
   const services = [...new Set([...moving, ...lost, ...global].map(({ service }) => service.service))]
   const updating = services.filter(isUpdateRunning)
-  const paused = services.filter(({ update }) => update?.state === 'paused' || update?.state === 'rollback_paused')
+  const paused = services.filter(({ update }) => isPausedState(update?.state))
   if (paused.length > 0) {
     const text = `Update paused: ${formatNames(paused.map(({ name }) => name))}`
     return failCheck('updates', [warning('paused-update', paused, text)])

@@ -1,7 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import { hasEndedByItself, hasFailed, hasFailedOrWasLost } from '../life/outcome.ts'
 import { isLive } from '../rules/task-states.ts'
-import { isUnfinishedUpdateState, isUpdatingState } from '../rules/update-states.ts'
+import { isPausedState, isUnfinishedUpdateState, isUpdatingState } from '../rules/update-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 import type { ClusterService, Slot, SwarmEvent, UpdateStop } from './cluster.ts'
@@ -43,7 +43,7 @@ export function countOldTasks(entry: ClusterService): number {
 /** The newest failure of a paused update. Swarm soon deletes the task that paused it, if the next ones fail too. */
 export function findPausingFailure(entry: Pick<ClusterService, 'service' | 'slots'>): Task | null {
   const state = entry.service.update?.state
-  return state === 'paused' || state === 'rollback_paused' ? (findUpdateFailures(entry)[0] ?? null) : null
+  return isPausedState(state) ? (findUpdateFailures(entry)[0] ?? null) : null
 }
 
 /** The tasks that have failed since the update began, newest first. Tasks of slots that run again are included. */

@@ -15,6 +15,7 @@ import { judgePausedUpdate } from '../../../swarm/cluster/update-condition.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate, isShortAfterUpdate } from '../../../swarm/cluster/updates.ts'
 import { isRollbackAdvisable } from '../../../swarm/cluster/versions.ts'
+import { isPausedState, isUnfinishedUpdateState } from '../../../swarm/rules/update-states.ts'
 import { type Fact, factList } from '../../components/facts/fact.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
@@ -117,7 +118,6 @@ const ALTERNATIVES: Readonly<Record<WayToFinish, string>> = {
 /** Whether the update of the service is paused, stalled or blocked. */
 export function isUpdateStopped(entry: ClusterService, cluster: Cluster): boolean {
   const state = entry.service.update?.state
-  if (state === undefined || state === 'completed' || state === 'rollback_completed') return false
-  const isPaused = state === 'paused' || state === 'rollback_paused'
-  return isPaused || findStalledUpdate(entry, cluster) !== null || findBlockedSlots(entry).length > 0
+  if (!isUnfinishedUpdateState(state)) return false
+  return isPausedState(state) || findStalledUpdate(entry, cluster) !== null || findBlockedSlots(entry).length > 0
 }

@@ -33,6 +33,7 @@ import {
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { hasFailed } from '../../../swarm/life/outcome.ts'
 import { stateRank } from '../../../swarm/rules/task-states.ts'
+import { isPausedState } from '../../../swarm/rules/update-states.ts'
 import { isJob, type Service, type ServiceUpdateStatus } from '../../../swarm/snapshot/service.ts'
 import type { UpdateSettings } from '../../../swarm/snapshot/service-settings.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
@@ -79,7 +80,7 @@ function updateFacts(
   const settings = findActiveUpdateSettings(service)
   const slots = findUpdateSlots(entry)
   const replacedCount = slots.filter(({ stage }) => stage === 'new').length
-  const isPaused = update.state === 'paused' || update.state === 'rollback_paused'
+  const isPaused = isPausedState(update.state)
   const stalled = findStalledUpdate(entry, cluster)
   const isStopped = isUpdateStopped(entry, cluster)
   const text = describeUpdate(entry, cluster)?.text ?? ''
