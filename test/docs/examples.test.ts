@@ -57,7 +57,7 @@ test('the examples of the configuration show every setting, theme and first scre
   for (const name of [...THEME_NAMES, ...FIRST_SCREENS]) assert.ok(text.includes(name), name)
 })
 
-test('source/readme.md shows the tested example of a screen, without its imports', () => {
-  const shown = readBlocks(readText('source/readme.md')).find(({ language }) => language === 'tsx')
+test('source/recipes.md shows the tested example of a screen, without its imports', () => {
+  const shown = readBlocks(readText('source/recipes.md')).find(({ language }) => language === 'tsx')
   assert.equal(shown?.text, readText('test/dashboard/screens/readme-example.tsx').replace(/^import .*\n+/gm, ''))
 })

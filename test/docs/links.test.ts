@@ -38,7 +38,7 @@ test('every path of the project that a page names exists', () => {
 
 test('every file of code that a page in the source names exists', () => {
   const files = findFiles('{*.ts,{source,test}/**/*.{ts,tsx}}').map(file => `/${file}`)
-  const names = findFiles('source/**/readme.md').flatMap(page => findAll(readText(page), /[`( ](\w[\w./-]*\.tsx?)\b/g))
+  const names = findFiles('source/**/*.md').flatMap(page => findAll(readText(page), /[`( ](\w[\w./-]*\.tsx?)\b/g))
   assert.deepEqual(
     requireSome('files', names).filter(name => !files.some(file => file.endsWith(`/${name}`))),
     [],
