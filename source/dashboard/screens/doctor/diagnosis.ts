@@ -1,3 +1,10 @@
+/*
+ * Runs the doctor on the state. Three caches avoid needless work, from the outside in:
+ * - `diagnosisOf` caches by the state, because one frame asks many times.
+ * - `diagnoseCached` caches by the cluster and the other arguments, so a key press or a tick runs no check.
+ * - `reuserOf` returns the previous list if a new reading has equal findings, so the screen needs no new frame.
+ */
+
 import { createReuser, memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { diagnoseWithMaintenance } from '../../../operations/remedies/judge-cluster.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
@@ -19,15 +26,11 @@ export const diagnosisOf = memoize((state: State): readonly Finding[] => {
     addressUseOf(state),
     knownNetworksOf(state),
     findAllHealth(state),
-    listFaultsUntil(liveStateOf(state).swarm.networkFaults, state.past && reading.cluster.snapshot.takenAt),
+    liveStateOf(state).swarm.networkFaults,
+    state.past !== null,
     state.swarm.operations.sequences.some(({ sequence }) => sequence.title.action.startsWith('rotate-')),
   )
 })
-
-/** The past has no faults of its own. It gets the present ones that were known at its time. */
-const listFaultsUntil = memoizeLast((faults: DiagnosisContext['networkFaults'], pastTime: number | null) =>
-  faults.filter(({ since }) => pastTime === null || since <= pastTime),
-)
 
 const NO_FINDINGS: readonly Finding[] = []
 
@@ -38,9 +41,12 @@ const diagnoseCached = memoizeLast(
     addressUse: DiagnosisContext['addressUse'],
     networks: DiagnosisContext['networks'],
     health: DiagnosisContext['health'],
-    networkFaults: DiagnosisContext['networkFaults'],
+    liveFaults: DiagnosisContext['networkFaults'],
+    isPast: boolean,
     isRotating: boolean,
   ) => {
+    // The past has no faults of its own. It gets the present ones that were known at its time.
+    const networkFaults = liveFaults.filter(({ since }) => !isPast || since <= cluster.snapshot.takenAt)
     const findings = diagnoseWithMaintenance(cluster, { ...observed, addressUse, networks, health, networkFaults })
     const isExpected = ({ kind, phase }: Finding): boolean =>
       phase === 'starting' || (isRotating && kind === 'mixed-versions')
@@ -48,5 +54,5 @@ const diagnoseCached = memoizeLast(
   },
 )
 
-/** Findings refer to tasks and slots, so they are reused only while those are the same objects. */
+/** Findings refer to tasks and slots, so they are reused only until a node, a service or a task changes. */
 const reuserOf = memoizeUntilChanged(createReuser<readonly Finding[]>)
