@@ -1,3 +1,8 @@
+/*
+ * Predicts what happens to services when nodes stop their tasks. The *evicted* tasks are those of replicated services on
+ * these nodes. An evicted task is *moving* if it gets a successor. The *staying* tasks run on other nodes.
+ */
+
 import { formatNames, formatRepeatedNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
@@ -24,7 +29,14 @@ import {
 } from '../risks/service-risks.ts'
 import { type Consequence, guess, info } from './consequence.ts'
 import { checkOtherNodes, findRoomElsewhere } from './open-nodes.ts'
-import { findExpelled, hasFailingSuccessor, mayBeRunning, type TaskOnNode, tasksOnNode } from './tasks-on-node.ts'
+import {
+  findExpelled,
+  hasFailingSuccessor,
+  mayBeRunning,
+  type TaskOnNode,
+  type TasksOnNode,
+  tasksOnNode,
+} from './tasks-on-node.ts'
 
 /** After a `drain` the nodes take no tasks. After a `restart` they take them again. */
 type Reason = 'drain' | 'restart'
@@ -38,53 +50,51 @@ export function explainEviction(
   cluster: Cluster,
   reason: Reason,
 ): readonly Consequence[] {
-  const tasks = nodes.flatMap(node => {
-    const { moving, lost } = tasksOnNode(node, cluster)
-    return [...moving, ...lost]
-  })
+  const evicted = nodes.flatMap(node => listEvicted(tasksOnNode(node, cluster)))
   const closed = new Set(nodes.map(({ node }) => node.id))
-  const outcomes = [...Map.groupBy(tasks, ({ service }) => service)].map(([entry, own]) =>
+  const outcomes = [...Map.groupBy(evicted, ({ service }) => service)].map(([entry, own]) =>
     predictOutcome(entry, own, { closed, cluster, reason }),
   )
   const moving = outcomes.flatMap(outcome => outcome.moving)
-  const running = moving.filter(mayBeRunning).map(({ service }) => service)
-  const runs = running.filter(({ kind }) => kind !== 'server')
-  const startFirst = running.filter(
-    ({ kind, service }) => kind === 'server' && service.settings.updateConfig.order === 'start-first',
-  )
-  const moved = listNames(moving.map(({ service }) => service))
   return [
     ...dropImpliedRisks(outcomes.flatMap(({ risks }) => risks)).map(guess),
     ...explainGlobalOutages(nodes, cluster, reason),
-    ...(moved.length === 0
-      ? []
-      : [
-          guess(
-            info(
-              max => `Moves ${formatCount(moved.length, 'task')} to other nodes: ${formatRepeatedNames(moved, max)}`,
-            ),
-          ),
-        ]),
-    ...(runs.length === 0
-      ? []
-      : [
-          warning(
-            'stops-run',
-            runs,
-            max =>
-              `Stops the current run of ${formatNames(listNames(runs), max)}, which starts again from the beginning`,
-          ),
-        ]),
-    ...(startFirst.length === 0
-      ? []
-      : [
-          info(
-            max =>
-              `Stops old tasks before new ones start, despite start-first: ${formatNames(listNames(startFirst), max)}`,
-          ),
-        ]),
+    ...explainMoves(moving),
+    ...explainInterruptedWork(moving),
+    ...explainIgnoredStartFirst(moving),
   ]
 }
+
+const listEvicted = ({ moving, lost }: TasksOnNode): readonly TaskOnNode[] => [...moving, ...lost]
+
+function explainMoves(moving: readonly TaskOnNode[]): readonly Consequence[] {
+  if (moving.length === 0) return []
+  const names = listNames(moving.map(({ service }) => service))
+  return [
+    guess(info(max => `Moves ${formatCount(names.length, 'task')} to other nodes: ${formatRepeatedNames(names, max)}`)),
+  ]
+}
+
+/** Covers the tasks that are meant to end, such as a backup. */
+function explainInterruptedWork(moving: readonly TaskOnNode[]): readonly Consequence[] {
+  const services = listRunningServices(moving).filter(({ kind }) => kind !== 'server')
+  const explain = (max: number): string =>
+    `Stops the current run of ${formatNames(listNames(services), max)}, which starts again from the beginning`
+  return services.length === 0 ? [] : [warning('stops-run', services, explain)]
+}
+
+function explainIgnoredStartFirst(moving: readonly TaskOnNode[]): readonly Consequence[] {
+  const services = listRunningServices(moving).filter(
+    ({ kind, service }) => kind === 'server' && service.settings.updateConfig.order === 'start-first',
+  )
+  const explain = (max: number): string =>
+    `Stops old tasks before new ones start, despite start-first: ${formatNames(listNames(services), max)}`
+  return services.length === 0 ? [] : [info(explain)]
+}
+
+/** The service of each task that may be running. */
+const listRunningServices = (tasks: readonly TaskOnNode[]): readonly ClusterService[] =>
+  tasks.filter(mayBeRunning).map(({ service }) => service)
 
 const listNames = (services: readonly ClusterService[]): readonly string[] =>
   services.map(({ service }) => service.name)
@@ -94,12 +104,11 @@ const listNames = (services: readonly ClusterService[]): readonly string[] =>
  * may be the only alternative to another. `changed`: the nodes as they are afterwards.
  */
 export function explainStrandedTasks(changed: readonly Node[], cluster: Cluster): readonly Consequence[] {
-  const tasks = changed.flatMap(node => {
+  const evicted = changed.flatMap(node => {
     const entry = cluster.nodeById.get(node.id)
-    const { moving = [], lost = [] } = entry === undefined ? {} : findExpelled(node, entry, cluster)
-    return [...moving, ...lost]
+    return entry === undefined ? [] : listEvicted(findExpelled(node, entry, cluster))
   })
-  return [...Map.groupBy(tasks, ({ service }) => service)].flatMap(([entry, own]) => {
+  return [...Map.groupBy(evicted, ({ service }) => service)].flatMap(([entry, own]) => {
     const isExcluded = (node: Node): boolean => findAllowedNodes(entry.service, [{ node }]).length === 0
     const closed = new Set(changed.filter(isExcluded).map(({ id }) => id))
     const { risks } = predictOutcome(entry, own, { closed, cluster, reason: 'drain' })
@@ -129,7 +138,6 @@ const listNodeNames = (tasks: readonly TaskOnNode[], cluster: Cluster): readonly
 /** `closed`: the IDs of the nodes. */
 type Eviction = { readonly closed: ReadonlySet<string>; readonly cluster: Cluster; readonly reason: Reason }
 
-/** `moving`: the tasks that get a successor. */
 type Outcome = { readonly moving: readonly TaskOnNode[]; readonly risks: readonly Risk[] }
 
 /**
@@ -137,26 +145,25 @@ type Outcome = { readonly moving: readonly TaskOnNode[]; readonly risks: readonl
  * other nodes is down in between.
  * Source: moby/swarmkit manager/orchestrator/restart/restart.go
  */
-function predictOutcome(entry: ClusterService, tasks: readonly TaskOnNode[], eviction: Eviction): Outcome {
+function predictOutcome(entry: ClusterService, evicted: readonly TaskOnNode[], eviction: Eviction): Outcome {
   const { closed, cluster, reason } = eviction
   const { service, slots, desired, kind } = entry
   const staying = slots.filter(slot => slot.isRunning && !closed.has(findCurrentTask(slot)?.nodeId ?? '')).length
-  const replaced = tasks.filter(
-    ({ task }) => service.restartCondition !== 'none' && !hasUsedAllRestarts(task, entry, cluster.snapshot.takenAt),
-  )
-  const moving =
-    reason === 'drain' ? replaced.slice(0, findRoomElsewhere(service, closed, 'stop-first', cluster).room) : replaced
-  const outdated = moving.filter(task => hasFailingSuccessor(task, cluster))
+  const canRestart = ({ task }: TaskOnNode): boolean =>
+    service.restartCondition !== 'none' && !hasUsedAllRestarts(task, entry, cluster.snapshot.takenAt)
+  const room = reason === 'drain' ? findRoomElsewhere(service, closed, 'stop-first', cluster).room : evicted.length
+  const moving = evicted.filter(canRestart).slice(0, room)
   const risks: Risk[] = []
-  if (moving.length < tasks.length) {
-    const cause = replaced.length < tasks.length ? explainRestartPolicy(service) : explainLackOfRoom(entry, eviction)
+  if (moving.length < evicted.length) {
+    const cause = evicted.every(canRestart) ? explainLackOfRoom(entry, eviction) : explainRestartPolicy(service)
     risks.push(describeLastingShortage(service, { running: staying + moving.length, desired }, cause))
   }
-  if (outdated.length > 0) risks.push(describeFailingSuccessor(entry, listNodeNames(outdated, cluster)))
+  const movingToFailure = moving.filter(task => hasFailingSuccessor(task, cluster))
+  if (movingToFailure.length > 0) risks.push(describeFailingSuccessor(entry, listNodeNames(movingToFailure, cluster)))
   if (!moving.some(mayBeRunning)) return { moving, risks }
   if (kind === 'server' && staying === 0) {
     risks.push(
-      outdated.length > 0
+      movingToFailure.length > 0
         ? describeLastingShortage(service, { running: 0, desired }, FAILING_TASKS)
         : describeGap(entry, moving, eviction),
     )
@@ -165,23 +172,30 @@ function predictOutcome(entry: ClusterService, tasks: readonly TaskOnNode[], evi
 }
 
 /** The time until the successors of the last running tasks run. */
-function describeGap(entry: ClusterService, tasks: readonly TaskOnNode[], { closed, cluster, reason }: Eviction): Risk {
+function describeGap(
+  entry: ClusterService,
+  moving: readonly TaskOnNode[],
+  { closed, cluster, reason }: Eviction,
+): Risk {
   const waitsForNode = reason === 'restart' && checkOtherNodes(entry.service, closed, cluster) !== 'open'
   return waitsForNode
-    ? describeOutageWithNodes(entry, listNodeNames(tasks, cluster))
+    ? describeOutageWithNodes(entry, listNodeNames(moving, cluster))
     : describeOutage(entry.service, 0, entry.service.settings.stopGraceMs)
 }
 
 function findStartRisksElsewhere(
   entry: ClusterService,
-  keepsTask: boolean,
+  hasStayingTask: boolean,
   { closed, cluster }: Eviction,
 ): readonly Risk[] {
   const listNodeIds = () =>
     findRoomElsewhere(entry.service, closed, 'stop-first', cluster).nodes.flatMap(({ node, obstacle }) =>
       obstacle === null ? node.node.id : [],
     )
-  return [...findRejection(entry, listNodeIds, keepsTask, cluster), ...findOtherSystem(entry, listNodeIds, cluster)]
+  return [
+    ...findRejection(entry, listNodeIds, hasStayingTask, cluster),
+    ...findOtherSystem(entry, listNodeIds, cluster),
+  ]
 }
 
 /** `null` if some of the tasks fit. Only a plan shows the obstacle of the others. */
