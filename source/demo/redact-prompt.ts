@@ -1,10 +1,13 @@
 import { previewEdit } from '../dashboard/features/edit/edit-fields.ts'
 import {
-  ENTRY_FIELD,
   findFocusedRow,
   isRowAltered,
   isRowChanged,
+  isRowMasked,
+  maskRow,
+  VARIABLES_FIELD,
   valueOfRow,
+  wasRowRevealed,
   withRow,
 } from '../dashboard/features/edit/variable-rows.ts'
 import { withTypedText } from '../dashboard/features/forms/form.ts'
@@ -38,10 +41,10 @@ const fixPreview = (form: EditForm, mayRecord: ShowsValue): EditForm => ({
 
 /** Leaves out the variables of the form, with their names. */
 function redactVariables(prompt: Prompt, form: EditForm): Prompt {
-  const focus = findFocusedRow(form) === undefined ? form.focus : ENTRY_FIELD
-  const values = { ...form.values, [ENTRY_FIELD]: NOT_RECORDED }
+  const focus = findFocusedRow(form) === undefined ? form.focus : VARIABLES_FIELD
+  const values = { ...form.values, [VARIABLES_FIELD]: NOT_RECORDED }
   const redacted = { ...prompt, form: { ...fixPreview(form, () => false), focus, values, variables: [] } }
-  if (focus !== ENTRY_FIELD) return redacted
+  if (focus !== VARIABLES_FIELD) return redacted
   return withText({ ...redacted, ...(prompt.error !== undefined && { error: NOT_RECORDED }) }, NOT_RECORDED)
 }
 
@@ -50,19 +53,18 @@ export function maskVariableRows(prompt: Prompt, mask: (text: string) => string)
   if (prompt.form?.kind !== 'edit') return prompt
   const open = withTypedText(prompt.form, prompt.text)
   const mayRecord: ShowsValue = (name, value) =>
-    !open.variables.some(row => row.name === name && row.isRevealed) &&
+    !open.variables.some(row => row.name === name && wasRowRevealed(row)) &&
     !looksLikePassword(name, value) &&
     mask(value) === value
   const cover = (row: VariableRow): string => (isRowChanged(open, row) ? MASK : '')
   const form = open.variables
-    .filter(row => row.isMasked || !mayRecord(row.name, valueOfRow(open, row)))
+    .filter(row => isRowMasked(row) || !mayRecord(row.name, valueOfRow(open, row)))
     .reduce(
       (next, row) =>
         withRow(
           next,
           {
-            ...row,
-            isMasked: true,
+            ...maskRow(row),
             stored: row.stored && '',
             alteredValue: isRowAltered(open, row) ? cover(row) : null,
           },
@@ -71,8 +73,8 @@ export function maskVariableRows(prompt: Prompt, mask: (text: string) => string)
       fixPreview(open, mayRecord),
     )
   // A password without quotes can go on after a space.
-  const entry = mask(form.values[ENTRY_FIELD] ?? '').replace(/(?<=•) .*/s, '')
-  const values: FormValues = { ...form.values, [ENTRY_FIELD]: entry }
+  const typed = mask(form.values[VARIABLES_FIELD] ?? '').replace(/(?<=•) .*/s, '')
+  const values: FormValues = { ...form.values, [VARIABLES_FIELD]: typed }
   return withText({ ...prompt, form: { ...form, values } }, values[form.focus] ?? '')
 }
 

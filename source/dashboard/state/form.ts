@@ -35,13 +35,21 @@ export type VariableRow = {
   readonly name: string
   /** The value in the service. `null` for a new variable. */
   readonly stored: string | null
-  readonly isMasked: boolean
-  /** The user has asked to see the value, so the edited one may contain parts of the stored one. */
-  readonly isRevealed: boolean
+  readonly masking: RowMasking
   readonly isRemoved: boolean
   /** The value from a pasted file, if it differs from the file's text. */
   readonly alteredValue?: string | null
 }
+
+type RowMasking =
+  /** Hidden. A stored value starts in this state, and so does a typed password. */
+  | 'masked'
+  /** Visible, because the user has typed or pasted the whole value. */
+  | 'typed'
+  /** Visible at the user's request. The edited value may contain parts of the stored one. */
+  | 'revealed'
+  /** Hidden after it was revealed and edited. It may still contain parts of the stored value. */
+  | 'masked-again'
 
 /** Reveals masked values in forms and questions, where letters are text. Many terminals take Ctrl+V for pasting. */
 export const REVEAL_KEY = 'ctrl+o'

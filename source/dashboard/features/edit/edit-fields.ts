@@ -1,3 +1,8 @@
+/*
+ * Converts between the form that edits a service and its operation. The form has a *field* for the image and for each
+ * setting, and below the variables field a *row* for each variable. It opens with a *draft*: an edit that is not sent yet.
+ */
+
 import { findTagStart, parseNewImage } from '../../../operations/change-image.ts'
 import { createEditOperation, type ProposedEdit } from '../../../operations/edit-service.ts'
 import type { EditProblem } from '../../../operations/service-edit/check-edit.ts'
@@ -13,13 +18,15 @@ import type { State } from '../../state/state.ts'
 import { type FormError, type FormField, focusField } from '../forms/form.ts'
 import {
   addVariableRows,
-  commitEntry,
-  ENTRY_FIELD,
+  commitTypedVariables,
   isEditingVariables,
   isRowChanged,
+  isRowMasked,
   listFoundRows,
   listRowChanges,
   listRowFields,
+  VARIABLES_FIELD,
+  wasRowRevealed,
 } from './variable-rows.ts'
 
 /** The fields of the form for an existing service are named by their labels. */
@@ -40,12 +47,12 @@ export function listEditFields(form: EditForm): readonly FormField[] {
   return [IMAGE, ...settings].flatMap(field => {
     const value = form.values[field.name]?.trim()
     const marked = { ...field, isChanged: value !== NOT_RECORDED && value !== initial[field.name]?.trim() }
-    return field.name === ENTRY_FIELD ? [describeEntry(form, marked), ...listRowFields(form)] : marked
+    return field.name === VARIABLES_FIELD ? [describeVariablesField(form, marked), ...listRowFields(form)] : marked
   })
 }
 
-/** A search is no change, and the next typed text replaces it. */
-function describeEntry(form: EditForm, field: FormField): FormField {
+/** Adds the state of the rows to the field above them. A search is no change, and the next typed text replaces it. */
+function describeVariablesField(form: EditForm, field: FormField): FormField {
   const isSearch = listFoundRows(form).length > 0
   return {
     ...field,
@@ -61,7 +68,7 @@ function formatValues({ before, after }: SpecEdit): FormValues {
   return { [IMAGE.name]: image === imageOf(before) ? removeDigest(image) : image, ...Object.fromEntries(values) }
 }
 
-/** Opens the form with the values of an edit. The field of a problem gets the focus. */
+/** Opens the form with the values of a draft. The field of a problem gets the focus. */
 export function showEditForm(state: State, draft: EditDraft, problem: EditProblem | null): State {
   const { serviceId, name, before } = draft
   const overlaps = (path: SpecPath) => problem?.path.every((key, index) => key === (path[index] ?? key))
@@ -77,14 +84,14 @@ export function readEditForm(open: EditForm): ProposedEdit | FormError {
   const typed = (open.values[IMAGE.name] ?? '').trim()
   const image = typed === removeDigest(imageOf(spec)) ? acceptValue({ image: '' }) : parseNewImage(typed, imageOf(spec))
   if (!image.ok) return { error: image.error, field: IMAGE.name }
-  const form = commitEntry(open)
+  const form = commitTypedVariables(open)
   if ('error' in form) return form
   const applied = applyTexts(({ label }) => form.values[label] ?? '', listRowChanges(form), spec)
   if ('error' in applied) {
     const { label = '' } = findSettingOfFlag(applied.flag) ?? {}
     return { error: `${label} ${applied.error}`, field: label }
   }
-  const revealed = form.variables.filter(row => row.isRevealed && isRowChanged(form, row)).map(({ name }) => name)
+  const revealed = form.variables.filter(row => wasRowRevealed(row) && isRowChanged(form, row)).map(({ name }) => name)
   return { ...createEditOperation(target, spec, applied, image.value), revealed }
 }
 
@@ -98,9 +105,13 @@ export function previewEdit(form: EditForm, mayRecord?: ShowsValue): FormPreview
     return isEditingVariables(form)
       ? NO_VARIABLE_DIFFERS
       : 'Change a field, or press Enter to look for a new build of this tag. For more settings, use :edit or :update.'
-  const committed = commitEntry(form)
-  const shown = 'error' in committed ? [] : committed.variables.filter(({ isMasked }) => !isMasked)
-  const showsValue: ShowsValue = (name, value) =>
-    shown.some(row => row.name === name) && (mayRecord?.(name, value) ?? true)
+  const unmasked = listUnmaskedNames(form)
+  const showsValue: ShowsValue = (name, value) => unmasked.includes(name) && (mayRecord?.(name, value) ?? true)
   return { command: formatUpdateCommand({ ...read, showsValue }, form.service.name, form.service.spec) }
+}
+
+/** Includes the variables that are typed, but have no row yet. */
+function listUnmaskedNames(open: EditForm): readonly string[] {
+  const form = commitTypedVariables(open)
+  return 'error' in form ? [] : form.variables.filter(row => !isRowMasked(row)).map(({ name }) => name)
 }

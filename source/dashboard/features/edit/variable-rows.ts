@@ -14,7 +14,7 @@ import type { EditDraft, EditForm, VariableRow } from '../../state/form.ts'
 import type { FormError, FormField } from '../forms/form.ts'
 
 /** The field above the rows of the variables. Its text adds variables, or finds them. */
-export const ENTRY_FIELD = VARIABLES.label
+export const VARIABLES_FIELD = VARIABLES.label
 
 const fieldOfRow = ({ name }: Pick<VariableRow, 'name'>): string => `$${name}`
 
@@ -26,6 +26,22 @@ export const isRowChanged = (form: EditForm, row: VariableRow): boolean =>
 export const isRowAltered = (form: EditForm, row: VariableRow): boolean =>
   !row.isRemoved && valueOfRow(form, row) === row.alteredValue
 
+export const isRowMasked = ({ masking }: VariableRow): boolean => masking === 'masked' || masking === 'masked-again'
+
+export const wasRowRevealed = ({ masking }: VariableRow): boolean =>
+  masking === 'revealed' || masking === 'masked-again'
+
+export const maskRow = (row: VariableRow): VariableRow => ({
+  ...row,
+  masking: wasRowRevealed(row) ? 'masked-again' : 'masked',
+})
+
+/** Shows a value that the user has typed over the old one. A row that was revealed counts as revealed again. */
+export const showTypedRow = (row: VariableRow): VariableRow => ({
+  ...row,
+  masking: wasRowRevealed(row) ? 'revealed' : 'typed',
+})
+
 export const findFocusedRow = ({ variables, focus }: EditForm): VariableRow | undefined =>
   variables.find(row => fieldOfRow(row) === focus)
 
@@ -34,8 +50,8 @@ export function addVariableRows(form: Omit<EditForm, 'variables'>, draft: EditDr
   const variables = [...readVariables(draft.before)]
     .toSorted(([one], [other]) => compareTexts(one, other))
     .map(([name, stored]) => {
-      const isRevealed = draft.revealed.includes(name)
-      return { name, stored, isRevealed, isMasked: !isRevealed, isRemoved: false }
+      const masking = draft.revealed.includes(name) ? 'revealed' : 'masked'
+      return { name, stored, masking, isRemoved: false } as const
     })
   const values = { ...form.values, ...Object.fromEntries(variables.map(row => [fieldOfRow(row), row.stored])) }
   return listVariableChanges(draft).reduce(changeVariable, { ...form, variables, values })
@@ -50,12 +66,12 @@ export function withRow(form: EditForm, row: VariableRow, value = valueOfRow(for
 
 export function changeVariable(form: EditForm, [name, value]: VariableChange): EditForm {
   const row = form.variables.find(one => one.name === name) ?? { ...NEW_ROW, name }
-  return value === null
-    ? withRow(form, { ...row, isRemoved: true })
-    : withRow(form, { ...row, isRemoved: false, isMasked: looksLikePassword(name, value), alteredValue: null }, value)
+  if (value === null) return withRow(form, { ...row, isRemoved: true })
+  const changed = { ...row, isRemoved: false, alteredValue: null }
+  return withRow(form, looksLikePassword(name, value) ? maskRow(changed) : showTypedRow(changed), value)
 }
 
-const NEW_ROW = { stored: null, isRevealed: false, isMasked: false, isRemoved: false }
+const NEW_ROW = { stored: null, masking: 'typed', isRemoved: false } as const
 
 export function addEnvFile(form: EditForm, { changes, alteredNames }: EnvFile): EditForm {
   const changed = changes.reduce(changeVariable, form)
@@ -72,30 +88,33 @@ export function explainAlteredRows(form: EditForm): string | null {
   return `Comments, quotes or spaces were removed from ${formatList(names, names.length)}. A stack's env_file keeps them`
 }
 
-/** Moves the variables from the entry field into their rows, and ends a search. */
-export function commitEntry(form: EditForm): EditForm | FormError {
-  const reject = (text: string): FormError => ({ error: `${ENTRY_FIELD} ${text}`, field: ENTRY_FIELD })
-  const typed = parseTypedVariables(listFoundRows(form).length > 0 ? '' : (form.values[ENTRY_FIELD] ?? ''))
+/** Moves the variables from the variables field into their rows, and ends a search. */
+export function commitTypedVariables(form: EditForm): EditForm | FormError {
+  const reject = (text: string): FormError => ({ error: `${VARIABLES_FIELD} ${text}`, field: VARIABLES_FIELD })
+  const typed = parseTypedVariables(listFoundRows(form).length > 0 ? '' : (form.values[VARIABLES_FIELD] ?? ''))
   if (!typed.ok) return reject(typed.error)
   for (const [name, value] of typed.value) {
     if (value === null && !form.variables.some(row => row.name === name))
       return reject(`can't remove "${name}": the service doesn't have it`)
     if (hasPartOfMask(value ?? '')) return reject('needs NAME=VALUE with the whole value')
   }
-  return typed.value.reduce(changeVariable, clearEntry(form))
+  return typed.value.reduce(changeVariable, clearVariablesField(form))
 }
 
-export const clearEntry = (form: EditForm): EditForm => ({ ...form, values: { ...form.values, [ENTRY_FIELD]: '' } })
+export const clearVariablesField = (form: EditForm): EditForm => ({
+  ...form,
+  values: { ...form.values, [VARIABLES_FIELD]: '' },
+})
 
 /** Whether the user is at the variables, or has typed a value for one. */
 export const isEditingVariables = (form: EditForm): boolean =>
-  form.values[ENTRY_FIELD] !== '' ||
+  form.values[VARIABLES_FIELD] !== '' ||
   findFocusedRow(form) !== undefined ||
-  form.variables.some(row => !row.isMasked && !row.isRevealed)
+  form.variables.some(({ masking }) => masking === 'typed')
 
-/** The rows whose names contain the text of the entry field. Names that begin with it are first. */
+/** The rows whose names contain the text of the variables field. Names that begin with it are first. */
 export function listFoundRows({ variables, values }: EditForm): readonly VariableRow[] {
-  const text = (values[ENTRY_FIELD] ?? '').trim()
+  const text = (values[VARIABLES_FIELD] ?? '').trim()
   if (text === '' || variables.some(({ name }) => text === `${name}-`)) return []
   const found = variables.filter(({ name }) => name.toLowerCase().includes(text.toLowerCase()))
   return moveToFront(found, ({ name }) => name.toLowerCase().startsWith(text.toLowerCase()))
@@ -114,7 +133,7 @@ export function listRowFields(form: EditForm): readonly FormField[] {
     label: row.name,
     isItem: true,
     isChanged: isRowChanged(form, row),
-    ...(row.isMasked && { cover: MASK, hint: 'type to replace it' }),
+    ...(isRowMasked(row) && { cover: MASK, hint: 'type to replace it' }),
     ...(row.isRemoved && { cover: '(removed)', hint: '' }),
   }))
 }
