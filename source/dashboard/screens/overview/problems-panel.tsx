@@ -67,17 +67,15 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
   const width = listWidth(pane)
   const room = pane.height - BORDER_ROWS
   const emptyRows = drawEmpty(state, banner !== null)
-  const bannerHeight =
-    banner === null ? 0 : measureBanner(state, { width, height: room - emptyRows.length }, pane.isFocused)
-  const bannerRows =
-    banner === null || bannerHeight === 0 ? [] : drawBanner(state, banner, { width, height: bannerHeight })
+  const bannerRows = layOutBanner(state, banner, { width, height: room - emptyRows.length }, pane.isFocused)
   const { lines, hidden } = layOutProblems(state, { width, height: room - bannerRows.length }, pane.isFocused)
   useClickableRows(PROBLEMS.name, { top: BORDER_ROWS / 2, ids: lines.map(({ id }) => id) })
   const title = drawTitle(state, pane)
   const hasQuorumPanel = pane.width < state.ui.size.columns
   const notes = [drawActivateHint(state), nameHidden(hidden, width)].filter(({ length }) => length > 0)
-  const bannerArea = { width: notes.length === 0 ? width : Math.floor(width / 2), height: 1 }
-  const captions = banner === null || bannerHeight > 0 ? notes : [...drawBanner(state, banner, bannerArea), ...notes]
+  const borderArea = { width: notes.length === 0 ? width : Math.floor(width / 2), height: 1 }
+  const isBannerInBorder = banner !== null && bannerRows.length === 0
+  const captions = isBannerInBorder ? [...drawBanner(state, banner, borderArea), ...notes] : notes
   // Without its own panel, the quorum has the upper border.
   const lower = captions.length > 0 || hasQuorumPanel ? joinRows(captions) : drawChecksHint(state)
   const caption = truncate(fitDomain(lower, width), width)
@@ -139,17 +137,22 @@ function drawEmpty(state: State, hasBanner: boolean): readonly Row[] {
 }
 
 /**
- * The most rows that the banner gets: one, if the problems leave it. With none, it is in the border. Without a leader,
- * and if no other manager takes over, it says what to do, which matters more than the problems in the old data.
+ * Decides the height of the banner, and draws it. A banner without rows goes into the lower border.
+ * - Without a leader, or if no other manager takes over, the banner says what to do. That matters more than the
+ *   problems in the old data, which keep one row.
+ * - If the connection is the only trouble, the banner may use all rows.
+ * - Otherwise it gets one row, if the problems leave one.
  */
-function measureBanner(state: State, area: Area, isFocused: boolean): number {
+function layOutBanner(state: State, banner: Row | null, area: Area, isFocused: boolean): readonly Row[] {
+  if (banner === null) return []
+  const draw = (height: number) => (height > 0 ? drawBanner(state, banner, { width: area.width, height }) : [])
   const { kind } = state.swarm.polling.link
-  if (kind === 'no-leader') return Math.max(0, area.height - 1)
   const problems = (isFocused ? listRows(state, PROBLEMS) : groupProblems(state)).slice(0, area.height)
-  if (problems.length > 0 && explainOtherManagers(state) !== null) return Math.max(0, area.height - 1)
-  const spare = Math.max(0, area.height - sum(problems.map(problem => measureProblem(state, problem, area, false))))
-  const isOnlyTrouble = kind !== 'live' && problems.length === 0
-  return isOnlyTrouble ? spare : Math.min(1, spare)
+  const isUrgent = kind === 'no-leader' || (problems.length > 0 && explainOtherManagers(state) !== null)
+  if (isUrgent) return draw(area.height - 1)
+  if (kind !== 'live' && problems.length === 0) return draw(area.height)
+  const problemRows = sum(problems.map(problem => measureProblem(state, problem, area, false)))
+  return draw(Math.min(1, area.height - problemRows))
 }
 
 function drawBanner(state: State, banner: Row, { width, height }: Area): readonly Row[] {
@@ -186,29 +189,32 @@ function layOutProblems(state: State, area: Area, isFocused: boolean): ProblemLa
  */
 export function measureProblems(state: State, limit: Area, serviceRows: number): number {
   const problems = listProblems(state)
-  const advice = findBannerAdvice(state)
-  if (problems.length < 2 && advice === '') return 0
   const inner = { width: listWidth(limit), height: limit.height - BORDER_ROWS }
-  const adviceRows = advice === '' ? 0 : typesetterOf(state).wrap([span(BEFORE_ADVICE + advice)], inner.width).length
+  const adviceRows = measureAdvice(state, inner.width)
+  if (problems.length < 2 && adviceRows === 0) return 0
   const hasMembers = problems.filter(({ kind }) => kind === 'service').length >= serviceRows
   const groups = groupProblems(state).slice(0, inner.height)
   const problemRows = sum(groups.map(group => measureProblem(state, group, inner, hasMembers)))
   return Math.min(limit.height, BORDER_ROWS + problemRows + adviceRows)
 }
 
-/** The text after the age in a banner that must be shown whole; `''` for other banners. Its retry has the widest form. */
-function findBannerAdvice(state: State): string {
+/**
+ * The rows that the panel asks for, so that a banner with advice can be shown whole. 0 for other banners. The age and
+ * the retry have their widest form, so that the panel keeps its height.
+ */
+function measureAdvice(state: State, width: number): number {
+  const countRows = (advice: string) =>
+    typesetterOf(state).wrap([span(`▲ Data is 99 min old · ${advice}`)], width).length
   const { link } = state.swarm.polling
   const otherManagers = explainOtherManagers(state)
   if (link.kind === 'failed' && otherManagers !== null)
-    return `retry in 10 s · ${formatLoginHint(state)} · ${explainFailure(state, link.problem)} · ${otherManagers}`
+    return countRows(
+      `retry in 10 s · ${formatLoginHint(state)} · ${explainFailure(state, link.problem)} · ${otherManagers}`,
+    )
   // Without a quorum, the recovery card has the advice until the user closes it.
   const hasAdvice = link.kind === 'no-leader' && (link.phase === 'election' || state.swarm.recovery.isCardClosed)
-  return hasAdvice ? adviseWithoutLeader(state, link) : ''
+  return hasAdvice ? countRows(adviseWithoutLeader(state, link)) : 0
 }
-
-/** As wide as the start of the banner at any age, so that the panel keeps its height. */
-const BEFORE_ADVICE = '▲ Data is 99 min old · '
 
 function nameHidden(hidden: readonly ProblemGroup[], width: number): Row {
   const names = hidden.slice(0, width).map(({ name }) => name)
