@@ -13,22 +13,25 @@ import { formatDockerCommand, type Operation, type OperationKind } from '../oper
 import type { Risk } from '../risks/risk.ts'
 import { summariseByWeight } from '../risks/summarise-risks.ts'
 
-/** A remedy that has not passed `guardRemedies` yet. It must not be shown. */
+/** A step that helps against a problem, with the risks that `guardRemedies` has found. Screens show only these. */
+export type Remedy = Proposal & { readonly risks: readonly Risk[] }
+
+/** A remedy that has not passed `guardRemedies` yet. The functions named `…Remedy` create it. */
 export type Proposal = {
   readonly effect: AdviceEffect
   /** The name of the key binding that starts the operation or opens the view; `null` if there is no such key. */
   readonly keyAction: OperationKind | ViewAction | null
-  /** `Activate w1`. */
+  /** The sentence for the user: `Activate w1`. */
   readonly instruction: string
   /** The equivalent shell command; `''` if no command does the same. */
   readonly command: string
-  /** Empty if the remedy neither changes the swarm nor restarts an engine. */
+  /** The changes of the swarm and the restarts of engines. The guards find the risks from these. */
   readonly changes: readonly Change[]
-  /** Omitted if `changes` says it, or if swarmtop can't do it. */
+  /** Starts when the user chooses the remedy. Defaults to the operations in `changes`: see `findRemedyAction`. */
   readonly action?: RemedyAction | undefined
   /** It improves something that works, so it is not worth a danger. */
   readonly isOptional?: true
-  /** The nodes that it brings back, or the one to which it ties a service. */
+  /** The nodes that it brings back, or the one to which it limits a service. */
   readonly nodeIds?: readonly string[]
   /** The constraints that one more node meets afterwards. Other services may have them too. */
   readonly meets?: readonly string[]
@@ -63,9 +66,6 @@ export const listChangeOperations = (changes: readonly Change[]): readonly Opera
 /** Whether the remedy only shows more about the problem. */
 export const isDiagnostic = ({ keyAction }: Proposal): boolean =>
   keyAction === 'why' || keyAction === 'logs' || keyAction === 'open'
-
-/** `risks`: shown between the instruction and the command. */
-export type Remedy = Proposal & { readonly risks: readonly Risk[] }
 
 /** Words for the subject of a finding: its name, or `it` and `its` if several subjects share one sentence. */
 export type Pronouns = { readonly it: string; readonly its: string }
@@ -103,23 +103,27 @@ export const operationRemedy = (
 export const rollbackRemedy = (instruction: string, { id, name }: Service, cluster: Cluster): Proposal =>
   operationRemedy('go-back', instruction, { kind: 'roll-back', serviceId: id, name }, cluster)
 
-/** A remedy that brings back one of these nodes by hand. */
+/** Advises to bring back one of these nodes by hand. That is called a *return*. */
 export const returnRemedy = (instruction: string, ...nodeIds: readonly string[]): Proposal => ({
   ...manualRemedy('bring-back', instruction),
   nodeIds,
 })
 
-/** Managers are often drained on purpose. `it`: the word for the node. */
-export function activationRemedy({ node, name }: ClusterNode, cluster: Cluster, it = name): Proposal {
-  const isDrained = node.availability === 'drain'
-  const words = `Activate ${it}${isDrained ? ' if its work is finished' : ''}${node.role === 'manager' ? ', unless it should only manage the swarm' : ''}`
+/** Activates a node. A manager gets a caveat, because managers are often drained on purpose. */
+export function activationRemedy({ node, name }: ClusterNode, cluster: Cluster, nodeWord = name): Proposal {
+  const condition = node.availability === 'drain' ? ' if its work is finished' : ''
+  const caveat = node.role === 'manager' ? ', unless it should only manage the swarm' : ''
+  const words = `Activate ${nodeWord}${condition}${caveat}`
   return {
     ...operationRemedy('bring-back', words, { kind: 'activate', nodeId: node.id, name }, cluster),
     nodeIds: [node.id],
   }
 }
 
-/** The steps after which a node takes tasks again. They have no key, because a service is selected. `reason` ends the last one. */
+/**
+ * The steps after which a node takes tasks again. `reason` is appended to the last one.
+ * They have no key: a key acts on the selected row, which is a service here.
+ */
 export function listReturnSteps(entry: ClusterNode, cluster: Cluster, reason = ''): readonly Proposal[] {
   const { node, name } = entry
   const steps = [
@@ -138,7 +142,7 @@ export const newNodeRemedy = (instruction: string, meets: readonly string[]): Pr
 /** `tasks`: the effect of the flags on the tasks of the service. */
 type UpdateFlags = { readonly flags: readonly ShellWord[]; readonly tasks: ServiceUpdate['tasks'] }
 
-/** A remedy that is a `docker service update`. The user has to insert a masked value, so it leaves no action. */
+/** A remedy that is a `docker service update`. It has no action if a flag has a masked value, which the user must insert. */
 export const updateRemedy = (
   effect: AdviceEffect,
   instruction: string,
@@ -152,10 +156,12 @@ export const updateRemedy = (
     formatServiceCommand(['update', ...flags], service.id, cluster),
     describeUpdateOf(service, tasks),
   ),
-  ...(flags.every(flag => typeof flag === 'string') && { action: { kind: 'update', serviceId: service.id, flags } }),
+  ...(flags.every(isUnmasked) && { action: { kind: 'update', serviceId: service.id, flags } }),
 })
 
-/** Limits a service to a node. */
+const isUnmasked = (flag: ShellWord): flag is string => typeof flag === 'string'
+
+/** Ties a service: limits it to one node by a constraint. */
 export function tieRemedy(instruction: string, service: Service, { nodeId, tasks }: Tie, cluster: Cluster): Proposal {
   const flags = ['--constraint-add', formatNodeConstraint(nodeId, cluster)]
   return { ...updateRemedy('tie', instruction, service, { flags, tasks }, cluster), nodeIds: [nodeId] }
@@ -177,22 +183,27 @@ export const describeUpdateOf = ({ id, name }: Service, tasks: ServiceUpdate['ta
 
 /**
  * A remedy that restarts an engine or a machine. It points to the maintenance of the node, unless the node is not ready.
- * `word`: for the node in that command, if several nodes share the instruction.
+ * `nodeWord`: the argument of `:maintenance`, which is a placeholder if several nodes share the instruction.
  */
-export function restartRemedy(instruction: string, node: NodeIdentity, cluster: Cluster, word = node.name): Proposal {
+export function restartRemedy(
+  instruction: string,
+  node: NodeIdentity,
+  cluster: Cluster,
+  nodeWord = node.name,
+): Proposal {
   const restart = manualRemedy('other', instruction, '', { kind: 'restart-engine', ...node })
   const { nodeId } = node
   if (cluster.nodeById.get(nodeId)?.node.state !== 'ready') return restart
   return {
     ...restart,
-    instruction: `${instruction} (use :maintenance ${word})`,
+    instruction: `${instruction} (use :maintenance ${nodeWord})`,
     action: { kind: 'maintenance', nodeId },
   }
 }
 
 export const optional = (proposal: Proposal): Proposal => ({ ...proposal, isOptional: true })
 
-/** `status` prints all instructions as one paragraph, where they would read as steps. */
+/** Begins the instruction with `Or`. `status` prints all instructions as one paragraph, where they would read as steps. */
 export const asAlternative = <R extends Proposal>(remedy: R): R =>
   reword(remedy, words => (words.startsWith('Or ') ? words : `Or ${lowerFirstLetter(words)}`))
 
@@ -217,31 +228,34 @@ export function listingRemedy(names: readonly string[], create: (names: string, 
 }
 
 /**
- * The remedies for several subjects, with each instruction once. A merged remedy has the risks and the commands of all. If it
- * is meant for only some of the services, it names them.
+ * The remedies for several subjects, with each instruction once. A merged remedy has the risks and the commands of all, and is
+ * only for display: its changes and action are those of the first. If it is for only some of the services, it names them.
  */
 export function mergeRemedies(
   subjects: readonly Subject[],
   findRemedies: (subject: Subject) => readonly Remedy[],
 ): readonly (Remedy & { readonly commands: readonly string[] })[] {
   const remedies = subjects.flatMap(subject => findRemedies(subject).map(remedy => ({ ...remedy, subject })))
-  const groups = Map.groupBy(remedies, ({ instruction, listing }) => listing?.format([]) ?? instruction)
-  return [...groups.values()].flatMap(group =>
-    group.slice(0, 1).map(first => {
-      const listed = group.flatMap(({ listing }) => listing?.names ?? [])
-      const isAlone = subjects.length === 1 && group.length === 1
-      const words = first.listing === undefined || isAlone ? first.instruction : first.listing.format(listed)
-      const meant = group.map(({ subject }) => subject.name)
-      const isForSome = first.subject.kind === 'service' && meant.length < subjects.length && !isSameList(listed, meant)
-      return {
-        ...first,
-        instruction: isForSome ? addSubjects(words, formatNames(meant)) : words,
-        risks: [...new Set(group.flatMap(({ risks }) => risks))],
-        commands: [...new Set(group.map(({ command }) => command))].filter(Boolean),
-      }
-    }),
-  )
+  return [...Map.groupBy(remedies, formatWithoutNames).values()].flatMap(group => {
+    const [first] = group
+    if (first === undefined) return []
+    const listedNames = group.flatMap(({ listing }) => listing?.names ?? [])
+    const hasNothingToMerge = subjects.length === 1 && group.length === 1
+    const words =
+      first.listing === undefined || hasNothingToMerge ? first.instruction : first.listing.format(listedNames)
+    const subjectNames = group.map(({ subject }) => subject.name)
+    const isForSomeServices = first.subject.kind === 'service' && subjectNames.length < subjects.length
+    const namesItsSubjects = isSameList(listedNames, subjectNames)
+    return {
+      ...first,
+      instruction: isForSomeServices && !namesItsSubjects ? addSubjects(words, formatNames(subjectNames)) : words,
+      risks: [...new Set(group.flatMap(({ risks }) => risks))],
+      commands: [...new Set(group.map(({ command }) => command))].filter(Boolean),
+    }
+  })
 }
+
+const formatWithoutNames = ({ instruction, listing }: Proposal): string => listing?.format([]) ?? instruction
 
 const addSubjects = (words: string, names: string): string =>
   words.startsWith('Or ')
