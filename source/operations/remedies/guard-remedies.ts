@@ -14,8 +14,7 @@ import { findInventoryRisks } from '../risks/inventory-risks.ts'
 import type { Risk } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
 import { listExpectedMoves } from '../risks/service-moves.ts'
-import type { AdviceContext } from './effect-rules.ts'
-import { applyEffectRules } from './effect-rules.ts'
+import { type AdviceContext, applyEffectRules } from './effect-rules.ts'
 import {
   asFirstChoice,
   isDiagnostic,
@@ -29,9 +28,9 @@ import {
 } from './remedy.ts'
 
 /**
- * The gate: every remedy passes here before it is shown. The rule for its effect applies first. A change then gets the risks
- * that its question would have without a plan. Changes that the swarm would refuse are left out, and so are improvements that
- * would do harm. If no change remains, the result says why the first one was left out.
+ * Turns proposals into the remedies that may be shown. After the rule for its effect, a proposal gets the risks of its changes,
+ * as the last reading shows them. It is left out if the swarm would refuse it, or if it is not worth its risks.
+ * If no change remains, a note says why the first one was left out.
  */
 export function guardRemedies(
   proposals: readonly Proposal[],
@@ -39,67 +38,69 @@ export function guardRemedies(
   context: AdviceContext = {},
 ): readonly Remedy[] {
   const results = applyEffectRules(proposals, cluster, context).map(remedy => guardChanges(remedy, cluster, context))
-  const hasChange = results.some(result => typeof result !== 'string' && result.changes.length > 0)
-  const explained = hasChange ? -1 : results.findIndex(result => typeof result === 'string')
-  const remedies = results.flatMap((result, index) => {
-    if (typeof result !== 'string') return [...listTies(result, cluster), result]
-    return index === explained ? { ...manualRemedy('look', result), risks: [] } : []
+  const hasChange = results.some(result => 'remedy' in result && result.remedy.changes.length > 0)
+  const firstLeftOut = results.find(result => 'whyNot' in result)
+  const remedies = results.flatMap(result => {
+    if ('remedy' in result) return [...listTiesBefore(result.remedy, cluster), result.remedy]
+    return result === firstLeftOut && !hasChange ? { ...manualRemedy('look', result.whyNot), risks: [] } : []
   })
-  // The rules may have dropped the first of several alternatives, or replaced two of them by one sentence.
+  // Removes a leading `Or`, and duplicates: the rules may have dropped the first alternative, or given two the same sentence.
   const first = remedies.find(remedy => !isDiagnostic(remedy))
   const worded = remedies.map(remedy => (remedy === first ? asFirstChoice(remedy) : remedy))
   return [...new Map(worded.map(remedy => [`${remedy.instruction} ${remedy.command}`, remedy])).values()]
 }
 
-/** The steps that keep the services on their nodes which this remedy would untie. */
-function listTies({ risks }: Remedy, cluster: Cluster): readonly Remedy[] {
-  const subjects = risks.flatMap(({ kind, subjects }) => (kind === 'untied' ? subjects : []))
-  return subjects
+/** Whether the changes of a remedy leave a service with too few tasks, or without its data. */
+export const harmsService = ({ changes }: Proposal, cluster: Cluster): boolean =>
+  findChangeRisks(changes, cluster).some(({ kind }) => LASTING_HARMS.includes(kind))
+
+const LASTING_HARMS: readonly RiskKind[] = ['stays-down', 'stays-short', 'data-left', 'data-deleted']
+
+/**
+ * The risk `untied` means that a remedy allows more nodes to a service that needs its present one. These steps first tie each
+ * such service to that node by a constraint. A tie allows no further node, so guarding it does not recurse again.
+ */
+function listTiesBefore({ risks }: Remedy, cluster: Cluster): readonly Remedy[] {
+  const untied = risks.flatMap(({ kind, subjects }) => (kind === 'untied' ? subjects : []))
+  return untied
     .flatMap(({ id }) => cluster.serviceById.get(id) ?? [])
     .flatMap(entry => {
       const { service } = entry
-      const ties = findAllowedNodes(service, cluster.nodes).map(({ node, name }) =>
-        listingRemedy([service.name], names =>
-          tieRemedy(
-            `First limit ${names} to ${name}, ${ALSO_AT_SOURCE}`,
-            service,
-            { nodeId: node.id, tasks: 'kept' },
-            cluster,
-          ),
-        ),
-      )
+      const ties = findAllowedNodes(service, cluster.nodes).map(({ node, name }) => {
+        const tie = { nodeId: node.id, tasks: 'kept' } as const
+        return listingRemedy([service.name], names =>
+          tieRemedy(`First limit ${names} to ${name}, ${ALSO_AT_SOURCE}`, service, tie, cluster),
+        )
+      })
       return guardRemedies(ties, cluster, { service: entry, isTip: true })
     })
 }
 
+type GuardResult = { readonly remedy: Remedy } | { readonly whyNot: string }
+
 /** Returns the remedy with the risks of its changes, or the reason why it is left out. */
-function guardChanges(remedy: Remedy, cluster: Cluster, { isTip }: AdviceContext): Remedy | string {
+function guardChanges(remedy: Remedy, cluster: Cluster, { isTip }: AdviceContext): GuardResult {
   const { changes, isOptional } = remedy
-  if (changes.length === 0) return remedy
+  if (changes.length === 0) return { remedy }
   const refusal = findRefusal(remedy, cluster)
-  if (refusal !== null) return refusal
-  const risks = [
-    ...remedy.risks,
-    ...findWarnings(changes, cluster).filter(({ kind }) => kind !== remedy.risks[0]?.kind),
-  ]
-  const harms = risks.filter(
-    risk => (isOptional && outweighsImprovement(risk)) || (isTip && risk.kind === 'stays-down'),
-  )
-  return harms.length === 0
-    ? { ...remedy, risks }
-    : `The usual fix is not safe now. ${listWarnings({ risks: harms })[0]?.text}`
+  if (refusal !== null) return { whyNot: refusal }
+  const isKnown = ({ kind }: Risk): boolean => remedy.risks.some(known => known.kind === kind)
+  const risks = [...remedy.risks, ...findChangeRisks(changes, cluster).filter(risk => !isKnown(risk))]
+  // Nothing is broken yet in a tip, so its remedy must never take a service down for good.
+  const blocking = risks.filter(risk => (isOptional && blocksOptional(risk)) || (isTip && risk.kind === 'stays-down'))
+  if (blocking.length === 0) return { remedy: { ...remedy, risks } }
+  return { whyNot: `The usual fix is not safe now. ${listWarnings({ risks: blocking })[0]?.text}` }
 }
 
-/** Whether the changes of a remedy leave a service with too few tasks, or without its data. */
-export const harmsService = ({ changes }: Proposal, cluster: Cluster): boolean =>
-  findWarnings(changes, cluster).some(({ kind }) => LASTING_KINDS.includes(kind))
+/** Whether a risk rules out an optional remedy, which only improves something that works. */
+const blocksOptional = ({ kind, weight }: Risk): boolean =>
+  weight === 'danger' ? !ACCEPTED_DANGERS.includes(kind) : BLOCKING_WARNINGS.includes(kind)
 
-const LASTING_KINDS: readonly RiskKind[] = ['stays-down', 'stays-short', 'data-left', 'data-deleted']
+/** An `outage` is short and ends by itself. The user avoids `loses-settings` by connecting to another manager. */
+const ACCEPTED_DANGERS: readonly RiskKind[] = ['outage', 'loses-settings']
 
-const outweighsImprovement = ({ kind, weight }: Risk): boolean =>
-  weight === 'danger' ? kind !== 'outage' && kind !== 'loses-settings' : DISTURBING_KINDS.includes(kind)
-
-const DISTURBING_KINDS: readonly RiskKind[] = [
+/** These harms are not certain, but they would last: the service fails, or loses its data or its rollback. */
+const BLOCKING_WARNINGS: readonly RiskKind[] = [
   'rejected',
   'other-system',
   'may-fail',
@@ -110,30 +111,21 @@ const DISTURBING_KINDS: readonly RiskKind[] = [
   'worker-socket',
 ]
 
-function findWarnings(changes: readonly Change[], cluster: Cluster): readonly Risk[] {
+/** The risks that the changes themselves add, without those that the user sees anyway. */
+function findChangeRisks(changes: readonly Change[], cluster: Cluster): readonly Risk[] {
   const key = JSON.stringify(changes)
-  const known = warningsIn(cluster)
+  const cache = riskCacheOf(cluster)
   const risks =
-    known.get(key) ??
-    [...findRisks(changes, cluster), ...findSuspicions(changes, cluster)].filter(
+    cache.get(key) ??
+    [...findRisks(changes, cluster), ...guessImageRisks(changes, cluster)].filter(
       ({ kind, isOngoing, assumesShutdown }) => !isOngoing && !assumesShutdown && !EVIDENT_KINDS.includes(kind),
     )
-  known.set(key, risks)
+  cache.set(key, risks)
   return risks
 }
 
-/** Remedies read neither registries nor nodes, so only the names of images count. */
-function findSuspicions(changes: readonly Change[], cluster: Cluster): readonly Risk[] {
-  const operations = changes.flatMap((change): readonly Operation[] => {
-    if (change.kind === 'sequence') return change.operations
-    if (change.kind === 'update-service') return change.tasks === 'kept' ? [] : [{ ...change, kind: 'force-update' }]
-    return change.kind === 'restart-engine' ? [] : [change]
-  })
-  return findInventoryRisks(listExpectedMoves(operations, cluster), cluster, NO_INVENTORY)
-}
-
-/** Thousands of slots can have the same remedy, and a screen asks for it in each frame. */
-const warningsIn = memoize((_: Cluster) => new Map<string, readonly Risk[]>())
+/** A cache for each reading: thousands of slots can have the same remedy, and a screen asks for it in each frame. */
+const riskCacheOf = memoize((_: Cluster) => new Map<string, readonly Risk[]>())
 
 /** The finding or the instruction says these already. */
 const EVIDENT_KINDS: readonly RiskKind[] = [
@@ -143,6 +135,18 @@ const EVIDENT_KINDS: readonly RiskKind[] = [
   'still-no-spare-manager',
   'manager-count',
 ]
+
+/**
+ * Guesses from the names of their images whether moved tasks lack their image or lose data. Remedies have no inventory of
+ * registries and nodes. An update that replaces the tasks counts as a force update, which moves them in the same way.
+ */
+function guessImageRisks(changes: readonly Change[], cluster: Cluster): readonly Risk[] {
+  const operations = changes.flatMap((change): readonly Operation[] => {
+    if (change.kind !== 'update-service') return listChangeOperations([change])
+    return change.tasks === 'kept' ? [] : [{ ...change, kind: 'force-update' }]
+  })
+  return findInventoryRisks(listExpectedMoves(operations, cluster), cluster, NO_INVENTORY)
+}
 
 function findRefusal({ changes, replacesReference }: Proposal, cluster: Cluster): string | null {
   const operations = listChangeOperations(changes)
@@ -155,9 +159,7 @@ function findRefusal({ changes, replacesReference }: Proposal, cluster: Cluster)
   )
 }
 
-/**
- * Returns why a node must not be removed or demoted: it is down for maintenance and will come back. `null` if it may.
- */
+/** Returns why a node must not be removed or demoted: it is down for maintenance and will come back. `null` if it may. */
 function findMaintenanceObstacle(operations: readonly Operation[], cluster: Cluster): string | null {
   for (const operation of operations) {
     if (operation.kind !== 'remove-node' && operation.kind !== 'demote') continue
