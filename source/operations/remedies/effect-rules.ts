@@ -1,4 +1,7 @@
-/* The rules for the effects of advice, with or without a command. `guardRemedies` applies them to every proposal. */
+/*
+ * The rules for the effects of advice, with or without a command. `guardRemedies` applies them to every proposal.
+ * A *return* (`bring-back`) starts or activates a node again. A *rollback* (`go-back`) restores the previous spec of a service.
+ */
 
 import { assertNever } from '../../basics/assert-never.ts'
 import { memoizePair } from '../../basics/memoize.ts'
@@ -43,35 +46,43 @@ export type AdviceContext = {
   readonly seen?: readonly Task[]
 }
 
-/** Adds the ways back to what has worked, drops harmful proposals or warns of them, and puts the safest first. */
+/** Adds the steps that restore what has worked, drops harmful proposals or warns of them, and puts risky moves last. */
 export function applyEffectRules(
   proposals: readonly Proposal[],
   cluster: Cluster,
   context: AdviceContext,
 ): readonly Remedy[] {
-  const { service, isTip, seen = [] } = context
-  const broken = isTip ? undefined : service
-  const rollback = broken === undefined ? [] : proposeUrgentRollback(proposals, broken, cluster)
-  const needsReturn = broken !== undefined && proposals.length > 0 && !proposals.some(isReturn)
-  const returns = needsReturn ? proposeReturn(broken, cluster, seen) : proposals.filter(isReturn)
-  const managerCheck = isTip && service !== undefined ? [] : proposeManagerCheck(returns, cluster)
-  // A look at the problem is no fix, and keeps its place above them.
+  const all = putRecoveryFirst(proposals, cluster, context)
+  const remedies = all.flatMap(proposal => applyRule({ ...proposal, risks: [] }, cluster, context))
+  const riskyMoves = remedies.filter(isRiskyMove)
+  const others = remedies.filter(remedy => !isRiskyMove(remedy))
+  return [...others, ...(all.some(isReturn) ? riskyMoves.map(asAlternative) : riskyMoves)]
+}
+
+/** The order: an urgent rollback, a leading diagnostic, the check of the manager, returns, the rest. Adds missing steps. */
+function putRecoveryFirst(
+  proposals: readonly Proposal[],
+  cluster: Cluster,
+  { service, isTip, seen = [] }: AdviceContext,
+): readonly Proposal[] {
+  const isServiceTip = service !== undefined && isTip
+  const isServiceProblem = service !== undefined && !isTip
+  const rollback = isServiceProblem ? proposeUrgentRollback(proposals, service, cluster) : []
+  const lacksReturn = isServiceProblem && proposals.length > 0 && !proposals.some(isReturn)
+  const returns = lacksReturn ? proposeReturn(service, cluster, seen) : proposals.filter(isReturn)
+  const managerCheck = isServiceTip ? [] : proposeManagerCheck(returns, cluster)
   const first = [...rollback, ...proposals.slice(0, 1).filter(isDiagnostic), ...managerCheck, ...returns]
-  const remedies = [...first, ...proposals.filter(proposal => !first.includes(proposal))].flatMap(proposal =>
-    applyRule({ ...proposal, risks: [] }, cluster, context),
-  )
-  const { safe = [], risky = [] } = Object.groupBy(remedies, ({ effect, risks }) =>
-    effect === 'run-elsewhere' && risks.length > 0 ? 'risky' : 'safe',
-  )
-  return [...safe, ...(returns.length > 0 ? risky.map(asAlternative) : risky)]
+  return [...first, ...proposals.filter(proposal => !first.includes(proposal))]
 }
 
 const isReturn = ({ effect }: Proposal): boolean => effect === 'bring-back'
 
+const isRiskyMove = ({ effect, risks }: Remedy): boolean => effect === 'run-elsewhere' && risks.length > 0
+
 /** Returns the remedy, a safer one, or nothing. */
 function applyRule(remedy: Remedy, cluster: Cluster, { service, isTip = false }: AdviceContext): readonly Remedy[] {
   if (remedy.joinsReplicas && service !== undefined && sharesDataOnNode(service.service))
-    return isTip ? [{ ...adviseToStay(service, [service], cluster), risks: [] }] : []
+    return isTip ? [adviseInsteadOfMove(service, [service], cluster)] : []
   switch (remedy.effect) {
     case 'look':
     case 'other':
@@ -79,11 +90,9 @@ function applyRule(remedy: Remedy, cluster: Cluster, { service, isTip = false }:
     case 'bring-back':
       return judgeReturn(remedy, service, cluster)
     case 'run-elsewhere':
-      return service === undefined ? [remedy] : judgeNewPlace(remedy, service, isTip, cluster)
+      return service === undefined ? [remedy] : judgeMove(remedy, service, isTip, cluster)
     case 'tie':
-      return [
-        mayNameNode(remedy, service, cluster) ? remedy : { ...remedy, command: '', changes: [], action: undefined },
-      ]
+      return [isTieCertain(remedy, service, cluster) ? remedy : withoutCommand(remedy)]
     case 'overwrite-data':
       return []
     case 'go-back':
@@ -95,7 +104,9 @@ function applyRule(remedy: Remedy, cluster: Cluster, { service, isTip = false }:
   }
 }
 
-/** For a paused update whose tasks fail. Any other update resumes it, and overwrites the spec to which a rollback returns. */
+const withoutCommand = (remedy: Remedy): Remedy => ({ ...remedy, command: '', changes: [], action: undefined })
+
+/** Rolls back a paused update that fails. Any other update resumes it, and overwrites the spec to which a rollback returns. */
 function proposeUrgentRollback(
   proposals: readonly Proposal[],
   entry: ClusterService,
@@ -111,18 +122,17 @@ function proposeUrgentRollback(
   ]
 }
 
-/** For a service that can't start on its new node. A guess gets no command. */
+/** Brings back the former node of a service that can't start on its new one. A guess gets no command. */
 function proposeReturn(service: ClusterService, cluster: Cluster, seen: readonly Task[]): readonly Proposal[] {
   const former = findFormerNode(service, cluster, seen)
   if (former === null) return []
   const { node, name } = former.entry
   if (former.isCertain) return listReturnSteps(former.entry, cluster, '; this version has worked there')
   const step = node.state === 'down' ? `start ${name}` : `activate ${name}, if its work is finished`
-  const words = `It may help to ${step}: the service may have worked there`
-  return [returnRemedy(words, node.id)]
+  return [returnRemedy(`It may help to ${step}: the service may have worked there`, node.id)]
 }
 
-/** If all other nodes are Down, they may be running, and unable to reach the manager. */
+/** Advises to check the connected manager if all other nodes are Down: they may be running, and unable to reach it. */
 function proposeManagerCheck(
   returns: readonly Proposal[],
   { nodes, nodeById, snapshot }: Cluster,
@@ -141,7 +151,10 @@ function proposeManagerCheck(
 const isLostWorker = ({ node }: ClusterNode): boolean =>
   node.state === 'down' && node.role === 'worker' && readLock(node) === null
 
-/** An old entry never comes back. A node in maintenance belongs to its operator, so a service has to wait for it. */
+/**
+ * Checks the return of a node for a service. Drops it if the machine has joined again with a new ID. Advises to wait if the node
+ * is in maintenance. A return without changes gets its risks here, because `guardRemedies` finds only the risks of changes.
+ */
 function judgeReturn(remedy: Remedy, service: ClusterService | undefined, cluster: Cluster): readonly Remedy[] {
   const nodes = remedy.nodeIds?.flatMap(id => cluster.nodeById.get(id) ?? []) ?? []
   const only = nodes.length === 1 && service !== undefined ? nodes[0] : undefined
@@ -152,19 +165,21 @@ function judgeReturn(remedy: Remedy, service: ClusterService | undefined, cluste
   return [{ ...remedy, risks: remedy.changes.length > 0 ? [] : nodes.flatMap(node => explainReturn(node, cluster)) }]
 }
 
-/** A node that returns takes the waiting tasks of all services, so a sentence gets the warnings of an activation. */
+/** The risks of a return, which are those of an activation: the node takes the waiting tasks of all services. */
 const explainReturn = memoizePair((entry: ClusterNode, cluster: Cluster): readonly Risk[] => {
   const back = { ...entry.node, state: 'ready', availability: 'active' } as const
   return [...explainAdmitted(back, entry, cluster), ...explainAdmittedUpdates(back, entry, cluster)]
 })
 
-/** On another node, a task starts without its local data. That may be worth it in an outage, but never for a tip. */
-function judgeNewPlace(remedy: Remedy, entry: ClusterService, isTip: boolean, cluster: Cluster): readonly Remedy[] {
+/** Warns that a task starts without its local data on another node. That may be worth it in an outage, but never for a tip. */
+function judgeMove(remedy: Remedy, entry: ClusterService, isTip: boolean, cluster: Cluster): readonly Remedy[] {
   const { meets, nodeIds } = remedy
-  const waiting =
-    meets === undefined && nodeIds === undefined ? [] : listWaitingServices(meets ?? entry.service.constraints, cluster)
-  const endangered = [...new Set([entry, ...listUntiedServices(meets ?? [], cluster), ...waiting])].filter(mayHaveData)
-  if (isTip && endangered.length > 0) return [{ ...adviseToStay(entry, endangered, cluster), risks: [] }]
+  // A new or returning node takes the tasks of other services too. A returning one meets the constraints of this service.
+  const addsNode = meets !== undefined || nodeIds !== undefined
+  const waiting = addsNode ? listWaitingServices(meets ?? entry.service.constraints, cluster) : []
+  const untied = meets === undefined ? [] : listUntiedServices(meets, cluster)
+  const endangered = [...new Set([entry, ...untied, ...waiting])].filter(mayHaveData)
+  if (isTip && endangered.length > 0) return [adviseInsteadOfMove(entry, endangered, cluster)]
   const risks = [
     ...endangered.map(one => warnOfEmptyStart(one, cluster)),
     ...waiting.flatMap(one => explainWaitingUpdate(one, cluster)),
@@ -177,7 +192,7 @@ const warnOfEmptyStart = memoizePair(
     danger('data-left', entry, formatEmptyStartElsewhere(entry.service.name, listDataMounts(entry, cluster))),
 )
 
-/** A newer program may convert its files, and the old one can't read them afterwards. */
+/** A danger for a service with data: a newer program may convert its files, and the old one can't read them afterwards. */
 function warnOfNewVersion(entry: ClusterService, cluster: Cluster): Risk {
   const text = `${entry.service.name} may get a newer version`
   if (!mayHaveData(entry)) return warning('new-version', entry, text)
@@ -185,25 +200,35 @@ function warnOfNewVersion(entry: ClusterService, cluster: Cluster): Risk {
   return danger('data-converted', entry, `${text}, which may change its data in ${data} for good: make a backup first`)
 }
 
-function adviseToStay(entry: ClusterService, endangered: readonly ClusterService[], cluster: Cluster): Proposal {
-  if (!endangered.includes(entry)) return manualRemedy('look', adviseAgainstNewNode(endangered))
-  const backUp = (data: string): Proposal =>
-    manualRemedy('other', `Keep a backup of ${data}: on another node, a task would start without it`)
-  // One service has room for the names of its volumes.
-  const { instruction } = backUp(formatMounts(listDataMounts(entry, cluster)))
-  return { ...listingRemedy([entry.service.name], names => backUp(`the data of ${names}`)), instruction }
+/** Replaces a tip that endangers data: by a backup if it is the service's own data, and otherwise by advice against a new node. */
+function adviseInsteadOfMove(entry: ClusterService, endangered: readonly ClusterService[], cluster: Cluster): Remedy {
+  if (!endangered.includes(entry)) return { ...manualRemedy('look', adviseAgainstNewNode(endangered)), risks: [] }
+  const formatBackup = (data: string): string =>
+    `Keep a backup of ${data}: on another node, a task would start without it`
+  // Alone, the advice names the volumes. Merged with that of other services, it names the services.
+  const merged = listingRemedy([entry.service.name], names =>
+    manualRemedy('other', formatBackup(`the data of ${names}`)),
+  )
+  return { ...merged, instruction: formatBackup(formatMounts(listDataMounts(entry, cluster))), risks: [] }
 }
 
 const listDataMounts = (entry: ClusterService, cluster: Cluster): readonly Mount[] =>
   fillMountsForTasks(findNodeLocalMounts(entry.service), entry, cluster)
 
-/** Whether the node of a tie is the known home of the service, or the only node that its constraints allow. */
-function mayNameNode({ nodeIds: [nodeId] = [] }: Remedy, entry: ClusterService | undefined, cluster: Cluster): boolean {
+/**
+ * A tie limits a service to one node. That node is certain if the constraints allow no other, or if it is the home of the only
+ * slot: the node with its data, judged by the periods that the slot has worked on each node (its stays).
+ */
+function isTieCertain(
+  { nodeIds: [nodeId] = [] }: Remedy,
+  entry: ClusterService | undefined,
+  cluster: Cluster,
+): boolean {
   if (entry === undefined) return false
   const [only, second] = findAllowedNodes(entry.service, cluster.nodes)
   if (second === undefined) return only?.node.id === nodeId
   const slot = entry.desired === 1 ? entry.slots.find(({ liveTask }) => liveTask !== null) : undefined
-  // After hours on another node, the right data may be there.
-  if (slot === undefined || findMissingData(slot, cluster)?.evidence === 'visited') return false
-  return findHomeToKeep(listStaysOfSlot(slot, entry, cluster)) === nodeId
+  if (slot === undefined) return false
+  const hasWorkedElsewhere = findMissingData(slot, cluster)?.evidence === 'visited'
+  return !hasWorkedElsewhere && findHomeToKeep(listStaysOfSlot(slot, entry, cluster)) === nodeId
 }
