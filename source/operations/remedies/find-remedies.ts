@@ -47,7 +47,10 @@ import {
   viewRemedy,
 } from './remedy.ts'
 
-/** Returns the remedies for one subject of a finding, the most likely ones first. Names in commands are quoted. */
+/**
+ * Returns the remedies for one subject of a finding, the most likely ones first. The `remediesFor…` functions make proposals,
+ * and `guardRemedies` drops the harmful ones and adds the risks. Names in shell commands are quoted.
+ */
 export function findRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
   const proposals = [...remediesForAutolock(finding, subject, cluster), ...proposeRemedies(finding, subject, cluster)]
   const service = cluster.serviceById.get(serviceIdOf(subject))
@@ -56,28 +59,29 @@ export function findRemedies(finding: Finding, subject: Subject, cluster: Cluste
 
 function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Proposal[] {
   const { name } = subject
-  const { it, its } = finding.subjects.length > 1 ? { it: 'it', its: 'its' } : { it: name, its: `${name}'s` }
+  // Several subjects get the same words, without their names, so that `mergeRemedies` shows each instruction once.
+  const hasSeveralSubjects = finding.subjects.length > 1
+  const { it, its } = hasSeveralSubjects ? { it: 'it', its: 'its' } : { it: name, its: `${name}'s` }
+  const nodeArgument = hasSeveralSubjects ? 'NODE' : name
   const nodeId = subject.kind === 'node' ? subject.id : ''
   const serviceId = serviceIdOf(subject)
-  const nodeWord = finding.subjects.length > 1 ? 'NODE' : name
-  const restart = (words: string): Proposal => restartRemedy(words, { nodeId, name }, cluster, nodeWord)
+  const entry = cluster.serviceById.get(serviceId)
   const showTasks = (words: string): Proposal =>
     viewRemedy('look', 'why', words, formatServiceCommand(['ps', '--no-trunc'], serviceId, cluster))
+  const forceUpdate = (words: string, serviceName: string): Proposal =>
+    operationRemedy('other', words, { kind: 'force-update', serviceId, name: serviceName }, cluster)
   switch (finding.kind) {
-    case 'quorum-lost':
-      return [
-        manualRemedy(
-          'bring-back',
-          `Bring back ${formatManagerCount(finding.majority - finding.reachable)} of the missing managers`,
-        ),
-      ]
+    case 'quorum-lost': {
+      const needed = finding.majority - finding.reachable
+      return [manualRemedy('bring-back', `Bring back ${needed > 1 ? needed : 'one'} of the missing managers`)]
+    }
     case 'low-disk':
       return [
-        pruneRemedy(`Delete ${its} unused images with :prune ${nodeWord}`, nodeId),
+        pruneRemedy(`Delete ${its} unused images with :prune ${nodeArgument}`, nodeId),
         manualRemedy('look', `On ${it}, see what else takes the space`, 'docker system df --verbose'),
       ]
     case 'unused-images':
-      return [pruneRemedy(`Delete them with :prune ${nodeWord}`, nodeId)]
+      return [pruneRemedy(`Delete them with :prune ${nodeArgument}`, nodeId)]
     case 'clock-off':
       return [manualRemedy('other', `On ${it}, turn on time synchronisation`, 'sudo timedatectl set-ntp true')]
     case 'root-ends':
@@ -85,7 +89,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'rotation-waits':
       return remediesForRotation(nodeId, name, { it, its }, cluster)
     case 'no-memory-cgroup':
-      return [restart(`On ${it}, ${ENABLE_MEMORY_CGROUP}`)]
+      return [restartRemedy(`On ${it}, ${ENABLE_MEMORY_CGROUP}`, { nodeId, name }, cluster, nodeArgument)]
     case 'down-but-answers':
       return remediesForNewAddress(nodeId, name, finding, cluster)
     case 'manager-moved':
@@ -100,7 +104,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       if (finding.vote === 'kept') return [manualRemedy('look', `Check docker info and the engine's log on ${it}`)]
       if (finding.vote === 'lost')
         return [operationRemedy('other', `Demote ${it}: its machine joined again as another node`, demotion, cluster)]
-      if (subject.detail !== undefined) return remediesForMaintainedNode(nodeId, its, subject.detail)
+      const operator = subject.detail
+      if (operator !== undefined) return remediesForMaintainedNode(nodeId, its, operator)
       return [returnRemedy(`Start ${its} machine`, nodeId), ...remediesForDeadManager({ nodeId, name }, it, cluster)]
     }
     case 'agent-stuck':
@@ -113,7 +118,6 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
             ...(finding.lastTask.error === '' ? [] : [showTasks('Check what failed')]),
           ]
     case 'pending': {
-      const entry = cluster.serviceById.get(serviceId)
       const slot = entry?.slots.find(other => other.name === name)
       const remedies = entry === undefined || slot === undefined ? [] : remediesForPendingSlot(slot, entry, cluster)
       return [showTasks('Check what is blocking it'), ...remedies]
@@ -125,38 +129,26 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'update-rolled-back':
       return [showTasks('Check what failed')]
     case 'run-overdue':
-      return [
-        operationRemedy('other', 'Start it now', { kind: 'force-update', serviceId, name: finding.service }, cluster),
-      ]
+      return [forceUpdate('Start it now', finding.service)]
     case 'invalid-label':
       return [manualRemedy('other', 'Set the label to true or false, or remove it')]
     case 'mixed-versions':
       return [remedyForOldVersion(finding, subject, cluster)]
     case 'short-history': {
       const raise = { kind: 'set-history-limit', limit: DEFAULT_HISTORY_LIMIT, name } as const
-      return [
-        manualRemedy(
-          'other',
-          `Raise it with :history-limit ${raise.limit}`,
-          formatDockerCommand(raise, cluster),
-          raise,
-        ),
-      ]
+      const command = formatDockerCommand(raise, cluster)
+      return [manualRemedy('other', `Raise it with :history-limit ${raise.limit}`, command, raise)]
     }
     case 'no-node': {
       if (finding.hasMatchingNodes)
         return [
           manualRemedy('bring-back', 'Start a node that meets its constraints, or activate it if its work is finished'),
         ]
-      const service = cluster.serviceById.get(serviceId)?.service
-      return service !== undefined && needsLabel(service)
-        ? [
-            newNodeRemedy(
-              'Give a node the label that the service needs, or correct its constraints',
-              service.constraints,
-            ),
-          ]
-        : [newNodeRemedy('Add a node that meets its constraints, or correct them', service?.constraints ?? [])]
+      const constraints = entry?.service.constraints ?? []
+      const words = needsLabel({ constraints })
+        ? 'Give a node the label that the service needs, or correct its constraints'
+        : 'Add a node that meets its constraints, or correct them'
+      return [newNodeRemedy(words, constraints)]
     }
     case 'stuck-task':
       return [
@@ -166,21 +158,17 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'crash-loop':
       return [...remediesForFailure(finding.task, finding.spec, cluster), showTasks('Check what failed')]
     case 'data-left':
-      if (finding.missing.length > 1) return [manualRemedy('look', 'Check that these replicas have their data')]
-      // Only the first command can be run now: the second one would stop the service until its old node is back.
-      return listDataRecoverySteps(finding.missing[0], cluster).map((step, index) =>
-        index === 0 || step.command === ''
-          ? step
-          : { ...step, instruction: `${step.instruction}: ${step.command}`, command: '' },
-      )
-    case 'node-down':
-      if (subject.detail !== undefined) return remediesForMaintainedNode(nodeId, its, subject.detail)
-      return remediesForOldAddress(cluster) ?? remediesForDownNode(subject, { it, its }, cluster)
+      return remediesForLeftData(finding, cluster)
+    case 'node-down': {
+      const operator = subject.detail
+      if (operator !== undefined) return remediesForMaintainedNode(nodeId, its, operator)
+      return unlessOwnAddressIsOld(remediesForDownNode(subject, { it, its }, cluster), cluster)
+    }
     case 'single-manager':
     case 'no-tolerance':
     case 'even-managers':
     case 'too-many-managers':
-      return remediesForOldAddress(cluster) ?? remediesForManagers(cluster)
+      return unlessOwnAddressIsOld(remediesForManagers(cluster), cluster)
     case 'one-zone':
       return remediesForZone(finding.zone, cluster)
     case 'no-raft-member':
@@ -199,7 +187,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'engine-restarted':
       return [manualRemedy('look', `On ${it}, see why it stopped`, 'journalctl --unit docker --since -30min')]
     case 'stop-overdue': {
-      const slot = cluster.serviceById.get(serviceId)?.slots.find(other => other.name === name)
+      const slot = entry?.slots.find(other => other.name === name)
       return slot === undefined
         ? []
         : listOverdueStops(slot, cluster).flatMap(task => remediesForOverdueStop(task, cluster))
@@ -207,12 +195,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'duplicate-task':
       return [
         showTasks('Check which tasks run'),
-        operationRemedy(
-          'other',
-          'Force an update, which leaves one task in each slot',
-          { kind: 'force-update', serviceId, name: finding.service },
-          cluster,
-        ),
+        forceUpdate('Force an update, which leaves one task in each slot', finding.service),
       ]
     case 'node-unready':
       return [manualRemedy('look', `Check ${its} engine, and port 2377 between it and the managers`)]
@@ -223,23 +206,12 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'all-on-one-node':
     case 'mixed-digests':
     case 'moved-tag':
-    case 'single-replica': {
-      const service = cluster.serviceById.get(serviceId)
-      return service === undefined ? [] : remediesForService(finding, service, cluster)
-    }
+    case 'single-replica':
+      return entry === undefined ? [] : remediesForService(finding, entry, cluster)
     case 'unreserved-on-manager':
       return remediesForManagerWorkloads(nodeId, finding.services.get(nodeId) ?? [], cluster)
-    case 'dead-counted': {
-      const hasRejoined = cluster.nodes.every(
-        ({ node, name: n }) => !finding.downNodes.includes(n) || findRejoinedNode(node.id, cluster) !== null,
-      )
-      const words = hasRejoined ? 'Remove the old entry' : 'Bring the node back'
-      return (
-        remediesForOldAddress(cluster) ?? [
-          manualRemedy(hasRejoined ? 'other' : 'bring-back', `${words}: its tasks then no longer count`),
-        ]
-      )
-    }
+    case 'dead-counted':
+      return unlessOwnAddressIsOld([remedyForCountedTasks(finding, cluster)], cluster)
     case 'removed-counted':
       return [manualRemedy('look', 'Ignore it: only the count is wrong')]
     case 'dead-double': {
@@ -253,9 +225,9 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     }
     case 'node-drained':
     case 'node-paused': {
-      const entry = cluster.nodeById.get(nodeId)
-      if (entry === undefined) return []
-      return [readLock(entry.node) === null ? activationRemedy(entry, cluster, it) : continueMaintenance(nodeId)]
+      const inactive = cluster.nodeById.get(nodeId)
+      if (inactive === undefined) return []
+      return [readLock(inactive.node) === null ? activationRemedy(inactive, cluster, it) : continueMaintenance(nodeId)]
     }
     case 'idle-node':
       return [
@@ -266,8 +238,10 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       ]
     case 'drained-with-tasks':
       return [viewRemedy('look', 'open', 'Check which tasks', formatNodeCommand(['ps'], [nodeId], cluster))]
-    case 'mixed-engines':
-      return remediesForEngineVersion({ nodeId, name }, subject.detail ?? '', finding.usualVersion)
+    case 'mixed-engines': {
+      const engineVersion = subject.detail ?? ''
+      return remediesForEngineVersion({ nodeId, name }, engineVersion, finding.usualVersion)
+    }
     case 'few-addresses':
       return remediesForNetwork(subject)
     case 'subnet-overlap':
@@ -287,17 +261,41 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
   }
 }
 
+/** If the connected manager is listed as Down, the other nodes use an old address for it. Its fix then replaces the usual ones. */
+const unlessOwnAddressIsOld = (usual: readonly Proposal[], cluster: Cluster): readonly Proposal[] =>
+  remediesForOldAddress(cluster) ?? usual
+
+/** Several replicas get no steps: a constraint applies to the whole service, so it can't send each to its own data. */
+function remediesForLeftData({ missing }: FindingOf<'data-left'>, cluster: Cluster): readonly Proposal[] {
+  if (missing.length > 1) return [manualRemedy('look', 'Check that these replicas have their data')]
+  // Only the first step can be run now. A later one adds a constraint, which stops the service until its old node is back.
+  const steps = listDataRecoverySteps(missing[0], cluster)
+  return steps.map((step, index) => (index === 0 ? step : moveCommandIntoText(step)))
+}
+
+const moveCommandIntoText = (step: Proposal): Proposal =>
+  step.command === '' ? step : { ...step, instruction: `${step.instruction}: ${step.command}`, command: '' }
+
+/** For tasks on down nodes that Docker still counts as running. */
+function remedyForCountedTasks({ downNodes }: FindingOf<'dead-counted'>, cluster: Cluster): Proposal {
+  const down = cluster.nodes.filter(({ name }) => downNodes.includes(name))
+  const haveAllRejoined = down.every(({ node }) => findRejoinedNode(node.id, cluster) !== null)
+  return haveAllRejoined
+    ? manualRemedy('other', 'Remove the old entry: its tasks then no longer count')
+    : manualRemedy('bring-back', 'Bring the node back: its tasks then no longer count')
+}
+
 /** Advises to continue the rotation, unless a service fails with the new version. */
 function remedyForOldVersion(
   { newVersion, renewed }: FindingOf<'mixed-versions'>,
-  { detail }: Subject,
+  { detail: oldVersion }: Subject,
   cluster: Cluster,
 ): Proposal {
   const failing = cluster.services.find(
     entry => renewed.includes(entry.service.name) && isServiceFailing(entry, cluster),
   )
   return failing === undefined
-    ? manualRemedy('other', `Continue with :rotate ${detail} FILE, where FILE has the content of ${newVersion}`)
+    ? manualRemedy('other', `Continue with :rotate ${oldVersion} FILE, where FILE has the content of ${newVersion}`)
     : manualRemedy('look', `First find out why ${failing.service.name} fails with ${newVersion}`)
 }
 
@@ -311,7 +309,7 @@ const remediesForMaintainedNode = (nodeId: string, its: string, operator: string
   returnRemedy(`Start ${its} machine if ${operator} has finished`, nodeId),
 ]
 
-/** The user has to replace the words in capitals in these commands. */
+/** Commands with placeholders in capitals stay in the instruction, because they can't be run as they are. */
 const remediesForNetwork = (subject: Subject): readonly Proposal[] =>
   subject.kind === 'network' && subject.isIngress
     ? [
@@ -332,8 +330,6 @@ const remediesForNetwork = (subject: Subject): readonly Proposal[] =>
         ),
         manualRemedy('other', 'Or scale down services that are not needed'),
       ]
-
-const formatManagerCount = (count: number): string => (count > 1 ? String(count) : 'one')
 
 const serviceIdOf = (subject: Subject): string =>
   subject.kind === 'service' ? subject.id : subject.kind === 'slot' ? subject.serviceId : ''
