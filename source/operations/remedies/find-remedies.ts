@@ -12,6 +12,7 @@ import { formatNodeCommand, formatServiceCommand } from '../changes/docker-comma
 import { readLock } from '../maintenance/lock.ts'
 import { formatDockerCommand } from '../operation.ts'
 import { guardRemedies } from './guard-remedies.ts'
+import { listDataRecoverySteps } from './remedies-for-data.ts'
 import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
   remediesForDeadManager,
@@ -33,7 +34,7 @@ import {
   remediesForRotation,
 } from './remedies-for-nodes.ts'
 import { remediesForPendingSlot } from './remedies-for-pending.ts'
-import { listDataRecoverySteps, remediesForService } from './remedies-for-service.ts'
+import { remediesForService } from './remedies-for-service.ts'
 import {
   activationRemedy,
   manualRemedy,

@@ -1,17 +1,9 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { lazy } from '../../basics/memoize.ts'
-import { formatList, formatNames } from '../../basics/name-lists.ts'
-import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { AdviceEffect } from '../../swarm/cluster/advice-effect.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import {
-  findNodeLocalMounts,
-  findPersistentMounts,
-  formatMountName,
-  isPath,
-  type MissingData,
-} from '../../swarm/cluster/local-data.ts'
-import { findBindings, isWorkerEntry, listSolePorts } from '../../swarm/cluster/node-bindings.ts'
+import { findNodeLocalMounts, findPersistentMounts, formatMountName, isPath } from '../../swarm/cluster/local-data.ts'
+import { findBindings, listSolePorts } from '../../swarm/cluster/node-bindings.ts'
 import {
   evaluatePlacement,
   findEligibleNodes,
@@ -33,7 +25,6 @@ import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
-import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatServiceCommand } from '../changes/docker-command.ts'
 import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
@@ -45,7 +36,6 @@ import {
   asAlternative,
   describeUpdateOf,
   listingRemedy,
-  listReturnSteps,
   manualRemedy,
   newNodeRemedy,
   operationRemedy,
@@ -67,6 +57,7 @@ type ServiceFindingKind =
   | 'moved-tag'
   | 'single-replica'
 
+/** Proposes the remedies for an update that does not finish, and for the tips about a service's replicas and images. */
 export function remediesForService(
   finding: Extract<Finding, { readonly kind: ServiceFindingKind }>,
   entry: ClusterService,
@@ -76,17 +67,15 @@ export function remediesForService(
   const target = { serviceId: service.id, name: service.name }
   const effectOfUpdate = lazy(() => (findEligibleNodes(service, cluster.nodes).length > 1 ? 'run-elsewhere' : 'other'))
   const waysAround = lazy(() => listWaysAroundOldTask(entry, cluster))
+  const isRollbackListed = (): boolean => waysAround().some(({ keyAction }) => keyAction === 'roll-back')
   const rollBack = (words = 'Roll back to the previous version'): readonly Proposal[] =>
-    waysAround().some(({ effect }) => effect === 'go-back') ? [] : [rollbackRemedy(words, service, cluster)]
+    isRollbackListed() ? [] : [rollbackRemedy(words, service, cluster)]
   const forceUpdate = (effect: AdviceEffect, words: string): Proposal =>
     operationRemedy(effect, words, { kind: 'force-update', ...target }, cluster)
-  const showBlocker = (): Proposal =>
-    viewRemedy(
-      'look',
-      'why',
-      'Check what blocks this task',
-      formatServiceCommand(['ps', '--no-trunc'], service.id, cluster),
-    )
+  const showBlocker = (): Proposal => {
+    const command = formatServiceCommand(['ps', '--no-trunc'], service.id, cluster)
+    return viewRemedy('look', 'why', 'Check what blocks this task', command)
+  }
   switch (finding.kind) {
     case 'update-paused': {
       const removed = findRemovedReference(entry)
@@ -140,8 +129,8 @@ export function remediesForService(
 }
 
 /**
- * For a start-first update whose new task needs the room, the host port or the place that its old task holds. A forced
- * update would meet the same limit. Empty if the old task is not in the way.
+ * For a start-first update whose old task blocks the new one: by its reservation, its host port or the replica limit per node.
+ * A forced update would be blocked too. Empty if the old task is not in the way.
  */
 export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { service } = entry
@@ -149,21 +138,21 @@ export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): 
   const node = slot && cluster.nodeById.get(findCurrentTask(slot)?.nodeId ?? '')
   if (slot === undefined || node === undefined) return []
   const obstacle = findPlacementObstacle(node, service, slot.liveTask, cluster)
-  const stopFirst = stopFirstRemedy(entry, cluster)
+  const freeNode = remedyForBlockingTask(entry, cluster)
   const bringBack = service.mode.kind === 'global' ? [] : offerAbsentNodes(entry, cluster)
   switch (obstacle?.kind) {
     case 'max-replicas':
       return [
         ...bringBack,
         higherLimitRemedy('Raise the limit per node', obstacle.limit + 1, service, cluster),
-        stopFirst,
+        freeNode,
       ]
     case 'port':
-      return obstacle.heldBy === service.name ? [...bringBack, stopFirst] : []
+      return obstacle.heldBy === service.name ? [...bringBack, freeNode] : []
     case 'cpu':
     case 'memory': {
       const held = findCurrentTask(slot)?.reservation[obstacle.kind === 'cpu' ? 'nanoCpus' : 'memoryBytes'] ?? 0
-      return obstacle.wanted <= obstacle.free + held ? [...bringBack, stopFirst] : []
+      return obstacle.wanted <= obstacle.free + held ? [...bringBack, freeNode] : []
     }
     default:
       return []
@@ -171,13 +160,13 @@ export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): 
 }
 
 /**
- * Changing only the order is not safe with several slots: the waiting task can take the place of another slot, and the
- * scheduler never tries it again once it has failed with an outdated spec.
+ * Switches a single replica to stop-first. Several slots need a rollback first, or must all stop at once: the waiting task can
+ * take the room that another slot frees, and the scheduler never tries it again once it has failed with an outdated spec.
  * Source: moby/swarmkit manager/scheduler/scheduler.go (noSuitableNode)
  */
-function stopFirstRemedy({ service, desired }: ClusterService, cluster: Cluster): Proposal {
+function remedyForBlockingTask({ service, desired }: ClusterService, cluster: Cluster): Proposal {
   const { settings } = service
-  const reorder = (words: string, parallelism: number, ...flags: readonly string[]): Proposal => {
+  const stopFirst = (words: string, parallelism: number, ...flags: readonly string[]): Proposal => {
     const next = {
       ...service,
       settings: { ...settings, updateConfig: { ...settings.updateConfig, order: 'stop-first' as const, parallelism } },
@@ -188,19 +177,17 @@ function stopFirstRemedy({ service, desired }: ClusterService, cluster: Cluster)
       changes: [{ ...describeUpdateOf(service, 'replaced'), next }],
     }
   }
-  if (desired === 1) return reorder('Stop the old task first', 1)
-  // The waiting task could open the volume of one that is still stopping.
+  if (desired === 1) return stopFirst('Stop the old task first', 1)
+  // Stopping all at once is unsafe here: the waiting task could open a volume that an old task still writes to.
   if (isOnlyForced(service) && sharesDataOnNode(service))
     return manualRemedy('look', 'Let it wait: its old tasks have the same version, and keep running')
-  if (!hasVersionToReturnTo(service) || isOnlyForced(service))
-    return reorder(
-      'If it can be down for a while, stop all old tasks first, and set the parallelism back afterwards',
-      0,
-      '--update-parallelism',
-      '0',
-    )
-  return rollbackRemedy('Roll back, then update with --update-order stop-first', service, cluster)
+  if (hasVersionToReturnTo(service) && !isOnlyForced(service))
+    return rollbackRemedy('Roll back, then update with --update-order stop-first', service, cluster)
+  const words = 'If it can be down for a while, stop all old tasks first, and set the parallelism back afterwards'
+  return stopFirst(words, ALL_AT_ONCE, '--update-parallelism', String(ALL_AT_ONCE))
 }
+
+const ALL_AT_ONCE = 0
 
 /** For a service with the log driver `none`. Unlike `json-file`, the driver `local` limits its files by default. */
 export const logDriverRemedy = (service: Service, cluster: Cluster): Proposal =>
@@ -233,15 +220,19 @@ function offerAbsentNodes({ service, isBelowTarget }: ClusterService, cluster: C
   if (absent.length === 0) return []
   const names = absent.map(({ name, node }) => `${name} (${formatUnavailability(node)})`)
   const condition = absent.some(({ node }) => node.availability === 'drain') ? ' if its work is finished' : ''
-  // If all its tasks run, its data is on their nodes.
-  const effect = !isBelowTarget && findNodeLocalMounts(service).length > 0 ? 'run-elsewhere' : 'bring-back'
+  const hasDataOnCurrentNodes = !isBelowTarget && findNodeLocalMounts(service).length > 0
+  // A node that returns without the data is as risky as a new node.
+  const effect = hasDataOnCurrentNodes ? 'run-elsewhere' : 'bring-back'
   const remedy = listingRemedy(names, (list, count) =>
     manualRemedy(effect, `Bring back ${count === 1 ? list : `one of ${list}`}${condition}`),
   )
   return [{ ...remedy, nodeIds: absent.map(({ node }) => node.id) }]
 }
 
-/** For a single replica with a named volume. Any crash or deploy may move it, and a crash loop deletes the history of its nodes. */
+/**
+ * Offers to tie a single replica with a named volume to its node, by a constraint. Any crash or deploy may move it, and in a
+ * crash loop Swarm deletes the old tasks that show where its data is.
+ */
 function offerTie(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { service, slots } = entry
   const [task] = slots.flatMap(({ runningTasks }) => runningTasks)
@@ -293,7 +284,7 @@ function remediesForSpareNode(
       return bringBack.length > 0 ? bringBack : [newNodeRemedy(adviseSecondNode(entry, cluster), service.constraints)]
     case 'host-port': {
       const fewer = { kind: 'scale', serviceId, name, replicas: replicas - 1 } as const
-      // The port of a single replica would move with each update.
+      // At least two replicas remain: the port of a single one would move with each update.
       return orAddNode(
         replicas < 3 ? [] : [operationRemedy('run-elsewhere', 'Run one replica less, or add a node', fewer, cluster)],
       )
@@ -319,43 +310,3 @@ function adviseSecondNode(entry: ClusterService, cluster: Cluster): string {
 }
 
 const ON_MANAGERS = /^\s*node\.role\s*(?:==\s*manager|!=\s*worker)\s*$/i
-
-/** Lists the steps that bring a service back to the node with its data. Without a known home, the user has to find that node. */
-export function listDataRecoverySteps(missing: MissingData, cluster: Cluster): readonly Proposal[] {
-  const { entry, evidence, dataNode } = missing
-  const { service } = entry
-  const { node, name } = dataNode
-  if (entry.desired !== 1) return [manualRemedy('look', 'Check that this replica has its data')]
-  // With its new ID or role, the node may not meet the constraints.
-  const isChanging =
-    findRejoinedNode(node.id, cluster) !== null || (node.role === 'manager') === isWorkerEntry(dataNode)
-  if (evidence !== 'home' || isChanging) return listComparisonSteps(missing)
-  const preparation = listReturnSteps(dataNode, cluster)
-  const words = `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${name}; it leaves what it has written on ${missing.currentNodeName}`
-  const limit = tieRemedy(words, service, { nodeId: node.id, tasks: 'moved-to-data' }, cluster)
-  // Before the node is back, the constraint would stop the service.
-  return [...preparation, preparation.length === 0 ? limit : { ...limit, action: undefined }]
-}
-
-function listComparisonSteps({ entry, mounts, nodeNames }: MissingData): readonly Proposal[] {
-  const differsByNode = findPersistentMounts(entry).some(({ source }) => source.includes('.Node.'))
-  return [
-    manualRemedy(
-      'look',
-      `On ${formatList(nodeNames)}, compare the size of ${formatNames(mounts.map(formatMountName))}`,
-      differsByNode ? '' : formatSizeCommand(mounts),
-    ),
-    manualRemedy('tie', `Then limit ${entry.service.name} to the node with the right data, once that node can run it`),
-  ]
-}
-
-/** Prints the sizes of the volumes, or else of the paths. `''` for a template that is not filled in. */
-function formatSizeCommand(mounts: readonly Mount[]): string {
-  const measure = ['sudo', 'du', '-sh']
-  const sources = mounts.map(({ source }) => source)
-  const volumes = mounts.flatMap(({ type, source }) => (type === 'volume' ? source : []))
-  if (sources.some(source => source.includes('{{'))) return ''
-  if (volumes.length === 0) return formatShellCommand(measure, sources)
-  const findFolders = formatShellCommand(['docker', 'volume', 'inspect', '-f', '{{.Mountpoint}}'], volumes)
-  return `${findFolders} | xargs ${formatShellCommand(measure)}`
-}

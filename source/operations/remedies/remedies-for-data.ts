@@ -1,0 +1,49 @@
+import { formatList, formatNames } from '../../basics/name-lists.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { findPersistentMounts, formatMountName, type MissingData } from '../../swarm/cluster/local-data.ts'
+import { isWorkerEntry } from '../../swarm/cluster/node-bindings.ts'
+import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
+import type { Mount } from '../../swarm/snapshot/mount.ts'
+import { listReturnSteps, manualRemedy, type Proposal, tieRemedy } from './remedy.ts'
+
+/** Lists the steps that bring a service back to its home, the node with its data. If that is uncertain, the user has to find it. */
+export function listDataRecoverySteps(missing: MissingData, cluster: Cluster): readonly Proposal[] {
+  const { entry, evidence, dataNode } = missing
+  const { service } = entry
+  const { node, name } = dataNode
+  if (entry.desired !== 1) return [manualRemedy('look', 'Check that this replica has its data')]
+  const hasRejoined = findRejoinedNode(node.id, cluster) !== null
+  const wantsManager = node.role === 'manager'
+  const isRoleChanging = isWorkerEntry(dataNode) ? wantsManager : !wantsManager
+  // With its new ID or role, the node may not meet the constraints.
+  if (evidence !== 'home' || hasRejoined || isRoleChanging) return listComparisonSteps(missing)
+  const preparation = listReturnSteps(dataNode, cluster)
+  const words = `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${name}; it leaves what it has written on ${missing.currentNodeName}`
+  const tie = tieRemedy(words, service, { nodeId: node.id, tasks: 'moved-to-data' }, cluster)
+  // The tie has no action before the node is back, because the constraint would stop the service.
+  return [...preparation, preparation.length === 0 ? tie : { ...tie, action: undefined }]
+}
+
+function listComparisonSteps({ entry, mounts, nodeNames }: MissingData): readonly Proposal[] {
+  const differsByNode = findPersistentMounts(entry).some(({ source }) => source.includes('.Node.'))
+  return [
+    manualRemedy(
+      'look',
+      `On ${formatList(nodeNames)}, compare the size of ${formatNames(mounts.map(formatMountName))}`,
+      differsByNode ? '' : formatSizeCommand(mounts),
+    ),
+    manualRemedy('tie', `Then limit ${entry.service.name} to the node with the right data, once that node can run it`),
+  ]
+}
+
+/** Prints the sizes of the volumes, or else of the paths. `''` for a template that is not filled in. */
+function formatSizeCommand(mounts: readonly Mount[]): string {
+  const measure = ['sudo', 'du', '-sh']
+  const sources = mounts.map(({ source }) => source)
+  const volumes = mounts.flatMap(({ type, source }) => (type === 'volume' ? source : []))
+  if (sources.some(source => source.includes('{{'))) return ''
+  if (volumes.length === 0) return formatShellCommand(measure, sources)
+  const findFolders = formatShellCommand(['docker', 'volume', 'inspect', '-f', '{{.Mountpoint}}'], volumes)
+  return `${findFolders} | xargs ${formatShellCommand(measure)}`
+}
