@@ -26,7 +26,7 @@ import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
-import { parseConstraints } from '../../swarm/rules/constraints.ts'
+import { type Constraint, parseConstraints } from '../../swarm/rules/constraints.ts'
 import { isArmMismatch } from '../../swarm/rules/platforms.ts'
 import { lacksPlugin } from '../../swarm/rules/plugins.ts'
 import {
@@ -66,48 +66,59 @@ export function remediesForPendingSlot(
   return findRemediesOnce(entry, cluster, liveTask.error)
 }
 
+type PendingService = {
+  readonly entry: ClusterService
+  readonly tasks: readonly Task[]
+  /** Each task has its node already, as in a global service. All of these nodes need a remedy, not just any one. */
+  readonly isBound: boolean
+  /** The effect of removing an obstacle: `run-elsewhere`, unless the tasks have no choice of node. */
+  readonly effect: 'run-elsewhere' | 'other'
+  readonly cluster: Cluster
+}
+
 /** Cached: `status` asks for each of the slots, and each answer examines all nodes. */
 const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, error: string): readonly Proposal[] => {
   const tasks = entry.slots.flatMap(({ liveTask }) =>
     liveTask?.state === 'pending' && liveTask.error === error ? [liveTask] : [],
   )
-  const { id: serviceId, name } = entry.service
-  const dropped = tasks.find(task => mayBeDropped(task, entry.service))
-  if (dropped !== undefined && findUnusedNode(dropped, entry.service, cluster) !== null)
-    return [
-      operationRemedy(
-        'other',
-        'Force an update: Swarm then schedules a new task',
-        { kind: 'force-update', serviceId, name },
-        cluster,
-      ),
-    ]
+  if (isDroppedFromQueue(tasks, entry, cluster)) {
+    const force = { kind: 'force-update', serviceId: entry.service.id, name: entry.service.name } as const
+    return [operationRemedy('other', 'Force an update: Swarm then schedules a new task', force, cluster)]
+  }
   const isBound = tasks.some(({ nodeId }) => nodeId !== '')
+  const hasFixedNode = isBound || findAllowedNodes(entry.service, cluster.nodes).length === 1
+  const pending: PendingService = { entry, tasks, isBound, effect: hasFixedNode ? 'other' : 'run-elsewhere', cluster }
   const rejected = listRejectedNodes(entry.service, tasks, cluster)
-  const mayMove = !isBound && findAllowedNodes(entry.service, cluster.nodes).length !== 1
-  const pending: PendingService = { entry, tasks, isBound, effect: mayMove ? 'run-elsewhere' : 'other', cluster }
-  const absent = preferDataNodes(rejected.filter(isOnlyAbsent), entry)
-  const others = (isBound ? rejected : keepClosest(rejected)).filter(node => !isOnlyAbsent(node))
-  const returns = proposeForNodes(absent, pending)
-  const changes = proposeForNodes(others, pending)
-  const isCrowded = !isBound && others.some(({ obstacles }) => obstacles.some(isCrowding))
+  const unavailable = preferDataNodes(rejected.filter(isOnlyUnavailable), entry)
+  const unfit = (isBound ? rejected : keepFewestObstacles(rejected)).filter(node => !isOnlyUnavailable(node))
+  const bringBack = proposeForNodes(unavailable, pending)
+  const makeFit = proposeForNodes(unfit, pending)
+  const isBringingBackEnough = !isBound && bringBack.length > 0
+  const isCrowded = !isBound && unfit.some(({ obstacles }) => obstacles.some(isCrowding))
   return [
-    ...returns,
-    ...(returns.length > 0 && !isBound ? changes.map(asAlternative) : changes),
+    ...bringBack,
+    ...(isBringingBackEnough ? makeFit.map(asAlternative) : makeFit),
     ...(isCrowded ? proposeFewerReplicas(entry, cluster).map(asAlternative) : []),
   ]
 })
 
-const isOnlyAbsent = ({ obstacles }: RejectedNode): boolean =>
+/** Whether a node has room, but the scheduler no longer tries the task. That happens to a pending task after an update. */
+function isDroppedFromQueue(tasks: readonly Task[], { service }: ClusterService, cluster: Cluster): boolean {
+  const dropped = tasks.find(task => mayBeDropped(task, service))
+  return dropped !== undefined && findUnusedNode(dropped, service, cluster) !== null
+}
+
+/** Whether the node would take the task if it were not down, drained or paused. */
+const isOnlyUnavailable = ({ obstacles }: RejectedNode): boolean =>
   obstacles.every(({ kind }) => kind === 'state' || kind === 'availability')
 
 /** Keeps only the nodes where the waiting slots have left their data, if there are any. */
-function preferDataNodes(absent: readonly RejectedNode[], entry: ClusterService): readonly RejectedNode[] {
+function preferDataNodes(nodes: readonly RejectedNode[], entry: ClusterService): readonly RejectedNode[] {
   const ids = entry.slots.flatMap(({ isRunning, tasks }) =>
     isRunning ? [] : tasks.filter(hasRun).map(({ nodeId }) => nodeId),
   )
-  const withData = absent.filter(({ node }) => ids.includes(node.node.id))
-  return withData.length > 0 && findPersistentMounts(entry).length > 0 ? withData : absent
+  const withData = nodes.filter(({ node }) => ids.includes(node.node.id))
+  return withData.length > 0 && findPersistentMounts(entry).length > 0 ? withData : nodes
 }
 
 function proposeForNodes(rejected: readonly RejectedNode[], pending: PendingService): readonly Proposal[] {
@@ -117,22 +128,12 @@ function proposeForNodes(rejected: readonly RejectedNode[], pending: PendingServ
   )
 }
 
-/** `isBound`: each of the pending `tasks` has a node of its own, so a remedy has to work on all of these nodes. */
-type PendingService = {
-  readonly entry: ClusterService
-  readonly tasks: readonly Task[]
-  readonly isBound: boolean
-  /** The effect of removing an obstacle from the nodes that the constraints allow. */
-  readonly effect: 'run-elsewhere' | 'other'
-  readonly cluster: Cluster
-}
-
 type Block<Obstacle = PlacementObstacle> = { readonly node: ClusterNode; readonly obstacle: Obstacle }
 
 type ObstacleOf<Kind extends PlacementObstacle['kind']> = Extract<PlacementObstacle, { readonly kind: Kind }>
 
-/** Removing one obstacle does not help on a node that has a second one. */
-function keepClosest(rejected: readonly RejectedNode[]): readonly RejectedNode[] {
+/** Keeps the nodes that are easiest to fix: removing one obstacle does not help on a node that has a second one. */
+function keepFewestObstacles(rejected: readonly RejectedNode[]): readonly RejectedNode[] {
   const fewest = rejected.reduce((least, { obstacles }) => Math.min(least, obstacles.length), Number.POSITIVE_INFINITY)
   return rejected.filter(({ obstacles }) => obstacles.length === fewest)
 }
@@ -182,60 +183,51 @@ const mayShareNode = ({ entry, isBound }: PendingService): boolean =>
 const nameNodes = (nodes: readonly ClusterNode[], { isBound }: PendingService): string =>
   (isBound ? formatList : formatAlternatives)(nodes.map(({ name }) => name))
 
-/** Swarm keeps the tasks that fit if only the placement changes. */
+/** A `docker service update` with these flags. If only a constraint changes, Swarm keeps the tasks that meet it. */
 function proposeUpdate(
   instruction: string,
   flags: readonly string[],
   { entry, effect, cluster }: PendingService,
 ): Proposal {
   const isPlacement = flags[0]?.startsWith('--constraint-')
-  return updateRemedy(
-    isPlacement ? 'run-elsewhere' : effect,
-    instruction,
-    entry.service,
-    { flags, tasks: isPlacement ? 'kept' : 'replaced' },
-    cluster,
-  )
+  const update = { flags, tasks: isPlacement ? 'kept' : 'replaced' } as const
+  return updateRemedy(isPlacement ? 'run-elsewhere' : effect, instruction, entry.service, update, cluster)
 }
 
-/** An old entry never comes back. Its machine has joined again, with a new ID and without the labels. */
 function proposeForDownNodes(nodes: readonly ClusterNode[], pending: PendingService): readonly Proposal[] {
-  const { cluster, entry } = pending
-  const absent = nodes.filter(({ node }) => findRejoinedNode(node.id, cluster) === null)
+  const { cluster } = pending
+  const mayReturn = nodes.filter(({ node }) => findRejoinedNode(node.id, cluster) === null)
   const [old] = nodes
   const successor = old && findRejoinedNode(old.node.id, cluster)
-  if (absent.length > 0 || !successor)
-    return [returnRemedy(`Bring ${nameNodes(absent, pending)} back`, ...absent.map(({ node }) => node.id))]
-  // Cloned machines share a hostname too.
-  if (successor.node.address !== old.node.address)
-    return [
-      manualRemedy('bring-back', `Bring ${old.name} back`),
-      newNodeRemedy(
-        `If its machine is now ${successor.name} at ${successor.node.address}, let that node meet the constraints`,
-        entry.service.constraints,
-      ),
-    ]
-  const { constraints } = evaluatePlacement(entry.service, [successor])
-  const unmet = constraints.flatMap(({ text, met }) => (met.length === 0 ? text : []))
-  const pin = unmet.find(text => /^\s*node\.id\s*==/i.test(text))
-  if (pin === undefined)
-    return [
-      newNodeRemedy(
-        `Make ${successor.name}, the new entry of its machine, meet ${formatList(unmet) || 'its needs'}`,
-        unmet,
-      ),
-    ]
-  const flags = ['--constraint-rm', pin, '--constraint-add', `node.id==${successor.node.id}`]
-  return [
-    proposeUpdate(
-      `Replace the ID in its constraint: the machine has joined again as ${successor.name}`,
-      flags,
-      pending,
-    ),
-  ]
+  if (mayReturn.length === 0 && successor) return proposeForRejoinedNode(old, successor, pending)
+  return [returnRemedy(`Bring ${nameNodes(mayReturn, pending)} back`, ...mayReturn.map(({ node }) => node.id))]
 }
 
-/** Proposes one node. Managers are often drained on purpose, and a node in maintenance belongs to its operator. */
+/** The machine of `old` has joined again as `successor`, with a new ID and without the labels. The old node never comes back. */
+function proposeForRejoinedNode(
+  old: ClusterNode,
+  successor: ClusterNode,
+  pending: PendingService,
+): readonly Proposal[] {
+  const { service } = pending.entry
+  const { node, name } = successor
+  // With another address, it may be a cloned machine that only shares the hostname.
+  if (node.address !== old.node.address) {
+    const words = `If its machine is now ${name} at ${node.address}, let that node meet the constraints`
+    return [manualRemedy('bring-back', `Bring ${old.name} back`), newNodeRemedy(words, service.constraints)]
+  }
+  const { constraints } = evaluatePlacement(service, [successor])
+  const unmet = constraints.flatMap(({ text, met }) => (met.length === 0 ? text : []))
+  const tieToOldId = unmet.find(text => /^\s*node\.id\s*==/i.test(text))
+  if (tieToOldId === undefined)
+    return [
+      newNodeRemedy(`Make ${name}, the new entry of its machine, meet ${formatList(unmet) || 'its needs'}`, unmet),
+    ]
+  const flags = ['--constraint-rm', tieToOldId, '--constraint-add', `node.id==${node.id}`]
+  return [proposeUpdate(`Replace the ID in its constraint: the machine has joined again as ${name}`, flags, pending)]
+}
+
+/** Activates one node, if possible a worker outside of maintenance. Managers are often drained on purpose. */
 function proposeActivation(nodes: readonly ClusterNode[], { cluster }: PendingService): readonly Proposal[] {
   const unlocked = nodes.filter(({ node }) => readLock(node) === null)
   const chosen = unlocked.find(({ node }) => node.role === 'worker') ?? unlocked[0] ?? nodes[0]
@@ -256,7 +248,7 @@ function proposeForAmount(
 ): readonly Proposal[] {
   const { noun, step, least, format } = AMOUNTS[kind]
   const fitting = findLargest(Math.floor(wanted / step), count => hasRoomFor(kind, count * step, nodes, pending))
-  const steps = Math.floor(spareManagers(kind, fitting * step, nodes, pending.cluster) / step)
+  const steps = Math.floor(capForManagers(kind, fitting * step, nodes, pending.cluster) / step)
   const flags = [`--reserve-${kind}`, format(steps)]
   const joinsReplicas = mayShareNode(pending)
   return [
@@ -271,7 +263,7 @@ function proposeForAmount(
 
 /**
  * Whether all pending tasks fit with a lower reservation while the others keep theirs: the update may begin with any
- * slot, and waits until its task runs. With start-first, it needs room for one more task. Each node keeps a part free.
+ * slot, and waits until its task runs. With start-first, it needs room for one more task. Each node keeps its headroom.
  */
 function hasRoomFor(
   kind: 'cpu' | 'memory',
@@ -293,12 +285,15 @@ function hasRoomFor(
       countAllowedReplicas(needs.maxReplicas, view.countActiveTasks(node, service.id)),
     ),
   )
-  const spare = running > 0 && service.settings.updateConfig.order === 'start-first' ? 1 : 0
-  return isBound ? rooms.every(room => room > 0) : sum(rooms) >= tasks.length + spare
+  const extraTasks = running > 0 && service.settings.updateConfig.order === 'start-first' ? 1 : 0
+  return isBound ? rooms.every(room => room > 0) : sum(rooms) >= tasks.length + extraTasks
 }
 
-/** Lowers an amount that is meant for a worker, if the scheduler could fill a manager with it. */
-function spareManagers(
+/**
+ * Lowers a reservation so that it leaves each manager its headroom, the part that the engine needs. The scheduler ignores that.
+ * The manager with the most room comes first, because a lowered amount may then fit on a smaller one.
+ */
+function capForManagers(
   kind: 'cpu' | 'memory',
   amount: number,
   nodes: readonly ClusterNode[],
@@ -306,11 +301,14 @@ function spareManagers(
 ): number {
   const { freeNanoCpusOf, freeMemoryBytesOf } = viewCluster(cluster)
   const freeOn = kind === 'cpu' ? freeNanoCpusOf : freeMemoryBytesOf
-  return nodes
-    .filter(({ node }) => node.role === 'manager')
-    .map(entry => ({ free: freeOn(entry), headroom: findHeadroom(entry.node)[AMOUNTS[kind].need] }))
-    .toSorted((one, other) => other.free - one.free)
-    .reduce((most, { free, headroom }) => (most > free ? most : Math.min(most, free - headroom)), amount)
+  const managers = nodes.filter(({ node }) => node.role === 'manager')
+  let capped = amount
+  for (const manager of managers.toSorted((one, other) => freeOn(other) - freeOn(one))) {
+    const free = freeOn(manager)
+    const fits = capped <= free
+    if (fits) capped = Math.min(capped, free - findHeadroom(manager.node)[AMOUNTS[kind].need])
+  }
+  return capped
 }
 
 /** Returns the largest number up to `max` that passes, or 0. All numbers below one that passes must pass. */
@@ -334,24 +332,13 @@ function proposeForGenericResource(
       obstacle.kind === 'generic' && obstacle.resource === resource && obstacle.total >= wanted ? obstacle.heldBy : [],
     )
     .filter(name => name !== pending.entry.service.name)
+  const scaleDown = `If ${formatAlternatives([...new Set(holders)])} is not needed, scale it down to free ${resource}`
+  const add = `Add ${resource} to a node: list it under node-generic-resources in daemon.json, and restart the engine (use :maintenance)`
+  const remove = `Remove the reservation, if it can run without ${resource}`
   return [
-    ...(holders.length === 0
-      ? []
-      : [
-          manualRemedy(
-            pending.effect,
-            `If ${formatAlternatives([...new Set(holders)])} is not needed, scale it down to free ${resource}`,
-          ),
-        ]),
-    manualRemedy(
-      pending.effect,
-      `Add ${resource} to a node: list it under node-generic-resources in daemon.json, and restart the engine (use :maintenance)`,
-    ),
-    proposeUpdate(
-      `Remove the reservation, if it can run without ${resource}`,
-      ['--generic-resource-rm', resource],
-      pending,
-    ),
+    ...(holders.length === 0 ? [] : [manualRemedy(pending.effect, scaleDown)]),
+    manualRemedy(pending.effect, add),
+    proposeUpdate(remove, ['--generic-resource-rm', resource], pending),
   ]
 }
 
@@ -360,7 +347,7 @@ function proposeForPlugins(
   blocks: readonly Block[],
   pending: PendingService,
 ): readonly Proposal[] {
-  // Remedies for one obstacle are alternatives, so further plugins are named when this one is there.
+  // Names only the first missing plugin, because a second would read as an alternative. It appears once the first is installed.
   const [plugin] = plugins
   if (plugin === undefined) return []
   const nodes = blocks.flatMap(({ node }) => (lacksPlugin(node.node.plugins, plugin) ? [node] : []))
@@ -377,30 +364,37 @@ function proposeForPlugins(
   ]
 }
 
-/** No node meets all constraints. A constraint of a service with local data is what keeps it with that data. */
+/** No node meets all constraints. The advice is about one of them, if possible one that no node meets at all. */
 function proposeForConstraint(obstacle: ObstacleOf<'constraint'>, pending: PendingService): readonly Proposal[] {
-  const { constraints } = evaluatePlacement(pending.entry.service, pending.cluster.nodes)
-  const constraint = constraints.find(({ met }) => met.length === 0)?.text ?? obstacle.constraint
-  const parsed = parseConstraints([constraint])
-  const [first] = parsed.ok ? parsed.constraints : []
-  const label = first?.operator === '==' ? /^node\.labels\.(.+)$/i.exec(first.key)?.[1] : undefined
-  const isById = first?.operator === '==' && first.key.toLowerCase() === 'node.id'
-  const isMet = parsed.ok && pending.cluster.nodes.some(({ node }) => nodeMeetsConstraints(node, parsed.constraints))
-  if (isMet && first?.operator === '==' && /^node\.(?:id|hostname)$/i.test(first.key))
-    return [manualRemedy('run-elsewhere', `Remove ${constraint}, or the constraints that exclude that node`)]
-  const other = isById
-    ? 'Replace the ID in its constraint: a new node never gets an old ID'
-    : `Add a node that meets ${constraint}`
-  return [
-    newNodeRemedy(label === undefined ? other : adviseLabel(`${label}=${first?.value}`, pending), [constraint]),
-    ...(findNodeLocalMounts(pending.entry.service).length > 0 ||
-    (first?.key === 'node.role' && findBindings(pending.entry, pending.cluster).needsManager)
-      ? []
-      : [proposeUpdate('Remove the constraint, if it is wrong', ['--constraint-rm', constraint], pending)]),
-  ]
+  const { entry, cluster } = pending
+  const { constraints } = evaluatePlacement(entry.service, cluster.nodes)
+  const text = constraints.find(({ met }) => met.length === 0)?.text ?? obstacle.constraint
+  const parsed = parseConstraints([text])
+  const [constraint] = parsed.ok ? parsed.constraints : []
+  const isTieToExcludedNode =
+    constraint?.operator === '==' &&
+    /^node\.(?:id|hostname)$/i.test(constraint.key) &&
+    cluster.nodes.some(({ node }) => nodeMeetsConstraints(node, [constraint]))
+  if (isTieToExcludedNode)
+    return [manualRemedy('run-elsewhere', `Remove ${text}, or the constraints that exclude that node`)]
+  const addNode = newNodeRemedy(adviseMatchingNode(text, constraint, pending), [text])
+  const keepsWithData = findNodeLocalMounts(entry.service).length > 0
+  const keepsOnManager = constraint?.key === 'node.role' && findBindings(entry, cluster).needsManager
+  if (keepsWithData || keepsOnManager) return [addNode]
+  return [addNode, proposeUpdate('Remove the constraint, if it is wrong', ['--constraint-rm', text], pending)]
 }
 
-/** `docker node rm` deletes the labels and the tasks of a node. Only the time of a join hints that its machine is back. */
+function adviseMatchingNode(text: string, constraint: Constraint | undefined, pending: PendingService): string {
+  if (constraint?.operator === '==') {
+    const label = /^node\.labels\.(.+)$/i.exec(constraint.key)?.[1]
+    if (label !== undefined) return adviseLabel(`${label}=${constraint.value}`, pending)
+    if (constraint.key.toLowerCase() === 'node.id')
+      return 'Replace the ID in its constraint: a new node never gets an old ID'
+  }
+  return `Add a node that meets ${text}`
+}
+
+/** Suggests the nodes that have joined since the task waits: `docker node rm` deletes labels and tasks, so no other hint is left. */
 function adviseLabel(label: string, { entry, tasks, cluster }: PendingService): string {
   // Swarm needs a while to notice that a node has left.
   const leftAt = Math.max(entry.service.createdAt, (tasks[0]?.createdAt ?? 0) - MINUTE_MS)
@@ -521,7 +515,7 @@ function proposeForVolumeProblem(
   }
 }
 
-/** Swarm removes the slots without a node first. */
+/** Scales down to the replicas that have a node. Swarm removes the slots without a node first. */
 function proposeFewerReplicas({ service, slots }: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { id: serviceId, name, mode } = service
   const replicas = slots.filter(
