@@ -379,7 +379,7 @@ function proposeForConstraint(obstacle: ObstacleOf<'constraint'>, pending: Pendi
     return [manualRemedy('run-elsewhere', `Remove ${text}, or the constraints that exclude that node`)]
   const addNode = newNodeRemedy(adviseMatchingNode(text, constraint, pending), [text])
   const keepsWithData = findNodeLocalMounts(entry.service).length > 0
-  const keepsOnManager = constraint?.key === 'node.role' && findBindings(entry, cluster).needsManager
+  const keepsOnManager = constraint?.key.toLowerCase() === 'node.role' && findBindings(entry, cluster).needsManager
   if (keepsWithData || keepsOnManager) return [addNode]
   return [addNode, proposeUpdate('Remove the constraint, if it is wrong', ['--constraint-rm', text], pending)]
 }
