@@ -436,10 +436,16 @@ function proposeForPort(
   pending: PendingService,
 ): readonly Proposal[] {
   const { entry, effect } = pending
-  const holders = new Set(blocks.flatMap(({ obstacle }) => (obstacle.kind === 'port' ? [obstacle.heldBy] : [])))
-  holders.delete(entry.service.name)
-  if (holders.size > 0)
-    return [manualRemedy(effect, `Publish another port than ${port}, which is in use by ${formatList([...holders])}`)]
+  const heldByOthers = blocks.flatMap(({ obstacle }) =>
+    obstacle.kind === 'port' && obstacle.heldBy !== entry.service.name ? [obstacle] : [],
+  )
+  const [taken] = heldByOthers
+  if (taken !== undefined) {
+    const holders = new Set(heldByOthers.flatMap(other => (other.port === taken.port ? other.heldBy : [])))
+    return [
+      manualRemedy(effect, `Publish another port than ${taken.port}, which is in use by ${formatList([...holders])}`),
+    ]
+  }
   return [
     newNodeRemedy('Add a node', entry.service.constraints),
     {

@@ -19,3 +19,20 @@ test('a service with the Docker socket keeps its constraint on the role, in any 
     assert.deepEqual(helps.slice(1), [`Add a node that meets ${key}==managers`])
   }
 })
+
+test('a host port is named only with the services that hold it', () => {
+  const publishing = (name: string, ports: readonly number[], replicas = 1) => {
+    const Ports = ports.map(
+      port => ({ Protocol: 'tcp', TargetPort: port, PublishedPort: port, PublishMode: 'host' }) as const,
+    )
+    const service = apiService({ name, replicas, ports: Ports, constraints: ['node.role==worker'] })
+    return { ...service, Spec: { ...service.Spec, EndpointSpec: { Ports } } }
+  }
+  const advise = (onW1: string, replicas: number) => {
+    const services = [publishing('proxy', [80, 443], replicas), publishing('web', [80]), publishing('vpn', [443])]
+    const running = [apiTask({ service: onW1, slot: 1, node: 'w1' }), apiTask({ service: 'vpn', slot: 1, node: 'w2' })]
+    return listHelps({ nodes: [m1, ...workers], services, tasks: [...running, pendingTask('proxy', replicas)] })[1]
+  }
+  assert.equal(advise('web', 1), 'Publish another port than 80/tcp, which is in use by web')
+  assert.equal(advise('proxy', 2), 'Publish another port than 443/tcp, which is in use by vpn')
+})
