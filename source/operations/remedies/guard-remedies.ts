@@ -46,7 +46,7 @@ export function guardRemedies(
   })
   // Removes a leading `Or`, and duplicates: the rules may have dropped the first alternative, or given two the same sentence.
   const first = remedies.find(remedy => !isDiagnostic(remedy))
-  const worded = remedies.map(remedy => (remedy === first ? asFirstChoice(remedy) : remedy))
+  const worded = remedies.map(remedy => (remedy.instruction === first?.instruction ? asFirstChoice(remedy) : remedy))
   return [...new Map(worded.map(remedy => [`${remedy.instruction} ${remedy.command}`, remedy])).values()]
 }
 

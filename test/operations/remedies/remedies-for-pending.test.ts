@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { apiManager, apiNode, apiService, apiTask } from '../../helpers/builders/api.ts'
 import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
-import { bind } from '../../helpers/builders/mounts.ts'
+import { bind, volume } from '../../helpers/builders/mounts.ts'
 
 const m1 = apiManager('m1', { isLeader: true, availability: 'drain' })
 const workers = ['w1', 'w2'].map(name => apiNode({ name }))
@@ -35,4 +35,20 @@ test('a host port is named only with the services that hold it', () => {
   }
   assert.equal(advise('web', 1), 'Publish another port than 80/tcp, which is in use by web')
   assert.equal(advise('proxy', 2), 'Publish another port than 443/tcp, which is in use by vpn')
+})
+
+test('a new node is advised once if one node lacks CPU and another memory', () => {
+  const reservations = { NanoCPUs: 2e9, MemoryBytes: 2 ** 32 }
+  const nodes = [
+    m1,
+    apiNode({ name: 'w1', resources: { NanoCPUs: 3e9, MemoryBytes: 2 ** 34 } }),
+    apiNode({ name: 'w2', resources: { NanoCPUs: 8e9, MemoryBytes: 6 * 2 ** 30 } }),
+  ]
+  const constraints = ['node.role==worker']
+  const services = [apiService({ name: 'db', replicas: 3, reservations, constraints, mounts: [volume('data')] })]
+  const running = ['w1', 'w2'].map((node, index) => apiTask({ service: 'db', slot: index + 1, node, reservations }))
+  const waiting = apiTask({ service: 'db', slot: 3, state: 'pending', error: 'no suitable node', reservations })
+  assert.deepEqual(listHelps({ nodes, services, tasks: [...running, waiting] }).slice(1), [
+    'Add a node that can run it. Warning: db starts empty unless that node has its data (data)',
+  ])
 })
