@@ -9,6 +9,7 @@ import type { KnownError } from './known-error.ts'
 import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, fixWithFlags, runOnNode } from './known-error.ts'
 
 /**
+ * The errors of a failed pull, with their causes and fixes. The first row that matches and is not ruled out wins.
  * Before Engine 29.7, every failed pull ends as `No such image`, and only the engine's log has the reason.
  * With containerd's image store, an error has the registry's message without its code, sometimes on two lines.
  * Source: moby/moby daemon/cluster/executor/container/controller.go (Prepare), daemon/containerd/image_pull.go,
@@ -28,12 +29,12 @@ export const PULL: ErrorStep = {
     },
     {
       sentence: /^No such image|no matching manifest for |image operating system "\w+" cannot be used/,
-      isRuledOut: failure => findOwnSystem(failure) === null,
+      isRuledOut: failure => guessImageSystem(failure) === null,
       cause: failure =>
-        `${failure.node} runs ${capitalise(findNodeSystem(failure))}, and the image is probably only for ${capitalise(findOwnSystem(failure) ?? '')}. The service has no list of platforms, so Swarm uses any node`,
-      fixes: failure => [keepOnSystem(findOwnSystem(failure) ?? ''), pullByHand(failure)],
+        `${failure.node} runs ${capitalise(findNodeSystem(failure))}, and the image is probably only for ${capitalise(guessImageSystem(failure) ?? '')}. The service has no list of platforms, so Swarm uses any node`,
+      fixes: failure => [keepOnSystem(guessImageSystem(failure) ?? ''), pullByHand(failure)],
     },
-    addLocalBuild({
+    withPrunedBuildHint({
       sentence: /^No such image/,
       cause: failure => `${failure.node} could not pull the image. ${guessPullFailure(failure)}`,
       fixes: failure => [
@@ -52,7 +53,7 @@ export const PULL: ErrorStep = {
       cause: ({ node }) => `The registry needs a login, and ${node} got none with the service`,
       fixes: sendLogin,
     },
-    addLocalBuild({
+    withPrunedBuildHint({
       sentence:
         /pull access denied|^denied: |requested access to the resource is denied|from registry: (?:denied|access forbidden)/,
       cause: explainRefusal,
@@ -89,6 +90,7 @@ export const PULL: ErrorStep = {
       fixes: failure => [pullByHand(failure), advise('other', 'If it fails on all nodes, push the image again')],
     },
   ],
+  // Tried after `errors`, and only if `marker` matches: other steps of a task fail with the same words.
   details: [
     DISK_FULL,
     {
@@ -139,23 +141,24 @@ export const PULL: ErrorStep = {
   ],
 }
 
-/**
- * The operating system for which the image is probably made, if the task's node has another one. `null` otherwise. Rejected
- * tasks soon replace the history, and without one Linux is the best guess.
- */
-function findOwnSystem(failure: Failure): string | null {
+/** The operating system that the image is probably made for. `null` if the node's system does not explain the failure. */
+function guessImageSystem(failure: Failure): string | null {
   const { task, cluster } = failure
   const entry = cluster.serviceById.get(task.serviceId)
   if (entry === undefined || !mayChangeSystem(entry, cluster)) return null
-  const used = listUsedSystems(entry, cluster)
-  const [system = 'linux'] = used
-  const isAllowed = listSystems(findAllowedNodes(entry.service, cluster.nodes)).includes(system)
-  // A wrong tag fails there too.
-  const rejecting = [...findRejectingNodes(entry).keys()].flatMap(id => cluster.nodeById.get(id) ?? [])
-  if (!isAllowed || listSystems(rejecting).includes(system)) return null
-  return [system, ...used, ''].includes(findNodeSystem(failure)) ? null : system
+  const usedSystems = listUsedSystems(entry, cluster)
+  // Rejected tasks soon push the tasks that ran out of the history. Linux is then the best guess.
+  const [imageSystem = 'linux'] = usedSystems
+  const nodeSystem = findNodeSystem(failure)
+  const mayNodeSystemFit = nodeSystem === '' || nodeSystem === imageSystem || usedSystems.includes(nodeSystem)
+  const isImageSystemAllowed = listSystems(findAllowedNodes(entry.service, cluster.nodes)).includes(imageSystem)
+  if (mayNodeSystemFit || !isImageSystemAllowed) return null
+  // If nodes with the image's system reject the tasks too, the cause is another one, such as a wrong tag.
+  const rejectingNodes = [...findRejectingNodes(entry).keys()].flatMap(id => cluster.nodeById.get(id) ?? [])
+  return listSystems(rejectingNodes).includes(imageSystem) ? null : imageSystem
 }
 
+/** `''` if it is unknown. */
 const findNodeSystem = ({ task, cluster }: Failure): string => cluster.nodeById.get(task.nodeId)?.node.platform.os ?? ''
 
 const keepOnSystem = (os: string): Fix =>
@@ -170,9 +173,10 @@ const CORRECT_TAG: Fix = advise('other', 'Correct the tag of the image, or push 
 
 const hasDigest = ({ task }: Failure): boolean => task.image.includes('@')
 
-/** For a digest that the registry has deleted. A guess gets no command. The image of an old task would undo an update. */
+/** The fix for a digest that the registry has deleted. It comes with a command only if the deletion is certain. */
 function replaceDigest(failure: Failure, { isCertain }: { readonly isCertain: boolean }): readonly Fix[] {
   const { task, service } = failure
+  // If the service has another image than the task, setting the task's image would undo that update.
   if (!hasDigest(failure) || service?.image !== task.image) return []
   const image = removeDigest(task.image)
   const hasTag = image !== repositoryOf(image)
@@ -182,65 +186,68 @@ function replaceDigest(failure: Failure, { isCertain }: { readonly isCertain: bo
   return [hasTag ? { ...fix, flags: ['--image', image] } : fix]
 }
 
-/** An image without a digest may have been built on its node. After a prune, no pull brings it back. */
-function addLocalBuild({ sentence, cause, fixes }: KnownError): KnownError {
+/** Extends a row for images that were built on their node and never pushed. After a prune, no pull brings them back. */
+function withPrunedBuildHint({ sentence, cause, fixes }: Omit<KnownError, 'isRuledOut'>): KnownError {
   return {
     sentence,
     cause: failure => {
-      if (hasLostImage(failure))
-        return `${failure.node} no longer has the image, and could not pull it. If it was built there, a prune has probably deleted it`
-      return mayBeLocalBuild(failure)
-        ? `${cause(failure)}. An image that was built there may have been pruned`
-        : cause(failure)
+      if (!mayBePrunedBuild(failure)) return cause(failure)
+      return hasImageRunOnNode(failure)
+        ? `${failure.node} no longer has the image, and could not pull it. If it was built there, a prune has probably deleted it`
+        : `${cause(failure)}. An image that was built there may have been pruned`
     },
     fixes: failure => {
+      if (!mayBePrunedBuild(failure)) return fixes(failure)
       const build = advise('other', `If the image was built on ${failure.node}, build or deploy it again`)
-      if (hasLostImage(failure)) return [build, ...fixes(failure)]
-      return mayBeLocalBuild(failure) ? [...fixes(failure), build] : fixes(failure)
+      return hasImageRunOnNode(failure) ? [build, ...fixes(failure)] : [...fixes(failure), build]
     },
   }
 }
 
-const mayBeLocalBuild = ({ task, running }: Failure): boolean =>
-  !task.image.includes('@') && !running.some(({ image, nodeId }) => image === task.image && nodeId === task.nodeId)
+/** An image with a digest comes from a registry. An image that runs on the node is not pruned. */
+const mayBePrunedBuild = (failure: Failure): boolean =>
+  !hasDigest(failure) && !listNodesRunningImage(failure).includes(failure.task.nodeId)
 
-/** Whether the image has run on the node. */
-function hasLostImage(failure: Failure): boolean {
+function hasImageRunOnNode(failure: Failure): boolean {
   const { task, service, cluster } = failure
-  if (service === null || !mayBeLocalBuild(failure)) return false
-  return (
-    listNodesThatHadImage(failure).includes(task.nodeId) ||
-    (hasCompletedUpdate(failure) && findAllowedNodes(service, cluster.nodes).length === 1)
-  )
+  if (service === null) return false
+  if (listNodesThatHadImage(failure).includes(task.nodeId)) return true
+  // If the constraints allow only one node, a completed update must have run there.
+  return hasCompletedUpdate(failure) && findAllowedNodes(service, cluster.nodes).length === 1
 }
 
-/** Returns their IDs. */
+/** The IDs of the nodes where the service runs the image of the failed task. */
+const listNodesRunningImage = ({ task, running }: Failure): readonly string[] =>
+  running.flatMap(({ image, nodeId }) => (image === task.image ? nodeId : []))
+
+/** The IDs of the nodes where the service has had a container of that image. `seen` adds tasks that Swarm has deleted. */
 const listNodesThatHadImage = ({ task, seen, cluster }: Failure): readonly string[] =>
   [...(cluster.tasksByService.get(task.serviceId) ?? []), ...seen].flatMap(({ image, containerId, nodeId }) =>
     image === task.image && containerId !== '' ? nodeId : [],
   )
 
 /**
- * Whether an update shows that the image has run, also after rejected tasks have replaced the history. With `continue`, an
- * update completes even if its tasks fail.
+ * Whether the update to this image has completed. That shows that the image has run, even if Swarm has deleted those tasks.
+ * The failure action `continue` does not count: such an update also completes if its tasks fail.
  */
 const hasCompletedUpdate = ({ task, service }: Failure): boolean =>
   service?.update?.state === 'completed' &&
   service.settings.updateConfig.failureAction !== 'continue' &&
   service.image === task.image
 
-/** A digest, or a task that has had a container, shows that the name and the tag are right. */
+/** Guesses the reason behind `No such image`. A digest, or an image that has run, rules out a wrong name or tag. */
 function guessPullFailure(failure: Failure): string {
-  const { task, node, running, cluster } = failure
+  const { task, node, cluster } = failure
+  const formatNodes = (ids: readonly string[]): string => formatNames(ids.map(id => formatNodeName(id, cluster)))
   const access = `${node} can't reach the registry or has no login`
+  const notPushed = `so usually it was never pushed, or ${access}`
   if (hasDigest(failure)) return `It has a digest, so usually the registry has deleted it, or ${access}`
-  const holders = running.filter(({ image }) => image === task.image)
-  if (holders.some(({ nodeId }) => nodeId === task.nodeId)) return 'Another task runs it there'
-  const names = formatNames(holders.map(({ nodeId }) => formatNodeName(nodeId, cluster)))
-  if (names !== '') return `It runs on ${names}, so usually it was never pushed, or ${access}`
-  const earlier = listNodesThatHadImage(failure).map(id => formatNodeName(id, cluster))
-  if (earlier.length > 0) return `It has run on ${formatNames(earlier)}, so usually it was never pushed, or ${access}`
-  if (hasCompletedUpdate(failure)) return `It has run before, so usually it was never pushed, or ${access}`
+  const presentIds = listNodesRunningImage(failure)
+  if (presentIds.includes(task.nodeId)) return 'Another task runs it there'
+  if (presentIds.length > 0) return `It runs on ${formatNodes(presentIds)}, ${notPushed}`
+  const formerIds = listNodesThatHadImage(failure)
+  if (formerIds.length > 0) return `It has run on ${formatNodes(formerIds)}, ${notPushed}`
+  if (hasCompletedUpdate(failure)) return `It has run before, ${notPushed}`
   return `Usually the ${isOnlyTagNew(failure) ? 'tag' : 'name or tag'} is wrong, or ${access}`
 }
 
@@ -248,13 +255,13 @@ function guessPullFailure(failure: Failure): string {
 const isOnlyTagNew = (failure: Failure): boolean =>
   isRepositoryInUse(failure) &&
   !hasDigest(failure) &&
-  failure.running.every(({ image }) => image !== failure.task.image) &&
+  listNodesRunningImage(failure).length === 0 &&
   listNodesThatHadImage(failure).length === 0
 
 const isRepositoryInUse = ({ task, running }: Failure): boolean =>
   running.some(({ image }) => repositoryOf(image) === repositoryOf(task.image))
 
-/** Registries give the same answer for a private repository and for one that does not exist. */
+/** Explains `access denied`. Registries give the same answer for a private repository and for one that does not exist. */
 function explainRefusal(failure: Failure): string {
   const isNameRight =
     isRepositoryInUse(failure) || listNodesThatHadImage(failure).length > 0 || hasCompletedUpdate(failure)
@@ -265,7 +272,7 @@ function explainRefusal(failure: Failure): string {
 const pullByHand = ({ node, task }: Failure): Fix =>
   runOnNode('look', node, 'pull it to see why', 'docker pull', task.image)
 
-/** Nodes receive the login of the user who updates the service, if the command sends it. Running tasks stay. */
+/** The fix that gives the nodes the user's registry login, by an update of the service. Running tasks stay. */
 function sendLogin({ service }: Failure): readonly Fix[] {
   if (service === null) return []
   return [
