@@ -1,7 +1,7 @@
 import { formatNames } from '../basics/name-lists.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
-import { hasOnlyVisited } from '../swarm/cluster/local-data.ts'
+import { hasOnlyStayedBriefly } from '../swarm/cluster/local-data.ts'
 import { findRejoinedNode } from '../swarm/doctor/check-nodes.ts'
 import { asObject, asText } from '../swarm/snapshot/read-field.ts'
 import { acceptedOutcome, type Calls, readObject, readRefusal, refusedBy, refusedOutcome } from './changes/calls.ts'
@@ -95,11 +95,12 @@ function explainLostData({ node, name }: ClusterNode, cluster: Cluster): readonl
     const { persistentMounts = [], nodes = [] } = findDataOfService(entry, cluster) ?? {}
     return persistentMounts.length > 0 && nodes.some(({ nodeId }) => nodeId === node.id)
   }
-  const groups = Map.groupBy(cluster.services.filter(hasDataThere), entry => hasOnlyVisited(entry, node.id, cluster))
+  const withData = cluster.services.filter(hasDataThere)
+  const groups = Map.groupBy(withData, entry => hasOnlyStayedBriefly(entry, node.id, cluster))
   const successor = findRejoinedNode(node.id, cluster)
-  return [...groups].map(([isVisit, services]) => {
+  return [...groups].map(([isBrief, services]) => {
     const names = services.map(({ service }) => service.name)
-    if (isVisit)
+    if (isBrief)
       return warning(
         'data-unused',
         services,

@@ -1,3 +1,8 @@
+/*
+ * Local volumes and paths stay on their node when a slot moves. A stay is a period in which a slot has worked on one node.
+ * A gap is a period whose tasks Swarm may have deleted. The home is the node with the slot's data: see `slot-home.ts`.
+ */
+
 import { formatShortDuration } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
@@ -17,8 +22,10 @@ export type MissingData = {
   /** The volumes and paths that the slot has left, by their names on `dataNode`. */
   readonly mounts: readonly Mount[]
   /**
-   * `home`: the slot should return to `dataNode`. `left`: it has left data there, but its home may be elsewhere.
-   * `visited`: it has worked there too, and the right data may be where it runs.
+   * How certain it is that `dataNode` has the right data, from strong to weak.
+   * - `home`: it is the slot's home, and the slot should return.
+   * - `left`: the slot has left it after a long stay, but the home may be elsewhere.
+   * - `visited`: the slot has worked there too, but the right data may be on the current node.
    */
   readonly evidence: 'home' | 'left' | 'visited'
   readonly dataNode: ClusterNode
@@ -46,97 +53,105 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   const stays = listStaysOfSlot(slot, entry, cluster)
   const move = findLastMove(stays, nodeId, cluster)
   if (move === null || cluster.snapshot.takenAt - move.movedAt >= DAY_MS) return null
-  const wasNodeUsed = entry.slots.some(
-    other =>
-      other.key !== slot.key &&
-      other.tasks.some(task => task.nodeId === nodeId && hasRun(task) && task.createdAt < move.movedAt),
-  )
-  const workedOn = [...new Set(stays.flatMap(stay => cluster.nodeById.get(stay.nodeId ?? '') ?? []))]
-  const allowed = findAllowedNodes(entry.service, workedOn)
-  const others = allowed.filter(({ node }) => node.id !== nodeId)
-  const found = chooseDataNode(stays, nodeId, others)
-  if (found === null || (found.evidence === 'visited' && entry.desired > 1)) return null
-  const left = listOpenedVolumes(entry.service, { slot: slot.number, nodeId: found.dataNode.node.id }, cluster)
+  const usedNodes = [...new Set(stays.flatMap(stay => cluster.nodeById.get(stay.nodeId ?? '') ?? []))]
+  const otherNodes = findAllowedNodes(entry.service, usedNodes).filter(({ node }) => node.id !== nodeId)
+  const choice = chooseDataNode(stays, nodeId, otherNodes)
+  // Several replicas may copy their data to each other, so the weakest evidence is not enough for them.
+  if (choice === null || (choice.evidence === 'visited' && entry.desired > 1)) return null
+  const dataMounts = listOpenedVolumes(entry.service, { slot: slot.number, nodeId: choice.dataNode.node.id }, cluster)
+  const ranHereBeforeMove = (task: Task) => task.nodeId === nodeId && hasRun(task) && task.createdAt < move.movedAt
+  const wasOtherSlotHere = entry.slots.some(other => other.key !== slot.key && other.tasks.some(ranHereBeforeMove))
   // If another slot ran on this node before, the volumes that they share already have data.
-  const mounts = left.filter(({ isPerSlot }) => isPerSlot || !wasNodeUsed)
+  const mounts = dataMounts.filter(({ isPerSlot }) => isPerSlot || !wasOtherSlotHere)
   if (mounts.length === 0) return null
   const currentNodeName = formatNodeName(nodeId, cluster)
-  const nodeNames = [...others.map(({ name }) => name), currentNodeName]
-  return { entry, slot, mounts, ...found, currentNodeName, nodeNames, ...move }
+  const nodeNames = [...otherNodes.map(({ name }) => name), currentNodeName]
+  return { entry, slot, mounts, ...choice, currentNodeName, nodeNames, ...move }
 }
 
 export const listStaysOfSlot = (slot: Slot, entry: ClusterService, cluster: Cluster): readonly Stay[] =>
   listStays(slot, entry, findPersistentMounts(entry), cluster)
 
-/** The move to this node after the last stay elsewhere. `null` if the slot has not yet worked here since. */
+/** The last move from another node to `nodeId`. `null` if there is none, or if the slot has not yet worked there since. */
 function findLastMove(
   stays: readonly Stay[],
   nodeId: string,
   cluster: Cluster,
 ): Pick<MissingData, 'movedAt' | 'movedFrom' | 'mayHaveMovedEarlier'> | null {
-  const index = stays.findLastIndex(stay => !isGap(stay) && stay.nodeId !== nodeId)
-  const later = stays.slice(index + 1)
+  const previous = stays.findLast(stay => !isGap(stay) && stay.nodeId !== nodeId)
+  if (previous === undefined) return null
+  const later = stays.slice(stays.indexOf(previous) + 1)
   const arrival = later.find(stay => stay.nodeId === nodeId)
   if (arrival === undefined) return null
-  const movedFrom = formatNodeName(stays[index]?.nodeId ?? '', cluster)
+  const movedFrom = formatNodeName(previous.nodeId ?? '', cluster)
   return { movedAt: arrival.since, movedFrom, mayHaveMovedEarlier: arrival !== later[0] }
 }
 
-/** `nodeId`: where the slot runs. `others`: the other nodes where it has worked and may run. */
+/** Chooses among `otherNodes`, where the slot has worked and may still run. It runs on `nodeId`. */
 function chooseDataNode(
   stays: readonly Stay[],
   nodeId: string,
-  others: readonly ClusterNode[],
+  otherNodes: readonly ClusterNode[],
 ): Pick<MissingData, 'evidence' | 'dataNode'> | null {
+  const choose = (evidence: MissingData['evidence'], dataNode: ClusterNode | undefined) =>
+    dataNode === undefined ? null : { evidence, dataNode }
   const homeId = findHome(stays)?.nodeId ?? null
-  const home = others.find(({ node }) => node.id === homeId)
-  if (homeId === nodeId) {
-    const dataNode = others.findLast(({ node }) => sumWorkMs(stays, node.id) > MAX_VISIT_MS)
-    return dataNode === undefined ? null : { evidence: 'visited', dataNode }
-  }
-  if (homeId !== null && home === undefined) return null
-  if (home !== undefined && findHomeToKeep(stays) !== null) return { evidence: 'home', dataNode: home }
-  const leftId = findLeftNode(stays, nodeId)
-  const wasLongAtHome = stays.some(stay => stay.nodeId === homeId && stay.mostMs > MAX_VISIT_MS)
-  const left = others.find(({ node }) => node.id === leftId) ?? (wasLongAtHome ? home : undefined)
-  const dataNode = left ?? others.at(-1)
-  return dataNode === undefined ? null : { evidence: left === undefined ? 'visited' : 'left', dataNode }
+  // A slot that is at home lacks only the data of long work elsewhere.
+  const longUsedNode = otherNodes.findLast(({ node }) => hasWorkedLong(stays, node.id))
+  if (homeId === nodeId) return choose('visited', longUsedNode)
+  const home = otherNodes.find(({ node }) => node.id === homeId)
+  const isHomeExcludedOrRemoved = homeId !== null && home === undefined
+  if (isHomeExcludedOrRemoved) return null
+  // The slot should return home, unless it has been away for longer than it has worked there.
+  if (findHomeToKeep(stays) !== null) return choose('home', home)
+  const leftNodeId = findNodeLeftBehind(stays, nodeId)
+  const leftNode = otherNodes.find(({ node }) => node.id === leftNodeId)
+  if (leftNode !== undefined) return choose('left', leftNode)
+  const mayHaveBeenLongAtHome = home !== undefined && stays.some(stay => stay.nodeId === homeId && mayBeLong(stay))
+  return mayHaveBeenLongAtHome ? choose('left', home) : choose('visited', otherNodes.at(-1))
 }
 
-/** The last node where the slot has worked for over an hour, if it has then moved to `nodeId` for the first time. */
-function findLeftNode(stays: readonly Stay[], nodeId: string): string | null {
-  const index = stays.findLastIndex(
-    stay => stay.nodeId !== null && stay.nodeId !== nodeId && sumWorkMs(stays, stay.nodeId) > MAX_VISIT_MS,
-  )
-  const [left, ...later] = index < 0 ? [] : stays.slice(index)
-  const isBack = stays.slice(0, index).some(stay => stay.nodeId === nodeId)
-  // The deleted tasks of a long gap may have worked on `nodeId`.
-  const mayBeOldMove = later.some(stay => isGap(stay) && stay.mostMs > MAX_VISIT_MS)
-  return left === undefined || isBack || mayBeOldMove ? null : left.nodeId
+/** The ID of the last other node where the slot has worked long. `null` unless the slot is new on `nodeId` since then. */
+function findNodeLeftBehind(stays: readonly Stay[], nodeId: string): string | null {
+  const last = stays.findLast(({ nodeId: id }) => id !== null && id !== nodeId && hasWorkedLong(stays, id))
+  if (last === undefined) return null
+  const index = stays.indexOf(last)
+  const hasWorkedHereBefore = stays.slice(0, index).some(stay => stay.nodeId === nodeId)
+  const mayHaveWorkedHereInGap = stays.slice(index + 1).some(stay => isGap(stay) && mayBeLong(stay))
+  return hasWorkedHereBefore || mayHaveWorkedHereInGap ? null : last.nodeId
 }
 
-/** A shorter stay is only a visit, such as during the maintenance of the home. */
-const MAX_VISIT_MS = HOUR_MS
+/** Whether the stays on the node are certainly long when added up. */
+const hasWorkedLong = (stays: readonly Stay[], nodeId: string): boolean => sumWorkMs(stays, nodeId) > LONG_STAY_MS
 
-/** Whether a service with local data was stopped, or has a slot that ran on several nodes. Only then can its data be missing. */
+/** `mostMs` is the upper bound for the length of a stay. */
+const mayBeLong = ({ mostMs }: Stay): boolean => mostMs > LONG_STAY_MS
+
+/** A shorter stay, such as during the maintenance of the home, leaves little data. */
+const LONG_STAY_MS = HOUR_MS
+
+/** A quick check before `findMissingData`: the service has local data, and `:stop` has stopped it or a slot has moved. */
 export const mayHaveLeftData = memoize(
   (entry: ClusterService): boolean =>
     findPersistentMounts(entry).length > 0 && (wasStopped(entry) || entry.slots.some(hasChangedNode)),
 )
 
 const hasChangedNode = ({ tasks }: Slot): boolean =>
-  new Set(tasks.flatMap(task => (task.containerId === '' && !hasRun(task) ? [] : task.nodeId))).size > 1
+  new Set(tasks.filter(mayHaveOpenedVolumes).map(({ nodeId }) => nodeId)).size > 1
 
-/** Whether each slot that ran on the node has worked there only briefly, and is back at its known home. */
-export function hasOnlyVisited(entry: ClusterService, nodeId: string, cluster: Cluster): boolean {
-  const visitors = entry.slots.filter(({ tasks }) => tasks.some(task => task.nodeId === nodeId))
+/** A container may have started after the last report of its node. */
+const mayHaveOpenedVolumes = (task: Task): boolean => hasRun(task) || task.containerId !== ''
+
+/** Whether each slot with a task on the node has had only short stays there, and is back at its known home. */
+export function hasOnlyStayedBriefly(entry: ClusterService, nodeId: string, cluster: Cluster): boolean {
+  const slots = entry.slots.filter(({ tasks }) => tasks.some(task => task.nodeId === nodeId))
   const isBackHome = (slot: Slot): boolean => {
     const stays = listStaysOfSlot(slot, entry, cluster)
     const homeId = findHome(stays)?.nodeId
-    const isBrief = stays.every(stay => stay.nodeId !== nodeId || stay.mostMs < MAX_VISIT_MS)
+    const isBrief = stays.every(stay => stay.nodeId !== nodeId || stay.mostMs < LONG_STAY_MS)
     return isBrief && homeId !== undefined && homeId !== nodeId && homeId === slot.liveTask?.nodeId
   }
-  return visitors.length > 0 && visitors.every(isBackHome)
+  return slots.length > 0 && slots.every(isBackHome)
 }
 
 /** `db runs on node4, its volume dbdata stayed on node5`. Contains untrusted text from the cluster. */
@@ -156,31 +171,26 @@ export function formatSharingCaveat(mounts: readonly Mount[]): string {
   return `, unless the nodes share ${mounts.length === 1 ? 'this path' : 'these paths'}`
 }
 
-export const isPath = ({ dataAfterMove }: Mount): boolean => dataAfterMove === 'path'
-
 /** `volume dbdata`, `data in /srv/db`, `2 volumes`. Contains untrusted text from the cluster. */
 function formatDataInMounts(mounts: readonly Mount[]): string {
-  if (mounts.length > 1) return areVolumes(mounts) ? `${mounts.length} volumes` : 'data'
-  return `${areVolumes(mounts) ? 'volume' : 'data in'} ${mounts.map(formatMountName).join()}`
+  const areVolumes = mounts.every(({ dataAfterMove }) => dataAfterMove === 'volume')
+  if (mounts.length > 1) return areVolumes ? `${mounts.length} volumes` : 'data'
+  return `${areVolumes ? 'volume' : 'data in'} ${mounts.map(formatMountName).join()}`
 }
-
-/** Whether the task may have written data. A rejected task has never run. */
-export const hasRun = ({ nodeId, state }: Task): boolean =>
-  nodeId !== '' && state !== 'rejected' && stateRank(state) >= stateRank('running')
-
-/** The mounts of the spec with local data that outlives a task. `listOpenedVolumes` has their names on a node. */
-export const findPersistentMounts = memoize(({ service }: ClusterService) => service.mounts.filter(isPersistent))
-
-const areVolumes = (mounts: readonly Mount[]): boolean =>
-  mounts.every(({ dataAfterMove }) => dataAfterMove === 'volume')
-
-/**
- * Mounts whose data stays on the node when the task moves: local volumes, volumes without a name and bind mounts.
- * `Mount.dataAfterMove` describes what the task finds on another node instead.
- */
-export const findNodeLocalMounts = ({ mounts }: Pick<Service, 'mounts'>): readonly Mount[] =>
-  mounts.filter(({ dataAfterMove }) => ['volume', 'task-volume', 'path'].includes(dataAfterMove))
 
 /** `dbdata`, `/srv/db`, or `the volume at /data` if each task has its own. Contains untrusted text from the cluster. */
 export const formatMountName = ({ source, target, dataAfterMove }: Mount): string =>
   source === '' || dataAfterMove === 'task-volume' ? `the volume at ${target}` : source
+
+/** The mounts whose data does not move with a task: local volumes, paths, and volumes that only one task uses. */
+export const findNodeLocalMounts = ({ mounts }: Pick<Service, 'mounts'>): readonly Mount[] =>
+  mounts.filter(({ dataAfterMove }) => ['volume', 'task-volume', 'path'].includes(dataAfterMove))
+
+/** Like `findNodeLocalMounts`, but only those that the next task on the node opens again: no anonymous volumes. */
+export const findPersistentMounts = memoize(({ service }: ClusterService) => service.mounts.filter(isPersistent))
+
+export const isPath = ({ dataAfterMove }: Mount): boolean => dataAfterMove === 'path'
+
+/** Whether the task may have written data. A rejected task has never run. */
+export const hasRun = ({ nodeId, state }: Task): boolean =>
+  nodeId !== '' && state !== 'rejected' && stateRank(state) >= stateRank('running')
