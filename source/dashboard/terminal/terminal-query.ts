@@ -6,22 +6,23 @@ import type { Program } from '../runtime/program.ts'
 export type QueryTopics = { readonly background: boolean; readonly widths: boolean }
 
 export type TerminalQuery = {
-  /** The terminal must be in raw mode, or it would echo its answer. The query leaves text on the cursor's line. */
+  /** Call it once, in raw mode, or the terminal would echo its answers. The query leaves text on the cursor's line. */
   readonly send: (topics: QueryTopics, write: (sequence: string) => void) => void
-  /** Returns whether the token is used up: an answer, or a key that was typed for the terminal's next program. */
+  /** Returns true if the caller must drop this input: an answer, or any key that is typed while `finishBefore` waits. */
   readonly intercept: (token: string) => boolean
-  /** Calls `release` after an open query is answered or has timed out. The next program would read the answer as keys. */
+  /** Waits briefly for pending answers, then calls `release`. The terminal's next program would read them as keys. */
   readonly finishBefore: (release: () => Promise<void>) => Promise<void>
 }
 
 /** Asks the terminal about itself. The start does not wait: each answer becomes an event whenever it arrives. */
 export function createTerminalQuery(clock: Clock, dispatch: Program['dispatch']): TerminalQuery {
-  let phase: 'closed' | 'open' | 'awaited' = 'closed'
+  /** `releasing`: `finishBefore` waits for the end of the query. */
+  let phase: 'idle' | 'asking' | 'releasing' = 'idle'
   /** Runs until the background is reported. */
   let backgroundTimer: ReturnType<Clock['after']> | null = null
-  /** F3 with a modifier looks like the position of the cursor, so only the first one counts. */
+  /** F3 with a modifier sends the same sequence as a cursor report, so only one report is accepted. */
   let isCursorExpected = false
-  const answered = Promise.withResolvers<void>()
+  const ended = Promise.withResolvers<void>()
 
   function reportBackground(isLight: boolean | null): void {
     backgroundTimer?.cancel()
@@ -36,54 +37,57 @@ export function createTerminalQuery(clock: Clock, dispatch: Program['dispatch'])
 
   function onCursor(answer: string): void {
     isCursorExpected = false
-    const extraCells = Number(CURSOR.exec(answer)?.[1]) - 1 - PROBE_CELLS
-    if (extraCells > 0) dispatch({ kind: 'charset-reported', charset: extraCells === 1 ? 'wide' : 'ascii' })
+    // Columns count from 1, and the cursor stands behind the probe.
+    const cells = Number(CURSOR.exec(answer)?.[1]) - 1
+    if (cells > PROBE_CELLS)
+      dispatch({ kind: 'charset-reported', charset: cells === WIDE_PROBE_CELLS ? 'wide' : 'ascii' })
   }
 
-  function onLastAnswer(): void {
-    if (phase === 'open') phase = 'closed'
+  function endQuery(): void {
+    if (phase === 'asking') phase = 'idle'
     if (backgroundTimer !== null) reportBackground(null)
-    answered.resolve()
+    ended.resolve()
   }
 
   return {
     send: ({ background, widths }, write) => {
       if (!background && !widths) return
-      phase = 'open'
+      phase = 'asking'
       isCursorExpected = widths
-      if (background) backgroundTimer = clock.after(SILENCE_MS, () => reportBackground(null))
+      if (background) backgroundTimer = clock.after(BACKGROUND_TIMEOUT_MS, () => reportBackground(null))
       write((widths ? `\r${PROBE}${ASK_CURSOR}` : '') + (background ? ASK_BACKGROUND : '') + ASK_ATTRIBUTES)
     },
     intercept: token => {
       if (BACKGROUND.test(token)) onBackground(token)
       else if (isCursorExpected && CURSOR.test(token)) onCursor(token)
-      else if (DEVICE_ATTRIBUTES.test(token)) onLastAnswer()
-      else return phase === 'awaited'
+      else if (DEVICE_ATTRIBUTES.test(token)) endQuery()
+      else return phase === 'releasing'
       return true
     },
     finishBefore: async release => {
-      if (phase !== 'closed') {
-        phase = 'awaited'
-        const timer = clock.after(MAX_WAIT_MS, onLastAnswer)
-        await answered.promise
+      if (phase !== 'idle') {
+        phase = 'releasing'
+        const timer = clock.after(RELEASE_WAIT_MS, endQuery)
+        await ended.promise
         timer.cancel()
-        phase = 'closed'
+        phase = 'idle'
       }
       return release()
     },
   }
 }
 
-const MAX_WAIT_MS = 200
-/** After this time without any answer, the background counts as unknown. */
-const SILENCE_MS = 1_000
+const RELEASE_WAIT_MS = 200
+/** The background counts as unknown if the terminal has not reported it within this time. */
+const BACKGROUND_TIMEOUT_MS = 1_000
 
 /**
- * Takes one more cell where ambiguous characters such as the dot are wide. Without UTF-8, each of its eight bytes takes
- * a cell. These Hangul letters have no byte that is a control character in Latin-1.
+ * The text whose width shows the charset. It usually takes 5 cells, and 6 if ambiguous characters such as the dot are wide.
+ * Without UTF-8, each of its 8 bytes takes a cell. These Hangul letters have no byte that is a control character in Latin-1.
  */
 const PROBE = '·물물'
 const PROBE_CELLS = 5
+const WIDE_PROBE_CELLS = 6
 
 /**
  * CPR, OSC 11 and DA1. Terminals answer in this order, and all answer DA1, so its answer ends the query.
