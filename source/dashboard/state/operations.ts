@@ -191,7 +191,7 @@ export type RunningSequence = {
   /** The cluster that the confirmation has described. */
   readonly confirmed: Cluster
   /** Set for the undo of a stopped sequence: the operations that it takes back. */
-  readonly undoes?: readonly Operation[]
+  readonly operationsToUndo?: readonly Operation[]
   /** The operations that were sent. */
   readonly sent: readonly Operation[]
   /** The index of the current or next operation. At the end, the number of operations. */

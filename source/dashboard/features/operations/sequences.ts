@@ -1,3 +1,8 @@
+/*
+ * Runs sequences: several operations behind one confirmation, each sent when the previous one has converged. Others may
+ * change the swarm meanwhile, so each operation is checked against `confirmed`, the cluster at the confirmation.
+ */
+
 import { guardOperation } from '../../../operations/guard-operation.ts'
 import { isAlreadyDone, type Operation, targetKeyOf, withoutSecrets } from '../../../operations/operation.ts'
 import {
@@ -53,8 +58,8 @@ export function startSequence(state: State, sequence: Sequence, risks: readonly 
   return advanceSequences(addSequence(started, { sequence, confirmed, acceptedHalts: listAcceptedHalts(risks) }))
 }
 
-/** Stops a sequence after the current operation. */
-export function stopSequence(state: State, id: number): Step {
+/** Lets the current operation end. The sequence then stops, and may start its undo. */
+export function requestSequenceStop(state: State, id: number): Step {
   const stopping = state.swarm.operations.sequences.map(running =>
     running.id === id ? { ...running, phase: 'stopping' as const } : running,
   )
@@ -69,21 +74,23 @@ export function advanceSequences(state: State): Step {
   )
 }
 
+/** Takes in the result of the current operation, if there is one, and continues or stops. */
 function advanceSequence(state: State, id: number): Step {
   const running = state.swarm.operations.sequences.find(candidate => candidate.id === id)
   if (running === undefined) return stay(state)
   const { operationResult, clusterBefore } = running
-  if (operationResult === null) return running.operationId === null ? startNextOperation(state, running) : stay(state)
+  if (operationResult === null) return running.operationId === null ? continueSequence(state, running) : stay(state)
   const operation = running.sequence.operations[running.operationIndex]
   const serviceId = findUpdatedServiceId(operation) ?? ''
+  // An excused service was broken before the sequence, so its failing tasks are no reason to stop.
   const isExcused = running.excused.includes(serviceId)
   const failsAsBefore = isExcused && operationResult.kind === 'failed' && isFailureOfTasks(operationResult.detail)
   if (operationResult.kind !== 'converged' && !failsAsBefore)
-    return abortSequence(state, running, findStopReason(running, operationResult))
+    return stopSequence(state, running, findStopReason(running, operationResult))
   const after = state.swarm.reading?.cluster
   const finished =
     after && operation ? listFinishedServices(operation, { before: clusterBefore ?? after, after, isExcused }) : []
-  return startNextOperation(state, {
+  return continueSequence(state, {
     ...running,
     operationIndex: running.operationIndex + 1,
     operationId: null,
@@ -100,80 +107,79 @@ function listFinishedServices(operation: Operation, step: FinishedStep): readonl
   return entry === undefined ? [] : [toFinishedService(entry, step)]
 }
 
-/**
- * Checks the finished services and the guards on a full reading before each operation, because the swarm may have
- * changed since the sequence started.
- */
-function startNextOperation(state: State, running: RunningSequence): Step {
-  const { sequence, operationIndex } = running
+/** Runs before each operation and after the last one. Stops the sequence, waits, reports it as done, or goes on. */
+function continueSequence(state: State, running: RunningSequence): Step {
   const failure = findLateFailure(state, running.finished)
-  if (failure !== null) return abortSequence(state, running, failure)
-  const operation = sequence.operations[operationIndex]
-  const readFirst = (): Step => readForDecision(updateSequence(state, running))
-  const awaitedTasks = explainAwaitedTasks(state, running)
-  if (running.phase === 'stopping' && (operation !== undefined || awaitedTasks !== null))
-    return abortSequence(state, running, { kind: 'requested' })
-  if (awaitedTasks !== null) return stay(updateSequence(state, { ...running, waitReason: awaitedTasks }))
-  if (operation === undefined)
-    return isFullReadingAwaited(state) ? readFirst() : stay(reportDone(removeSequence(state, running), running))
-  const waitReason = findReasonToWait(state, operation)
-  if (waitReason !== null || state.swarm.reading === null)
-    return stay(updateSequence(state, { ...running, waitReason }))
-  const { cluster } = state.swarm.reading
-  const readings = { confirmed: running.confirmed, present: cluster }
-  const awaitedChange = explainWaitForOthers(operation, readings)
-  if (awaitedChange !== null) return stay(updateSequence(state, { ...running, waitReason: awaitedChange }))
-  if (isFullReadingAwaited(state)) return readFirst()
-  return decideOperation(state, running, operation, cluster)
+  if (failure !== null) return stopSequence(state, running, failure)
+  const operation = running.sequence.operations[running.operationIndex]
+  const waitReason = explainWait(state, running, operation)
+  const hasWorkLeft = operation !== undefined || waitReason !== null
+  if (running.phase === 'stopping' && hasWorkLeft) return stopSequence(state, running, { kind: 'requested' })
+  if (waitReason !== null) return stay(updateSequence(state, { ...running, waitReason }))
+  if (isFullReadingAwaited(state)) return readForDecision(updateSequence(state, running))
+  if (operation === undefined) return stay(reportDone(removeSequence(state, running), running))
+  const { reading } = state.swarm
+  return reading === null ? stay(state) : decideOperation(state, running, operation, reading.cluster)
 }
 
-/** Sends the operation, leaves it out if others have done its work, or stops the sequence. */
+/** Why the sequence has to wait, or `null`. After the last operation, `next` is `undefined`. */
+function explainWait(state: State, { finished, confirmed }: RunningSequence, next?: Operation): string | null {
+  const present = state.swarm.reading?.cluster
+  const unsettled = present && finished.find(service => checkKeptTasks(service, present).kind === 'open')
+  if (unsettled !== undefined) return `checking that ${unsettled.name} keeps its tasks`
+  if (next === undefined) return null
+  return findReasonToWait(state, next) ?? (present ? explainWaitForOthers(next, { confirmed, present }) : null)
+}
+
+/** Sends the operation, skips it if others have done its work, or stops the sequence. The order of the checks matters. */
 function decideOperation(state: State, running: RunningSequence, operation: Operation, cluster: Cluster): Step {
   const { sequence, confirmed, finished, deployed } = running
   const readings = { confirmed, present: cluster }
-  const leaveOut = (change: Partial<RunningSequence>): Step =>
-    startNextOperation(state, { ...running, ...change, operationIndex: running.operationIndex + 1 })
-  const rival = sequence.title.isUndo ? null : findStopByRotation(operation, cluster)
-  if (rival !== null) return abortSequence(state, running, rival)
+  const skip = (change: Partial<RunningSequence>): Step =>
+    continueSequence(state, { ...running, ...change, operationIndex: running.operationIndex + 1 })
+  // After someone else's rotation, the service has neither version, so the operation would look already done.
+  const rotationStop = sequence.title.isUndo ? null : findStopByRotation(operation, cluster)
+  if (rotationStop !== null) return stopSequence(state, running, rotationStop)
+  // Work that is done is skipped before the guards, which would refuse it.
   if (isAlreadyDone(operation, cluster) || isRolledBackByOthers(operation, readings)) {
     const moved =
       operation.kind === 'drain' ? listMovedServices(operation.nodeId, { before: confirmed, after: cluster }) : []
-    return leaveOut({ finished: [...finished, ...moved] })
+    return skip({ finished: [...finished, ...moved] })
   }
-  const stop = findStopBeforeOperation(state, running, operation, cluster)
-  if (stop !== null) return abortSequence(state, running, stop)
+  const conflictStop = findStopByGuardOrConflict(state, running, operation, cluster)
+  if (conflictStop !== null) return stopSequence(state, running, conflictStop)
+  // A new deploy that fails was caught above. A working one may have replaced the tasks, as a force update would.
   const pausedNodeId = sequence.operations.find(other => other.kind === 'pause')?.nodeId
-  if (isReplacedByDeploy(operation, readings, pausedNodeId))
-    return leaveOut({ deployed: [...deployed, operation.name] })
-  const deploy = findStopByDeploy(operation, readings)
-  return deploy === null ? sendNextOperation(state, running, operation, cluster) : abortSequence(state, running, deploy)
+  if (isReplacedByDeploy(operation, readings, pausedNodeId)) return skip({ deployed: [...deployed, operation.name] })
+  // Otherwise the update would overwrite the spec to which that deploy can be rolled back.
+  const deployStop = findStopByDeploy(operation, readings)
+  if (deployStop !== null) return stopSequence(state, running, deployStop)
+  return sendNextOperation(state, running, operation, cluster)
 }
 
-function findStopBeforeOperation(
+function findStopByGuardOrConflict(
   { settings }: State,
   running: RunningSequence,
   operation: Operation,
   cluster: Cluster,
 ): SequenceStop | null {
-  const { sequence, confirmed, undoes } = running
+  const { sequence, confirmed, operationsToUndo } = running
   const text =
     guardOperation(operation, cluster, settings) ??
-    explainOlderManager(running, operation, cluster) ??
+    explainLostSettings(running, operation, cluster) ??
     explainHarmfulDrain(operation, running, cluster)
   if (text !== null) return { kind: 'impossible', operation: withoutSecrets(operation), text }
   return (
     findStopByOthers(operation, { confirmed, present: cluster }, sequence.title.isUndo) ??
-    (undoes === undefined ? null : findStopOfUndo(operation, undoes, cluster))
+    (operationsToUndo === undefined ? null : findStopOfUndo(operation, operationsToUndo, cluster))
   )
 }
 
-function explainAwaitedTasks({ swarm: { reading } }: State, { finished }: RunningSequence): string | null {
-  const open = finished.find(service => reading !== null && checkKeptTasks(service, reading.cluster).kind === 'open')
-  return open === undefined ? null : `checking that ${open.name} keeps its tasks`
-}
-
-/** The user confirmed the sequence on a newer manager, so the question did not warn of lost settings. */
-function explainOlderManager({ confirmed }: RunningSequence, operation: Operation, cluster: Cluster): string | null {
+/**
+ * Refuses an update that would drop settings which only a newer manager supports. Applies if the connected manager is older
+ * than at the confirmation, because the user was then not warned.
+ */
+function explainLostSettings({ confirmed }: RunningSequence, operation: Operation, cluster: Cluster): string | null {
   if (compareEngineVersions(cluster.snapshot.engineVersion, confirmed.snapshot.engineVersion) >= 0) return null
   return explainNewerManager([operation], cluster).find(({ weight }) => weight === 'danger')?.text ?? null
 }
@@ -191,19 +197,21 @@ function sendNextOperation(state: State, running: RunningSequence, operation: Op
   return sendOperation(updateSequence(state, next), operation, running.id)
 }
 
-/** Ends a sequence early. A new sequence undoes the operations that it has sent, and may have to wait for the swarm too. */
-function abortSequence(state: State, running: RunningSequence, stop: SequenceStop): Step {
+/** Ends a sequence early. If it has changed a node for which it has an undo, a new sequence runs that undo. */
+function stopSequence(state: State, running: RunningSequence, stop: SequenceStop): Step {
   const { sequence, confirmed, operationIndex: done } = running
   const leftovers = listLeftovers(state, running, stop)
   const result = { kind: 'broken-off', stop, done, of: sequence.operations.length, ...leftovers } as const
   const ended = reportStop(removeSequence(state, running), toEndedSequence(running), result)
   const [first, ...rest] = sequence.undo
-  const undoes = running.sent.filter(sent => sequence.undo.some(undo => targetKeyOf(undo) === targetKeyOf(sent)))
-  const isOverruled = stop.kind === 'failed' && stop.detail.kind === 'availability-changed'
-  if (first === undefined || undoes.length === 0 || isOverruled) return stay(ended)
+  const undoTargets = sequence.undo.map(targetKeyOf)
+  const operationsToUndo = running.sent.filter(sent => undoTargets.includes(targetKeyOf(sent)))
+  // The undo would overwrite the availability that someone else has set.
+  const isNodeChangedByOthers = stop.kind === 'failed' && stop.detail.kind === 'availability-changed'
+  if (first === undefined || operationsToUndo.length === 0 || isNodeChangedByOthers) return stay(ended)
   const title = { ...sequence.title, isUndo: true }
-  const undo: Sequence = { kind: 'sequence', title, operations: [first, ...rest], undo: [] }
-  return advanceSequences(addSequence(ended, { sequence: undo, confirmed, undoes }))
+  const undoSequence: Sequence = { kind: 'sequence', title, operations: [first, ...rest], undo: [] }
+  return advanceSequences(addSequence(ended, { sequence: undoSequence, confirmed, operationsToUndo }))
 }
 
 function findStopReason({ sequence, operationIndex }: RunningSequence, result: OperationResult): SequenceStop {
@@ -216,7 +224,7 @@ const removeSequence = (state: State, { id }: RunningSequence): State =>
 
 function addSequence(
   state: State,
-  start: Pick<RunningSequence, 'sequence' | 'confirmed' | 'undoes' | 'acceptedHalts'>,
+  start: Pick<RunningSequence, 'sequence' | 'confirmed' | 'operationsToUndo' | 'acceptedHalts'>,
 ): State {
   const id = state.swarm.operations.lastId + 1
   const running: RunningSequence = {

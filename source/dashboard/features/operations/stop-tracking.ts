@@ -7,7 +7,7 @@ import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { stopTrackingOperation } from './send-operation.ts'
-import { stopSequence } from './sequences.ts'
+import { requestSequenceStop } from './sequences.ts'
 
 export const OPERATION_LIST_KEYS: readonly Action[] = [
   {
@@ -55,7 +55,8 @@ function stopTracking(state: State, tracked: TrackedOperation): Step {
   if (remaining <= 0) return stay(notifyNoEffect(state, `${tracked.name} is at its last step and will finish`))
   const after = running === null ? '' : ` after ${formatOperation(running.operation)}`
   const undone = sequence.sequence.undo.length === 0 ? 'finished steps stay' : 'finished steps are undone'
-  return stopSequence(notify(state, 'info', `Stopping${after}: ${remaining} more cancelled, ${undone}`), sequence.id)
+  const notified = notify(state, 'info', `Stopping${after}: ${remaining} more cancelled, ${undone}`)
+  return requestSequenceStop(notified, sequence.id)
 }
 
 /** An operation without an answer has to stay, and so does a sequence that is already stopping. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { sendOperation } from '../../../../source/dashboard/features/operations/send-operation.ts'
-import { startSequence, stopSequence } from '../../../../source/dashboard/features/operations/sequences.ts'
+import { requestSequenceStop, startSequence } from '../../../../source/dashboard/features/operations/sequences.ts'
 import type { Step } from '../../../../source/dashboard/state/effect.ts'
 import type { Outcome } from '../../../../source/operations/changes/calls.ts'
 import type { Operation } from '../../../../source/operations/operation.ts'
@@ -112,7 +112,7 @@ describe('a sequence of operations', () => {
     } as const
     const app = startApp(gracefulDrain)
     takeSent(app)
-    applyStep(app, stopSequence(app.state, app.state.swarm.operations.sequences[0]?.id ?? 0))
+    applyStep(app, requestSequenceStop(app.state, app.state.swarm.operations.sequences[0]?.id ?? 0))
     assert.deepEqual(takeSent(app), [])
     accept(app, { w1: 'pause' })
     assert.match(app.journal().join('\n'), /drain w1 gracefully stopped after 1 of 2: on request/)
