@@ -256,15 +256,17 @@ const isOnlyTagNew = (failure: Failure): boolean =>
   isRepositoryInUse(failure) &&
   !hasDigest(failure) &&
   listNodesRunningImage(failure).length === 0 &&
-  listNodesThatHadImage(failure).length === 0
+  !hasImageRun(failure)
+
+const hasImageRun = (failure: Failure): boolean =>
+  listNodesThatHadImage(failure).length > 0 || hasCompletedUpdate(failure)
 
 const isRepositoryInUse = ({ task, running }: Failure): boolean =>
   running.some(({ image }) => repositoryOf(image) === repositoryOf(task.image))
 
 /** Explains `access denied`. Registries give the same answer for a private repository and for one that does not exist. */
 function explainRefusal(failure: Failure): string {
-  const isNameRight =
-    isRepositoryInUse(failure) || listNodesThatHadImage(failure).length > 0 || hasCompletedUpdate(failure)
+  const isNameRight = isRepositoryInUse(failure) || hasImageRun(failure)
   const reason = isNameRight ? 'the repository was never pushed' : 'the name is wrong'
   return `The registry refused the image to ${failure.node}: the login is missing or has expired, or ${reason}`
 }

@@ -126,6 +126,14 @@ describe('a fact wins over a word', () => {
     assert.doesNotMatch(explain({ ...refused, running }).cause, /name is wrong/)
   })
 
+  test('an image whose update has completed has no wrong tag, even if a task still runs the old one', () => {
+    const running = [{ node: 'm1', image: 'shop/api:1' }]
+    const { cause, fixes } = explain({ ...missing, running, service: { update: { State: 'completed' } } })
+    assert.match(cause, /It has run before/)
+    assert.match(fixes, /docker login/)
+    assert.doesNotMatch(fixes, /Correct the tag/)
+  })
+
   test('a command that runs elsewhere is not wrong', () => {
     const error = `${RUNC}exec: "/entry.sh": permission denied: unknown`
     const { cause, fixes } = explain({ error, running: [{ node: 'm1' }] })
