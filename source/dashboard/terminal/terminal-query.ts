@@ -43,6 +43,12 @@ export function createTerminalQuery(clock: Clock, dispatch: Program['dispatch'])
       dispatch({ kind: 'charset-reported', charset: cells === WIDE_PROBE_CELLS ? 'wide' : 'ascii' })
   }
 
+  /** This answer comes last, so the terminal has skipped any answer that is still missing. */
+  function onAttributes(): void {
+    isCursorExpected = false
+    endQuery()
+  }
+
   function endQuery(): void {
     if (phase === 'asking') phase = 'idle'
     if (backgroundTimer !== null) reportBackground(null)
@@ -60,7 +66,7 @@ export function createTerminalQuery(clock: Clock, dispatch: Program['dispatch'])
     intercept: token => {
       if (BACKGROUND.test(token)) onBackground(token)
       else if (isCursorExpected && CURSOR.test(token)) onCursor(token)
-      else if (DEVICE_ATTRIBUTES.test(token)) endQuery()
+      else if (DEVICE_ATTRIBUTES.test(token)) onAttributes()
       else return phase === 'releasing'
       return true
     },

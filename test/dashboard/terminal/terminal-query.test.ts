@@ -63,6 +63,20 @@ for (const [terminal, column, charsets] of [
   })
 }
 
+test('F3 with Ctrl and Alt stays a key if the terminal has skipped the cursor report', () => {
+  const { query } = sendQuery()
+  query.intercept(ATTRIBUTES)
+  assert.equal(query.intercept('\u001b[1;7R'), false)
+})
+
+test('a cursor report is still an answer after the wait for it has timed out', async () => {
+  const { query, clock } = sendQuery()
+  const released = release(query)
+  clock.advance(200)
+  await released
+  assert.equal(query.intercept('\u001b[24;6R'), true)
+})
+
 test('the background is unknown if the terminal skips that answer, or is silent for a second', () => {
   for (const [answers, ms, reported] of [
     [[ATTRIBUTES], 0, [null]],
