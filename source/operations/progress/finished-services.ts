@@ -84,7 +84,7 @@ const listWorkingSlots = (entry: ClusterService, cluster: Cluster): readonly Slo
   selectSlots(['working', 'unproven'], { proof: PROOF.step, entry, cluster })
 
 const listCrashFreeSlots = (entry: ClusterService, cluster: Cluster): readonly Slot[] =>
-  selectSlots(['working'], { proof: PROOF.blame, entry, cluster })
+  selectSlots(['working'], { proof: PROOF.crashFree, entry, cluster })
 
 /** Only a server must keep its tasks. */
 const selectSlots = (conditions: readonly SlotCondition[], demand: Demand): readonly Slot[] =>

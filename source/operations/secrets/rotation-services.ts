@@ -146,7 +146,7 @@ function describeService(entry: ClusterService, rotation: Rotation, context: Con
 
 function isUpdateInDoubt(entry: ClusterService, { snapshot }: Cluster): boolean {
   const condition = judgeUpdate(entry, snapshot.takenAt, PROOF.recentUpdate)
-  return condition === 'unproven' || condition === 'failing' || resumesUpdate(entry)
+  return condition === 'untried' || condition === 'failing' || resumesUpdate(entry)
 }
 
 const isNewerThan = ({ isStored, versions }: NewVersion, { updatedAt }: Service): boolean =>

@@ -7,16 +7,16 @@ import type { Cluster, ClusterService, DownReason, Slot } from './cluster.ts'
 import { isInCrashLoop } from './crash-loops.ts'
 import { SLOW_STARTUP_MS } from './down-reason.ts'
 import { hasCrashed, hasRecycledItself } from './service-kind.ts'
-import { findProofMs, lifetimeOf, PROOF, type Proof, STEADY_MS } from './stability.ts'
+import { findProofMs, lifetimeOf, PROOF, type SlotProof, STEADY_MS } from './stability.ts'
 
 export type SlotCondition =
-  /** A task runs, and has given the proof. */
+  /** A task runs, and has given the proof. Some proofs count a short restart as running. */
   | 'working'
   /** A task runs, but crashes put the slot in doubt: the task may be the next to crash. */
   | 'unproven'
   /** A task is on its way without an error, or has not run for long enough. */
   | 'starting'
-  /** Swarm tries again after crashes, and no task runs steadily yet. */
+  /** No task runs steadily, and the last one has crashed, or crashes put the slot in doubt. */
   | 'failing'
   /** No node accepts the task, or Swarm has created none. */
   | 'waiting'
@@ -28,14 +28,14 @@ export type SlotCondition =
   | 'finished'
 
 /** `proof`: a row of `PROOF`. `entry`: the service of the slot. */
-export type Demand = { readonly proof: Proof; readonly entry: ClusterService; readonly cluster: Cluster }
+export type Demand = { readonly proof: SlotProof; readonly entry: ClusterService; readonly cluster: Cluster }
 
 /** Without a demand, only the present counts: a slot works if a task runs. */
 export function judgeSlot(slot: Slot, demand?: Demand): SlotCondition {
   const present = readPresentCondition(slot)
   if (demand === undefined || slot.liveTask === null || present === 'finished') return present
   const isInDoubt = isInCrashLoop(demand.entry, slot, demand.cluster) || hasOpenCrashes(slot, demand)
-  if (isSteady(slot, demand)) return isInDoubt ? 'unproven' : 'working'
+  if (countsAsRunning(slot, demand)) return isInDoubt ? 'unproven' : 'working'
   if (isInDoubt) return 'failing'
   return present === 'working' ? 'starting' : present
 }
@@ -73,7 +73,7 @@ const CONDITION_BY_REASON: Readonly<Record<Exclude<DownReason['kind'], 'pending'
   'on-down-node': 'unknown',
 }
 
-/** Whether the slot has as many crashes as the proof names, and no later task has outlived them. */
+/** Whether the slot has as many crashes as the proof names, and no later task has outlived them. Its newest task is first. */
 function hasOpenCrashes({ tasks }: Slot, { proof, entry, cluster }: Demand): boolean {
   const { crashes: count, withinMs = Number.POSITIVE_INFINITY, onlyLastTask, run } = proof
   if (count === undefined) return false
@@ -85,7 +85,8 @@ function hasOpenCrashes({ tasks }: Slot, { proof, entry, cluster }: Demand): boo
   if (run === undefined) return true
   const hasOutlived = (task: Task): boolean =>
     task.state === 'running' ? now - task.stateAt >= findProofMs(crashes, run) : hasRecycledItself(task)
-  return !tasks.slice(0, tasks.indexOf(latest)).some(hasOutlived)
+  const laterTasks = tasks.slice(0, tasks.indexOf(latest))
+  return !laterTasks.some(hasOutlived)
 }
 
 /** The longest usual time from the end of a task until its successor is steady. */
@@ -94,7 +95,7 @@ export function estimateRestartMs({ settings: { restart, healthCheck } }: Servic
   return restart.delayMs + SLOW_STARTUP_MS + firstCheckMs + STEADY_MS.tasks
 }
 
-function isSteady(slot: Slot, { proof: { steadyMs, restart }, entry, cluster }: Demand): boolean {
+function countsAsRunning(slot: Slot, { proof: { steadyMs, restart }, entry, cluster }: Demand): boolean {
   const hasRunLong = ({ stateAt }: Task): boolean =>
     steadyMs === undefined || cluster.snapshot.takenAt - stateAt >= steadyMs
   if (slot.runningTasks.some(hasRunLong)) return true

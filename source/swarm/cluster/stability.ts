@@ -7,7 +7,7 @@ import type { Task } from '../snapshot/task.ts'
 /** A failure stays on the screen for this time. Without it, a crash loop would flicker until its third failure. */
 export const JUST_FAILED_MS = 30 * SECOND_MS
 
-/** A crash loop may have begun with a crash that is younger. */
+/** A crash within this time may be the start of a loop. */
 export const RECENT_CRASH_MS = 5 * MINUTE_MS
 
 /** How long a state must last before it counts as steady. */
@@ -20,63 +20,79 @@ export const STEADY_MS = {
   sequence: 2 * MINUTE_MS,
 } as const
 
-/** The evidence that a caller needs before a slot or an update counts as working. An omitted field demands nothing. */
-export type Proof = {
-  /** How long a task must have run. */
+/** The evidence that `judgeSlot` needs. A crash loop that the doctor reports puts a slot in doubt under every proof. */
+export type SlotProof = {
+  /** How long a task must have run. By default, any time is enough. */
   readonly steadyMs?: number
   /**
-   * A slot whose steady task has just ended still counts as running while Swarm restarts it. `once`: until the next task
-   * ends too, whatever keeps the slot down. `while-failing`: through further crashes, but only if they keep it down.
+   * After the end of a task that has worked, the slot counts as running for the usual time of a restart. `once`: only until
+   * its next task ends. `while-failing`: only while crashes are the reason why it is down. By default, it does not.
    */
   readonly restart?: 'once' | 'while-failing'
-  /** The number of crashes that put a slot in doubt. */
+  /** The number of crashes that put the slot in doubt. By default, only a crash loop does. */
   readonly crashes?: number
-  /** Older crashes and older updates cause no doubt. */
+  /** Only crashes within this time count. By default, all do. */
   readonly withinMs?: number
-  /** A crash causes no doubt once a later task has ended in another way, as in a drain. */
+  /** Only the task that has ended last counts. */
   readonly onlyLastTask?: true
-  /** The run that ends the doubt. Without one, only `withinMs` ends it. */
+  /** The run that ends the doubt. By default, no run does. */
   readonly run?: ProvingRun
 }
 
-/** A task must run `factor` times as long as the crashed tasks have lived, or it may be the next one to crash. */
+/** The evidence that `judgeUpdate` needs. */
+export type UpdateProof = {
+  /** The run by which a new task shows that its version works. */
+  readonly run: ProvingRun
+  /** Only an update within this time counts, or a paused one. By default, any does. */
+  readonly withinMs?: number
+}
+
+/** `factor` times the longest life of a crashed task, within the limits. A task that has run for less may crash next. */
 type ProvingRun = { readonly factor: number; readonly minMs: number; readonly maxMs: number }
 
 const fixedRun = (ms: number): ProvingRun => ({ factor: 0, minMs: ms, maxMs: ms })
 
 /** The proof that each caller needs. */
 export const PROOF = {
-  /** The doctor reports a crash loop. That raises an alert, so it needs the most crashes. */
+  // For `judgeSlot`.
+
+  /** The page of a slot doubts only a crash loop. */
+  screen: {},
+  /** `hasBrokenSlot` also overlooks the restart of a task that has worked. */
+  broken: { restart: 'while-failing' },
+  /** A maintenance doubts a slot after two quick crashes, because it must decide while a loop has only begun. */
+  maintenance: { crashes: 2, withinMs: 2 * MINUTE_MS },
+  /** `watch` waits for a longer run than the doctor before it ends an alert, because each message may wake a person. */
+  alert: { crashes: 2, run: { factor: 2, minMs: JUST_FAILED_MS, maxMs: 15 * MINUTE_MS } },
+  /** A sequence counts the slots with a steady task around each step. A slot that restarts after a crash is in doubt. */
+  step: { steadyMs: STEADY_MS.tasks, restart: 'once', crashes: 1, withinMs: RECENT_CRASH_MS, onlyLastTask: true },
+  /** Like `step`, but any recent crash counts. A step or a drain is blamed only for the crashes of slots that had none. */
+  crashFree: { steadyMs: STEADY_MS.tasks, restart: 'once', crashes: 1, withinMs: RECENT_CRASH_MS },
+
+  // For `judgeUpdate`.
+
+  /** The warnings that protect a rollback wait longest. A task that fails after `maxMs` is not failing by its version. */
+  version: { run: { factor: 2, minMs: 5 * MINUTE_MS, maxMs: HOUR_MS } },
+  /** An update is blamed for a failure only in its first hour. Later, Swarm may have deleted the tasks that have worked. */
+  recentUpdate: { run: fixedRun(STEADY_MS.sequence), withinMs: HOUR_MS },
+  /** A service that is down keeps its rollback, unless a new task is still listed as running, or has lived for `maxMs`. */
+  downService: { run: { factor: 0, minMs: 0, maxMs: 5 * MINUTE_MS } },
+
+  // For rules that select the crashes themselves.
+
+  /** The doctor needs the most crashes for a loop, because that raises an alert: `crash-loops.ts`. */
   crashLoop: {
     crashes: 3,
     withinMs: 15 * MINUTE_MS,
     run: { factor: 1.5, minMs: JUST_FAILED_MS, maxMs: 2 * MINUTE_MS },
   },
-  /** A screen explains a slot. It doubts only the crash loops, as every caller does. */
-  screen: {},
-  /** `watch` ends the alert about a crash loop. It waits longer than the doctor, because each message may wake a person. */
-  alert: { crashes: 2, run: { factor: 2, minMs: JUST_FAILED_MS, maxMs: 15 * MINUTE_MS } },
-  /** A maintenance counts the tasks that were missing before it. It must decide while a loop has only begun. */
-  maintenance: { crashes: 2, withinMs: 2 * MINUTE_MS },
-  /** A change treats a service as broken. A single crash of a working task is no reason. */
-  broken: { restart: 'while-failing' },
-  /** A sequence counts the slots that work around a step. In a crash loop, this number varies less than `running`. */
-  step: { steadyMs: STEADY_MS.tasks, restart: 'once', crashes: 1, withinMs: RECENT_CRASH_MS, onlyLastTask: true },
-  /** A sequence or a drain is to blame if a slot that has given this proof crashes afterwards. */
-  blame: { steadyMs: STEADY_MS.tasks, restart: 'once', crashes: 1, withinMs: RECENT_CRASH_MS },
-  /** A sequence or a drain sees a loop that its own step has begun. */
+  /** A step or a drain needs fewer, because it counts only the crashes of its own tasks. */
   newLoop: { crashes: 2 },
-  /** The failure of an operation is withdrawn. The run is short, because the user is waiting. */
-  operation: { run: { factor: 2, minMs: 30 * SECOND_MS, maxMs: 10 * MINUTE_MS } },
-  /** A plan predicts a loop. Few crashes are enough, because a simulated failure repeats. */
+  /** A plan needs fewer too, because a simulated failure repeats. */
   plan: { crashes: 2, run: fixedRun(MINUTE_MS) },
-  /** A failure of a service is blamed on its update. After an hour, Swarm may have deleted the tasks that have worked. */
-  recentUpdate: { withinMs: HOUR_MS, run: fixedRun(STEADY_MS.sequence) },
-  /** A service that is down can do without its rollback: the new version has run, or has worked before it failed. */
-  downService: { run: { factor: 0, minMs: 0, maxMs: 5 * MINUTE_MS } },
-  /** The warnings that protect a rollback end. A task that fails after `maxMs` does not fail because of its version. */
-  version: { run: { factor: 2, minMs: 5 * MINUTE_MS, maxMs: HOUR_MS } },
-} as const satisfies Record<string, Proof>
+  /** A short run withdraws the failure of an operation, because the user is waiting. */
+  operation: { run: { factor: 2, minMs: 30 * SECOND_MS, maxMs: 10 * MINUTE_MS } },
+} as const satisfies Record<string, SlotProof | UpdateProof>
 
 /** How long a task must run after these crashes. */
 export function findProofMs(crashed: readonly Task[], { factor, minMs, maxMs }: ProvingRun): number {

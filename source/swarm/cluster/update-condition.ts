@@ -3,7 +3,7 @@ import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { hasEndedBadly } from './service-kind.ts'
 import { hasBrokenSlot } from './slot-condition.ts'
-import { findProofMs, lifetimeOf, PROOF, type Proof } from './stability.ts'
+import { findProofMs, lifetimeOf, PROOF, type UpdateProof } from './stability.ts'
 import { findUpdateFailures, findUpdateSlots, isUpdateRunning } from './update-progress.ts'
 
 /** The condition of the latest update or rollback of a service. */
@@ -11,15 +11,13 @@ export type UpdateCondition =
   /** The service was never updated, or longer ago than the proof looks back. */
   | 'none'
   /** No new task has failed, and none has given the proof yet. */
-  | 'unproven'
+  | 'untried'
   /** New tasks have failed, and none has given the proof. In a paused update, each new task must give it. */
   | 'failing'
   /** The new tasks work, and some slots still have old ones. */
   | 'working'
   /** The new tasks work, and no slot is left to update, even if Swarm keeps the update paused. */
   | 'done'
-
-type UpdateProof = Proof & Required<Pick<Proof, 'run'>>
 
 export function judgeUpdate(entry: ClusterService, now: number, proof: UpdateProof = PROOF.version): UpdateCondition {
   const { service, kind, slots } = entry
@@ -32,10 +30,10 @@ export function judgeUpdate(entry: ClusterService, now: number, proof: UpdatePro
   const hasCompleted = kind !== 'server' && newTasks.some(({ state }) => state === 'complete')
   if (hasCompleted || newTasks.some(task => isProven(task, failures, now, proof)))
     return isUpdateRunning(service) ? 'working' : 'done'
-  return failures.length > 0 ? 'failing' : 'unproven'
+  return failures.length > 0 ? 'failing' : 'untried'
 }
 
-/** A pause shows that a new task has failed, even if Swarm has deleted it. So a paused update is never `unproven`. */
+/** A pause shows that a new task has failed, even if Swarm has deleted it. So a paused update is never `untried`. */
 export type PausedUpdate = Extract<UpdateCondition, 'failing' | 'working' | 'done'>
 
 /** Like `judgeUpdate`, but `null` unless the update or rollback is paused. */

@@ -71,15 +71,16 @@ describe('the proof', () => {
     ['step', 1, 2, 4, 'failing'],
     ['step', 1, 2, 5, 'unproven'],
     ['step', 1, 3600, 4, 'unproven'],
-    ['blame', 1, 2, 299, 'unproven'],
-    ['blame', 1, 2, 300, 'working'],
+    ['crashFree', 1, 2, 299, 'unproven'],
+    ['crashFree', 1, 2, 300, 'working'],
   ]) {
     test(`${proof}: ${expected} ${seconds} s after ${crashes} crashes of ${life} s each`, () =>
       assert.equal(judge(proof, after(crashes, life, seconds)), expected))
   }
 
   test('of no caller trusts a crash loop, however slow it is', () => {
-    for (const proof of Object.keys(PROOF)) assert.equal(judge(proof, after(3, 200, 60)), 'unproven', proof)
+    for (const proof of ['screen', 'broken', 'maintenance', 'alert', 'step', 'crashFree'])
+      assert.equal(judge(proof, after(3, 200, 60)), 'unproven', proof)
   })
 
   test('of an alert is not given by a task that only starts, but by one that has recycled itself', () => {
@@ -88,9 +89,9 @@ describe('the proof', () => {
     assert.equal(judge('alert', [task('running', 1), task('complete', 102, 1, { exitCode: 0 }), ...crashes]), 'working')
   })
 
-  test('of a step forgets a crash before a drain, and the proof for blame does not', () => {
+  test('of a step forgets a crash before a drain, unless the slot must be crash-free', () => {
     const tasks = [task('preparing', 60), task('shutdown', 200, 60), crash(202, 200)]
-    assert.deepEqual([judge('step', tasks), judge('blame', tasks)], ['starting', 'failing'])
+    assert.deepEqual([judge('step', tasks), judge('crashFree', tasks)], ['starting', 'failing'])
   })
 })
 

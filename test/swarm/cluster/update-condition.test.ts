@@ -21,7 +21,7 @@ const crash = task(1, 'failed', 1000, 998)
 
 for (const [proof, state, expected, reason, tasks] of [
   ['version', undefined, 'none', 'there is none', [crash, old]],
-  ['version', 'updating', 'unproven', 'its task has run for under 5 minutes', [task(1, 'running', 299), old]],
+  ['version', 'updating', 'untried', 'its task has run for under 5 minutes', [task(1, 'running', 299), old]],
   ['version', 'updating', 'working', 'its task has run for 5 minutes', [task(1, 'running', 300), old]],
   ['version', 'completed', 'failing', 'a crash is not outlived', [task(1, 'running', 299), crash]],
   ['version', 'completed', 'done', 'a crash is outlived', [task(1, 'running', 300), crash]],
