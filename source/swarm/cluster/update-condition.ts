@@ -1,3 +1,5 @@
+import { hasFailedToStart } from '../life/outcome.ts'
+import { isTerminal } from '../rules/task-states.ts'
 import { isPausedState } from '../rules/update-states.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
@@ -64,6 +66,6 @@ function judgePause(entry: ClusterService, now: number, proof: UpdateProof): Pau
 
 /** Whether a task has clearly outlived the failed ones. A task that has ended needs the longest run of the proof. */
 function isProven(task: Task, failures: readonly Task[], now: number, { run }: UpdateProof): boolean {
-  if (task.state !== 'running') return task.state !== 'pending' && lifetimeOf(task) >= run.maxMs
-  return now - task.stateAt >= findProofMs(failures, run)
+  if (task.state === 'running') return now - task.stateAt >= findProofMs(failures, run)
+  return isTerminal(task.state) && !hasFailedToStart(task) && lifetimeOf(task) >= run.maxMs
 }

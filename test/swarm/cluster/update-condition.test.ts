@@ -40,6 +40,8 @@ for (const [proof, state, expected, reason, tasks] of [
   ['recentUpdate', 'completed', 'done', 'a task has run for 2 minutes', [task(1, 'running', 120), crash]],
   ['recentUpdate', 'completed', 'done', 'a task has crashed after 2 minutes', [task(1, 'failed', 900, 780)]],
   ['recentUpdate', 'completed', 'failing', 'a task has only waited', [task(1, 'pending', 900, 1), crash]],
+  ['recentUpdate', 'completed', 'failing', 'a task is rejected after a long wait', [task(1, 'rejected', 900, 1)]],
+  ['recentUpdate', 'completed', 'failing', 'a task is pulled after a long wait', [task(1, 'preparing', 900, 1), crash]],
   ['downService', 'completed', 'failing', 'a task has lived for under 5 minutes', [task(1, 'failed', 900, 601)]],
   ['downService', 'completed', 'done', 'a task has lived for 5 minutes', [task(1, 'failed', 900, 600)]],
 ]) {
