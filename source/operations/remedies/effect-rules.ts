@@ -177,6 +177,7 @@ function judgeMove(remedy: Remedy, entry: ClusterService, isTip: boolean, cluste
   // A new or returning node takes the tasks of other services too. A returning one meets the constraints of this service.
   const addsNode = meets !== undefined || nodeIds !== undefined
   const waiting = addsNode ? listWaitingServices(meets ?? entry.service.constraints, cluster) : []
+  // Some services stay with their data only because no second node meets their constraints. A returning node meets them already.
   const untied = meets === undefined ? [] : listUntiedServices(meets, cluster)
   const endangered = [...new Set([entry, ...untied, ...waiting])].filter(mayHaveData)
   if (isTip && endangered.length > 0) return [adviseInsteadOfMove(entry, endangered, cluster)]

@@ -102,11 +102,12 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [manualRemedy('look', `Check ${its} engine, and port 2377 between it and the other managers`)]
     case 'manager-down': {
       const demotion = { kind: 'demote', nodeId, name } as const
+      // The manager still votes, so only its agent is down.
       if (finding.vote === 'kept') return [manualRemedy('look', `Check docker info and the engine's log on ${it}`)]
       if (finding.vote === 'lost')
         return [operationRemedy('other', `Demote ${it}: its machine joined again as another node`, demotion, cluster)]
-      const operator = subject.detail
-      if (operator !== undefined) return remediesForMaintainedNode(nodeId, its, operator)
+      const maintainedBy = subject.detail
+      if (maintainedBy !== undefined) return remediesForMaintainedNode(nodeId, its, maintainedBy)
       return [returnRemedy(`Start ${its} machine`, nodeId), ...remediesForDeadManager({ nodeId, name }, it, cluster)]
     }
     case 'agent-stuck':
@@ -161,8 +162,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'data-left':
       return remediesForLeftData(finding, cluster)
     case 'node-down': {
-      const operator = subject.detail
-      if (operator !== undefined) return remediesForMaintainedNode(nodeId, its, operator)
+      const maintainedBy = subject.detail
+      if (maintainedBy !== undefined) return remediesForMaintainedNode(nodeId, its, maintainedBy)
       return unlessOwnAddressIsOld(remediesForDownNode(subject, { it, its }, cluster), cluster)
     }
     case 'single-manager':

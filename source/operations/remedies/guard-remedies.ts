@@ -111,7 +111,7 @@ const BLOCKING_WARNINGS: readonly RiskKind[] = [
   'worker-socket',
 ]
 
-/** The risks that the changes themselves add, without those that the user sees anyway. */
+/** The risks that the changes themselves add. Leaves out evident ones, and those that need a node to be switched off too. */
 function findChangeRisks(changes: readonly Change[], cluster: Cluster): readonly Risk[] {
   const key = JSON.stringify(changes)
   const cache = riskCacheOf(cluster)

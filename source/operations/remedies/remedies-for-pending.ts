@@ -71,7 +71,7 @@ type PendingService = {
   readonly tasks: readonly Task[]
   /** Each task has its node already, as in a global service. All of these nodes need a remedy, not just any one. */
   readonly isBound: boolean
-  /** The effect of removing an obstacle: `run-elsewhere`, unless the tasks have no choice of node. */
+  /** The effect of removing an obstacle. `run-elsewhere` adds the warnings about local data, unless only one node is possible. */
   readonly effect: 'run-elsewhere' | 'other'
   readonly cluster: Cluster
 }
@@ -231,6 +231,7 @@ function proposeForRejoinedNode(
 function proposeActivation(nodes: readonly ClusterNode[], { cluster }: PendingService): readonly Proposal[] {
   const unlocked = nodes.filter(({ node }) => readLock(node) === null)
   const chosen = unlocked.find(({ node }) => node.role === 'worker') ?? unlocked[0] ?? nodes[0]
+  // The key acts on the selected node, and here a slot is selected.
   return chosen === undefined ? [] : [{ ...activationRemedy(chosen, cluster), keyAction: null }]
 }
 

@@ -178,7 +178,7 @@ function remedyForBlockingTask({ service, desired }: ClusterService, cluster: Cl
     }
   }
   if (desired === 1) return stopFirst('Stop the old task first', 1)
-  // Stopping all at once is unsafe here: the waiting task could open a volume that an old task still writes to.
+  // A force update is not worth stopping all at once: the waiting task could open a volume that an old task still writes to.
   if (isOnlyForced(service) && sharesDataOnNode(service))
     return manualRemedy('look', 'Let it wait: its old tasks have the same version, and keep running')
   if (hasVersionToReturnTo(service) && !isOnlyForced(service))
@@ -220,6 +220,7 @@ function offerAbsentNodes({ service, isBelowTarget }: ClusterService, cluster: C
   if (absent.length === 0) return []
   const names = absent.map(({ name, node }) => `${name} (${formatUnavailability(node)})`)
   const condition = absent.some(({ node }) => node.availability === 'drain') ? ' if its work is finished' : ''
+  // Below its target, the service may be waiting for the absent node because its data is there.
   const hasDataOnCurrentNodes = !isBelowTarget && findNodeLocalMounts(service).length > 0
   // A node that returns without the data is as risky as a new node.
   const effect = hasDataOnCurrentNodes ? 'run-elsewhere' : 'bring-back'

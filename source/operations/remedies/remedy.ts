@@ -31,7 +31,7 @@ export type Proposal = {
   readonly action?: RemedyAction | undefined
   /** It improves something that works, so it is not worth a danger. */
   readonly isOptional?: true
-  /** The nodes that it brings back, or the one to which it limits a service. */
+  /** The nodes of which it brings back one or all, or the node to which it limits a service. */
   readonly nodeIds?: readonly string[]
   /** The constraints that one more node meets afterwards. Other services may have them too. */
   readonly meets?: readonly string[]
@@ -262,7 +262,7 @@ const addSubjects = (words: string, names: string): string =>
     ? `Or, for ${names}, ${words.slice('Or '.length)}`
     : `For ${names}, ${lowerFirstLetter(words)}`
 
-/** The risks of a remedy as sentences without a full stop, the worst first. Untrusted text. */
+/** The risks of a remedy as sentences without a full stop, the worst first. They contain untrusted text from the swarm. */
 export function listWarnings({ risks }: Pick<Remedy, 'risks'>): readonly Consequence[] {
   const all = summariseByWeight(risks).map(line => ({ ...line, text: line.text.replace(/\.$/, '') }))
   const hidden = all.length - MAX_WARNINGS

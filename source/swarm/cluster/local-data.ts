@@ -130,7 +130,10 @@ const mayBeLong = ({ mostMs }: Stay): boolean => mostMs > LONG_STAY_MS
 /** A shorter stay, such as during the maintenance of the home, leaves little data. */
 const LONG_STAY_MS = HOUR_MS
 
-/** A quick check before `findMissingData`: the service has local data, and `:stop` has stopped it or a slot has moved. */
+/**
+ * A quick check before `findMissingData`: the service has local data, and a slot has moved. The stop of a stack deletes the
+ * tasks that would show a move, so a service that was started again afterwards counts too.
+ */
 export const mayHaveLeftData = memoize(
   (entry: ClusterService): boolean =>
     findPersistentMounts(entry).length > 0 && (wasStopped(entry) || entry.slots.some(hasChangedNode)),

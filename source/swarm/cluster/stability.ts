@@ -47,7 +47,10 @@ export type UpdateProof = {
   readonly withinMs?: number
 }
 
-/** `factor` times the longest life of a crashed task, within the limits. A task that has run for less may crash next. */
+/**
+ * A running task needs `factor` times the longest life of a crashed task, within the limits, or it may be the next to crash.
+ * For an update, a task that has ended counts too, if it has lived for `maxMs`.
+ */
 type ProvingRun = { readonly factor: number; readonly minMs: number; readonly maxMs: number }
 
 const fixedRun = (ms: number): ProvingRun => ({ factor: 0, minMs: ms, maxMs: ms })
@@ -75,7 +78,7 @@ export const PROOF = {
   version: { run: { factor: 2, minMs: 5 * MINUTE_MS, maxMs: HOUR_MS } },
   /** An update is blamed for a failure only in its first hour. Later, Swarm may have deleted the tasks that have worked. */
   recentUpdate: { run: fixedRun(STEADY_MS.sequence), withinMs: HOUR_MS },
-  /** A service that is down keeps its rollback, unless a new task is still listed as running, or has lived for `maxMs`. */
+  /** While a service is down, those warnings also come without a failure, unless a new task has run. */
   downService: { run: { factor: 0, minMs: 0, maxMs: 5 * MINUTE_MS } },
 
   // For rules that select the crashes themselves.

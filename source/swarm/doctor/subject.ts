@@ -9,7 +9,7 @@ export type Subjects = readonly [Subject, ...Subject[]]
 /** Names are untrusted text. */
 export type Subject = SubjectRef & {
   readonly name: string
-  /** Distinguishes this subject from the others: a version, a digest or names of services. */
+  /** Distinguishes this subject from the others: a version, a digest, names of services, or a node's maintainer. */
   readonly detail?: string
   readonly count?: number
   /** The state began at this time or earlier. Milliseconds since 1970 by the swarm's clock. */

@@ -10,6 +10,7 @@ import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, fixWithFlags
 
 /**
  * The errors of a failed pull, with their causes and fixes. The first row that matches and is not ruled out wins.
+ * Each fix states its `AdviceEffect`, which selects the rule that guards it. `look` and `other` have none.
  * Before Engine 29.7, every failed pull ends as `No such image`, and only the engine's log has the reason.
  * With containerd's image store, an error has the registry's message without its code, sometimes on two lines.
  * Source: moby/moby daemon/cluster/executor/container/controller.go (Prepare), daemon/containerd/image_pull.go,

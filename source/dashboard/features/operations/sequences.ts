@@ -54,6 +54,7 @@ export function startSequence(state: State, sequence: Sequence, risks: readonly 
   const { rotation } = sequence
   const confirmed = state.swarm.reading?.cluster
   if (confirmed === undefined) return stay(state)
+  // A new rotation of the same secrets makes the undo of an earlier one outdated.
   const started = rotation === undefined ? state : dropWayBack(state, rotation.wayBack)
   return advanceSequences(addSequence(started, { sequence, confirmed, acceptedHalts: listAcceptedHalts(risks) }))
 }
@@ -149,6 +150,7 @@ function decideOperation(state: State, running: RunningSequence, operation: Oper
   const conflictStop = findStopByGuardOrConflict(state, running, operation, cluster)
   if (conflictStop !== null) return stopSequence(state, running, conflictStop)
   // A new deploy that fails was caught above. A working one may have replaced the tasks, as a force update would.
+  // A graceful drain pauses its node first, and needs the new tasks on other nodes.
   const pausedNodeId = sequence.operations.find(other => other.kind === 'pause')?.nodeId
   if (isReplacedByDeploy(operation, readings, pausedNodeId)) return skip({ deployed: [...deployed, operation.name] })
   // Otherwise the update would overwrite the spec to which that deploy can be rolled back.
