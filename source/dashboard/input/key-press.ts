@@ -12,7 +12,7 @@ import { pressDelayKey } from '../features/operations/switch-delay.ts'
 import { pressRecoveryKey, visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
-import { notify, notifyNoEffect, withNavigation, withRecovery } from '../state/change-state.ts'
+import { notify, notifyNoEffect, warn, withNavigation, withRecovery } from '../state/change-state.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import { newestEntryNumber } from '../state/journal.ts'
 import { findKeyBinding } from '../state/key-bindings.ts'
@@ -179,7 +179,7 @@ function pressBoundKey(state: State, key: string): Step {
   const action = binding === null ? findForeignAction(state, key) : actionOf(binding)
   if (action === null) return stay(notifyNoEffect(state, explainUnboundKey(state, key)))
   const reason = action.whyNot?.(state) ?? null
-  const next = reason === null ? action.run(state) : stay(notify(state, 'warning', reason))
+  const next = reason === null ? action.run(state) : warn(state, reason)
   // Esc gets no notice, because users press it several times to reach the overview.
   if (next.state === state && next.effects.length === 0 && action.name !== 'back')
     return stay(notify(state, 'info', formatNoEffect(state, key)))

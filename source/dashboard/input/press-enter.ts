@@ -16,7 +16,7 @@ import { findChecksTab, WHAT_IF_TAB } from '../screens/checks/checks.ts'
 import { findSelectedPart } from '../screens/network-check/check-results.ts'
 import { findSelectedRow } from '../screens/panels/rows.ts'
 import { focusedPanel } from '../screens/registry.ts'
-import { notify } from '../state/change-state.ts'
+import { warn } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import { currentView } from '../state/screen.ts'
@@ -66,7 +66,7 @@ const explainNoFix = (state: State): string | null =>
 /** Opens the same question as the key or the command of the remedy. */
 function startRemedy(state: State, action: RemedyAction): Step {
   const refusal = explainNoFix(state)
-  if (refusal !== null) return stay(notify(state, 'warning', refusal))
+  if (refusal !== null) return warn(state, refusal)
   switch (action.kind) {
     case 'operations':
       return askForOperations(state, action.operations)

@@ -3,8 +3,8 @@ import { capitaliseFirstLetter } from '../../basics/text.ts'
 import { formatSequence } from '../../operations/sequence.ts'
 import { changePresent } from '../features/history/present.ts'
 import { trackedOperations } from '../screens/operations/tracked-operations.ts'
-import { notify, withOperations, withUi } from '../state/change-state.ts'
-import { type Step, stay } from '../state/effect.ts'
+import { warn, withOperations, withUi } from '../state/change-state.ts'
+import type { Step } from '../state/effect.ts'
 import { explainUnfinishedWork } from '../state/maintenance.ts'
 import type { RunningSequence } from '../state/operations.ts'
 import type { State } from '../state/state.ts'
@@ -27,7 +27,7 @@ function quitPresent(state: State): Step {
     return { state: withUi(state, { isQuitting: true }), effects: [{ kind: 'quit' }] }
   }
   const warned = withOperations(state, { quitWarnedAt: state.now })
-  return stay(notify(warned, 'warning', `${capitaliseFirstLetter(loss)}. Quit again to confirm.`))
+  return warn(warned, `${capitaliseFirstLetter(loss)}. Quit again to confirm.`)
 }
 
 function wasWarned({ swarm: { operations }, now }: State): boolean {

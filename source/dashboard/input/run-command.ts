@@ -12,7 +12,7 @@ import { askForOperations } from '../features/operations/ask-question.ts'
 import { removalOf } from '../features/operations/operation-keys.ts'
 import { findShownSecretCommand } from '../features/secrets/secret-commands.ts'
 import type { CommandObjectKind, NamedRef, PromptCommand } from '../state/action.ts'
-import { notify } from '../state/change-state.ts'
+import { warn } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { NO_DATA_YET } from '../state/read-only-reason.ts'
 import { findResource } from '../state/resource.ts'
@@ -193,5 +193,3 @@ function suggest(word: string, words: readonly string[]): string {
   const closest = findClosestWord(word, words)
   return closest === null ? '' : `: did you mean "${closest}"?`
 }
-
-const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -1,3 +1,4 @@
+import { type Step, stay } from './effect.ts'
 import { realNow } from './live-state.ts'
 import type { OpenQuestion, OperationsState } from './operations.ts'
 import type { Polling } from './polling.ts'
@@ -33,6 +34,9 @@ const MAX_COMMAND_HISTORY = 50
 export function notify(state: State, weight: Notice['weight'], text: string, command = ''): State {
   return showNotice(state, { weight, text, ...(command !== '' && { command }) })
 }
+
+/** A step that only shows a warning. */
+export const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))
 
 /**
  * Says why a requested change was not made, or what is left to do. The user may have looked away after the yes, so

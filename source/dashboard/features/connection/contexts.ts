@@ -4,7 +4,7 @@ import type { ListedContext } from '../../../swarm/connection/docker-context.ts'
 import { CONTEXTS } from '../../screens/contexts/contexts.tsx'
 import { trackedOperations } from '../../screens/operations/tracked-operations.ts'
 import { selectedRow } from '../../screens/registry.ts'
-import { notify, withSwarm, withUi } from '../../state/change-state.ts'
+import { notify, warn, withSwarm, withUi } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { createInitialState } from '../../state/initial-state.ts'
 import { explainUnfinishedWork } from '../../state/maintenance.ts'
@@ -141,8 +141,4 @@ export function onContextRefused(state: State, requestId: number, text: string):
 
 function isCurrentChange({ ui: { contextChange } }: State, requestId: number): boolean {
   return contextChange?.kind === 'under-way' && contextChange.requestId === requestId
-}
-
-function warn(state: State, text: string): Step {
-  return stay(notify(state, 'warning', text))
 }

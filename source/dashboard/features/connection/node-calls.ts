@@ -1,7 +1,7 @@
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
 import type { NodeTarget } from '../../../swarm/nodes/node-target.ts'
-import { notify, notifyNoEffect, withNavigation, withPolling, withUi } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, warn, withNavigation, withPolling, withUi } from '../../state/change-state.ts'
 import { type Effect, type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import { adviseOnNode } from '../../state/node-reports.ts'
@@ -16,7 +16,7 @@ export function startNodeCall(
   createEffect: (request: { readonly requestId: number; readonly target: NodeTarget }) => Effect,
 ): Step {
   const { name, node } = entry
-  if (node.state === 'down') return stay(notify(state, 'warning', `${name} is down: start it first`))
+  if (node.state === 'down') return warn(state, `${name} is down: start it first`)
   const requestId = state.swarm.polling.lastRequestId + 1
   const nodeCall = { requestId, nodeId: node.id, name, task, text: `${text}   Esc cancels` }
   return {

@@ -1,4 +1,4 @@
-import { notify } from '../../state/change-state.ts'
+import { notify, warn } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
@@ -18,7 +18,7 @@ export function pauseOrResumeSimulation(state: State): Step {
 /** Selects the next speed in the list. A paused simulation stays paused. */
 export function changeSimulationSpeed(state: State, direction: 1 | -1): Step {
   const status = state.swarm.simulation?.status ?? null
-  if (status === null) return stay(notify(state, 'warning', SIMULATION_NOT_RESPONDING))
+  if (status === null) return warn(state, SIMULATION_NOT_RESPONDING)
   const next =
     direction === 1 ? SPEEDS.find(speed => speed > status.speed) : SPEEDS.findLast(speed => speed < status.speed)
   if (next === undefined) {

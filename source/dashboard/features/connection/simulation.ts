@@ -2,7 +2,7 @@ import type { Fault } from '../../../operations/questions/question.ts'
 import type { ApiClockChange, ApiMachine, ApiSimulation, MachineAction } from '../../../swarm/api/simulation.ts'
 import { ALL_MACHINES } from '../../../swarm/api/simulation.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { notify, notifyNotDone, withSwarm } from '../../state/change-state.ts'
+import { notify, notifyNotDone, warn, withSwarm } from '../../state/change-state.ts'
 import { paceOfSimulation, swarmNow } from '../../state/clock.ts'
 import { extendClock } from '../../state/display-clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
@@ -99,8 +99,7 @@ export function onClockRefused(state: State, requestId: number, text: string): S
  */
 export function changeClock(state: State, change: ApiClockChange): Step {
   const { simulation } = state.swarm
-  if (simulation === null || simulation.status === null)
-    return stay(notify(state, 'warning', SIMULATION_NOT_RESPONDING))
+  if (simulation === null || simulation.status === null) return warn(state, SIMULATION_NOT_RESPONDING)
   const requestId = simulation.lastRequestId + 1
   const { stepMs, ...clock } = change
   const status = { ...simulation.status, ...clock }
@@ -115,8 +114,7 @@ export function changeClock(state: State, change: ApiClockChange): Step {
  */
 export function sendFault(state: State, fault: Fault): Step {
   const { simulation } = state.swarm
-  if (simulation === null || simulation.status === null)
-    return stay(notify(state, 'warning', SIMULATION_NOT_RESPONDING))
+  if (simulation === null || simulation.status === null) return warn(state, SIMULATION_NOT_RESPONDING)
   const requestId = simulation.lastRequestId + 1
   const machines = simulation.status.machines.map(machine =>
     isChangedBy(fault, machine) ? { ...machine, ...EXPECTED_CHANGES[fault.action] } : machine,

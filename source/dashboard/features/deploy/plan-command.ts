@@ -13,7 +13,7 @@ import {
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import type { PromptCommand } from '../../state/action.ts'
-import { notify, withNavigation, withOperations, withQuestion } from '../../state/change-state.ts'
+import { warn, withNavigation, withOperations, withQuestion } from '../../state/change-state.ts'
 import { restoreLoginSwitch } from '../../state/deploy-logins.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { CommandRequest } from '../../state/operations.ts'
@@ -30,9 +30,7 @@ export const PLAN_COMMANDS: readonly PromptCommand[] = [
     description: `plan and deploy a stack: ${DEPLOY_USAGE}`,
     runWith: (state, text) => {
       const command = parseDeploy(text, state.settings.homeFolder)
-      return typeof command === 'string'
-        ? stay(notify(state, 'warning', command))
-        : startPlan(state, restoreLoginSwitch(state, command))
+      return typeof command === 'string' ? warn(state, command) : startPlan(state, restoreLoginSwitch(state, command))
     },
     whyNot: explainNoChangeNow,
   },
@@ -49,7 +47,7 @@ export const PLAN_COMMANDS: readonly PromptCommand[] = [
 /** Opens the question, and starts the command on a copy. `changedNames`: the objects that outdated the last plan. */
 export function startPlan(state: State, command: UserCommand, changedNames: readonly string[] = []): Step {
   const { reading, operations } = state.swarm
-  if (reading === null) return stay(notify(state, 'warning', NO_DATA_YET))
+  if (reading === null) return warn(state, NO_DATA_YET)
   const requestId = operations.lastId + 1
   const { sharedPaths } = state.ui.preferences
   const request: CommandRequest = {

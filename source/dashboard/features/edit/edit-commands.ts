@@ -23,7 +23,7 @@ import { MASK } from '../../../swarm/masking/masking.ts'
 import { normaliseImage, removeDigest } from '../../../swarm/rules/images.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Action, PromptCommand } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { notify, warn } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { EditDraft, EditorResult } from '../../state/form.ts'
 import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
@@ -180,5 +180,3 @@ function findNewImage(old: string, edited: string): WithImage {
   const isOldDigest = edited.split('@')[1] === old.split('@')[1]
   return { image: normaliseImage(isOldDigest ? removeDigest(edited) : edited), resolution: UNRESOLVED }
 }
-
-const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

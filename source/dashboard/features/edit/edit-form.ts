@@ -5,7 +5,7 @@ import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import { normaliseImage, removeDigest } from '../../../swarm/rules/images.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Action } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { warn } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { EditDraft, EditForm } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
@@ -41,7 +41,7 @@ export const EDIT_SERVICE: Action = extendToTasks({
 /** Starts an edit of the only one of these services, or shows why that is not possible. */
 export function withEditedService(state: State, ids: readonly string[], start: (service: Service) => Step): Step {
   const service = findServiceToEdit(state, ids)
-  return typeof service === 'string' ? stay(notify(state, 'warning', service)) : start(service)
+  return typeof service === 'string' ? warn(state, service) : start(service)
 }
 
 function findServiceToEdit(state: State, [id, other]: readonly string[]): Service | string {

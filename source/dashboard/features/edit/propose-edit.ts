@@ -16,7 +16,7 @@ import { readVariables } from '../../../operations/service-edit/variables.ts'
 import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import { isRevealed } from '../../screens/inspect/inspected-document.ts'
-import { notify, withNavigation, withOperations, withQuestion } from '../../state/change-state.ts'
+import { notify, warn, withNavigation, withOperations, withQuestion } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { EditDraft, EditProposal } from '../../state/form.ts'
 import { findKeyName } from '../../state/key-hints.ts'
@@ -37,8 +37,7 @@ export function proposeEdit(state: State, proposal: EditProposal): Step {
   const { reading, operations } = state.swarm
   const service = reading?.cluster.serviceById.get(operation.serviceId)?.service
   const obstacle = findEditObstacle(state, operation)
-  if (obstacle !== null || reading === null || service === undefined)
-    return stay(notify(kept, 'warning', obstacle ?? ''))
+  if (obstacle !== null || reading === null || service === undefined) return warn(kept, obstacle ?? '')
   const problem = findEditProblem(operation.edit, service.id, reading.cluster)
   if (problem !== null) return returnEdit(kept, draft, problem)
   const rebased = draft === null ? null : rebaseDraft({ ...draft, ...operation.edit }, specOf(service))
@@ -62,7 +61,7 @@ export function onReferencesLookedUp(state: State, requestId: number, result: Sp
   if (editLookup?.requestId !== requestId) return stay(state)
   const { operation, draft } = editLookup
   const next = withNavigation(withOperations(state, { editLookup: null }), { notice: null })
-  if (isUserBusy(state)) return stay(notify(next, 'warning', `The edit of ${operation.name} was not sent`))
+  if (isUserBusy(state)) return warn(next, `The edit of ${operation.name} was not sent`)
   return 'path' in result
     ? returnEdit(next, draft, result)
     : askAboutEdit(next, { ...editLookup, operation: { ...operation, edit: result } })
@@ -87,7 +86,7 @@ function openQuestion(state: State, { operation, draft }: EditProposal): Step {
 }
 
 function returnEdit(state: State, draft: EditDraft | null, problem: EditProblem): Step {
-  if (draft === null) return stay(notify(state, 'warning', problem.text))
+  if (draft === null) return warn(state, problem.text)
   return draft.kind === 'form' ? stay(showEditForm(state, draft, problem)) : openSpecFile(state, draft, problem)
 }
 

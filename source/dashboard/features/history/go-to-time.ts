@@ -2,7 +2,7 @@ import { parseDuration } from '../../../basics/durations.ts'
 import { DAY_MS } from '../../../basics/time-units.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { parseTimes } from '../../state/calendar.ts'
-import { notify } from '../../state/change-state.ts'
+import { notify, warn } from '../../state/change-state.ts'
 import { displayNow, isReadFromSimulation, swarmPace } from '../../state/clock.ts'
 import { fromDisplayTime } from '../../state/display-clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
@@ -33,7 +33,7 @@ function goToTime(state: State, text: string): Step {
   if (isPrefixOfAny(text, ['end', 'last', 'now'])) return goToNow(state)
   const at = findTime(state, text)
   if (at === null) {
-    return stay(notify(state, 'warning', `"${text}" is not a time: try 12:03, 12:03:11, -10m, start or end`))
+    return warn(state, `"${text}" is not a time: try 12:03, 12:03:11, -10m, start or end`)
   }
   const moved = lookBackTo(withPast(state, PAUSED), { kind: 'time', at })
   const warning = state.past?.outline == null ? null : explainOutside(state.past.outline, at)

@@ -15,7 +15,7 @@ import {
 import { canSkipCheck, describeWait, isOperationWatched } from '../../screens/maintenance/maintenance-wait.ts'
 import { selectedId } from '../../screens/registry.ts'
 import type { Action } from '../../state/action.ts'
-import { notify, notifyNoEffect, withNavigation } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, warn, withNavigation } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { findMachineStatus, isCommandRunning, type MaintenanceRun } from '../../state/maintenance.ts'
@@ -129,9 +129,9 @@ const KEYS_IGNORED_MS = 300
 function pressMaintenanceKey(state: State, action: MaintenanceAction): Step {
   const { run } = state.swarm.maintenance
   if (run === null) return stay(notifyNoEffect(state, 'No maintenance is running here'))
-  if (state.settings.isReadOnly) return stay(notify(state, 'warning', READ_ONLY))
+  if (state.settings.isReadOnly) return warn(state, READ_ONLY)
   if (state.now < run.changedAt + KEYS_IGNORED_MS) {
-    return stay(notify(state, 'warning', 'The maintenance just changed. Check it, then press the key again.'))
+    return warn(state, 'The maintenance just changed. Check it, then press the key again.')
   }
   if (run.isConfirmingAbort && action !== 'give-up' && action !== 'leave') return stay(withdrawAbort(state))
   return press(state, run, action)
@@ -283,7 +283,7 @@ function continueMaintenance(state: State, run: MaintenanceRun): Step {
   const waitsFor = describeWait(state, run)
   if (isOperationWatched(state, run) || (!isForPerson && waitsFor !== '')) {
     const skip = canSkipCheck(state, run) ? keyHint(state, 'skip-check', key => `; ${key} skips the wait`) : ''
-    return stay(notify(state, 'warning', `Still waiting: ${waitsFor}${skip}`))
+    return warn(state, `Still waiting: ${waitsFor}${skip}`)
   }
   return sendCommand(state, run, { kind: 'go-on' })
 }
@@ -296,7 +296,7 @@ function skipSelectedNode(state: State, run: MaintenanceRun): Step {
   const isAwaited =
     node?.step === 'working' && workProgressOf(node).attempt !== null && (held?.by ?? 'person') === 'person'
   return node !== undefined && (isAwaited || isCommandRunning(run, nodeId))
-    ? stay(notify(state, 'warning', `${node.name} is still at work: wait for it, or abort`))
+    ? warn(state, `${node.name} is still at work: wait for it, or abort`)
     : sendCommand(state, run, { kind: 'skip', nodeId })
 }
 

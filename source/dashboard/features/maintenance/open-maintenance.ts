@@ -16,7 +16,7 @@ import {
 import { listOperations } from '../../../operations/plan/explain-plan.ts'
 import { listNodeGroups, selectNodes } from '../../../operations/values/select-nodes.ts'
 import type { Action, PromptCommand } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { notify, warn } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { findKeyBinding } from '../../state/key-bindings.ts'
 import { isUnderWay, type MaintenanceRun } from '../../state/maintenance.ts'
@@ -82,8 +82,7 @@ const listSelectedNodes = (state: State): readonly string[] =>
 
 function runMaintenanceCommand(state: State, argument: string): Step {
   const { settings, swarm } = state
-  const warn = (text: string): Step => stay(notify(state, 'warning', text))
-  if (swarm.reading === null) return warn(NO_DATA_YET)
+  if (swarm.reading === null) return warn(state, NO_DATA_YET)
   const { cluster } = swarm.reading
   // A name may contain blanks.
   const name = [argument, argument.trimEnd()].find(text => findByName(state, 'node', text).length > 0)
@@ -91,13 +90,13 @@ function runMaintenanceCommand(state: State, argument: string): Step {
     name === undefined
       ? parseMaintenanceArguments(argument, settings.work ?? DEFAULT_WORK_SETTINGS)
       : { nodes: [name], work: null }
-  if (typeof parsed === 'string') return warn(parsed)
-  if (parsed.work !== null && settings.isReadOnly) return warn(READ_ONLY)
+  if (typeof parsed === 'string') return warn(state, parsed)
+  if (parsed.work !== null && settings.isReadOnly) return warn(state, READ_ONLY)
   const found = selectNodes(parsed.nodes, cluster, 'use :maintenance NODE NODE -- COMMAND')
-  if (typeof found === 'string') return warn(found)
+  if (typeof found === 'string') return warn(state, found)
   const nodeIds = found.length === 0 ? listSelectedNodes(state) : found.map(({ node }) => node.id)
   if (nodeIds.length === 0 && !hasMaintenance(state))
-    return warn('Name the nodes first: all, workers, managers, LABEL=VALUE or their names')
+    return warn(state, 'Name the nodes first: all, workers, managers, LABEL=VALUE or their names')
   return openMaintenance(state, nodeIds, parsed.work)
 }
 

@@ -4,7 +4,7 @@ import {
   type MembershipChange,
 } from '../../../operations/membership/membership-change.ts'
 import type { Action } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { warn } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues } from '../../state/form.ts'
 import { isDiscoveredHost } from '../../state/hosts.ts'
@@ -35,7 +35,7 @@ export const INIT_SWARM: Action = {
       const hasChoice = state.swarm.simulation === null && listEngines(state).length > 1
       if (hasChoice) return stay(showForm(state, { kind: 'init', focus: 'engine', values: { ...values, engine: '' } }))
       const result = INIT_FORM.submit(state, values)
-      return 'error' in result ? stay(notify(state, 'warning', result.error)) : result
+      return 'error' in result ? warn(state, result.error) : result
     },
   },
 }

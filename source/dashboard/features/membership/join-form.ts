@@ -6,7 +6,7 @@ import type { NodeRole } from '../../../swarm/rules/node-spec.ts'
 import { readSwarmSettings } from '../../../swarm/snapshot/swarm-settings.ts'
 import { objectOf } from '../../screens/inspect/inspected-document.ts'
 import type { Action } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { warn } from '../../state/change-state.ts'
 import { listDroppedManagers } from '../../state/dropped-managers.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues } from '../../state/form.ts'
@@ -40,7 +40,7 @@ export const JOIN_SWARM: Action = {
 const ROLES: readonly string[] = ['worker', 'manager']
 
 function openJoinForm(state: State, role: string): Step {
-  if (!ROLES.includes(role)) return stay(notify(state, 'warning', `:join takes worker or manager, not "${role}"`))
+  if (!ROLES.includes(role)) return warn(state, `:join takes worker or manager, not "${role}"`)
   return stay(showForm(state, { kind: 'join', focus: 'role', values: { role } }))
 }
 

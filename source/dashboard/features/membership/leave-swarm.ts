@@ -1,7 +1,7 @@
 import type { LeaveSwarm } from '../../../operations/membership/membership-change.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { Action } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { warn } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { findLinkProblem, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
@@ -69,5 +69,3 @@ function leaveAsWorker(state: State): Step {
   const target = { name: problem.node, host: 0, nodeId: null, isForced: false }
   return requestChange(state, { kind: 'membership', change: { kind: 'membership', action: 'leave', ...target } })
 }
-
-const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -5,7 +5,7 @@ import { focusedPanel, rowIds, selectedId, sortableColumns } from '../../screens
 import { isTopByMemory } from '../../screens/top/top.tsx'
 import { isSortedByUsage } from '../../screens/usage/usage-table.ts'
 import type { Action, PromptCommand } from '../../state/action.ts'
-import { notify, notifyNoEffect, withView } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, warn, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
@@ -122,5 +122,3 @@ function sortByArgument(state: State, argument: string): Step {
   }
   return stay(sortBy(state, column, direction === '' ? isUsageColumn(state, column) : direction === 'desc'))
 }
-
-const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -10,7 +10,7 @@ import { findChecksTab, NETWORK_TAB } from '../../screens/checks/checks.ts'
 import { findSelectedPart, findShownCheck } from '../../screens/network-check/check-results.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { knownNetworksOf } from '../../state/address-use.ts'
-import { notify } from '../../state/change-state.ts'
+import { warn } from '../../state/change-state.ts'
 import { displayNow } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { explainMissingTasks, explainNoReading } from '../../state/read-only-reason.ts'
@@ -64,7 +64,7 @@ export function toggleSelectedPart(state: State): Step {
   if (part === null || check === null) return stay(state)
   if (check.runs[part]?.phase === 'running') return stopPart(state, part)
   const refusal = explainNoCheck(state)
-  if (refusal !== null) return stay(notify(state, 'warning', refusal))
+  if (refusal !== null) return warn(state, refusal)
   if (part !== 'traffic')
     return andThen({ state, effects: [{ kind: 'allow-logins' }] }, next => startPart(next, { part }))
   return askForProbes(state, { network: check.scope.network, image: check.image, triesPorts: false }, false)
@@ -74,12 +74,12 @@ const FRESH_LIST_MS = 10 * SECOND_MS
 
 function checkNetwork(state: State, argument: string): Step {
   const request = parseArgument(argument, state.swarm.networkCheck?.image ?? DEFAULT_PROBE_IMAGE)
-  if (typeof request === 'string') return stay(notify(state, 'warning', request))
+  if (typeof request === 'string') return warn(state, request)
   // An older list may lack a new network. The check itself then reports a wrong name.
   const isListFresh = state.now - (findResource(state, { kind: 'networks' })?.receivedAt ?? 0) < FRESH_LIST_MS
   const unknown =
     request.network !== null && isListFresh ? explainUnknownOverlay(request.network, knownNetworksOf(state)) : null
-  if (unknown !== null) return stay(notify(state, 'warning', unknown))
+  if (unknown !== null) return warn(state, unknown)
   return request.hasTraffic ? askForProbes(state, request, true) : startNetworkCheck(state, request)
 }
 

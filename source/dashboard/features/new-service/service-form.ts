@@ -7,7 +7,7 @@ import {
   splitArguments,
 } from '../../../operations/new-service/parse-arguments.ts'
 import type { Action } from '../../state/action.ts'
-import { notify, withNavigation } from '../../state/change-state.ts'
+import { notify, warn, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues } from '../../state/form.ts'
 import { explainNoReading } from '../../state/read-only-reason.ts'
@@ -103,7 +103,7 @@ function readService(values: FormValues): CreateService | FormError {
 function createFromArguments(state: State, text: string): Step {
   const typed = text.replace(/^(?:\$ +)?(?:sudo +)?(?:docker +)?service +create(?: +|$)/, '')
   const parsed = parseCreateArguments(typed)
-  if (parsed.kind === 'invalid') return stay(notify(state, 'warning', `${parsed.argument} ${parsed.text}`))
+  if (parsed.kind === 'invalid') return warn(state, `${parsed.argument} ${parsed.text}`)
   const listed = currentView(state).screen.kind === 'overview' ? state : goTo(state, { kind: 'services' })
   if (parsed.kind === 'valid') return askForTypedOperations(listed, [parsed.operation])
   const noted = notify(listed, 'info', `The docker CLI runs this command, because of ${parsed.argument}`)

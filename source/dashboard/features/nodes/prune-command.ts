@@ -3,7 +3,7 @@ import type { NodeResult } from '../../../swarm/nodes/node-problem.ts'
 import { listNeededImages } from '../../../swarm/nodes/unused-images.ts'
 import { findShownNodeId } from '../../screens/shown-service.ts'
 import type { PromptCommand } from '../../state/action.ts'
-import { notify, notifyNoEffect } from '../../state/change-state.ts'
+import { notifyNoEffect, warn } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
@@ -19,7 +19,7 @@ export const PRUNE_COMMAND: PromptCommand = {
   description: 'list the unused images of a node, and delete them',
   run: state => {
     const nodeId = activeKeyGroups(state).includes('node') ? findShownNodeId(state) : null
-    return nodeId === null ? stay(notify(state, 'warning', 'Name the node: :prune NODE')) : askToPrune(state, nodeId)
+    return nodeId === null ? warn(state, 'Name the node: :prune NODE') : askToPrune(state, nodeId)
   },
   runOn: (state, { id }) => askToPrune(state, id),
   whyNot: explainNoChangeNow,
@@ -30,8 +30,7 @@ export function askToPrune(state: State, nodeId: string): Step {
   const obstacle = findObstacle(state, { kind: 'prune', ...nodeTarget(state, nodeId), images: [], docker: [] })
   const cluster = state.swarm.reading?.cluster
   const entry = cluster?.nodeById.get(nodeId)
-  if (obstacle !== null || cluster === undefined || entry === undefined)
-    return stay(notify(state, 'warning', obstacle ?? ''))
+  if (obstacle !== null || cluster === undefined || entry === undefined) return warn(state, obstacle ?? '')
   const neededImages = listNeededImages(cluster.snapshot)
   const call = { task: '', text: `Reading the images of ${entry.name}…` }
   return startNodeCall(state, entry, call, sent => ({ kind: 'list-images', ...sent, neededImages }))

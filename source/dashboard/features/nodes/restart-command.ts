@@ -4,7 +4,7 @@ import type { Task } from '../../../swarm/snapshot/task.ts'
 import { hasContainer } from '../../../swarm/snapshot/task.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import type { NamedRef, PromptCommand } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { warn } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
@@ -67,5 +67,3 @@ export function onTaskReached(before: State, requestId: number, result: NodeResu
   const state = endNodeCall(before)
   return result.ok ? askForOperations(state, [result.value]) : stay(showNodeProblem(state, call.name, result.problem))
 }
-
-const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -8,8 +8,8 @@ import { formatTaskName, hasContainer, type Task } from '../../../swarm/snapshot
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findShownService } from '../../screens/shown-service.ts'
 import type { Action, NamedRef } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
-import { type Step, stay } from '../../state/effect.ts'
+import { notify, warn } from '../../state/change-state.ts'
+import type { Step } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
 import { type NodeCall, type ShellEnd, type ShellRequest, WINDOWS_SHELL } from '../../state/node-requests.ts'
 import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
@@ -185,5 +185,3 @@ function explainEnd({ task, name }: NodeCall, end: Exclude<ShellEnd, { readonly 
       return assertNever(end)
   }
 }
-
-const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

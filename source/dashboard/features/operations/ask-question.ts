@@ -5,7 +5,7 @@ import { listOperations } from '../../../operations/plan/explain-plan.ts'
 import { stricterConfirmation } from '../../../operations/questions/confirmation.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import type { Sequence } from '../../../operations/sequence.ts'
-import { notify, notifyNotDone, withQuestion } from '../../state/change-state.ts'
+import { notifyNotDone, warn, withQuestion } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { ChangeRequest } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
@@ -33,7 +33,7 @@ export function requestChange(state: State, request: ChangeRequest): Step {
   const review = reviewRequest(state, request)
   switch (review.kind) {
     case 'refused':
-      return stay(notify(state, 'warning', review.reason))
+      return warn(state, review.reason)
     case 'no-question':
       return sendAction(state, review.action)
     case 'question':

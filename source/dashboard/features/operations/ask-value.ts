@@ -9,7 +9,7 @@ import {
   type ValueOperationKind,
   type ValueRequest,
 } from '../../../operations/values/value-request.ts'
-import { notify, withNavigation } from '../../state/change-state.ts'
+import { notify, warn, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { Prompt, State } from '../../state/state.ts'
 import { askForTypedOperations } from './resolve-image.ts'
@@ -47,7 +47,7 @@ export function enterValue(state: State, prompt: Prompt): Step {
   const parsed = parseValue(valueRequest, text, state.swarm.reading.cluster)
   if (!parsed.ok) return stay(withNavigation(state, { prompt: { ...prompt, error: parsed.error } }))
   const problem = explainTooManyTargets(valueRequest)
-  if (problem !== null) return stay(notify(withNavigation(state, { prompt: null }), 'warning', problem))
+  if (problem !== null) return warn(withNavigation(state, { prompt: null }), problem)
   return askForTypedOperations(withNavigation(state, { prompt: null }), parsed.value)
 }
 

@@ -10,7 +10,7 @@ import {
   type MachineAction,
 } from '../../../swarm/api/simulation.ts'
 import type { PromptCommand } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { notify, warn } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
@@ -85,5 +85,3 @@ function findCondition({ power, isCut, swarm }: ApiMachine): (typeof CONDITIONS)
   if (isCut) return 'cut'
   return swarm === 'inactive' ? 'in no swarm' : 'on'
 }
-
-const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -2,8 +2,8 @@ import type { ApiMachine, MachineAction } from '../../../swarm/api/simulation.ts
 import { selectedRow } from '../../screens/registry.ts'
 import { findShownNodeId } from '../../screens/shown-service.ts'
 import type { Action } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
-import { type Step, stay } from '../../state/effect.ts'
+import { warn } from '../../state/change-state.ts'
+import type { Step } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -73,7 +73,7 @@ function machineKey(
 function injectFault(state: State, chooseAction: (state: State, machine: string) => MachineAction): Step {
   const nodeId = findShownNodeId(state) ?? ''
   const machine = state.swarm.reading?.cluster.nodeById.get(nodeId)?.node.hostname
-  if (machine === undefined) return stay(notify(state, 'warning', 'Nothing is selected here'))
+  if (machine === undefined) return warn(state, 'Nothing is selected here')
   return requestChange(state, { kind: 'fault', action: chooseAction(state, machine), nodeId, machine })
 }
 

@@ -9,7 +9,7 @@ import { findWaysToFinish } from '../../screens/service/finish-update.ts'
 import { findAdvisedNodeIds, findShownNodeId } from '../../screens/shown-service.ts'
 import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { Action, CommandObjectKind, PromptCommand } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { warn } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { KeyGroup } from '../../state/key-groups.ts'
 import { keyHint } from '../../state/key-hints.ts'
@@ -260,7 +260,7 @@ export function extendToTasks(action: Action): Action {
   const run = (state: State): Step => {
     const task = targetServices(state).length === 0 ? findSelectedTask(state) : null
     const reason = task === null ? null : explainNoService(state, task)
-    return reason === null ? action.run(state) : stay(notify(state, 'warning', reason))
+    return reason === null ? action.run(state) : warn(state, reason)
   }
   return { ...action, alsoIn: ['task'], run }
 }
@@ -335,9 +335,7 @@ function operationKey(
 
 /** Asks about one operation on each of these objects. */
 function askForAll(state: State, ids: readonly string[], create: (id: string) => Operation): Step {
-  return ids.length === 0
-    ? stay(notify(state, 'warning', 'Nothing is selected here'))
-    : askForOperations(state, ids.map(create))
+  return ids.length === 0 ? warn(state, 'Nothing is selected here') : askForOperations(state, ids.map(create))
 }
 
 function isOnInactiveNodes(state: State): boolean {
@@ -375,7 +373,7 @@ export function removalOf(state: State, kind: CommandObjectKind, id: string): Op
 
 function drainGracefully(state: State, nodeId: string | null): Step {
   if (nodeId === null) {
-    return stay(notify(state, 'warning', 'Select a node, or name one: :drain-gracefully w1'))
+    return warn(state, 'Select a node, or name one: :drain-gracefully w1')
   }
   return requestChange(state, { kind: 'graceful-drain', ...nodeTarget(state, nodeId) })
 }

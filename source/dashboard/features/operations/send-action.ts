@@ -2,7 +2,7 @@ import type { Operation } from '../../../operations/operation.ts'
 import type { NewCluster, RequestedAction } from '../../../operations/questions/question.ts'
 import type { Risk } from '../../../operations/risks/risk.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { notify, withRecovery, withView } from '../../state/change-state.ts'
+import { warn, withRecovery, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -45,7 +45,7 @@ function selectDrainedOrPausedNode(state: State, operation: Operation): State {
 /** Forces a new cluster on a machine of a simulation. The next readings show the result. */
 function sendNewCluster(state: State, newCluster: NewCluster): Step {
   const { simulation } = state.swarm
-  if (simulation === null) return stay(notify(state, 'warning', SIMULATION_NOT_RESPONDING))
+  if (simulation === null) return warn(state, SIMULATION_NOT_RESPONDING)
   const noted = addToJournal(state, [{ kind: 'new-cluster', name: newCluster.name, result: { kind: 'asked' } }])
   return {
     state: withRecovery(noted, { forcingOn: newCluster.name }),

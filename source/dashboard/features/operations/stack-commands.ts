@@ -1,7 +1,7 @@
 import { isScaledToZero, listStackServices } from '../../../swarm/cluster/stacks.ts'
 import type { Action, PromptCommand } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
-import { type Step, stay } from '../../state/effect.ts'
+import { warn } from '../../state/change-state.ts'
+import type { Step } from '../../state/effect.ts'
 import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -16,7 +16,7 @@ export const STACK_COMMANDS: readonly PromptCommand[] = [
 function defineCommand(action: 'stop' | 'start', description: string): PromptCommand {
   const ask = (state: State, stacks: readonly string[]): Step =>
     stacks.length === 0
-      ? stay(notify(state, 'warning', `Select a stack, or name one: :${action} STACK`))
+      ? warn(state, `Select a stack, or name one: :${action} STACK`)
       : requestChange(state, { kind: 'stacks', action, stacks })
   return {
     name: action,
@@ -60,7 +60,7 @@ function forceUpdateStacks(state: State, stacks: readonly string[]): Step {
   const ids = listServerIds(state, stacks)
   if (ids.length > 0) return forceUpdate(state, ids)
   const text = stacks.length === 0 ? 'Select a stack first' : 'Nothing to replace: all services are jobs or scaled to 0'
-  return stay(notify(state, 'warning', text))
+  return warn(state, text)
 }
 
 const forceUpdate = (state: State, serviceIds: readonly string[]): Step =>

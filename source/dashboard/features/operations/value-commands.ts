@@ -5,7 +5,7 @@ import {
   type ValueRequest,
 } from '../../../operations/values/value-request.ts'
 import type { CommandObjectKind, NamedRef, PromptCommand } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { notify, warn } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow, NO_DATA_YET } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
@@ -63,7 +63,7 @@ export const HISTORY_LIMIT_COMMAND: PromptCommand = {
       return submitValue(state, createValueRequest(state, 'set-history-limit'), argument)
     }
     const problem = explainAmbiguity(services, argument)
-    if (problem !== null) return stay(notify(state, 'warning', problem))
+    if (problem !== null) return warn(state, problem)
     return stay(push(state, { kind: 'lanes', ref: { kind: 'service', id: service.id } }))
   },
   whyNot: (state, argument) => (findNamedServices(state, argument).length > 0 ? null : explainNoChangeNow(state)),
@@ -89,7 +89,7 @@ function changeNamed(
   const [one, other] = named
   if (other !== undefined) {
     const names = named.map(({ name }) => name).join(', ')
-    return stay(notify(state, 'warning', `"${argument.trim().split(/\s/, 1)[0]}" matches ${names}: type more`))
+    return warn(state, `"${argument.trim().split(/\s/, 1)[0]}" matches ${names}: type more`)
   }
   const request = one === undefined ? null : createRequest(operations, one)
   if (request === null) return changeSelected(state, operations, kinds, argument)
@@ -152,14 +152,14 @@ function changeSelected(
   if (request !== null && cluster !== undefined && request.targets.length > 0) {
     if (parseValue(request, argument, cluster).ok) return submitValue(state, request, argument)
   }
-  if (cluster === undefined) return stay(notify(state, 'warning', NO_DATA_YET))
+  if (cluster === undefined) return warn(state, NO_DATA_YET)
   const [first = ''] = argument.trim().split(/\s/, 1)
-  return stay(notify(state, 'warning', `There is no ${kinds.join(' or ')} "${first}"`))
+  return warn(state, `There is no ${kinds.join(' or ')} "${first}"`)
 }
 
 /** Same as typing the value in the prompt: an invalid value stays there to be corrected. */
 function submitValue(state: State, request: ValueRequest, value: string): Step {
-  if (state.swarm.reading === null) return stay(notify(state, 'warning', NO_DATA_YET))
+  if (state.swarm.reading === null) return warn(state, NO_DATA_YET)
   return enterValue(state, { kind: 'value', text: value, valueRequest: request })
 }
 

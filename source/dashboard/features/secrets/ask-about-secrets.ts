@@ -11,7 +11,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSecretUse, formatSecretUse } from '../../../swarm/cluster/secret-use.ts'
 import type { SecretKind } from '../../../swarm/rules/secret-rules.ts'
 import { rowIds } from '../../screens/registry.ts'
-import { notify, notifyNoEffect, withOperations, withView } from '../../state/change-state.ts'
+import { notify, notifyNoEffect, warn, withOperations, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { currentView } from '../../state/screen.ts'
 import type { SecretEvent, SecretLookup } from '../../state/secret-request.ts'
@@ -89,7 +89,7 @@ function ask(state: State, lookup: SecretLookup): Step {
 
 function askForRotation(state: State, rotation: Rotation, cluster: Cluster): Step {
   const obstacle = explainRunningRotation(state, rotation) ?? guardRotation(rotation, cluster)
-  if (obstacle !== null) return stay(notify(state, 'warning', obstacle))
+  if (obstacle !== null) return warn(state, obstacle)
   const { sequence, consequences, wayBack, failing, reminder } = prepareRotation(
     rotation,
     cluster,
@@ -107,9 +107,7 @@ function askForRotation(state: State, rotation: Rotation, cluster: Cluster): Ste
   const names = formatList(rotation.map(nameNewVersion))
   if (failing.length > 0) {
     const advice = hasBegun ? `${key} undoes the rotation` : 'rotate with other content'
-    return stay(
-      notify(next, 'warning', `All services have ${names}, but tasks of ${formatList(failing)} fail: ${advice}`),
-    )
+    return warn(next, `All services have ${names}, but tasks of ${formatList(failing)} fail: ${advice}`)
   }
   if (reminder !== null && rotation.some(({ versions }) => versions.all[0].name !== versions.firstName))
     return stay(remind(next, reminder, 'Already done. '))

@@ -3,7 +3,7 @@ import { findVersionToEdit } from '../../../operations/secrets/secret-versions.t
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSecretUse } from '../../../swarm/cluster/secret-use.ts'
 import type { SecretContent } from '../../../swarm/rules/secret-rules.ts'
-import { notify, withNavigation } from '../../state/change-state.ts'
+import { notify, warn, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { ConfigEdit, EditedConfig, SecretLookup } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
@@ -16,7 +16,7 @@ export function openConfigEditor(
   cluster: Cluster,
 ): Step {
   const obstacle = guardVersions(versions, cluster)
-  if (obstacle !== null) return stay(notify(state, 'warning', obstacle))
+  if (obstacle !== null) return warn(state, obstacle)
   const version = findVersionToEdit(versions, cluster)
   const { id, name } = version
   const [newest, ...older] = versions.all
@@ -31,14 +31,14 @@ export function onConfigEdited(
   { id, name, stored, isRotating }: ConfigEdit,
   result: EditedConfig | string,
 ): Step {
-  if (typeof result === 'string') return stay(notify(state, 'warning', result))
+  if (typeof result === 'string') return warn(state, result)
   const { content, hasFailed } = result
   const { [id]: _, ...otherDrafts } = state.ui.navigation.configDrafts
   const isChanged = content.base64 !== stored.base64 && content.base64 !== ''
   const next = withNavigation(state, { configDrafts: isChanged ? { ...otherDrafts, [id]: content } : otherDrafts })
-  if (content.base64 === '') return stay(notify(next, 'warning', `A config can't be empty, so ${name} was not changed`))
+  if (content.base64 === '') return warn(next, `A config can't be empty, so ${name} was not changed`)
   if (!isChanged && (hasFailed || !isRotating)) return stay(notify(next, 'info', `Nothing was changed in ${name}`))
-  if (hasFailed) return stay(notify(next, 'warning', `Nothing was sent. Your edit is kept for :config edit ${name}`))
+  if (hasFailed) return warn(next, `Nothing was sent. Your edit is kept for :config edit ${name}`)
   return lookUpSecrets(next, { action: 'rotate', kind: 'config', parts: [{ name, files: [], content }] })
 }
 

@@ -1,6 +1,6 @@
 import { quoteForShell } from '../../../basics/shell-command.ts'
 import { expandHome } from '../../../basics/typed-words.ts'
-import { addToCommandHistory, notify, withNavigation, withOperations } from '../../state/change-state.ts'
+import { addToCommandHistory, notify, warn, withNavigation, withOperations } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { FileRequest, SecretEffect, SecretRequest } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
@@ -15,7 +15,7 @@ export const findSecretObstacle = (state: State): string | null =>
 export function lookUpSecrets(state: State, request: SecretRequest): Step {
   const obstacle = findSecretObstacle(state)
   const host = state.swarm.reading?.host
-  if (obstacle !== null || host === undefined) return stay(notify(state, 'warning', obstacle ?? ''))
+  if (obstacle !== null || host === undefined) return warn(state, obstacle ?? '')
   return startRequest(state, 'Asking the swarm…', requestId => ({ kind: 'look-up-secrets', requestId, host, request }))
 }
 
@@ -54,8 +54,8 @@ export function withSecretAnswer<Result extends object>(
 ): Step {
   if (state.swarm.operations.secretRequestId !== requestId) return stay(state)
   const next = withNavigation(withOperations(state, { secretRequestId: null }), { notice: null })
-  if (typeof result === 'string') return stay(notify(next, 'warning', result))
+  if (typeof result === 'string') return warn(next, result)
   return isUserBusy(state)
-    ? stay(notify(next, 'warning', 'Your last command was cancelled by this one: nothing was sent'))
+    ? warn(next, 'Your last command was cancelled by this one: nothing was sent')
     : proceed(next, result)
 }

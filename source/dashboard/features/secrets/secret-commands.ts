@@ -6,7 +6,7 @@ import { SECRET_KINDS, type SecretKind } from '../../../swarm/rules/secret-rules
 import { findInspectedDocument } from '../../screens/inspect/inspected-document.ts'
 import { findInspectedObject } from '../../screens/selection.ts'
 import type { Action, PromptCommand } from '../../state/action.ts'
-import { notify, withNavigation } from '../../state/change-state.ts'
+import { warn, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
@@ -199,5 +199,3 @@ const findShownObject = (state: State): Ref<ObjectKind> | null =>
 
 const continueTyping = (state: State, text: string): Step =>
   stay(withNavigation(state, { prompt: { kind: 'command', text } }))
-
-const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -13,7 +13,7 @@ import type { Inventory } from '../../../swarm/cluster/inventory.ts'
 import { findChecksTab, WHAT_IF_TAB } from '../../screens/checks/checks.ts'
 import { selectedRow } from '../../screens/registry.ts'
 import type { PromptCommand } from '../../state/action.ts'
-import { notify, withSwarm } from '../../state/change-state.ts'
+import { notify, warn, withSwarm } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { findMeasuredMemory, mayReadNode } from '../../state/node-reports.ts'
 import { explainMissingTasks, explainNoReading } from '../../state/read-only-reason.ts'
@@ -72,7 +72,7 @@ export function playSelectedOutage(state: State): Step {
     state.settings.playedOutage === undefined
       ? explainNoCopy(state)
       : 'This is a copy already: leave it to play another case'
-  if (refusal !== null) return stay(notify(state, 'warning', refusal))
+  if (refusal !== null) return warn(state, refusal)
   return {
     state: notify(state, 'info', 'Copying the swarm'),
     effects: [{ kind: 'play-outage', host: reading.host, outage: row.outage }],
@@ -110,7 +110,7 @@ function startWhatIf(state: State, words: readonly string[]): Step {
   const { reading, operations } = state.swarm
   if (reading === null) return stay(state)
   const outages = explainNoCopy(state) ?? selectOutages(words, reading.cluster, state.ui.preferences.zoneLabel)
-  if (typeof outages === 'string') return stay(notify(state, 'warning', outages))
+  if (typeof outages === 'string') return warn(state, outages)
   const requestId = operations.lastId + 1
   const started = withSwarm(state, {
     operations: { ...operations, lastId: requestId },
