@@ -3,7 +3,7 @@ import { formatCount } from '../basics/text.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import { formatUpdateState } from '../swarm/cluster/docker-format.ts'
 import { explainUpdateChange } from '../swarm/cluster/update-progress.ts'
-import type { UpdateState } from '../swarm/rules/update-states.ts'
+import { isPausedState, type UpdateState } from '../swarm/rules/update-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { type DataGap, findDataGap, listDataGaps } from './data-gaps.ts'
 import type { ReportFacts, SwarmChange, UpdateProgress } from './facts.ts'
@@ -70,9 +70,7 @@ function findReplacement(before: Service, after: Service | undefined): 'change' 
 /** Whether Swarm paused the update or rolled it back. A rollback that a user requested is not a failure. */
 export function hasUpdateFailed({ steps }: UpdateProgress): boolean {
   const isRequested = steps.some(({ message }) => message === REQUESTED_ROLLBACK)
-  return steps.some(
-    ({ to }) => to === 'paused' || to === 'rollback_paused' || (to.startsWith('rollback') && !isRequested),
-  )
+  return steps.some(({ to }) => isPausedState(to) || (to.startsWith('rollback') && !isRequested))
 }
 
 /** Source: moby/swarmkit manager/controlapi/service.go (UpdateService) */

@@ -1,4 +1,4 @@
-import { currentView, OVERVIEW, type ScreenRef, screenKey, type View } from './screen.ts'
+import { currentView, isSameScreen, OVERVIEW, type View } from './screen.ts'
 import type { State } from './state.ts'
 
 /** This machine's clock, also while the user looks at the past. */
@@ -32,5 +32,3 @@ function liveView(state: State): View {
     screen.kind === 'logs' && subject !== undefined && isSameScreen(screen, { kind: 'logs', ref: subject })
   return isOpenLog || screen.kind === 'contexts' ? { ...view, selection: {}, marks: {} } : OVERVIEW
 }
-
-const isSameScreen = (one: ScreenRef, other: ScreenRef): boolean => screenKey(one) === screenKey(other)

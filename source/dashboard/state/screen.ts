@@ -93,6 +93,8 @@ export function serviceIdOfScreen(screen: ScreenRef): string | null {
 /** The key of a screen's stored view. Equal screens have equal keys. */
 export const screenKey = (screen: ScreenRef): string => JSON.stringify(screen)
 
+export const isSameScreen = (one: ScreenRef, other: ScreenRef): boolean => screenKey(one) === screenKey(other)
+
 /** How an inspected object is shown. */
 export type DocumentOptions = {
   readonly format: DocumentFormat

@@ -1,10 +1,9 @@
+import { isReadFromSimulation } from './clock.ts'
 import type { SimulationState, State } from './state.ts'
 
 /** Whether the swarm or the recording on the screen is simulated, even if its control socket cannot be reached. */
-export function isSimulated({ settings, swarm: { simulation, reading } }: State): boolean {
-  return (
-    settings.source.kind === 'simulator' || simulation !== null || (reading?.cluster.snapshot.scenario ?? '') !== ''
-  )
+export function isSimulated(state: State): boolean {
+  return state.settings.source.kind === 'simulator' || state.swarm.simulation !== null || isReadFromSimulation(state)
 }
 
 /** Whether the simulation is the copy of a real swarm, so that the data of its nodes' own engines is invented. */

@@ -1,6 +1,6 @@
 import { isTyping, REDRAW_KEY } from '../input/key-press.ts'
 import { findKeyBinding } from '../state/key-bindings.ts'
-import { currentView, screenKey } from '../state/screen.ts'
+import { currentView, isSameScreen } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import type { Frames } from './frames.ts'
 
@@ -19,7 +19,7 @@ export function invalidateOnNewContent(frames: Frames, invalidate: () => void): 
   let drawn = frames.latest().state
   frames.subscribe(() => {
     const { state } = frames.latest()
-    const isOtherScreen = screenKey(currentView(drawn).screen) !== screenKey(currentView(state).screen)
+    const isOtherScreen = !isSameScreen(currentView(drawn).screen, currentView(state).screen)
     const opensQuestion = drawn.swarm.operations.question === null && state.swarm.operations.question !== null
     if (isOtherScreen || opensQuestion || drawn.ui.terminal.charset !== state.ui.terminal.charset) invalidate()
     drawn = state

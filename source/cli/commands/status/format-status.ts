@@ -1,4 +1,5 @@
 import { textWidth } from '../../../basics/cells.ts'
+import { listNames } from '../../../basics/name-lists.ts'
 import { wrapCommand } from '../../../basics/shell-command.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import { visibleText } from '../../../basics/visible-text.ts'
@@ -143,7 +144,7 @@ function formatAdviceList(advice: readonly Advice[], isAscii: boolean): readonly
 function formatAdvice({ severity, subjects, text, why, steps }: Advice, isAscii: boolean): readonly string[] {
   // The text already names the service of a slot.
   const names = subjects.filter(({ kind }) => kind !== 'slot').map(({ name }) => name)
-  const title = names.length > 1 ? `${text}: ${formatNames(names, MAX_NAMES)}` : text
+  const title = names.length > 1 ? `${text}: ${listNames(names, MAX_NAMES)}` : text
   return [
     ...wrapWithSign(title, PROBLEM_SIGNS[severity], isAscii),
     ...wrapWithSign(`${why}.`, '', isAscii),
@@ -176,11 +177,6 @@ const MAX_NAMES = 12
 const MAX_COMMANDS = 3
 const INDENT = '   '
 const PRINTED_COLUMNS = 80
-
-function formatNames(names: readonly string[], max: number): string {
-  const hiddenCount = names.length - max
-  return hiddenCount > 0 ? `${names.slice(0, max).join(', ')} and ${hiddenCount} more` : names.join(', ')
-}
 
 /**
  * Wraps a command, so that its lines can be copied and pasted together. Long words are not broken, because the indent

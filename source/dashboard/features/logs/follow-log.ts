@@ -16,7 +16,7 @@ import {
   MAX_LOG_LINES,
   type OpenLog,
 } from '../../state/log.ts'
-import { currentView, type LogSubject, screenKey } from '../../state/screen.ts'
+import { currentView, isSameScreen, type LogSubject } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 
 /** The lines that a log starts with when it is followed from its end. Many tasks share the total. */
@@ -158,4 +158,4 @@ function nameWriters(state: State, log: OpenLog): State {
 }
 
 const isSameSubject = (one: LogSubject, other: LogSubject): boolean =>
-  one === other || screenKey({ kind: 'logs', ref: one }) === screenKey({ kind: 'logs', ref: other })
+  one === other || isSameScreen({ kind: 'logs', ref: one }, { kind: 'logs', ref: other })

@@ -1,3 +1,5 @@
+import { splitGraphemes } from '../../../basics/cells.ts'
+
 /** A line that is being typed. `caret`: its position in UTF-16 units. */
 export type EditLine = { readonly text: string; readonly caret: number }
 
@@ -75,6 +77,4 @@ const previousWordStart = ({ text, caret }: EditLine): number => text.slice(0, c
 
 const isCharacter = (key: string): boolean => graphemes(key).length === 1
 
-const graphemes = (text: string): readonly string[] => Array.from(SEGMENTER.segment(text), ({ segment }) => segment)
-
-const SEGMENTER = new Intl.Segmenter(undefined, { granularity: 'grapheme' })
+const graphemes = (text: string): readonly string[] => Array.from(splitGraphemes(text), ({ segment }) => segment)

@@ -13,7 +13,15 @@ import { isSortedByUsage } from '../../screens/usage/usage-table.ts'
 import { withNavigation, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { NO_FILTER } from '../../state/filter.ts'
-import { currentView, OVERVIEW, type ScreenRef, screenKey, TAB_SCREENS, type View } from '../../state/screen.ts'
+import {
+  currentView,
+  isSameScreen,
+  OVERVIEW,
+  type ScreenRef,
+  screenKey,
+  TAB_SCREENS,
+  type View,
+} from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { leaveDetail, moveDetailFocus } from './scroll-details.ts'
 
@@ -221,8 +229,6 @@ function restoreView(state: State, screen: ScreenRef): View {
   const view = state.ui.navigation.savedViews[screenKey(screen)] ?? openView(screen)
   return findScreen(screen).adjustView?.(view, state) ?? view
 }
-
-const isSameScreen = (one: ScreenRef, other: ScreenRef): boolean => screenKey(one) === screenKey(other)
 
 /** Half of the screen, so that the last rows of a page stay visible in a panel of any height. */
 function pageRows(state: State): number {

@@ -9,7 +9,7 @@ import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { endNodeCall, showNodeProblem, startNodeCall } from '../connection/node-calls.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
-import { requestChange } from '../operations/ask-question.ts'
+import { askForOperations } from '../operations/ask-question.ts'
 import { findObstacle } from '../operations/send-operation.ts'
 import { nodeTarget } from '../operations/targets.ts'
 
@@ -49,5 +49,5 @@ export function onImagesListed(
   if (!result.ok) return stay(showNodeProblem(state, name, result.problem))
   if (result.value.images.length === 0)
     return stay(notifyNoEffect(state, `Nothing to delete: containers or service specs use all images of ${name}`))
-  return requestChange(state, { kind: 'operations', operations: [{ kind: 'prune', nodeId, name, ...result.value }] })
+  return askForOperations(state, [{ kind: 'prune', nodeId, name, ...result.value }])
 }

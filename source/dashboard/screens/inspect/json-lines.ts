@@ -1,3 +1,4 @@
+import { visibleJson } from '../../../basics/visible-text.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { FIELD, QUIET } from '../../../text/theme/theme.ts'
 import { childPath, type DocumentLine } from './document.ts'
@@ -50,12 +51,5 @@ export function jsonLines({ value }: MaskedDocument, folds: ReadonlySet<string>)
 
 /** Also escapes characters that JSON allows in strings, but that a terminal might act on or not show. */
 function formatJsonScalar(value: null | boolean | number | bigint | string): string {
-  return JSON.stringify(value).replace(INVISIBLE, character =>
-    Array.from(
-      { length: character.length },
-      (_, index) => `\\u${character.charCodeAt(index).toString(16).padStart(4, '0')}`,
-    ).join(''),
-  )
+  return visibleJson(JSON.stringify(value))
 }
-
-const INVISIBLE = /[\x7f-\x9f\p{Cf}\u2028\u2029]/gu

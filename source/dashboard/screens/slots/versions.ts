@@ -1,5 +1,5 @@
 import { memoizeLast, memoizePair } from '../../../basics/memoize.ts'
-import { formatImage } from '../../../swarm/cluster/docker-format.ts'
+import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import { findVersion, findWantedVersion } from '../../../swarm/cluster/task-version.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
@@ -39,12 +39,11 @@ const listNewestOfVersions = memoizeLast((tasks: readonly ObservedTask[], servic
 
 /** The tag, with the name of the repository or the start of the digest if the tag alone is ambiguous. */
 function nameImages(images: readonly string[]): (image: string) => string {
-  const nameOf = (image: string) => formatImage(image).replace(/^.*\//, '')
-  const hasOneRepository = new Set(images.map(image => nameOf(image).split(':')[0])).size === 1
+  const hasOneRepository = new Set(images.map(image => formatShortImage(image).split(':')[0])).size === 1
   return image => {
-    const name = hasOneRepository ? (nameOf(image).split(':')[1] ?? 'latest') : nameOf(image)
+    const name = hasOneRepository ? (formatShortImage(image).split(':')[1] ?? 'latest') : formatShortImage(image)
     const digest = /@sha256:(\w{6})/.exec(image)?.[1]
-    const isAmbiguous = images.some(other => other !== image && nameOf(other) === nameOf(image))
+    const isAmbiguous = images.some(other => other !== image && formatShortImage(other) === formatShortImage(image))
     return isAmbiguous && digest !== undefined ? `${name}@${digest}` : name
   }
 }
