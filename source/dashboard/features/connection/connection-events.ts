@@ -18,13 +18,7 @@ import {
   watchIfDue,
 } from './polling.ts'
 import { onProbeAnswered, onProbeFailed, probeDueAt, probeIfDue } from './probe-hosts.ts'
-import {
-  detectSimulation,
-  onSimulationReported,
-  onSimulationUnavailable,
-  requestSimulationIfDue,
-  simulationDueAt,
-} from './simulation.ts'
+import { detectSimulation, onSimulationReported, requestSimulationIfDue, simulationDueAt } from './simulation.ts'
 
 /** Starts the due readings, pings after a late reading, watches, and requests to other hosts and simulations. */
 export const runConnectionTimers = (state: State): Step =>
@@ -78,7 +72,7 @@ export function onConnectionEvent(state: State, event: ConnectionEvent): Step {
     case 'simulation-reported':
       return stay(onSimulationReported(state, event.requestId, event.simulation))
     case 'simulation-unavailable':
-      return stay(onSimulationUnavailable(state, event.requestId))
+      return stay(onSimulationReported(state, event.requestId, null))
     case 'fetched':
       return stay(onResourceFetched(state, event.key, event.requestId, event.value))
     case 'fetch-failed':

@@ -55,21 +55,14 @@ export function simulationDueAt({ swarm: { simulation } }: State): number {
   return simulation === null || simulation.isRequesting ? Number.POSITIVE_INFINITY : simulation.nextRequestAt
 }
 
-export function onSimulationReported(state: State, requestId: number, status: ApiSimulation): State {
+/** `status`: `null` if the simulation has ended or is busy. Readings from its engines show which. */
+export function onSimulationReported(state: State, requestId: number, status: ApiSimulation | null): State {
   const { simulation } = state.swarm
   if (simulation === null) return state
   const answered = withSimulation(state, { isRequesting: false })
   if (requestId < simulation.lastAnsweredId) return answered
-  return withStatus(withSimulation(answered, { lastAnsweredId: requestId }), status, Date.parse(status.now))
-}
-
-/** The simulation has ended or is busy. Readings from its engines show which. */
-export function onSimulationUnavailable(state: State, requestId: number): State {
-  const { simulation } = state.swarm
-  if (simulation === null) return state
-  const answered = withSimulation(state, { isRequesting: false })
-  if (requestId < simulation.lastAnsweredId) return answered
-  return withStatus(withSimulation(answered, { lastAnsweredId: requestId }), null)
+  const reportedTime = status === null ? Number.NaN : Date.parse(status.now)
+  return withStatus(withSimulation(answered, { lastAnsweredId: requestId }), status, reportedTime)
 }
 
 /** Stores a status, whose speed applies from now on. Without a valid `reportedTime`, the clock continues as counted. */
