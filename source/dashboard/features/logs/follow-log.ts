@@ -1,11 +1,11 @@
 import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
-import type { LogLine, LogOrigin } from '../../../swarm/logs/line.ts'
 import { formatNodeName, formatTaskName } from '../../../swarm/snapshot/task.ts'
 import { logOptionsOf, SINCE_MINUTES } from '../../screens/logs/log-options.ts'
 import { listLogSources, taskById, tasksOfLog } from '../../screens/logs/log-sources.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { type Step, stay } from '../../state/effect.ts'
+import type { AppEvent } from '../../state/event.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import {
   addLogWriters,
@@ -46,16 +46,7 @@ export function logDueAt(state: State): number {
 }
 
 /** Drops lines of an earlier request. */
-export function onLogReceived(
-  state: State,
-  received: {
-    readonly requestId: number
-    readonly lines: readonly LogLine[]
-    readonly size: number
-    readonly origins: readonly LogOrigin[]
-    readonly skipped: number
-  },
-): Step {
+export function onLogReceived(state: State, received: AppEvent & { readonly kind: 'log-received' }): Step {
   const { log } = state.swarm
   if (log?.requestId !== received.requestId || log.isFull) return stay(state)
   const logWithLines = appendLogLines(addLogWriters(log, received.origins), received.lines, received.size)

@@ -1,17 +1,8 @@
 import { memoize, memoizePair } from '../../../basics/memoize.ts'
-import type { ObjectKind } from '../../../swarm/api/references.ts'
-import type { DocumentFormat } from '../../state/screen.ts'
 import type { DocumentLine } from './document.ts'
 import { jsonLines } from './json-lines.ts'
-import { type DocumentValue, type MaskedDocument, maskDocument } from './mask-document.ts'
+import { type DocumentValue, type DocumentView, type MaskedDocument, maskDocument } from './mask-document.ts'
 import { formatYamlScalar, isContainer, yamlLines } from './yaml-lines.ts'
-
-/** How an object is written, and whether its secret values are visible. */
-export type DocumentView = {
-  readonly kind: ObjectKind
-  readonly format: DocumentFormat
-  readonly isRevealed: boolean
-}
 
 /** Cached for each response of the engine, with its folds and its view. */
 export function documentLines(object: object, folds: readonly string[], view: DocumentView): readonly DocumentLine[] {

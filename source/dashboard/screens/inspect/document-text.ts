@@ -1,7 +1,7 @@
 import { childPath, type DocumentLine, pathOfValue, textOfLine } from './document.ts'
-import { type DocumentView, maskedDocumentOf, unfoldedLines } from './document-lines.ts'
+import { maskedDocumentOf, unfoldedLines } from './document-lines.ts'
 import { jsonLines } from './json-lines.ts'
-import type { DocumentValue } from './mask-document.ts'
+import type { DocumentValue, DocumentView } from './mask-document.ts'
 import { isContainer, yamlLines } from './yaml-lines.ts'
 
 /**

@@ -6,7 +6,8 @@ import { currentView, type DocumentOptions, screenKey, type View } from '../../s
 import type { State } from '../../state/state.ts'
 import { type DocumentLine, defaultDocumentOptions } from './document.ts'
 import { type DocumentChanges, findDocumentChanges } from './document-changes.ts'
-import { type DocumentView, documentLines, maskedDocumentOf } from './document-lines.ts'
+import { documentLines, maskedDocumentOf } from './document-lines.ts'
+import type { DocumentView } from './mask-document.ts'
 
 /** The inspected object and how it is shown. */
 export type InspectedDocument = {

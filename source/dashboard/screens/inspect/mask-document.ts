@@ -12,6 +12,13 @@ export type DocumentValue =
   | readonly DocumentValue[]
   | { readonly [name: string]: DocumentValue }
 
+/** How an object is written, and whether its secret values are visible. */
+export type DocumentView = {
+  readonly kind: ObjectKind
+  readonly format: DocumentFormat
+  readonly isRevealed: boolean
+}
+
 /** An object as it may be shown. */
 export type MaskedDocument = {
   readonly value: DocumentValue
@@ -29,14 +36,7 @@ export type MaskedDocument = {
  * - The data of a secret stays masked even if `isRevealed`. The engine never sends it.
  * - The data of a config is decoded if it is text.
  */
-export function maskDocument(
-  raw: unknown,
-  {
-    kind,
-    format,
-    isRevealed,
-  }: { readonly kind: ObjectKind; readonly format: DocumentFormat; readonly isRevealed: boolean },
-): MaskedDocument {
+export function maskDocument(raw: unknown, { kind, format, isRevealed }: DocumentView): MaskedDocument {
   let maskedCount = 0
   const decoded = kind === 'config' && format === 'yaml' ? decodeConfig(raw) : null
   return { value: maskTree(raw, 'open', '', 0), maskedCount, decodedPath: decoded === null ? null : DATA_PATH }

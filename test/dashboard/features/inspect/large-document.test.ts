@@ -1,10 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import {
-  type DocumentView,
-  documentLines,
-  unfoldedLines,
-} from '../../../../source/dashboard/screens/inspect/document-lines.ts'
+import { documentLines, unfoldedLines } from '../../../../source/dashboard/screens/inspect/document-lines.ts'
+import type { DocumentView } from '../../../../source/dashboard/screens/inspect/mask-document.ts'
 
 const YAML: DocumentView = { kind: 'service', format: 'yaml', isRevealed: false }
 

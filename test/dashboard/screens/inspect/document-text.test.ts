@@ -4,12 +4,9 @@ import fc from 'fast-check'
 import { parse } from 'yaml'
 import { textOfLine } from '../../../../source/dashboard/screens/inspect/document.ts'
 import { findDocumentChanges } from '../../../../source/dashboard/screens/inspect/document-changes.ts'
-import {
-  type DocumentView,
-  documentLines,
-  unfoldedLines,
-} from '../../../../source/dashboard/screens/inspect/document-lines.ts'
+import { documentLines, unfoldedLines } from '../../../../source/dashboard/screens/inspect/document-lines.ts'
 import { documentText } from '../../../../source/dashboard/screens/inspect/document-text.ts'
+import type { DocumentView } from '../../../../source/dashboard/screens/inspect/mask-document.ts'
 import { seeded } from '../../../helpers/properties.ts'
 import { anyCharacter } from '../../../helpers/texts/hostile-text.ts'
 
