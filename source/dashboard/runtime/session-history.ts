@@ -14,7 +14,7 @@ export type SessionHistory = SeekableTimeline & {
 const BOUNDS = { bytes: 8 * 2 ** 20, ms: 12 * HOUR_MS }
 
 /** Its modules are loaded in `begin`, after the first frame, so that they do not delay it. */
-export function createSessionHistory(bounds = BOUNDS): SessionHistory {
+export function createSessionHistory(): SessionHistory {
   let recorder: SessionRecorder | null = null
   let earlierEvents: Parameters<Observe>[] | null = []
 
@@ -25,7 +25,7 @@ export function createSessionHistory(bounds = BOUNDS): SessionHistory {
     },
     start: async () => {
       const { createSessionRecorder } = await import('../features/history/recorder/session-recorder.ts')
-      recorder = createSessionRecorder(bounds)
+      recorder = createSessionRecorder(BOUNDS)
       for (const step of earlierEvents ?? []) recorder.observe(...step)
       earlierEvents = null
     },

@@ -18,7 +18,7 @@ import { createResourceRows } from '../resources/resource-rows.ts'
 import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
 import { usersOfNetwork } from '../resources/used-by.ts'
-import { usedByColumn } from '../resources/used-by-column.ts'
+import { USED_BY_COLUMN } from '../resources/used-by-column.ts'
 
 /** `addresses`: `null` for networks of one engine. */
 export type NetworkRow = {
@@ -93,7 +93,7 @@ export const NETWORKS: PanelDefinition<NetworkRow, 'networks'> = {
       sortBy: ({ network }) => networkFlags(network).join(' '),
       cell: ({ network }) => span(networkFlags(network).join(' ')),
     },
-    usedByColumn(1),
+    USED_BY_COLUMN,
     {
       name: 'id',
       title: 'ID',

@@ -3,10 +3,10 @@ import { PLAIN, QUIET } from '../../../text/theme/theme.ts'
 import type { Column } from '../panels/column.ts'
 
 /** The services that use an object. If there are more than three, their number comes first. `null`: unknown. */
-export const usedByColumn = (rank: number): Column<{ readonly usedBy: readonly string[] | null }> => ({
+export const USED_BY_COLUMN: Column<{ readonly usedBy: readonly string[] | null }> = {
   name: 'used',
   title: 'USED BY',
-  rank,
+  rank: 1,
   minWidth: 14,
   separator: ' ',
   sortBy: ({ usedBy }) => usedBy?.length ?? 0.5,
@@ -15,4 +15,4 @@ export const usedByColumn = (rank: number): Column<{ readonly usedBy: readonly s
     const names = usedBy.join(' ')
     return span(usedBy.length > 3 ? `${usedBy.length}: ${names}` : names, PLAIN)
   },
-})
+}

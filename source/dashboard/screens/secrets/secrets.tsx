@@ -18,12 +18,10 @@ import { createResourceRows } from '../resources/resource-rows.ts'
 import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
 import { usersOfConfig, usersOfSecret } from '../resources/used-by.ts'
-import { usedByColumn } from '../resources/used-by-column.ts'
+import { USED_BY_COLUMN } from '../resources/used-by-column.ts'
 
 /** A secret or a config, and the services that use it. */
 type SecretRow = { readonly secret: Secret; readonly usedBy: readonly string[]; readonly use: SecretUse | null }
-
-const USED_BY = usedByColumn(1)
 
 const COLUMNS: readonly Column<SecretRow>[] = [
   nameColumn('name', 16, ({ secret }) => secret.name),
@@ -40,11 +38,11 @@ const COLUMNS: readonly Column<SecretRow>[] = [
     cell: ({ secret }) => span(secret.driver),
   },
   {
-    ...USED_BY,
+    ...USED_BY_COLUMN,
     sortBy: ({ use, usedBy }) => (use === null ? -1 : usedBy.length),
     cell: (row, context) =>
       row.usedBy.length > 0
-        ? (USED_BY.cell?.(row, context) ?? [])
+        ? (USED_BY_COLUMN.cell?.(row, context) ?? [])
         : span(formatUse(row), row.use === null ? WARNING : QUIET),
   },
   {

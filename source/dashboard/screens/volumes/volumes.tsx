@@ -15,7 +15,7 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { createResourceRows } from '../resources/resource-rows.ts'
 import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
-import { usedByColumn } from '../resources/used-by-column.ts'
+import { USED_BY_COLUMN } from '../resources/used-by-column.ts'
 import { usersOfVolume } from '../resources/volume-users.ts'
 
 type VolumeRow = { readonly volume: Volume; readonly usedBy: readonly string[] | null }
@@ -63,7 +63,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
       // Nearly all volumes are local.
       cell: ({ volume }) => span(volume.scope === 'local' ? '' : volume.scope),
     },
-    usedByColumn(1),
+    USED_BY_COLUMN,
     { ...ageColumn('created', 4, ({ volume }) => volume.createdAt), isMinor: true, isOptional: true },
     {
       name: 'mount',
