@@ -1,6 +1,7 @@
+import { listNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { evaluatePlacement } from '../../../swarm/cluster/placement.ts'
+import { evaluatePlacement, formatUnavailability } from '../../../swarm/cluster/placement.ts'
 import { span } from '../../../text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import { type Fact, type FactLine, fact, factList, heading } from '../../components/facts/fact.ts'
@@ -45,6 +46,7 @@ function constraintFacts(service: ClusterService['service'], nodes: readonly Clu
     }),
   )
   const matchingCount = availableNodes.length + unavailableNodes.length
+  const nodesByState = Map.groupBy(unavailableNodes, ({ node }) => formatUnavailability(node))
   return [
     ...factList('constraints', lines.length === 1 ? service.constraints.map(constraintLine) : lines),
     fact(
@@ -56,7 +58,7 @@ function constraintFacts(service: ClusterService['service'], nodes: readonly Clu
       span(availableNodes.length === 0 ? '' : `: ${formatNodeList(availableNodes)}`),
       span(matchingCount === 0 ? ' meet all constraints' : ''),
     ),
-    ...factList('unavailable', [...Map.groupBy(unavailableNodes, stateOf)].map(unavailableLine)),
+    ...factList('unavailable', [...nodesByState].map(unavailableLine)),
   ]
 }
 
@@ -69,16 +71,11 @@ function formatMatchingNodes(met: readonly ClusterNode[], missed: readonly Clust
 }
 
 function formatNodeList(nodes: readonly ClusterNode[]): string {
-  const names = nodes.slice(0, MAX_NAMES).map(({ name }) => name)
-  return nodes.length > MAX_NAMES ? `${names.join(', ')} and ${nodes.length - MAX_NAMES} more` : names.join(', ')
+  const names = nodes.map(({ name }) => name)
+  return listNames(names, MAX_NAMES)
 }
 
 const MAX_NAMES = 8
-
-function stateOf({ node }: ClusterNode): string {
-  if (node.state === 'down') return 'down'
-  return node.availability === 'drain' ? 'drained' : 'paused'
-}
 
 const unavailableLine = ([state, nodes]: readonly [string, readonly ClusterNode[]]): FactLine => ({
   name: state,

@@ -1,3 +1,4 @@
+import { listNames } from '../../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatPlacementObstacle } from '../../../swarm/cluster/format-obstacle.ts'
 import { findPlacementObstacle, findPlacementObstacles } from '../../../swarm/cluster/placement.ts'
@@ -28,12 +29,14 @@ export function slotPlacementFacts({ service: { service }, slot, cluster }: Slot
     const [first] = members
     if (first === undefined) return []
     const { node, label, text } = first
-    const names = members.slice(0, MAX_NAMED_NODES).map(member => member.node.name)
-    const more = members.length > MAX_NAMED_NODES ? ` and ${members.length - MAX_NAMED_NODES} more` : ''
+    const names = members.map(member => member.node.name)
     return {
       id: `nodes-${text}`,
       label,
-      parts: [span(`${names.join(', ')}${more}`, STRONG), span(`: ${text}`, label === UNSUITABLE ? WARNING : QUIET)],
+      parts: [
+        span(listNames(names, MAX_NAMED_NODES), STRONG),
+        span(`: ${text}`, label === UNSUITABLE ? WARNING : QUIET),
+      ],
       opens: screenOf({ kind: 'node', id: node.node.id }),
     }
   })

@@ -1,4 +1,5 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
+import { listNames } from '../../../basics/name-lists.ts'
 import { capitalise } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
@@ -236,11 +237,7 @@ function serviceFact({ service, slot, cluster }: SlotContext, isLastKnown: boole
     other => other.key !== slot.key && other.downReason !== null && other.downReason.kind === slot.downReason?.kind,
   )
   const replicas = explainDockerCounts(service, cluster)
-  const named = others
-    .slice(0, MAX_NAMED_SLOTS)
-    .map(({ name }) => name)
-    .join(', ')
-  const more = others.length > MAX_NAMED_SLOTS ? ` and ${others.length - MAX_NAMED_SLOTS} more` : ''
+  const otherNames = others.map(({ name }) => name)
   return {
     id: 'service',
     label: 'service',
@@ -252,7 +249,7 @@ function serviceFact({ service, slot, cluster }: SlotContext, isLastKnown: boole
             service.isBelowTarget ? SEVERITY_LOOKS[rateShortage(service)] : PLAIN,
           ),
       span(replicas && `; ${replicas}`, QUIET),
-      ...(others.length === 0 ? [] : [span(`; same problem in ${named}${more}`, QUIET)]),
+      ...(others.length === 0 ? [] : [span(`; same problem in ${listNames(otherNames, MAX_NAMED_SLOTS)}`, QUIET)]),
     ],
     opens: { kind: 'lanes', ref: { kind: 'service', id: service.service.id } },
   }
