@@ -1,4 +1,5 @@
 import { type Integer, isInteger } from '../../basics/exact-json.ts'
+import { isJsonObject } from '../../basics/objects.ts'
 
 /**
  * Reads a JSON value as Go's `encoding/json` reads it into a type. Field names match in any letter case, unknown fields
@@ -81,7 +82,7 @@ export const goStrings: Shape<readonly string[]> = goSlice('string', (value, con
 /** `name`: Go's name of the value type. Keys can be any text, even `__proto__`. */
 export function goMap<T>(name: string, itemShape: Shape<T>): Shape<Readonly<Record<string, T>>> {
   return (value, context, path) => {
-    if (!isObject(value)) return reportMismatch(value, context, path, `map[string]${name}`)
+    if (!isJsonObject(value)) return reportMismatch(value, context, path, `map[string]${name}`)
     const entries = Object.entries(value).map(([key, item]) => [key, itemShape(item, context, path)] as const)
     const kept = entries.filter((entry): entry is [string, T] => entry[1] !== undefined)
     return kept.length === 0 ? undefined : Object.fromEntries(kept)
@@ -105,7 +106,7 @@ export function goStruct<F extends Fields>(name: string, fields: F): Shape<Struc
     known.flatMap(entry => [[entry.field, entry] as const, [entry.field.toLowerCase(), entry] as const]),
   )
   return (value, context, path) => {
-    if (!isObject(value)) return reportMismatch(value, context, path, name)
+    if (!isJsonObject(value)) return reportMismatch(value, context, path, name)
     const found: unknown[] = []
     for (const key in value) {
       const entry = byName.get(key) ?? byName.get(key.toLowerCase())
@@ -138,10 +139,6 @@ function describeValue(value: unknown): string {
   if (Array.isArray(value)) return 'array'
   if (typeof value === 'number' || typeof value === 'bigint') return `number ${value}`
   return typeof value === 'boolean' ? 'bool' : typeof value
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 function joinPath(path: string, field: string): string {

@@ -23,6 +23,7 @@ import type { ApiPort } from '../../swarm/api/service.ts'
 import type { ApiMount } from '../../swarm/api/task.ts'
 import { isImageReference } from '../../swarm/rules/images.ts'
 import { DEFAULT_RESTART_POLICY, DEFAULT_UPDATE_CONFIG } from '../../swarm/rules/service-defaults.ts'
+import { parseIpv4Address } from '../../swarm/rules/subnets.ts'
 import { parseEngineVersion } from '../state/engine-version.ts'
 
 /** The name is the machine's hostname and the name of its socket. */
@@ -55,7 +56,9 @@ const machineSchema = mapWithKeys({
   os: enumOf(['linux', 'windows']).default('linux'),
   arch: nonEmptyText.default('x86_64'),
   /** If missing, one of 10.0.1.0/24 and the networks that follow. */
-  address: textSchema('an IPv4 address like 10.0.1.1', text => (isAddress(text) ? text : null)).optional(),
+  address: textSchema('an IPv4 address like 10.0.1.1', text =>
+    parseIpv4Address(text) === null ? null : text,
+  ).optional(),
   /** Node labels, as set by `docker node update --label-add`. */
   labels: mapByName(labelText).default({}),
   /** If missing, the `engine` of the scenario. */
@@ -65,11 +68,6 @@ const machineSchema = mapWithKeys({
 })
 
 export type MachineEntry = z.output<typeof machineSchema>
-
-function isAddress(text: string): boolean {
-  const parts = text.split('.')
-  return parts.length === 4 && parts.every(part => /^(0|[1-9]\d{0,2})$/.test(part) && Number(part) <= 255)
-}
 
 const updateSchema = mapWithKeys({
   /** 0: all tasks at once. */

@@ -144,8 +144,8 @@ type ParsedBody = { readonly ok: true; readonly value: ApiClockChange } | { read
 
 /** Parses the body of `POST /clock`. `text` explains an invalid body in one sentence. */
 function parseClockChange(body: string): ParsedBody {
-  const fields = parseObject(body)
-  if (fields === null) return { ok: false, text: 'The body is not a JSON object' }
+  const fields = parseJsonOrNull(body)
+  if (!isJsonObject(fields)) return { ok: false, text: 'The body is not a JSON object' }
   const names = Object.keys(fields)
   if (names.length === 0) return { ok: false, text: `Nothing to change: send ${FIELD_NAMES}` }
   for (const name of names) {
@@ -171,12 +171,3 @@ const SETTINGS: Readonly<Record<string, Setting>> = Object.assign(Object.create(
 } satisfies Record<keyof ApiClockChange, Setting>)
 
 const FIELD_NAMES = Object.keys(SETTINGS).join(', ')
-
-function parseObject(body: string): Readonly<Record<string, unknown>> | null {
-  try {
-    const value: unknown = JSON.parse(body)
-    return typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : null
-  } catch {
-    return null
-  }
-}
