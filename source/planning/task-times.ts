@@ -89,7 +89,7 @@ function lastCheckAgeMs({ spec }: StoredTask, withinMs: number): number {
   if (check === null) return 0
   const first = nextCheckAgeMs(check, 0)
   // The engine would have stopped an unhealthy container, so the task waited for something else.
-  if (withinMs > unhealthyAgeMs(check, 0)) return first
+  if (withinMs > unhealthyAgeMs(check)) return first
   let last = 0
   for (let next = first; next <= withinMs; next = nextCheckAgeMs(check, next + 1)) last = next
   return last

@@ -65,13 +65,13 @@ function drawHealth(
   { healthCheck }: Container,
 ): Pick<ContainerSchedule, 'healthyAt' | 'unhealthyAt'> {
   if (healthCheck === null) return { healthyAt: null, unhealthyAt: null }
-  if (healthCheck.alwaysFails) return { healthyAt: null, unhealthyAt: world.now + unhealthyAgeMs(healthCheck, 0) }
+  if (healthCheck.alwaysFails) return { healthyAt: null, unhealthyAt: world.now + unhealthyAgeMs(healthCheck) }
   const { unhealthy } = behaviour
   const becomesUnhealthy = unhealthy !== null && draw(world.random) < unhealthy.chance
   const worksFromMs = drawWithin(world.random, behaviour.healthyAfterMs)
   const failsFromMs = becomesUnhealthy ? drawWithin(world.random, unhealthy.afterMs) : Number.POSITIVE_INFINITY
   const healthyMs = nextCheckAgeMs(healthCheck, worksFromMs)
-  const neverHealthyMs = unhealthyAgeMs(healthCheck, 0)
+  const neverHealthyMs = unhealthyAgeMs(healthCheck)
   if (failsFromMs <= healthyMs || neverHealthyMs < healthyMs)
     return { healthyAt: null, unhealthyAt: world.now + neverHealthyMs }
   return {
@@ -113,12 +113,9 @@ export function nextCheckAgeMs(check: ContainerHealthCheck, ageMs: number): numb
   return startedMs + Math.max(1, Math.ceil((ageMs - startedMs) / intervalMs)) * intervalMs
 }
 
-/**
- * The age at which a container that was never healthy becomes unhealthy, if all checks from `ageMs` on fail. Failures
- * in the start period do not count.
- */
-export function unhealthyAgeMs(check: ContainerHealthCheck, ageMs: number): number {
-  const first = nextCheckAgeMs(check, Math.max(ageMs, check.startPeriodMs))
+/** The age at which a container becomes unhealthy if all its checks fail. Failures in the start period do not count. */
+export function unhealthyAgeMs(check: ContainerHealthCheck): number {
+  const first = nextCheckAgeMs(check, check.startPeriodMs)
   return first + (check.retries - 1) * check.intervalMs
 }
 

@@ -59,11 +59,11 @@ export function retryJoin(world: World, name: string, serial: number): void {
   if (machine.power !== 'on') return
   const attempt = tryJoin(world, machine, joining)
   if (attempt.kind === 'accepted') {
-    answerPendingCall(world, machine, '/swarm/join', acceptJoin(world, machine, joining, attempt), EMPTY_RESULT)
+    answerPendingJoin(world, machine, acceptJoin(world, machine, joining, attempt), EMPTY_RESULT)
   } else if (attempt.kind === 'silent' || joining.attempts < MAX_ATTEMPTS) {
     joining.attempts++
     retryLater(world, machine, joining)
-  } else answerPendingCall(world, machine, '/swarm/join', 0, attempt.result)
+  } else answerPendingJoin(world, machine, 0, attempt.result)
 }
 
 function retryLater(world: World, machine: Machine, joining: PendingJoin): void {
@@ -71,14 +71,11 @@ function retryLater(world: World, machine: Machine, joining: PendingJoin): void 
   setTimer(world, RETRY_MS, { kind: 'join', machine: machine.name, serial: joining.serial })
 }
 
-/**
- * Answers a machine's pending POST call with this result after `delayMs`. `path`: the path of the call, without API
- * version and query.
- */
-function answerPendingCall(world: World, machine: Machine, path: string, delayMs: number, result: RouteResult): void {
+/** Answers a machine's pending call of `POST /swarm/join` with this result after `delayMs`. */
+function answerPendingJoin(world: World, machine: Machine, delayMs: number, result: RouteResult): void {
   const call = Object.values(world.pendingCalls).find(({ request }) => {
-    const [requestPath = ''] = request.path.split('?')
-    return request.machine === machine.name && request.method === 'POST' && requestPath.replace(VERSION, '') === path
+    const [path = ''] = request.path.split('?')
+    return request.machine === machine.name && request.method === 'POST' && path.replace(VERSION, '') === '/swarm/join'
   })
   if (call === undefined) return
   world.pendingCalls[call.id] = { ...call, deadline: world.now + delayMs, waitsFor: { kind: 'delayed', result } }

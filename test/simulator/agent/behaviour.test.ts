@@ -172,7 +172,7 @@ test('checks run at the start interval first, and failures count only after the 
     { ageMs: 15_001, next: 45_000 },
   ]
   for (const { ageMs, next } of cases) assert.equal(nextCheckAgeMs(check, ageMs), next, `${ageMs}`)
-  assert.equal(unhealthyAgeMs(check, 0), 15_000 + 2 * 30_000)
+  assert.equal(unhealthyAgeMs(check), 15_000 + 2 * 30_000)
 })
 
 test('the start period ends with the first successful check', () => {
