@@ -49,7 +49,7 @@ export type Engine = {
     onEarlyReading?: (reading: ApiReading) => void,
   ) => Promise<ReadingResult>
   /** Calls `/_ping` on a separate connection, so that it works while other calls hang. */
-  readonly ping: (signal: AbortSignal) => Promise<EngineResult<{ readonly roundTripMs: number }>>
+  readonly ping: (signal: AbortSignal) => Promise<EngineResult<null>>
   /**
    * Follows `/events` of scope `swarm` until `signal` aborts. `onEnd` is called once if the stream ends for another
    * reason.

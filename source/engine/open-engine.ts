@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http'
-import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
+import { SYSTEM_CLOCK } from '../basics/clock.ts'
 import { EventInbox } from './changes/event-inbox.ts'
 import { hasContent } from './compare-content.ts'
 import type { Endpoint } from './endpoints/endpoint.ts'
@@ -89,7 +89,7 @@ export function openEngine(
     dropReading: () => {
       readSwarm = null
     },
-    ping: signal => ping(pingClient, signal, clock),
+    ping: signal => ping(pingClient, signal),
     watchEvents: (signal, onEvent, onEnd) => void watchEvents(eventClient, events, signal, onEvent, onEnd),
     performOperation: (operation, signal, credentials) => {
       const client = credentials === undefined ? callClient : openRegistryClient(credentials)
@@ -123,12 +123,7 @@ const SSH_TIMEOUTS = { pingAfterMs: 75_000, pingTimeoutMs: 15_000 }
 /** The time for each of the two calls that find the API version. Both end before a reading counts as late. */
 const VERSION_CALL_LIMIT_MS = 900
 
-async function ping(
-  client: EngineClient,
-  signal: AbortSignal,
-  clock: Clock,
-): Promise<EngineResult<{ readonly roundTripMs: number }>> {
-  const startedAt = clock.monotonicNow()
+async function ping(client: EngineClient, signal: AbortSignal): Promise<EngineResult<null>> {
   let isLocked = false
   const onHeaders = ({ swarm }: IncomingHttpHeaders): void => {
     isLocked = swarm === 'locked'
@@ -136,7 +131,7 @@ async function ping(
   const answer = await requestTyped(client, { path: '/_ping', run: docker => docker.ping(), signal, onHeaders })
   // The ping of a locked engine must fail, because an answered ping would make it look like an endless election.
   if (isLocked) return failedResult({ kind: 'locked', node: '' })
-  return answer.ok ? okResult({ roundTripMs: clock.monotonicNow() - startedAt }) : answer
+  return answer.ok ? okResult(null) : answer
 }
 
 async function askRegistry(client: EngineClient, image: string, signal: AbortSignal): Promise<EngineResult<RawAnswer>> {

@@ -48,9 +48,7 @@ export const mayKeepDataInTasks = (service: Service): boolean => findTaskData(se
 /** The place of a store's data in one of its mounts. */
 export type MountedData = {
   readonly mount: Mount
-  /** The folder in the container. */
-  readonly path: string
-  /** The same folder in the volume, or below the mounted path of the node. */
+  /** The store's folder in the volume, or below the mounted path of the node. */
   readonly pathInSource: string
 }
 
@@ -72,7 +70,7 @@ export function findStoreData(service: Service): StoreData | null {
   const mount = findMountOfPath(service, path, guessDataFolder(service.image))
   if (mount === null) return { path, isKnown, mounted: null }
   const pathInSource = posix.resolve('/', mount.subpath ?? '', posix.relative(posix.resolve('/', mount.target), path))
-  return { path, isKnown, mounted: { mount, path, pathInSource } }
+  return { path, isKnown, mounted: { mount, pathInSource } }
 }
 
 /** Finds the unmounted data of a store whose image declares no volume. */

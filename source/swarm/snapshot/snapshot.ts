@@ -46,8 +46,6 @@ export type Snapshot = {
    * Docker keeps this state until the whole engine is restarted, even after the swarm component has recovered.
    */
   readonly self: { readonly nodeId: string; readonly name: string; readonly address: string; readonly state: string }
-  /** All managers that the engine reports. `address` includes the port. */
-  readonly remoteManagers: readonly { readonly nodeId: string; readonly address: string }[]
   /** `nodes`, `services` and `tasks` are sorted by ID, as in the API. */
   readonly nodes: readonly Node[]
   readonly services: readonly Service[]
@@ -108,9 +106,6 @@ export function* readSnapshotInSteps(
       address: asText(swarm.NodeAddr),
       state: asText(swarm.LocalNodeState),
     },
-    remoteManagers: asList(swarm.RemoteManagers)
-      .map(manager => ({ nodeId: asText(asObject(manager).NodeID), address: asText(asObject(manager).Addr) }))
-      .filter(({ address }) => address !== ''),
     nodes: yield* readNodes(asList(reading.nodes), previous?.nodes, readNode),
     services: yield* readServices(asList(reading.services), previous?.services, raw =>
       readService(raw, reading.sharedPaths),

@@ -6,7 +6,6 @@ import { asCount, asLabels, asList, asNumber, asObject, asText, asTexts } from '
 /** The settings of the whole swarm, including its join tokens. */
 export type SwarmSettings = {
   readonly id: string
-  readonly name: string
   readonly labels: Readonly<Record<string, string>>
   /** Milliseconds since 1970, by the managers' clocks. */
   readonly createdAt: number
@@ -58,7 +57,6 @@ export function readSwarmSettings(answer: unknown): SwarmSettings | null {
   const tokens = asObject(swarm.JoinTokens)
   return {
     id,
-    name: asText(spec.Name),
     labels: asLabels(spec.Labels),
     createdAt: parseTime(asText(swarm.CreatedAt)),
     updatedAt: parseTime(asText(swarm.UpdatedAt)),

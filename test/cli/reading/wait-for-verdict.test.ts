@@ -40,7 +40,7 @@ class Status {
     this.app = new App({ hosts, hostTimeouts })
     this.clock = new HeldClock(this.app.now)
     const at = (host: number) => {
-      const answer = silent.includes(hosts[host] ?? '') ? REFUSED : { ok: true, value: { roundTripMs: 1 } }
+      const answer = silent.includes(hosts[host] ?? '') ? REFUSED : { ok: true, value: null }
       return { timeouts: TIMEOUTS, ping: async () => answer } as unknown as Engine
     }
     const subscribe = (listener: Listener) => {

@@ -21,7 +21,6 @@ test('converts the answers of an engine to a snapshot', () => {
   assert.equal(snapshot.engineVersion, '28.2.2')
   assert.equal(snapshot.apiVersion, '1.50')
   assert.deepEqual(snapshot.self, { nodeId: 'node-m1', name: 'm1', address: '10.0.0.1', state: 'active' })
-  assert.deepEqual(snapshot.remoteManagers, [{ nodeId: 'node-m1', address: '10.0.0.1:2377' }])
 })
 
 test('a node that has just joined has no description', () => {
@@ -146,7 +145,6 @@ test('an engine without a quorum has no cluster ID', () => {
   const Swarm = { Cluster: { ID: '', Spec: { Labels: null, Orchestration: {} } }, RemoteManagers: null }
   const snapshot = readSnapshot(apiReading({ info: apiInfo({ Swarm }) }))
   assert.equal(snapshot.clusterId, '')
-  assert.deepEqual(snapshot.remoteManagers, [])
 })
 
 /** Random JSON in each part of a reading. Many keys are real ones, so that all functions are reached. */
