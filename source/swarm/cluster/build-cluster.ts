@@ -12,7 +12,7 @@ import { runToEnd } from '../../basics/steps.ts'
 import { compareNaturally, compareTexts } from '../../basics/text.ts'
 import { affectsTimes, dateSlotsOf, listDependentOnNode, listDependentOnService } from '../life/date-tasks.ts'
 import { createNodeNames, type Node } from '../snapshot/node.ts'
-import { isJob, type Service } from '../snapshot/service.ts'
+import { hasSlotPerNode, isJob, type Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Task } from '../snapshot/task.ts'
 import { listOutdatedAbsences } from './absent-node.ts'
@@ -188,7 +188,7 @@ function* updateServices(
     ...services.map(idOfChange),
     ...byService.changedKeys,
     ...collectFromTasks(nodes, before.tasksByNode, task => task.serviceId),
-    ...(nodes.length === 0 ? [] : snapshot.services.filter(isGlobal).map(idOf)),
+    ...(nodes.length === 0 ? [] : snapshot.services.filter(hasSlotPerNode).map(idOf)),
     ...listClockDependent(before.services)
       .filter(entry => hasOutdatedKind(entry, snapshot.takenAt))
       .map(({ service }) => service.id),
@@ -204,8 +204,6 @@ function* updateServices(
 
 export const compareServices = ({ service: a }: ClusterService, { service: b }: ClusterService): number =>
   compareNaturally(a.name, b.name) || compareTexts(a.id, b.id)
-
-const isGlobal = ({ mode }: Service): boolean => mode.kind === 'global' || mode.kind === 'global-job'
 
 /** Collects an ID from each task of the changed nodes or services. Tasks that changed too need not be in `groups`. */
 function collectFromTasks(

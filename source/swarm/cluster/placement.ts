@@ -3,6 +3,7 @@ import { type Constraint, meetsConstraints, parseConstraints } from '../rules/co
 import { type PlacementObstacle, preparePipeline } from '../rules/scheduler-filters.ts'
 import type { Node, Resources } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
+import { hasSlotPerNode } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterNode, ClusterService } from './cluster.ts'
 import { readTaskNeeds, toPlacementNode, viewCluster } from './scheduler-view.ts'
@@ -124,7 +125,7 @@ export function findHeadroom({ capacity, manager }: Node): Resources {
  * Swarm creates no task for a global service that no node can take, so nothing is pending. A job or a one-shot service
  * that has run needs no node.
  */
-export const hasNoNode = ({ service: { mode }, kind, desired, slots }: ClusterService): boolean =>
-  (mode.kind === 'global' || mode.kind === 'global-job') &&
+export const hasNoNode = ({ service, kind, desired, slots }: ClusterService): boolean =>
+  hasSlotPerNode(service) &&
   desired === 0 &&
   (kind === 'job' || kind === 'one-shot' ? slots.length === 0 : slots.every(slot => slot.idleReason === null))

@@ -1,6 +1,6 @@
 import type { Groups, ItemChange } from '../../basics/sorted-lists.ts'
 import { compareTexts } from '../../basics/text.ts'
-import { readService, type Service } from '../snapshot/service.ts'
+import { hasSlotPerNode, readService, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { findDatedTogetherInService, findDatedTogetherOnNode, findEndedTogether, findNodeClock } from './node-times.ts'
 import type { ObservedTask } from './task-life.ts'
@@ -74,7 +74,7 @@ export function* dateSlotsOf(
   for (const [id, ofService] of Map.groupBy(outdated, ({ serviceId }) => serviceId)) {
     const [service, tasksOfService] = [findService(id), tasksByService.get(id)]
     if (tasksOfService === undefined) continue
-    const isPerNode = service?.mode.kind === 'global' || service?.mode.kind === 'global-job'
+    const isPerNode = service !== undefined && hasSlotPerNode(service)
     const slotOf = (task: Task) => (service === undefined ? task.id : isPerNode ? task.nodeId : task.slot)
     const keys = new Set(ofService.map(slotOf))
     const surroundings = { service: service ?? REMOVED_SERVICE, tasksOfService, tasksByNode }

@@ -178,6 +178,8 @@ const isObject = (value: unknown) => typeof value === 'object' && value !== null
 /** The tasks of a job end by themselves. Each iteration runs them once. */
 export const isJob = ({ mode }: Service): boolean => mode.kind === 'replicated-job' || mode.kind === 'global-job'
 
+export const hasSlotPerNode = ({ mode }: Service): boolean => mode.kind === 'global' || mode.kind === 'global-job'
+
 /**
  * The label that `docker stack deploy` adds to all objects of a stack. Source: docker/cli
  * cli/compose/convert/compose.go

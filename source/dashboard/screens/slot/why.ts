@@ -27,7 +27,7 @@ import { isStartError } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
-import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
+import { hasSlotPerNode, isJob } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
@@ -266,15 +266,13 @@ function explainMissingTask({ service: entry, slot, cluster, now }: SlotContext)
   if (stopping !== undefined) {
     return `${slot.name} is not needed, and its last task is stopping on ${nodeName(stopping.nodeId)}`
   }
-  const obstacle = isOnEachNode(service) ? explainObstacle(service, slot, cluster) : null
+  const obstacle = hasSlotPerNode(service) ? explainObstacle(service, slot, cluster) : null
   if (obstacle !== null) return obstacle
-  const isTaskMissing = isOnEachNode(service) || isJob(service) || running < desired
+  const isTaskMissing = hasSlotPerNode(service) || isJob(service) || running < desired
   return isTaskMissing && last !== undefined && last.desired !== 'remove'
     ? `${slot.name} is not running. ${explainDownReason(createEndedReason(last, service), nodeName, now)}`
     : `${slot.name} is not needed: ${service.name} ${isScaledToZero(service) ? 'was scaled to 0' : 'has enough tasks'}`
 }
-
-const isOnEachNode = ({ mode }: Service): boolean => mode.kind === 'global' || mode.kind === 'global-job'
 
 /** An old task that does not stop, or a second one that runs. */
 const extraTaskFacts = ({ service, slot, cluster, now }: SlotContext): readonly Fact[] =>
