@@ -86,6 +86,14 @@ test('a begin without room is left out with its end', async () => {
   assert.deepEqual(await drain(), [...many, 'end s0'])
 })
 
+test('the end of a problem without room is left out, also if there is room again', async () => {
+  const { addAlerts, drain } = createQueue()
+  addAlerts(...Array.from({ length: 101 }, (_, index) => `begin s${index}`), 'begin late')
+  await drain()
+  addAlerts('end late', 'end s0')
+  assert.deepEqual((await drain()).slice(101), ['end s0'])
+})
+
 test('a problem without room that gets worse later begins with the new severity', async () => {
   const { addAlerts, drain, sent } = createQueue()
   addAlerts(...Array.from({ length: 101 }, (_, index) => `begin s${index}`), 'begin late')
