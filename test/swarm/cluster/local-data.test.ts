@@ -290,6 +290,15 @@ describe('the rule for where the data is', () => {
   for (const [name, runs, expected] of cases)
     test(`a slot that ${name}: ${expected}`, () => assert.equal(summarise({ tasks: history(...runs) }), expected))
 
+  test('a home of many days is unknown once a gap and the time after it add up to a day', () => {
+    const afterHome = (...runs: Parameters<typeof history>) =>
+      summarise({ tasks: history(['node5', 10 * DAY_MS], ...runs, ['node4', MINUTE_MS]) })
+    assert.equal(afterHome([null, 23 * HOUR_MS]), 'problem, constraint to node5')
+    assert.equal(afterHome([null, 25 * HOUR_MS]), 'tip about both')
+    assert.equal(afterHome([null, 13 * HOUR_MS], ['node4', 12 * HOUR_MS]), 'tip about both')
+    assert.equal(afterHome(['node1', 13 * HOUR_MS], ['node4', 12 * HOUR_MS]), 'tip, constraint to node5')
+  })
+
   test('a late report of the old node counts, unless an update since may have deleted a task', () => {
     const tasks = history(
       ['node5', 2 * DAY_MS, { state: 'failed', exitCode: 255, stateAgoMs: MINUTE_MS }],
