@@ -197,13 +197,22 @@ const problem = unionOf<EngineProblem>({
   configuration: { text },
 })
 
+const startupState = oneOf<StartupState>({
+  new: true,
+  allocated: true,
+  assigned: true,
+  accepted: true,
+  preparing: true,
+  ready: true,
+  starting: true,
+})
 const placed = { nodeId: text, since: timeSchema }
 const isLastRun = z.literal(true).exactOptional()
 const slotState: z.ZodType<SlotState> = z.object({
   slot: text,
   reason: unionOf<SlotState['reason']>({
     pending: { ...placed, error: text },
-    'under-way': { ...placed, state: taskState as z.ZodType<StartupState> },
+    'under-way': { ...placed, state: startupState },
     'waiting-to-start': placed,
     stopping: placed,
     unreported: placed,
