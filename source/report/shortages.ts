@@ -74,7 +74,7 @@ type ShortageHistory = {
 
 /** A period in which a service was below target, either with or without a running slot. */
 type Shortage = {
-  readonly from: number
+  from: number
   /** The time of the first reading that showed it. */
   readonly seenAt: number
   /** How long no task was known to run before that, because a node did not report. */
@@ -135,9 +135,17 @@ function continueShortage(
     history.all.push(history.current)
   }
   const { current } = history
+  if (current.from === current.seenAt && isLeftOnDownNode(current.task, entry, diff.after))
+    current.from = Math.min(current.from, Math.max(reading.at - MISSED_HEARTBEATS_MS, history.all.at(-2)?.to ?? 0))
   if (counts.missing > current.worst.missing) current.worst = { ...counts, at: reading.at }
   current.origin ||= explainEnd(current.task, service, diff.after)
   current.fault ||= formatShortageCause({ service, slots: slots.filter(hasFault) }, diff.after)
+}
+
+/** An update can replace the task of a dead node before Swarm marks the node as down. The task has then ended earlier. */
+function isLeftOnDownNode(task: Task | undefined, { slots }: ClusterService, { nodeById }: ComparableCluster): boolean {
+  if (task === undefined || nodeById.get(task.nodeId)?.node.state !== 'down') return false
+  return slots.some(({ tasks }) => tasks.some(({ id, state }) => id === task.id && state === 'running'))
 }
 
 const isDatedInTime = (task: Task): boolean => task.lostWith === null && !mayHaveEndedWithEngine(task)

@@ -100,6 +100,14 @@ test('the restarts of a worker that exits with 0 are one line, and no failures',
   assert.doesNotMatch(report, /failure|failed|failing/)
 })
 
+test('an outage begins with the loss of its node, also if an update replaces the task before Swarm notices', async context => {
+  const seen = watch(context)
+  seen.swarm.create(serviceSpec('db', { image: 'app:1', ports: [5432], constraints }))
+  seen.pass(58, 2).swarm.strike('node2', 'poweroff')
+  seen.pass(8, 2).swarm.changeService('db', withContainer({ Image: 'slow:1' }))
+  assert.match(await seen.pass(20, 2).report(), /- 12:00:59, critical, .*`db: 0 of 1 running/)
+})
+
 test('an outage that began in a time without data has its range', async context => {
   const seen = watch(context, 0)
   seen.swarm.create(serviceSpec('db', { image: 'app:1', ports: [5432] }))

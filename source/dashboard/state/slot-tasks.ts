@@ -89,6 +89,7 @@ export function findSlotLives(
     service,
     tasksByNode,
     tasksByService,
+    reading?.cluster.snapshot.swarm.historyLimit ?? 0,
     taskHistory.gaps,
     taskHistory.nodeAbsences,
     staleSince,
@@ -132,13 +133,14 @@ const findLivesOnce = memoizeLast(
     service: Service,
     tasksByNode: Groups<Task>,
     tasksByService: Groups<Task>,
+    historyLimit: number,
     gaps: readonly Period[],
     absences: NodeAbsences,
     staleSince: number | null,
   ) =>
     findLives(
       tasks,
-      { service, tasksByNode, tasksOfService: tasksByService.get(service.id) ?? NO_TASKS },
+      { service, tasksByNode, tasksOfService: tasksByService.get(service.id) ?? NO_TASKS, historyLimit },
       staleSince === null ? gaps : [...gaps, { from: staleSince, to: Number.POSITIVE_INFINITY }],
       task => findSilence(absences, task),
     ),

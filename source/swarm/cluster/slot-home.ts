@@ -4,7 +4,7 @@ import { sum } from '../../basics/amounts.ts'
 import { DAY_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { MAX_REPORT_DELAY_MS, SLACK_MS } from '../life/node-times.ts'
 import { hasEndedByItself } from '../life/outcome.ts'
-import { findEnding, findStart, type PlacedTask, placeTask } from '../life/task-times.ts'
+import { findEnding, findStart, mayHaveOutlastedSuccessor, type PlacedTask, placeTask } from '../life/task-times.ts'
 import type { Mount } from '../snapshot/mount.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, Slot } from './cluster.ts'
@@ -36,7 +36,8 @@ export function listStays(
     .filter(task => stop === null || task === slot.liveTask || task.createdAt >= beganAt)
     .toSorted((one, other) => one.createdAt - other.createdAt)
   const tasksOfService = cluster.tasksByService.get(service.id) ?? []
-  const surroundings = { service, tasksOfService, tasksByNode: cluster.tasksByNode }
+  const { historyLimit } = cluster.snapshot.swarm
+  const surroundings = { service, tasksOfService, tasksByNode: cluster.tasksByNode, historyLimit }
   const firstAt = tasks[0]?.createdAt ?? beganAt
   const periods = [
     ...(stop === null ? [] : [stop]),
@@ -110,7 +111,7 @@ function listPeriods(
   const start = findStart(placed, ending)
   const now = cluster.snapshot.takenAt
   const endAt = ending === null && task.desired === 'running' ? now : Math.min(ending?.latest ?? now, task.updatedAt)
-  const hasGap = mayLackSuccessor(placed, entry, cluster)
+  const hasGap = mayLackSuccessor(placed, entry)
   const isEndCertain = !hasGap || hasReliableEndTime(task, cluster)
   const gap = hasGap ? [createGap(isEndCertain ? endAt : task.createdAt, slot[index + 1]?.createdAt ?? now)] : []
   if (start === null || predatesMounts(task, slot.at(-1) ?? task, mounts)) return gap
@@ -134,11 +135,8 @@ function hasReliableEndTime({ nodeId, state, updatedAt }: Task, { nodeById }: Cl
  * Whether Swarm may have deleted the task that replaced this one. A scale to 0 deletes the running task. A full history
  * loses the ended task with the oldest report, and so keeps a task whose node was away or has restarted.
  */
-function mayLackSuccessor(
-  { task, slot, index }: PlacedTask,
-  { service, desired }: ClusterService,
-  { snapshot }: Cluster,
-): boolean {
+function mayLackSuccessor(placed: PlacedTask, { service, desired }: ClusterService): boolean {
+  const { task, slot, index } = placed
   const next = slot[index + 1]
   if (next === undefined) return desired === 0
   // Swarm changes a task when it creates its successor, and again when the task has stopped.
@@ -146,10 +144,7 @@ function mayLackSuccessor(
   if (delayMs < -SLACK_MS) return task.desired !== 'running'
   const usualMs = hasEndedByItself(task) ? MAX_RESTART_MS : task.template.stopGraceMs + MAX_REPORT_DELAY_MS
   if (delayMs < usualMs || task.nodeId === next.nodeId) return false
-  const { maxAttempts } = service.settings.restart
-  const limit = maxAttempts > 0 ? maxAttempts + 1 : snapshot.swarm.historyLimit
-  const mayHaveOutlasted = index === 0 || slot.some(({ createdAt }) => createdAt > task.updatedAt)
-  return service.updatedAt > next.createdAt - SLACK_MS || (limit >= 0 && slot.length >= limit && mayHaveOutlasted)
+  return service.updatedAt > next.createdAt - SLACK_MS || mayHaveOutlastedSuccessor(placed, task.updatedAt)
 }
 
 /** From the creation of its successor to the last change of a task that has ended by itself. */

@@ -120,7 +120,7 @@ const MIN_LATER_TASKS = 10
 
 function findLife(observed: ObservedTask, placed: PlacedTask): OwnLife {
   const { task, removedAt } = observed
-  const ending = findEnding(placed)
+  const ending = doubtLateStop(placed, findEnding(placed))
   const start = findStart(placed, ending)
   const lostAt = findLoss(observed, placed, ending)
   const lastAt = lostAt === null ? ending?.latest : findEndOfLoss(placed)
@@ -195,17 +195,30 @@ function findLoss({ nodeLostAt }: ObservedTask, placed: PlacedTask, ending: Task
  * Swarm does not replace the task of a global service while its node is down, nor one whose successor is starting. The
  * node reports it together with tasks that Swarm has replaced, and their times show when the node was lost.
  */
-function findLossOfNeighbours({ task, tasksByNode }: PlacedTask): number | null {
+function findLossOfNeighbours(placed: PlacedTask): number | null {
+  if (!mayHaveEndedWithEngine(placed.task)) return null
+  const lost = listLateNeighbours(placed).filter(({ exitCode }) => exitCode === EXIT_UNKNOWN)
+  return lost.length === 0 ? null : lost.reduce((first, { stateAt }) => Math.min(first, stateAt), NEVER)
+}
+
+/** The stop of a global task has no successor that dates it. It is unknown if the node reported it with older ends. */
+function doubtLateStop(placed: PlacedTask, ending: TaskEnding | null): TaskEnding | null {
+  const { task, service } = placed
+  if (ending === null || !isExact(ending) || task.state !== 'shutdown' || service.mode.kind !== 'global') return ending
+  const isLate = listLateNeighbours(placed).some(({ state }) => isTerminal(state))
+  return isLate ? { ...ending, earliest: task.createdAt } : ending
+}
+
+/** The tasks that a node reported together with an unwatched end, although their states had begun earlier. */
+function listLateNeighbours({ task, tasksByNode }: PlacedTask): readonly Task[] {
   const { at, earlier } = task.sighting
-  if (earlier !== null || !mayHaveEndedWithEngine(task)) return null
-  const lost = (tasksByNode.get(task.nodeId) ?? []).filter(
+  if (earlier !== null) return []
+  return (tasksByNode.get(task.nodeId) ?? []).filter(
     other =>
-      other.exitCode === EXIT_UNKNOWN &&
       Math.abs(other.sighting.at - at) <= SLACK_MS &&
       other.stateAt > task.createdAt &&
       other.stateAt < task.stateAt - SLACK_MS,
   )
-  return lost.length === 0 ? null : lost.reduce((first, { stateAt }) => Math.min(first, stateAt), NEVER)
 }
 
 /** A lost task has its slot until another task takes it, or until the node is back. */

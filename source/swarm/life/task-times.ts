@@ -28,6 +28,8 @@ export type Surroundings = {
   readonly service: Pick<Service, 'createdAt' | 'settings' | 'mode'>
   readonly tasksOfService: readonly Task[]
   readonly tasksByNode: Groups<Task>
+  /** The swarm's limit for the tasks of a slot. It affects only the earliest time of an end. Left out: no limit. */
+  readonly historyLimit?: number
 }
 
 /** A task in its slot. `slot`: all known tasks of the slot, oldest first. */
@@ -35,13 +37,14 @@ export type PlacedTask = Surroundings & { readonly task: Task; readonly slot: re
 
 /** Lists the fields, because spreading them is several times slower. */
 export const placeTask = (
-  { service, tasksOfService, tasksByNode }: Surroundings,
+  { service, tasksOfService, tasksByNode, historyLimit = NO_LIMIT }: Surroundings,
   slot: readonly Task[],
   index: number,
 ): PlacedTask => ({
   service,
   tasksOfService,
   tasksByNode,
+  historyLimit,
   slot,
   index,
   task: slot[index] as Task,
@@ -91,9 +94,22 @@ function boundLateReport(placed: PlacedTask, reported: Bounds, releasedAt: numbe
   }
   const isLost = task.state !== 'rejected' && (wasSeenReleased || (task.exitCode === EXIT_UNKNOWN && isReleaseKnown))
   if (isLost) return { earliest: releasedAt, latest: releasedAt, isLost }
-  // The end was dated again. A restart shows when it was; an update only shows that it was before.
-  if (!isRestarted) return { earliest: task.createdAt, latest: releasedAt, isLost }
+  // The end was dated again. A restart shows when it was; an update or a later restart only shows that it was before.
+  if (!isRestarted || mayHaveOutlastedSuccessor(placed, reported.earliest))
+    return { earliest: task.createdAt, latest: releasedAt, isLost }
   return { earliest: releasedAt - (mayHaveEndedWithEngine(task) ? USUAL_REBOOT_MS : 0), latest: releasedAt, isLost }
+}
+
+/**
+ * Whether Swarm may have deleted the successor of a task that was reported late. When Swarm creates a task in a full
+ * history, it deletes the ended task with the oldest report.
+ * Source: moby/swarmkit manager/orchestrator/taskreaper/task_reaper.go (tick)
+ */
+export function mayHaveOutlastedSuccessor(placed: PlacedTask, reportedAt: number): boolean {
+  const { slot, index, service, historyLimit = NO_LIMIT } = placed
+  const { maxAttempts } = service.settings.restart
+  const limit = maxAttempts > 0 ? maxAttempts + 1 : historyLimit
+  return limit >= 0 && slot.length >= limit && (index === 0 || slot.some(({ createdAt }) => createdAt > reportedAt))
 }
 
 /** The time of an unwatched end may be that of an engine's start. Swarm keeps no trace of how long the engine was off. */
@@ -180,7 +196,7 @@ function findLater({ slot, index }: PlacedTask, matches: (task: Task, index: num
 /** The task that was created because this one ended. A slot can have an old and a new version that are both restarted. */
 function findReplacement(placed: PlacedTask): Task | null {
   const { task, slot, index } = placed
-  if (!isTerminal(task.state) || (mayHaveEndedWithEngine(task) && isSameProgram(task, slot[index + 1] ?? null)))
+  if (!isTerminal(task.state) || (isSameProgram(task, slot[index + 1] ?? null) && mayBeDatedByEngineStart(placed)))
     return null
   const endedAt = dateState(placed, task.sighting).latest
   const isStopped = !hasEndedByItself(task)
@@ -191,6 +207,13 @@ function findReplacement(placed: PlacedTask): Task | null {
     later => isTooLate(later) || (later.createdAt >= since && (!isStopped || isSameProgram(task, later))),
   )
   return found === null || isTooLate(found) || isDatedTogether(placed) ? null : found
+}
+
+/** An engine that starts reports its dead tasks, and dates the tasks again that had ended before. */
+function mayBeDatedByEngineStart({ task, slot }: PlacedTask): boolean {
+  const { at, earlier } = task.sighting
+  const isReportedWith = (other: Task) => other.nodeId === task.nodeId && Math.abs(other.sighting.at - at) <= SLACK_MS
+  return (earlier === null ? slot : [task]).some(other => mayHaveEndedWithEngine(other) && isReportedWith(other))
 }
 
 /** A task that Swarm has stopped does not show whether it ran, except by its age. */
@@ -325,6 +348,7 @@ const isDatedTogether = ({ task, tasksByNode, tasksOfService }: PlacedTask): boo
   findDatedTogetherOnNode(tasksByNode.get(task.nodeId) ?? NO_TASKS).has(task.id) ||
   findDatedTogetherInService(tasksOfService).has(task.id)
 
+const NO_LIMIT = -1
 const NO_TASKS: readonly Task[] = []
 
 /**

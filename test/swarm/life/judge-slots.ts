@@ -51,7 +51,6 @@ function createJudge(played: Played, listed: readonly Task[], hasWatched: boolea
     const { at, moment, life, slot, tasks } = cell
     const isUnseen = !hasWatched || !seconds.get(at)?.isAnswered
     if (isUnseen && isShiftedByHiddenClock(cell)) return false
-    if (!hasWatched && isCrashDatedAgain(cell)) return false
     if (moment === 'unknown' && isStoppedAtStart(cell)) return false
     if (moment === 'unknown' && !hasWatched) return !(isStartUnknown(cell) || isEndUnknown(cell))
     if (moment === 'unknown' || moment === 'lost') {
@@ -60,6 +59,7 @@ function createJudge(played: Played, listed: readonly Task[], hasWatched: boolea
     }
     if (moment === 'failed') {
       const failedAt = findFirst(second => second.failedTasks.has(life.task.id)) ?? at
+      if (!hasWatched && isFailureAfterUnknownTime(cell, failedAt)) return false
       return Math.abs(failedAt - at) > TOLERANCE_S && !between(failedAt - 1, failedAt + 1).some(isSilent(cell))
     }
     if (moment === 'running' || moment === 'stopping') {
@@ -133,11 +133,12 @@ function createJudge(played: Played, listed: readonly Task[], hasWatched: boolea
     return task.slot === 0 && task.state === 'shutdown' && isUpdated && near(cell).some(isSilent(cell))
   }
 
-  /** An engine has dated an old crash again at its restart. With start-first, the successor then looks like that of an update. */
-  const isCrashDatedAgain = (cell: Cell) =>
-    cell.slot.startsWith('api ') &&
-    near(cell).some(isSilent(cell)) &&
-    (findFirst(second => second.failedTasks.has(cell.life.task.id)) ?? cell.at) < cell.at - HEARTBEATS_S
+  /** Nothing dates a failure whose successor Swarm has deleted. Its symbol ends an unknown time that has to include it. */
+  function isFailureAfterUnknownTime({ at, life: { task, phases } }: Cell, failedAt: number): boolean {
+    const last = phases.at(-1)
+    const isIncluded = last?.doing === 'unknown' && last.from <= EPOCH_MS + failedAt * 1000 && failedAt <= at
+    return isIncluded && !listed.some(({ id }) => id === successors.get(task.id))
+  }
 
   /** A task needed more than the usual time to start, and no reading had its start by a right clock. */
   function isLongStart({ at, life }: Cell): boolean {

@@ -62,6 +62,9 @@ export class RemoteApp {
   catchUp(): this {
     const { app } = this
     this.reading = null
+    // The simulator sends no end for the event stream of an engine that stops: its server closes the socket.
+    for (const [host, machine] of this.#route.machines.entries())
+      if (!this.#isOn(machine)) this.#readers[host] = new SimulatedReader(this.#swarm, machine)
     if (this.isAsleep) return this
     const ms = this.#now - app.now
     if (ms > 1000) app.pause(ms)
@@ -81,6 +84,10 @@ export class RemoteApp {
     return Math.round(epochMs + now)
   }
 
+  #isOn(machine: string): boolean {
+    return this.#swarm.simulator.world.machines[machine]?.power === 'on'
+  }
+
   #has(fault: string): boolean {
     return this.#now < (this.#faults.get(fault) ?? 0)
   }
@@ -92,8 +99,7 @@ export class RemoteApp {
     const [machine, waitedMs] = [this.#route.machines[host] ?? '', this.#now - call.sentAt]
     const send = event => this.app.happen({ requestId, host, ...event }) !== null
     const fail = problem => send({ kind: kind === 'read' ? 'reading-failed' : `${kind}-failed`, problem })
-    const isOn = simulator.world.machines[machine]?.power === 'on'
-    if (!isOn || ['cut', 'offline', `silence ${host}`].some(fault => this.#has(fault))) {
+    if (!this.#isOn(machine) || ['cut', 'offline', `silence ${host}`].some(fault => this.#has(fault))) {
       this.#logins.delete(host)
       this.#readers[host] = new SimulatedReader(this.#swarm, machine)
       const hasFailed = this.#has('offline') || (kind === 'probe' && waitedMs >= PROBE_LIMIT_MS)

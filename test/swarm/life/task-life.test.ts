@@ -146,6 +146,41 @@ describe('a dashboard that starts after the event', () => {
     assert.equal(drawGlobal(ofNode), '~~~~~~~~~~~~~~~~~~~~~~~~~~~x+#')
   })
 
+  test('does not know when a global task stopped if its node reported that with an older end', () => {
+    const services = [apiService({ name: 'api', mode: { Global: {} } }), apiService({ name: 'db' })]
+    const drawGlobal = (replacedAgo: number) => {
+      const tasks = [
+        task({ state: 'shutdown', slot: 0, created: 600, at: 20 }),
+        task({ state: 'shutdown', service: 'db', id: 'old', created: 600, at: 20 }),
+        task({ service: 'db', node: 'w2', created: replacedAgo, at: 15 }),
+      ]
+      return draw(findApiLives(stateOf({ reading: reading(0, tasks, { services }) }), nodeIdOf('w1'))).trimEnd()
+    }
+    assert.equal(drawGlobal(100), '~~~~~~~~~~~~~~~~~~~~~~~~~~|')
+    assert.equal(drawGlobal(22), '##########################|')
+  })
+
+  test('does not know the time of a crash that was dated again, if Swarm may have deleted its successor', () => {
+    const drawCrash = (...created: number[]) => {
+      const later = created.map((ago, index) =>
+        task({ node: 'w2', created: ago, ...(index < created.length - 1 && crashed), at: created[index + 1] ?? 1 }),
+      )
+      return draw(livesOf([task({ ...crashed, created: DAY_SECONDS, at: 30 }), ...later])).slice(0, 11)
+    }
+    assert.equal(drawCrash(100, 70, 20), '##########x')
+    assert.equal(drawCrash(100, 70, 40, 20), '~~~~~~~~~~x')
+  })
+
+  test('dates a crash by its restart with start-first too, if the engine has dated it again', () => {
+    const services = [apiService({ name: 'api', updateOrder: 'start-first' })]
+    const tasks = [
+      task({ ...crashed, created: DAY_SECONDS, at: 51 }),
+      task({ state: 'failed', error: 'No such container: api.1.x', created: 100, at: 50 }),
+      task({ created: 50, at: 44 }),
+    ]
+    assert.deepEqual(listTimes(livesOf(tasks, { services })), [100, 50, 44])
+  })
+
   test('knows that a node which missed a new leader was silent for 30 s more', () => {
     const drawDown = (message: string) => {
       const nodes = [apiNode({ name: 'w1', state: 'down', message, updatedAgoMs: 50 * SECOND_MS })]

@@ -35,8 +35,20 @@ const UNSEEN_RETURN = {
   ],
 } as const
 
+/** node3 dates a crash of web again. The next crashes fill the history, and Swarm deletes the successor of that task. */
+const DELETED_SUCCESSOR = {
+  seed: 996,
+  clockS: 30,
+  steps: [
+    { change: { kind: 'update', service: 'web', image: 'shaky:1' }, pauseS: 10 },
+    { change: { kind: 'crash', service: 'web' }, pauseS: 10 },
+    { change: { kind: 'poweroff', machine: 'node4', seconds: 120 }, pauseS: 70 },
+    { change: { kind: 'stop', machine: 'node3', seconds: 5 }, pauseS: 45 },
+  ],
+} as const
+
 /** One history can be mostly unknown to a latecomer. In this many, about a tenth of the running time is, with any seed. */
-const USUAL_RUNS = 16
+const USUAL_RUNS = 17
 
 test('the slots and the summaries show what really ran, for a dashboard that watched and for one that starts afterwards', async () => {
   const counts = { watcher: {}, latecomer: {} } as Record<'watcher' | 'latecomer', Record<string, number>>
@@ -57,7 +69,7 @@ test('the slots and the summaries show what really ran, for a dashboard that wat
       ]
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
-    { ...seeded(USUAL_RUNS), examples: [[SLOW_REPLACEMENT], [UNSEEN_RETURN]], endOnFailure: true },
+    { ...seeded(USUAL_RUNS), examples: [[SLOW_REPLACEMENT], [UNSEEN_RETURN], [DELETED_SUCCESSOR]], endOnFailure: true },
   )
   if (historyCount >= USUAL_RUNS) {
     for (const { running = 0, unknown = 0 } of Object.values(counts))
