@@ -1,8 +1,9 @@
 import type { Terminal } from '../helpers/terminal/terminal.ts'
 import type { Report } from './figures.ts'
+import { type Build, besideOtherBuild, withBuilds } from './other-build.ts'
 import { lookAt, memoryMb, memoryOfAllMb, pause } from './processes.ts'
 import { promised } from './promises.ts'
-import { SECONDS } from './settings.ts'
+import { OTHER_BUILD, SECONDS } from './settings.ts'
 import { openDashboard, startWatchLoop, type Watched } from './watched.ts'
 
 /** With more tasks, the `watch` loop would block the simulator's only thread until the dashboard changes hosts. */
@@ -41,6 +42,17 @@ export async function benchRest(report: Report, watched: Watched): Promise<void>
   const remark = `the \`watch\` loop at most: ${theirs.maxMb} MB`
   report({ what: 'memory at rest', value: restMb, unit: 'MB', remark, bar: promised(watched, 'memory') })
   report({ what: 'memory at most', value: peakMb, unit: 'MB', bar: promised(watched, 'peak') })
+  if (OTHER_BUILD !== null) await withBuilds(builds => compareBuilds(report, watched, builds))
+}
+
+/** The builds run at the same time, so that both meet the same load. */
+async function compareBuilds(report: Report, watched: Watched, builds: readonly Build[]): Promise<void> {
+  const dashboards: Terminal[] = []
+  for (const build of builds) dashboards.push(await openDashboard(watched, build))
+  const rests = await Promise.all(dashboards.map(dashboard => measureRest(dashboard, watched)))
+  for (const dashboard of dashboards) await dashboard.close()
+  const percents = rests.map(rest => rest.cpuPercent)
+  report({ what: 'processor time of both builds', unit: '% of a core', ...besideOtherBuild(percents) })
 }
 
 /** In the first minute V8 still compiles code. That shows only on real engines, where the rest costs very little. */
