@@ -10,8 +10,6 @@ import { openScreen, type Screen } from '../helpers/rendering/memory-screen.tsx'
 import { hostileText } from '../helpers/texts/hostile-text.ts'
 import { stateWithText } from '../helpers/texts/state-with-text.ts'
 
-/** Otherwise the charts would appear between two frames that are compared. */
-
 const SIZES = [
   [80, 24, false],
   [120, 36, false],
@@ -60,6 +58,8 @@ for (const [size, [columns, rows, isAscii]] of SIZES.entries()) {
       if (index % 2 !== size % 2) continue
       const texts = hostileText
         .filter(text => view.screen.kind !== 'logs' || !text.includes('\t'))
+        // The details of a finding leave out a line break before a space.
+        .filter(text => view.focus !== 'doctor' || !/[\n\r\u2028] /.test(text))
         .filter(text => isMasked(text) === isMasked(fillText(text, isAscii)))
       const property = fc.asyncProperty(texts, async text => {
         const harmless = stateWithText(fillText(text, isAscii), { columns, rows, view })
