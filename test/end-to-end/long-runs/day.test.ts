@@ -39,6 +39,8 @@ describe('with a monkey at the keys', () => {
       day.app.pass(MINUTE_MS)
       day.settle()
       if (minute % 60 === 59) {
+        // A terminal that is too small ignores these keys.
+        day.app.happen({ kind: 'resized', columns: 120, rows: 36 })
         day.app.press(...HOME)
         const { services } = liveStateOf(day.app.state).swarm.taskHistory
         assert.ok(services.size < 10, `${services.size} services are remembered, and there were never more than five`)
@@ -68,7 +70,10 @@ describe('with a monkey at the keys', () => {
         for (const event of eventsOf(deeds.next().value, program.state())) await program.dispatch(event)
         await program.pass(300)
       }
-      for (const key of HOME) await program.dispatch({ kind: 'key-pressed', key })
+      await program.dispatch({ kind: 'resized', columns: 120, rows: 36 })
+      // The monkey may have switched measuring on.
+      const stopMeasuring = program.state().ui.preferences.isMeasuring ? [...':measure', 'enter'] : []
+      for (const key of [...HOME, ...stopMeasuring]) await program.dispatch({ kind: 'key-pressed', key })
       // Connections to nodes close after three idle minutes.
       const isCounted = round % 3 === 2
       await program.pass(isCounted ? 190_000 : 10_000)
