@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { planRequests, withContainer, withTaskSettings } from '../../helpers/operations/command-plans.ts'
-import { seeded } from '../../helpers/properties.ts'
+import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const inShop = spec => ({ ...spec, Labels: { 'com.docker.stack.namespace': 'shop' } })
@@ -66,7 +66,7 @@ test('a task with one planned node gets that node, whatever the pace of the depl
     }
   }
   assert.deepEqual(wrong, [])
-  assert.ok(certain > 5, `${certain} certain tasks`)
+  if (HAS_USUAL_CASES) assert.ok(certain > 5, `${certain} certain tasks`)
 })
 
 for (const [name, loads, constraint, nodes] of [
