@@ -41,6 +41,9 @@ const textProps = someOf({
   wrap: fc.constantFrom('wrap', 'truncate', 'truncate-middle'),
 })
 
+/** If boxes can't shrink enough, Yoga may make one of them millions of cells wide, and both Inks run out of memory. */
+const MAX_WIDTH = 100
+
 const boxProps = someOf({
   flexDirection: fc.constantFrom('row', 'column'),
   width: between(4, 16),
@@ -56,7 +59,7 @@ const boxProps = someOf({
   overflowY: fc.constantFrom('hidden', 'visible'),
   contentOffsetX: between(0, 2),
   contentOffsetY: between(0, 1),
-})
+}).map(props => ({ ...props, maxWidth: MAX_WIDTH }))
 
 /** `frame` makes the same function give another result for the same text. */
 let frame = 0
