@@ -48,12 +48,14 @@ export async function compareSummaries(played: Played, counts: Record<string, nu
     const listed = problems
       .filter(({ object, isOutage }) => isOutage && 'name' in object && object.name === name)
       .map(({ firstAt, lastAt, isMinimum }) => ({ from: toSecond(firstAt), to: toSecond(lastAt), isMinimum }))
-    const invented = listed.filter(({ from, to }) =>
-      (to - from > HEARTBEATS_S + TOLERANCE_S
-        ? between(from + HEARTBEATS_S, to - TOLERANCE_S)
-        : between(from, to)
-      ).every(second => second.serving.has(name)),
-    )
+    const isServing = (second: Second) => second.serving.has(name)
+    const invented = listed.filter(({ from, to }) => {
+      const isLong = to - from > HEARTBEATS_S + TOLERANCE_S
+      const judged = isLong ? between(from + HEARTBEATS_S, to - TOLERANCE_S) : between(from, to)
+      // A recovery that no reading has shown does not split an outage, if the service is down before and after it.
+      const isDownAtBothEnds = [from, to].every(at => !between(at - TOLERANCE_S, at + TOLERANCE_S).every(isServing))
+      return judged.every(isServing) && !(isDownAtBothEnds && !judged.some(({ isAnswered }) => isAnswered))
+    })
     const firstRunAt = [...seconds].find(([, { up }]) => up.has(name))?.[0] ?? Number.POSITIVE_INFINITY
     const falseAllClear = [...seconds].filter(
       ([at, { isAllClear }]) =>
