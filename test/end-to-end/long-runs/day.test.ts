@@ -98,7 +98,12 @@ async function dayScenario(): Promise<Scenario> {
 
 function perform(day: AppOnSwarm, deed: UserAction): void {
   if (deed.kind === 'rest') day.app.now += deed.ms
-  for (const event of eventsOf(deed, day.app.state)) day.app.happen(event)
+  for (const event of eventsOf(deed, day.app.state)) {
+    const before = day.app.state
+    day.app.happen(event)
+    // The monkey may choose to quit in the menu of the help.
+    if (before.ui.isHelpOpen && day.app.state.ui.isQuitting) day.app.state = before
+  }
   day.settle()
 }
 
