@@ -13,6 +13,8 @@ type TaskGroup = {
   readonly compare: (one: CandidateNode, other: CandidateNode) => number
   /** Like `compare`, without the tasks of other services. */
   readonly compareSpread: (one: CandidateNode, other: CandidateNode) => number
+  /** The recent failures for which the scheduler avoids a node; 0 if it does not. */
+  readonly countFailures: (nodeId: string) => number
   /** Assigns the next task and counts it at once, because the next choice depends on the usage. */
   readonly assignNext: (nodeId: string) => void
   /** IDs of all nodes that Swarm could have chosen; null unless the world logs random choices. */
@@ -44,14 +46,13 @@ export function placeTaskGroup(
   const ringStart = drawBelow(world.random, Math.max(1, candidates.length))
   const ring = [...candidates.slice(ringStart), ...candidates.slice(0, ringStart)]
   let placed = 0
-  const compareSpread = createSpreadComparison(
-    sample,
-    countRecentFailuresByNode(world, swarm.leaderMemory.scheduler, sample),
-  )
+  const countFailures = countRecentFailuresByNode(world, swarm.leaderMemory.scheduler, sample)
+  const compareSpread = createSpreadComparison(sample, countFailures)
   const group: TaskGroup = {
     pipeline,
     compare: (one, other) => compareSpread(one, other) || one.usage.activeTasks - other.usage.activeTasks,
     compareSpread,
+    countFailures,
     assignNext: nodeId => {
       const task = tasks[placed++]
       if (task !== undefined) assign(task, nodeId)
@@ -119,6 +120,8 @@ function placeInLeaf(group: TaskGroup, candidates: readonly CandidateNode[], cou
   }
   const placed = placeOnNodes({ ...group, assignNext }, contenders, count)
   for (const [nodeId, rank] of ranks) if (taken.has(rank)) possibleNodeIds.add(nodeId)
+  // An avoided node may still be the best: a reading lacks the failures on other nodes whose tasks Swarm has deleted.
+  for (const { node } of passing) if (group.countFailures(node.id) > 0) possibleNodeIds.add(node.id)
   return placed
 }
 

@@ -36,6 +36,18 @@ for (const [action, volume, kind] of [
     assert.throws(() => judgeConfirmation({ ...played, question: { risks: [] } }), /No warning/)
   })
 
+test('a task may get a node that the scheduler seems to avoid, because the history lacks failures on other nodes', () => {
+  const slow = { stopsSlowly: true, limit: 'one per node' }
+  const services = [
+    { ...slow, past: 'typo', replicas: 2, constraint: 'node.role==manager' },
+    { past: 'repaired loop', replicas: 3, stopsSlowly: true, volume: 'one name' },
+    { ...slow, past: 'nothing', volume: 'for each slot', isDatabase: true },
+  ]
+  const played = playConfirmation({ seed: 7, action: 'drain', choice: 0, services })
+  judgeConfirmation(played)
+  assert.match(readNotes(played.question), /db.1 and other tasks of db may write to the same data/)
+})
+
 const TIED = { constraint: 'node.hostname==node4' }
 const readNotes = question =>
   summariseQuestion(question)
