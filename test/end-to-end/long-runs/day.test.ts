@@ -22,6 +22,7 @@ import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 const START = Date.UTC(2026, 0, 5, 12)
 const HOME = ['esc', 'esc', 'esc', 'end', '1', 'esc']
+const MEASURE = [...':measure', 'enter']
 const DAY_SCENARIO = fileURLToPath(new URL('../../bench/day.yaml', import.meta.url))
 
 describe('with a monkey at the keys', () => {
@@ -71,8 +72,8 @@ describe('with a monkey at the keys', () => {
         await program.pass(300)
       }
       await program.dispatch({ kind: 'resized', columns: 120, rows: 36 })
-      // The monkey may have switched measuring on.
-      const stopMeasuring = program.state().ui.preferences.isMeasuring ? [...':measure', 'enter'] : []
+      // The monkey may have started to measure, also by opening the trends. Switching off ends both.
+      const stopMeasuring = program.state().ui.preferences.isMeasuring ? MEASURE : [...MEASURE, ...MEASURE]
       for (const key of [...HOME, ...stopMeasuring]) await program.dispatch({ kind: 'key-pressed', key })
       // Connections to nodes close after three idle minutes.
       const isCounted = round % 3 === 2
@@ -102,7 +103,7 @@ function perform(day: AppOnSwarm, deed: UserAction): void {
     const before = day.app.state
     day.app.happen(event)
     // The monkey may choose to quit in the menu of the help.
-    if (before.ui.isHelpOpen && day.app.state.ui.isQuitting) day.app.state = before
+    if (before.ui.navigation.isHelpOpen && day.app.state.ui.isQuitting) day.app.state = before
   }
   day.settle()
 }
