@@ -84,9 +84,9 @@ async function play(t, given) {
     if (disturbance === 'second rotation' && isDisturbed && !first.isBusy())
       await undoRotation(shared.operators[1], 'ops@second')
   }
-  // Nothing continues a graceful drain after a hangup. A lost request of its undo is reported, and is not repeated.
-  const isUndoLost = first.results().some(text => /^undo drain .* stopped .*no answer/.test(text))
-  const mayStayPaused = action === 'drain' && (first.session.isDead || isUndoLost)
+  // Nothing continues a graceful drain after a hangup. Its undo is not repeated if a request is lost, or the user stops it.
+  const isUndoStopped = first.results().some(text => /^undo drain .* stopped .*(no answer|on request)/.test(text))
+  const mayStayPaused = action === 'drain' && (first.session.isDead || isUndoStopped)
   if (!mayStayPaused) shared.judge.judgeNodesAtEnd()
   if (disturbance !== 'none') return
   const troubles = first.app.journal().filter(text => /on hold|stopped after|failed after/.test(text))
