@@ -48,7 +48,7 @@ export type TrackedReading = {
 }
 
 /** The worst problem of an object in one episode. */
-export type RecordedProblem = SwarmProblem & {
+export type RecordedProblem = Omit<SwarmProblem, 'kinds'> & {
   readonly firstAt: number
   readonly lastAt: number
   /** Without breaks. Only an outage includes time in which the swarm did not answer. */

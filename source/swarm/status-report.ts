@@ -2,7 +2,13 @@ import { EXIT_NO_READING, STATUS_EXIT_CODES } from '../basics/exit-codes.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from './cluster/cluster.ts'
 import type { ServiceKind } from './cluster/service-kind.ts'
 import type { Severity } from './doctor/finding.ts'
-import { determineVerdict, type SwarmProblem, type SwarmProblemObject, type Verdict } from './doctor/verdict.ts'
+import {
+  determineVerdict,
+  type ProblemKind,
+  type SwarmProblem,
+  type SwarmProblemObject,
+  type Verdict,
+} from './doctor/verdict.ts'
 import { majorityOf } from './rules/quorum.ts'
 import { decideActivity } from './rules/task-activity.ts'
 import type { UpdateState } from './rules/update-states.ts'
@@ -63,13 +69,12 @@ type ServiceReport = {
   readonly update: string | null
 }
 
-/**
- * `object`: `quorum`, `swarm`, `node w1`, `service api` or `network front`. `text` never changes, because problems have
- * no code and scripts match the text.
- */
 type ProblemReport = {
   readonly severity: Severity
+  /** `quorum`, `swarm`, `node w1`, `service api` or `network front`. */
   readonly object: string
+  readonly kinds: readonly ProblemKind[]
+  /** Scripts may match this too, so the text of an existing problem stays. */
   readonly text: string
 }
 
@@ -148,6 +153,7 @@ export function createNoLeaderReport({
 export const createNoLeaderProblem = (detail: string): SwarmProblem => ({
   severity: 'critical',
   object: { kind: 'quorum' },
+  kinds: ['no-leader'],
   text: `The swarm has no leader${detail && `: ${detail}`}`,
 })
 
@@ -195,9 +201,16 @@ function createServiceReport(entry: ClusterService, update: UpdateState | null):
   }
 }
 
-export const createProblemReport = ({ severity, object, text, jsonText = text }: SwarmProblem): ProblemReport => ({
+export const createProblemReport = ({
+  severity,
+  object,
+  kinds,
+  text,
+  jsonText = text,
+}: SwarmProblem): ProblemReport => ({
   severity,
   object: formatObject(object),
+  kinds,
   text: jsonText,
 })
 

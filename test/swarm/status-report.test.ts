@@ -85,11 +85,22 @@ test('a report contains the quorum, nodes, services and problems', () => {
       },
     ],
     problems: [
-      { severity: 'degraded', object: 'node m3', text: 'm3 is down and unreachable: heartbeat failure' },
-      { severity: 'advice', object: 'quorum', text: 'One more manager down stops the control plane' },
+      {
+        severity: 'degraded',
+        object: 'node m3',
+        kinds: ['manager-down'],
+        text: 'm3 is down and unreachable: heartbeat failure',
+      },
       {
         severity: 'advice',
         object: 'quorum',
+        kinds: ['no-tolerance'],
+        text: 'One more manager down stops the control plane',
+      },
+      {
+        severity: 'advice',
+        object: 'quorum',
+        kinds: ['down-but-counted'],
         text: 'm3: down, and still counted for the majority of 2 until demoted',
       },
     ],
@@ -125,7 +136,12 @@ test('without a leader, the exit code is 2 and the number of managers is the las
     nodes: [],
     services: [],
     problems: [
-      { severity: 'critical', object: 'quorum', text: 'The swarm has no leader: too few managers are online' },
+      {
+        severity: 'critical',
+        object: 'quorum',
+        kinds: ['no-leader'],
+        text: 'The swarm has no leader: too few managers are online',
+      },
     ],
     advice: [],
   })
@@ -134,11 +150,13 @@ test('without a leader, the exit code is 2 and the number of managers is the las
 test('without a leader, the number of managers can be unknown', () => {
   const { quorum, problems } = createNoLeaderReport({ source, time: TIME })
   assert.deepEqual(quorum, { managers: null, reachable: null, majority: null, canLose: null, leader: null })
-  assert.deepEqual(problems, [{ severity: 'critical', object: 'quorum', text: 'The swarm has no leader' }])
+  assert.deepEqual(problems, [
+    { severity: 'critical', object: 'quorum', kinds: ['no-leader'], text: 'The swarm has no leader' },
+  ])
 })
 
-/** Scripts match these texts, because problems have no code. A changed text breaks the scripts. */
-describe('the text of each kind of problem does not change', () => {
+/** Scripts match both. */
+describe('the kinds and the text of a problem do not change', () => {
   const managers = (count: number, overrides: Parameters<typeof apiManager>[1] = {}) =>
     Array.from({ length: count }, (_, index) => apiManager(`m${index + 1}`, { isLeader: index === 0, ...overrides }))
   const three = managers(3)
@@ -156,32 +174,36 @@ describe('the text of each kind of problem does not change', () => {
       'no quorum',
       { nodes: [...managers(1), apiManager('m2', { reachability: 'unreachable' })] },
       [
-        'The leader reaches 1 of 2 managers, and 2 are needed',
-        'Manager m2 is unreachable',
-        '2 managers survive no more losses than 1',
+        'quorum-lost: The leader reaches 1 of 2 managers, and 2 are needed',
+        'manager-unreachable: Manager m2 is unreachable',
+        'even-managers: 2 managers survive no more losses than 1',
       ],
     ],
-    ['one manager', { nodes: managers(1) }, ['There is one manager only: without it nothing can be changed']],
+    [
+      'one manager',
+      { nodes: managers(1) },
+      ['single-manager: There is one manager only: without it nothing can be changed'],
+    ],
     [
       'no manager can be lost',
       { nodes: [...managers(2), apiManager('m3', away)] },
       [
-        'm3 is down and unreachable',
-        'One more manager down stops the control plane',
-        'm3: down, and still counted for the majority of 2 until demoted',
+        'manager-down: m3 is down and unreachable',
+        'no-tolerance: One more manager down stops the control plane',
+        'down-but-counted: m3: down, and still counted for the majority of 2 until demoted',
       ],
     ],
-    ['an even number of managers', { nodes: managers(4) }, ['4 managers survive no more losses than 3']],
-    ['too many managers', { nodes: managers(9) }, ['9 managers make each change slower than 7']],
+    ['an even number of managers', { nodes: managers(4) }, ['even-managers: 4 managers survive no more losses than 3']],
+    ['too many managers', { nodes: managers(9) }, ['too-many-managers: 9 managers make each change slower than 7']],
     [
       'a zone with too many managers',
       { nodes: managers(3, { labels: { zone: 'a' } }) },
-      ['Losing zone a loses the quorum: a m1 m2 m3'],
+      ['one-zone: Losing zone a loses the quorum: a m1 m2 m3'],
     ],
     [
       'a node that is down',
       { nodes: [...three, apiNode({ name: 'w1', state: 'down', message: 'heartbeat failure' })] },
-      ['w1 is down: heartbeat failure'],
+      ['node-down: w1 is down: heartbeat failure'],
     ],
     [
       'a node that answers and is listed as Down',
@@ -189,13 +211,19 @@ describe('the text of each kind of problem does not change', () => {
         info: apiInfo({ Swarm: { NodeAddr: '10.0.0.9' } }),
         nodes: [apiManager('m1', { isLeader: true, state: 'down' }), ...three.slice(1)],
       },
-      ['m1 answers, but the swarm lists it as Down: its address has probably changed from 10.0.0.1 to 10.0.0.9'],
+      [
+        'down-but-answers: m1 answers, but the swarm lists it as Down: its address has probably changed from 10.0.0.1 to 10.0.0.9',
+      ],
     ],
-    ['a node that is not ready', { nodes: [...three, apiNode({ name: 'w1', state: 'unknown' })] }, ['w1 is unknown']],
+    [
+      'a node that is not ready',
+      { nodes: [...three, apiNode({ name: 'w1', state: 'unknown' })] },
+      ['node-unready: w1 is unknown'],
+    ],
     [
       'a promoted node that has not joined',
       { nodes: [...three, apiManager('m4', { reachability: null })] },
-      ['m4 should be a manager and is no member of the raft'],
+      ['no-raft-member: m4 should be a manager and is no member of the raft'],
     ],
     [
       'a drained node with tasks',
@@ -204,17 +232,37 @@ describe('the text of each kind of problem does not change', () => {
         services: web(1),
         tasks: apiTasks('web', ['w1']),
       },
-      ['w1 is drained and still runs 1 task'],
+      ['drained-with-tasks: w1 is drained and still runs 1 task'],
     ],
     [
       'a service without tasks',
       { nodes: three, services: web(2), tasks: [noNode] },
-      ['web has nothing running, 2 wanted: no suitable node'],
+      ['pending: web has nothing running, 2 wanted: no suitable node'],
     ],
     [
       'a service with too few tasks',
       { nodes: three, services: web(2), tasks: [...apiTasks('web', ['m1']), noNode] },
-      ['web runs 1 of 2: no suitable node'],
+      ['pending: web runs 1 of 2: no suitable node'],
+    ],
+    [
+      'a service whose tasks are missing for several reasons',
+      {
+        nodes: three,
+        services: web(2),
+        tasks: [apiTask({ service: 'web', node: 'm1', state: 'preparing', stateAgoMs: 3_600_000 }), noNode],
+      },
+      ['pending stuck-task: web has nothing running, 2 wanted: no suitable node'],
+    ],
+    [
+      'an unreachable manager that may be locked',
+      {
+        info: apiInfo({ Swarm: { Cluster: { Spec: { EncryptionConfig: { AutoLockManagers: true } } } } }),
+        nodes: [...managers(4), apiManager('m5', { reachability: 'unreachable' })],
+      },
+      [
+        'manager-unreachable: Manager m5 is unreachable',
+        'maybe-locked: Run docker swarm unlock on m5 if it has restarted',
+      ],
     ],
     [
       'a job that is stuck',
@@ -223,15 +271,19 @@ describe('the text of each kind of problem does not change', () => {
         services: [apiService({ name: 'web', mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } })],
         tasks: [],
       },
-      ['Job web does not get on'],
+      ['short: Job web does not get on'],
     ],
-    ['a paused update', updated('paused', 'update paused'), ['The update of web is paused: update paused']],
-    ['a paused rollback', updated('rollback_paused', ''), ['The rollback of web is paused']],
+    [
+      'a paused update',
+      updated('paused', 'update paused'),
+      ['update-paused: The update of web is paused: update paused'],
+    ],
+    ['a paused rollback', updated('rollback_paused', ''), ['update-paused: The rollback of web is paused']],
   ]
   for (const [name, overrides, texts] of cases) {
     test(name, () =>
       assert.deepEqual(
-        report(overrides).problems.map(({ text }) => text),
+        report(overrides).problems.map(({ kinds, text }) => `${kinds.join(' ')}: ${text}`),
         texts,
       ),
     )

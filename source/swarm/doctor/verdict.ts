@@ -13,7 +13,7 @@ import { groupByOwner } from './broken-objects.ts'
 import { formatDuplicateForJson } from './check-extra-tasks.ts'
 import { explainFinding } from './explain-finding.ts'
 import { type Finding, type FindingKind, SEVERITIES, type Severity } from './finding.ts'
-import { listNodeWarnings, listQuorumWarnings } from './warnings.ts'
+import { listNodeWarnings, listQuorumWarnings, type WarningKind } from './warnings.ts'
 
 export type Verdict = 'healthy' | 'degraded' | 'critical'
 
@@ -23,16 +23,18 @@ export type SwarmProblem = {
   readonly object: SwarmProblemObject
   /** One line, without a full stop. Contains names from the cluster: untrusted text. */
   readonly text: string
-  /**
-   * The text under `problems` in `swarmtop status --json`, if it differs from `text`. It never changes, because scripts
-   * match it: problems have no code there.
-   */
+  /** The text in `status --json` and in alerts, if scripts match other words than `text`. A new problem needs none. */
   readonly jsonText?: string
-  /** Of the finding that the line describes; a warning and the state of a node have none. */
+  /** Of all findings that share the line, each once. */
+  readonly kinds: readonly ProblemKind[]
+  /** Of the finding that `text` describes. Left out for a warning and for the state of a node. */
   readonly kind?: FindingKind
   /** The missing tasks of the service start as usual. */
   readonly isStarting?: true
 }
+
+/** `status --json` and alerts contain the kinds, and scripts match them: never rename one. */
+export type ProblemKind = FindingKind | WarningKind | 'no-leader' | 'no-data' | 'locked' | 'needs-login'
 
 export type SwarmProblemObject =
   | { readonly kind: 'quorum' | 'swarm' }
@@ -97,6 +99,7 @@ function listOwners(nodes: readonly ClusterNode[], byOwner: ReadonlyMap<string, 
 
 const describeFinding = (finding: Finding, { snapshot }: Cluster): ProblemLine => ({
   severity: finding.severity,
+  kinds: [finding.kind],
   kind: finding.kind,
   text: explainFinding(finding, snapshot.takenAt).text,
   ...(finding.kind === 'quorum-lost' &&
@@ -112,16 +115,21 @@ function describeNodeFindings(
   findings: readonly Finding[],
   cluster: Cluster,
 ): readonly ProblemLine[] {
-  const [ofState] = findings.filter(isAboutState)
+  const aboutState = findings.filter(isAboutState)
+  const [ofState] = aboutState
   const isStateNamed = ofState?.kind === 'node-unready'
   return [
-    ...(ofState === undefined ? [] : [describeNodeState(entry, ofState, cluster)]),
+    ...(ofState === undefined ? [] : [{ ...describeNodeState(entry, ofState, cluster), kinds: listKinds(aboutState) }]),
     ...findings.filter(finding => !isAboutState(finding)).map(finding => describeFinding(finding, cluster)),
     ...listNodeWarnings(entry, isStateNamed),
   ]
 }
 
-function describeNodeState(entry: ClusterNode, finding: Finding, cluster: Cluster): ProblemLine {
+const listKinds = (findings: readonly Finding[]): readonly FindingKind[] => [
+  ...new Set(findings.map(({ kind }) => kind)),
+]
+
+function describeNodeState(entry: ClusterNode, finding: Finding, cluster: Cluster): Omit<ProblemLine, 'kinds'> {
   const text = formatNodeTrouble(entry, cluster)
   const isOldEntry = finding.kind === 'manager-down' && finding.vote === 'lost'
   return isOldEntry ? { ...describeFinding(finding, cluster), jsonText: text } : { severity: finding.severity, text }
@@ -161,9 +169,10 @@ function describeServiceFindings(
   cluster: Cluster,
 ): readonly ProblemLine[] {
   const isShortage = ({ kind }: Finding) => SHORTAGE_KINDS.has(kind) || (kind === 'crash-loop' && entry.isBelowTarget)
-  const shortage = findings.find(isShortage)
+  const shortages = findings.filter(isShortage)
+  const [first] = shortages
   return [
-    ...(shortage === undefined ? [] : [describeShortage(entry, shortage, cluster)]),
+    ...(first === undefined ? [] : [{ ...describeShortage(entry, first, cluster), kinds: listKinds(shortages) }]),
     ...findings
       .filter(finding => !isShortage(finding))
       .map(finding => ({ ...describeFinding(finding, cluster), ...findJsonText(finding, entry.service) })),
@@ -192,7 +201,7 @@ function findJsonText(finding: Finding, { name, update }: Service): Pick<SwarmPr
 }
 
 /** A job is not below its target while all its tasks are starting, although one of them may be stuck. */
-function describeShortage(entry: ClusterService, finding: Finding, cluster: Cluster): ProblemLine {
+function describeShortage(entry: ClusterService, finding: Finding, cluster: Cluster): Omit<ProblemLine, 'kinds'> {
   const { severity, phase } = finding
   const { service, kind, slots, running, unreported, desired, isBelowTarget } = entry
   const [stuck] = findStuckSlots(entry, cluster.snapshot.takenAt)

@@ -6,15 +6,19 @@ import { isDraining } from '../cluster/find-activity.ts'
 import { MAX_MANAGERS } from '../rules/quorum.ts'
 
 /** A short tip in the `problems` of `status --json`. `jsonText`: its words there, which scripts match. */
-type Warning = { readonly severity: 'advice'; readonly text: string; readonly jsonText?: string }
+type Warning = WarningTexts & { readonly severity: 'advice'; readonly kinds: readonly WarningKind[] }
+type WarningTexts = { readonly text: string; readonly jsonText?: string }
+
+/** Where the doctor has a finding about the same thing, its kind is used. */
+export type WarningKind = QuorumAdvice['kind'] | 'maybe-locked' | 'node-unready' | 'drained-with-tasks'
 
 export function listQuorumWarnings(cluster: Pick<Cluster, 'snapshot' | 'quorum'>): readonly Warning[] {
   const { quorum } = cluster
   const maybeLocked = listMaybeLocked(cluster)
   return [
-    ...(maybeLocked.length === 0 ? [] : [{ text: adviseUnlock(maybeLocked) }]),
-    ...quorum.advice.map(item => explainAdvice(item, quorum)),
-  ].map(toWarning)
+    ...(maybeLocked.length === 0 ? [] : [toWarning('maybe-locked', { text: adviseUnlock(maybeLocked) })]),
+    ...quorum.advice.map(item => toWarning(item.kind, explainAdvice(item, quorum))),
+  ]
 }
 
 /** `isStateNamed`: a problem says already that the node is not ready. */
@@ -22,17 +26,20 @@ export function listNodeWarnings(entry: ClusterNode, isStateNamed: boolean): rea
   const { node, name, running, stopping } = entry
   if (node.state === 'down') return []
   const message = node.stateMessage && `: ${node.stateMessage}`
+  const tasks = formatCount(running + stopping, 'task')
   return [
-    ...(node.state === 'ready' || isStateNamed ? [] : [{ text: `${name} is ${node.state}${message}` }]),
+    ...(node.state === 'ready' || isStateNamed
+      ? []
+      : [toWarning('node-unready', { text: `${name} is ${node.state}${message}` })]),
     ...(isDraining(entry)
-      ? [{ text: `${name} is drained and still runs ${formatCount(running + stopping, 'task')}` }]
+      ? [toWarning('drained-with-tasks', { text: `${name} is drained and still runs ${tasks}` })]
       : []),
-  ].map(toWarning)
+  ]
 }
 
-const toWarning = (texts: Omit<Warning, 'severity'>): Warning => ({ severity: 'advice', ...texts })
+const toWarning = (kind: WarningKind, texts: WarningTexts): Warning => ({ severity: 'advice', kinds: [kind], ...texts })
 
-function explainAdvice(advice: QuorumAdvice, { majority }: Quorum): Omit<Warning, 'severity'> {
+function explainAdvice(advice: QuorumAdvice, { majority }: Quorum): WarningTexts {
   switch (advice.kind) {
     case 'single-manager':
       return {

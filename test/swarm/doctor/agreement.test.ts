@@ -10,6 +10,7 @@ import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { textOfRow } from '../../../source/text/row.ts'
 import { NOW } from '../../helpers/builders/api.ts'
 import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
+import { readText } from '../../helpers/project-files.ts'
 import { HAS_USUAL_CASES, seeded } from '../../helpers/properties.ts'
 import {
   driveSwarm,
@@ -153,10 +154,14 @@ const bySeverity = (entries: readonly (readonly [string, string])[]) =>
 
 const nameOf = (object: string) => object.replace(/^\w+ /, '')
 
+const REFERENCE = readText('media/docs/reference.md')
+
 /** Returns the objects with a problem, as the doctor has them. */
 function assertAgreement(seen: Onlookers, met: Set<string>): ReadonlyMap<string, string> {
   const { state } = seen.app
   const { verdict, problems, nodes, services } = seen.json()
+  for (const { text, kinds } of [...problems, ...seen.watched])
+    assert.ok(kinds.length > 0 && kinds.every(kind => REFERENCE.includes(`\`${kind}\``)), `${kinds}: ${text}`)
   const status = bySeverity(problems.map(({ object, severity }) => [nameOf(object), severity]))
   assert.equal(
     verdict,

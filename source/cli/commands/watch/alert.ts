@@ -3,6 +3,7 @@ import { formatShortDuration } from '../../../basics/durations.ts'
 import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import { findReadingSource } from '../../../dashboard/state/hosts.ts'
 import type { State } from '../../../dashboard/state/state.ts'
+import type { ProblemKind } from '../../../swarm/doctor/verdict.ts'
 import { maskTextStrictly } from '../../../swarm/masking/mask-text.ts'
 import type { StatusSource } from '../../../swarm/status-report.ts'
 import type { AlertSeverity, ProblemChange } from './follow-problems.ts'
@@ -15,6 +16,7 @@ export type Alert = {
   readonly id: string
   readonly severity: AlertSeverity
   readonly object: string
+  readonly kinds: readonly ProblemKind[]
   readonly text: string
   /** One line for a person. Unlike `text`, its words may change. */
   readonly summary: string
@@ -37,7 +39,7 @@ export type DescribedChange = {
 /** `machine`: the name of the machine that this program runs on. */
 export function describeChange(change: ProblemChange, state: State, machine: string): DescribedChange {
   const { event, problem, since, lastedMs, isUnsolved } = change
-  const { key, severity, object, causeKey } = problem
+  const { key, severity, object, kinds, causeKey } = problem
   const source = findReadingSource(state)
   const durationSeconds = Math.round(lastedMs / SECOND_MS)
   const after = `after ${formatShortDuration(durationSeconds * SECOND_MS)}`
@@ -49,6 +51,7 @@ export function describeChange(change: ProblemChange, state: State, machine: str
     id: createId(key),
     severity,
     object: maskTextStrictly(object),
+    kinds,
     text: truncate(maskTextStrictly(problem.text), MAX_TEXT_LENGTH),
     summary: truncate(maskTextStrictly(summary).replace(/\s+/g, ' '), MAX_SUMMARY_LENGTH),
     since: new Date(since).toISOString(),

@@ -15,7 +15,12 @@ import { type Blocker, findBlockers } from '../../../swarm/doctor/blockers.ts'
 import { findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
 import { diagnose, EMPTY_CONTEXT } from '../../../swarm/doctor/diagnose.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
-import { listSwarmProblems, type SwarmProblem, type SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
+import {
+  listSwarmProblems,
+  type ProblemKind,
+  type SwarmProblem,
+  type SwarmProblemObject,
+} from '../../../swarm/doctor/verdict.ts'
 import { createNoLeaderProblem, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
 import { joinSummary, listAbsentManagers, listNodeEffects, listServiceClauses } from './summary.ts'
@@ -103,6 +108,7 @@ function findProblems(
       severity,
       subject,
       object: createProblemReport(worst).object,
+      kinds: [...new Set(all.flatMap(({ kinds }) => kinds))],
       text: joinClauses(...all.map(problem => createProblemReport(problem).text), maintenance),
       summary: joinSummary(maintenance, ...listSummaryClauses(all, state, blockers, cluster)),
       minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
@@ -180,11 +186,16 @@ function findNoDataProblem(state: State, machine: string, silentMs: number): Ope
     (link.kind === 'failed' && haveAllHostsFailed(state)) || (link.kind === 'no-leader' && link.phase === 'no-quorum')
   if (!isCertain && silentMs < MAX_SILENCE_MS) return null
   const problem = { severity: 'critical', ...explainNoData(state, silentMs), lastedMs: silentMs } as const
-  if (isLeaderMissing(state)) return { ...problem, object: 'quorum', key: quorumKey(state, machine) }
+  if (isLeaderMissing(state))
+    return { ...problem, object: 'quorum', kinds: ['no-leader'], key: quorumKey(state, machine) }
   const key = `engine ${nameEngine(state.settings, machine)}`
   // A stuck login outlasts the lost link, whose alert may have been sent.
   const needsOwnAlert = link.kind === 'failed' && isLoginStuck(link.problem) && isCertain
-  return { ...problem, object: 'engine', key: needsOwnAlert ? `login to ${key}` : key, needsOwnAlert }
+  const isLocked = link.kind === 'failed' && link.problem.kind === 'locked'
+  const kinds: ProblemKind[] = ['no-data']
+  if (isLocked) kinds.push('locked')
+  if (needsOwnAlert) kinds.push('needs-login')
+  return { ...problem, object: 'engine', kinds, key: needsOwnAlert ? `login to ${key}` : key, needsOwnAlert }
 }
 
 /** An engine that answers only pings may hang, so that alone does not show a missing leader. */

@@ -1,5 +1,5 @@
 import { HOUR_MS } from '../../../basics/time-units.ts'
-import type { SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
+import type { ProblemKind, SwarmProblemObject } from '../../../swarm/doctor/verdict.ts'
 
 export type AlertSeverity = 'critical' | 'degraded'
 
@@ -10,6 +10,7 @@ export type OpenProblem = {
   readonly severity: AlertSeverity
   /** `service api`, as in `status --json`. Untrusted text, like `text`. */
   readonly object: string
+  readonly kinds: readonly ProblemKind[]
   readonly text: string
   /** The effect and the cause in the dashboard's words. */
   readonly summary: string

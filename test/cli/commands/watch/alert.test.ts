@@ -15,6 +15,7 @@ function describe(
     key: 'service cluster api',
     severity: 'critical',
     object: 'service api',
+    kinds: ['short'],
     text,
     summary: text,
   } as const
@@ -30,6 +31,7 @@ test('an alert has these fields', () => {
     id: 'f8b69c2a0c054562',
     severity: 'critical',
     object: 'service api',
+    kinds: ['short'],
     text: 'api has nothing running, 3 wanted',
     summary: 'critical [swarm m1] api has nothing running, 3 wanted',
     since: '2026-11-21T12:00:00.000Z',

@@ -20,6 +20,8 @@ function watch(hosts: readonly string[] = ['unix:///m1.sock'], { forMs = 30_000,
   const changes: string[] = []
   /** Without their status and the name of the swarm. */
   const summaries: string[] = []
+  /** The kinds of each alert. */
+  const kinds: string[] = []
   const observe = createProblemFinder('here', forMs)
   const follow = followProblems(forMs)
   let pausedMs = 0
@@ -28,7 +30,9 @@ function watch(hosts: readonly string[] = ['unix:///m1.sock'], { forMs = 30_000,
     const observation = observe(state, state.now - pausedMs)
     for (const change of observation === null ? [] : follow(observation)) {
       const { event, problem } = change
-      summaries.push(describeChange(change, state, 'here').alert.summary.split('] ')[1])
+      const { alert } = describeChange(change, state, 'here')
+      summaries.push(alert.summary.split('] ')[1])
+      kinds.push(alert.kinds.join(' '))
       changes.push(`${(state.now - NOW) / 1000} ${event} ${problem.severity} ${problem.object}: ${problem.text}`)
     }
   }
@@ -36,7 +40,7 @@ function watch(hosts: readonly string[] = ['unix:///m1.sock'], { forMs = 30_000,
   const read = (seconds: number, reading: Partial<ApiReading> = wellReading) => {
     for (let second = 0; second < seconds; second += 1) app.readNext(reading)
   }
-  return { app, changes, summaries, read }
+  return { app, changes, summaries, kinds, read }
 }
 
 /** Without an update, the missing task has waited for too long. */
@@ -67,11 +71,12 @@ test('a service below its target is one problem, even if its task count changes'
 })
 
 test('all problems of an object are one', () => {
-  const { changes, read } = watch()
+  const { changes, kinds, read } = watch()
   read(31, apiWith(2, { State: 'paused', StartedAt: timeAgo(MINUTE_MS), Message: 'update paused' }))
   assert.deepEqual(changes, [
     '31 begin degraded service api: api runs 2 of 3; The update of api is paused: update paused',
   ])
+  assert.deepEqual(kinds, ['short update-paused'])
 })
 
 test('an update that replaces tasks is not reported until a task has an error', () => {
@@ -90,7 +95,7 @@ test('tips are not reported', () => {
 })
 
 test('an election is reported only after 60 s, and once', () => {
-  const { app, changes, read } = watch()
+  const { app, changes, kinds, read } = watch()
   app.refuse(58)
   read(42)
   assert.deepEqual(changes, [])
@@ -98,6 +103,7 @@ test('an election is reported only after 60 s, and once', () => {
   read(31)
   const text = 'The swarm has had no leader for 60 s; check that more than half of its managers are up and connected'
   assert.deepEqual(changes, [`160 begin critical quorum: ${text}`, `231 end critical quorum: ${text}`])
+  assert.deepEqual(kinds, ['no-leader', 'no-leader'])
 })
 
 const withUnreachable = (...names: string[]) => ({
@@ -196,10 +202,10 @@ for (const [title, problem, expected] of [
   ['is refused', { ...LOST, isLost: false, stderr: 'Permission denied (publickey).' }, /load your key with ssh-add/],
 ]) {
   test(`after the alert of a lost link, a login that ${title} has its own`, () => {
-    const { app, changes, read } = watch(['ssh://ops@m1'])
+    const { app, changes, kinds, read } = watch(['ssh://ops@m1'])
     failFor(app, 40, LOST)
     failFor(app, 120, problem)
-    assert.equal(changes.length, 2)
+    assert.deepEqual(kinds, ['no-data', 'no-data needs-login'])
     assert.match(changes[1], expected)
     app.pass(20_000)
     read(31)
@@ -345,11 +351,12 @@ for (const [problem, expected, summary] of [
   [{ kind: 'locked', node: 'm1' }, `${LOCKED}; m1 ${BY}`, `No data. ${LOCKED}`],
 ]) {
   test(`the alert names the maintenance of the only manager: ${problem.kind}`, () => {
-    const { app, changes, summaries, read } = watch()
+    const { app, changes, summaries, kinds, read } = watch()
     read(1, { nodes: [apiManager('m1', { isLeader: true, labels })] })
     failFor(app, 40, problem)
     assert.deepEqual(changes, [`31 begin critical engine: ${expected}`])
     assert.deepEqual(summaries, [`m1 ${BY}. ${summary}`])
+    assert.deepEqual(kinds, [problem === REFUSED ? 'no-data' : 'no-data locked'])
   })
 }
 
