@@ -83,6 +83,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/terminal/wire',
     'dashboard/wide-symbols',
     'demo/pixels/gif-format',
+    'docs/lessons',
     'engine/changes/swarm-tracker',
     'engine/http/request',
     'operations/remedies/no-harm',

@@ -58,6 +58,7 @@ export const MANUAL_PAGES = {
   'how-to': 'twenty everyday jobs, each in one line',
   install: 'install, connect to a swarm, reach its nodes',
   tutorial: 'ten minutes on the simulator',
+  lessons: 'five lessons on Swarm, on the simulator',
   screens: 'slots, quorum, problems, logs, CPU and memory',
   keys: 'keys, filters and the configuration',
   operations: 'drain, scale, update, open a shell',
