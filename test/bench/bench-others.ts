@@ -6,7 +6,7 @@ import { installSen } from './install-sen.ts'
 import { lookAt, memoryOfAllMb, pause } from './processes.ts'
 import { onRealSwarm } from './real-swarm.ts'
 import { SCREEN, SECONDS } from './settings.ts'
-import { type Watched, watchLoop } from './watched.ts'
+import { dockerLoop, type Watched } from './watched.ts'
 
 type Program = { readonly command: readonly string[]; readonly env?: Readonly<Record<string, string>> }
 
@@ -29,7 +29,7 @@ export async function benchOthers(report: Report): Promise<void> {
 
 const programs = (watched: Watched, sen: string): Readonly<Record<string, Program>> => ({
   swarmtop: { command: [process.execPath, 'dist/cli.js'] },
-  'watch loop': { command: watchLoop(watched) },
+  'docker loop': { command: dockerLoop(watched) },
   'docker stats': { command: ['docker', 'stats'] },
   sen: {
     command: ['/usr/bin/python3', join(sen, 'usr/bin/sen')],

@@ -10,7 +10,7 @@ const grown = (values: readonly number[], more: Partial<Figure> = {}): readonly 
   values.map((value, index) => figure({ value, world: { nodes: 5, services: 5, tasks: 100 * 10 ** index }, ...more }))
 
 test('a bar is held by the value or by the ratio, whichever was promised; without a promise or a value nothing is said', () => {
-  const ratio = { times: 0.4, of: 'the watch loop' }
+  const ratio = { times: 0.4, of: 'the docker loop' }
   const table: readonly (readonly [Partial<Figure>, boolean | null])[] = [
     [{ bar: { atMost: 100 } }, true],
     [{ bar: { atMost: 99 } }, false],

@@ -8,7 +8,7 @@ import { type Build, besideOtherBuild, withBuilds } from './other-build.ts'
 import { pause } from './processes.ts'
 import { promised } from './promises.ts'
 import { OTHER_BUILD } from './settings.ts'
-import { LIMIT_MS, SHOWS_ALL, SHOWS_SERVICES, startDashboard, startWatchLoop, type Watched } from './watched.ts'
+import { LIMIT_MS, SHOWS_ALL, SHOWS_SERVICES, startDashboard, startDockerLoop, type Watched } from './watched.ts'
 
 const MIN_STARTS = 3
 const MAX_STARTS = 31
@@ -16,7 +16,7 @@ const LONGEST_MS = 20_000
 
 type Times = { readonly first: number; readonly all: number; readonly bare: number; readonly loop: number }
 
-/** In turn with Node itself and the `watch` loop, so that all meet the same load. Every program is killed. */
+/** In turn with Node itself and the docker loop, so that all meet the same load. Every program is killed. */
 export async function benchFirstFrame(report: Report, watched: Watched): Promise<void> {
   const cache = mkdtempSync(join(tmpdir(), 'swarmtop-bench-'))
   const env = { XDG_CACHE_HOME: cache }
@@ -24,7 +24,7 @@ export async function benchFirstFrame(report: Report, watched: Watched): Promise
   const runs: Times[] = []
   const startedAt = performance.now()
   while (runs.length < MIN_STARTS || (runs.length < MAX_STARTS && performance.now() - startedAt < LONGEST_MS)) {
-    runs.push({ bare: timeBareNode(), ...(await timeDashboard(watched, { env })), loop: await timeWatchLoop(watched) })
+    runs.push({ bare: timeBareNode(), ...(await timeDashboard(watched, { env })), loop: await timeDockerLoop(watched) })
   }
   rmSync(cache, { recursive: true })
   const middle = (what: keyof Times) => median(runs.map(run => run[what]))
@@ -90,9 +90,9 @@ async function timeDashboard(watched: Watched, start: Start): Promise<Pick<Times
 }
 
 /** Until it shows its first list, the nodes. */
-async function timeWatchLoop(watched: Watched): Promise<number> {
+async function timeDockerLoop(watched: Watched): Promise<number> {
   const startedAt = performance.now()
-  const terminal = startWatchLoop(watched)
+  const terminal = startDockerLoop(watched)
   await terminal.waitForScreen('HOSTNAME', { limitMs: LIMIT_MS })
   const ms = performance.now() - startedAt
   await terminal.close()

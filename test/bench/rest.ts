@@ -4,12 +4,12 @@ import { type Build, besideOtherBuild, withBuilds } from './other-build.ts'
 import { lookAt, memoryMb, memoryOfAllMb, pause } from './processes.ts'
 import { promised } from './promises.ts'
 import { OTHER_BUILD, SECONDS } from './settings.ts'
-import { openDashboard, startWatchLoop, type Watched } from './watched.ts'
+import { openDashboard, startDockerLoop, type Watched } from './watched.ts'
 
-/** With more tasks, the `watch` loop would block the simulator's only thread until the dashboard changes hosts. */
+/** With more tasks, the docker loop would block the simulator's only thread until the dashboard changes hosts. */
 const MAX_TASKS_SIDE_BY_SIDE = 10_000
 
-/** A dashboard without input on a swarm in which nothing changes, and the `watch` loop beside it or after it. */
+/** A dashboard without input on a swarm in which nothing changes, and the docker loop beside it or after it. */
 export async function benchRest(report: Report, watched: Watched): Promise<void> {
   // The first run after a build writes the compile cache, and keeps more memory than all later runs.
   const firstRun = await openDashboard(watched)
@@ -17,7 +17,7 @@ export async function benchRest(report: Report, watched: Watched): Promise<void>
   await firstRun.close()
   const dashboard = await openDashboard(watched)
   const measureLoop = async () => {
-    const loop = startWatchLoop(watched)
+    const loop = startDockerLoop(watched)
     return measureRest(loop, watched).finally(loop.close)
   }
   const loopBeside = watched.world.tasks <= MAX_TASKS_SIDE_BY_SIDE ? measureLoop() : null
@@ -28,7 +28,7 @@ export async function benchRest(report: Report, watched: Watched): Promise<void>
   const besideLoop = (what: 'startPercent' | 'cpuPercent') => ({
     value: ours[what],
     unit: '% of a core',
-    ratio: { times: ours[what] / theirs[what], of: 'the `watch` loop' },
+    ratio: { times: ours[what] / theirs[what], of: 'the docker loop' },
   })
   if (watched.isReal) report({ what: 'processor time in the first minute', ...besideLoop('startPercent') })
   report({ what: 'processor time at rest', ...besideLoop('cpuPercent'), bar: promised(watched, 'processor') })

@@ -43,11 +43,11 @@ export async function openDashboard(watched: Watched, start: Start = {}): Promis
   return terminal
 }
 
-export const startWatchLoop = (watched: Watched): Terminal =>
-  openTerminal({ ...SCREEN, command: watchLoop(watched), env: { DOCKER_HOST: `unix://${watched.socket}` } })
+export const startDockerLoop = (watched: Watched): Terminal =>
+  openTerminal({ ...SCREEN, command: dockerLoop(watched), env: { DOCKER_HOST: `unix://${watched.socket}` } })
 
 /** What a person would type instead; its engine is named by `DOCKER_HOST`. */
-export const watchLoop = ({ serviceNames }: Watched): readonly string[] => [
+export const dockerLoop = ({ serviceNames }: Watched): readonly string[] => [
   ...['watch', '-n1'],
   `docker node ls; docker service ls; docker service ps ${serviceNames.join(' ')}`,
 ]
