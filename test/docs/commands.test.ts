@@ -71,11 +71,14 @@ test('every npm script exists', () => {
     assert.ok(Object.hasOwn(packageJson.scripts, script), `${page}: npm run ${script}`)
 })
 
-test('users install the package file of this version, because anyone can register the name at npm', () => {
-  const read = (text: string) => findAll(text, /(?:npx|npm install -g) (\S*swarmtop[\w.-]*)/g)
+test('users install a file, because anyone can register the name at npm', () => {
+  const read = (text: string) => findAll(text, /(?:npx|npm install -g) ([^\s`]+)/g)
   const pages = USER_PAGES.filter(page => page !== 'media/docs/development.md')
-  for (const [page, name] of collect('installations', read, pages))
-    assert.equal(name, `./swarmtop-${packageJson.version}.tgz`, page)
+  for (const [page, name] of collect('installations', read, pages)) assert.match(name, /^(?:"\.\/|git\+)/, page)
+})
+
+test('no page names a file by the version', () => {
+  for (const page of USER_PAGES) assert.doesNotMatch(readText(page), /swarmtop[ @-]v?\d+\.\d/, page)
 })
 
 const readCodeLike = (pattern: RegExp) => (text: string) => readInlineCode(text).filter(code => pattern.test(code))

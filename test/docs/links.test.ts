@@ -45,10 +45,8 @@ test('every file of code that a page in the source names exists', () => {
   )
 })
 
-test('swarmtop manual and the readme list every page', () => {
+test('swarmtop manual lists every page', () => {
   assert.deepEqual(MANUAL_PAGE_NAMES.map(name => `media/docs/${name}.md`).toSorted(), MANUAL)
-  const links = readLinks(readText('readme.md'))
-  for (const page of MANUAL) assert.ok(links.includes(page), page)
 })
 
 test('messages and comments point to pages that exist', () => {

@@ -1,5 +1,8 @@
 import { findFiles } from '../helpers/project-files.ts'
 
-export const MANUAL = findFiles('media/docs/*.md')
-export const USER_PAGES = ['readme.md', ...MANUAL]
-export const DEVELOPER_PAGES = [...findFiles('source/**/*.md'), ...findFiles('{test,test/*}/{readme,README}.md')]
+const INDEX = 'media/docs/readme.md'
+export const MANUAL = findFiles('media/docs/*.md').filter(page => page !== INDEX)
+export const USER_PAGES = ['readme.md', INDEX, ...MANUAL]
+export const DEVELOPER_PAGES = ['source/**/*.md', '{test,test/*}/{readme,README}.md', '.github/**/*.md'].flatMap(
+  pattern => findFiles(pattern),
+)

@@ -6,19 +6,20 @@ import packageJson from '../../package.json' with { type: 'json' }
 import { formatMemory } from '../../source/basics/amounts.ts'
 import { formatShortDuration } from '../../source/basics/durations.ts'
 import { LIMITS } from '../../source/basics/limits.ts'
+import { MANUAL_PAGES } from '../../source/cli/parser/commands.ts'
 import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { CONFIGURABLE_TABLES } from '../../source/dashboard/screens/registry.ts'
 import { formatKey, KEY_GROUP_TITLES } from '../../source/dashboard/state/key-groups.ts'
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
-import { ROOT, readText } from '../helpers/project-files.ts'
+import { findFiles, ROOT, readText } from '../helpers/project-files.ts'
 import { OPTIONAL_ENDPOINTS, REQUIRED_ENDPOINTS } from '../helpers/servers/socket-proxy.ts'
 import { findAll, readBlocks, readInlineCode } from './markdown.ts'
-import { MANUAL } from './pages.ts'
+import { USER_PAGES } from './pages.ts'
 
 /** The rows below the header of the table between `<!-- NAME: … -->` and `<!-- /NAME -->`, on any page. */
 function findTable(name: string) {
   const pattern = new RegExp(`(?<=<!-- ${name}: .*\\n.*\\n.*\\n)[\\s\\S]*?(?=\\n<!-- /${name} -->)`)
-  const page = MANUAL.find(page => pattern.test(readText(page))) ?? assert.fail(`No page has the table "${name}"`)
+  const page = USER_PAGES.find(page => pattern.test(readText(page))) ?? assert.fail(`No page has the table "${name}"`)
   const [body = ''] = pattern.exec(readText(page)) ?? []
   return { page, pattern, rows: body.split('\n').map(row => row.slice(2, -2).split(' | ')) }
 }
@@ -52,6 +53,16 @@ test('the names of keys are those of the code', () => {
 test('the names of columns are those of the code', () => {
   const rows = Array.from(CONFIGURABLE_TABLES, ([table, names]) => [asCode(table), names.map(asCode).join(' ')])
   assertGenerated('columns', rows)
+})
+
+test('the index has the pages of swarmtop manual', () => {
+  const rows = Object.entries(MANUAL_PAGES).map(([name, summary]) => [`[${name}](${name}.md)`, summary])
+  assertGenerated('pages', rows)
+})
+
+test('the kinds of problems exist', () => {
+  const code = findFiles('source/swarm/{doctor,cluster}/*.ts').map(readText).join('')
+  for (const kind of readFirstColumn('kinds').flat()) assert.ok(code.includes(`'${kind}'`), kind)
 })
 
 test('the limits are those of the code', () => {

@@ -73,7 +73,7 @@ export const MANUAL_PAGES = {
   security: 'read-only access, masking, secrets',
   reference: 'names, JSON fields, file formats and limits',
   figures: 'speed, memory and file sizes',
-  development: 'tests, packages and publishing',
+  development: 'tests, packages and releases',
 } as const
 export type ManualPage = keyof typeof MANUAL_PAGES
 export const MANUAL_PAGE_NAMES = Object.keys(MANUAL_PAGES) as readonly ManualPage[]
