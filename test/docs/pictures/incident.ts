@@ -1,6 +1,5 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import packageJson from '../../../package.json' with { type: 'json' }
 import { DEFAULT_TAPE_SETTINGS } from '../../../source/demo/tape/tape.ts'
 import { DEFAULT_TAPE_SIZE } from '../../../source/demo/tape/tape-size.ts'
 import { openRecorder } from '../../helpers/dashboard/open-recorder.ts'
@@ -18,7 +17,7 @@ const LASTS_MS = 290_000
 export const recordIncident = (): Promise<string> =>
   withScope(async scope => {
     const file = join(temporaryFolder(scope), INCIDENT)
-    const recorder = await openRecorder(file, { tool: packageJson.version })
+    const recorder = await openRecorder(file)
     const { seed, speed, startAt } = DEFAULT_TAPE_SETTINGS
     const dashboard = await startDashboard(scope, join(DEMOS, 'shop.yaml'), {
       ...{ seed, speed, startAt, ...DEFAULT_TAPE_SIZE },
