@@ -32,10 +32,10 @@ export function explainRunningUpdate(
   const noun = update.state.startsWith('rollback') ? 'rollback' : 'update'
   switch (update.state) {
     case 'updating':
-    case 'rollback_started':
-      return [
-        warning('resumes-update', entry, `Replaces the running ${noun} of ${name}; its old tasks are still replaced`),
-      ]
+    case 'rollback_started': {
+      const text = `Replaces the running ${noun} of ${name}; its old tasks are still replaced`
+      return [{ ...warning('resumes-update', entry, text), hasUnplannedTasks: true }]
+    }
     case 'paused':
     case 'rollback_paused': {
       const isFailing = effect === 'Resumes' && judgePausedUpdate(entry, snapshot.takenAt) === 'failing'

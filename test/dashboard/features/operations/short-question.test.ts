@@ -142,3 +142,21 @@ test('questions about a lost quorum are short, and replace the recovery card', a
   await program.press('esc')
   assert.match(program.screen(), /━ No quorum/)
 })
+
+test('an edit does not promise unaffected tasks while an update starts its last task', async t => {
+  const { enter, press, pass, screen } = await startDashboard(t, 'one-machine', { columns: 80, rows: 24 })
+  const confirm = async (thenMs: number) => {
+    await pass(2000)
+    await press('y')
+    await pass(thenMs)
+  }
+  await press('I enter')
+  await confirm(5000)
+  await enter(':create --name api --update-order start-first api:1')
+  await confirm(20_000)
+  await enter(':force api')
+  await confirm(2000)
+  await enter(':update api --update-order stop-first')
+  assert.match(screen(), /its old tasks are still replaced/)
+  assert.doesNotMatch(screen(), /No tasks are affected/)
+})
