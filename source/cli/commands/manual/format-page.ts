@@ -34,8 +34,11 @@ function layOutBlock(token: MarkedToken, width: number, terminal: Terminal): rea
       const underline = token.depth === 1 ? focusedBorder.top : line
       return [...lines, [span(underline.repeat(measureLines(lines)), FAINT)]]
     }
-    case 'code':
-      return token.text.split('\n').map(text => [span('  '), span(spellForTerminal(text, terminal), FIELD)])
+    case 'code': {
+      // The text of a screen must not look like the keys to press above it.
+      const [margin, look] = token.lang === 'screen' ? [`  ${border.left} `, PLAIN] : ['  ', FIELD]
+      return token.text.split('\n').map(text => [span(margin, FAINT), span(spellForTerminal(text, terminal), look)])
+    }
     case 'blockquote':
       return separateBlocks(layOutBlocks(token.tokens, proseWidth - 2, terminal)).map(row => [
         span(`${border.left} `, FAINT),

@@ -31,6 +31,7 @@ test('text is wrapped at spaces, and code blocks are not wrapped', () => {
     ['2. drain the node\n\n3. wait', '2. drain the\n   node\n\n3. wait'],
     ['> drain the first node', '│ drain the\n│ first node'],
     ['```sh\ndocker  node ls *a*\n```', '  docker  node ls *a*'],
+    ['```keys\nd y\n```\n```screen\nw1  Drain\n```', '  d y\n\n  │ w1  Drain'],
   ]
   for (const [markdown, shown] of table) assert.equal(format(markdown, 14), shown)
 })
@@ -64,7 +65,7 @@ for (const columns of [60, 80, 120]) {
       const markdown = readText(page)
       const shown = format(markdown, columns)
       const code = new Set(readBlocks(markdown).flatMap(({ text }) => text.split('\n').map(line => line.trim())))
-      for (const line of shown.split('\n').filter(line => !code.has(line.trim())))
+      for (const line of shown.split('\n').filter(line => !code.has(line.replace(/^ +│/, '').trim())))
         assert.ok(textWidth(line) <= columns && !/\]\(|<!--|```/.test(line), `${page}: ${line}`)
       const words = groupWords(shown)
       for (const [word, { length }] of groupWords(markdown.replace(HIDDEN, ' ')))
