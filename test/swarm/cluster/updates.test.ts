@@ -42,6 +42,7 @@ test('the JSON text does not contain the duration', () => {
       {
         severity: 'degraded',
         object: 'service shop',
+        kinds: ['update-stalled'],
         text: 'The update of shop has made no progress: 1 of 4 tasks replaced',
       },
     ],
