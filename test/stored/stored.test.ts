@@ -335,6 +335,21 @@ const RECORDINGS: readonly Recording[] = [
       'web shop/web:3.2 2 of 6 tasks run',
     ],
   },
+  {
+    file: '156c57d6/shop.jsonl',
+    segments: ['156c57d6/shop.jsonl'],
+    moments: 128,
+    nodes: [
+      'm1 manager ready active 3 tasks zone=a',
+      'm2 manager ready active 3 tasks zone=a',
+      'm3 manager ready active 3 tasks zone=a',
+      'w1 worker ready drain 3 tasks zone=b swarmtop.maintenance=ops@bastion 2027-01-04T16:40:03Z swarmtop.availability=active@2027-01-04T16:40:03Z',
+    ],
+    services: [
+      'api shop/api:1.9@sha256:884407ec9cc05d77e36e0b00b413e3e72c8a99aa91480153902666b25058f996 3 of 9 tasks run',
+      'web shop/web:3.2@sha256:c8b4b503d23435b1e532957272c6e0b7686aec4aad4da3c59fa8a4fc20837f05 1 of 3 tasks run',
+    ],
+  },
 ]
 
 for (const { file, segments, moments: count, nodes, services } of RECORDINGS) {
@@ -479,6 +494,7 @@ for (const [file, page] of [
   ['dcce0583/shop.jsonl', 'dcce0583/shop.md'],
   ['217dd905/shop.jsonl', '217dd905/shop.md'],
   ['79e5aab3/shop.jsonl', '79e5aab3/shop.md'],
+  ['156c57d6/shop.jsonl', '156c57d6/shop.md'],
 ] as const) {
   test(`the report of ${file} names at each time what it named then`, async () => {
     const reported = await reportRecording(stored(file), { from: null, to: null }, 'utc')
@@ -513,6 +529,7 @@ for (const name of [
   '960e0389/maintenance-rebooting.json',
   '960e0389/maintenance-asking.json',
   '79e5aab3/maintenance-in-hand.json',
+  '156c57d6/maintenance-in-hand.json',
 ]) {
   test(`${name} can be continued`, async () => {
     // What cannot be read is put aside under another name.
@@ -687,6 +704,7 @@ for (const [file, expected] of [
       /queue\.2 .*of another replica/,
     ],
   ],
+  ['156c57d6/shop.jsonl', [/quorum lost/, /force update api and web failed .*api\.2/, /w1 is ready for your work/]],
 ]) {
   test(`${file} has its events with their details in a replay`, async () => {
     const opened = await openReplay(stored(file))
@@ -696,6 +714,15 @@ for (const [file, expected] of [
     for (const event of expected) assert.match(events, event)
   })
 }
+
+test('156c57d6/shop.jsonl names the service that its force update has left out in a replay', async () => {
+  const opened = await openReplay(stored('156c57d6/shop.jsonl'))
+  assert.ok(opened.ok)
+  // A later failure replaces this result in the journal.
+  const moment = opened.replay.timeline.seek({ kind: 'reading', from: Date.UTC(2027, 0, 4, 16, 38, 30), direction: 1 })
+  assert.ok(typeof moment !== 'string')
+  assert.match(moment.journal.map(entry => describeEntry(entry).text).join('\n'), /web is left out: .*deploy/)
+})
 
 async function pagesOf(tape: string): Promise<ReadonlyMap<string, string>> {
   const rendered = await renderInMemory(stored(tape))

@@ -11,6 +11,7 @@ const SHIPPED = [
   ['50421569/media/demos', '*.tape', 10],
   ['960e0389/media/demos', '*.tape', 17],
   ['dcce0583/media/demos', '*.tape', 17],
+  ['156c57d6/media/demos', '*.tape', 3],
 ]
 
 for (const [folder, pattern, count] of SHIPPED) {
