@@ -1,4 +1,5 @@
 import { isLightColour, measureContrast, parseHex } from '../../basics/luminance.ts'
+import { THEMES } from '../../text/theme/themes.ts'
 import type { ScreenCell } from '../cast/headless-screen.ts'
 
 /** The colours of the terminal window, as `#rrggbb`. `paper`: the background. `ink`: the text. */
@@ -30,16 +31,21 @@ export function createLightCastTheme(): Readonly<Record<'fg' | 'bg' | 'palette',
 export type CellColours = { readonly ink: string; readonly paper: string | null }
 
 /** Returns the colours of a cell as `#rrggbb`. The ink is changed if its contrast to the paper is too low. */
-export function getCellColours(
-  { colour, background, isInverse, isDim }: ScreenCell,
-  window: WindowColours,
-): CellColours {
+export function getCellColours(cell: ScreenCell, window: WindowColours): CellColours {
+  const { colour, background, isInverse, isDim } = cell
   const ownInk = colour === null ? window.ink : toHex(colour)
   const ownPaper = background === null ? null : toHex(background)
   const [ink, paper] = isInverse ? [ownPaper ?? window.paper, ownInk] : [ownInk, ownPaper]
   const visiblePaper = paper ?? window.paper
-  return { ink: ensureContrast(isDim ? mixColours(ink, visiblePaper, 0.4) : ink, visiblePaper), paper }
+  const shownInk = isDim ? mixColours(ink, visiblePaper, 0.4) : ink
+  return { ink: ensureContrast(shownInk, visiblePaper, mayBeFaint(cell) ? MIN_LINE_CONTRAST : MIN_CONTRAST), paper }
 }
+
+/** Lines, borders and the empty part of a meter are meant to be fainter than text. */
+const mayBeFaint = ({ text, colour }: ScreenCell): boolean =>
+  BOX_DRAWING.test(text) || Object.values(THEMES).some(({ faint }) => faint[256].colour === colour)
+
+const BOX_DRAWING = /^[\u2500-\u257f]$/
 
 /** `share`: the part of the second colour, from 0 to 1. */
 export function mixColours(first: string, second: string, share: number): string {
@@ -84,13 +90,15 @@ function toHex(colour: number | string): string {
 
 /** The minimum for small text. Source: https://www.w3.org/TR/WCAG21/#contrast-minimum */
 const MIN_CONTRAST = 4.5
+/** All themes have this contrast, so their lines keep their colours. */
+const MIN_LINE_CONTRAST = 1.8
 
 /** Makes the ink lighter or darker, but only as much as necessary. */
-function ensureContrast(ink: string, paper: string): string {
+function ensureContrast(ink: string, paper: string, minContrast = MIN_CONTRAST): string {
   const target = isLightColour(paper) ? '#000000' : '#ffffff'
   for (let share = 0; share < 1; share += 0.1) {
     const candidate = mixColours(ink, target, share)
-    if (measureContrast(candidate, paper) >= MIN_CONTRAST) return candidate
+    if (measureContrast(candidate, paper) >= minContrast) return candidate
   }
   return target
 }

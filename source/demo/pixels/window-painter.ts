@@ -68,7 +68,7 @@ export class WindowPainter {
   }
 
   #findColours(cell: ScreenCell): CellColours {
-    const key = [cell.colour, cell.background, cell.isInverse, cell.isDim].join()
+    const key = [cell.colour, cell.background, cell.isInverse, cell.isDim, cell.text].join()
     return findCached(this.#colours, key, () => getCellColours(cell, this.#window))
   }
 

@@ -23,6 +23,14 @@ test('a readable colour is not changed', async () => {
   assert.deepEqual(await coloursFor('x'), { ink: DARK_WINDOW.ink, paper: null })
 })
 
+test('lines and faint text keep their colours, unless they would be invisible', async () => {
+  const inks = await coloursOfEach(['\u001b[38;5;240m─', '·', '\u001b[38;5;29m━', 'x', '\u001b[38;5;233m─'])
+  const [border, meter, line, text, invisible] = inks.map(({ ink }) => ink)
+  assert.deepEqual([border, meter, line], ['#585858', '#585858', '#00875f'])
+  assert.ok(contrast(rgbOf(text), rgbOf(DARK_WINDOW.paper)) >= 4.5)
+  assert.ok(contrast(rgbOf(invisible), rgbOf(DARK_WINDOW.paper)) >= 1.8)
+})
+
 async function coloursFor(written: string): Promise<CellColours> {
   const [colours = assert.fail()] = await coloursOfEach([written])
   return colours
