@@ -11,6 +11,12 @@ export function listNames(names: readonly string[], max: number, noun = ''): str
   return `${names.slice(0, max).join(', ')} and ${noun === '' ? `${rest} more` : formatCount(rest, `more ${noun}`)}`
 }
 
+/** ` on w1, w2`, or ` on 5 nodes`: more names would push the cause off the line. `''` without nodes. */
+export function formatOnNodes(names: readonly string[]): string {
+  if (names.length === 0) return ''
+  return ` on ${names.length > 2 ? formatCount(names.length, 'node') : names.join(', ')}`
+}
+
 /** `api (2), db and 3 more`: like `formatNames`, with the number of repeats. */
 export const formatRepeatedNames = (names: readonly string[], max = MAX_SHOWN_NAMES): string =>
   formatNameCounts(countNames(names), max)

@@ -18,7 +18,7 @@ test('the frame has the header, the screen, the event strip and the key bar', ()
   assert.equal(lines.length, 20)
   assert.match(
     lines.join('\n'),
-    /^ \[1 Overview\] .* test .* live\n┌─ Problems[\s\S]*┘\n No new events\n d drain .* \? help$/,
+    /^ \[1:Overview\] .* test .* live\n┌─ Problems[\s\S]*┘\n No new events\n d drain .* \? help$/,
   )
 })
 

@@ -7,7 +7,7 @@ const listCursors = (screen: string) => [...screen.matchAll(/[│┃] › (\S+)/
 
 test('a narrow overview has words for the managers, the quorum and the slots', async t => {
   const { screen } = await start(t)
-  assert.match(screen(), /can lose 1 manager .* ● manager {2}★ leader {2}\* connected .* replica history, last/s)
+  assert.match(screen(), /can lose 1 manager .* ★ leader {2}\* connected .* replica history, last/s)
 })
 
 describe('the focus', () => {

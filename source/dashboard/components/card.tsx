@@ -21,7 +21,7 @@ export function Card({ body, children, ...border }: CardProps): ReactNode {
   return (
     <Box position="absolute" height={body.height} alignItems="center">
       <Box top={ROUND_UPWARDS} width={body.width} paddingLeft={left} backgroundColor={TERMINAL_BACKGROUND}>
-        <Panel width={width} maxHeight={body.height} {...border} isFocused>
+        <Panel width={width} maxHeight={body.height} {...border} isFocused isCard>
           {children}
         </Panel>
       </Box>

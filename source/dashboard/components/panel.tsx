@@ -2,8 +2,9 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { cutRows } from '../../text/command.ts'
 import type { Passage } from '../../text/passage.ts'
-import { addMargins, joinRows, type Row, span, toRow } from '../../text/row.ts'
-import { borderLook, DANGER, QUIET, titleLook } from '../../text/theme/theme.ts'
+import { addMargins, joinRows, type Row, type Span, span, toRow } from '../../text/row.ts'
+import type { BoxStyle } from '../../text/theme/glyphs.ts'
+import { borderLook, DANGER, QUIET, styleOf, titleLook } from '../../text/theme/theme.ts'
 import { BORDER_COLUMNS, BORDER_ROWS } from './area.ts'
 import { useGlyphs, usePalette, useTypesetter, useWidth, WidthContext } from './contexts.ts'
 import { toBorderProps } from './ink-style.ts'
@@ -25,16 +26,18 @@ type PanelProps = {
   /** Rows below the border, which the mouse can select without it. They come from `useFooter`. */
   readonly footer?: readonly Row[]
   readonly isFocused?: boolean | undefined
-  /** The border has the colour of a danger. */
+  /** The border is heavy, and has the colour of a danger. */
   readonly isAlarming?: boolean
+  /** The border is heavy, because the panel lies over others. */
+  readonly isCard?: boolean
   readonly children?: ReactNode
 }
 
 /** A box with a title in its border. Children that do not fit are cut off at the bottom. */
 export function Panel({ footer = [], caption = [], height, ...props }: PanelProps): ReactNode {
-  const { width, maxHeight = height, isFocused = false, isAlarming = false, children } = props
+  const { width, maxHeight = height, isFocused = false, isAlarming = false, isCard = false, children } = props
   const palette = usePalette()
-  const { border, focusedBorder } = useGlyphs()
+  const border = useBorder(isFocused, isAlarming || isCard)
   const innerWidth = width - BORDER_COLUMNS
   if (maxHeight !== undefined && maxHeight <= 0) return null
   return (
@@ -45,7 +48,7 @@ export function Panel({ footer = [], caption = [], height, ...props }: PanelProp
         flexShrink={0}
         paddingX={1}
         borderBottom={maxHeight === undefined || maxHeight >= BORDER_ROWS}
-        {...toBorderProps(isFocused ? focusedBorder : border, isAlarming ? DANGER : borderLook(isFocused), palette)}
+        {...toBorderProps(border, isAlarming ? DANGER : borderLook(isFocused), palette)}
       >
         <WidthContext value={innerWidth}>
           <Heading {...props} />
@@ -67,6 +70,16 @@ export function Panel({ footer = [], caption = [], height, ...props }: PanelProp
     </Box>
   )
 }
+
+/** The focus has a heavy border only where it has no colour. */
+function useBorder(isFocused: boolean, isHeavy = false): BoxStyle {
+  const { border, heavyBorder } = useGlyphs()
+  const hasColour = styleOf(borderLook(true), usePalette()).colour !== undefined
+  return isHeavy || (isFocused && !hasColour) ? heavyBorder : border
+}
+
+/** One cell of the lower border, for a caption that continues it. */
+export const useBorderLine = (isFocused: boolean): Span => span(useBorder(isFocused).bottom, borderLook(isFocused))
 
 /** Lies over the upper border. */
 function Heading({ title, note = '', position = '', isFocused = false }: PanelProps): ReactNode {

@@ -96,7 +96,7 @@ function Keys({
   const names = hasNames ? nameSubjects(state, nameRoom) : { node: [], service: [] }
   const room = width - measure(right) - measure([...names.node, ...names.service])
   const ranked = hasNames ? [...new Set([...keys.filter(outranksNames), ...keys])] : keys
-  const fitting = ranked.slice(0, countFitting(ranked.map(drawKey), GAP, room))
+  const fitting = ranked.slice(0, Math.min(MAX_LEFT_KEYS, countFitting(ranked.map(drawKey), GAP, room)))
   const shown = keys.filter(key => fitting.includes(key))
   const drawGroup = (subject: BarKey['subject']): readonly Row[] => {
     const own = shown.filter(key => (pinned.length === 0 ? null : key.subject) === subject).map(drawKey)
@@ -112,6 +112,9 @@ function Keys({
 }
 
 const outranksNames = ({ isPinned, cutsNames = false }: BarKey): boolean => isPinned || cutsNames
+
+/** More keys are not read at a glance. The help has all of them. */
+const MAX_LEFT_KEYS = 10
 
 /** Fits `: command  ? help`. */
 const MIN_RIGHT_WIDTH = 19

@@ -14,7 +14,7 @@ import { shortenName, typesetterOf } from '../state/typesetting.ts'
 export type TabPart = { readonly row: Row; readonly target: MouseTarget | null }
 
 /**
- * The screens with their keys, in at most `width` cells: `[1 Overview] 2 Nodes 3-9 more`. The current tab continues with
+ * The screens with their keys, in at most `width` cells: `[1:Overview] 2:Nodes 3-9:more`. The current tab continues with
  * the path to the open screen. One hint replaces the last tabs if they do not fit.
  */
 export function layoutTabs(state: State, width: number): readonly TabPart[] {
@@ -37,13 +37,12 @@ export function layoutTabs(state: State, width: number): readonly TabPart[] {
 }
 
 const drawTab = ({ name, key, title }: Tab): TabPart => ({
-  row: [span(key, KEY), span(key === '' ? title : ` ${title}`, QUIET)],
+  row: [span(key, KEY), span(key === '' ? title : `:${title}`, QUIET)],
   target: { kind: 'screen', name },
 })
 
 /**
- * `5-9 more`: one tab for all but the current one. Clicks on it go through their screens. A single tab keeps its name,
- * because `9 more` reads as a count.
+ * `5-9:more`: one tab for all but the current one. Clicks on it go through their screens. A single tab keeps its name.
  */
 function foldTabs(tabs: readonly Tab[]): readonly Tab[] {
   const reachable = tabs.filter(({ key, isCurrent }) => key !== '' || isCurrent)
@@ -58,7 +57,7 @@ function foldTabs(tabs: readonly Tab[]): readonly Tab[] {
   return tabs.filter(tab => tab.isCurrent || tab === first).map(tab => (tab === first ? more : tab))
 }
 
-const MORE_WIDTH = ' 1-9 more'.length
+const MORE_WIDTH = ' 1-9:more'.length
 
 /** The path is more important than the keys of other screens. */
 const MIN_PATH_WIDTH = 28
@@ -89,7 +88,7 @@ function drawCurrentTab(state: State, tabs: readonly Tab[], width: number): read
   const path = listCrumbs(state)
     .map((text, index): Step => ({ text, depth: index }))
     .slice(depth + 1)
-  const head = { text: `${key} ${title}`.trim(), depth }
+  const head = { text: key === '' ? title : `${key}:${title}`, depth }
   const separator = ` ${glyphs.step} `
   const widthOf = (steps: readonly Step[]) => measure(steps.map(({ text }) => text).join(separator)) + 2
   const choices = path.map((_, hidden) => [

@@ -1,6 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatDuration, formatShortDuration } from '../../basics/durations.ts'
-import { formatClause, formatNames, listNames } from '../../basics/name-lists.ts'
+import { formatClause, formatNames, formatOnNodes } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { formatOperation } from '../../operations/operation.ts'
@@ -84,7 +84,7 @@ function describeRepeated(happening: SwarmEvent, { times, tasks, nodes }: Repeat
   if (happening.kind === 'task-ended' && happening.lostWith !== undefined)
     return danger(formatLoss(happening.lostWith, happening.node, [...tasks]))
   const subject = tasks.size > 1 ? `${serviceOfTaskName(task)} (${formatCount(tasks.size, 'slot')})` : task
-  const where = formatNodes([...nodes].toSorted(compareNaturally))
+  const where = formatOnNodes([...nodes].toSorted(compareNaturally))
   const { weight, text } = describeHappening('task' in happening ? { ...happening, task: subject } : happening, where)
   return { weight, text: times > tasks.size ? `${text} (${times} times)` : text }
 }
@@ -258,7 +258,7 @@ function describeHappening(happening: SwarmEvent, where: string | null = null): 
     case 'task-ended':
       if (happening.lostWith !== undefined)
         return danger(formatLoss(happening.lostWith, happening.node, [happening.task]))
-      return danger(formatTaskEnd(happening, where ?? formatNodes(happening.node === '' ? [] : [happening.node])))
+      return danger(formatTaskEnd(happening, where ?? formatOnNodes(happening.node === '' ? [] : [happening.node])))
     case 'task-pending':
       return warning(`${happening.task} pending: ${happening.cause ?? happening.error}`)
     case 'tasks-started':
@@ -274,16 +274,10 @@ function describeHappening(happening: SwarmEvent, where: string | null = null): 
 
 /** `api: 5 tasks started on w1, w2` */
 function describeTaskCount({ kind, service, count, nodes }: SwarmEvent & { kind: RoutineKind }): string {
-  return `${service}: ${formatCount(count, 'task')} ${kind.replace('tasks-', '')}${formatNodes(nodes)}`
+  return `${service}: ${formatCount(count, 'task')} ${kind.replace('tasks-', '')}${formatOnNodes(nodes)}`
 }
 
 type RoutineKind = 'tasks-started' | 'tasks-stopped' | 'tasks-finished'
-
-/** ` on w1, w2`; `''` without nodes. */
-const formatNodes = (nodes: readonly string[]): string =>
-  nodes.length === 0 ? '' : ` on ${listNames(nodes, MAX_NAMED_NODES, 'node')}`
-
-const MAX_NAMED_NODES = 4
 
 /** `db moved to node1, its volume stayed on node5` */
 function describeDataLeft({

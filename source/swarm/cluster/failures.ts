@@ -1,5 +1,5 @@
 import { formatShortDuration } from '../../basics/durations.ts'
-import { listNames } from '../../basics/name-lists.ts'
+import { formatOnNodes } from '../../basics/name-lists.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { hasFailedOrWasLost } from '../life/outcome.ts'
@@ -93,10 +93,8 @@ function findUsualValue(newestFirst: readonly number[]): number | null {
  */
 export function formatFailureCount({ count, nodes, firstAt, lastAt }: EndedTaskGroup): string {
   const frequency = count === 1 ? 'once' : `${count} × in ${formatShortDuration(lastAt - firstAt)}`
-  return nodes.length === 0 ? frequency : `${frequency} on ${listNames(nodes, MAX_NAMED_NODES, 'node')}`
+  return frequency + formatOnNodes(nodes)
 }
-
-const MAX_NAMED_NODES = 4
 
 /**
  * The interval between failures and the runtime before them: `about every 12 s, after running for 2 s`. `''` if both

@@ -8,8 +8,8 @@ import type { Charset } from './terminal.ts'
 export type Glyphs = {
   readonly rule: string
   readonly border: BoxStyle
-  /** The border of the panel in focus, which is visible without colours too. */
-  readonly focusedBorder: BoxStyle
+  /** For cards and alarms, and for the panel in focus if it has no colour. */
+  readonly heavyBorder: BoxStyle
   readonly dot: string
   readonly circle: string
   /** The leader, a task that is starting, and a task that has failed. */
@@ -63,7 +63,7 @@ export type BoxStyle = Readonly<
 const UNICODE_GLYPHS: Glyphs = {
   rule: '─',
   border: boxStyle('─', '│', '┌┐└┘'),
-  focusedBorder: boxStyle('━', '┃', '┏┓┗┛'),
+  heavyBorder: boxStyle('━', '┃', '┏┓┗┛'),
   dot: '●',
   circle: '○',
   star: '★',
@@ -130,7 +130,7 @@ const NUMBERED_STATES = {
  */
 const CONSOLE_GLYPHS: Glyphs = {
   ...UNICODE_GLYPHS,
-  focusedBorder: boxStyle('═', '║', '╔╗╚╝'),
+  heavyBorder: boxStyle('═', '║', '╔╗╚╝'),
   dot: '•',
   star: '*',
   halfDot: '+',
@@ -152,7 +152,7 @@ const CONSOLE_GLYPHS: Glyphs = {
 const ASCII_GLYPHS: Glyphs = {
   rule: '-',
   border: boxStyle('-', '|', '++++'),
-  focusedBorder: boxStyle('=', '|', '++++'),
+  heavyBorder: boxStyle('=', '|', '++++'),
   dot: '*',
   circle: 'o',
   star: '@',

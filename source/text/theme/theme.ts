@@ -27,6 +27,8 @@ export type Look = {
   readonly inverse?: boolean
   /** The text is part of the selected row of a panel. */
   readonly selection?: 'focused' | 'unfocused'
+  /** A border shows no data, so it keeps its colour on a faded screen. */
+  readonly isBorder?: true
 }
 
 export const isSameLook = (one: Look, other: Look): boolean =>
@@ -34,12 +36,14 @@ export const isSameLook = (one: Look, other: Look): boolean =>
   one.ownColours === other.ownColours &&
   one.bold === other.bold &&
   one.inverse === other.inverse &&
-  one.selection === other.selection
+  one.selection === other.selection &&
+  one.isBorder === other.isBorder
 
 export const PLAIN: Look = {}
 export const FAINT: Look = { role: 'faint' }
 export const QUIET: Look = { role: 'quiet' }
 export const STRONG: Look = { role: 'strong' }
+export const CALM: Look = { role: 'calm' }
 export const GOOD: Look = { role: 'good' }
 export const WARNING: Look = { role: 'warning' }
 export const DANGER: Look = { role: 'danger' }
@@ -80,7 +84,7 @@ const DANGER_SHARE = 0.95
 export function styleOf(look: Look, palette: Palette): Style {
   const { theme, depth, isFaded } = palette
   if (depth === 1) return {}
-  const { role = 'plain', bold, inverse, selection } = isFaded ? QUIET : look
+  const { role = 'plain', bold, inverse, selection } = isFaded && !look.isBorder ? QUIET : look
   if (selection !== undefined) return styleOfSelected(look, selection, palette)
   const style = THEMES[theme][role][depth]
   if (bold === undefined && inverse === undefined) return style
@@ -99,7 +103,7 @@ function styleOfSelected({ selection: _, ...look }: Look, selection: 'focused' |
   const colours = palette.depth === 256 ? SELECTION_COLOURS[palette.theme] : null
   const background = colours?.[selection] ?? null
   if (colours !== null && background !== null) {
-    const style = styleOf(role === 'quiet' ? PLAIN : look, palette)
+    const style = styleOf(role === 'quiet' ? PLAIN : role === 'calm' ? GOOD : look, palette)
     return { colour: colours.text, ...style, background }
   }
   if (selection === 'unfocused') return styleOf({ ...look, bold: true }, palette)
@@ -175,11 +179,10 @@ export function updateLook(state: UpdateState, problem: UpdateDescription['probl
   switch (state) {
     case 'completed':
       return QUIET
-    case 'updating':
-      return GOOD
     case 'paused':
     case 'rollback_paused':
       return DANGER
+    case 'updating':
     case 'rollback_started':
     case 'rollback_completed':
       return WARNING
@@ -194,7 +197,11 @@ export const downReasonLook = (why: NonNullable<Slot['downReason']>): Look =>
     ? DANGER
     : WARNING
 
-export const borderLook = (isFocused: boolean): Look => (isFocused ? KEY : FAINT)
+export const borderLook = (isFocused: boolean): Look => (isFocused ? FOCUSED_BORDER : BORDER)
+
+const BORDER: Look = { ...FAINT, isBorder: true }
+const FOCUSED_BORDER: Look = { ...KEY, isBorder: true }
+
 export const titleLook = (isFocused: boolean): Look => (isFocused ? KEY : STRONG)
 export const selectedLook = (look: Look, isFocused: boolean): Look => ({
   ...look,

@@ -3,7 +3,8 @@ export type Role = Emphasis | Health | OldVersion | 'key' | 'badge' | SeriesRole
 
 /** `faint` is for borders and the empty part of a meter, never for text. */
 type Emphasis = 'faint' | 'quiet' | 'plain' | 'strong'
-type Health = 'good' | 'warning' | 'danger'
+/** `calm` is a fainter `good`, for lines on which nothing has happened, and never for text. */
+type Health = 'calm' | 'good' | 'warning' | 'danger'
 /** The current version of a service is `good`. */
 type OldVersion = 'old' | 'older'
 
@@ -28,6 +29,7 @@ export type Theme = Readonly<Record<Role, { readonly 16: Style; readonly 256: St
 export const THEMES: Readonly<Record<ShownTheme, Theme>> = {
   safe: {
     ...commonStyles({ quiet: 246, faint: 240 }),
+    calm: dimmed(14, 29),
     good: colour(14, 43),
     warning: colour(11, 227),
     danger: colour(9, 202, { bold: true }),
@@ -39,6 +41,7 @@ export const THEMES: Readonly<Record<ShownTheme, Theme>> = {
   },
   dark: {
     ...commonStyles({ quiet: 246, faint: 240 }),
+    calm: dimmed(2, 65),
     good: colour(2, 78),
     warning: colour(3, 221),
     danger: colour(1, 203, { bold: true }),
@@ -50,7 +53,9 @@ export const THEMES: Readonly<Record<ShownTheme, Theme>> = {
   },
   light: {
     ...commonStyles({ quiet: 241, faint: 249 }),
-    good: colour(4, 26),
+    calm: dimmed(null, 110),
+    // With 16 colours, blue and the magenta of a warning look alike to people with red-green colour blindness.
+    good: colour(null, 26),
     warning: colour(5, 94),
     danger: colour(1, 125, { bold: true }),
     old: colour(8, 23),
@@ -60,28 +65,33 @@ export const THEMES: Readonly<Record<ShownTheme, Theme>> = {
     ...series([4, 26], [5, 90], [8, 23], [12, 22], [1, 125], [0, 94]),
   },
   // Of the first 16 colours, only the reds, magenta and bright blue are readable on both white and black.
+  // tmux reduces the other colours to eight inside PuTTY. There, blue hues turn dark blue, and greys below 244 black.
   neutral: {
-    ...commonStyles({ quiet: 245, faint: 242 }),
-    good: colour(12, 31),
-    warning: colour(5, 136),
-    danger: colour(9, 197, { bold: true }),
-    old: colour(null, 104),
-    older: colour(null, 170),
-    key: colour(null, 32, { bold: true }),
-    badge: colour(5, 169, { inverse: true }),
-    ...series([12, 33], [5, 166], [null, 30], [null, 169], [9, 100], [1, 135]),
+    ...commonStyles({ quiet: 245, faint: 244 }),
+    // Only the terminal can make a colour fainter, because it has the background.
+    faint: colour(null, 244, { dim: true }),
+    calm: colour(null, 30, { dim: true }),
+    good: colour(null, 30),
+    warning: colour(5, 100),
+    danger: colour(9, 196, { bold: true }),
+    old: colour(null, 139),
+    older: colour(null, 66),
+    key: colour(null, 30, { bold: true }),
+    badge: colour(5, 170, { inverse: true }),
+    ...series([12, 30], [5, 166], [null, 65], [null, 170], [9, 100], [1, 168]),
   },
   'high-contrast': {
     ...commonStyles({ quiet: 253, faint: 245 }),
     // Dim text has no guaranteed contrast with 16 colours.
     quiet: { 16: {}, 256: { colour: 253 } },
     faint: { 16: {}, 256: { colour: 245 } },
+    calm: colour(6, 37),
     good: colour(14, 87, { bold: true }),
     warning: colour(11, 229, { bold: true }),
     danger: colour(9, 209, { inverse: true }),
     old: colour(13, 219),
     older: colour(10, 120),
-    key: colour(15, 159, { bold: true }),
+    key: colour(null, 159, { bold: true }),
     badge: colour(13, 219, { inverse: true }),
     ...series([14, 87], [11, 229], [10, 120], [13, 219], [15, 231], [7, 216]),
   },
@@ -115,6 +125,11 @@ function commonStyles({ quiet, faint }: { readonly quiet: number; readonly faint
 /** `few`: for 16 colours, or null for the default colour. `many`: for 256 colours. */
 function colour(few: number | null, many: number, rest: Omit<Style, 'colour'> = {}) {
   return { 16: few === null ? rest : { colour: few, ...rest }, 256: { colour: many, ...rest } }
+}
+
+/** The first 16 colours have no faint shades, so the terminal dims `few`. */
+function dimmed(few: number | null, many: number): Theme[Role] {
+  return { 16: colour(few, many, { dim: true })[16], 256: { colour: many } }
 }
 
 type Pair = readonly [few: number | null, many: number]

@@ -2,8 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Line } from '../../../source/dashboard/components/line.tsx'
 import { Panel } from '../../../source/dashboard/components/panel.tsx'
+import { DEFAULT_PREFERENCES } from '../../../source/dashboard/state/initial-state.ts'
 import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
 import { span } from '../../../source/text/row.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
 import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const panel = (props, ...texts: string[]) => (
@@ -35,6 +37,20 @@ test('the focus is visible without colours, also in ASCII', () => {
   assert.deepEqual(renderLines(panel({ isFocused: true })), ['┏━ Nodes ━━━━━━━━━━┓', '┗━━━━━━━━━━━━━━━━━━┛'])
   assert.equal(renderLines(panel({ isFocused: true }), { isAscii: true })[0], '+= Nodes ==========+')
   assert.equal(renderLines(panel({}), { isAscii: true })[0], '+- Nodes ----------+')
+})
+
+test('a border is heavy for a card, an alarm, and a focus that has no colour', () => {
+  const cornerOf = (props, depth, theme = 'safe') => {
+    const state = stateOf({ change: { preferences: { ...DEFAULT_PREFERENCES, theme } } })
+    return readCells(renderLines(panel(props), { depth, state })[0]).text[0]
+  }
+  assert.equal(cornerOf({ isFocused: true }, 256), '┌')
+  assert.equal(cornerOf({ isFocused: true }, 16), '┌')
+  assert.equal(cornerOf({ isFocused: true }, 16, 'light'), '┏')
+  assert.equal(cornerOf({ isFocused: true }, 16, 'high-contrast'), '┏')
+  assert.equal(cornerOf({ isFocused: true, isCard: true }, 256), '┏')
+  assert.equal(cornerOf({ isAlarming: true }, 256), '┏')
+  assert.equal(cornerOf({}, 1), '┌')
 })
 
 test('the border has the colour of keys in focus, and is faint otherwise', () => {

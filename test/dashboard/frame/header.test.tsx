@@ -10,7 +10,7 @@ test('the header has the tabs at the left, and the swarm and its connection at t
   const [line] = frameOf(appWith(wellReading).happen({ kind: 'resized', columns: 140, rows: 24 }).state).split('\n')
   assert.match(
     line ?? '',
-    /^ swarmtop \[1 Overview\] {2}2 Nodes .* 9 Trends +Engine [\d.]+ {2}test {2}12:00 {2}● live$/,
+    /^ swarmtop \[1:Overview\] {2}2:Nodes .* 9:Trends +Engine [\d.]+ {2}test {2}12:00 {2}● live$/,
   )
   assert.equal(line?.length, 139)
 })
@@ -19,7 +19,7 @@ test('a narrow header drops the least important parts first', () => {
   const { state } = appWith(wellReading, { isReadOnly: true })
   assert.match(
     renderLines(<Header />, { state, columns: 60 })[0] ?? '',
-    /^ \[1 Overview\] .*-9 more +test {3}read-only {3}● live$/,
+    /^ \[1:Overview\] .*-9:more +test {3}read-only {3}● live$/,
   )
 })
 
@@ -27,7 +27,7 @@ test('the version of the engine is left out before the name of the swarm is cut'
   const app = appWith(wellReading, { source: { kind: 'engine', name: 'ssh://ops@manager-1.eu.example.com' } })
   const headerAt = (columns: number) =>
     frameOf(app.happen({ kind: 'resized', columns, rows: 24 }).state).split('\n')[0] ?? ''
-  assert.match(headerAt(157), /9 Trends +ssh:\/\/ops@manager-1\.eu\.example\.com {2}12:00 {2}● live$/)
+  assert.match(headerAt(157), /9:Trends +ssh:\/\/ops@manager-1\.eu\.example\.com {2}12:00 {2}● live$/)
   assert.match(headerAt(172), / Engine [\d.]+ {2}ssh:\/\/ops@manager-1\.eu\.example\.com {2}12:00 {2}● live$/)
 })
 

@@ -20,7 +20,7 @@ test('the panels of a screen fill the body, side by side and one below the other
   )
 })
 
-test('stale data has one style, whatever its severity is', () => {
+test('stale data has one style, whatever its severity is, and the borders keep theirs', () => {
   const app = appWith(troubledReading)
   const listStyles = () => {
     const lines = renderLines(<Screen body={{ width: 100, height: 30 }} />, {
@@ -37,5 +37,5 @@ test('stale data has one style, whatever its severity is', () => {
   }
   assert.ok(listStyles().length > 3)
   app.pass(1000).fail({ kind: 'unreachable', address: 'm1', detail: '' })
-  assert.deepEqual(listStyles(), ['38;5;246'])
+  assert.deepEqual(listStyles(), ['38;5;240', '38;5;246', '1;38;5;117'])
 })

@@ -18,14 +18,14 @@ function clickOn(app: App, text: string): App {
 }
 
 for (const [columns, keys, tabs] of [
-  [60, '1', '[1 Overview] 2 Nodes 3 Services 4-9 more'],
-  [60, '9', '1 Overview 2 Nodes 3-8 more [9 Trends]'],
-  [60, '3 enter l', '[Services › api › logs api.1] 7-9 more'],
-  [80, '1', '[1 Overview] 2 Nodes 3 Services 4 Tasks 5 Stacks 6-9 more'],
-  [80, '!', '1 Overview 2 Nodes 3 Services 4 Tasks 5-9 more [! Checks]'],
-  [80, 'enter', '[1 Overview › api] 2 Nodes 3 Services 4 Tasks 5-9 more'],
-  [107, '2', '1 Overview [2 Nodes] 3 Services 4 Tasks 5 Stacks 6 Swarm 7 Events 8 Matrix 9 Trends'],
-  [200, '2 enter', '1 Overview  [2 Nodes › m1]  3 Services  4 Tasks  5 Stacks  6 Swarm  7 Events  8 Matrix  9 Trends'],
+  [60, '1', '[1:Overview] 2:Nodes 3:Services 4-9:more'],
+  [60, '9', '1:Overview 2:Nodes 3-8:more [9:Trends]'],
+  [60, '3 enter l', '[Services › api › logs api.1] 7-9:more'],
+  [80, '1', '[1:Overview] 2:Nodes 3:Services 4:Tasks 5:Stacks 6-9:more'],
+  [80, '!', '1:Overview 2:Nodes 3:Services 4:Tasks 5-9:more [!:Checks]'],
+  [80, 'enter', '[1:Overview › api] 2:Nodes 3:Services 4:Tasks 5-9:more'],
+  [107, '2', '1:Overview [2:Nodes] 3:Services 4:Tasks 5:Stacks 6:Swarm 7:Events 8:Matrix 9:Trends'],
+  [200, '2 enter', '1:Overview  [2:Nodes › m1]  3:Services  4:Tasks  5:Stacks  6:Swarm  7:Events  8:Matrix  9:Trends'],
 ] as const) {
   test(`the tabs at ${columns} columns after ${keys}`, () => {
     assert.equal(tabsOf(resize(appWith(wellReading), columns).press(...keys.split(' '))), tabs)
@@ -37,7 +37,7 @@ test('the header has the current screen, the last digit, the name of the swarm a
   for (let columns = 60; columns <= 200; columns += 7) {
     assert.match(
       headerOf(resize(app, columns)),
-      /^(?=.*(\d-9 more|9 Trends)).*\[3 Services › api\].* test {2}(12:00 {2})?● live$/,
+      /^(?=.*(\d-9:more|9:Trends)).*\[3:Services › api\].* test {2}(12:00 {2})?● live$/,
     )
   }
 })
@@ -45,18 +45,18 @@ test('the header has the current screen, the last digit, the name of the swarm a
 test('a tab shows the key from the configuration, or only its name if it has no key', () => {
   const bindings = rebindKeys(KEY_ACTIONS, { nodes: ['f2'], services: [] })
   const app = resize(appWith(wellReading, { bindings }), 120)
-  assert.match(tabsOf(app), /^\[1 Overview\] +F2 Nodes +Services +4 Tasks /i)
-  assert.match(tabsOf(clickOn(app, 'Services')), /^1 Overview +F2 Nodes +\[Services\] +4 Tasks /i)
+  assert.match(tabsOf(app), /^\[1:Overview\] +F2:Nodes +Services +4:Tasks /i)
+  assert.match(tabsOf(clickOn(app, 'Services')), /^1:Overview +F2:Nodes +\[Services\] +4:Tasks /i)
 })
 
 test('the hint for more screens lists keys from the configuration', () => {
   const app = resize(appWith(wellReading, { bindings: rebindKeys(KEY_ACTIONS, { matrix: ['f2'] }) }), 80)
-  assert.match(tabsOf(app), / 7 F2 9 more$/)
+  assert.match(tabsOf(app), / 7 F2 9:more$/)
 })
 
 test('clicks on that hint go through its screens', () => {
   const app = resize(appWith(wellReading), 80)
-  const titles = Array.from({ length: 4 }, () => /\[\d (\w+)/.exec(tabsOf(clickOn(app, 'more')))?.[1])
+  const titles = Array.from({ length: 4 }, () => /\[\d:(\w+)/.exec(tabsOf(clickOn(app, 'more')))?.[1])
   assert.deepEqual(titles, ['Swarm', 'Events', 'Matrix', 'Trends'])
 })
 

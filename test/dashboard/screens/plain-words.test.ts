@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 for (const [columns, rows, headings] of [
-  [80, 24, /TASKS +CPU used +MEM used/],
+  [80, 24, /TASKS +CPU used +MEM used.*reserved: CPU 20%, memory 16%/s],
   [120, 36, /TASKS +CPU\/MEM reserved +CPU used +MEM used.*\n.* 20% \/ 16% /],
 ] as const) {
   test(`the words for resources, times, jobs and roles have one meaning at ${columns}x${rows}`, async t => {
@@ -11,17 +11,16 @@ for (const [columns, rows, headings] of [
     const { press, enter, screen } = await startDashboard(t, 'real-stacks', options)
     await press('2')
     assert.match(screen(), headings)
-    assert.match(screen(), /CPU reserved 20%.* memory reserved 16%/)
     assert.doesNotMatch(screen(), /(?<!\d\d:\d\d) UTC/)
     await enter(':service billing-staging_migrate-database')
     assert.match(screen(), /replicated job, 1\/1 completed ·/)
     await enter(':node prod-mgr-hel1-03')
-    assert.match(screen(), /· ● manager ·/)
+    assert.match(screen(), /· manager ·/)
     assert.doesNotMatch(screen(), /Reachable/)
     await press('M')
-    assert.match(screen(), /hel1-03 +● manager +Ready/)
+    assert.match(screen(), /hel1-03 +manager +Ready/)
     await press('6')
-    assert.match(screen(), /fsn1-01 .*★ Leader.*\n.*hel1-03 .*● manager/)
+    assert.match(screen(), /fsn1-01 .*★ Leader.*\n.*hel1-03 .*manager/)
   })
 }
 

@@ -13,7 +13,7 @@ const TAPE = `Set Columns ${COLUMNS}\nSet Rows ${ROWS}\nDown 5\nSleep 24s\n`
 
 /** Each label stands beside the first line that matches its pattern. */
 const LABELS = [
-  [/1 Overview/, 'Screens', 'press the number'],
+  [/1:Overview/, 'Screens', 'press the number'],
   [/Quorum/, 'Quorum', 'survives the loss of 1 manager'],
   [/mailer/, 'Problems', 'w shows the cause'],
   [/← Nodes/, 'Nodes and services', 'one ● for each task'],

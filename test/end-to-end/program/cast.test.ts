@@ -115,7 +115,7 @@ describe('a cast of the dashboard', () => {
     const terminal = swarmtop(['--simulate', '--cast', file]).open(t)
     await terminal.waitForScreen('● live')
     terminal.press('2')
-    await terminal.waitForScreen(/Nodes 5 ━/)
+    await terminal.waitForScreen(/^┌─ Nodes 5/m)
     while (readFileSync(file, 'utf8').split('\n').length < 5) await new Promise(setImmediate)
     terminal.kill('SIGKILL')
     await terminal.exited
@@ -131,7 +131,7 @@ describe('a cast of the dashboard', () => {
     await terminal.waitForScreen('● live')
     terminal.press('pagedown')
     terminal.press('2')
-    await terminal.waitForScreen(/Nodes 5 ━/)
+    await terminal.waitForScreen(/^┌─ Nodes 5/m)
     terminal.press('ctrl+c')
     await terminal.exited
     const { code, error } = await swarmtop(['render', file, '--show-keys', '--output', svg, '--output', text]).run()
@@ -172,6 +172,6 @@ describe('a cast of the dashboard', () => {
     for (const line of readFileSync(file, 'utf8').split('\n').slice(0, -1)) JSON.parse(line)
     assert.match(readFileSync(file, 'utf8'), /\n$/)
     terminal.press('3')
-    await terminal.waitForScreen(/Services \d+ ━/)
+    await terminal.waitForScreen(/^┌─ Services \d+/m)
   })
 })

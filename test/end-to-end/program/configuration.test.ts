@@ -93,7 +93,7 @@ describe('the configuration', () => {
     )
     const terminal = swarmtop(['--simulate'], { env }).open(t)
     const screen = await terminal.waitForScreen(/node5 +Ready/)
-    assert.match(screen, /HOSTNAME +STATUS +┃/)
+    assert.match(screen, /HOSTNAME +STATUS +│/)
     assert.match(screen, / D kill /)
     terminal.press('3')
     terminal.press('Z')

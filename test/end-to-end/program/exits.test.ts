@@ -229,7 +229,7 @@ async function openAsJob(t: TestContext): Promise<Session> {
   await terminal.waitForScreen('● live')
   // A program that responds to a key also handles signals.
   terminal.press('2')
-  await terminal.waitForScreen(/Nodes 5 ━/)
+  await terminal.waitForScreen(/^┌─ Nodes 5/m)
   return { terminal, home }
 }
 
@@ -257,7 +257,7 @@ test('Ctrl+Z and SIGTSTP return the terminal to the shell until fg', async t => 
     await terminal.waitForScreen(STOPPED)
     assertModesReset(terminal)
     terminal.type('clear; fg\r')
-    await terminal.waitForScreen(/Nodes 5 ━/)
+    await terminal.waitForScreen(/^┌─ Nodes 5/m)
     assert.deepEqual([terminal.isAlternateScreen(), terminal.isCursorVisible()], [true, false])
   }
   // In a pager, Ctrl+Z stops the pager and the dashboard.

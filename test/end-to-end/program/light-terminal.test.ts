@@ -31,7 +31,7 @@ test('a configured theme wins', async t => {
   const terminal = swarmtop(['--simulate', STILL_SWARM], { env: { XDG_CONFIG_HOME: folder } }).open(t)
   await terminal.waitForScreen('● live')
   terminal.type(`${WHITE}2`)
-  await terminal.waitForScreen('┏━ Nodes')
+  await terminal.waitForScreen('┌─ Nodes')
   await terminal.waitForScreen(() => hasTheme(terminal, 'dark'))
   assert.ok(!terminal.rawOutput().includes(QUERY))
 })

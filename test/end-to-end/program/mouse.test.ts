@@ -40,7 +40,7 @@ test('keys and a click that arrive together act in their order, each on the scre
   const terminal = swarmtop(['--simulate']).open(t)
   await terminal.waitForScreen(LIVE)
   terminal.press('2')
-  await terminal.waitForScreen(/^┏━ Nodes 5/m)
+  await terminal.waitForScreen(/^┌─ Nodes 5/m)
   const click = bytesOfClick(terminal, 'node4')
   terminal.type(`d${click}`)
   await terminal.waitForScreen('Drain node1?')

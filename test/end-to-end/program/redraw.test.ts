@@ -8,7 +8,7 @@ test('Ctrl+L, R, another screen and a confirmation repair the screen after a bro
   for (const [key, shown] of [
     ['ctrl+l', 'Slots'],
     ['R', 'Slots'],
-    ['2', '┏━ Nodes'],
+    ['2', '┌─ Nodes'],
     ['d', 'Drain node1?'],
     ['ctrl+l', 'Drain node1?'],
   ]) {

@@ -29,6 +29,6 @@ describe('a shell', () => {
     await kill()
     await terminal.waitForScreen('Press Enter to return to swarmtop')
     for (const key of '2d\r') terminal.type(key)
-    await terminal.waitForScreen(allShown('━ Tasks', /ended before the process|was killed/))
+    await terminal.waitForScreen(allShown('─ Tasks', /ended before the process|was killed/))
   })
 })

@@ -11,5 +11,5 @@ test('the dashboard deletes history when memory is low, shows a notice and conti
   // The dashboard checks its memory three times a minute.
   await terminal.waitForScreen(/Low on memory: deleted the history before \d\d:\d\d/)
   terminal.press('2')
-  await terminal.waitForScreen(/Nodes 5 ━/)
+  await terminal.waitForScreen(/^┌─ Nodes 5/m)
 })

@@ -30,17 +30,18 @@ export function pointedAt(name: string): RegExp {
 /** Presses Tab until the panel has the focus. Its name then stands in brackets. */
 export async function focusOn(terminal: Terminal, panel: string): Promise<void> {
   for (let presses = 0; presses < 6; presses += 1) {
-    const before = tabInFocus(terminal.screen())
+    const before = tabInFocus(terminal)
     if (before === panel) return
     terminal.press('tab')
-    await terminal.waitForScreen(screen => tabInFocus(screen) !== before)
+    await terminal.waitForScreen(() => tabInFocus(terminal) !== before)
   }
   throw new Error(`${panel} never had the focus:\n${terminal.screen()}`)
 }
 
 /** Returns the name of the panel with the focus, without its count. `''` if no border names several panels. */
-function tabInFocus(screen: string): string {
-  return /━ (?:.* )?\[([A-Z][a-z]*(?: [a-z]+)?)[^\]]*\]/.exec(screen)?.[1] ?? ''
+function tabInFocus(terminal: Terminal): string {
+  const border = terminal.lines().find(line => /^[┌┏]/.test(line) && line.includes('[') && terminal.style(line).isBold)
+  return /\[([A-Z][a-z]*(?: [a-z]+)?)[^\]]*\]/.exec(border ?? '')?.[1] ?? ''
 }
 
 /** Whether a text is drawn as outdated: dim, or in the quiet colour of the default theme. */

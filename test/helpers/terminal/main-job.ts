@@ -58,7 +58,7 @@ async function drainAndActivate({ shows, onNode, agree, overview }: Dashboard, e
     until: tasks => tasks.length === SLOTS.length && tasks.every(task => task.NodeID !== NodeID),
   })
   await shows(new RegExp(`drain ${name}: \\d tasks? moved`), row(name, 'Drained'))
-  await shows(/moved (to|from) /, row('web', '5/5'), ...(await expectSlots(engine)))
+  await shows(new RegExp(`━ .*on ${name} .*◆|◆.* was on ${name} `), row('web', '5/5'), ...(await expectSlots(engine)))
   assert.equal((await node.inspect()).Spec.Availability, 'drain')
 
   await onNode(name, 'a')
@@ -72,7 +72,7 @@ async function promote({ shows, onNode, agree, overview }: Dashboard, engine: Do
   await onNode('node4', 'p')
   await agree('Promote node4 to manager?', 'docker node promote node4')
   overview()
-  await shows('promote node4: ', '4 of 4 managers', 'can lose 1', row('node4', 'Ready', '● manager'))
+  await shows('promote node4: ', '4 of 4 managers', 'can lose 1', row('node4', 'Ready', 'manager'))
   const { Spec, ManagerStatus } = await engine.getNode('node4').inspect()
   assert.deepEqual([Spec.Role, ManagerStatus.Reachability], ['manager', 'reachable'])
 }

@@ -28,7 +28,9 @@ const REQUIREMENTS: Readonly<
   'high-contrast': { backgrounds: DARK.slice(0, 2), minContrast: 7 },
 }
 
+/** For the roles that draw only lines. */
 const MIN_BORDER_CONTRAST = 1.8
+const LINE_ROLES = ['faint', 'calm']
 
 /** The colours of a theme, by role. Roles in the default colour of the terminal are left out. */
 function coloursOf(theme: ThemeName): readonly (readonly [Role, Rgb])[] {
@@ -52,11 +54,17 @@ for (const theme of THEME_NAMES) {
         for (const background of backgrounds) {
           const ratio = contrast(colour, background)
           assert.ok(
-            ratio >= (role === 'faint' ? MIN_BORDER_CONTRAST : minContrast),
+            ratio >= (LINE_ROLES.includes(role) ? MIN_BORDER_CONTRAST : minContrast),
             `${role} has ${ratio.toFixed(2)} on ${background.join(',')}`,
           )
         }
       }
+    })
+
+    test('has a calm line that is fainter than a good one', () => {
+      const [calm, good] = (['calm', 'good'] as const).map(role => contrast(colourOf(theme, role), backgrounds[0]))
+      assert.ok(calm < good * 0.6, `${calm} and ${good}`)
+      assert.notDeepEqual(THEMES[theme].calm[16], THEMES[theme].good[16])
     })
 
     test('is readable on the background of a selected row', () => {
@@ -103,18 +111,18 @@ for (const theme of THEME_NAMES) {
   })
 }
 
-// The neutral colours can't differ in brightness.
-for (const [theme, minDistance] of [
-  ['safe', 30],
-  ['light', 30],
-  ['neutral', 25],
+const GOOD_AND_TROUBLE = [
+  ['good', 'warning'],
+  ['good', 'danger'],
+] as const
+
+// The neutral colours can't differ in brightness, and tmux leaves them no blue. Their danger differs by being bold.
+for (const [theme, minDistance, pairs] of [
+  ['safe', 30, [...GOOD_AND_TROUBLE, ['warning', 'danger']]],
+  ['light', 30, [...GOOD_AND_TROUBLE, ['warning', 'danger']]],
+  ['neutral', 50, GOOD_AND_TROUBLE],
 ] as const) {
-  test(`good, warning and danger of the theme ${theme} differ for people with red-green colour blindness`, () => {
-    const pairs = [
-      ['good', 'warning'],
-      ['good', 'danger'],
-      ['warning', 'danger'],
-    ] as const
+  test(`good and trouble of the theme ${theme} differ for people with red-green colour blindness`, () => {
     for (const eye of ['usual', 'protanope', 'deuteranope'] satisfies Eye[]) {
       for (const [one, other] of pairs) {
         const apart = distance(colourOf(theme, one), colourOf(theme, other), eye)
@@ -142,7 +150,7 @@ for (const [theme, terminal, depth, firstColours, backgrounds] of [
   ['light', "xterm's 16 colours", 16, XTERM, [WHITE]],
 ] as const) {
   test(`with ${terminal}, all text of the theme ${theme} has a contrast of at least 3, also in a selected row`, () => {
-    const roles = Object.keys(THEMES[theme]).filter(role => role !== 'faint')
+    const roles = Object.keys(THEMES[theme]).filter(role => !LINE_ROLES.includes(role))
     for (const look of roles.flatMap(role => [{ role }, selectedLook({ role }, true)])) {
       const { colour, background, bold } = styleOf(look, { theme, depth })
       if (colour === undefined) continue
@@ -155,6 +163,30 @@ for (const [theme, terminal, depth, firstColours, backgrounds] of [
     }
   })
 }
+
+/** The colours from 16 on, as tmux 3.3a has sent them to a terminal with `TERM=xterm`. */
+const REDUCED_BY_TMUX = [
+  '04444426444422644422264422226422222615444430444422644422264422226422222611544411',
+  '54443304442226442222642222261115441115441115443337442222642222261111541111541111',
+  '54111154333374222226111115111115111115111115111115333337000000000000777777777777',
+].join('')
+
+test('in tmux inside PuTTY, all colours of the theme neutral are readable on black, and trouble keeps its hue', () => {
+  const reduce = (role: Role) => Number(REDUCED_BY_TMUX[THEMES.neutral[role][256].colour - 16])
+  for (const [role] of coloursOf('neutral')) {
+    const ratio = contrast(PUTTY[reduce(role)], BLACK)
+    assert.ok(ratio >= 3, `${role} has ${ratio.toFixed(2)}`)
+  }
+  const [red, yellow, cyan] = [1, 3, 6]
+  assert.deepEqual((['danger', 'warning', 'good'] as const).map(reduce), [red, yellow, cyan])
+})
+
+test('with 16 colours, only trouble has a colour in the themes whose warning is magenta', () => {
+  for (const theme of ['neutral', 'light'] as const) {
+    assert.deepEqual(styleOf({ role: 'good' }, { theme, depth: 16 }), {})
+    assert.deepEqual(styleOf({ role: 'warning' }, { theme, depth: 16 }), { colour: 5 })
+  }
+})
 
 test('on a light terminal with 16 colours, keys are bold and have no colour', () => {
   assert.deepEqual(styleOf({ role: 'key' }, { theme: 'light', depth: 16 }), { bold: true })

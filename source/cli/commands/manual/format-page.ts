@@ -23,7 +23,7 @@ const layOutBlocks = (tokens: readonly Token[], width: number, terminal: Termina
   tokens.map(token => layOutBlock(token as MarkedToken, width, terminal))
 
 function layOutBlock(token: MarkedToken, width: number, terminal: Terminal): readonly Row[] {
-  const { line, border, focusedBorder } = GLYPHS[terminal.charset]
+  const { line, border, heavyBorder } = GLYPHS[terminal.charset]
   const proseWidth = Math.min(width, MAX_PROSE_COLUMNS)
   switch (token.type) {
     case 'space':
@@ -31,7 +31,7 @@ function layOutBlock(token: MarkedToken, width: number, terminal: Terminal): rea
       return []
     case 'heading': {
       const lines = wrapProse(formatInline(token.tokens, STRONG, terminal), proseWidth)
-      const underline = token.depth === 1 ? focusedBorder.top : line
+      const underline = token.depth === 1 ? heavyBorder.top : line
       return [...lines, [span(underline.repeat(measureLines(lines)), FAINT)]]
     }
     case 'code': {

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { memoize } from '../../../basics/memoize.ts'
 import { Columns } from '../columns.tsx'
 import { useWidth } from '../contexts.ts'
-import { type Fact, listSections } from './fact.ts'
+import { type Fact, listSections, listSpacedHeadings } from './fact.ts'
 import { Facts, MAX_SHARED_LABEL_WIDTH } from './facts.tsx'
 
 /** Facts in as many columns as fit. Sections with long labels follow in full width. The rest is cut off. */
@@ -24,7 +24,13 @@ export function FactColumns({
     <>
       <Columns widths={columns.map(() => Math.floor(width / columns.length))}>
         {columns.map((rows, index) => (
-          <Facts key={index} rows={rows} idOf={idOfFact} hasNodeNames />
+          <Facts
+            key={index}
+            rows={rows}
+            idOf={idOfFact}
+            gaps={listSpacedHeadings(rows, height - wide.length)}
+            hasNodeNames
+          />
         ))}
       </Columns>
       {below.length > 1 && <Facts rows={below} idOf={idOfFact} />}

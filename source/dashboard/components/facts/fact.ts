@@ -96,6 +96,12 @@ export function partsRow(parts: readonly FactPart[], glyphs: Glyphs): Row {
 
 const METER_CELLS = 10
 
+/** The headings that get a blank row above them: all but the first row, or none if `height` is too small for that. */
+export function listSpacedHeadings(facts: readonly Fact[], height: number): readonly string[] {
+  const gaps = facts.slice(1).flatMap(({ id, isHeading }) => (isHeading ? id : []))
+  return facts.length + gaps.length <= height ? gaps : []
+}
+
 /** Each heading begins a section. */
 export function listSections(facts: readonly Fact[]): readonly (readonly Fact[])[] {
   const starts = facts.flatMap(({ isHeading }, index) => (isHeading || index === 0 ? [index] : []))

@@ -36,16 +36,20 @@ export function Facts({ hasNodeNames = false, ...list }: FactsProps): ReactNode 
   return <List {...list}>{fact => <ListRow>{fitFact(fact)}</ListRow>}</List>
 }
 
-/** The selected fact in full, if it does not fit into its line. For the footer of a panel with the available width. */
-export function useWholeFact(facts: readonly Fact[], selected: Fact | null): readonly Passage[] {
+/** Returns whether a fact is too long for its line, in a panel with the available width. */
+export function useIsCut(facts: readonly Fact[]): (fact: Fact) => boolean {
   const { measure } = useTypesetter()
   const width = useWidth()
   const rowOf = useFactRows(facts, width)
-  if (selected === null || measure(rowOf(selected)) <= listWidth({ width })) return []
-  const text = textOfFact({ parts: selected.parts })
+  return fact => measure(rowOf(fact)) > listWidth({ width })
+}
+
+/** A fact in full, for the footer of a panel. */
+export function describeWholeFact({ parts, command }: Fact): readonly Passage[] {
+  const text = textOfFact({ parts })
   return [
     ...(text === '' ? [] : [{ text, maxRows: MAX_WHOLE_ROWS }]),
-    ...(selected.command === undefined ? [] : [{ command: selected.command, look: PLAIN }]),
+    ...(command === undefined ? [] : [{ command, look: PLAIN }]),
   ]
 }
 

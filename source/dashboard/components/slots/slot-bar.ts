@@ -5,7 +5,7 @@ import { hasRunningPhase, type TaskLife } from '../../../swarm/life/task-life.ts
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { mergeSpans, type Row, type Span, span } from '../../../text/row.ts'
 import type { Glyphs } from '../../../text/theme/glyphs.ts'
-import { DANGER, GOOD, KEY, type Look, OLD_VERSIONS, QUIET, WARNING } from '../../../text/theme/theme.ts'
+import { CALM, DANGER, GOOD, KEY, type Look, OLD_VERSIONS, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import type { TimeLineCell } from './time-line.ts'
 
 /** A version of a service. `name`: its tag. `age`: 0 for the version in the spec, 1 for the one before. */
@@ -19,23 +19,26 @@ export type BarNames = {
 }
 
 /**
- * The time line of a slot: `── 2.7.1 ───┄● 2.8.0 ━━✗··◆ moved to w1 ━━`. Old versions are thin lines, so an update reads
- * as a staircase without colours too. `nodeId`: the present node, which is named after the bar.
+ * The time line of a slot: `── 2.7.1 ───┄● 2.8.0 on w3 ━━✗··◆━━`. Old versions are thin lines, so an update reads as a
+ * staircase without colours too. `hasNodes`: the labels name former nodes.
  */
-export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, nodeId: string, glyphs: Glyphs): Row {
+export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, glyphs: Glyphs, hasNodes: boolean): Row {
+  const isCalm = isCalmLine(cells, names)
   // Neighbouring cells of one phase are the same object.
-  const draw = memoize((cell: TimeLineCell) => drawCell(cell, names, glyphs))
+  const draw = memoize((cell: TimeLineCell) =>
+    isCalm ? span(glyphs.slot.current, CALM) : drawCell(cell, names, glyphs),
+  )
   // The loss of a node is history once the slot runs again.
   const lastRun = cells.findLastIndex(({ moment }) => moment === 'running')
   const pastLoss = span(glyphs.slot.lost, QUIET)
   const plain = cells.map((cell, index) => (cell.moment === 'lost' && index < lastRun ? pastLoss : draw(cell)))
   const signs = [...plain]
   const named: Version[] = []
+  const placed = new Set<string>()
   const started = new Set<TaskLife>()
   const segments = findSegments(cells)
-  const lastElsewhere = segments.findLast(({ life, kind }) => kind !== 'waiting' && life.task.nodeId !== nodeId)
-  let namedNodeId: string | null = null
-  for (const { from, to, life, kind } of segments) {
+  for (const segment of segments) {
+    const { from, to, life, kind } = segment
     const { look } = signs[from] ?? span('')
     const version = names.versionOf(life.task)
     // Unknown time, and the failures of a start-first update, interrupt the line of a task.
@@ -43,19 +46,16 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, node
     if (kind === 'running') started.add(life)
     if (isStart) signs[from] = span(hasMoved(life) ? glyphs.slot.moved : glyphs.slot.start, look)
     if (kind === 'waiting' && hasRunningPhase(life)) continue
-    const node = names.nodeName(life.task.nodeId)
-    const isFormerNode = life.task.nodeId !== nodeId || from < (lastElsewhere?.from ?? 0)
-    const labels: readonly Label[] =
-      kind === 'lost'
-        ? [`${node} lost`, node].map(withNode)
-        : listLabels(life, names, { isStart, isFormerNode, namedNodeId, isNamed: version === named.at(-1) })
+    const places = hasNodes ? listPlaces(segment, segments, names).filter(({ taskId }) => !placed.has(taskId)) : []
+    const change = kind === 'lost' || version === named.at(-1) ? null : nameChange(life, names, isStart)
     // Only a running task is recognisable by one sign before its label.
     const lead = kind === 'running' ? 1 : 2
-    const label = labels.find(({ text }) => text.length + 2 <= to - from - (2 * lead - 1) && isNarrowText(text))
+    const fits = ({ text }: Label): boolean => text.length + 2 <= to - from - (2 * lead - 1) && isNarrowText(text)
+    const label = listLabels(change, places).find(fits)
     if (label === undefined) continue
-    write(signs, from + lead, ` ${label.text} `, look)
-    if (label.hasNode) namedNodeId = life.task.nodeId
-    if (kind !== 'lost') named.push(version)
+    write(signs, from + lead, ` ${label.text} `, isCalm ? QUIET : look)
+    if (label.taskId !== undefined) placed.add(label.taskId)
+    if (label.hasVersion) named.push(version)
   }
   for (const [version, first] of findUnnamedFailures(cells, names, named)) {
     const label = ` ${names.versionName(version.name)}: `
@@ -65,6 +65,13 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, node
     if (fits && !hidesTrouble(cells.slice(from), label.length)) write(signs, from, label, DANGER)
   }
   return mergeSpans(signs)
+}
+
+/** Nothing has happened in the time span: one task of the current version has run all the time. */
+export function isCalmLine(cells: readonly TimeLineCell[], { versionOf }: BarNames): boolean {
+  const life = cells[0]?.life ?? null
+  const hasRunThroughout = cells.every(cell => cell.life === life && cell.moment === 'running')
+  return life !== null && hasRunThroughout && versionOf(life.task).age === 0
 }
 
 /** A label over the first cells may cover the failures of a crash loop, but no other failure and no lost node. */
@@ -94,7 +101,7 @@ function write(signs: Span[], at: number, text: string, look: Look): void {
   for (const [index, sign] of text.split('').entries()) signs[at + index] = span(sign, look)
 }
 
-/** The row below a bar: the node of each task if the slot has moved, and a pointer to the selected task. */
+/** The row below a bar: the node of each stay if the slot has moved, and a pointer to the selected task. */
 export function taskCaptionsRow(
   cells: readonly TimeLineCell[],
   names: BarNames,
@@ -102,12 +109,12 @@ export function taskCaptionsRow(
   glyphs: Glyphs,
 ): Row {
   const signs = cells.map(() => span(' '))
-  const segments = findSegments(cells)
-  const hasSeveralNodes = new Set(segments.map(({ life }) => life.task.nodeId)).size > 1
-  for (const { from, to, life, kind } of hasSeveralNodes ? segments : []) {
-    const node = kind === 'running' ? names.nodeName(life.task.nodeId) : ''
-    if (node.length + 2 < to - from && isNarrowText(node))
-      write(signs, from + 2, node, life.task.id === selectedId ? KEY : QUIET)
+  const onNodes = findSegments(cells).filter(({ kind }) => kind !== 'waiting')
+  const stays = onNodes.filter(({ life }, index) => life.task.nodeId !== onNodes[index - 1]?.life.task.nodeId)
+  for (const [index, { from, life }] of stays.length > 1 ? stays.entries() : []) {
+    const node = names.nodeName(life.task.nodeId)
+    const to = stays[index + 1]?.from ?? cells.length
+    if (node.length + 2 < to - from && isNarrowText(node)) write(signs, from + 2, node, QUIET)
   }
   const isSelected = ({ life }: TimeLineCell) => life?.task.id === selectedId
   const running = cells.findIndex(cell => isSelected(cell) && cell.moment === 'running')
@@ -177,61 +184,40 @@ function findSegments(cells: readonly TimeLineCell[]): readonly Segment[] {
 const hasMoved = ({ task, before }: TaskLife): boolean =>
   before !== null && task.nodeId !== '' && before.nodeId !== task.nodeId
 
-/** The place of a task's line in its bar. */
-type Place = {
-  readonly isStart: boolean
-  /** The slot has left this node since, even if it came back. */
-  readonly isFormerNode: boolean
-  /** The last node that a label in the bar has named. */
-  readonly namedNodeId: string | null
-  /** The last label in the bar is of the same version. */
-  readonly isNamed: boolean
+/** `taskId`: the task whose node the text names. `hasVersion`: the text names the version, or how it has changed. */
+type Label = { readonly text: string; readonly taskId?: string; readonly hasVersion?: boolean }
+type PlaceLabel = Label & { readonly taskId: string }
+
+/** The labels that can stand in a segment, the best first. The version can still be named in a later segment. */
+function listLabels(change: string | null, places: readonly PlaceLabel[]): readonly Label[] {
+  if (change === null) return places
+  const both = places.map(place => ({ ...place, text: `${change} ${place.text}`, hasVersion: true }))
+  return [...both, ...places, { text: change, hasVersion: true }]
 }
 
-/** `hasNode`: the text names the node of its task. */
-type Label = { readonly text: string; readonly hasNode: boolean }
+/** The version of a task, or the kind of its update if that has kept the image. Only a rollback lowers the counter. */
+function nameChange({ task, before }: TaskLife, { versionOf, versionName }: BarNames, isStart: boolean): string {
+  const isSameImage = isStart && before?.image === task.image && versionOf(before) !== versionOf(task)
+  if (!isSameImage) return versionName(versionOf(task).name)
+  if (before.forceUpdate === task.forceUpdate) return 'updated'
+  return task.forceUpdate > before.forceUpdate ? 'forced' : 'rolled back'
+}
 
-const withNode = (text: string): Label => ({ text, hasNode: true })
-const withoutNode = (text: string): Label => ({ text, hasNode: false })
-
-/** The labels that can stand in the line of a task, the best first. They say how it differs from the one before. */
-function listLabels(life: TaskLife, names: BarNames, place: Place): readonly Label[] {
+/**
+ * Names a lost node, and a node that the slot has left without a new version. That name stands on the line that ran
+ * there, or else on the next one.
+ */
+function listPlaces({ life, kind }: Segment, all: readonly Segment[], names: BarNames): readonly PlaceLabel[] {
+  const place = ({ id, nodeId }: Task, format: (node: string) => string): PlaceLabel => ({
+    text: format(names.nodeName(nodeId)),
+    taskId: id,
+  })
+  const isOnlyMove = (from: Task, to: Task): boolean =>
+    from.nodeId !== to.nodeId && names.versionOf(from) === names.versionOf(to)
   const { task, before } = life
-  const { isStart, isNamed } = place
-  const version = names.versionOf(task)
-  const name = names.versionName(version.name)
-  const isSameVersion = before === null || names.versionOf(before) === version
-  const isOnlyMove = isStart && isSameVersion && hasMoved(life)
-  const nodes = listNodeLabels(life, names, place, isOnlyMove)
-  const addNodes = (starts: readonly string[]): readonly Label[] =>
-    nodes.flatMap(label => starts.map(start => ({ ...label, text: `${start} ${label.text}`.trim() })))
-  const node = names.nodeName(task.nodeId)
-  const formerNode = place.isFormerNode ? [withNode(node)] : []
-  if (isOnlyMove) return [...addNodes([...(isNamed ? [] : [`${name} moved`]), 'moved', '']), ...formerNode]
-  if (isNamed) return nodes
-  const isSameImage = isStart && !isSameVersion && before?.image === task.image
-  const ofChange = nameChange(before ?? task, task)
-  const texts = isSameImage ? [`${name} ${ofChange[0]}`, ...ofChange] : [name]
-  const compact = nodes.some(({ hasNode }) => hasNode) ? [withNode(`${texts.at(-1)} ${node}`)] : []
-  return [...addNodes(texts), ...compact, ...texts.map(withoutNode)]
-}
-
-/** `on w1`, `to w1`, and `from w2` if the line of the task before had no room for its node. */
-function listNodeLabels(life: TaskLife, { nodeName }: BarNames, place: Place, isOnlyMove: boolean): readonly Label[] {
-  const { task, before } = life
-  const { isStart, isFormerNode, namedNodeId } = place
-  const origin = before === null || before.nodeId === namedNodeId ? null : nodeName(before.nodeId)
-  if (task.nodeId === '') return origin === null ? [] : [withoutNode(`was on ${origin}`)]
-  const node = nodeName(task.nodeId)
-  const isMove = isStart && hasMoved(life)
-  const needsNode = isOnlyMove || (isFormerNode && (isMove || task.nodeId !== namedNodeId))
-  const own = needsNode ? [withNode(`${isOnlyMove ? 'to' : 'on'} ${node}`)] : []
-  if (!isMove || origin === null) return own
-  return isFormerNode ? [withNode(`from ${origin} to ${node}`), ...own] : [withoutNode(`from ${origin}`)]
-}
-
-/** For a new version with the same image. Only a rollback lowers the counter. */
-function nameChange({ forceUpdate: before }: Task, { forceUpdate: after }: Task): readonly string[] {
-  if (before === after) return ['updated']
-  return after > before ? ['force update', 'forced'] : ['rolled back', 'back']
+  if (kind === 'lost') return [place(task, node => `${node} lost`), place(task, String)]
+  const next = all.findLast(segment => segment.life.before?.id === task.id)?.life.task
+  if (next !== undefined && isOnlyMove(task, next)) return [place(task, node => `on ${node}`)]
+  const isBeforeShown = all.some(segment => segment.life.task.id === before?.id)
+  return before !== null && isBeforeShown && isOnlyMove(before, task) ? [place(before, node => `was on ${node}`)] : []
 }

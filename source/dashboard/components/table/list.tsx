@@ -17,6 +17,8 @@ export type ListProps<T> = {
   /** The identities of the marked rows. */
   readonly marks?: readonly string[]
   readonly isFocused?: boolean
+  /** The identities of the rows that have a blank line above them. */
+  readonly gaps?: readonly string[]
   /** Shown if there are no rows. */
   readonly emptyText?: string
 }
@@ -24,6 +26,7 @@ export type ListProps<T> = {
 /** Renders only the visible rows, however long the list is. `children` returns a `<ListRow>`. */
 export function List<T>(props: ListProps<T> & { readonly children: (row: T) => ReactNode }): ReactNode {
   const { rows, idOf, window, height, selectedId, marks = [], isFocused = false, emptyText = '', children } = props
+  const { gaps = [] } = props
   return (
     <Box flexDirection="column" flexShrink={0} minHeight={height}>
       {rows.length === 0 && <ListRow>{[span(emptyText, QUIET)]}</ListRow>}
@@ -33,6 +36,7 @@ export function List<T>(props: ListProps<T> & { readonly children: (row: T) => R
           key={index}
           value={{ isSelected: idOf(row) === selectedId, isMarked: marks.includes(idOf(row)), isFocused }}
         >
+          {gaps.includes(idOf(row)) && <Box height={1} />}
           {children(row)}
         </MarkerContext>
       ))}

@@ -51,7 +51,7 @@ const MIN_LINE_WIDTH = 30
 
 const joinCells = (cells: readonly PastCell[], glyphs: Glyphs): Row =>
   mergeSpans(
-    cells.map(({ sign, isCursor }) => (isCursor ? span(glyphs.focusedBorder.left, KEY) : signSpan(sign, glyphs))),
+    cells.map(({ sign, isCursor }) => (isCursor ? span(glyphs.heavyBorder.left, KEY) : signSpan(sign, glyphs))),
   )
 
 export function signSpan(sign: PastSign, { rule, starting, cross, unknown, waiting }: Glyphs): Span {

@@ -10,6 +10,7 @@ import { NODES } from '../nodes/nodes.tsx'
 import { describeOperationRow, OPERATIONS_PANEL } from '../operations/operations.tsx'
 import { type Detail, type PanelDefinition, screenWith } from '../panels/panel.ts'
 import { findSelectedRow } from '../panels/rows.ts'
+import { listVisibleColumns } from '../panels/table-columns.ts'
 import { CONFIGS, SECRETS, secretFacts } from '../secrets/secrets.tsx'
 import { serviceDetails } from '../service/service-details.ts'
 import { SERVICES } from '../services/services.tsx'
@@ -31,7 +32,9 @@ function screenWithDetails<T, Name extends string>(
   return { ...screenWith(panel), details } as const
 }
 
-export const NODES_SCREEN = screenWithDetails(NODES, nodeDetails)
+export const NODES_SCREEN = screenWithDetails(NODES, (state, entry) =>
+  nodeDetails(state, entry, listVisibleColumns(state, NODES, { width: state.ui.size.columns })),
+)
 export const SERVICES_SCREEN = screenWithDetails(SERVICES, serviceDetails)
 export const MATRIX_SCREEN = screenWithDetails(MATRIX, serviceDetails)
 export const TASKS_SCREEN = { ...screenWith(TASKS), details: selectedTaskDetails } as const

@@ -20,7 +20,10 @@ export function entryRow(state: State, entry: JournalEntry, gap: string, width: 
   const room = width - measure(time.text)
   const look = weightLook(weight)
   if (entry.kind === 'happening') {
-    const [effect, cause] = splitOffCause(text)
+    const { repeated } = entry
+    // The number of failures matters less than their cause.
+    const uncounted = repeated && { ...entry, repeated: { ...repeated, times: 0 } }
+    const [effect, cause] = splitOffCause(uncounted && measure(text) > room ? describeEntry(uncounted).text : text)
     return [time, ...fitDomain([span(effect, look), span(cause)], room)]
   }
   if (entry.kind !== 'operation' || entry.result.kind !== 'asked') return [time, ...fitDomain([span(text, look)], room)]

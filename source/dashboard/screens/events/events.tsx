@@ -8,6 +8,7 @@ import { Panel } from '../../components/panel.tsx'
 import { List, ListRow } from '../../components/table/list.tsx'
 import { listWidth, MARKER_COLUMNS, visibleWindow } from '../../components/table/list-size.ts'
 import { describeEntry } from '../../state/journal-text.ts'
+import type { JournalEntry } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
@@ -37,7 +38,7 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
     row.kind === 'earlier'
       ? { name: formatEarlierEvent(row, state), time: formatEventAge(row, state) }
       : {
-          name: [describeEntry(row).text, ...(row.repeated?.tasks ?? [])].join(' '),
+          name: [describeEntry(row).text, ...listCountedNames(row)].join(' '),
           time: formatEntryTime(row, state.ui),
         },
   columns: [{ name: 'time', sortBy: ({ kind, at }, state) => (kind === 'earlier' ? at : toSwarmTime(state, at)) }],
@@ -48,6 +49,12 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
   copies: (row, state) => (row.kind === 'earlier' ? formatEarlierEvent(row, state) : describeEntry(row).text),
   empty: 'No events yet',
   Component: Events,
+}
+
+/** The tasks and nodes that the text of an event may only count. A filter still finds them. */
+function listCountedNames(entry: JournalEntry): readonly string[] {
+  if (entry.repeated !== undefined) return [...entry.repeated.tasks, ...entry.repeated.nodes]
+  return entry.kind === 'happening' && 'nodes' in entry.happening ? entry.happening.nodes : []
 }
 
 function Events(pane: PaneProps): ReactNode {

@@ -9,7 +9,7 @@ import { QUIET } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
-import { Panel } from '../../components/panel.tsx'
+import { Panel, useBorderLine } from '../../components/panel.tsx'
 import { taskCaptionsRow } from '../../components/slots/slot-bar.ts'
 import { measureBeforeBar, SlotRow, slotLegend } from '../../components/slots/slots.tsx'
 import { extendScale, focusOnChanges, scaleStart, type TimeScale } from '../../components/slots/time-scale.ts'
@@ -100,6 +100,7 @@ function Lanes(pane: PaneProps): ReactNode {
   const { glyphs, takeFitting } = useTypesetter()
   const { picture, rowHeight, taskHeight } = arrangeLanes(state, pane)
   const list = useList(LANES, pane, { below: taskHeight + LEGEND_ROWS, rowHeight })
+  const line = useBorderLine(pane.isFocused)
   const service = findShownService(state)
   const selected = findSelectedRow(state, LANES)
   if (service === null || selected === null) {
@@ -113,11 +114,12 @@ function Lanes(pane: PaneProps): ReactNode {
   const indent = span(' '.repeat(MARKER_COLUMNS + measureBeforeBar(picture.columns)))
   const names = findBarNames(state, service, picture.columns)
   const drawLane = (lane: Lane) => {
-    const cells = findCells(state, { ...lane, service }, picture.scale)
+    const shown = { ...lane, service, hasCaptions: true }
+    const cells = findCells(state, shown, picture.scale)
     const captions = taskCaptionsRow(cells, names, lane === selected ? (task?.task.id ?? null) : null, glyphs)
     return (
       <Box flexDirection="column" height={rowHeight}>
-        <SlotRow columns={picture.columns} parts={{ service: [], ...drawSlot(state, picture, { ...lane, service }) }} />
+        <SlotRow columns={picture.columns} parts={{ service: [], ...drawSlot(state, picture, shown) }} />
         <Line isTableRow>{[indent, ...captions]}</Line>
       </Box>
     )
@@ -129,7 +131,7 @@ function Lanes(pane: PaneProps): ReactNode {
         height={pane.height - taskHeight}
         note={formatScale(state, picture.scale)}
         position={list.position}
-        caption={drawAxisCaption(state, picture, pane.isFocused)}
+        caption={drawAxisCaption(state, picture, line)}
       >
         <List {...list} marks={[]}>
           {drawLane}

@@ -10,8 +10,12 @@ import { TASKS } from '../tasks/tasks.tsx'
 import { explainMissingUsage } from '../usage/usage-table.ts'
 import { briefNodeFacts } from './node-facts.ts'
 
-/** A node below a list: the tasks that it has at present, and its facts. */
-export function nodeDetails(state: State, entry: ClusterNode | null | undefined): readonly Detail[] {
+/** A node below a list: the tasks that it has at present, and its facts. `listed`: the visible columns of `NODES`. */
+export function nodeDetails(
+  state: State,
+  entry: ClusterNode | null | undefined,
+  listed: readonly string[] = [],
+): readonly Detail[] {
   const cluster = state.swarm.reading?.cluster
   if (entry == null || cluster === undefined) return []
   const { node, name } = entry
@@ -23,7 +27,7 @@ export function nodeDetails(state: State, entry: ClusterNode | null | undefined)
   return [
     ...(advice.length === 0 ? [] : [textDetail(state, 'Not measured', () => advice)]),
     ...tableDetail(state, `Tasks on ${name}`, { ...TASKS, columns }, tasks),
-    factsDetail(state, `Node ${name}`, briefNodeFacts(state, entry, cluster)),
+    factsDetail(state, `Node ${name}`, briefNodeFacts(state, entry, cluster, listed)),
   ]
 }
 

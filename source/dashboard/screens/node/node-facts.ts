@@ -12,7 +12,7 @@ import { findActivity, formatBusyTasks, isDraining } from '../../../swarm/cluste
 import { maskSetting } from '../../../swarm/masking/masking.ts'
 import type { NodeHealth } from '../../../swarm/nodes/health.ts'
 import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
-import { type NodeUsage, sumUsage } from '../../../swarm/nodes/usage.ts'
+import { type NodeUsage, sumUsage, type Usage } from '../../../swarm/nodes/usage.ts'
 import { parseConstraints } from '../../../swarm/rules/constraints.ts'
 import { countResourcesOfKind } from '../../../swarm/rules/generic-resources.ts'
 import { decideActivity } from '../../../swarm/rules/task-activity.ts'
@@ -32,7 +32,7 @@ import {
   STRONG,
   WARNING,
 } from '../../../text/theme/theme.ts'
-import { type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
+import { type Fact, type FactPart, fact, factList, heading, meter } from '../../components/facts/fact.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { isStale } from '../../state/last-known.ts'
@@ -47,7 +47,7 @@ import { findShownNodeId } from '../shown-service.ts'
 import { healthFacts, memoryCgroupFacts } from './health-facts.ts'
 import { measureNodeStateAgeMs } from './node-state-age.ts'
 
-/** The page about a node: status, health, tasks, resources, labels and engine. */
+/** The page about a node: status, tasks, health, resources, labels and machine. */
 export function nodeFacts(state: State): readonly Fact[] {
   const nodeId = findShownNodeId(state) ?? ''
   const cluster = state.swarm.reading?.cluster
@@ -80,22 +80,40 @@ const markLastKnown = (state: State, facts: readonly Fact[]): readonly Fact[] =>
     ? facts.map(line => (line.id === 'tasks' ? { ...line, parts: [span('last known: ', QUIET), ...line.parts] } : line))
     : facts
 
-/** The facts that need no further request, without the ages that count seconds: each would cost a frame. */
-export function briefNodeFacts(state: State, entry: ClusterNode, cluster: Cluster): readonly Fact[] {
+/**
+ * The facts that need no further request, without the ages that count seconds: each would cost a frame. `listed`: the
+ * columns of a table of nodes on the same screen, whose facts are left out.
+ */
+export function briefNodeFacts(
+  state: State,
+  entry: ClusterNode,
+  cluster: Cluster,
+  listed: readonly string[],
+): readonly Fact[] {
   const health = findAllHealth(state).get(entry.node.id)
+  const repeated = listRepeatedFacts(entry, listed)
   return [
     ...addRole(state, entry, statusFacts(entry, undefined, 0, null, 0)),
-    ...(health === undefined ? [] : healthFacts(entry, health, null, state.past === null)),
     ...markLastKnown(state, taskFacts(entry, cluster)),
-    // A column has no room for the free amounts.
-    ...resourceFacts(entry, findNodeUsage(state, entry.node.id)).map(line => ({
-      ...line,
-      parts: line.parts.slice(0, 3),
-    })),
+    ...engineFacts(entry),
+    ...(health === undefined ? [] : healthFacts(entry, health, null, state.past === null)),
+    ...resourceFacts(entry, findNodeUsage(state, entry.node.id), listed.length === 0 ? 'share' : 'amount'),
     ...memoryCgroupFacts(entry, cluster, health),
     ...labelFacts('Labels', entry.node.labels),
-    ...engineFacts(entry),
-  ]
+  ].filter(({ id }) => !repeated.includes(id))
+}
+
+/** The facts that say no more than these columns. */
+function listRepeatedFacts({ node }: ClusterNode, columns: readonly string[]): readonly string[] {
+  const byColumn: Readonly<Record<string, string | null>> = {
+    status: node.stateMessage === '' ? 'state' : null,
+    avail: node.availability === 'active' ? 'availability' : null,
+    manager: 'role',
+    engine: 'engine',
+    address: 'address',
+    platform: 'platform',
+  }
+  return columns.flatMap(name => byColumn[name] ?? [])
 }
 
 /** The page shows ages in seconds, so the cached facts are valid for a whole second. */
@@ -119,11 +137,12 @@ const factsOf = memoizeLast(
   ): readonly Fact[] => [
     ...statusFacts(entry, statusTimes, stateAgeMs, leader, displayTime),
     ...engineStateFact(entry, cluster),
-    ...healthFacts(entry, health, problem && adviseOnNode(bindings, entry.name, problem), isLive),
     ...taskFacts(entry, cluster),
-    ...resourceFacts(entry, usage),
+    ...healthFacts(entry, health, problem && adviseOnNode(bindings, entry.name, problem), isLive),
+    ...resourceFacts(entry, usage, 'free'),
     ...memoryCgroupFacts(entry, cluster, health),
     ...labelFacts('Labels', entry.node.labels),
+    heading('Machine'),
     ...engineFacts(entry),
     ...pluginFacts(resource),
     ...ageFacts(entry, now),
@@ -160,7 +179,7 @@ function statusFacts(
     ...lockFacts(entry),
     fact('role', node.manager === null ? span('') : agePiece(isLeader ? leader.since : statusTimes?.reachabilitySince)),
     ...raftFacts(entry),
-    fact('hostname', span(node.hostname || 'unknown')),
+    ...(node.hostname === entry.name ? [] : [fact('hostname', span(node.hostname || 'unknown'))]),
     fact('address', span(node.address || 'unknown'), span(entry.isSelf ? '  swarmtop is connected to it' : '', QUIET)),
     { ...fact('ID', span(node.id)), copies: node.id },
   ]
@@ -204,7 +223,6 @@ function taskFacts({ tasks, node }: ClusterNode, cluster: Cluster): readonly Fac
   const counts = [...Map.groupBy(tasks, stateOf)].map(([state, group]) => `${group.length} ${state}`)
   const pins = pinnedServices(cluster).get(node.id) ?? []
   return [
-    heading('Tasks'),
     fact('tasks', span(counts.length === 0 ? 'none' : counts.join(', '))),
     ...factList(
       'pinned here',
@@ -239,62 +257,59 @@ function nodeConstraints({ service }: ClusterService) {
     .filter(({ key, operator }) => operator === '==' && (key === 'node.id' || key === 'node.hostname'))
 }
 
-function resourceFacts(entry: ClusterNode, usage: NodeUsage | null): readonly Fact[] {
-  const { capacity } = entry.node
+/** `amount`: only `1 of 4`. `share`: with a meter and a percentage. `free`: with those, and `3 free`. */
+type ResourceDetail = 'amount' | 'share' | 'free'
+
+function resourceFacts(entry: ClusterNode, usage: NodeUsage | null, detail: ResourceDetail): readonly Fact[] {
+  const { capacity, genericResources } = entry.node
   const used = usage === null ? null : sumUsage(usage)
+  const drawShare = (share: number, look: Look, textLook: Look): readonly FactPart[] =>
+    detail === 'amount' ? [] : [meter(share, look), span(`${formatPercent(share).padStart(4)}  `, textLook)]
+
+  function reservedFact(label: string, reserved: number, total: number, format: (amount: number) => string): Fact {
+    if (total === 0) return fact(label, span(`${format(reserved)}, total unknown`))
+    const isTight = reserved / total > 0.9
+    const rest = span(`  ${format(Math.abs(total - reserved))} ${reserved > total ? 'over' : 'free'}`, STRONG)
+    return fact(
+      label,
+      ...drawShare(reserved / total, isTight ? WARNING : QUIET, isTight ? WARNING : PLAIN),
+      span(`${format(reserved)} of ${format(total)}`),
+      ...(detail === 'free' ? [rest] : []),
+    )
+  }
+
+  function usedFacts(
+    label: string,
+    name: keyof Usage,
+    format: (amount: number) => string,
+    look: Look,
+  ): readonly Fact[] {
+    if (used === null) return []
+    const [amount, total] = [used[name], capacity[name]]
+    if (amount === null) return [fact(label, span('not reported', QUIET))]
+    if (total === 0) return [fact(label, span(format(amount)))]
+    const share = amount / total
+    return [
+      fact(label, ...drawShare(share, levelLook(share, look), PLAIN), span(`${format(amount)} of ${format(total)}`)),
+    ]
+  }
+
+  const generic = entry.tasks.flatMap(task => (holdsResources(task.state) ? task.genericReservations : []))
   return [
     heading('Resources', span('  of tasks', QUIET)),
-    amountFact('CPU reserved', entry.reserved.nanoCpus, capacity.nanoCpus, formatCores),
-    ...(used === null ? [] : [usedFact('CPU used', used.nanoCpus, capacity.nanoCpus, formatCores, CPU_LOOK)]),
-    amountFact('memory reserved', entry.reserved.memoryBytes, capacity.memoryBytes, formatMemory),
-    ...(used === null
-      ? []
-      : [usedFact('memory used', used.memoryBytes, capacity.memoryBytes, formatMemory, MEMORY_LOOK)]),
-    ...genericResourceFacts(entry),
-  ]
-}
-
-function amountFact(label: string, reserved: number, capacity: number, format: (amount: number) => string): Fact {
-  if (capacity === 0) return fact(label, span(`${format(reserved)}, total unknown`))
-  const share = reserved / capacity
-  const look: Look = share > 0.9 ? WARNING : QUIET
-  const free = reserved > capacity ? 'over' : 'free'
-  return fact(
-    label,
-    meter(share, look),
-    span(`${formatPercent(share).padStart(4)}  `, share > 0.9 ? WARNING : PLAIN),
-    span(`${format(reserved)} of ${format(capacity)}`),
-    span(`  ${format(Math.abs(capacity - reserved))} ${free}`, STRONG),
-  )
-}
-
-function usedFact(
-  label: string,
-  used: number | null,
-  capacity: number,
-  format: (amount: number) => string,
-  look: Look,
-): Fact {
-  if (used === null) return fact(label, span('not reported', QUIET))
-  if (capacity === 0) return fact(label, span(format(used)))
-  const share = used / capacity
-  return fact(
-    label,
-    meter(share, levelLook(share, look)),
-    span(`${formatPercent(share).padStart(4)}  ${format(used)} of ${format(capacity)}`),
-  )
-}
-
-function genericResourceFacts({ node, tasks }: ClusterNode): readonly Fact[] {
-  const reserved = tasks.flatMap(({ state, genericReservations }) => (holdsResources(state) ? genericReservations : []))
-  return [...new Set(node.genericResources.map(({ kind }) => kind))].map(kind =>
-    amountFact(
-      `${kind} reserved`,
-      countResourcesOfKind(reserved, kind),
-      countResourcesOfKind(node.genericResources, kind),
-      String,
+    reservedFact('CPU reserved', entry.reserved.nanoCpus, capacity.nanoCpus, formatCores),
+    ...usedFacts('CPU used', 'nanoCpus', formatCores, CPU_LOOK),
+    reservedFact('memory reserved', entry.reserved.memoryBytes, capacity.memoryBytes, formatMemory),
+    ...usedFacts('memory used', 'memoryBytes', formatMemory, MEMORY_LOOK),
+    ...[...new Set(genericResources.map(({ kind }) => kind))].map(kind =>
+      reservedFact(
+        `${kind} reserved`,
+        countResourcesOfKind(generic, kind),
+        countResourcesOfKind(genericResources, kind),
+        String,
+      ),
     ),
-  )
+  ]
 }
 
 const detailsOf = (resource: Resource | null) =>
@@ -302,7 +317,6 @@ const detailsOf = (resource: Resource | null) =>
 
 function engineFacts({ node }: ClusterNode): readonly Fact[] {
   return [
-    heading('Engine'),
     fact('engine', span(node.engineVersion || 'unknown')),
     fact('platform', span(formatPlatform(node) || 'unknown')),
     ...factList(

@@ -3,7 +3,7 @@ import { findMember } from '../../../swarm/cluster/quorum.ts'
 import type { Node } from '../../../swarm/snapshot/node.ts'
 import { type Row, type Span, span } from '../../../text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
-import { isQuorumOutdated, listKnownManagers, toKnownQuorum } from '../../state/manager-states.ts'
+import { isQuorumOutdated, listKnownManagers, mayVote, toKnownQuorum } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
 import { drawManagerSign } from '../overview/manager-chain.ts'
 
@@ -17,13 +17,14 @@ export function drawManagerStatus(state: State, node: Node): Span {
 }
 
 /**
- * The role of a node on all screens: `★ Leader`, `● manager` or `worker`. Tapes wait for `Leader`, as Docker writes it.
- * `indent` stands in for a missing symbol.
+ * The role of a node on all screens: `★ Leader`, `manager`, `✗ manager` or `worker`. Tapes wait for `Leader`, as Docker
+ * writes it. `indent` stands in for a missing symbol.
  */
 export function drawRole(state: State, { id, role }: Pick<Node, 'id' | 'role'>, indent = ''): Row {
   const manager = listKnownManagers(state).find(({ nodeId }) => nodeId === id)
   if (manager === undefined)
     return [role === 'manager' ? span(`${indent}no vote`, WARNING) : span(`${indent}worker`, QUIET)]
+  if (!manager.isLeader && mayVote(manager)) return [span(`${indent}manager`)]
   const leader = isQuorumOutdated(state) ? span(' leader?', QUIET) : span(' Leader', GOOD)
   const other = span(manager.condition === 'old-entry' ? ' no vote' : ' manager')
   return [drawManagerSign(state, manager), manager.isLeader ? leader : other]

@@ -7,8 +7,7 @@ import type { ApiSimulation } from '../../../swarm/api/simulation.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { formatAvailability, formatLabels, formatPlatform } from '../../../swarm/cluster/docker-format.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
-import type { Passage } from '../../../text/passage.ts'
-import { addMargins, type Row, type Span, span } from '../../../text/row.ts'
+import { type Row, type Span, span } from '../../../text/row.ts'
 import {
   availabilityLook,
   CPU_LOOK,
@@ -16,7 +15,6 @@ import {
   nodeStateLook,
   PLAIN,
   QUIET,
-  STRONG,
   WARNING,
 } from '../../../text/theme/theme.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -34,16 +32,11 @@ import { nameColumn } from '../panels/column.ts'
 import { createLabelsColumn, labelField } from '../panels/labels.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, listRows } from '../panels/rows.ts'
+import { listVisibleColumns } from '../panels/table-columns.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
 import { MAX_FIXED_ROWS, problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
-import {
-  drawReservedAndUsed,
-  drawUsedShare,
-  findUsedShare,
-  formatReservedShare,
-  hasKnownReservations,
-} from '../usage/node-usage.ts'
+import { drawUsedShare, findUsedShare, formatReservedShare, hasKnownReservations } from '../usage/node-usage.ts'
 import { explainMissingUsage, isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
 import { drawManagerStatus } from './manager-status.ts'
 
@@ -180,23 +173,23 @@ function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
 /** A wide terminal has room for a meter. */
 function drawUsage(state: State, entry: ClusterNode, resource: keyof Usage): Span | Row {
   const share = findUsedShare(state, entry, resource)
-  if (share === null || state.ui.size.columns < MIN_COLUMNS_FOR_METERS) return drawUsedShare(state, entry, resource)
+  const { columns } = state.ui.size
+  if (share === null || columns < MIN_COLUMNS_FOR_METERS) return drawUsedShare(state, entry, resource)
   const look = resource === 'nanoCpus' ? CPU_LOOK : MEMORY_LOOK
-  return meterRow(typesetterOf(state), { share, label: formatPercent(share), look }, METER_WIDTH)
+  const width = Math.min(MAX_METER_WIDTH, Math.floor(columns / 10))
+  return meterRow(typesetterOf(state), { share, label: formatPercent(share), look }, width)
 }
 
-const MIN_COLUMNS_FOR_METERS = 140
-const METER_WIDTH = 15
+const MIN_COLUMNS_FOR_METERS = 100
+const MAX_METER_WIDTH = 15
 
 function Nodes(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const selected = !pane.hasDetails && pane.height >= MIN_HEIGHT_WITH_USAGE ? findSelectedRow(state, NODES) : null
-  const footer = useFooter(selected === null ? [] : describeUsage(state, selected), MAX_USAGE_ROWS)
-  // The details may have no room for these numbers.
-  const entry = pane.hasDetails ? findSelectedRow(state, NODES) : null
-  const used = entry === null ? [] : drawReservedAndUsed(state, entry)
-  const caption = used.length === 0 ? [] : addMargins(used)
+  const selected = findSelectedRow(state, NODES)
+  const hasFooter = selected !== null && !pane.hasDetails && pane.height >= MIN_HEIGHT_WITH_USAGE
+  const footer = useFooter(hasFooter ? explainMissingUsage(state, selected.node.id) : [], MAX_USAGE_ROWS)
   const table = useTable(NODES, pane, { below: footer.length })
+  const caption = selected === null ? [] : drawHiddenReservations(state, selected, pane)
   return (
     <Panel {...pane} note={notePartialOrder(state, NODES)} position={table.position} caption={caption} footer={footer}>
       <Table {...table} />
@@ -204,13 +197,11 @@ function Nodes(pane: PaneProps): ReactNode {
   )
 }
 
-/** The resources that a node reserves and uses, and why a node reports nothing. */
-function describeUsage(state: State, entry: ClusterNode): readonly Passage[] {
-  const used = drawReservedAndUsed(state, entry)
-  return [
-    ...(used.length === 0 ? [] : [{ line: [span(`${entry.name}  `, STRONG), ...used] }]),
-    ...explainMissingUsage(state, entry.node.id),
-  ]
+/** The reservations of the selected node, if the table has no room for their column. */
+function drawHiddenReservations(state: State, entry: ClusterNode, pane: PaneProps): Row {
+  if (!hasKnownReservations(state, entry) || listVisibleColumns(state, NODES, pane).includes('rsvd')) return []
+  const [cpu, memory] = [formatReservedShare(entry, 'nanoCpus'), formatReservedShare(entry, 'memoryBytes')]
+  return [span(` reserved: CPU ${cpu}, memory ${memory} `)]
 }
 
 const MIN_HEIGHT_WITH_USAGE = 10

@@ -22,7 +22,7 @@ import { countSigns, taskSignsRow } from '../../components/task-signs.ts'
 import { findKeyName, keyHint } from '../../state/key-hints.ts'
 import { withShownCounts } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
-import { type KnownManager, listKnownManagers } from '../../state/manager-states.ts'
+import { type KnownManager, listKnownManagers, mayVote } from '../../state/manager-states.ts'
 import { findNodeProblem, isMeasuring } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { currentView } from '../../state/screen.ts'
@@ -53,7 +53,7 @@ export const measureNarrowNodes = (state: State): number =>
   BESIDE_NAME +
   measureReservedRole(state)
 
-/** A narrower terminal has the roles only if there is room. Otherwise the signs of the managers follow their status. */
+/** A narrower terminal has the roles only if there is room. Otherwise `mgr` or the leader's star follows the status. */
 export const measureReservedRole = (state: State): number =>
   state.ui.size.columns >= MIN_COLUMNS_FOR_ROLE ? ROLE_WIDTH + COLUMN_GAP : 0
 
@@ -92,14 +92,11 @@ function OverviewNodes(pane: PaneProps): ReactNode {
 
 /** The legend of a table that has no room for the roles, the most important entry first. */
 function explainSigns(state: State): readonly Row[] {
-  const { dot, star } = typesetterOf(state).glyphs
+  const { star } = typesetterOf(state).glyphs
   const connected = [span('*'), span(' connected', QUIET)]
-  const roles = [
-    [span(dot, GOOD), span(' manager', QUIET)],
-    [span(star, GOOD), span(' leader', QUIET)],
-  ]
-  // Small character sets use the asterisk for a role too.
-  return [dot, star].includes('*') ? roles : [...roles, connected]
+  const leader = [span(star, GOOD), span(' leader', QUIET)]
+  // The Linux console uses the asterisk for the leader too.
+  return star === '*' ? [leader] : [leader, connected]
 }
 
 /** The meaning of the meters. `mixed`: only some nodes are measured. `none`: all meters would be empty. */
@@ -167,7 +164,7 @@ function chooseColumns(
       cell: entry => {
         const manager = managers.get(entry.node.id)
         const status = drawStatus(entry, manager, formatMachineState(state, entry))
-        return isRoleShown || manager === undefined ? status : [status, span(' '), drawManagerSign(state, manager)]
+        return isRoleShown || manager === undefined ? status : [status, span(' '), drawShortRole(state, manager)]
       },
     },
     ...(isRoleShown
@@ -220,7 +217,7 @@ function shareSpareWidth(state: State, shown: readonly ClusterNode[], meters: Me
   )
   return {
     hasRole,
-    meterWidth: MIN_CELL_WIDTH + barWidth + longerBar,
+    meterWidth: barWidth === 0 && meters !== 'mixed' ? '100%'.length : MIN_CELL_WIDTH + barWidth + longerBar,
     signsWidth: MIN_CELL_WIDTH + (allSigns > moreSigns && take(allSigns - moreSigns) ? allSigns : moreSigns),
   }
 }
@@ -256,6 +253,9 @@ const MAX_METER_WIDTH = 22
 
 const drawShortName = (entry: ClusterNode, { state }: CellContext): Span => drawNodeName(state, entry, '')
 
+const drawShortRole = (state: State, manager: KnownManager): Span =>
+  manager.isLeader ? drawManagerSign(state, manager) : span('mgr', mayVote(manager) ? QUIET : DANGER)
+
 /** The worst thing about a node. `machineState`: shown until Swarm notices it. */
 function drawStatus(entry: ClusterNode, manager: KnownManager | undefined, machineState: string): Span {
   const { state, availability } = entry.node
@@ -282,7 +282,7 @@ function meterColumn(name: 'cpu' | 'mem', meters: MeterKind, width: number): Col
     const label = usage === null && meters === 'mixed' ? `(${percent})` : percent
     return meterRow(typesetterOf(state), { share, label, look: usage === null ? QUIET : look }, width)
   }
-  return { name, title, rank: 3, isRight: width === MIN_CELL_WIDTH, fixedWidth: width, cell }
+  return { name, title, rank: 3, isRight: width <= MIN_CELL_WIDTH, fixedWidth: width, cell }
 }
 
 const METERS = {
@@ -312,6 +312,7 @@ function drawTaskSigns(state: State, entry: ClusterNode, width: number): Row {
     failing,
   }
   const total = running + stopping + unknown + Math.max(coming.length, failing)
+  if (running === total && total > width) return [span(String(running), GOOD)]
   const ratio = [span(`${running}/${total}`, failing > 0 ? DANGER : WARNING)]
   return taskSignsRow(counts, typesetterOf(state).glyphs, width, ratio)
 }

@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react'
 import type { Row } from '../../../text/row.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
-import { type Fact, textOfFact } from '../../components/facts/fact.ts'
-import { Facts, useWholeFact } from '../../components/facts/facts.tsx'
+import { type Fact, listSpacedHeadings, textOfFact } from '../../components/facts/fact.ts'
+import { describeWholeFact, Facts, useIsCut } from '../../components/facts/facts.tsx'
 import { Panel, useFooter } from '../../components/panel.tsx'
 import type { State } from '../../state/state.ts'
 import type { PanelDefinition, PaneProps } from './panel.ts'
@@ -46,8 +47,16 @@ export function FactsPage({ panel, pane, hasNodeNames = false, note = [], footer
   const state = useDashboardState()
   const height = pane.height - footer.length
   const selected = pane.isFocused && height >= MIN_HEIGHT_WITH_WHOLE ? findSelectedRow(state, panel) : null
-  const whole = useFooter(useWholeFact(listRows(state, panel), selected), Math.floor(height / 2))
-  const list = useList(panel, pane, { below: whole.length + footer.length })
+  const facts = listRows(state, panel)
+  const isCut = useIsCut(facts)
+  const whole = useFooter(
+    selected !== null && isCut(selected) ? describeWholeFact(selected) : [],
+    Math.floor(height / 2),
+  )
+  // The blank rows leave room for a whole fact, so that the page does not jump when one is selected.
+  const reserved = facts.length < height && facts.some(isCut) ? Math.max(WHOLE_FACT_ROWS, whole.length) : 0
+  const gaps = listSpacedHeadings(facts, height - BORDER_ROWS - reserved)
+  const list = useList(panel, pane, { below: whole.length + footer.length, gaps })
   return (
     <Panel {...pane} note={note} position={list.position} footer={[...whole, ...footer]}>
       <Facts {...list} marks={[]} hasNodeNames={hasNodeNames} />

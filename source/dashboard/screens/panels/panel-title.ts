@@ -1,4 +1,4 @@
-import { joinRows, type Row, span } from '../../../text/row.ts'
+import { joinRows, type Row, type Span, span } from '../../../text/row.ts'
 import { QUIET, titleLook, WARNING } from '../../../text/theme/theme.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -69,11 +69,15 @@ function tabsWithin(
   const end = Math.min(tabs.length, currentIndex + reach + 1)
   const named = tabs.slice(first, end).map((panel, index): Tab => {
     const title = ownTitle(state, panel)
-    return { panel, row: first + index === currentIndex ? [span('['), ...title, span(']')] : title }
+    const isOpen = first + index === currentIndex
+    return { panel, row: isOpen ? [span('['), ...title, span(']')] : title.map(quieten) }
   })
   const more: Tab = { panel: null, row: [span('…', QUIET)] }
   return [...(first > 0 ? [more] : []), ...named, ...(end < tabs.length ? [more] : [])]
 }
+
+/** A closed tab is quiet. Its filter stays a warning. */
+const quieten = ({ text, look }: Span): Span => span(text, look === WARNING ? look : QUIET)
 
 /** `longTitle`: replaces the title and the count. */
 function ownTitle(state: State, panel: PanelDefinition, longTitle?: (state: State) => string): Row {

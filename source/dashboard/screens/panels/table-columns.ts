@@ -18,7 +18,7 @@ export function listColumns<T>(state: State, panel: PanelDefinition<T>, width: n
 export function listVisibleColumns<T>(
   state: State,
   panel: PanelDefinition<T>,
-  area: Area,
+  area: Pick<Area, 'width'>,
   visible?: readonly T[],
 ): readonly string[] {
   const measured = measureColumns(

@@ -18,6 +18,8 @@ type ListOptions = {
   readonly below?: number
   /** The lines that each row takes. Omitted: 1. */
   readonly rowHeight?: number
+  /** The rows that have a blank line above them. Only for a list that fits into its panel with them. */
+  readonly gaps?: readonly string[]
   /** Replaces the user's selection. */
   readonly selectedId?: string | null
 }
@@ -25,19 +27,21 @@ type ListOptions = {
 /** The props of a `<List>` with the rows of a panel, and the selection, marks, order and filter of the view. */
 export function useList<T>(panel: PanelDefinition<T>, pane: PaneProps, options: ListOptions = {}): ConnectedList<T> {
   const state = useDashboardState()
-  const { above = 0, below = 0, rowHeight = 1, selectedId = findSelectedId(state, panel) } = options
+  const { above = 0, below = 0, rowHeight = 1, gaps = [], selectedId = findSelectedId(state, panel) } = options
   const rows = listRows(state, panel)
   const idOf = (row: T) => panel.idOf(row)
   const height = Math.max(0, pane.height - BORDER_ROWS - above - below)
   const selected = selectedId === null ? 0 : rows.findIndex(row => idOf(row) === selectedId)
   const window = visibleWindow(rows.length, Math.floor(height / rowHeight), Math.max(0, selected))
-  const ids = rows.slice(window.first, window.end).flatMap(row => Array<string>(rowHeight).fill(idOf(row)))
+  const visibleIds = rows.slice(window.first, window.end).map(idOf)
+  const ids = visibleIds.flatMap(id => Array<string>(rowHeight + Number(gaps.includes(id))).fill(id))
   useClickableRows(panel.name, { top: BORDER_ROWS / 2 + above, ids })
   return {
     rows,
     idOf,
     window,
     height,
+    gaps,
     selectedId,
     marks: currentView(state).marks[panel.name] ?? [],
     isFocused: pane.isFocused,

@@ -1,5 +1,6 @@
 import { formatDuration, formatShortDuration } from '../../../basics/durations.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
+import { formatOnNodes } from '../../../basics/name-lists.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
 import { describeCompletion } from '../../../swarm/cluster/build-slots.ts'
@@ -172,14 +173,12 @@ function failureFacts(failures: readonly Task[], cluster: Cluster, now: number):
     const [newest] = tasks
     if (newest === undefined) return { name: '', parts: [] }
     const nodes = [...new Set(tasks.map(({ nodeId }) => formatNodeName(nodeId, cluster)))].filter(Boolean)
-    const where =
-      nodes.length === 0 ? '' : ` on ${nodes.slice(0, MAX_NODES).join(', ')}${nodes.length > MAX_NODES ? ' …' : ''}`
     return {
       name: formatTaskEnd(newest),
       parts: [
         span(tasks.length === 1 ? '' : `${tasks.length} × `, STRONG),
         span(formatTaskEnd(newest), DANGER),
-        span(`${where}, ${tasks.length === 1 ? '' : 'last '}${formatAge(newest.stateAt, now)}`, QUIET),
+        span(`${formatOnNodes(nodes)}, ${tasks.length === 1 ? '' : 'last '}${formatAge(newest.stateAt, now)}`, QUIET),
       ],
     }
   })
@@ -187,7 +186,6 @@ function failureFacts(failures: readonly Task[], cluster: Cluster, now: number):
 }
 
 const MAX_FAILURES = 5
-const MAX_NODES = 4
 
 function formatTaskEnd(task: Task): string {
   const { state, error, exitCode } = task

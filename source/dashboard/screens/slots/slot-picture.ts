@@ -6,12 +6,12 @@ import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { ObservedTask, TaskLife } from '../../../swarm/life/task-life.ts'
 import { listSharedStarts } from '../../../text/cut-name.ts'
-import { type Row, span } from '../../../text/row.ts'
+import { type Row, type Span, span } from '../../../text/row.ts'
 import { nodeNames } from '../../../text/short-names.ts'
-import { borderLook, QUIET } from '../../../text/theme/theme.ts'
+import { PLAIN, QUIET } from '../../../text/theme/theme.ts'
 import type { Typesetter } from '../../../text/typesetter.ts'
 import type { Area } from '../../components/area.ts'
-import { type BarNames, slotBarRow } from '../../components/slots/slot-bar.ts'
+import { type BarNames, isCalmLine, slotBarRow } from '../../components/slots/slot-bar.ts'
 import { measureBeforeBar, placeSlotColumns, type SlotColumns, type SlotParts } from '../../components/slots/slots.tsx'
 import { axisRow } from '../../components/slots/time-axis.ts'
 import { drawTimeLine, hasOnlyStarted, listChangeTimes, type TimeLineCell } from '../../components/slots/time-line.ts'
@@ -43,6 +43,8 @@ export type ShownSlot = {
   readonly tasks: readonly ObservedTask[]
   /** The row stands for this many unchanged slots, of which this one is the youngest. */
   readonly foldedCount?: number
+  /** A row below the time line names its nodes, so its labels do not. */
+  readonly hasCaptions?: boolean
 }
 
 export const showSlot = (state: State, service: ClusterService, slot: Slot): ShownSlot => ({
@@ -157,14 +159,17 @@ export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: S
   const isRemoved = slot === null || (slot.downReason === null && last?.removedAt != null)
   const nodeId = (current ?? last?.task)?.nodeId ?? ''
   const node = nodeId === '' ? '-' : names.nodeName(nodeId)
+  const cells = findCells(state, shown, scale)
+  const isCalm = isCalmLine(cells, names)
+  const status =
+    isRemoved || cluster === undefined
+      ? [span('Removed', QUIET)]
+      : slotStatusRow(state, cluster, { service: shown.service, slot, tasks }, columns.status)
   return {
     number: formatNumber(shown),
-    bar: drawBar(findCells(state, shown, scale), names, nodeId, typesetterOf(state).glyphs),
-    node: [shown.foldedCount === undefined ? span(node) : span(formatFolded(shown), QUIET)],
-    status:
-      isRemoved || cluster === undefined
-        ? [span('Removed', QUIET)]
-        : slotStatusRow(state, cluster, { service: shown.service, slot, tasks }, columns.status),
+    bar: drawBar(cells, names, typesetterOf(state).glyphs, shown.hasCaptions !== true),
+    node: [shown.foldedCount === undefined ? span(node, isCalm ? QUIET : PLAIN) : span(formatFolded(shown), QUIET)],
+    status: isCalm ? status.map(({ text, look }) => span(text, look === PLAIN ? QUIET : look)) : status,
   }
 }
 
@@ -235,11 +240,10 @@ const MAX_VERSION_WIDTH = 16
 const formatNumber = ({ key, foldedCount }: ShownSlot): string =>
   foldedCount === undefined && /^\d{1,12}$/.test(key) ? key : ''
 
-/** The time axis, for the lower border of the panel. */
-export function drawAxisCaption(state: State, { columns, scale }: SlotPicture, isFocused: boolean): Row {
+/** The time axis, for the lower border of the panel. `line`: a cell of that border. */
+export function drawAxisCaption(state: State, { columns, scale }: SlotPicture, line: Span): Row {
   const { glyphs } = typesetterOf(state)
   const { timeZone } = state.ui.preferences
-  const line = span((isFocused ? glyphs.focusedBorder : glyphs.border).bottom, borderLook(isFocused))
   const axis = axisRow(scale, {
     now: swarmNow(state),
     formatTime: at => formatClockTime(at, timeZone),

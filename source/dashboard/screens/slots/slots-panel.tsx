@@ -10,7 +10,7 @@ import { type Row, span } from '../../../text/row.ts'
 import { QUIET, STRONG } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS, NOTE_MARGIN, titleWidth } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
-import { Panel } from '../../components/panel.tsx'
+import { Panel, useBorderLine } from '../../components/panel.tsx'
 import { SlotRow } from '../../components/slots/slots.tsx'
 import { List } from '../../components/table/list.tsx'
 import { formatPosition, visibleWindow } from '../../components/table/list-size.ts'
@@ -94,6 +94,7 @@ function SlotsPanel(pane: PaneProps): ReactNode {
   const list = useList({ ...SLOTS, rows: () => listed }, pane, { selectedId: anchorId })
   const services = [...new Set([...own, ...others].map(({ service }) => service))]
   const drawRow = useSlotRows(picture)
+  const line = useBorderLine(pane.isFocused)
   const more = services.length < 2 ? [] : [span(` and ${formatCount(services.length - 1, 'other service')}`, QUIET)]
   const title = [...pane.title, ...more]
   const leftOut = services.length < 2 ? [] : noteLeftOut([...own, ...others])
@@ -104,7 +105,7 @@ function SlotsPanel(pane: PaneProps): ReactNode {
       title={title}
       note={services.length === 0 ? '' : describePicture(state, picture, noteWidth)}
       position={list.position}
-      caption={services.length === 0 ? [] : [...drawAxisCaption(state, picture, pane.isFocused), ...leftOut]}
+      caption={services.length === 0 ? [] : [...drawAxisCaption(state, picture, line), ...leftOut]}
     >
       <List {...list} height={0} marks={[]} selectedId={pane.isFocused ? list.selectedId : null}>
         {slot => own.flatMap((shown, index) => (shown.slot === slot ? [drawRow(shown, index, own)] : []))[0]}
@@ -148,6 +149,7 @@ export function SlotsOfServices({ services, offset, ...panel }: SlotsOfServicesP
   const slots = chosen.map(({ service, slot }) => showSlot(state, service, slot))
   const picture = arrangePicture(state, slots, panel, panel.width >= WIDE_COLUMNS ? MIN_WIDTH_WITH_FAILURE : 0)
   const drawRow = useSlotRows(picture)
+  const line = useBorderLine(panel.isFocused)
   return (
     <Panel
       {...panel}
@@ -155,7 +157,7 @@ export function SlotsOfServices({ services, offset, ...panel }: SlotsOfServicesP
       position={
         panel.isFocused ? formatPosition(window, count) : slots.length < count ? `${slots.length} of ${count}` : ''
       }
-      caption={drawAxisCaption(state, picture, false)}
+      caption={drawAxisCaption(state, picture, line)}
     >
       {slots.map(drawRow)}
     </Panel>

@@ -57,7 +57,6 @@ const knownParts = (setting: number, ...parts: readonly FactPart[]): readonly Fa
 function identityFacts({ id, createdAt, updatedAt, labels }: SwarmSettings, now: number): readonly Fact[] {
   const entries = Object.entries(labels)
   return [
-    heading('Swarm'),
     fact('id', 'ID', span(id)),
     fact('created', 'created', ...dateParts(createdAt, now)),
     fact('updated', 'last change', ...dateParts(updatedAt, now)),

@@ -17,7 +17,7 @@ test('a tape from a pipe can include a tape in UTF-16, as saved by Windows', asy
   const text = `Set Scenario lost-leader\nSource "${path('open.tape')}"\n`
   const [rendered] = await Promise.all([renderInMemory(path('pipe'), ['last.txt']), writeFile(path('pipe'), text)])
   assert.ok(rendered.ok, rendered.ok ? '' : rendered.text)
-  assert.match(rendered.files[0]?.content ?? '', /Nodes 5 ━/)
+  assert.match(rendered.files[0]?.content ?? '', /^┌─ Nodes 5/m)
 })
 
 test('an included tape that cannot be read is an error at its place in the tape', async context => {

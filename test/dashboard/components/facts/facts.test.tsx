@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { commandLine, type Fact, fact, heading, meter } from '../../../../source/dashboard/components/facts/fact.ts'
-import { Facts, useWholeFact } from '../../../../source/dashboard/components/facts/facts.tsx'
+import { describeWholeFact, Facts, useIsCut } from '../../../../source/dashboard/components/facts/facts.tsx'
 import { Panel, useFooter } from '../../../../source/dashboard/components/panel.tsx'
 import { span } from '../../../../source/text/row.ts'
 import { apiNode } from '../../../helpers/builders/api.ts'
@@ -55,19 +55,18 @@ test('a line that does not fit loses the domain of a node only on a page with no
   assert.equal(lineOf(false), '  w1.eu-central.example.com i…')
 })
 
-function WholeFact({ selected }: { readonly selected: Fact | null }) {
-  const footer = useFooter(useWholeFact(selected === null ? [] : [selected], selected))
+function WholeFact({ selected }: { readonly selected: Fact }) {
+  const footer = useFooter(useIsCut([selected])(selected) ? describeWholeFact(selected) : [])
   return <Panel width={60} title="Details" footer={footer} />
 }
 
 /** `columns`: the width of the panel, with its border. */
-const footerOf = (selected: Fact | null, columns: number) =>
+const footerOf = (selected: Fact, columns: number) =>
   renderLines(<WholeFact selected={selected} />, { columns }).slice(2)
 
 test('the selected fact is repeated in the footer only if its line is cut', () => {
   assert.deepEqual(footerOf(FIX, 55), [])
   assert.deepEqual(footerOf(FIX, 54), [' Run', ' $ docker service update --force shop_proxy'])
-  assert.deepEqual(footerOf(null, 54), [])
 })
 
 test('the text of a fact takes at most four rows of the footer', () => {

@@ -11,7 +11,7 @@ import type { ApiTask } from '../../../../source/swarm/api/task.ts'
 import { TASK_STATES } from '../../../../source/swarm/rules/task-states.ts'
 import { textOfRow } from '../../../../source/text/row.ts'
 import { GLYPHS } from '../../../../source/text/theme/glyphs.ts'
-import { apiNode, apiService, apiTask, NOW, nodeIdOf, timeAgo } from '../../../helpers/builders/api.ts'
+import { apiNode, apiService, apiTask, NOW, timeAgo } from '../../../helpers/builders/api.ts'
 import { clusterOf, serviceNamed } from '../../../helpers/builders/cluster.ts'
 import { seeded } from '../../../helpers/properties.ts'
 import { livesOf } from '../../../helpers/rendering/slot-pictures.ts'
@@ -19,8 +19,7 @@ import { livesOf } from '../../../helpers/rendering/slot-pictures.ts'
 type TaskFields = Partial<Parameters<typeof apiTask>[0]>
 type Options = {
   readonly service?: Partial<Parameters<typeof apiService>[0]>
-  /** The node that is named beside the bar. */
-  readonly node?: string
+  readonly hasNodes?: boolean
   readonly nodeName?: (id: string) => string
   readonly isAscii?: boolean
   readonly cellMs?: number
@@ -28,14 +27,14 @@ type Options = {
 
 /** Draws 30 cells of a minute each. The last one has just begun. */
 function draw(tasks: readonly ApiTask[], options: Options = {}) {
-  const { node = 'w1', nodeName = id => id.replace('node-', '') } = options
+  const { hasNodes = true, nodeName = id => id.replace('node-', '') } = options
   const services = [apiService({ name: 'api', image: 'api:1.9', ...options.service })]
   const observed = livesOf(tasks, { services })
   const { versionOf } = versionsOf(serviceNamed(clusterOf({ services }), 'api').service, new Map([['1', observed]]))
   const names = { versionOf, versionName: (name: string) => name, nodeName }
   const cells = drawTimeLine(observed, createScale(30, NOW, 30 * (options.cellMs ?? MINUTE_MS)), 'job')
   const glyphs = options.isAscii ? GLYPHS.ascii : GLYPHS.unicode
-  const row = slotBarRow(cells, names, nodeIdOf(node), glyphs)
+  const row = slotBarRow(cells, names, glyphs, hasNodes)
   const captions = (selectedId: string | null) => textOfRow(taskCaptionsRow(cells, names, selectedId, glyphs)).trimEnd()
   return { row, bar: textOfRow(row), captions }
 }
@@ -72,15 +71,14 @@ describe('a bar shows', () => {
       replaced(15, { image: digest('0a1b') }, { image: digest('9f8e') }),
       { service: { image: digest('9f8e') } },
     ],
-    ['a force update', '─ 1.9 ────● 1.9 force update ━', replaced(20, {}, { forceUpdate: 1 }), forced],
+    ['a force update', '─ 1.9 ────● forced ━━━━━━━━━━━', replaced(20, {}, { forceUpdate: 1 }), forced],
+    ['the rollback of a force update', '─ 1.9 ────● rolled back ━━━━━━', replaced(20, { forceUpdate: 1 })],
     [
-      'a force update without its version',
-      '─ 1.9 ─────────● force update ',
-      replaced(15, {}, { forceUpdate: 1 }),
+      'no node for a force update that moves',
+      '─ 1.9 ─────────◆ forced ━━━━━━',
+      replaced(15, { node: 'w2' }, { forceUpdate: 1 }),
       forced,
     ],
-    ['a force update in one word', '─ 1.9 ──────────● forced ━━━━━', replaced(14, {}, { forceUpdate: 1 }), forced],
-    ['the rollback of a force update', '─ 1.9 ────● 1.9 rolled back ━━', replaced(20, { forceUpdate: 1 })],
     [
       'a version that fails too fast for a label',
       '─ 1.8 ─────────────── 1.9: ┄✗ ',
@@ -88,7 +86,7 @@ describe('a bar shows', () => {
     ],
     [
       'an update of other settings',
-      '─ 1.9 ────● 1.9 updated ━━━━━━',
+      '─ 1.9 ────● updated ━━━━━━━━━━',
       replaced(20).map((one, index) => (index === 0 ? withVariable(one) : one)),
     ],
     [
@@ -105,20 +103,29 @@ describe('a bar shows', () => {
         }),
       ],
     ],
-    ['a move', '━ 1.9 on w2 ━━━◆ moved to w1 ━', replaced(15, { node: 'w2' })],
-    ['a move in little room', '━ 1.9 on w2 ━━━━━◆ to w1 ━━━━━', replaced(13, { node: 'w2' })],
-    ['the former node in little room', '━ 1.9 w2 ━◆ moved to w1 ━━━━━━', replaced(20, { node: 'w2' })],
-    ['the former node after a short line', '━ 1.9 ━◆ moved from w2 ━━━━━━━', replaced(23, { node: 'w2' })],
-    ['the same in an update', '─ 1.8 ─◆ 1.9 from w2 ━━━━━━━━━', replaced(23, { node: 'w2', image: 'api:1.8' })],
+    ['the former node of a move', '━ 1.9 on w2 ━━━◆━━━━━━━━━━━━━━', replaced(15, { node: 'w2' })],
+    ['that node before the version in little room', '━ on w2 ━━◆ 1.9 ━━━━━━━━━━━━━━', replaced(20, { node: 'w2' })],
+    ['that node after a line without room', '━ 1.9 ━◆ was on w2 ━━━━━━━━━━━', replaced(23, { node: 'w2' })],
+    ['no node above captions', '━ 1.9 ━━━━━━━━━◆━━━━━━━━━━━━━━', replaced(15, { node: 'w2' }), { hasNodes: false }],
+    ['no node of a move before the time span', '━ 1.9 ━━━━━━━━━━━━━━━━━━━━━━━━', replaced(40, { node: 'w2' })],
+    [
+      'the former node of a task that waits for another one',
+      '━ 1.9 on w2 ━━━···············',
+      replaced(15, { node: 'w2' }, { state: 'pending', node: undefined }),
+    ],
     [
       'the present node in the past, if the slot has come back to it',
-      '━ 1.9 on w1 ━◆ to w2 ━◆ to w1 ',
+      '━ 1.9 on w1 ━◆ on w2 ━◆━━━━━━━',
       [
         task('a', { state: 'shutdown', stateAgoMs: 16 * MINUTE_MS }),
         ...replaced(8, { node: 'w2', createdAgoMs: 16 * MINUTE_MS }),
       ],
     ],
-    ['a move in an update', '─ 1.8 on w2 ───◆ 1.9 ━━━━━━━━━', replaced(15, { node: 'w2', image: 'api:1.8' })],
+    [
+      'no node for a move in an update',
+      '─ 1.8 ─────────◆ 1.9 ━━━━━━━━━',
+      replaced(15, { node: 'w2', image: 'api:1.8' }),
+    ],
     [
       'a pause of two seconds',
       '━ 1.9 ━━━━┄●━━━━━━━━━━━━━━━━━━',
@@ -138,7 +145,7 @@ describe('a bar shows', () => {
     ['an update in ASCII', '- 1.8 ----* 1.9 ==============', replaced(20, { image: 'api:1.8' }), { isAscii: true }],
     [
       'a failure and a move in ASCII',
-      '= 1.9 on w2 ===x> moved to w1 ',
+      '= 1.9 on w2 ===x>=============',
       replaced(15, { node: 'w2', state: 'failed' }),
       { isAscii: true },
     ],
@@ -162,8 +169,8 @@ test('the time on a lost node is hatched', () => {
   )
   const version = { name: '1.9', age: 0 }
   const names = { versionOf: () => version, versionName: String, nodeName: String }
-  assert.equal(textOfRow(slotBarRow(cells, names, nodeIdOf('w2'), GLYPHS.unicode)), '━ 1.9 ░░░◆━━')
-  assert.equal(textOfRow(slotBarRow(cells, names, nodeIdOf('w2'), GLYPHS.ascii)), '= 1.9 ???>==')
+  assert.equal(textOfRow(slotBarRow(cells, names, GLYPHS.unicode, true)), '━ 1.9 ░░░◆━━')
+  assert.equal(textOfRow(slotBarRow(cells, names, GLYPHS.ascii, true)), '= 1.9 ???>==')
 })
 
 test('neighbouring versions have different colours', () => {
@@ -178,6 +185,21 @@ test('neighbouring versions have different colours', () => {
     row.map(({ text, look }) => `${/[\d.]+/.exec(text)} ${look.role}`),
     ['1.7 older', '1.8 old', '1.9 good'],
   )
+})
+
+test('only a line of the current version without an event is calm, and its label is quiet', () => {
+  const rolesOf = (tasks: readonly ApiTask[]) => [...new Set(draw(tasks).row.map(({ look }) => look.role))]
+  assert.deepEqual(rolesOf([task('a')]), ['calm', 'quiet'])
+  assert.deepEqual(rolesOf(replaced(40)), ['calm', 'quiet'])
+  assert.deepEqual(rolesOf(replaced(20)), ['good'])
+  assert.deepEqual(rolesOf([task('a', { image: 'api:1.8' })]), ['old'])
+  assert.deepEqual(rolesOf([task('a', { createdAgoMs: 10 * MINUTE_MS })]), [undefined, 'good'])
+})
+
+test('the captions name a node once while the slot stays on it', () => {
+  const first = task('first', { node: 'w2', state: 'failed', createdAgoMs: 2 * HOUR_MS, stateAgoMs: 20 * MINUTE_MS })
+  const { captions } = draw([first, ...replaced(10, { node: 'w2', createdAgoMs: 20 * MINUTE_MS })])
+  assert.equal(captions(null), '  w2                  w1')
 })
 
 test('a cell has the number of its failures, or ! from ten on', () => {

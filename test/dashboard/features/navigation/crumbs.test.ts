@@ -54,14 +54,14 @@ test('breadcrumbs are named after their screens and objects', () => {
 })
 
 const DRAWN: readonly (readonly [screens: readonly ScreenRef[], width: number, text: string])[] = [
-  [[], 120, '[1 Overview]'],
+  [[], 120, '[1:Overview]'],
   [[{ kind: 'services' }, service('api'), logs('api')], 120, '[Services › api › logs]'],
   [[{ kind: 'services' }, service('api'), logs('api')], 22, '[Services › … › logs]'],
   [[{ kind: 'services' }, service('api'), logs('api')], 14, '[… › logs]'],
   [[{ kind: 'services' }, service(long), logs(long)], 120, '[Services › … › logs]'],
   [[service(long)], 45, '[1 › very-long-long-…long-long-name]'],
-  [[service('日本語')], 60, '[1 Overview › 日本語]'],
-  [[service(nameWithEscape)], 60, '[1 Overview › a␛[31mred]'],
+  [[service('日本語')], 60, '[1:Overview › 日本語]'],
+  [[service(nameWithEscape)], 60, '[1:Overview › a␛[31mred]'],
 ]
 
 for (const [screens, width, text] of DRAWN) {
@@ -74,7 +74,7 @@ for (const [screens, width, text] of DRAWN) {
 
 test('breadcrumbs in ASCII mode are separated by >', () => {
   const state = openScreens([{ kind: 'services' }, service('api')])
-  assert.equal(drawCrumbs(withTerminal(state, { isAscii: true }), 120), '[3 Services > api]')
+  assert.equal(drawCrumbs(withTerminal(state, { isAscii: true }), 120), '[3:Services > api]')
 })
 
 const expectAtSize = createFrameCheck()

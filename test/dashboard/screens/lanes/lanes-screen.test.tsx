@@ -58,7 +58,7 @@ test('the cursor moves to earlier tasks with their details, and the span moves t
   assert.match(readPanel(before, 'History').heading, / last 2 min$/)
   assert.doesNotMatch(readRows(before, 'History')[0], /✗/)
   const frame = frameOf(app.press('left', 'left').state)
-  assert.match(readRows(frame, 'History')[0], /on w2 ━+✗.*◆ moved to w1 ━+/)
+  assert.match(readRows(frame, 'History')[0], /━ 1 ━+✗[·~]*◆━+ w1 Running/)
   assert.match(readPanel(frame, 'History').heading, / 1 min, 39 min ago$/)
   assert.equal(readRows(frame, 'History')[1], '↑ w2 w1')
   const details = readRows(frame, 'Task api.1')

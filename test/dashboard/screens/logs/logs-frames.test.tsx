@@ -176,7 +176,7 @@ test('the terminal shows the text of the frame, whatever control sequences the l
     const shown = withUi(state, { navigation: { ...state.ui.navigation, stack: [view] } })
     const screen = openScreen(shown)
     await screen.show(shown)
-    assert.equal(collapseSpaces(screen.text()), collapseSpaces(frameOf(shown)))
+    assert.equal(collapseSpaces(screen.text()), collapseSpaces(thinBorders(frameOf(shown))))
     screen.close()
   }
 })
@@ -184,10 +184,13 @@ test('the terminal shows the text of the frame, whatever control sequences the l
 /** The test terminal counts an emoji as one cell and leaves the second one blank. */
 const collapseSpaces = (text: string) => text.replace(/ +/g, ' ')
 
+/** The focus has a heavy border only without colours. */
+const thinBorders = (frame: string) => frame.replace(/[━┃┏┓┗┛]/g, sign => '─│┌┐└┘'['━┃┏┓┗┛'.indexOf(sign)])
+
 test('colours do not change the text of a frame', () => {
   const state = logState({ lines: strangeLines() })
   const withColours = frameOf(state, { depth: 256 })
-  assert.equal(withColours.replace(/\u001b\[[\d;]*m/g, ''), frameOf(state))
+  assert.equal(withColours.replace(/\u001b\[[\d;]*m/g, ''), thinBorders(frameOf(state)))
   assert.match(withColours, /\u001b\[31mred\u001b\[/)
 })
 

@@ -29,11 +29,7 @@ test('from 10 rows on, a footer explains missing usage and takes its rows from t
     app.happen({ kind: 'node-answered', requestId, nodeId: target.node.id, result })
   }
   const lines = renderScreen(app.state, 10)
-  assert.equal(lines[0], '┏━ Nodes 7 ━ 1-5 of 7 ━┓')
-  assert.deepEqual(lines.slice(-3), [
-    '┗━┛',
-    ' m1 CPU reserved 0% memory reserved 0%',
-    ` Can't reach m1: add "nodes: ssh://USER@{address}" to the configuration`,
-  ])
+  assert.equal(lines[0], '┏━ Nodes 7 ━ 1-6 of 7 ━┓')
+  assert.deepEqual(lines.slice(-2), ['┗━┛', ` Can't reach m1: add "nodes: ssh://USER@{address}" to the configuration`])
   assert.equal(renderScreen(app.state, 9).at(-1), '┗━┛')
 })

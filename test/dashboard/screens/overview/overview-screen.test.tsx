@@ -200,7 +200,7 @@ describe('the meters', () => {
       'Nodes 3 used (reserved)',
       'CPU MEM',
       ...numbers,
-      '● manager ★ leader * connected',
+      '★ leader * connected',
     ])
   })
 

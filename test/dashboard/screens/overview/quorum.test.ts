@@ -89,7 +89,10 @@ test('long names: the managers are marked at every width, and the panel names al
   const state = stateOf({ reading: managers(3, 0, 'production-manager-falkenstein-0') })
   for (const columns of [60, 80, 99, 100, 120, 140]) {
     const rows = readRows(drawAt(state, columns), 'Nodes').join('\n')
-    assert.match(rows, columns < 100 ? /★.*\n.*●.*\n.*●/ : /★ Leader.*\n.*● manager.*\n.*● manager/)
+    assert.match(
+      rows,
+      columns < 100 ? /★.*\n.* (mgr|manager)\b.*\n.* (mgr|manager)\b/ : /★ Leader.*\n.*manager.*\n.*manager/,
+    )
   }
   assert.match(readQuorum({ state }), /★ \S+01 leader .* ● \S+02 .* ● \S+03/)
 })

@@ -12,14 +12,14 @@ test('the settings replace the placeholder when they arrive', () => {
   assert.equal(renderScreen(swarm({}), 4)[1], '┃ Loading… ┃')
   const [border, ...rows] = renderScreen(swarm({ value }), 4)
   assert.match(border, /^┏━ Swarm ━ 1-2 of \d+ ━┓$/)
-  assert.deepEqual(rows, ['┃ › Swarm ┃', '┃ ID x7k2mq9w4hfz ┃', '┗━┛'])
+  assert.deepEqual(rows, ['┃ › ID x7k2mq9w4hfz ┃', '┃ created unknown ┃', '┗━┛'])
 })
 
 test('after a failed request, the last settings stay, and the reason takes a row from them', () => {
   const [border, ...rows] = renderScreen(swarm({ value, problem }), 5)
   assert.match(border, /^┏━ Swarm ━ 1-2 of \d+ ━┓$/)
   assert.deepEqual(rows.slice(1), [
-    '┃ ID x7k2mq9w4hfz ┃',
+    '┃ created unknown ┃',
     '┗━┛',
     ' ✗ Loading failed: The engine returned error 500: store is closed; check its log',
   ])

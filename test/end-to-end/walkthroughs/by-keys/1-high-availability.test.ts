@@ -27,7 +27,7 @@ walkthroughByKeys({ scenario: 'high-availability' }, async (keyboard, section) =
     await shows(/aws-node1.* Ready .*Leader/, /aws-node2.* Ready .*Reachable/)
     assert.equal(nodes()[2], 'aws-node3 ready active')
     await press('6')
-    await shows('2 of 2 managers', /aws-node1 +\S+:2377 +★ Leader/, /aws-node2 +\S+:2377 +● manager/)
+    await shows('2 of 2 managers', /aws-node1 +\S+:2377 +★ Leader/, /aws-node2 +\S+:2377 +manager/)
   })
 
   await section('1.2 stop the leader of two managers', async () => {
