@@ -74,9 +74,9 @@ test('in the tasks, the rows end above the border and the footer', () => {
   const click = clicksOn(stateOn({ kind: 'tasks' }, { ...SIZE, reading }))
   assert.equal(click(/NAME +IMAGE/), 'panel')
   assert.equal(click(/› api\.1 /), 'task-1')
-  assert.equal(click(/^┗/, -1), 'task-9')
+  assert.equal(click(/api\.1: no suitable node/, -1), 'task-9')
+  assert.equal(click(/api\.1: no suitable node/), 'panel')
   assert.equal(click(/^┗/), 'panel')
-  assert.equal(click(/^ api\.1: no suitable node/), 'panel')
 })
 
 test('in the history, the lanes are rows, but the legend, the time axis and the task are not', () => {

@@ -1,4 +1,4 @@
-/* The page that explains a slot prints the error of its latest failure in full. All other parts of that screen leave it out. */
+/* The page that explains a slot prints the error of its latest failure in full. The summary and the event strip leave it out. */
 
 import { HOUR_MS } from '../../../basics/time-units.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'

@@ -15,7 +15,7 @@ import { cutRows } from '../../../text/command.ts'
 import type { Passage, Prose } from '../../../text/passage.ts'
 import type { Row } from '../../../text/row.ts'
 import { DANGER, downReasonLook, PLAIN, QUIET, WARNING } from '../../../text/theme/theme.ts'
-import type { Area } from '../../components/area.ts'
+import { type Area, BORDER_COLUMNS } from '../../components/area.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { FOOTER_MARGINS } from '../../components/panel.tsx'
 import { swarmNow } from '../../state/clock.ts'
@@ -29,20 +29,29 @@ import { groupRecentFailures } from './failure-groups.ts'
 import { isPastFailure, type TaskRow } from './task-rows.ts'
 
 /** The rows below a table of tasks: the problems of the selected task, or else its CPU and memory. */
-export function useTaskFooter(selected: TaskRow | null, area: Area): readonly Row[] {
+type TaskFooter = {
+  /** Inside the border. */
+  readonly reasons: readonly Row[]
+  /** Below the border, because it can have a command to copy. */
+  readonly usage: readonly Row[]
+}
+
+export function useTaskFooter(selected: TaskRow | null, area: Area): TaskFooter {
   const state = useDashboardState()
   const { layOut } = useTypesetter()
-  if (selected === null || area.height < MIN_HEIGHT_WITH_REASONS) return []
-  const { task } = selected
-  const width = area.width - FOOTER_MARGINS
-  const reasons = listReasons(state, selected).map(reason => layOut([reason], width))
-  if (reasons.length === 0) return cutRows(layOut(describeUsage(state, task, width), width), MAX_REASON_ROWS + 1)
+  if (selected === null || area.height < MIN_HEIGHT_WITH_REASONS) return { reasons: [], usage: [] }
+  const reasons = listReasons(state, selected).map(reason => layOut([reason], area.width - BORDER_COLUMNS))
+  if (reasons.length === 0) {
+    const width = area.width - FOOTER_MARGINS
+    return {
+      reasons: [],
+      usage: cutRows(layOut(describeUsage(state, selected.task, width), width), MAX_REASON_ROWS + 1),
+    }
+  }
   // Reasons are shown in full or not at all, except the first one.
   const room = area.height >= HEIGHT_FOR_MORE ? MAX_REASON_ROWS + 2 : MAX_REASON_ROWS
-  return reasons
-    .filter((rows, index) => index === 0 || reasons.slice(0, index).flat().length + rows.length <= room)
-    .flat()
-    .slice(0, room)
+  const fitting = reasons.filter((_, index) => index === 0 || reasons.slice(0, index + 1).flat().length <= room)
+  return { reasons: fitting.flat().slice(0, room), usage: [] }
 }
 
 /** The same and more, for the details of a task. */
@@ -85,10 +94,17 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
   const end = describeTaskEnd(task, service?.service ?? null)
   const look = hasFailedOrWasLost(task) ? DANGER : WARNING
   const isExplained = why === null || why.kind === 'failing' || (why.kind === 'pending' && why.error === task.error)
-  return [
-    ...(hasFailedOrWasLost(task) || task.error !== '' || end.isProbablyUnhealthy
+  const ofTask =
+    hasFailedOrWasLost(task) || task.error !== '' || end.isProbablyUnhealthy
       ? [{ text: `${name}: ${formatFailureReason(end)}`, look: isPastFailure(state, task) ? PLAIN : look }]
-      : []),
+      : []
+  const nodeName = (id: string): string => formatNodeName(id, cluster)
+  const ofSlot = isExplained
+    ? []
+    : [{ text: `${name}: ${explainDownReason(why, nodeName, findKnownUntil(state))}`, look: downReasonLook(why) }]
+  const hasSlotSameError = why?.kind === 'ended' && formatFailureReason(why) === formatFailureReason(end)
+  return [
+    ...(hasSlotSameError ? ofSlot : ofTask),
     ...(group === undefined || group.count < 2
       ? []
       : [
@@ -97,14 +113,7 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
     ...(task.id === slot?.liveTask?.id || currentView(state).screen.kind !== 'slot'
       ? []
       : explainEnded(task, service?.service ?? null, cluster)),
-    ...(isExplained
-      ? []
-      : [
-          {
-            text: `${name}: ${explainDownReason(why, id => formatNodeName(id, cluster), findKnownUntil(state))}`,
-            look: downReasonLook(why),
-          },
-        ]),
+    ...(hasSlotSameError ? [] : ofSlot),
     ...(service === undefined ? [{ text: explainRemovedService(task), look: QUIET }] : []),
   ]
 }

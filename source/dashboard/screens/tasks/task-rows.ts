@@ -15,6 +15,7 @@ import { formatNodeName, formatTaskAddresses, formatTaskName, type Task } from '
 import { swarmNow } from '../../state/clock.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { slotKeyOf } from '../../state/task-history.ts'
 import { formatTaskProblem } from '../problems/explain-problem.ts'
 import { problemsOf } from '../problems/problems.ts'
 
@@ -142,11 +143,15 @@ function tasksWithoutService(cluster: JoinedParts): readonly TaskRow[] {
     )
 }
 
-/** Whether a task has failed, and no present problem of its service comes from that. */
+/** Whether a task has failed, and its slot has failed again since, or no present problem of its service comes from that. */
 export function isPastFailure(state: State, task: Task): boolean {
   if (!hasFailedOrWasLost(task)) return false
-  const service = state.swarm.reading?.cluster.serviceById.get(task.serviceId)?.service
-  if (service === undefined || !problemsOf(state).has(service.id)) return true
+  const cluster = state.swarm.reading?.cluster ?? null
+  const entry = cluster?.serviceById.get(task.serviceId)
+  if (entry === undefined || !problemsOf(state).has(task.serviceId)) return true
+  const ofSlot = tasksBySlot(entry).get(slotKeyOf(task, cluster))
+  if (ofSlot?.find(row => hasFailedOrWasLost(row.task))?.task.id !== task.id) return true
+  const { service } = entry
   const updatingSince = hasUnfinishedUpdate(service) ? service.update?.startedAt : null
   const since = Math.min(swarmNow(state) - RECENT_MS, updatingSince ?? Number.POSITIVE_INFINITY)
   return task.stateAt < since && formatTaskProblem(state, task) === ''

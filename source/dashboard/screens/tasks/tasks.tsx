@@ -16,6 +16,7 @@ import { type Span, span } from '../../../text/row.ts'
 import { nodeNames } from '../../../text/short-names.ts'
 import { DANGER, PLAIN, QUIET, taskLook } from '../../../text/theme/theme.ts'
 import { useDashboardState } from '../../components/contexts.ts'
+import { Lines } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { swarmNow } from '../../state/clock.ts'
@@ -31,7 +32,6 @@ import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatTaskProblem } from '../problems/explain-problem.ts'
 import { findShownService } from '../shown-service.ts'
-import { isErrorExplained } from '../slot/explained-error.ts'
 import { drawTaskUsage } from '../usage/task-usage.ts'
 import { isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
 import { useTaskFooter } from './task-footer.ts'
@@ -149,11 +149,12 @@ export function TaskTable({
   readonly panel: PanelDefinition<TaskRow>
 }): ReactNode {
   const state = useDashboardState()
-  const footer = useTaskFooter(pane.hasDetails ? null : findSelectedRow(state, TASKS), pane)
-  const table = useTable(panel, pane, { below: footer.length })
+  const { reasons, usage } = useTaskFooter(pane.hasDetails ? null : findSelectedRow(state, TASKS), pane)
+  const table = useTable(panel, pane, { below: reasons.length + usage.length })
   return (
-    <Panel {...pane} note={notePartialOrder(state, TASKS)} position={table.position} footer={footer}>
+    <Panel {...pane} note={notePartialOrder(state, TASKS)} position={table.position} footer={usage}>
       <Table {...table} />
+      <Lines rows={reasons} />
     </Panel>
   )
 }
@@ -230,12 +231,11 @@ function drawCurrentState({ task }: TaskRow, { state }: CellContext): Span {
 }
 
 /** The state beside the error has the colour. */
-function drawError({ task }: TaskRow, { state, isNarrow }: CellContext): Span {
+function drawError({ task, isHistory }: TaskRow, { state, isNarrow }: CellContext): Span {
   const service = state.swarm.reading?.cluster.serviceById.get(task.serviceId)?.service ?? null
   if (task.error === '' && task.serviceId !== '' && service === null) return span('service removed', QUIET)
-  const look = isPastFailure(state, task) ? QUIET : PLAIN
+  const look = isHistory || isPastFailure(state, task) ? QUIET : PLAIN
   if (describeTaskEnd(task, service).isProbablyUnhealthy) return span('probably unhealthy', look)
-  if (isErrorExplained(state, task.error)) return span('as above', QUIET)
   return span(isNarrow ? shortenError(task) : task.error, look)
 }
 

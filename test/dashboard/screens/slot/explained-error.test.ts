@@ -17,10 +17,11 @@ function watchFailedUpdate(context) {
   return seen.pass(20)
 }
 
-test('w prints an error once, below its cause, and only the cause is red', context => {
+test('w prints an error once above the tasks, below its cause, and only the cause is red', context => {
   const seen = watchFailedUpdate(context)
   const screen = seen.screen('w')
-  assert.equal(screen.match(/starting container failed|can't start:/g).length, 1, screen)
+  const outsideTasks = screen.replace(/ Tasks \d+ ─.* Slots of /s, '')
+  assert.equal(outsideTasks.match(/starting container failed|can't start:/g).length, 1, screen)
   assert.match(screen, /paused: mailer\.\d failed on node\d; 1 old task/)
   const facts = slotFacts(seen.app.press('w').state)
   const red = facts.filter(({ label, parts }) => label !== '' && parts.some(({ look }) => look === DANGER))
