@@ -4,7 +4,7 @@ import { HOUR_MS } from '../../../basics/time-units.ts'
 import { joinedPartsOf, memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
 import { formatTaskPorts } from '../../../swarm/cluster/docker-format.ts'
-import { hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
+import { findActivity, hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
 import { findNotableServices, findNotableSlots, findOldestRecentFailure } from '../../../swarm/cluster/notable.ts'
 import { findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
@@ -100,7 +100,13 @@ const tasksOfServices = memoize((services: readonly ClusterService[]): readonly 
   services.flatMap(tasksOfService),
 )
 
-const tasksOfNode = memoizeUntilChanged(cluster => memoize(({ tasks }: ClusterNode) => markHistory(cluster, tasks)))
+/** Tasks that have ended come last. */
+const tasksOfNode = memoizeUntilChanged(cluster =>
+  memoize(({ tasks }: ClusterNode): readonly TaskRow[] => {
+    const hasEnded = (task: Task): boolean => findActivity(task, cluster) === 'ended'
+    return markHistory(cluster, [...tasks.filter(task => !hasEnded(task)), ...tasks.filter(hasEnded)])
+  }),
+)
 
 function allTasks(cluster: Cluster): readonly TaskRow[] {
   const since = findOldestRecentFailure(cluster, at => at >= cluster.snapshot.takenAt - RECENT_MS)

@@ -94,8 +94,9 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
       name: 'desired',
       title: 'DESIRED STATE',
       narrowTitle: 'DESIRED',
-      rank: 4,
-      yieldsToNames: true,
+      // The current state has the same word for most tasks.
+      rank: 5.75,
+      isMinor: true,
       sortBy: ({ task }) => task.desired,
       cell: ({ task, isHistory }) => span(capitalise(task.desired), isHistory ? QUIET : PLAIN),
     },

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { nodeIdOf } from '../../../helpers/builders/api.ts'
+import { apiService, apiTask, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { troubledReading } from '../../../helpers/builders/readings.ts'
 import { renderScreen, type StateFields, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
@@ -32,4 +33,24 @@ test('a node that is not in the swarm is reported as not found', () => {
     '│ It was removed, or is missing from the latest data. Esc goes back. │',
     '└─┘',
   ])
+})
+
+const shop = {
+  ...wellReading,
+  services: [apiService({ name: 'shop_api' }), apiService({ name: 'shop_search' })],
+  tasks: [
+    apiTask({ service: 'shop_api', slot: 1, node: 'w1', image: 'api:1', state: 'shutdown' }),
+    apiTask({ service: 'shop_search', slot: 1, node: 'w1', image: 'elasticsearch:8.17.4' }),
+  ],
+}
+
+test('current tasks come before those that have ended', () => {
+  const names = renderScreen(node('w1', { reading: shop }), 9).flatMap(line => line.match(/shop_\w+/) ?? [])
+  assert.deepEqual(names, ['shop_search', 'shop_api'])
+})
+
+test('the desired state is left out before an image is cut', () => {
+  const tableAt = (columns: number) => renderScreen(node('w1', { reading: shop }), 9, columns).join('\n')
+  assert.match(tableAt(100), /DESIRED.*elasticsearch:8\.17\.4/s)
+  assert.match(tableAt(76), /IMAGE CURRENT STATE.*elasticsearch:8\.17\.4/s)
 })

@@ -29,7 +29,7 @@ test('with 8 rows, the list has all of them', () => {
 
 test('a task without problems has no footer', () => {
   const lines = renderScreen(stateOn({ kind: 'tasks' }), 9, 60)
-  assert.equal(lines[2], '┃ › api.1 m1 Running Running 60 min ? ? ┃')
+  assert.equal(lines[2], '┃ › api.1 api:1 m1 Running 60 min ? ? ┃')
   assert.equal(lines.at(-1), '┗━┛')
 })
 
