@@ -9,7 +9,13 @@ import { activeKeyGroups } from '../features/navigation/active-keys.ts'
 import { copySelected } from '../features/navigation/copy.ts'
 import { allowDoctorLogins, OPEN_CHECKS } from '../features/navigation/open-checks.ts'
 import { openLanes } from '../features/navigation/open-history.ts'
-import { isHealthyTaskSelected, openWhy, openWhyOf, openWhyOrWorst } from '../features/navigation/open-why.ts'
+import {
+  findNodeProblemToExplain,
+  isHealthyTaskSelected,
+  openWhy,
+  openWhyOf,
+  openWhyOrWorst,
+} from '../features/navigation/open-why.ts'
 import { leaveDetail, listScrollableDetails } from '../features/navigation/scroll-details.ts'
 import { flipSort, markSelected, sortByNext } from '../features/navigation/sorting.ts'
 import {
@@ -256,7 +262,8 @@ function canExplain(state: State): boolean {
 /** `w` explains healthy tasks too. In the list of all tasks it stays first, so that the bar does not jump. */
 function isWhyUrgent(state: State): boolean {
   const task = findSelectedTask(state)
-  if (task === null || currentView(state).screen.kind === 'tasks') return true
+  if (task === null || currentView(state).screen.kind === 'tasks' || findNodeProblemToExplain(state) !== null)
+    return true
   return hasFailedOrWasLost(task) || (task.desired === 'running' && task.state !== 'running')
 }
 

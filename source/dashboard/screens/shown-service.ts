@@ -1,5 +1,5 @@
 import { listChangeOperations } from '../../operations/remedies/remedy.ts'
-import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import { currentView, type ScreenRef, serviceIdOfScreen } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
@@ -17,6 +17,12 @@ export function findShownService(state: State): ClusterService | null {
   if (screen.kind === 'checks') return findServiceOfSubject(state)
   const id = serviceIdOfScreen(screen) ?? findSelectedServiceId(state, screen)
   return id === null ? null : (state.swarm.reading?.cluster.serviceById.get(id) ?? null)
+}
+
+/** The slot that the screen is about. */
+export function findShownSlot(state: State): Slot | null {
+  const { ref } = currentView(state).screen
+  return ref?.kind === 'slot' ? (findShownService(state)?.slots.find(({ key }) => key === ref.slot) ?? null) : null
 }
 
 /** A list has a selection even if the screen does not show it. Keys must not act on that. */

@@ -12,10 +12,11 @@ import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
 import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { type Finding, isLastingProblem } from '../../../swarm/doctor/finding.ts'
-import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
+import { hasFailed, hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { diagnosisOf } from '../../screens/doctor/diagnosis.ts'
+import { selectFindingOf } from '../../screens/doctor/doctor.tsx'
 import { formatDownServices } from '../../screens/problems/down-services.ts'
 import { formatProblem } from '../../screens/problems/explain-problem.ts'
 import { problemsOf } from '../../screens/problems/problems.ts'
@@ -23,9 +24,10 @@ import { selectedId, selectedRow } from '../../screens/registry.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findWaysToFinish } from '../../screens/service/finish-update.ts'
 import { findShownNodeId, findShownService, findShownSubject } from '../../screens/shown-service.ts'
+import { findExplainedTask } from '../../screens/tasks/task-rows.ts'
 import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { NamedRef } from '../../state/action.ts'
-import { notify } from '../../state/change-state.ts'
+import { notify, withView } from '../../state/change-state.ts'
 import { NO_FILTER } from '../../state/filter.ts'
 import { currentView, type ScreenRef, screenOf, serviceIdOfScreen } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -52,17 +54,19 @@ export function openWhyOrWorst(state: State): State {
     : notify(opened, 'info', `${own.ui.navigation.notice?.text}. Showing ${problem.name}`)
 }
 
-export const openInDoctor = (state: State, { findings: [finding] }: BrokenObject): State =>
-  push(state, { kind: 'checks' }, { focus: 'doctor', selection: { doctor: finding?.id ?? '' }, filter: NO_FILTER })
+export const openInDoctor = (state: State, problem: BrokenObject): State =>
+  push(state, { kind: 'checks' }, { focus: 'doctor', filter: NO_FILTER, ...selectFindingOf(state, problem) })
 
 /**
- * Explains why the selected slot is not running, or the worst slot of the selected object. Shows a notice if there is
- * no problem.
+ * Explains the problem of the selected node, why the selected slot is not running, or the worst slot of the selected
+ * object. Shows a notice if there is no problem.
  */
 export function openWhy(before: State): State {
   const state = selectProblemObject(before)
   const cluster = state.swarm.reading?.cluster
   if (cluster === undefined) return notify(state, 'info', 'No data yet')
+  const nodeProblem = findNodeProblemToExplain(state)
+  if (nodeProblem !== null) return openInDoctor(state, nodeProblem)
   const { focus, screen } = currentView(state)
   const task = findSelectedTask(state)
   if (task !== null) {
@@ -74,14 +78,7 @@ export function openWhy(before: State): State {
   const service = findShownService(state)
   if (slotRow !== null && service !== null) return openSlot(state, service.service.id, slotRow.key)
 
-  const problemKind = focus === 'problems' ? selectedRow(state, 'problems')?.kind : undefined
-  const isOfNode =
-    focus === 'nodes' ||
-    focus === 'maintenance' ||
-    problemKind === 'node' ||
-    screen.kind === 'node' ||
-    findShownSubject(state)?.kind === 'node'
-  const nodeId = isOfNode ? findShownNodeId(state) : null
+  const nodeId = findSelectedNodeId(state)
   if (nodeId !== null) {
     const node = cluster.nodeById.get(nodeId)
     const name = node?.name ?? nodeId
@@ -102,7 +99,7 @@ export function openWhy(before: State): State {
   }
   const isOfService =
     focus === 'services' ||
-    problemKind === 'service' ||
+    findProblemKind(state) === 'service' ||
     focus === 'matrix' ||
     screen.kind === 'checks' ||
     serviceIdOfScreen(screen) !== null
@@ -111,15 +108,37 @@ export function openWhy(before: State): State {
     : openWorstSlot(state, cluster.services, 'No problems in any service')
 }
 
+const findProblemKind = (state: State): string | undefined =>
+  currentView(state).focus === 'problems' ? selectedRow(state, 'problems')?.kind : undefined
+
+function findSelectedNodeId(state: State): string | null {
+  const { focus, screen } = currentView(state)
+  const isOfNode =
+    focus === 'nodes' ||
+    focus === 'maintenance' ||
+    findProblemKind(state) === 'node' ||
+    screen.kind === 'node' ||
+    findShownSubject(state)?.kind === 'node'
+  return isOfNode ? findShownNodeId(state) : null
+}
+
+/** The problem of a node comes before its tasks, unless the doctor already shows it or a failed task is selected. */
+export function findNodeProblemToExplain(state: State): BrokenObject | null {
+  const [nodeId, task] = [findSelectedNodeId(state), findSelectedTask(state)]
+  if (nodeId === null || currentView(state).screen.kind === 'checks' || (task !== null && hasFailed(task))) return null
+  return problemsOf(state).get(nodeId) ?? null
+}
+
 /**
  * Whether the selected task has no problem, and neither has its service. `w` shows its story all the same. The page of
- * a node is not about the other slots of the service.
+ * a node is about the problems of the node, and not about the other slots of the service.
  */
 export function isHealthyTaskSelected(state: State): boolean {
   const task = findSelectedTask(state)
   const cluster = state.swarm.reading?.cluster
   const service = cluster?.serviceById.get(task?.serviceId ?? '')
   if (task === null || cluster === undefined || service === undefined || hasFailedOrWasLost(task)) return false
+  if (findNodeProblemToExplain(state) !== null) return false
   const isNodePage = currentView(state).screen.kind === 'node'
   const key = slotKeyOf(task, cluster)
   const slots = isNodePage ? service.slots.filter(slot => slot.key === key) : service.slots
@@ -136,7 +155,7 @@ function explainTask(state: State, task: Task, cluster: Cluster): State {
     const status = slot.isRunning ? 'is running' : 'has finished'
     return notify(openSlot(state, task.serviceId, worst.key), 'info', `${slot.name} ${status}, ${worst.name} is not`)
   }
-  return openSlot(state, task.serviceId, key, task.id)
+  return openSlot(state, task.serviceId, key, task)
 }
 
 function isSlotOfNode({ downReason, liveTask, tasks }: Slot, nodeId: string): boolean {
@@ -253,15 +272,18 @@ function findSlotThatStoppedUpdate(entry: ClusterService): Slot | undefined {
   return task && entry.slots.find(({ tasks }) => tasks.includes(task))
 }
 
-/** `taskId`: the task to select on the new screen. */
-function openSlot(state: State, serviceId: string, slot: string, taskId?: string): State {
-  const selection = taskId === undefined ? {} : { selection: { tasks: taskId } }
-  return push(state, screenOf({ kind: 'slot', serviceId, slot }), { focus: 'story', ...selection })
+/** `task`: is selected on the new screen if it has ended in another way than the task that the page explains. */
+function openSlot(state: State, serviceId: string, slot: string, task?: Task): State {
+  const opened = push(state, screenOf({ kind: 'slot', serviceId, slot }), { focus: 'story', selection: {} })
+  if (task === undefined || !isTerminal(task.state)) return opened
+  const explained = findExplainedTask(opened)
+  const isExplained = task.state === explained?.state && task.error === explained.error
+  return isExplained ? opened : withView(opened, { selection: { tasks: task.id } })
 }
 
 /** Explains a task, or the slot of a service that needs an explanation most. */
 export const openWhyOf = (state: State, named: NamedRef): State =>
-  push(state, slotScreen(state, named), { focus: 'story' })
+  push(state, slotScreen(state, named), { focus: 'story', selection: {} })
 
 function slotScreen(state: State, { id, slot }: NamedRef): ScreenRef {
   if (slot !== undefined) return screenOf(slot)

@@ -5,6 +5,7 @@ import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import type { Remedy } from '../../../operations/remedies/remedy.ts'
 import type { Cluster, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
+import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding, explainSubject } from '../../../swarm/doctor/explain-finding.ts'
 import { type Finding, SEVERITIES } from '../../../swarm/doctor/finding.ts'
 import type { Subject } from '../../../swarm/doctor/subject.ts'
@@ -20,7 +21,7 @@ import { Table } from '../../components/table/table.tsx'
 import type { KeyGroup } from '../../state/key-groups.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { findAllHealth, mayReadNode } from '../../state/node-reports.ts'
-import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
+import { currentView, type ScreenRef, screenOf, type View } from '../../state/screen.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
@@ -108,6 +109,14 @@ export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {
 
 export function listDoctorKeys(state: State): readonly KeyGroup[] {
   return KEYS_FOR_SUBJECT[findSelectedRow(state, DOCTOR)?.subject?.kind ?? 'managers']
+}
+
+/** Selects the first finding of an object. A finding about several nodes is unfolded, because each has its own fixes. */
+export function selectFindingOf(state: State, { kind, findings: [own] }: BrokenObject): Partial<View> {
+  const isShared =
+    kind === 'node' && diagnosisOf(state).some(({ id, subjects }) => id === own?.id && subjects.length > 1)
+  if (own === undefined || !isShared) return { selection: { doctor: own?.id ?? '' } }
+  return { selection: { doctor: partOf(own, own.subjects[0]).id }, selectedParts: { doctor: own.id } }
 }
 
 /** The row of several slots has the remedies of the first. */

@@ -10,15 +10,12 @@ import type { NameLookup } from '../../../swarm/snapshot/task.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { findShownService } from '../shown-service.ts'
+import { findShownSlot } from '../shown-service.ts'
 
 /** Whether the screen shows the whole explanation of a slot, and this error in it. */
 export function isErrorExplained(state: State, error: string): boolean {
-  const { screen, focus } = currentView(state)
-  const { ref } = screen
-  if (ref?.kind !== 'slot' || focus !== 'story') return false
-  const slot = findShownService(state)?.slots.find(({ key }) => key === ref.slot)
-  return slot !== undefined && isLatestError(slot, error, swarmNow(state))
+  const slot = currentView(state).focus === 'story' ? findShownSlot(state) : null
+  return slot !== null && isLatestError(slot, error, swarmNow(state))
 }
 
 /** Whether the error is that of the slot's latest failure, and that failure still matters. */

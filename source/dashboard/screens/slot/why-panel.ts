@@ -1,10 +1,8 @@
-import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import type { Fact } from '../../components/facts/fact.ts'
-import { currentView } from '../../state/screen.ts'
-import type { State } from '../../state/state.ts'
 import { advicePanel } from '../panels/advice-panel.tsx'
 import type { PanelDefinition } from '../panels/panel.ts'
-import { findShownService } from '../shown-service.ts'
+import { findShownSlot } from '../shown-service.ts'
+import { findExplainedTask } from '../tasks/task-rows.ts'
 import { insertLastLines } from './last-lines.ts'
 import { slotFacts } from './why.ts'
 
@@ -13,20 +11,11 @@ export const WHY: PanelDefinition<Fact, 'story'> = advicePanel({
   name: 'story',
   title: 'Why',
   longTitle: state => {
-    const slot = findSlot(state)
-    return slot === undefined ? 'Why' : `Why: ${slot.name}`
+    const slot = findShownSlot(state)
+    return slot === null ? 'Why' : `Why: ${slot.name}`
   },
   keys: ['task'],
   facts: state => insertLastLines(state, slotFacts(state)),
-  taskOf: (_, state) => {
-    const slot = findSlot(state)
-    return slot === undefined ? null : findMostRelevantTask(slot)
-  },
+  taskOf: (_, state) => findExplainedTask(state),
   empty: 'Nothing to explain',
 })
-
-/** The slot that the screen is about. */
-function findSlot(state: State) {
-  const { ref } = currentView(state).screen
-  return ref?.kind === 'slot' ? findShownService(state)?.slots.find(({ key }) => key === ref.slot) : undefined
-}

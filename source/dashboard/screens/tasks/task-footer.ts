@@ -5,7 +5,7 @@ import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { createFailureKey, formatFailureCount, formatFailureTiming } from '../../../swarm/cluster/failures.ts'
-import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
@@ -23,6 +23,7 @@ import { findKnownUntil } from '../../state/last-known.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
+import { isErrorExplained } from '../slot/explained-error.ts'
 import { describeTaskTrend, explainMissingMemory } from '../usage/task-usage.ts'
 import { explainMissingUsage } from '../usage/usage-table.ts'
 import { groupRecentFailures } from './failure-groups.ts'
@@ -92,17 +93,20 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
     return [{ text, look: isLive(task.desired) ? DANGER : PLAIN }]
   }
   const end = describeTaskEnd(task, service?.service ?? null)
+  const failure = formatFailureReason(end)
+  // The panel above has the whole error, its cause and its count.
+  if (isErrorExplained(state, task.error)) return [{ text: `${name}: ${shortenStartError(failure)}`, look: PLAIN }]
   const look = hasFailedOrWasLost(task) ? DANGER : WARNING
   const isExplained = why === null || why.kind === 'failing' || (why.kind === 'pending' && why.error === task.error)
   const ofTask =
     hasFailedOrWasLost(task) || task.error !== '' || end.isProbablyUnhealthy
-      ? [{ text: `${name}: ${formatFailureReason(end)}`, look: isPastFailure(state, task) ? PLAIN : look }]
+      ? [{ text: `${name}: ${failure}`, look: isPastFailure(state, task) ? PLAIN : look }]
       : []
   const nodeName = (id: string): string => formatNodeName(id, cluster)
   const ofSlot = isExplained
     ? []
     : [{ text: `${name}: ${explainDownReason(why, nodeName, findKnownUntil(state))}`, look: downReasonLook(why) }]
-  const hasSlotSameError = why?.kind === 'ended' && formatFailureReason(why) === formatFailureReason(end)
+  const hasSlotSameError = why?.kind === 'ended' && formatFailureReason(why) === failure
   return [
     ...(hasSlotSameError ? ofSlot : ofTask),
     ...(group === undefined || group.count < 2

@@ -3,13 +3,14 @@ import { compareNaturally } from '../../../basics/text.ts'
 import { HOUR_MS } from '../../../basics/time-units.ts'
 import { joinedPartsOf, memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
+import { isInCrashLoop } from '../../../swarm/cluster/crash-loops.ts'
 import { formatTaskPorts } from '../../../swarm/cluster/docker-format.ts'
 import { findActivity, hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
 import { findNotableServices, findNotableSlots, findOldestRecentFailure } from '../../../swarm/cluster/notable.ts'
 import { findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { servicesByStack } from '../../../swarm/cluster/stacks.ts'
 import { hasUnfinishedUpdate } from '../../../swarm/cluster/update-progress.ts'
-import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
+import { hasEndedByItself, hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, formatTaskAddresses, formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
 import { swarmNow } from '../../state/clock.ts'
@@ -18,6 +19,7 @@ import type { State } from '../../state/state.ts'
 import { slotKeyOf } from '../../state/task-history.ts'
 import { formatTaskProblem } from '../problems/explain-problem.ts'
 import { problemsOf } from '../problems/problems.ts'
+import { findShownService, findShownSlot } from '../shown-service.ts'
 
 /** A task as `docker service ps` lists it. `isHistory`: a newer task of the slot is above it. */
 export type TaskRow = {
@@ -73,6 +75,14 @@ export function listTaskRows(state: State): readonly TaskRow[] {
     default:
       return isTopScreen(state) ? runningTasks(cluster) : allTasks(cluster)
   }
+}
+
+/** The task that the page of a slot is about. In a crash loop, this is the failed task also while the next one runs. */
+export function findExplainedTask(state: State): Task | null {
+  const [slot, service, cluster] = [findShownSlot(state), findShownService(state), state.swarm.reading?.cluster]
+  if (slot === null || service === null || cluster === undefined) return null
+  const isBetweenCrashes = slot.isRunning && isInCrashLoop(service, slot, cluster)
+  return (isBetweenCrashes ? slot.tasks.find(hasEndedByItself) : null) ?? findMostRelevantTask(slot)
 }
 
 export const isTopScreen = (state: State): boolean => currentView(state).screen.kind === 'top'

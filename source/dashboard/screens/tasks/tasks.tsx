@@ -35,7 +35,7 @@ import { findShownService } from '../shown-service.ts'
 import { drawTaskUsage } from '../usage/task-usage.ts'
 import { isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
 import { useTaskFooter } from './task-footer.ts'
-import { isPastFailure, isTopScreen, listTaskRows, type TaskRow, taskFields } from './task-rows.ts'
+import { findExplainedTask, isPastFailure, isTopScreen, listTaskRows, type TaskRow, taskFields } from './task-rows.ts'
 
 const IMAGE_RANK = 5
 /** Longer names of tasks and nodes are cut before a column is left out. */
@@ -57,6 +57,8 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
   keys: state => (isTopScreen(state) ? ['top', 'task'] : ['task']),
   rows: listTaskRows,
   idOf: ({ task }) => task.id,
+  preselected: state => findExplainedTask(state)?.id ?? null,
+  isUnsettled: state => currentView(state).screen.kind === 'slot',
   fieldsOf: ({ task, name }, state) => {
     const cluster = state.swarm.reading?.cluster
     return cluster === undefined

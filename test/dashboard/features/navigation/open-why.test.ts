@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { progressFacts } from '../../../../source/dashboard/screens/service/progress-facts.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiService, apiTask, apiTasks, timeAgo } from '../../../helpers/builders/api.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, timeAgo } from '../../../helpers/builders/api.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { REPORTED_SWARMS } from '../../../helpers/builders/reported-swarms.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
@@ -80,5 +80,37 @@ describe('w on a service whose replicas all run', () => {
 
   test('says that there are no problems where its update was completed', () => {
     assert.equal(appWith(wellReading, {}, { screen: 'services' }).press('w').notice, 'No problems in api')
+  })
+})
+
+describe('w on a node with a problem', () => {
+  const dead = { state: 'down', updatedAgoMs: MINUTE_MS } as const
+  const reading = {
+    nodes: [
+      apiManager('m1', { isLeader: true }),
+      apiManager('m2'),
+      apiManager('m3', { ...dead, reachability: 'unreachable' }),
+      apiNode({ name: 'w1', ...dead }),
+      apiNode({ name: 'w2', ...dead }),
+    ],
+    services: [apiService({ name: 'api' })],
+    tasks: apiTasks('api', ['m3']),
+  }
+  const select = (name: string) => appWith(reading, {}, { screen: 'nodes' }).press('/').type(name).press('enter')
+
+  test('shows that problem with its fixes, in the list and on the page of the node', () => {
+    for (const keys of [[], ['enter']]) {
+      const app = select('m3').press(...keys)
+      assert.match(frameOf(app.state), / w why /)
+      assert.match(frameOf(app.press('w').state), /Doctor.*› [^\n]*m3.*Details.*fix /s)
+    }
+  })
+
+  test('explains its task when pressed again', () => {
+    assert.match(frameOf(select('m3').press('w', 'w').state), /Why: api\.1/)
+  })
+
+  test('selects the node among several with the same problem', () => {
+    assert.match(frameOf(select('w2').press('w').state), /› +w2 .*docker node rm w2/s)
   })
 })

@@ -20,7 +20,7 @@ function watchFailedUpdate(context) {
 test('w prints an error once above the tasks, below its cause, and only the cause is red', context => {
   const seen = watchFailedUpdate(context)
   const screen = seen.screen('w')
-  const outsideTasks = screen.replace(/ Tasks \d+ ─.* Slots of /s, '')
+  const outsideTasks = screen.replace(/ Tasks \d+ ─.*┘/s, '')
   assert.equal(outsideTasks.match(/starting container failed|can't start:/g).length, 1, screen)
   assert.match(screen, /paused: mailer\.\d failed on node\d; 1 old task/)
   const facts = slotFacts(seen.app.press('w').state)
