@@ -20,17 +20,12 @@ export function FactColumns({
   const whole = fillColumns(narrow, columnHeight, true)
   const columns = (whole.length <= count ? whole : fillColumns(narrow, columnHeight, false)).slice(0, count)
   const below = wide.slice(0, Math.max(0, height - columnHeight))
+  const gaps = whole.length <= count ? listSpacedHeadings(columns, height - wide.length) : []
   return (
     <>
       <Columns widths={columns.map(() => Math.floor(width / columns.length))}>
         {columns.map((rows, index) => (
-          <Facts
-            key={index}
-            rows={rows}
-            idOf={idOfFact}
-            gaps={listSpacedHeadings(rows, height - wide.length)}
-            hasNodeNames
-          />
+          <Facts key={index} rows={rows} idOf={idOfFact} gaps={gaps} hasNodeNames />
         ))}
       </Columns>
       {below.length > 1 && <Facts rows={below} idOf={idOfFact} />}

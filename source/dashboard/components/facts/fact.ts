@@ -96,10 +96,12 @@ export function partsRow(parts: readonly FactPart[], glyphs: Glyphs): Row {
 
 const METER_CELLS = 10
 
-/** The headings that get a blank row above them: all but the first row, or none if `height` is too small for that. */
-export function listSpacedHeadings(facts: readonly Fact[], height: number): readonly string[] {
-  const gaps = facts.slice(1).flatMap(({ id, isHeading }) => (isHeading ? id : []))
-  return facts.length + gaps.length <= height ? gaps : []
+/** The headings in these columns that get a blank row above them. None if a column would then exceed `height`. */
+export function listSpacedHeadings(columns: readonly (readonly Fact[])[], height: number): readonly string[] {
+  const listHeadings = (facts: readonly Fact[]) => facts.slice(1).flatMap(({ id, isHeading }) => (isHeading ? id : []))
+  return columns.every(facts => facts.length + listHeadings(facts).length <= height)
+    ? columns.flatMap(listHeadings)
+    : []
 }
 
 /** Each heading begins a section. */

@@ -38,7 +38,7 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, glyp
   const started = new Set<TaskLife>()
   const segments = findSegments(cells)
   for (const segment of segments) {
-    const { from, to, life, kind } = segment
+    const { from, life, kind } = segment
     const { look } = signs[from] ?? span('')
     const version = names.versionOf(life.task)
     // Unknown time, and the failures of a start-first update, interrupt the line of a task.
@@ -48,12 +48,9 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, glyp
     if (kind === 'waiting' && hasRunningPhase(life)) continue
     const places = hasNodes ? listPlaces(segment, segments, names).filter(({ taskId }) => !placed.has(taskId)) : []
     const change = kind === 'lost' || version === named.at(-1) ? null : nameChange(life, names, isStart)
-    // Only a running task is recognisable by one sign before its label.
-    const lead = kind === 'running' ? 1 : 2
-    const fits = ({ text }: Label): boolean => text.length + 2 <= to - from - (2 * lead - 1) && isNarrowText(text)
-    const label = listLabels(change, places).find(fits)
+    const label = listLabels(change, places).find(({ text }) => hasRoom(segment, text))
     if (label === undefined) continue
-    write(signs, from + lead, ` ${label.text} `, isCalm ? QUIET : look)
+    write(signs, from + measureLead(segment), ` ${label.text} `, isCalm ? QUIET : look)
     if (label.taskId !== undefined) placed.add(label.taskId)
     if (label.hasVersion) named.push(version)
   }
@@ -93,6 +90,12 @@ function findUnnamedFailures(
     cells.findIndex(({ life }) => life !== null && versionOf(life.task) === version)
   return new Map([...failing].filter(version => !named.includes(version)).map(version => [version, findFirst(version)]))
 }
+
+/** The symbols before a label. Only a running task is recognisable by one. */
+const measureLead = ({ kind }: Segment): number => (kind === 'running' ? 1 : 2)
+
+const hasRoom = (segment: Segment, label: string): boolean =>
+  label.length + 2 <= segment.to - segment.from - (2 * measureLead(segment) - 1) && isNarrowText(label)
 
 /** Each character takes one cell. */
 const isNarrowText = (text: string): boolean => textWidth(text) === text.length
@@ -208,16 +211,15 @@ function nameChange({ task, before }: TaskLife, { versionOf, versionName }: BarN
  * there, or else on the next one.
  */
 function listPlaces({ life, kind }: Segment, all: readonly Segment[], names: BarNames): readonly PlaceLabel[] {
-  const place = ({ id, nodeId }: Task, format: (node: string) => string): PlaceLabel => ({
-    text: format(names.nodeName(nodeId)),
-    taskId: id,
-  })
+  const { task, before } = life
+  const node = names.nodeName(task.nodeId)
+  if (kind === 'lost') return [`${node} lost`, node].map(text => ({ text, taskId: task.id }))
+  if (all.some(other => other.life === life && other.kind === 'lost' && hasRoom(other, node))) return []
   const isOnlyMove = (from: Task, to: Task): boolean =>
     from.nodeId !== to.nodeId && names.versionOf(from) === names.versionOf(to)
-  const { task, before } = life
-  if (kind === 'lost') return [place(task, node => `${node} lost`), place(task, String)]
-  const next = all.findLast(segment => segment.life.before?.id === task.id)?.life.task
-  if (next !== undefined && isOnlyMove(task, next)) return [place(task, node => `on ${node}`)]
-  const isBeforeShown = all.some(segment => segment.life.task.id === before?.id)
-  return before !== null && isBeforeShown && isOnlyMove(before, task) ? [place(before, node => `was on ${node}`)] : []
+  const next = all.findLast(other => other.life.before?.id === task.id)?.life.task
+  if (next !== undefined && isOnlyMove(task, next)) return [{ text: `on ${node}`, taskId: task.id }]
+  const hasMovedHere =
+    before !== null && isOnlyMove(before, task) && all.some(other => other.life.task.id === before.id)
+  return hasMovedHere ? [{ text: `was on ${names.nodeName(before.nodeId)}`, taskId: before.id }] : []
 }

@@ -20,9 +20,7 @@ export function nodeDetails(
   if (entry == null || cluster === undefined) return []
   const { node, name } = entry
   const tasks = listPresentTasks(entry, cluster)
-  const columns = (TASKS.columns ?? [])
-    .filter(({ name }) => name !== 'node')
-    .map(column => (column.isImage ? { ...column, isMinor: true } : column))
+  const columns = (TASKS.columns ?? []).filter(({ name }) => name !== 'node')
   const advice = explainMissingUsage(state, node.id)
   return [
     ...(advice.length === 0 ? [] : [textDetail(state, 'Not measured', () => advice)]),

@@ -55,7 +55,7 @@ export function FactsPage({ panel, pane, hasNodeNames = false, note = [], footer
   )
   // The blank rows leave room for a whole fact, so that the page does not jump when one is selected.
   const reserved = facts.length < height && facts.some(isCut) ? Math.max(WHOLE_FACT_ROWS, whole.length) : 0
-  const gaps = listSpacedHeadings(facts, height - BORDER_ROWS - reserved)
+  const gaps = listSpacedHeadings([facts], height - BORDER_ROWS - reserved)
   const list = useList(panel, pane, { below: whole.length + footer.length, gaps })
   return (
     <Panel {...pane} note={note} position={list.position} footer={[...whole, ...footer]}>

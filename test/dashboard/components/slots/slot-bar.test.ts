@@ -153,24 +153,25 @@ describe('a bar shows', () => {
   for (const [name, bar, tasks, options] of table) test(name, () => assert.equal(draw(tasks, options).bar, bar))
 })
 
-test('the time on a lost node is hatched', () => {
+test('the time on a lost node is hatched, and has the only name of that node', () => {
   const nodes = [apiNode({ name: 'w1', state: 'down', updatedAgoMs: 4.5 * MINUTE_MS }), apiNode({ name: 'w2' })]
   const tasks = [
     task('old', { desired: 'shutdown', createdAgoMs: HOUR_MS }),
     task('new', { node: 'w2', createdAgoMs: 2 * MINUTE_MS }),
   ]
-  const cells = drawTimeLine(
-    livesOf(
-      tasks.map(one => ({ ...one, UpdatedAt: timeAgo(2 * MINUTE_MS) })),
-      { nodes },
-    ),
-    createScale(12, NOW, 12 * MINUTE_MS),
-    'job',
+  const lives = livesOf(
+    tasks.map(one => ({ ...one, UpdatedAt: timeAgo(2 * MINUTE_MS) })),
+    { nodes },
   )
+  const cells = drawTimeLine(lives, createScale(12, NOW, 12 * MINUTE_MS), 'job')
   const version = { name: '1.9', age: 0 }
   const names = { versionOf: () => version, versionName: String, nodeName: String }
   assert.equal(textOfRow(slotBarRow(cells, names, GLYPHS.unicode, true)), '━ 1.9 ░░░◆━━')
   assert.equal(textOfRow(slotBarRow(cells, names, GLYPHS.ascii, true)), '= 1.9 ???>==')
+
+  const wide = drawTimeLine(lives, createScale(60, NOW, 10 * MINUTE_MS), 'job')
+  const bar = textOfRow(slotBarRow(wide, { ...names, nodeName: id => id.replace('node-', '') }, GLYPHS.unicode, true))
+  assert.match(bar, /^━ 1\.9 ━+░░ w1 lost ░+◆━+$/)
 })
 
 test('neighbouring versions have different colours', () => {
