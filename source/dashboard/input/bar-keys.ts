@@ -9,7 +9,7 @@ import type { State } from '../state/state.ts'
 import { actionOf, isUseful } from './key-actions.ts'
 import { isEventSearch, isSearchPanel } from './search.ts'
 
-/** A key in the bar. `subject`: the kind of object that it acts on. `isPossible`: otherwise it only says why not. */
+/** A key in the bar. `subject`: the kind of object that it acts on. `isPossible`: for the selection. */
 export type BarKey = {
   readonly hint: KeyHint
   readonly subject: 'node' | 'service' | null
@@ -40,7 +40,7 @@ export function listBarKeys(state: State, maxWidth = Number.POSITIVE_INFINITY): 
       hint,
       subject: SUBJECTS[binding.group] ?? null,
       isPinned,
-      isPossible,
+      isPossible: isPossible && actionOf(binding).isRefusedBySelection?.(state) !== true,
       isUrgent: rank === URGENT_RANK,
       cutsNames: binding.name === EDIT,
     })

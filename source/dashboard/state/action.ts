@@ -16,6 +16,8 @@ export type Action = KeyBinding & {
   readonly isForPresent?: true
   /** Whether the action has an effect at present. If not, the key bar omits it. Omitted: always. */
   readonly isUseful?: (state: State) => boolean
+  /** Whether the key only offers other objects than the selected one. It is then quiet in the key bar. */
+  readonly isRefusedBySelection?: (state: State) => boolean
   /** For the hint that a row must be selected first: `drains a node`. */
   readonly effect?: string
   /** At most 15 characters for the menu of the help. Omitted: the label of the bar, or else the description. */

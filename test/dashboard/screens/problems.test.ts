@@ -284,7 +284,7 @@ for (const scenario of ['maintenance', 'high-availability']) {
       // Borders, pointers and the names of services in the slots can be bold. Earlier starts have the colour of changes.
       const contents = rows
         .filter(row => !/[┌┏└┗]/.test(row))
-        .map(row => row.replace(/(\u001b\[[\d;]+m)*(┃|› |[┄·]+)/g, '').replace(/\[1m( ?[\w-]+ ?\u001b\[22m)/, '$1'))
+        .map(row => row.replace(/(\u001b\[[\d;]+m)*([│┃]|› |[┄·]+)/g, '').replace(/\[1m( ?[\w-]+ ?\u001b\[22m)/, '$1'))
       assert.deepEqual(
         contents.filter(row => /[█▲✗]|\[1m/.test(row) || loud.some(code => row.includes(code))),
         [],

@@ -90,8 +90,8 @@ for (const size of SIZES) {
 }
 
 for (const [screen, keys, maxChanged, maxMoved] of [
-  // The chart of the tasks appears. The slots of another service move to the top and unfold.
-  ['the overview', '', 1536, 1664],
+  // The chart of the tasks appears. The slots of another service move to the top and unfold, and swap with faint lines.
+  ['the overview', '', 1536, 2048],
   ['services', '3', 1024, 1024],
   ['tasks', '4', 1024, 1088],
 ] as const) {

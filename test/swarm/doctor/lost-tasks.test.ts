@@ -178,7 +178,7 @@ test('a removed node keeps its name in the slots', context => {
       .find(({ Description }) => Description?.Hostname === 'node3')?.ID ?? ''
   seen.swarm.call('DELETE', `/nodes/${id}?force=true`)
   const screen = seen.pass(10, 5).screen()
-  assert.match(screen, / on node3 ━/)
+  assert.match(screen, /░ node3 lost ░/)
   assert.doesNotMatch(screen, new RegExp(id.slice(0, 6)))
 })
 

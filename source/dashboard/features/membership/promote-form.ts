@@ -5,6 +5,7 @@ import type { Action } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { type FormDefinition, showForm } from '../forms/form.ts'
 import { askForOperations, preselectNo } from '../operations/ask-question.ts'
@@ -24,6 +25,12 @@ export const PROMOTE_OR_CHOOSE: Action = {
         : notify(state, 'warning', refusal),
     )
   },
+  // Other screens need the room in their key bar for the keys of the manager itself.
+  isUseful: state =>
+    currentView(state).screen.kind === 'overview' && isOnManagers(state)
+      ? explainNoChoice(state) === null
+      : PROMOTE_NODE.isUseful?.(state) === true,
+  isRefusedBySelection: isOnManagers,
 }
 
 export const PROMOTE_FORM: FormDefinition = {

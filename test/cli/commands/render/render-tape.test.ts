@@ -109,13 +109,13 @@ test('the GIF for a video replaces only an earlier GIF for a video', async conte
 })
 
 test('a tape that waits in vain in the terminal from Width gets the default one', async context => {
-  const tape = 'Set Width 900\nSet FontSize 14\nType "2"\nWait+Screen@1s /LABELS/'
+  const tape = 'Set Width 900\nSet FontSize 14\nType "2"\nWait+Screen@1s /ADDRESS/'
   const { files, notices } = await renderText(context, tape, ['a.png', 'a.txt'])
   assert.equal(
     notices[0],
     'demo.tape: Used 120x36 characters for GIF and PNG: the tape fails at 109x36, the size from Width and Height',
   )
-  assert.deepEqual([decodePng(files['a.png'].bytes).width, /LABELS/.test(files['a.txt'].content)], [984, true])
+  assert.deepEqual([decodePng(files['a.png'].bytes).width, /ADDRESS/.test(files['a.txt'].content)], [984, true])
 })
 
 test('text for a shell is not stored as keys', async context => {

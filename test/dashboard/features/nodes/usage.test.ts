@@ -24,9 +24,12 @@ test('a task shows its use beside its limit, and a mark near the limit', async t
 test('a node shows its use beside its reservations', async t => {
   const program = await startDashboard(t, 'full-disk')
   await program.press('2')
-  assert.match(program.screen(), row('node1', 'Ready', 'Active', 'Leader', '2', '63% / 78%', '\\d\\d%', '15%'))
-  assert.match(program.screen(), /CPU reserved +\S+ +63% .*\n.*CPU used +\S+ +\d\d% /)
-  assert.match(program.screen(), /memory reserved +\S+ +78% .*\n.*memory used +\S+ +15% /)
+  assert.match(
+    program.screen(),
+    row('node1', 'Ready', 'Active', 'Leader', '2', '63% / 78%', '\\S+', '\\d\\d%', '\\S+', '15%'),
+  )
+  assert.match(program.screen(), /CPU reserved +[\d.]+ of \d+ .*\n.*CPU used +[\d.]+ of \d+ /)
+  assert.match(program.screen(), /memory reserved +[\d.]+ .iB of .*\n.*memory used +[\d.]+ .iB of /)
 })
 
 test('tasks are sorted by their use, and tasks without a number come last', async t => {

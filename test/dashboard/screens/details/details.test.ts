@@ -48,15 +48,15 @@ test('spare rows stay blank, also in a large terminal', async t => {
 const readFocus = (frame: string) => /┏(.*)┓/.exec(frame)?.[1]?.replace(/[━ ]+/g, ' ').trim() ?? ''
 
 test('Tab reaches the details that can scroll, and the list keeps its selection', async t => {
-  const program = await openPlace(t, '2', 'real-stacks')
+  const program = await openPlace(t, '2', 'real-stacks', { columns: 100, rows: 36 })
   for (const [keys, focus, text] of [
     ['tab', /^Tasks on prod-app-fsn1-01 1-/, /staging_api\.1/],
     ['j j k', /^Tasks on prod-app-fsn1-01 2-/, /^(?!.*staging_api\.1)/s],
     ['G j', /-17 of 17$/, /storefront/],
     ['k', /-16 of 17$/, /· prod-app-fsn1-01/],
-    ['tab G', /^Node prod-app-fsn1-01 \d+-(\d+) of \1$/, /platform/],
+    ['tab G', /^Node prod-app-fsn1-01 \d+-(\d+) of \1$/, /tier +app/],
     ['tab j', /^Nodes/, /› prod-app-nbg1-02/],
-    ['shift+tab', /^Node prod-app-nbg1-02 1-/, /availability/],
+    ['shift+tab', /^Node prod-app-nbg1-02 1-/, /platform/],
     ['/', /^Nodes/, /› prod-app-nbg1-02/],
   ] as const) {
     await program.press(keys)
