@@ -53,6 +53,8 @@ async function compareBuilds(report: Report, watched: Watched, builds: readonly 
   for (const dashboard of dashboards) await dashboard.close()
   const percents = rests.map(rest => rest.cpuPercent)
   report({ what: 'processor time of both builds', unit: '% of a core', ...besideOtherBuild(percents) })
+  const bytes = rests.map(rest => rest.bytesASecond)
+  report({ what: 'bytes of both builds', unit: 'bytes a second', ...besideOtherBuild(bytes) })
 }
 
 /** In the first minute V8 still compiles code. That shows only on real engines, where the rest costs very little. */
