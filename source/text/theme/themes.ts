@@ -53,7 +53,7 @@ export const THEMES: Readonly<Record<ShownTheme, Theme>> = {
   },
   light: {
     ...commonStyles({ quiet: 241, faint: 249 }),
-    calm: dimmed(null, 110),
+    calm: colour(8, 110),
     // With 16 colours, blue and the magenta of a warning look alike to people with red-green colour blindness.
     good: colour(null, 26),
     warning: colour(5, 94),
@@ -128,7 +128,7 @@ function colour(few: number | null, many: number, rest: Omit<Style, 'colour'> = 
 }
 
 /** The first 16 colours have no faint shades, so the terminal dims `few`. */
-function dimmed(few: number | null, many: number): Theme[Role] {
+function dimmed(few: number, many: number): Theme[Role] {
   return { 16: colour(few, many, { dim: true })[16], 256: { colour: many } }
 }
 

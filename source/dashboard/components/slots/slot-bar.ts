@@ -47,7 +47,10 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, glyp
     if (isStart) signs[from] = span(hasMoved(life) ? glyphs.slot.moved : glyphs.slot.start, look)
     if (kind === 'waiting' && hasRunningPhase(life)) continue
     const places = hasNodes ? listPlaces(segment, segments, names).filter(({ taskId }) => !placed.has(taskId)) : []
-    const change = kind === 'lost' || version === named.at(-1) ? null : nameChange(life, names, isStart)
+    // A version that keeps failing is named before its first failure. A later label would look like a good update.
+    const keepsFailing = cells.slice(0, from).filter(cell => findFailedVersion(cell, names) === version).length >= 2
+    const needsVersion = kind !== 'lost' && version !== named.at(-1) && !keepsFailing
+    const change = needsVersion ? nameChange(life, names, isStart) : null
     const label = listLabels(change, places).find(({ text }) => hasRoom(segment, text))
     if (label === undefined) continue
     write(signs, from + measureLead(segment), ` ${label.text} `, isCalm ? QUIET : look)
@@ -80,16 +83,17 @@ function hidesTrouble(cells: readonly TimeLineCell[], width: number): boolean {
 /** The versions whose tasks fail too fast for a label, each with its first cell. The name stands before that cell. */
 function findUnnamedFailures(
   cells: readonly TimeLineCell[],
-  { versionOf }: BarNames,
+  names: BarNames,
   named: readonly Version[],
 ): ReadonlyMap<Version, number> {
-  const failing = new Set(
-    cells.filter(({ failures }) => failures > 0).flatMap(({ life }) => (life === null ? [] : [versionOf(life.task)])),
-  )
+  const failing = new Set(cells.flatMap(cell => findFailedVersion(cell, names) ?? []))
   const findFirst = (version: Version) =>
-    cells.findIndex(({ life }) => life !== null && versionOf(life.task) === version)
+    cells.findIndex(({ life }) => life !== null && names.versionOf(life.task) === version)
   return new Map([...failing].filter(version => !named.includes(version)).map(version => [version, findFirst(version)]))
 }
+
+const findFailedVersion = ({ failures, life }: TimeLineCell, { versionOf }: BarNames): Version | null =>
+  failures > 0 && life !== null ? versionOf(life.task) : null
 
 /** The symbols before a label. Only a running task is recognisable by one. */
 const measureLead = ({ kind }: Segment): number => (kind === 'running' ? 1 : 2)

@@ -92,11 +92,11 @@ function OverviewNodes(pane: PaneProps): ReactNode {
 
 /** The legend of a table that has no room for the roles, the most important entry first. */
 function explainSigns(state: State): readonly Row[] {
-  const { star } = typesetterOf(state).glyphs
+  const { dot, star } = typesetterOf(state).glyphs
   const connected = [span('*'), span(' connected', QUIET)]
   const leader = [span(star, GOOD), span(' leader', QUIET)]
-  // The Linux console uses the asterisk for the leader too.
-  return star === '*' ? [leader] : [leader, connected]
+  // Small character sets use the asterisk for a task or the leader too.
+  return [dot, star].includes('*') ? [leader] : [leader, connected]
 }
 
 /** The meaning of the meters. `mixed`: only some nodes are measured. `none`: all meters would be empty. */
@@ -215,9 +215,11 @@ function shareSpareWidth(state: State, shown: readonly ClusterNode[], meters: Me
   const allSigns = widenForSigns(
     Math.max(0, ...shown.map(({ running, stopping, unknown }) => running + stopping + unknown)),
   )
+  // The `mgr` after a status takes its room from the percentages.
+  const isTight = !hasRole && barWidth === 0 && meters !== 'mixed'
   return {
     hasRole,
-    meterWidth: barWidth === 0 && meters !== 'mixed' ? '100%'.length : MIN_CELL_WIDTH + barWidth + longerBar,
+    meterWidth: isTight ? '100%'.length : MIN_CELL_WIDTH + barWidth + longerBar,
     signsWidth: MIN_CELL_WIDTH + (allSigns > moreSigns && take(allSigns - moreSigns) ? allSigns : moreSigns),
   }
 }

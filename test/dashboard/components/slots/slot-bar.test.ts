@@ -259,6 +259,13 @@ test('on a span of a day, a slot with an update every half hour has a line, and 
   assert.match(bar, /✗────●━━━━$/)
 })
 
+test('a version that keeps failing is named before its failures, also while its task runs', () => {
+  const old = task('old', { image: 'api:1.8', state: 'shutdown', stateAgoMs: 12.2 * MINUTE_MS })
+  const running = task('new', { createdAgoMs: 9 * MINUTE_MS })
+  assert.match(draw([old, failed('a', 12 * MINUTE_MS), failed('b', 10 * MINUTE_MS), running]).bar, / 1\.9: ┄✗.*●━+$/)
+  assert.match(draw([old, failed('a', 12 * MINUTE_MS), running]).bar, /✗.*● 1\.9 ━+$/)
+})
+
 test('the name of a version does not cover its only failure', () => {
   assert.equal(draw([failed('a', 26.5 * MINUTE_MS)]).bar.trim(), '✗')
 })
