@@ -106,6 +106,10 @@ function findChanged(old: StyledCells, { text, styles }: StyledCells, end: numbe
 /** Skipping so few unchanged cells takes as many bytes as writing them again. */
 const MAX_REPEATED = 6
 
+/** A text colour replaces the one before it without a reset. The second one can be bold or dim. */
+const ONLY_COLOUR = /^38;5;\d+$/
+const WITH_COLOUR = /^(?:[12];)?38;5;\d+$/
+
 /** Collects the output and tracks the terminal's cursor and style. The style is plain before and after the output. */
 class Pen {
   #output = ''
@@ -157,8 +161,8 @@ class Pen {
 
   #setStyle(style: string): void {
     if (style === this.#style) return
-    this.#output +=
-      style === PLAIN_STYLE ? '\u001b[m' : this.#style === PLAIN_STYLE ? `\u001b[${style}m` : `\u001b[0;${style}m`
+    const isReplaced = this.#style === PLAIN_STYLE || (ONLY_COLOUR.test(this.#style) && WITH_COLOUR.test(style))
+    this.#output += style === PLAIN_STYLE ? '\u001b[m' : `\u001b[${isReplaced ? '' : '0;'}${style}m`
     this.#style = style
   }
 }

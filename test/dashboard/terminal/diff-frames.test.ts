@@ -32,6 +32,11 @@ describe('the output for the next frame', () => {
     assert.equal(formatDiff(frame(), frame(line)), '^1H^1;36mweb^m ^36m5/5^m^10H')
   })
 
+  test('needs no reset after a colour, but after bold', () => {
+    const line = ['38;5;30', '1;38;5;245', '38;5;30'].map(style => `\u001b[${style}mx\u001b[0m`).join('')
+    assert.equal(formatDiff(frame(), frame(line)), '^1H^38;5;30mx^1;38;5;245mx^0;38;5;30mx^m^10H')
+  })
+
   test('clears the rest of a longer line', () => {
     assert.equal(formatDiff(frame('web is updating'), frame('web')), '^1;5H^K^10H')
   })
@@ -49,7 +54,23 @@ describe('the output for the next frame', () => {
 })
 
 describe('the terminal shows the next frame', () => {
-  const styles = ['1', '2', '7', '31', '92', '38;5;208', '38;2;1;2;3', '44', '48;5;17', '1;31', '3', '4', '9', '0']
+  const styles = [
+    '1',
+    '2',
+    '7',
+    '31',
+    '92',
+    '38;5;208',
+    '2;38;5;30',
+    '38;2;1;2;3',
+    '44',
+    '48;5;17',
+    '1;31',
+    '3',
+    '4',
+    '9',
+    '0',
+  ]
   const piece = fc.tuple(
     fc.constantFrom(...styles),
     fc.constantFrom('a', 'b ', ' ', '    ', '│', '● x', '12', '漢', 'é', 'e\u0301', '▁█'),
