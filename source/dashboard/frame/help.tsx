@@ -7,8 +7,8 @@ import { Card } from '../components/card.tsx'
 import { useDashboardState, useTypesetter, useWidth } from '../components/contexts.ts'
 import { Line, Lines } from '../components/line.tsx'
 import { Panel } from '../components/panel.tsx'
-import { formatPosition, MARKER_COLUMNS, visibleWindow, type Window } from '../components/table/list-size.ts'
-import type { HelpCell, HelpLine } from '../input/help-entry.ts'
+import { formatPosition, visibleWindow, type Window } from '../components/table/list-size.ts'
+import { type HelpCell, type HelpLine, measureHelpColumns } from '../input/help-entry.ts'
 import { findHelpPage } from '../input/help-keys.ts'
 
 /** The menu as a card over the screen, or the list of all keys and commands in its place. */
@@ -49,7 +49,7 @@ type HelpLinesProps = {
 
 function HelpLines({ lines, window, selectedId }: HelpLinesProps): ReactNode {
   const { fit, glyphs } = useTypesetter()
-  const widths = measureHelpColumns(lines, useWidth())
+  const widths = spreadColumns(measureHelpColumns(lines), useWidth())
   const drawCell = ({ entry, keys, label, isPossible }: HelpCell, column: number): Row => {
     const isSelected = entry.id === selectedId
     const row = [
@@ -68,13 +68,7 @@ function HelpLines({ lines, window, selectedId }: HelpLinesProps): ReactNode {
 }
 
 /** Each column gets the width of its entries, and an equal part of the rest. */
-function measureHelpColumns(lines: readonly HelpLine[], width: number): readonly number[] {
-  const rows = lines.flatMap(line => ('cells' in line ? [line.cells.map(({ keys, label }) => keys + label)] : []))
-  const count = Math.max(0, ...rows.map(({ length }) => length))
-  const needed = Array.from(
-    { length: count },
-    (_, column) => MARKER_COLUMNS + Math.max(...rows.map(texts => texts[column]?.length ?? 0)),
-  )
-  const spare = Math.floor((width - sum(needed)) / count)
+function spreadColumns(needed: readonly number[], width: number): readonly number[] {
+  const spare = Math.floor((width - sum(needed)) / needed.length)
   return needed.map(cells => cells + spare)
 }

@@ -1,6 +1,7 @@
 import { UPGRADE_ALL_NODES } from '../../operations/maintenance/built-in-commands.ts'
 import { type Row, span } from '../../text/row.ts'
 import { STRONG } from '../../text/theme/theme.ts'
+import { MARKER_COLUMNS } from '../components/table/list-size.ts'
 import { findActiveKey } from '../features/navigation/active-keys.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { PromptCommand } from '../state/action.ts'
@@ -44,13 +45,24 @@ export const titleLine = (title: string): HelpLine => ({ row: [span(title, STRON
 
 export const BLANK_HELP_LINE: HelpLine = { row: [] }
 
+/** The width that each column needs for its entries and the pointer. */
+export const measureHelpColumns = (lines: readonly HelpLine[]): readonly number[] =>
+  measureCells(lines, ({ keys, label }) => MARKER_COLUMNS + keys.length + label.length)
+
+/** The largest measure in each column. */
+export function measureCells(lines: readonly HelpLine[], measure: (cell: HelpCell) => number): readonly number[] {
+  const rows = lines.flatMap(line => ('cells' in line ? [line.cells.map(measure)] : []))
+  const count = Math.max(0, ...rows.map(({ length }) => length))
+  return Array.from({ length: count }, (_, column) => Math.max(...rows.map(row => row[column] ?? 0)))
+}
+
 /** Common work that needs no selection. The menu has the text up to the colon. */
 export const PROCEDURES: readonly HelpEntry[] = [
   { keys: [':rotate'], text: 'rotate secret: select it in the list of secrets', choice: { command: 'secrets' } },
   { keys: [':stop'], text: 'stop stack: scale its services to 0', choice: { typed: 'stop ', after: 'stacks' } },
   {
     keys: [':maint'],
-    text: 'upgrade all nodes: drain, update and reboot one at a time',
+    text: 'upgrade nodes: drain, update and reboot all, one at a time',
     choice: { typed: UPGRADE_ALL_NODES },
   },
 ].map(entry => ({ ...entry, id: entry.text, words: [] }))

@@ -23,6 +23,8 @@ import {
   type HelpEntry,
   type HelpLine,
   keyEntry,
+  measureCells,
+  measureHelpColumns,
   PROCEDURES,
   titleLine,
 } from './help-entry.ts'
@@ -30,18 +32,21 @@ import { actionOf, isUseful } from './key-actions.ts'
 
 /**
  * The menu: the actions for the selected objects and the screen, then the most useful keys. Blank lines part the
- * sections if they fit into the area.
+ * sections if they fit into the area. `count`: the most columns; there are fewer if a label would be cut.
  */
-export function listMenuLines(state: State, { width, height }: Area): readonly HelpLine[] {
-  const count = Math.max(1, Math.floor(width / MIN_COLUMN_WIDTH))
+export function listMenuLines(state: State, area: Area, count: number = MAX_COLUMNS): readonly HelpLine[] {
+  const { width, height } = area
   const useful = { title: 'Everywhere', cells: addProcedures(state, listUsefulCells(state)) }
   const own = listOwnSections(state)
   const sections = [...(trimSections(own, count, height - countLines(useful, count)) ?? own), useful].map(
     ({ title, cells }) => [titleLine(title), ...arrangeInColumns(cells, count)],
   )
   const hasRoom = sections.flat().length + sections.length - 1 <= height
-  return sections.flatMap((lines, index) => (index > 0 && hasRoom ? [BLANK_HELP_LINE, ...lines] : lines))
+  const lines = alignKeys(sections.flatMap((own, index) => (index > 0 && hasRoom ? [BLANK_HELP_LINE, ...own] : own)))
+  return count > 1 && sum(measureHelpColumns(lines)) > width ? listMenuLines(state, area, count - 1) : lines
 }
+
+const MAX_COLUMNS = 3
 
 const countLines = ({ cells }: Section, count: number): number => 1 + Math.ceil(cells.length / count)
 
@@ -56,20 +61,23 @@ function trimSections(sections: readonly Section[], count: number, height: numbe
   return trimSections(trimmed, count, height)
 }
 
-const MIN_COLUMN_WIDTH = 25
-
-/** The cells are read from top to bottom. The keys of a column are equally wide, apart from a command without a label. */
+/** The cells are read from top to bottom. */
 function arrangeInColumns(cells: readonly HelpCell[], count: number): readonly HelpLine[] {
   const height = Math.ceil(cells.length / count)
-  const columns = Array.from({ length: count }, (_, index) => {
-    const column = cells.slice(index * height, (index + 1) * height)
-    const keysWidth = Math.max(0, ...column.map(({ keys, label }) => (label === '' ? 0 : keys.length)))
-    return column.map(cell => ({ ...cell, keys: cell.keys.padEnd(keysWidth + 1) }))
-  })
-  return Array.from({ length: height }, (_, line) => ({ cells: columns.flatMap(column => column[line] ?? []) }))
+  return Array.from({ length: height }, (_, line) => ({ cells: cells.filter((_, index) => index % height === line) }))
 }
 
-/** Keys by the names of their actions, and the screens that have no tab in the header. The key bar has `/` and `:`. */
+/** Makes the keys of a column equally wide in all sections. A command without a label may be wider. */
+function alignKeys(lines: readonly HelpLine[]): readonly HelpLine[] {
+  const widths = measureCells(lines, ({ keys, label }) => (label === '' ? 0 : keys.length))
+  const pad = (cell: HelpCell, column: number): HelpCell => ({
+    ...cell,
+    keys: cell.keys.padEnd((widths[column] ?? 0) + 1),
+  })
+  return lines.map(line => ('cells' in line ? { cells: line.cells.map(pad) } : line))
+}
+
+/** Keys by the names of their actions, and the screens that have no tab in the header. The key bar has Esc, `/` and `:`. */
 const USEFUL: readonly (readonly [name: string, label: string])[] = [
   ['checks', 'checks, doctor'],
   ['what-if', 'a zone fails'],
@@ -78,10 +86,10 @@ const USEFUL: readonly (readonly [name: string, label: string])[] = [
   ['secrets', 'secrets'],
   ['top', 'tasks by CPU'],
   ['create-service', 'new service'],
+  ['rebalance', 'rebalance'],
   ['measure', 'measure nodes'],
   ['read-now', 'refresh'],
   ['next-panel', 'next panel'],
-  ['back', 'back'],
   ['sort', 'sort'],
   ['step-back', 'look back'],
   ['pause-time', 'pause or resume'],
@@ -105,7 +113,7 @@ function listUsefulCells(state: State): readonly HelpCell[] {
   })
 }
 
-/** Each of three columns begins with a procedure. Only the last column has room for the longest one. */
+/** Each of three columns begins with a procedure. */
 function addProcedures(state: State, cells: readonly HelpCell[]): readonly HelpCell[] {
   if (!canChangeSwarm(state)) return cells
   const height = Math.ceil(cells.length / PROCEDURES.length)

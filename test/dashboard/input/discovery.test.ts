@@ -8,7 +8,7 @@ for (const size of [
 ])
   for (const [words, offer, key, result] of [
     ['rotate secret', /e rotate/, 'e', /Next version of authentik_secret_key/],
-    ['upgrade all nodes', /:maintenance all --reboot -- @upgrade/, 'enter', /Maintenance 6.*y start/s],
+    ['upgrade nodes', /:maintenance all --reboot -- @upgrade/, 'enter', /Maintenance 6.*y start/s],
     ['stop stack', /› authentik .*:stop /s, 'enter', /Stop .*authentik\?/],
     ['a zone fails', /:what-if /, 'enter', /✗ +zone fsn1/],
   ] as const)

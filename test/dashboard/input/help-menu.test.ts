@@ -17,14 +17,32 @@ const listCells = (state: State) => findHelpPage(state).lines.flatMap(line => ('
 const pressAll = (state: State, ...keys: readonly string[]) =>
   keys.reduce((next, key) => pressKey(next, key).state, state)
 
-describe('at 80x24, the menu fits without scrolling and cuts no label', () => {
+/** The number of different positions at which the keys begin, and the same for the labels. */
+function countStarts(state: State): readonly number[] {
+  const frame = frameOf(state).split('\n')
+  const top = frame.findIndex(line => line.includes('Help: menu')) + 1
+  const starts = findHelpPage(state).lines.flatMap((line, index) =>
+    ('cells' in line ? line.cells : []).map(({ keys, label }) => {
+      const at = frame[top + index].indexOf(`  ${keys}${label}`)
+      assert.ok(at >= 0, `${keys}${label} is cut:\n${frame.join('\n')}`)
+      return [at, label === '' ? null : at + keys.length]
+    }),
+  )
+  return [0, 1].map(part => new Set(starts.flatMap(start => start[part] ?? [])).size)
+}
+
+const resize = (state: State, size: typeof SMALL): State => ({ ...state, ui: { ...state.ui, size } })
+
+describe('the menu has three aligned columns, fits without scrolling and cuts no label', () => {
   for (const place of PLACES) {
     test(place, async t => {
       const program = await openPlace(t, place, 'quiet-day', SMALL)
       const expectFitting = () => {
-        const frame = frameOf(pressAll(program.state(), '?'))
-        const menu = frame.slice(frame.indexOf('Help: menu'), frame.indexOf('Ctrl+C quit'))
-        assert.match(menu, /^Help: menu ━+┓\n[^…]*Everywhere[^…]*$/)
+        for (const size of [SMALL, { columns: 120, rows: 36 }]) {
+          const state = pressAll(resize(program.state(), size), '?')
+          assert.match(frameOf(state), /Help: menu ━+┓/)
+          assert.deepEqual(countStarts(state), [3, 3], frameOf(state))
+        }
       }
       const first = currentView(program.state()).focus
       do {
@@ -35,6 +53,23 @@ describe('at 80x24, the menu fits without scrolling and cuts no label', () => {
       expectFitting()
     })
   }
+})
+
+test('the menu has fewer columns if three would cut a label', () => {
+  const { state } = appWith(wellReading)
+  const bindings = state.settings.bindings.map(binding =>
+    ['scale', 'logs', 'inspect'].includes(binding.name)
+      ? { ...binding, keys: [`ctrl+shift+${binding.name[0]}`] }
+      : binding,
+  )
+  const changed = resize({ ...state, settings: { ...state.settings, bindings } }, { columns: 80, rows: 36 })
+  assert.deepEqual(countStarts(pressAll(changed, '?')), [2, 2])
+})
+
+test('the menu has B, which opens the rebalance', () => {
+  const app = appWith(wellReading).press('?')
+  assert.match(readMenu(app.state).join(), / B rebalance/)
+  assert.equal(app.press('B').view.screen.kind, 'rebalance')
 })
 
 test('the menu begins with the selected object', async t => {

@@ -39,7 +39,7 @@ function explainNoSubject(state: State): string {
 function logKey(
   name: string,
   key: string,
-  texts: Pick<Action, 'description' | 'barLabel' | 'isUseful'>,
+  texts: Pick<Action, 'description' | 'barLabel' | 'menuLabel' | 'isUseful'>,
   run: Action['run'],
 ): Action {
   return { name, keys: [key], group: 'logs', ...texts, run, whyNot: explainNoLogs }
@@ -47,7 +47,7 @@ function logKey(
 
 /** The same digits go to other screens outside logs, so the notice says how to get there. */
 function sinceKey(name: string, choice: number, description: string): Action {
-  return logKey(name, `${choice}`, { description }, state => {
+  return logKey(name, `${choice}`, { description, menuLabel: description.replace('the ', '') }, state => {
     const hint = keyHint(state, 'back', key => `. For other screens, leave the log with ${key}.`)
     return readLogSince(notify(state, 'info', `Log: ${description}${hint}`), choice)
   })

@@ -49,7 +49,7 @@ export const MAINTENANCE_KEYS: readonly Action[] = [
     name: 'go-on',
     keys: ['enter'],
     description: 'start, or continue',
-    menuLabel: 'start or continue',
+    menuLabel: 'start, continue',
     isUseful: ({ phase }) => phase !== 'elsewhere',
   }),
   maintenanceKey('skip-check', {
