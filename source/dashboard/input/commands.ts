@@ -17,7 +17,8 @@ import { ROTATE_COMMAND, SECRET_COMMANDS } from '../features/secrets/secret-comm
 import { WHAT_IF_COMMAND } from '../features/what-if/what-if-command.ts'
 import { SCREENS } from '../screens/registry.ts'
 import type { NamedRef, PromptCommand } from '../state/action.ts'
-import { stay } from '../state/effect.ts'
+import { notifyNoEffect } from '../state/change-state.ts'
+import { type Step, stay } from '../state/effect.ts'
 import { screenOf } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { KEY_ACTIONS } from './key-actions.ts'
@@ -56,6 +57,18 @@ const SCREEN_COMMANDS: readonly PromptCommand[] = SCREENS.flatMap(({ name, comma
       },
 )
 
+const explainRecording = (state: State): Step =>
+  stay(notifyNoEffect(state, 'Record the screen with swarmtop --cast FILE, or the swarm with --record FILE'))
+
+/** Only names the flags, because recording begins at the start. `record` is unlisted, so that `:rec` is the recovery. */
+const GIF_COMMAND: PromptCommand = {
+  name: 'gif',
+  unlistedNames: ['recor', 'record', 'cast'],
+  description: 'record the screen with swarmtop --cast, or the swarm with --record',
+  run: explainRecording,
+  runWith: explainRecording,
+}
+
 /** The other commands. Those of keys do the same as their keys. */
 const ACTION_COMMANDS: readonly PromptCommand[] = [
   ...KEY_ACTIONS.flatMap(({ command, run, whyNot }) =>
@@ -75,6 +88,7 @@ const ACTION_COMMANDS: readonly PromptCommand[] = [
   FILTER_COMMAND,
   ...TIME_COMMANDS,
   ...PREFERENCE_COMMANDS,
+  GIF_COMMAND,
   RECOVERY_COMMAND,
 ]
 

@@ -22,6 +22,7 @@ const RELEASED = `
   filter: fil[ter]
   find: fin[d]
   force: fo[rce-update] rest[art]
+  gif: gi[f] recor[d] cast
   help: h[elp]
   history-limit: hi[story-limit]
   image: im[age] im[g]

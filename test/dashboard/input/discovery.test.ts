@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 for (const size of [
@@ -34,6 +37,18 @@ for (const size of [
       await enter(`/${words}`)
       assert.match(screen(), new RegExp(`:\\w+.* ${words}`))
     })
+
+for (const word of ['record', 'gif', 'cast'])
+  test(`"${word}" leads to --cast and --record, as a command and in the search of the help`, () => {
+    const flags = /ecord the screen with swarmtop --cast.* or the\W+swarm\W+with\W+--record/
+    const start = () => appWith(wellReading).happen({ kind: 'resized', columns: 80, rows: 24 })
+    assert.match(frameOf(start().type(`:${word}`).state), flags)
+    assert.match(frameOf(start().type(`:${word}`).press('enter').state), flags)
+    assert.match(frameOf(start().type(`:${word} demo.cast`).press('enter').state), flags)
+    assert.match(frameOf(start().type(`?/${word}`).state), /--cast.*--record/s)
+    assert.match(frameOf(start().type(`?/${word}`).press('down', 'enter').state), flags)
+    assert.match(frameOf(start().type(`,?/${word}`).state), /--cast.*--record/s)
+  })
 
 test('M says how to run a command, also on all nodes', async t => {
   const { press, screen } = await startDashboard(t, 'real-stacks', { columns: 80, rows: 24 })
