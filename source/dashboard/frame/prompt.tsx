@@ -8,11 +8,10 @@ import { Line } from '../components/line.tsx'
 import { isFormPrompt } from '../features/forms/form.ts'
 import { listFormKeys } from '../features/forms/form-keys.ts'
 import { valueHint, valuePromptLabel } from '../features/operations/value-text.ts'
-import { findCommands, findTypedCommand, splitCommandLine } from '../input/commands.ts'
 import { filterHint } from '../input/complete-prompt.ts'
-import { isDockerCommand, translateDockerCommand } from '../input/docker-commands.ts'
 import { findFormDefinition } from '../input/forms.ts'
 import { caretOf, ghostText, listCompletions } from '../input/prompt.ts'
+import { resolveCommandLine } from '../input/run-command.ts'
 import type { Prompt, State } from '../state/state.ts'
 import { typesetterOf } from '../state/typesetting.ts'
 import { LastLine } from './key-bar.tsx'
@@ -100,7 +99,7 @@ function promptHint(state: State, { kind, text, valueRequest }: Prompt): string 
       ? ''
       : valueHint(valueRequest, state.swarm.reading.cluster)
   }
-  if (kind === 'command') return commandHint(text)
+  if (kind === 'command') return commandHint(state, text)
   if (state.ui.navigation.isHelpOpen)
     return state.ui.navigation.helpSelection === null
       ? 'a key, a command or a word: drain   ↓ choose  Esc clear'
@@ -118,14 +117,12 @@ const HINTS = {
   form: '',
 } as const satisfies Record<PlainPrompt, string>
 
-/** The description of the typed command, as soon as the text matches only one. */
-function commandHint(text: string): string {
-  const { word } = splitCommandLine(text)
-  const [command] = word === '' ? [] : findCommands(word)
-  if (command === undefined ? isDockerCommand(text) : translateDockerCommand(text) !== null)
-    return 'opens its screen or confirmation'
-  if (command === undefined) return word === '' ? HINTS.command : 'no such command'
-  return findTypedCommand(text)?.command.description ?? HINTS.command
+/** Says what Enter does with the text. */
+function commandHint(state: State, text: string): string {
+  if (text.trim() === '') return HINTS.command
+  const meaning = resolveCommandLine(state, text)
+  if ('refusal' in meaning) return meaning.hint
+  return 'translation' in meaning ? 'opens its screen or confirmation' : meaning.command.description
 }
 
 /**

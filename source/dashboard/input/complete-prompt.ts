@@ -84,7 +84,7 @@ function completeValue({ swarm: { reading } }: State, request: ValueRequest, tex
   return { start, candidates: candidates.filter(word => word.startsWith(text.slice(start))), suffix: '' }
 }
 
-/** Short forms are offered only if no full name matches. The command that Enter would run comes first. */
+/** Short forms are offered only if no full name matches. A command that reserves the word comes first. */
 function completeCommandName(word: string): readonly string[] {
   const names = PROMPT_COMMANDS.map(({ name }) => name).filter(name => name.startsWith(word))
   const reserved = PROMPT_COMMANDS.filter(({ unlistedNames }) => unlistedNames?.includes(word))

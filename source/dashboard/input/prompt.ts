@@ -10,11 +10,11 @@ import { addToCommandHistory, withNavigation } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { AppEvent } from '../state/event.ts'
 import type { Prompt, State } from '../state/state.ts'
-import { findTypedCommand, toHistoryEntry } from './commands.ts'
+import { findTypedCommand, splitCommandLine, toHistoryEntry } from './commands.ts'
 import { findTypedFile } from './complete-file.ts'
 import { commonPrefix, findCompletion } from './complete-prompt.ts'
 import { findFormDefinition } from './forms.ts'
-import { runTypedCommand } from './run-command.ts'
+import { resolveCommandLine, runTypedCommand } from './run-command.ts'
 import { applyTyped } from './search.ts'
 
 /** Handles a key while a prompt is open. Filters and searches apply while the user types, commands on Enter. */
@@ -68,12 +68,24 @@ export function listCompletions(
   return { texts: findCompletion(state, prompt, before).candidates, chosen: prompt.completion?.index ?? -1 }
 }
 
-/** The rest of the first completion, which is shown behind the caret. Empty if the caret is not at the end. */
+/**
+ * The rest of the first completion, which is shown behind the caret. Empty if the caret is not at the end, or if Enter
+ * would run something else: `dr` is the doctor, and `drain node` names no node.
+ */
 export function ghostText(state: State, prompt: Prompt): string {
   const { text, completion } = prompt
   if (caretOf(prompt) < text.length || completion !== undefined || text.trim() === '') return ''
   const { start, candidates } = findCompletion(state, prompt, text)
-  return candidates[0]?.slice(text.length - start) ?? ''
+  const rest = candidates[0]?.slice(text.length - start) ?? ''
+  if (prompt.kind !== 'command') return rest
+  const isAmbiguous = splitCommandLine(text).argumentAt !== null && new Set(candidates).size > 1
+  return isAmbiguous || findRunName(state, text) !== findRunName(state, text + rest) ? '' : rest
+}
+
+/** The name of the command that Enter runs. `null` for a docker command or a mistake. */
+function findRunName(state: State, text: string): string | null {
+  const meaning = resolveCommandLine(state, text)
+  return 'command' in meaning ? meaning.command.name : null
 }
 
 const lineOf = (prompt: Prompt): EditLine => ({ text: prompt.text, caret: caretOf(prompt) })

@@ -22,25 +22,40 @@ import { isDockerCommand, type TranslatedChange, type Translation, translateDock
 
 /** Runs the text that was entered after `:`, or explains in one sentence why that is not possible. */
 export function runTypedCommand(state: State, text: string): Step {
+  if (text.trim() === '') return stay(state)
+  const meaning = resolveCommandLine(state, text)
+  if ('refusal' in meaning) return warn(state, meaning.refusal)
+  if ('translation' in meaning) return runTranslated(state, meaning.translation)
+  return runFound(state, meaning.command, meaning.argument)
+}
+
+/** `hint`: the refusal in a few words, for a line that is still being typed. */
+type Meaning =
+  | { readonly command: PromptCommand; readonly argument: string }
+  | { readonly translation: Translation }
+  | { readonly refusal: string; readonly hint: string }
+
+/** Decides what Enter does with a line that is not empty. The hint and the ghost text of the prompt follow it. */
+export function resolveCommandLine(state: State, text: string): Meaning {
   const { word, argument } = splitCommandLine(text)
-  if (word === '') return stay(state)
   const [command, other] = findCommands(word)
   const translation = translateDockerCommand(text)
   // An object can have the name of a verb or of a subcommand.
   const isName = command !== undefined && isKnownName(state, command, argument.trim())
   const hasPastedLead = !text.trimStart().startsWith(word)
-  if (translation !== null && (hasPastedLead ? isUpdatePaused(state, translation) : !isName))
-    return runTranslated(state, translation)
-  if (!hasPastedLead && !isName && isDockerCommand(text)) return warn(state, NO_TRANSLATION)
-  if (command === undefined) return warn(state, explainUnknownCommand(state, word))
+  if (translation !== null && (hasPastedLead ? isUpdatePaused(state, translation) : !isName)) return { translation }
+  if (!hasPastedLead && !isName && isDockerCommand(text))
+    return { refusal: NO_TRANSLATION, hint: 'no key does exactly this' }
+  if (command === undefined) return { refusal: explainUnknownCommand(state, word), hint: 'no such command' }
   if (other !== undefined) {
     const names = findCommands(word).map(({ name }) => name)
-    return warn(state, `"${word}" matches ${listNames(names, MAX_NAMES)}: type more`)
+    const refusal = `"${word}" matches ${listNames(names, MAX_NAMES)}: type more`
+    return { refusal, hint: 'several commands match: type more, or press Tab' }
   }
   const typed = findTypedCommand(`${text} `)
   return typed === null || typed.command === command || isName
-    ? runFound(state, chooseForScreen(state, command, argument.trim()), argument)
-    : runFound(state, typed.command, text.slice(typed.argumentAt ?? 0))
+    ? { command: chooseForScreen(state, command, argument.trim()), argument }
+    : { command: typed.command, argument: text.slice(typed.argumentAt ?? 0) }
 }
 
 const NO_TRANSLATION = 'No key does exactly this: run it in a shell, or try :plan docker …'

@@ -165,7 +165,7 @@ describe('completion', () => {
     assert.equal(app.state.ui.navigation.prompt?.caret, 'svc shop_'.length)
   })
 
-  test('the rest of the most likely candidate is shown; the right arrow at the end accepts it', () => {
+  test('the rest of the only candidate is shown; the right arrow at the end accepts it', () => {
     const app = appWithCommand('svc shop_a')
     assert.equal(ghostText(app.state, { kind: 'command', text: 'svc shop_a' }), 'pi')
     assert.equal(line(app.press('right')), 'svc shop_api')

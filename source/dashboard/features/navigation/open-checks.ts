@@ -19,7 +19,7 @@ export const OPEN_CHECKS: Action = {
 export const DOCTOR_COMMAND: PromptCommand = {
   name: 'doctor',
   aliases: ['dr'],
-  description: 'problems and tips',
+  description: 'the doctor: problems and tips',
   run: state => stay(allowDoctorLogins(openChecks(state, DOCTOR_TAB))),
 }
 
