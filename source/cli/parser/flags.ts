@@ -280,7 +280,7 @@ export const FLAGS = {
   },
   color: {
     isOnByDefault: true,
-    commands: [...ON_SCREEN, 'plan', 'what-if'],
+    commands: [...ON_SCREEN, 'status', 'plan', 'what-if'],
     ignoredBy: COMMAND_NAMES,
     help: 'no colours (also NO_COLOR)',
   },

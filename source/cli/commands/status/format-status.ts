@@ -2,7 +2,6 @@ import { textWidth } from '../../../basics/cells.ts'
 import { listNames } from '../../../basics/name-lists.ts'
 import { wrapCommand } from '../../../basics/shell-command.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
-import { visibleText } from '../../../basics/visible-text.ts'
 import type { Advice, AdviceStep, Judgement } from '../../../operations/remedies/judge-cluster.ts'
 import { explainEngineState } from '../../../operations/remedies/remedies-for-nodes.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
@@ -17,71 +16,75 @@ import {
 import { formatTaskTotal } from '../../../swarm/cluster/shortage.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import type { Severity } from '../../../swarm/doctor/finding.ts'
-import { determineVerdict, type SwarmProblem } from '../../../swarm/doctor/verdict.ts'
-import { toPrintableCommand } from '../../../text/command.ts'
-import { span, textOfRow } from '../../../text/row.ts'
-import { nodeDomain } from '../../../text/short-names.ts'
-import { alignColumns } from '../../../text/tables.ts'
+import { determineVerdict, type Verdict } from '../../../swarm/doctor/verdict.ts'
+import { measureWidest } from '../../../text/cut-name.ts'
+import { alignColumns, type PrintedCells } from '../../../text/tables.ts'
+import { DANGER, GOOD, type Look, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { createTypesetter, type Typesetter } from '../../../text/typesetter.ts'
-import { wrapRow } from '../../../text/wrap.ts'
+import { createPrinter, joinParagraphs, type Printer, type TextOptions } from '../../printer.ts'
 
 /**
- * Formats one reading as plain text: the verdict and the problems, the managers, the nodes and services in the same
- * format as `docker node ls` and `docker service ls`, and advice. Control characters are made visible.
+ * Formats one reading as text: the verdict and the problems, the managers, the nodes and services in the same format
+ * as `docker node ls` and `docker service ls`, and advice. Control characters are made visible.
  */
 export function formatStatus(
   cluster: Cluster,
   { problems, advice }: Judgement,
   sourceName: string,
-  { isAscii = false, columns = null, ageSeconds }: StatusOptions = {},
+  { ageSeconds, ...options }: StatusOptions = {},
 ): string {
   const { snapshot, nodes, services } = cluster
-  const verdict = determineVerdict(problems)
   const size = `${formatCount(nodes.length, 'node')}, ${formatCount(services.length, 'service')}`
-  const typesetter = createTypesetter(isAscii ? 'ascii' : 'unicode', nodeDomain(cluster))
+  const printer = createPrinter(options)
+  const typesetter = createTypesetter(options.isAscii ? 'ascii' : 'unicode')
   const engineState = explainEngineState(cluster)
   const tasks = ageSeconds === undefined ? `${formatTaskTotal(cluster)} tasks` : `data is ${ageSeconds} s old`
+  const details = `, ${size}, ${tasks}, Engine ${snapshot.engineVersion}`
+  const verdict = layOutVerdict(sourceName, determineVerdict(problems), details, printer)
   const withAge = (title: string, table: readonly string[]) =>
     ageSeconds === undefined || table.length === 0 ? table : [`${title} ${ageSeconds} s ago:`, ...table]
   const sections = [
-    [`${sourceName}: ${verdict}, ${size}, ${tasks}, Engine ${snapshot.engineVersion}`],
-    problems.filter(({ severity }) => severity !== 'advice').map(formatProblem),
-    engineState === null ? [] : [`${PROBLEM_SIGNS.advice} ${engineState}`],
-    [formatQuorum(cluster, ageSeconds)],
-    withAge('Nodes', formatTable(nodeColumns(cluster), nodes, columns, typesetter)),
-    withAge('Services', formatTable(serviceColumns(cluster), services, columns, typesetter)),
-    formatAdviceList(advice, isAscii),
+    verdict,
+    problems
+      .filter(({ severity }) => severity !== 'advice')
+      .flatMap(({ severity, text }) => layOutWithSign(severity, text, printer)),
+    engineState === null ? [] : layOutWithSign('advice', engineState, printer),
+    printer.layOut('', formatQuorum(cluster, ageSeconds), INDENT),
+    withAge('Nodes', formatTable(nodeColumns(cluster), nodes, printer, typesetter)),
+    withAge('Services', formatTable(serviceColumns(cluster), services, printer, typesetter)),
+    formatAdviceList(advice, options, typesetter),
   ]
-  const text = sections
-    .filter(lines => lines.length > 0)
-    .map(lines => lines.map(line => visibleText(line, isAscii)).join('\n'))
-  return `${text.join('\n\n')}\n`
+  return joinParagraphs(printer.isTooTall(sections) ? [...sections, verdict] : sections)
 }
 
-type StatusOptions = {
-  readonly isAscii?: boolean
-  /** The width of the terminal. Null: names are never shortened, for `grep` and `awk`. */
-  readonly columns?: number | null
+type StatusOptions = TextOptions & {
   /** Set if the reading is only the last known one. */
   readonly ageSeconds?: number
+}
+
+/** `prod: healthy` in the colour of the verdict, and plain details after it. */
+export const layOutVerdict = (
+  sourceName: string,
+  verdict: Verdict,
+  details: string,
+  printer: Printer,
+): readonly string[] =>
+  printer.layOutEffect('', [`${sourceName}: ${verdict}`, details], { ...LOOKS[verdict], bold: true })
+
+const LOOKS: Readonly<Record<Verdict | Severity, Look>> = {
+  healthy: GOOD,
+  critical: DANGER,
+  degraded: WARNING,
+  advice: QUIET,
 }
 
 /** As in the docker CLI. */
 const MIN_COLUMN_WIDTH = 10
 
-type PrintedColumn<T> = {
-  readonly title: string
-  readonly cell: (item: T) => string
-  /** The part of the cell that can be shortened. Only for the first column. */
-  readonly nameOf?: (item: T) => string
-}
+type PrintedColumn<T> = { readonly title: string; readonly cell: (item: T) => string }
 
 const nodeColumns = ({ quorum }: Cluster): readonly PrintedColumn<ClusterNode>[] => [
-  {
-    title: 'HOSTNAME',
-    cell: ({ name, isSelf }) => (isSelf ? `${name} *` : name),
-    nameOf: ({ name }) => name,
-  },
+  { title: 'HOSTNAME', cell: ({ name, isSelf }) => (isSelf ? `${name} *` : name) },
   { title: 'STATUS', cell: ({ node }) => capitalise(node.state) },
   { title: 'AVAILABILITY', cell: ({ node }) => capitalise(node.availability) },
   { title: 'MANAGER STATUS', cell: ({ node }) => formatManagerStatus(node, quorum) },
@@ -90,7 +93,7 @@ const nodeColumns = ({ quorum }: Cluster): readonly PrintedColumn<ClusterNode>[]
 ]
 
 const serviceColumns = (cluster: Cluster): readonly PrintedColumn<ClusterService>[] => [
-  { title: 'NAME', cell: ({ service }) => service.name, nameOf: ({ service }) => service.name },
+  { title: 'NAME', cell: ({ service }) => service.name },
   { title: 'MODE', cell: ({ service }) => formatServiceMode(service) },
   { title: 'REPLICAS', cell: entry => formatReplicas(entry, cluster.snapshot.takenAt) },
   { title: 'IMAGE', cell: ({ service }) => formatImage(service.image) },
@@ -104,51 +107,61 @@ function formatUpdate(entry: ClusterService, cluster: Cluster): string {
   return described.problem === null ? described.text : `${described.text}${described.counts}`
 }
 
-/** Empty without items. In a table that is too wide, the gaps shrink first, then the names. */
+/** Empty without items. In a table that is too wide, the gaps shrink first, then columns yield, and then rows wrap. */
 function formatTable<T>(
   columns: readonly PrintedColumn<T>[],
   items: readonly T[],
-  width: number | null,
-  { toVisible, measure, shorten }: Typesetter,
+  { columns: width, show, layOut }: Printer,
+  typesetter: Typesetter,
 ): readonly string[] {
   if (items.length === 0) return []
-  const rows = items.map(item => columns.map(({ cell }) => toVisible(cell(item))))
-  const titles = columns.map(({ title }) => title)
-  const wideTable = alignColumns([titles, ...rows], { minWidth: MIN_COLUMN_WIDTH })
-  if (width === null || maxLineWidth(wideTable) <= width) return wideTable
-  const narrowTable = alignColumns([titles, ...rows], { gap: NARROW_GAP })
-  const nameOf = columns[0]?.nameOf
-  if (maxLineWidth(narrowTable) <= width || nameOf === undefined) return narrowTable
-  const names = items.map(nameOf)
-  const maxWidth = Math.max(...rows.map(([first = '']) => textWidth(first)))
-  const extraWidth = maxWidth - Math.max(...names.map(measure))
-  const nameWidth = Math.max(MIN_NAME_WIDTH, maxWidth - (maxLineWidth(narrowTable) - width)) - extraWidth
-  const shortName = shorten(names, nameWidth)
-  const shortRows = rows.map(([first = '', ...others], index) => {
-    const name = names[index] ?? ''
-    return [first.replace(toVisible(name), () => shortName(name)), ...others]
-  })
-  return alignColumns([titles, ...shortRows], { gap: NARROW_GAP })
+  const filled = columns.map(({ title, cell }) => [title, ...items.map(item => show(cell(item)))])
+  const wideTable = alignColumns(toRows(filled), { minWidth: MIN_COLUMN_WIDTH })
+  if (measureWidest(wideTable) <= width) return wideTable
+  return fitTable(filled, width, typesetter).flatMap(line => layOut('', line, INDENT))
 }
 
+/** Each column is its title and its cells. An empty column yields first. Images are cut before their column yields. */
+function fitTable(columns: readonly PrintedCells[], width: number, typesetter: Typesetter): readonly string[] {
+  const table = alignColumns(toRows(columns), { gap: NARROW_GAP })
+  const excess = measureWidest(table) - width
+  const [yielding] = [
+    ...columns.filter(([, ...cells]) => cells.every(cell => cell === '')),
+    ...YIELDING_TITLES.flatMap(wanted => columns.filter(([title]) => title === wanted)),
+  ]
+  if (excess <= 0 || yielding === undefined) return table
+  const room = measureWidest(yielding) - excess
+  const canBeCut = yielding[0] === 'IMAGE' && room >= MIN_IMAGE_WIDTH
+  const replacement = canBeCut ? [yielding.map(image => typesetter.keepTag(image, room))] : []
+  return fitTable(columns.toSpliced(columns.indexOf(yielding), 1, ...replacement), width, typesetter)
+}
+
+/** In the order in which they yield. Names and states never do. */
+const YIELDING_TITLES: readonly string[] = ['PORTS', 'MODE', 'IMAGE', 'ENGINE VERSION', 'TASKS']
 const NARROW_GAP = 2
-const MIN_NAME_WIDTH = 12
+const MIN_IMAGE_WIDTH = 20
 
-const maxLineWidth = (lines: readonly string[]): number => Math.max(...lines.map(textWidth))
+const toRows = (columns: readonly PrintedCells[]): readonly PrintedCells[] =>
+  (columns[0] ?? []).map((_, row) => columns.map(cells => cells[row] ?? ''))
 
-function formatAdviceList(advice: readonly Advice[], isAscii: boolean): readonly string[] {
+function formatAdviceList(advice: readonly Advice[], options: TextOptions, typesetter: Typesetter): readonly string[] {
   if (advice.length === 0) return []
-  return ['TIPS', ...advice.flatMap(entry => formatAdvice(entry, isAscii))]
+  const printer = createPrinter({ ...options, columns: Math.min(MAX_TIP_COLUMNS, options.columns ?? MAX_TIP_COLUMNS) })
+  return ['TIPS', ...advice.flatMap(entry => formatAdvice(entry, printer, typesetter))]
 }
 
-function formatAdvice({ severity, subjects, text, why, steps }: Advice, isAscii: boolean): readonly string[] {
+function formatAdvice(
+  { severity, subjects, text, why, steps }: Advice,
+  printer: Printer,
+  typesetter: Typesetter,
+): readonly string[] {
   // The text already names the service of a slot.
   const names = subjects.filter(({ kind }) => kind !== 'slot').map(({ name }) => name)
   const title = names.length > 1 ? `${text}: ${listNames(names, MAX_NAMES)}` : text
   return [
-    ...wrapWithSign(title, PROBLEM_SIGNS[severity], isAscii),
-    ...wrapWithSign(`${why}.`, '', isAscii),
-    ...splitAtWarnings(steps).flatMap(paragraph => formatSteps(paragraph, isAscii)),
+    ...layOutWithSign(severity, title, printer),
+    ...printer.layOut(INDENT, `${why}.`),
+    ...splitAtWarnings(steps).flatMap(paragraph => formatSteps(paragraph, printer, typesetter)),
   ]
 }
 
@@ -163,47 +176,46 @@ function splitAtWarnings(steps: readonly AdviceStep[]): readonly (readonly Advic
   return paragraphs
 }
 
-function formatSteps(steps: readonly AdviceStep[], isAscii: boolean): readonly string[] {
+function formatSteps(
+  steps: readonly AdviceStep[],
+  { columns, layOut }: Printer,
+  { toPrintable }: Typesetter,
+): readonly string[] {
   const commands = [...new Set(steps.flatMap(step => step.commands))]
   const hiddenCount = commands.length - MAX_COMMANDS
   return [
-    ...wrapWithSign(`${steps.map(({ text }) => text).join('. ')}.`, '', isAscii),
-    ...commands.slice(0, MAX_COMMANDS).flatMap(command => formatCommand(command, isAscii)),
-    ...(hiddenCount > 0 ? [`${INDENT}… and ${formatCount(hiddenCount, 'more command')}`] : []),
+    ...layOut(INDENT, `${steps.map(({ text }) => text).join('. ')}.`),
+    ...commands.slice(0, MAX_COMMANDS).flatMap(command => formatCommand(toPrintable(command), columns)),
+    ...(hiddenCount > 0 ? layOut(INDENT, `… and ${formatCount(hiddenCount, 'more command')}`) : []),
   ]
 }
 
 const MAX_NAMES = 12
 const MAX_COMMANDS = 3
 const INDENT = '   '
-const PRINTED_COLUMNS = 80
+const MAX_TIP_COLUMNS = 80
 
 /**
  * Wraps a command, so that its lines can be copied and pasted together. Long words are not broken, because the indent
  * would become a part of them.
  */
-function formatCommand(command: string, isAscii: boolean): readonly string[] {
-  const lines = wrapCommand(toPrintableCommand(command, isAscii), {
-    width: PRINTED_COLUMNS - INDENT.length - 2,
+function formatCommand(command: string, columns: number): readonly string[] {
+  const lines = wrapCommand(command, {
+    width: columns - INDENT.length - 2,
     cellsOf: textWidth,
     breaksWords: false,
   })
   return lines.map((line, index) => `${INDENT}${index === 0 ? '$ ' : '  '}${line}`)
 }
 
-function wrapWithSign(text: string, sign: string, isAscii: boolean): readonly string[] {
-  const lines = wrapRow([span(visibleText(text, isAscii))], PRINTED_COLUMNS - INDENT.length).map(textOfRow)
-  return lines.map((line, index) => `${(index === 0 ? sign : '').padEnd(INDENT.length)}${line}`)
-}
-
-function formatProblem({ severity, text }: SwarmProblem): string {
-  return `${PROBLEM_SIGNS[severity]} ${text}`
-}
+/** Only the symbol has a colour, so that several problems don't form a wall. */
+const layOutWithSign = (severity: Severity, text: string, { layOutEffect }: Printer): readonly string[] =>
+  layOutEffect(PROBLEM_SIGNS[severity], ['', text], LOOKS[severity])
 
 const PROBLEM_SIGNS: Readonly<Record<Severity, string>> = {
-  critical: '!!',
-  degraded: '! ',
-  advice: '- ',
+  critical: '!! ',
+  degraded: '!  ',
+  advice: '-  ',
 }
 
 function formatQuorum({ quorum }: Cluster, ageSeconds: number | undefined): string {

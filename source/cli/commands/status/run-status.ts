@@ -1,7 +1,7 @@
 import { type Clock, SYSTEM_CLOCK } from '../../../basics/clock.ts'
 import { EXIT_INPUT } from '../../../basics/exit-codes.ts'
 import { SECOND_MS } from '../../../basics/time-units.ts'
-import { formatJsonOutput, visibleText } from '../../../basics/visible-text.ts'
+import { formatJsonOutput } from '../../../basics/visible-text.ts'
 import type { Source } from '../../../connections/find-source.ts'
 import { connect, type EngineConnection } from '../../../dashboard/entry-points/connect.ts'
 import type { Options } from '../../../dashboard/options.ts'
@@ -23,9 +23,10 @@ import {
   type StatusSource,
 } from '../../../swarm/status-report.ts'
 import type { ParsedCommand } from '../../parser/parsed-command.ts'
+import { createPrinter, joinParagraphs, readTextOptions, type TextOptions } from '../../printer.ts'
 import type { SourceContext } from '../../reading/open-source.ts'
 import { explainMissingReading, waitForVerdict } from '../../reading/wait-for-verdict.ts'
-import { formatStatus } from './format-status.ts'
+import { formatStatus, layOutVerdict } from './format-status.ts'
 
 /**
  * Prints one reading and resolves with the exit code: 0 healthy, 1 degraded, 2 critical, 3 no reading. Runs the same
@@ -39,7 +40,7 @@ export async function runStatus(
   const connection = connect({ options, source })
   const state = await readStatus(connection, waitMs)
   await connection.close()
-  return printVerdict(state, findReadingSource(state), { asJson, isAscii: options.isAscii })
+  return printVerdict(state, findReadingSource(state), { asJson, ...readTextOptions(options) })
 }
 
 /** Prints the status at the end of a recording, for a replay without a terminal. */
@@ -51,7 +52,7 @@ export async function printEndOfRecording(options: Options, file: string): Promi
   for (const notice of replay.notices) if (!replay.printedNotices.has(notice)) printMessage(notice)
   const last = stateAtReplayEnd(options, replay)
   const source = { kind: 'recording', name: `${replay.name} at ${new Date(last.now).toISOString()}` } as const
-  return printVerdict(last, source, { asJson: false, isAscii: options.isAscii })
+  return printVerdict(last, source, { asJson: false, ...readTextOptions(options) })
 }
 
 /** A verdict from before a pause is outdated. */
@@ -87,17 +88,14 @@ export async function waitForNetworks(
 
 const MAX_NETWORKS_MS = 2000
 
-type PrintOptions = { readonly asJson: boolean; readonly isAscii: boolean }
+type PrintOptions = TextOptions & { readonly asJson: boolean }
 
 /** Prints the status or the reason why there is none, and returns the exit code. */
-export function printVerdict(
-  state: State,
-  source: Pick<Source, 'kind' | 'name'>,
-  { asJson, isAscii }: PrintOptions,
-): number {
+export function printVerdict(state: State, source: Pick<Source, 'kind' | 'name'>, options: PrintOptions): number {
+  const { asJson, isAscii } = options
   const { link } = state.swarm.polling
   const about = { source: { kind: source.kind, name: source.name }, time: new Date(state.now).toISOString() }
-  if (state.swarm.reading !== null) return printReading(state, state.swarm.reading, about.source, { asJson, isAscii })
+  if (state.swarm.reading !== null) return printReading(state, state.swarm.reading, about.source, options)
   if (link.kind === 'failed') return failCommand(explainFailure(state, link.problem), findExitCode(null), isAscii)
   if (link.kind !== 'no-leader' || link.phase === 'election') {
     const reason =
@@ -106,16 +104,14 @@ export function printVerdict(
   }
   const remoteManagers = link.problem?.managers?.length ?? null
   const report = createNoLeaderReport({ ...about, remoteManagers, detail: explainNeededManagers(remoteManagers) })
-  process.stdout.write(
-    asJson
-      ? formatJsonOutput(report)
-      : `${visibleText(`${source.name}: critical. ${report.problems.map(({ text }) => text).join('; ')}`, isAscii)}\n`,
-  )
+  const details = `. ${report.problems.map(({ text }) => text).join('; ')}`
+  const verdict = layOutVerdict(source.name, 'critical', details, createPrinter(options))
+  process.stdout.write(asJson ? formatJsonOutput(report) : joinParagraphs([verdict]))
   return findExitCode(report)
 }
 
 /** A reading is old if its leader had no majority, and the command has waited in vain for a better one. */
-function printReading(state: State, reading: Reading, source: StatusSource, { asJson, isAscii }: PrintOptions): number {
+function printReading(state: State, reading: Reading, source: StatusSource, options: PrintOptions): number {
   const isOld = isQuorumOutdated(state)
   const cluster = { ...reading.cluster, quorum: toKnownQuorum(state, reading.cluster.quorum) }
   const { problems, advice } = judgeCluster(cluster, {
@@ -132,12 +128,7 @@ function printReading(state: State, reading: Reading, source: StatusSource, { as
   const reported = advice.map(({ steps: _, ...entry }) => entry)
   const report = createStatusReport({ source, time, cluster, ...age, ...judgement, advice: reported })
   process.stdout.write(
-    asJson
-      ? formatJsonOutput(report)
-      : formatStatus(cluster, judgement, source.name, { isAscii, columns: terminalColumns(), ...age }),
+    options.asJson ? formatJsonOutput(report) : formatStatus(cluster, judgement, source.name, { ...options, ...age }),
   )
   return findExitCode(report)
 }
-
-/** Null if the output goes to a file or another program. */
-const terminalColumns = (): number | null => (process.stdout.isTTY ? process.stdout.columns : null)
