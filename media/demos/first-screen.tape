@@ -1,4 +1,4 @@
-# The first picture of the readme: a rolling update, a failure with its cause, and a drain with its plan.
+# The first picture of the readme: a rolling update, a failure with its cause, a harmful drain and a harmless one.
 Output first-screen.gif
 Set Scenario first-screen.yaml
 Set Columns 120
@@ -17,13 +17,14 @@ Sleep 1s
 
 Hide
 Wait+Screen@60s /mailer.\d failed/
+Up 2
+Sleep 1s
 Show
 Caption "A task fails: w shows the cause"
-Up@600ms 2
 Sleep 2s
 Type "w"
 Wait+Screen /can't be executed/
-Sleep 8s
+Sleep 7s
 
 Hide
 Escape
@@ -31,15 +32,23 @@ Type "u"
 Sleep 1s
 Type "y"
 Wait+Screen@60s /rolled back/
+Left
+Down 3
 Sleep 1s
 Show
-Caption "d drains a node, and shows its plan first"
-Left
-Down@500ms 3
-Type "d"
+Caption "d drains a node, but warns first: the database would stay down"
 Sleep 2s
-Type "?"
-Sleep 7s
+Type "d"
+Wait+Screen /stays down/
+Sleep 6s
+Escape
+
+Caption "The next node can be drained without harm"
+Sleep 1s
+Down
+Sleep 1s
+Type "d"
+Sleep 4s
 Type "y"
 Wait+Screen@60s /tasks moved, now on/
-Sleep 4s
+Sleep 3s

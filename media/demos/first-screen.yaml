@@ -1,4 +1,5 @@
 # The swarm of first-screen.tape: storefront is updated, and then a new version of mailer can't start.
+# The database can run only on node4.
 machines:
   - { name: node, count: 3, role: manager }
   - { name: node, count: 2 }
@@ -15,7 +16,7 @@ services:
   storefront: { image: shop/storefront:2.7, replicas: 6, update: { parallelism: 1, delay: 1s, monitor: 1s }, load: 120 }
   checkout: { image: shop/checkout:4.1, replicas: 4, load: 15 }
   mailer: { image: shop/mailer:0.9, replicas: 2 }
-  orders-db: { image: postgres:17 }
+  orders-db: { image: postgres:17, volumes: [orders:/var/lib/postgresql/data], constraints: [node.hostname == node4] }
   edge-proxy: { image: traefik:3.4, mode: global, ports: [80, 443] }
 
 timeline:
