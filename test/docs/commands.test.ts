@@ -15,9 +15,8 @@ import { SWITCH_KEYS } from '../../source/operations/commands/ask-command.ts'
 import { DELAY_SWITCH_KEY } from '../../source/operations/questions/offer-delay.ts'
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
 import { readText, requireSome } from '../helpers/project-files.ts'
-import { findAll, readInlineCode, readLinks } from './markdown.ts'
+import { findAll, readInlineCode } from './markdown.ts'
 import { DEVELOPER_PAGES, USER_PAGES } from './pages.ts'
-import { PLAN_ARGUMENTS, PLAN_PICTURE } from './pictures/plan-picture.ts'
 import { readCommands } from './read-commands.ts'
 
 /** Pairs of a page and a thing that `read` finds on it. */
@@ -54,15 +53,6 @@ test('the help of a command points to a page that shows the command', () => {
       readCommands(readText(`media/docs/${page}.md`)).some(([word]) => word === name),
       name,
     )
-})
-
-test('the readme has the plan command of its picture', () => {
-  const readme = readText('readme.md')
-  assert.ok(readLinks(readme).includes(`media/demos/${PLAN_PICTURE}`))
-  assert.deepEqual(
-    readCommands(readme).find(words => words.includes('plan')),
-    PLAN_ARGUMENTS,
-  )
 })
 
 test('every npm script exists', () => {

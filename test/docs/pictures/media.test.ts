@@ -7,7 +7,6 @@ import { readText } from '../../helpers/project-files.ts'
 import { IS_WHOLE_SWEEP } from '../../helpers/sweeps.ts'
 import { INCIDENT, recordIncident } from './incident.ts'
 import { OVERVIEW_PICTURE, renderOverviewPicture } from './overview-picture.ts'
-import { PLAN_PICTURE, renderPlanPicture } from './plan-picture.ts'
 import { DEMOS, renderMedia, TAPES } from './tapes.ts'
 
 /** What a reader of the readme may be asked to load for a demo. */
@@ -23,7 +22,7 @@ const isSwept = (tape: string) =>
   IS_WHOLE_SWEEP || !STORED_TAPES.has(tape) || readText('readme.md').includes(`demos/${basename(tape, 'tape')}`)
 
 describe('media', () => {
-  const written = new Set([OVERVIEW_PICTURE, PLAN_PICTURE])
+  const written = new Set([OVERVIEW_PICTURE])
 
   test(`${INCIDENT} is what is recorded`, async () => {
     const recorded = await recordIncident()
@@ -44,11 +43,6 @@ describe('media', () => {
   test(`${OVERVIEW_PICTURE} shows the overview`, async () => {
     const isCurrent = readFileSync(join(DEMOS, OVERVIEW_PICTURE)).equals(await renderOverviewPicture())
     assert.ok(isCurrent, `${OVERVIEW_PICTURE} is stale: npm run media renews it`)
-  })
-
-  test(`${PLAN_PICTURE} shows the output of its command`, { skip: dockerClis().length === 0 }, async () => {
-    const isCurrent = readFileSync(join(DEMOS, PLAN_PICTURE)).equals(await renderPlanPicture())
-    assert.ok(isCurrent, `${PLAN_PICTURE} is stale: npm run media renews it`)
   })
 
   test('npm run media writes every picture', { skip: !IS_WHOLE_SWEEP || TAPES.some(lacksDocker) }, () => {
