@@ -7,7 +7,7 @@ import { explainPlannedObject, formatObjectName, type PlanEntry } from './explai
 import { listTrouble, type PlanTrouble } from './list-trouble.ts'
 
 /** A plan in words, for the terminal, for Markdown and for the question of the dashboard. Texts are untrusted. */
-type PlanText = {
+export type PlanText = {
   readonly trouble: readonly PlanTrouble[]
   /** Removals come first. */
   readonly entries: readonly PlanEntry[]

@@ -82,5 +82,4 @@ export const withTaskSettings =
   (spec: ApiServiceSpec): ApiServiceSpec => ({ ...spec, TaskTemplate: { ...spec.TaskTemplate, ...change } })
 
 /** The plan as `swarmtop plan` writes it to a pipe. */
-export const printPlan = (plan: CommandPlan): string =>
-  formatPlanAsText(plan, { isAscii: false, palette: { theme: 'safe', depth: 1 }, columns: Number.POSITIVE_INFINITY })
+export const printPlan = (plan: CommandPlan): string => formatPlanAsText(plan, {})

@@ -1,9 +1,9 @@
 import { textWidth } from '../../../basics/cells.ts'
-import { formatList } from '../../../basics/name-lists.ts'
+import { ALL_NAMES, formatList } from '../../../basics/name-lists.ts'
 import { capitaliseFirstLetter, shortenText } from '../../../basics/text.ts'
-import { visibleText } from '../../../basics/visible-text.ts'
 import { type CommandPlan, hasError, judgePlan, type PlanResult } from '../../../operations/commands/command-plan.ts'
 import { explainCommandPlan, UNKNOWNS_TITLE } from '../../../operations/commands/explain-command-plan.ts'
+import { explainHarmsOnce } from '../../../operations/commands/explain-harms-once.ts'
 import { formatObjectName, type PlanEntry } from '../../../operations/commands/explain-planned-object.ts'
 import { formatTrouble, listUnplannedOutput, type PlanTrouble } from '../../../operations/commands/list-trouble.ts'
 import { isRed, splitOffCause } from '../../../operations/consequences/consequence.ts'
@@ -27,15 +27,18 @@ const signOf = (trouble: PlanTrouble): string => (isRed(trouble) ? '✗' : '!')
 const MAX_NAME_COLUMNS = 32
 const MAX_NAMES = 20
 const INDENT = '    '
-/** The errors of a longer plan have left the screen when its verdict appears. */
-const SCREEN_ROWS = 20
+/** In a file or a pipe, a plan of this many lines repeats its errors at the end. */
+const LONG_PLAN_ROWS = 20
 
 export function formatPlanAsText(plan: CommandPlan, options: TextOptions): string {
-  const { trouble, entries, unchanged, notes, verdict, counts } = explainCommandPlan(plan)
+  const isTerminal = options.columns !== undefined
+  const explainPlan = isTerminal ? explainHarmsOnce : explainCommandPlan
+  const { trouble, entries, unchanged, notes, verdict, counts } = explainPlan(plan)
   const printer = createPrinter(options)
-  const { paint, layOut } = printer
+  const { show, paint, layOut, isTooTall } = printer
   const body = [
-    trouble.flatMap(one => paintTrouble(one, printer)),
+    // On a terminal, an error may be the only line that names its services.
+    trouble.flatMap(one => paintTrouble(one, isTerminal && one.weight === 'danger' ? ALL_NAMES : MAX_NAMES, printer)),
     [...formatEntries(entries, printer), ...(unchanged === '' ? [] : layOut('= ', unchanged))],
     (plan.unknowns.length === 0
       ? []
@@ -43,31 +46,25 @@ export function formatPlanAsText(plan: CommandPlan, options: TextOptions): strin
     ).map(row => paint(QUIET, row)),
     ...(plan.whatIf === undefined ? [] : formatComparisonAsText(plan.whatIf, printer)),
   ]
-  const areErrorsEvident =
-    body.flat().length + notes.length < SCREEN_ROWS && trouble.every(one => one.weight !== 'danger' || isRed(one))
+  const noteRows = notes.flatMap(text => layOut('', text))
+  const verdictRows = layOut('', `${capitaliseFirstLetter(verdict)}${counts && `: ${counts}`}`).map(row =>
+    paint({ ...RESULT_LOOKS[judgePlan(plan)], bold: true }, row),
+  )
+  const areErrorsEvident = isTerminal
+    ? !isTooTall([...body, [...noteRows, ...verdictRows]])
+    : body.flat().length + notes.length < LONG_PLAN_ROWS && trouble.every(one => one.weight !== 'danger' || isRed(one))
   const failing = areErrorsEvident ? [] : plan.objects.filter(hasError).map(formatObjectName)
   return joinParagraphs([
-    listUnplannedOutput(plan).map(line => paint(QUIET, visibleText(line, options.isAscii))),
+    listUnplannedOutput(plan).map(line => paint(QUIET, show(line))),
     ...body,
-    [
-      ...notes.flatMap(text => layOut('', text)),
-      ...(failing.length === 0 ? [] : layOut('', `Errors above: ${formatList(failing)}`)),
-      ...layOut('', `${capitaliseFirstLetter(verdict)}${counts && `: ${counts}`}`).map(row =>
-        paint({ ...RESULT_LOOKS[judgePlan(plan)], bold: true }, row),
-      ),
-    ],
+    [...noteRows, ...(failing.length === 0 ? [] : layOut('', `Errors above: ${formatList(failing)}`)), ...verdictRows],
   ])
 }
 
 /** Only the symbol, the name and the effect have the colour. */
-function paintTrouble(trouble: PlanTrouble, { layOut, paint }: Printer): readonly string[] {
-  const text = formatTrouble(trouble, MAX_NAMES)
-  const label = `${signOf(trouble)} `
-  const effectRows = layOut(label, splitOffCause(text)[0])
-  return layOut(label, text).map((row, index) => {
-    const { length } = effectRows[index] ?? ''
-    return length === 0 ? row : paint(isRed(trouble) ? DANGER : WARNING, row.slice(0, length)) + row.slice(length)
-  })
+function paintTrouble(trouble: PlanTrouble, maxNames: number, { layOutEffect }: Printer): readonly string[] {
+  const parts = splitOffCause(formatTrouble(trouble, maxNames))
+  return layOutEffect(`${signOf(trouble)} `, parts, isRed(trouble) ? DANGER : WARNING)
 }
 
 /** A table if every change fits beside the names. Otherwise the changes stand below their name, and have the whole width. */

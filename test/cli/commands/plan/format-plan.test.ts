@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { formatPlanAsMarkdown, formatPlanAsText } from '../../../../source/cli/commands/plan/format-plan.ts'
-import { toPlanJson } from '../../../../source/operations/commands/command-plan.ts'
+import {
+  type CommandPlan,
+  type PlannedProblem,
+  toPlanJson,
+} from '../../../../source/operations/commands/command-plan.ts'
 import { planRequests, printPlan, withContainer, withTaskSettings } from '../../../helpers/operations/command-plans.ts'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 
@@ -67,13 +71,16 @@ describe('a plan of 18 services', () => {
     },
     { output: names.map(name => `Updating service ${name} (id: abc)`).join('\n') },
   )
-  const text = formatPlanAsText(plan, { isAscii: false, palette: { theme: 'safe', depth: 1 }, columns: 80 })
-  const counts = '1 error, 2 warnings; 1 new, 6 changed, 1 removed'
+  const text = formatPlanAsText(plan, { isAscii: false, columns: 80, rows: 24 })
+  const changes = '1 new, 6 changed, 1 removed'
 
   test('begins with the trouble and ends with the verdict in a terminal', () => {
-    assert.equal(text.match(/^[✗!~+=-]/gm).join(''), '!!!-+~~~~~~=', text)
-    assert.match(text, /^! shop_order-confirmation-16: 1 task can't be scheduled/)
-    assert.ok(text.endsWith(`Errors above: shop_order-confirmation-16\nHarmful: ${counts}\n`), text)
+    assert.equal(text.match(/^[✗!~+=-]/gm).join(''), '!!-+~~~~~~=', text)
+    assert.match(text, /^! shop_order-confirmation-16: 1 of 2 tasks running afterwards: no node meets/)
+    assert.ok(
+      text.endsWith(`Errors above: shop_order-confirmation-16\nHarmful: 1 error, 1 warning; ${changes}\n`),
+      text,
+    )
     assert.doesNotMatch(text, /.{81}|Updating/)
   })
 
@@ -87,7 +94,9 @@ describe('a plan of 18 services', () => {
   })
 
   test('begins with the verdict and the trouble in Markdown', () => {
-    assert.ok(formatPlanAsMarkdown(plan).startsWith(`### Plan: harmful (${counts})\n\n- \`!\` **shop`))
+    assert.ok(
+      formatPlanAsMarkdown(plan).startsWith(`### Plan: harmful (1 error, 2 warnings; ${changes})\n\n- \`!\` **shop`),
+    )
   })
 
   test('has only the documented fields in JSON', () => {
@@ -119,3 +128,80 @@ for (const [output, cause] of [
     assert.ok(printPlan(plan).endsWith(`✗ ${cause} (exit code 1)\n\nThe command failed: 1 error\n`), printPlan(plan))
   })
 }
+
+describe('each harm once', () => {
+  function planDrain(names: readonly string[]): CommandPlan {
+    const swarm = simulatedSwarm()
+    const pin = withTaskSettings({ Placement: { Constraints: ['node.hostname==node4'] } })
+    for (const name of names) swarm.create(pin(serviceSpec(name, { replicas: 1 })))
+    swarm.pass(60_000)
+    return planRequests(swarm, ({ changeNode }) => changeNode('node4', { Availability: 'drain' }))
+  }
+  const drain = planDrain(['shop_db'])
+
+  test('a terminal shows a service that stays down in one line, with the cause', () => {
+    const text = formatPlanAsText(drain, { columns: 80, rows: 24 })
+    assert.deepEqual(text.match(/.*shop_db.*/g), ['✗ shop_db: 0 of 1 task running afterwards: node4 is drained'])
+    assert.ok(text.endsWith('\nHarmful: 1 error; 2 changed\n'), text)
+  })
+
+  test('a pipe gets a line for each problem', () => {
+    assert.deepEqual(printPlan(drain).match(/.*shop_db.*/g), [
+      '✗ shop_db: 0 of 1 task running afterwards',
+      "! shop_db: 1 task can't be scheduled: node4 is drained",
+      "~ shop_db     1 task can't be scheduled",
+      'Errors above: shop_db',
+    ])
+  })
+
+  test('every service that stays down is named', () => {
+    const names = Array.from({ length: 25 }, (_, index) => `shop_db-${index + 10}`)
+    assert.deepEqual(formatPlanAsText(planDrain(names), { columns: 80, rows: 50 }).match(/shop_db-\d+/g), names)
+  })
+
+  test('the errors are repeated only if the prompt would push the first of them out of sight', () => {
+    for (const columns of [40, 80]) {
+      const { length } = formatPlanAsText(drain, { columns }).trimEnd().split('\n')
+      assert.doesNotMatch(formatPlanAsText(drain, { columns, rows: length + 1 }), /Errors above/)
+      assert.match(formatPlanAsText(drain, { columns, rows: length }), /^Errors above: shop_db$/m)
+    }
+  })
+
+  const showProblems = (...problems: readonly PlannedProblem[]): readonly string[] | null => {
+    const objects = drain.objects.map(object => (object.name === 'shop_db' ? { ...object, problems } : object))
+    return formatPlanAsText({ ...drain, objects }, { columns: 120 }).match(/.*shop_db.*/g)
+  }
+  const short: PlannedProblem = {
+    severity: 'warning',
+    kind: 'downtime',
+    text: '1 of 3 tasks running afterwards',
+    risk: { kind: 'stays-short' },
+  }
+  const failing: PlannedProblem = { severity: 'error', kind: 'failing', text: 'new tasks fail: exit code 1' }
+  const unplaced: PlannedProblem = {
+    severity: 'error',
+    kind: 'unplaced',
+    text: "1 task can't be scheduled: node4 is drained",
+    risk: { kind: 'pending' },
+  }
+
+  test('a shortage has the symbol of its cause, if that is worse', () => {
+    assert.equal(
+      showProblems(failing, short)?.[0],
+      '✗ shop_db: 1 of 3 tasks running afterwards: new tasks fail: exit code 1',
+    )
+    assert.deepEqual(showProblems(unplaced, short), ['! shop_db: 1 of 3 tasks running afterwards: node4 is drained'])
+  })
+
+  test('two causes keep their lines', () => {
+    assert.deepEqual(showProblems(unplaced, failing, short), [
+      `✗ shop_db: ${failing.text}`,
+      `! shop_db: ${unplaced.text}`,
+      `! shop_db: ${short.text}`,
+    ])
+  })
+
+  test('tasks that wait stay among the changes if no error names them', () => {
+    assert.deepEqual(showProblems(), ["~ shop_db     1 task can't be scheduled"])
+  })
+})
