@@ -24,6 +24,18 @@ export function writeFrame(lines: readonly string[]): string {
   return pen.end(lines.length)
 }
 
+/** Replaces an unknown screen. Erases line by line, because an empty screen would flicker on a slow connection. */
+export function overwriteFrame(lines: readonly string[]): string {
+  const pen = new Pen()
+  for (const [row, line] of lines.entries()) {
+    pen.clearFrom(row, 0)
+    changeLine(pen, row, '', line)
+  }
+  return RESET_STYLE + pen.end(lines.length)
+}
+
+export const RESET_STYLE = '\u001b[m'
+
 /**
  * Unchanged lines that moved up by `by` lines, or down if it is negative. `from`, `to`: their place in the next frame.
  */
@@ -162,7 +174,7 @@ class Pen {
   #setStyle(style: string): void {
     if (style === this.#style) return
     const isReplaced = this.#style === PLAIN_STYLE || (ONLY_COLOUR.test(this.#style) && WITH_COLOUR.test(style))
-    this.#output += style === PLAIN_STYLE ? '\u001b[m' : `\u001b[${isReplaced ? '' : '0;'}${style}m`
+    this.#output += style === PLAIN_STYLE ? RESET_STYLE : `\u001b[${isReplaced ? '' : '0;'}${style}m`
     this.#style = style
   }
 }

@@ -1,4 +1,4 @@
-import { diffFrames, writeFrame } from './diff-frames.ts'
+import { diffFrames, overwriteFrame, RESET_STYLE, writeFrame } from './diff-frames.ts'
 import { pinColumns } from './pin-columns.ts'
 
 export type DiffedOutput = {
@@ -59,9 +59,6 @@ export function diffOutput(stream: NodeJS.WriteStream, onFrame?: (lines: readonl
   }
 }
 
-/** Erases line by line, because an empty screen would flicker on a slow connection. */
-const overwriteFrame = (lines: readonly string[]): string => RESET_STYLE + writeFrame(lines)
-
 type Frame = { readonly lines: readonly string[]; readonly columns: number }
 
 /** Before a frame, Ink erases the last one line by line from below, or the whole screen. */
@@ -70,5 +67,4 @@ const ERASE_SEQUENCES = /^(?:\u001b\[(?:2K|1A|G|J|1;1H))+/
 /** Output that only switches modes. It leaves the screen as it is, except for mode 1049, the alternate screen. */
 const MODE_SEQUENCES = /^(?:\u001b\[\?(?!1049)\d+[hl])*$/
 
-const RESET_STYLE = '\u001b[m'
 const CLEAR = `${RESET_STYLE}\u001b[H\u001b[J`
