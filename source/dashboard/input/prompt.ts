@@ -68,16 +68,23 @@ export function listCompletions(
   return { texts: findCompletion(state, prompt, before).candidates, chosen: prompt.completion?.index ?? -1 }
 }
 
-/**
- * The rest of the first completion, which is shown behind the caret. Empty if the caret is not at the end, or if Enter
- * would run something else: `dr` is the doctor, and `drain node` names no node.
- */
-export function ghostText(state: State, prompt: Prompt): string {
+/** The rest of the first completion, which `→` inserts. Empty if the caret is not at the end. */
+function findCompletionRest(state: State, prompt: Prompt): string {
   const { text, completion } = prompt
   if (caretOf(prompt) < text.length || completion !== undefined || text.trim() === '') return ''
   const { start, candidates } = findCompletion(state, prompt, text)
-  const rest = candidates[0]?.slice(text.length - start) ?? ''
-  if (prompt.kind !== 'command') return rest
+  return candidates[0]?.slice(text.length - start) ?? ''
+}
+
+/**
+ * The rest of the first completion, as it is shown behind the caret. Empty if Enter would run something else: `dr` is
+ * the doctor, and `drain node` names no node.
+ */
+export function ghostText(state: State, prompt: Prompt): string {
+  const { text } = prompt
+  const rest = findCompletionRest(state, prompt)
+  if (prompt.kind !== 'command' || rest === '') return rest
+  const { candidates } = findCompletion(state, prompt, text)
   const isAmbiguous = splitCommandLine(text).argumentAt !== null && new Set(candidates).size > 1
   return isAmbiguous || findRunName(state, text) !== findRunName(state, text + rest) ? '' : rest
 }
@@ -102,7 +109,7 @@ function editPrompt(state: State, prompt: Prompt, key: string): State {
   const isAtEnd = caretOf(prompt) === prompt.text.length
   const line =
     isAtEnd && (key === 'right' || key === 'end')
-      ? insertText(lineOf(prompt), ghostText(state, prompt))
+      ? insertText(lineOf(prompt), findCompletionRest(state, prompt))
       : editLine(lineOf(prompt), key)
   return line === null ? state : setLine(state, prompt, line)
 }
