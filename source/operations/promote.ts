@@ -179,21 +179,24 @@ function followPromotion(entry: ClusterNode, after: Cluster, elapsedMs: number):
     )
   }
   if (node.state === 'down') {
-    return running(
+    return reportTrouble(
       lost === ''
         ? `${name} is Down and joins the managers when it is back`
         : `${name} is Down. If its engine runs, it waits for ${lost}: bring ${lost} back`,
-      0,
-      1,
     )
   }
-  if (elapsedMs >= SLOW_JOIN_MS && lost !== '') {
-    return running(`${name} has not joined the managers yet: it probably waits for ${lost}, which is unreachable`, 0, 1)
-  }
-  const hint = elapsedMs >= SLOW_JOIN_MS ? ': check port 2377 between it and the managers' : ''
-  return node.manager === null
-    ? running(`${name} has not joined the managers yet${hint}`, 0, 1)
-    : running(`${name} has joined, but the leader can't reach it${hint}`, 0, 1)
+  const text =
+    node.manager === null
+      ? `${name} has not joined the managers yet`
+      : `${name} has joined, but the leader can't reach it`
+  if (elapsedMs < SLOW_JOIN_MS) return running(text, 0, 1)
+  return reportTrouble(
+    lost === ''
+      ? `${text}: check port 2377 between it and the managers`
+      : `${name} has not joined the managers yet: it probably waits for ${lost}, which is unreachable`,
+  )
 }
+
+const reportTrouble = (text: string): Progress => running('', 0, 1, { kind: 'trouble', text })
 
 const SLOW_JOIN_MS = 10_000

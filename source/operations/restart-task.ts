@@ -5,7 +5,7 @@ import { SECOND_MS, SECOND_NS } from '../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
 import { hasUsedAllRestarts } from '../swarm/cluster/replacement.ts'
 import { hasEndedUnexpectedly } from '../swarm/cluster/service-kind.ts'
-import { judgeSlot } from '../swarm/cluster/slot-condition.ts'
+import { isUnlikelyToRun, judgeSlot } from '../swarm/cluster/slot-condition.ts'
 import { hasUnfinishedUpdate, isUpdateRunning } from '../swarm/cluster/update-progress.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../swarm/rules/service-defaults.ts'
 import { formatNodeName, formatTaskName, type Task } from '../swarm/snapshot/task.ts'
@@ -24,8 +24,9 @@ import {
   type Progress,
   running,
   type WatchedOperation,
+  waitForSlotState,
 } from './progress/progress.ts'
-import { describeFailedTask, describeSlot, formatSlotState } from './progress/slot-state.ts'
+import { describeFailedTask, describeSlot } from './progress/slot-state.ts'
 import { note } from './risks/risk.ts'
 import { describeOutage } from './risks/service-risks.ts'
 
@@ -168,5 +169,5 @@ function followWaitingSlot(slot: Slot, cluster: Cluster): Progress {
   if (state === null) return converged({ kind: 'tasks-replaced', tasks: 1 })
   return judgeSlot(slot) === 'ended'
     ? failed({ kind: 'task-failed', slot: state })
-    : running(formatSlotState({ ...state, slot: 'new task' }), 0, 1)
+    : running('', 0, 1, waitForSlotState({ ...state, slot: 'new task' }, isUnlikelyToRun(slot)))
 }

@@ -2,7 +2,6 @@ import { assertNever } from '../basics/assert-never.ts'
 import { formatList } from '../basics/name-lists.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
 import { formatCount } from '../basics/text.ts'
-import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
 import { findBindings } from '../swarm/cluster/node-bindings.ts'
@@ -32,15 +31,18 @@ import type { ValueOperationDefinition } from './definition.ts'
 import { followJob, isReadingFinal } from './progress/follow-update.ts'
 import {
   converged,
+  countDown,
   describeReplicas,
   failed,
   formatReplicaProgress,
   monitorTasks,
   type Progress,
+  type ProgressWait,
   running,
   type WatchedOperation,
+  waitForSlotState,
 } from './progress/progress.ts'
-import { describeSlot, formatSlotState } from './progress/slot-state.ts'
+import { describeSlot } from './progress/slot-state.ts'
 import { danger, note, type Risk, warning } from './risks/risk.ts'
 import { formatPresentValues, parseCount } from './values/typed-value.ts'
 
@@ -240,11 +242,11 @@ function followScale({ replicas }: Scale, entry: ClusterService, watch: WatchedO
   if (slot !== null) return failed({ kind: 'task-failed', slot })
   const done = entry.kind === 'server' ? entry.running : entry.idle
   if (done < replicas || waiting.length > 0) {
-    return running(`${formatReplicaProgress(entry)}${formatReason(waiting, after)}`, done, replicas)
+    return running(formatReplicaProgress(entry), done, replicas, findWait(waiting, after))
   }
   if (first !== undefined) {
-    const text = `${formatCount(leaving.length, 'extra task')}, ${formatTaskName(first, after)} is stopping`
-    return running(text, entry.running, entry.running + leaving.length)
+    const wait: ProgressWait = { kind: 'usual', text: `${formatTaskName(first, after)} is stopping` }
+    return running(formatCount(leaving.length, 'extra task'), entry.running, entry.running + leaving.length, wait)
   }
   if (entry.kind !== 'server' || isReview) return converged(describeReplicas(entry))
   return reportMonitoring(replicas, monitorTasks(watch, settings.updateConfig.monitorMs))
@@ -252,14 +254,13 @@ function followScale({ replicas }: Scale, entry: ClusterService, watch: WatchedO
 
 const changedByOthers = (replicas: number): Progress => failed({ kind: 'replicas-changed', replicas })
 
-function formatReason(waiting: readonly Slot[], after: Cluster): string {
+function findWait(waiting: readonly Slot[], after: Cluster): ProgressWait | undefined {
   const first = waiting.find(isUnlikelyToRun) ?? waiting[0]
-  const state = first === undefined ? null : describeSlot(first, after)
-  return state === null ? '' : `, ${formatSlotState(state)}`
+  return first && waitForSlotState(describeSlot(first, after), isUnlikelyToRun(first))
 }
 
 function reportMonitoring(replicas: number, { steadySince, leftMs }: SteadyTime): Progress {
   if (replicas === 0 || leftMs <= 0) return converged({ kind: 'running', running: replicas })
-  const text = `${replicas} of ${replicas} running, ${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`
-  return { kind: 'running', text, done: replicas, total: replicas, steadySince }
+  const text = `${replicas} of ${replicas} running`
+  return { kind: 'running', text, done: replicas, total: replicas, wait: countDown(leftMs), steadySince }
 }

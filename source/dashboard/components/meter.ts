@@ -10,13 +10,14 @@ export function meterRow(typesetter: Typesetter, { share, label, look }: Meter, 
   return [...drawShareBar(typesetter, share, look, cells), span(label.padStart(width - cells), labelLook)]
 }
 
+/** The bar of a used share, which warns when it is nearly full. */
+export const drawShareBar = (typesetter: Typesetter, share: number, look: Look, cells: number): Row =>
+  drawMeterBar(typesetter, share, levelLook(share, look), cells)
+
 /** `■■■■····`. A cell is lit if the share covers at least half of it. */
-export function drawShareBar({ glyphs }: Typesetter, share: number, look: Look, cells: number): Row {
+export function drawMeterBar({ glyphs }: Typesetter, share: number, look: Look, cells: number): Row {
   const filled = Math.min(cells, Math.round(share * cells))
-  return [
-    span(glyphs.meter.full.repeat(filled), levelLook(share, look)),
-    span(glyphs.meter.empty.repeat(cells - filled), FAINT),
-  ]
+  return [span(glyphs.meter.full.repeat(filled), look), span(glyphs.meter.empty.repeat(cells - filled), FAINT)]
 }
 
 /** `share`: 1 fills the bar. `look`: of a bar that is not nearly full. */

@@ -4,7 +4,7 @@ import { isSameData } from '../../basics/objects.ts'
 import { targetKeyOf } from '../../operations/operation.ts'
 import { shortenStartError } from '../../swarm/cluster/task-end.ts'
 import { joinRows, type Row, SEPARATOR, span } from '../../text/row.ts'
-import { KEY, QUIET, STRONG } from '../../text/theme/theme.ts'
+import { KEY, QUIET } from '../../text/theme/theme.ts'
 import { BORDER_ROWS } from '../components/area.ts'
 import { useDashboardState, useWidth } from '../components/contexts.ts'
 import { Line } from '../components/line.tsx'
@@ -43,30 +43,26 @@ export function EventStrip(): ReactNode {
 }
 
 /**
- * A new result comes before the operations that are still running. The number of hidden operations always keeps its
- * room at the end.
+ * A new result comes before the operations that are still running. The number of hidden operations is at the end,
+ * unless it would cut a message.
  */
 function eventsRow(state: State, width: number): Row {
-  const { measure, fit, fitDomain, takeFitting } = typesetterOf(state)
+  const { measure, takeFitting } = typesetterOf(state)
   const entries = stripEntries(state).map(entry => entryRow(state, shortenErrors(state, entry), ' ', width))
   const results = findNewResult(state) === null ? 0 : 1
   const before = [...reminderRows(state), ...entries.slice(0, results)]
-  const [latest, ...others] = trackedOperations(state).map(operation => fitDomain(progressRow(state, operation), width))
+  const [latest, ...others] = trackedOperations(state)
   if (latest === undefined) {
     return takeFitting(orPlaceholder([...before, ...entries.slice(results)], state), SEPARATOR, width)
   }
   const roomBeside = (hidden: number) => width - measure(countRow(hidden))
-  const all = [...before, latest]
+  const all = [...before, progressRow(state, latest, roomBeside(others.length))]
   const isShown = before.length === 0 || measure(joinRows(all)) <= roomBeside(others.length)
   const hidden = others.length + (isShown ? 0 : 1)
   const room = roomBeside(hidden)
   const shown = takeFitting(isShown ? [...all, ...entries.slice(results)] : before, SEPARATOR, room)
-  if (room < MIN_MESSAGE_WIDTH) return shown
-  return [...fit(shown, Math.min(room, measure(shown))), ...countRow(hidden)]
+  return measure(shown) <= room ? [...shown, ...countRow(hidden)] : shown
 }
-
-/** Fits the start of a message. */
-const MIN_MESSAGE_WIDTH = 30
 
 const orPlaceholder = (rows: readonly Row[], state: State): readonly Row[] =>
   rows.length === 0 && state.swarm.reading !== null && findEventList(state) === null ? [[span(NO_EVENTS, QUIET)]] : rows
@@ -151,6 +147,6 @@ const NO_EVENTS = 'No new events'
 /** More than fit into any strip. */
 const MAX_ENTRIES = 12
 
-/** ` and 2 more in :operations`. */
+/** ` · 2 more in :operations`. */
 const countRow = (more: number): Row =>
-  more === 0 ? [] : [span(' '), span(`and ${more} more in `, STRONG), span(':operations', KEY)]
+  more === 0 ? [] : [SEPARATOR, span(`${more} more in `), span(':operations', KEY)]

@@ -1,5 +1,4 @@
 import { formatCount } from '../../basics/text.ts'
-import { SECOND_MS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
@@ -17,6 +16,7 @@ import type { OperationDefinition } from '../definition.ts'
 import { followJob, isReadingFinal, mayPauseBeHarmless } from '../progress/follow-update.ts'
 import {
   converged,
+  countDown,
   failed,
   formatReplicaProgress,
   monitorTasks,
@@ -60,7 +60,7 @@ function followServices(command: FollowedCommand, watch: WatchedOperation): Prog
   // The first reading may have begun before the command ended, and a task may fail soon after its start.
   const { steadySince, leftMs } = monitorTasks(watch)
   if (leftMs <= 0) return converged(describeServices(entries))
-  return { kind: 'running', text: `${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`, done, total, steadySince }
+  return { kind: 'running', text: '', done, total, wait: countDown(leftMs), steadySince }
 }
 
 /** A cron service that is scaled to 0 is not counted: it neither runs nor has completed. */

@@ -13,7 +13,7 @@ import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findExpelled, findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { type FinishedService, findNewFailure, listMovedServices } from './finished-services.ts'
-import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
+import { converged, failed, type Progress, type ProgressWait, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { describeSlot, formatSlotState } from './slot-state.ts'
@@ -42,13 +42,15 @@ export function followDrain(node: ClusterNode, { before, after }: DrainReadings)
 
   const total = countTasks(tasks, remaining)
   const done = total - waits.length
-  const report = (text: string): Progress =>
-    running(`${done} of ${formatCount(total, 'task')} ${formatMoved(tasks)}, ${text}`, done, total)
+  const report = (wait: ProgressWait): Progress =>
+    running(`${done} of ${formatCount(total, 'task')} ${formatMoved(tasks)}`, done, total, wait)
   const halts = stopped.flatMap(({ halt }) => halt ?? [])
-  if (first !== undefined && halts.length < waits.length)
-    return report(waits.length > 1 ? `${first.text} and ${waits.length - 1} more` : first.text)
+  if (first !== undefined && halts.length < waits.length) {
+    const text = waits.length > 1 ? `${first.text} and ${waits.length - 1} more` : first.text
+    return report({ kind: first.urgency === NEEDS_TIME ? 'usual' : 'trouble', text })
+  }
   const leftMs = Math.max(...moved.flatMap(service => listMonitoringLeftMs(service, { before, after })))
-  if (leftMs > 0) return report(`monitoring for ${Math.ceil(leftMs / SECOND_MS)} s`)
+  if (leftMs > 0) return report({ kind: 'countdown', text: `monitoring for ${Math.ceil(leftMs / SECOND_MS)} s` })
   return converged(halts.length === 0 ? describeDrained(tasks, node, after) : describeEmptied(node, halts))
 }
 
@@ -82,8 +84,8 @@ export function followExpelled({ node }: ClusterNode, { before, after }: Watched
   if (waiting[0] === undefined) return null
   const done = tasks.length - waiting.length
   const { state } = slotOf(waiting[0], after)?.liveTask ?? waiting[0]
-  const text = `${done} of ${formatCount(tasks.length, 'task')} moved, waiting for ${formatTaskName(waiting[0], after)} (${state})`
-  return running(text, done, tasks.length)
+  const wait: ProgressWait = { kind: 'usual', text: `waiting for ${formatTaskName(waiting[0], after)} (${state})` }
+  return running(`${done} of ${formatCount(tasks.length, 'task')} moved`, done, tasks.length, wait)
 }
 
 /** Swarm rejects an expelled task, so its slot counts as failing. Only a failure of a later task ends the wait. */

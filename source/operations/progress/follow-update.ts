@@ -10,10 +10,10 @@ import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { UpdateState } from '../../swarm/rules/update-states.ts'
 import type { Service, ServiceUpdateStatus } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
+import { converged, failed, type Progress, running, type WatchedOperation, waitForSlotState } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import { formatReplaced } from './result-detail.ts'
-import { describeSlot, formatSlotState } from './slot-state.ts'
+import { describeSlot } from './slot-state.ts'
 
 /** The update to follow. */
 type RequestedUpdate = {
@@ -198,8 +198,11 @@ function isRetried({ liveTask, tasks }: Slot, { completedAt }: ServiceUpdateStat
 const reportReplaced = ({ goal, done }: Replacement): Progress => converged({ kind: `tasks-${goal}`, tasks: done })
 
 function reportReplacing(replacement: Replacement, after: Cluster, requested: RequestedUpdate): Progress {
-  const { goal, done, total } = replacement
-  return running(formatReplaced(replacement, findBlockedSlot(replacement, after, requested), goal), done, total)
+  const { goal, done, total, open } = replacement
+  const slot = findBlockedSlot(replacement, after, requested)
+  // In a start-first update, the slot still runs while its new task has an error.
+  const isTrouble = open.some(isUnlikelyToRun) || (slot?.reason.kind === 'new-task' && slot.reason.error !== '')
+  return running(formatReplaced(replacement, null, goal), done, total, waitForSlotState(slot, isTrouble))
 }
 
 /** The number of replaced tasks, and the slot that the update waits for. */
@@ -238,6 +241,5 @@ export function followJob({ service, slots, desired }: ClusterService, after: Cl
   if (done >= desired) return converged({ kind: 'job-completed', done, desired })
   const obstacle = slots.find(isUnlikelyToRun)
   const state = obstacle === undefined ? null : describeSlot(obstacle, after)
-  const reason = state === null ? '' : `, ${formatSlotState(state)}`
-  return running(`${done} of ${desired} completed${reason}`, done, desired)
+  return running(`${done} of ${desired} completed`, done, desired, waitForSlotState(state, true))
 }

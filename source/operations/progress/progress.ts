@@ -1,8 +1,11 @@
 import type { Integer } from '../../basics/exact-json.ts'
 import { formatCount } from '../../basics/text.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { countDownSteady, STEADY_MS, type SteadyTime } from '../../swarm/cluster/stability.ts'
+import type { SlotState } from './recorded-fields.ts'
 import { formatResultDetail, type ResultDetail } from './result-detail.ts'
+import { formatSlotState } from './slot-state.ts'
 
 /**
  * The progress of an accepted operation. `done` and `total` count tasks; they are 0 and 1 for a single change.
@@ -14,12 +17,22 @@ export type Progress =
       readonly text: string
       readonly done: number
       readonly total: number
+      readonly wait?: ProgressWait
       readonly steadySince?: number
     }
   | { readonly kind: 'converged'; readonly detail: ResultDetail }
   | { readonly kind: 'failed'; readonly detail: ResultDetail }
 
-export const running = (text: string, done: number, total: number): Progress => ({ kind: 'running', text, done, total })
+/** The thing that an operation waits for. `trouble` will probably not end by itself, and `countdown` has the time left. */
+export type ProgressWait = { readonly kind: 'usual' | 'countdown' | 'trouble'; readonly text: string }
+
+export const running = (text: string, done: number, total: number, wait?: ProgressWait): Progress => ({
+  kind: 'running',
+  text,
+  done,
+  total,
+  ...(wait && { wait }),
+})
 export const converged = (detail: ResultDetail): Progress => ({ kind: 'converged', detail })
 export const failed = (detail: ResultDetail): Progress => ({ kind: 'failed', detail })
 
@@ -28,7 +41,18 @@ export const AWAITING_READING = running('accepted, waiting for new data', 0, 1)
 
 /** Contains names and errors from the cluster: untrusted text. */
 export const formatProgress = (progress: Progress): string =>
-  progress.kind === 'running' ? progress.text : formatResultDetail(progress.detail)
+  progress.kind === 'running'
+    ? [progress.text, progress.wait?.text].filter(Boolean).join(', ')
+    : formatResultDetail(progress.detail)
+
+export const countDown = (leftMs: number): ProgressWait => ({
+  kind: 'countdown',
+  text: `${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`,
+})
+
+/** `undefined` for a slot that runs. */
+export const waitForSlotState = (state: SlotState | null, isTrouble: boolean): ProgressWait | undefined =>
+  state === null ? undefined : { kind: isTrouble ? 'trouble' : 'usual', text: formatSlotState(state) }
 
 /** `2 of 3 running`, or `0 of 1 task completed` for a service that is not meant to keep running. */
 export const formatReplicaProgress = ({ kind, running, idle, desired }: ClusterService): string =>

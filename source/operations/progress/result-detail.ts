@@ -48,7 +48,9 @@ export const RESULT_DETAILS = {
       ? `${formatCount(completed, 'service')} completed`
       : `${formatCount(running, 'service')} ${running === 1 ? 'runs' : 'run'} as planned, ${completed} completed`,
   ),
-  'node-drained': detail({ moved: 'count', places: 'places', stopped: 'count', jobs: 'count' }, formatDrained),
+  'node-drained': detail({ moved: 'count', places: 'places', stopped: 'count', jobs: 'count' }, drained =>
+    formatDrained(drained),
+  ),
   /** A drain is over, but services lack tasks. `down`: all of them. `short`: some of them. */
   'node-emptied': detail(
     { node: 'node', down: 'services', short: 'services', failing: 'services' },
@@ -182,6 +184,17 @@ export function formatResultDetail(detail: ResultDetail): string {
   return format(detail)
 }
 
+/** Shorter texts for a line that lacks room, the longest first. Each leaves out whole parts. */
+export function listShortResults(detail: ResultDetail): readonly string[] {
+  if (detail.kind === 'managers') {
+    const { reachable, members, canLose } = toleranceOf(detail.members, detail.reachable)
+    return canLose < 0 ? [] : [`${reachable} of ${members} managers reachable, can lose ${canLose}`]
+  }
+  if (detail.kind !== 'node-drained' || detail.moved === 0) return []
+  const nodes = formatCount(detail.places.length, 'node')
+  return [formatDrained(detail, nodes), formatDrained({ ...detail, stopped: 0 }, nodes)]
+}
+
 /** `web: replaced by another update`. Leaves out the name if the sentence has it. */
 export function formatNamedDetail(name: string | null, detail: ResultDetail): string {
   const text = formatResultDetail(detail)
@@ -211,18 +224,21 @@ export const formatHaltedServices = ({ down, short, failing }: HaltedServices): 
   ...formatClause(short, 'runs with fewer tasks', 'run with fewer tasks'),
 ]
 
-function formatDrained({
-  moved,
-  places,
-  stopped,
-  jobs,
-}: {
-  readonly moved: number
-  readonly places: RecordedTypes['places']
-  readonly stopped: number
-  readonly jobs: number
-}): string {
-  const nowOn = places.length > 0 ? `, now on ${formatNameCounts(places)}` : ''
+function formatDrained(
+  {
+    moved,
+    places,
+    stopped,
+    jobs,
+  }: {
+    readonly moved: number
+    readonly places: RecordedTypes['places']
+    readonly stopped: number
+    readonly jobs: number
+  },
+  nodes: string = formatNameCounts(places),
+): string {
+  const nowOn = places.length > 0 ? `, now on ${nodes}` : ''
   const parts = [
     ...(moved > 0 ? [`${formatCount(moved, 'task')} moved${nowOn}`] : []),
     ...(stopped > 0 ? [`${formatCount(stopped, 'task')} stopped`] : []),

@@ -62,7 +62,7 @@ describe('the event strip', () => {
   test('shows the latest running operation and the number of the others', () => {
     const app = appWith(wellReading)
     setRunning(app, 'api', 'db')
-    assert.equal(readLastLine(app), 'change image db ▕███·······▏ 1 of 4 tasks replaced … and 1 more in :operations')
+    assert.equal(readLastLine(app), 'change image db ■■■······· 1 of 4 tasks replaced · 0 s · 1 more in :operations')
   })
 
   test('shows a new result and the number of running operations until a key is pressed', () => {
@@ -70,8 +70,11 @@ describe('the event strip', () => {
     setRunning(app, 'api', 'db')
     const result = { kind: 'failed', detail: { kind: 'text', text: 'update paused due to failure' } } as const
     app.state = addToJournal(app.state, [{ kind: 'operation', operation: changeImage('web'), command: '', result }])
-    assert.equal(readLastLine(app), '12:00:00 change image web failed: update paused due… and 2 more in :operations')
+    assert.equal(readLastLine(app), '12:00:00 change image web failed: update paused due to failure')
+    app.happen({ kind: 'resized', columns: 90, rows: 24 })
+    assert.match(readLastLine(app), /paused due to failure · 2 more in :operations$/)
+    app.happen({ kind: 'resized', columns: 80, rows: 24 })
     app.press('down')
-    assert.equal(readLastLine(app), 'change image db ▕███·······▏ 1 of 4 tasks replaced … and 1 more in :operations')
+    assert.equal(readLastLine(app), 'change image db ■■■······· 1 of 4 tasks replaced · 0 s · 1 more in :operations')
   })
 })

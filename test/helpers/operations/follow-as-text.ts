@@ -32,5 +32,8 @@ export function followAsText(
     elapsedMs,
     ...(previous?.kind === 'running' && { previous }),
   })
-  return progress.kind === 'running' ? progress : { kind: progress.kind, text: formatProgress(progress) }
+  const text = formatProgress(progress)
+  if (progress.kind !== 'running') return { kind: progress.kind, text }
+  const { wait: _, ...rest } = progress
+  return { ...rest, text }
 }

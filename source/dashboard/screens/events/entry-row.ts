@@ -1,5 +1,6 @@
 import { splitOffCause } from '../../../operations/consequences/consequence.ts'
 import { formatOperation } from '../../../operations/operation.ts'
+import { formatResultDetail, listShortResults } from '../../../operations/progress/result-detail.ts'
 import { type Row, span } from '../../../text/row.ts'
 import { QUIET, weightLook } from '../../../text/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
@@ -25,6 +26,12 @@ export function entryRow(state: State, entry: JournalEntry, gap: string, width: 
     const uncounted = repeated && { ...entry, repeated: { ...repeated, times: 0 } }
     const [effect, cause] = splitOffCause(uncounted && measure(text) > room ? describeEntry(uncounted).text : text)
     return [time, ...fitDomain([span(effect, look), span(cause)], room)]
+  }
+  if (entry.kind === 'operation' && entry.result.kind === 'converged') {
+    const { detail } = entry.result
+    const shorter = listShortResults(detail).map(short => text.replace(formatResultDetail(detail), () => short))
+    const rows = [text, ...shorter].map(one => fitDomain([span(one, look)], room))
+    return [time, ...(rows.find(row => measure(row) <= room) ?? rows.at(-1) ?? [])]
   }
   if (entry.kind !== 'operation' || entry.result.kind !== 'asked') return [time, ...fitDomain([span(text, look)], room)]
   const command = toPrintable(text)

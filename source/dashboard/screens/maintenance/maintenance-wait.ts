@@ -1,11 +1,12 @@
 import { isCheckSkippable } from '../../../operations/maintenance/apply-command.ts'
+import { formatProgress } from '../../../operations/progress/progress.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { State } from '../../state/state.ts'
 
 /** The reason for waiting; `''` if the maintenance waits for the user. */
 export function describeWait(state: State, run: MaintenanceRun): string {
   const running = state.swarm.operations.running.find(({ id }) => id === run.operation?.id)
-  return running?.progress.kind === 'running' ? running.progress.text : run.waitReason
+  return running?.progress.kind === 'running' ? formatProgress(running.progress) : run.waitReason
 }
 
 /** Whether the engine has accepted the current operation, and its result is not known yet. */

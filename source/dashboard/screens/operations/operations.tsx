@@ -23,7 +23,7 @@ import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
-import { formatProgressBar } from './progress-row.ts'
+import { drawProgressMeter, formatStepNumber } from './progress-row.ts'
 import { formatTrackedProgress, type TrackedOperation, trackedOperations } from './tracked-operations.ts'
 
 /** A running or finished operation. */
@@ -81,7 +81,7 @@ export const OPERATIONS_PANEL: PanelDefinition<OperationRow, 'operations'> = {
       name: 'bar',
       rank: 3,
       isOptional: true,
-      cell: ({ tracked }, { state }) => span(tracked === null ? '' : formatProgressBar(state, tracked)),
+      cell: ({ tracked }, { state }) => (tracked === null ? [] : drawProgressMeter(state, tracked)),
     },
     {
       name: 'text',
@@ -140,17 +140,14 @@ function createTrackedRow(tracked: TrackedOperation): OperationRow {
     name,
     state: sequence?.phase === 'stopping' ? 'stopping' : 'running',
     text:
-      sequence === null ? formatTrackedProgress(tracked) : `${formatStep(tracked)}${formatTrackedProgress(tracked)}`,
+      sequence === null
+        ? formatTrackedProgress(tracked)
+        : `${formatStepNumber(tracked)}: ${formatTrackedProgress(tracked)}`,
     command: running?.command ?? '',
     at: null,
     tracked,
     operation: running?.operation ?? null,
   }
-}
-
-function formatStep({ sequence }: TrackedOperation): string {
-  const of = sequence?.sequence.operations.length ?? 0
-  return `step ${Math.min((sequence?.operationIndex ?? 0) + 1, of)}/${of}: `
 }
 
 function createEndedRows(entry: JournalEntry): readonly OperationRow[] {

@@ -41,14 +41,14 @@ const trackSequence = (sequence: RunningSequence, running: readonly RunningOpera
   sequence,
 })
 
-/** The progress of the running operation. Between two operations, the reason why the next one waits. */
-export function formatTrackedProgress({ running, sequence }: TrackedOperation): string {
-  const progress = running === null ? '' : formatProgress(running.progress)
+/** The progress of the running operation, or a shorter text for it. Between two operations, why the next one waits. */
+export function formatTrackedProgress({ running, sequence }: TrackedOperation, shortText?: string): string {
+  const progress = shortText ?? (running === null ? '' : formatProgress(running.progress))
   if (sequence === null) return progress
   const step =
     running === null
       ? (sequence.waitReason ?? 'sending the next step')
-      : `${formatStep(running.operation, sequence)}: ${progress}`
+      : [formatStep(running.operation, sequence), progress].filter(Boolean).join(': ')
   return sequence.phase === 'stopping' ? `stopping after this: ${step}` : step
 }
 

@@ -64,7 +64,7 @@ test('f on a stack updates its servers in a sequence, whose title counts them', 
   await program.press('5 down f')
   assert.match(program.screen(), /Force update 4 services\?.*In this order: billing_api, billing_invoice-worker,/s)
   await program.press('y')
-  assert.match(program.screen(), /force update 4 services step 1\/4 \S+ billing_api: 0 of 3/)
+  assert.match(program.screen(), /force update 4 services · step 1\/4 \S+ billing_api: 0 of 3/)
   await program.pass(200_000)
   assert.match(program.screen(), /force update 4 services: done/)
 })

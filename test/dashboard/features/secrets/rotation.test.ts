@@ -16,7 +16,7 @@ describe('a rotation', () => {
     assert.match(screen(), /Create cert_v2: 13 bytes.*Update api.*Update web.*Update worker.*"name: cert_v2"/s)
     assert.deepEqual(contents(), { cert: 'first' })
     session.press('y').pass(3)
-    assert.match(screen(), /rotate cert step 2\/4/)
+    assert.match(screen(), /rotate cert · step 2\/4/)
     session.passUntil(
       'the end',
       () => app.notice !== '',
