@@ -82,7 +82,7 @@ function Frame(): ReactNode {
       </Box>
       {!isFullScreen && <EventStrip />}
       {state.past !== null && <PastBar past={state.past} />}
-      {prompt === null ? <KeyBar /> : <PromptLine prompt={prompt} />}
+      {prompt === null ? <KeyBar /> : !isFormPrompt(prompt) && <PromptLine prompt={prompt} />}
     </>
   )
 }
@@ -94,28 +94,33 @@ function BodyWithHelp({ body }: { readonly body: Area }): ReactNode {
   const hasRoom = body.height - BORDER_ROWS - lines.length > BORDER_ROWS
   return (
     <>
-      {isMenu && hasRoom && state.swarm.reading !== null && <Screen body={body} />}
+      {isMenu && hasRoom && state.swarm.reading !== null && <Screen body={body} hasCard />}
       <Help body={body} />
     </>
   )
 }
 
-/** The screen, and over it the cards. The last card receives the keys. */
+/** The screen, and over it the card that receives the keys. */
 function Body({ body }: { readonly body: Area }): ReactNode {
   const state = useDashboardState()
-  const { prompt } = state.ui.navigation
-  const { question } = state.swarm.operations
   const hasScreen = state.swarm.reading !== null || currentView(state).screen.kind === 'contexts'
-  const recovery = visibleRecoveryCard(state)
-  if (!hasScreen && recovery === null && question === null && !isFormPrompt(prompt)) return <NoDataCard body={body} />
+  const card = drawFrontCard(state, body)
+  if (!hasScreen) return card ?? <NoDataCard body={body} />
   return (
     <>
-      {hasScreen && <Screen body={body} />}
-      {recovery !== null && <RecoveryCard body={body} content={recovery} />}
-      {isFormPrompt(prompt) && <FormCard body={body} prompt={prompt} definition={findFormDefinition(prompt)} />}
-      {question !== null && <QuestionCard body={body} openQuestion={question} />}
+      <Screen body={body} hasCard={card !== null} />
+      {card}
     </>
   )
+}
+
+function drawFrontCard(state: State, body: Area): ReactNode {
+  const { prompt } = state.ui.navigation
+  const { question } = state.swarm.operations
+  if (question !== null) return <QuestionCard body={body} openQuestion={question} />
+  if (isFormPrompt(prompt)) return <FormCard body={body} prompt={prompt} definition={findFormDefinition(prompt)} />
+  const recovery = visibleRecoveryCard(state)
+  return recovery === null ? null : <RecoveryCard body={body} content={recovery} />
 }
 
 function TooSmall({ size }: { readonly size: TerminalSize }): ReactNode {

@@ -10,8 +10,9 @@ import type { Style } from './theme/themes.ts'
 export function paintRow(row: Row, palette: Palette): string {
   let painted = ''
   let open = NO_STYLE
+  const isColourful = palette.depth > 1 && !palette.isFaded && !palette.isFaint
   for (const { text, look } of row) {
-    const hasOwnColours = look.ownColours !== undefined && palette.depth > 1 && !palette.isFaded
+    const hasOwnColours = look.ownColours !== undefined && isColourful
     const wanted = findStyle(palette, look)
     painted +=
       changeCodes(open, wanted) + (hasOwnColours ? `${sequenceOf(look.ownColours)}${text}${sequenceOf(0)}` : text)

@@ -1,27 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { readCells } from '../../source/dashboard/terminal/styled-cells.ts'
-import { paintRow } from '../../source/text/paint.ts'
-import { span } from '../../source/text/row.ts'
-import { THEMES } from '../../source/text/theme/themes.ts'
-import { frameOf } from '../helpers/rendering/frame.tsx'
 import { readPanel, readRows } from '../helpers/rendering/read-panels.ts'
-import { type RunningDashboard, startDashboard } from '../helpers/start-dashboard.ts'
-
-const ROLE_BY_STYLE = new Map(
-  Object.keys(THEMES.safe)
-    .toReversed()
-    .map(role => [readCells(paintRow([span('x', { role })], { theme: 'safe', depth: 256 })).styles[0], role]),
-)
-
-/** The roles of the groups of a pattern, in the first line that matches it. */
-function readRoles({ state }: RunningDashboard, pattern: RegExp): readonly string[] {
-  const lines = frameOf(state(), { depth: 256 }).split('\n').map(readCells)
-  const line = lines.find(({ text }) => pattern.test(text))
-  assert.ok(line, `No line matches ${pattern}:\n${lines.map(({ text }) => text).join('\n')}`)
-  const [, ...groups] = new RegExp(pattern, 'd').exec(line.text).indices
-  return groups.map(([column]) => ROLE_BY_STYLE.get(line.styles[column]))
-}
+import { readRoles } from '../helpers/rendering/read-roles.ts'
+import { startDashboard } from '../helpers/start-dashboard.ts'
 
 test('a slot without an event is quiet beside one that has failed, and an update has the colour of a start', async t => {
   const dashboard = await startDashboard(t, 'quiet-day')

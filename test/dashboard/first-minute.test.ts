@@ -22,9 +22,9 @@ for (const second of [0, 12, 18]) {
     for (const [keys, text] of [
       [
         'd',
-        /^Drain node1\?\nMoves .*\nStops 1 global task.*\nnode1 stays a manager\. M prepares it for a reboot\.\n\$/,
+        /^Drain node1\?\nMoves .*\nStops 1 global task.*\nnode1 stays a manager\. M prepares it for a reboot\.\n\n\$/,
       ],
-      ['p enter', /^Promote node4 .*\n.*No tasks are affected\n4 managers are no safer than 3/],
+      ['p enter', /^Promote node4 .*\nManagers .*\nNo tasks are affected\n4 managers are no safer than 3/],
       ['f', /^Force update checkout\?\nReplaces 4 tasks/],
     ]) {
       await dashboard.press(keys)

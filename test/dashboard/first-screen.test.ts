@@ -100,16 +100,16 @@ describe('the summary of a drain', () => {
   test('names the services, and a global one as usual', async t => {
     const [moves, stops = ''] = await readSummary(t, 'quiet-day', 'node1')
     assert.equal(moves, 'Moves 2 tasks: checkout, storefront')
-    assert.match(stops, /^Stops 1 global task, as usual: edge-proxy · Takes about \d+ s$/)
+    assert.equal(stops, 'Stops 1 global task, as usual')
   })
 
   test('does not call the loss of a task usual', async t => {
     assert.match((await readSummary(t, 'quiet-day', 'node4')).join(' '), /Stops 1 task: orders-db/)
   })
 
-  test('has fewer names if two lines do not fit them, and keeps its time', async t => {
-    const text = (await readSummary(t, 'real-stacks', 'prod-app-fsn1-01')).join(' ')
-    assert.match(text, /^Moves \d+ tasks: \S+.* and \d+ more.* Stops \d global tasks, as usual.* Takes about \d+ \w+$/)
+  test('has fewer names if a row does not fit them', async t => {
+    const [moves] = await readSummary(t, 'real-stacks', 'prod-app-fsn1-01')
+    assert.match(moves, /^Moves \d+ tasks: \S+.* and \d+ more$/)
   })
 })
 

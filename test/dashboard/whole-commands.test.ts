@@ -80,7 +80,8 @@ test('a question shows the number of commands that do not fit', () => {
     [24, 3],
   ] as const) {
     const state = stateOf({ columns: 60, rows, reading })
-    const openQuestion = askedOf({ ...question, commands }, NOW - 1000, { hasDetails: true })
+    const rejectedKey = { kind: 'other', key: 'home' }
+    const openQuestion = askedOf({ ...question, commands }, NOW - 1000, { hasDetails: true, rejectedKey })
     const frame = frameOf(withSwarm(state, { operations: { ...state.swarm.operations, question: openQuestion } }))
     assert.equal(listCommands(frame).length, shown, frame)
     assert.match(frame, new RegExp(`and ${commands.length - shown} more`))

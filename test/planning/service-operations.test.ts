@@ -176,7 +176,7 @@ test('a plan contains the rollback of a failed update, even if another status fo
     defaults: { images: { bad: BEHAVIOURS.images.bad } },
   })
   assert.equal(plan.updates[0]?.state, 'rollback_completed')
-  assert.match(explain(plan)[0] ?? '', /^api: replaces 1 or 2 tasks, .*; its update fails and is rolled back/)
+  assert.match(explain(plan)[0] ?? '', /^api \(1 or 2 tasks\): its update fails and is rolled back/)
 })
 
 test('if any task may be replaced, the plan has the nodes of all of them', () => {
@@ -194,16 +194,15 @@ test('an image that fails after some seconds: the number of replaced tasks is ra
   const swarm = swarmWith({ replicas: 4, update })
   const bad = { ...QUICK.redis, exit: { chance: 1, afterMs: [0, 3_000], code: 1 } } as const
   const plan = rehearseOn(swarm, [changeImage(swarm, 'api', 'bad:2')], { defaults: { images: { bad } } })
-  assert.match(
-    explain(plan)[0] ?? '',
-    /^api: replaces 1 to \d tasks, each on one of node1, node2 and node3; its update fails/,
-  )
+  assert.match(explain(plan)[0] ?? '', /^api \(1 to \d tasks\): its update fails.* → any of 3 nodes$/)
 })
 
 test('an image that fails, and the update continues: no task runs afterwards', () => {
   const swarm = swarmWith({ replicas: 2, update: { Parallelism: 1, FailureAction: 'continue' } })
   const plan = rehearseOn(swarm, [changeImage(swarm, 'api', 'bad:2')], { defaults: BEHAVIOURS })
-  assert.deepEqual(explain(plan), ['api: replaces 2 tasks, and the new tasks keep failing; 0 of 2 running afterwards'])
+  assert.deepEqual(explain(plan), [
+    'api (2 tasks): 0 of 2 running afterwards; the new task keeps failing → any of 3 nodes',
+  ])
 })
 
 test('an image that does not exist, with start-first: the old tasks stay', () => {
@@ -273,18 +272,18 @@ describe('a service whose tasks keep failing', () => {
     swarm.pass(60_000)
     assert.match(
       explain(rehearseOn(swarm, [rollBack(swarm, 'loop')]))[0] ?? '',
-      /^loop: replaces 2 tasks,? .*on .* \(failing now\)/,
+      /^loop \(2 tasks\): is replaced \(failing now\) → /,
     )
   })
 
   test('gets new tasks by a forced update, another image or a drain', () => {
     const swarm = failingSwarm()
     assert.deepEqual(explain(rehearseOn(swarm, [forceUpdate(swarm, 'loop')])), [
-      'loop: replaces 2 tasks, which keep failing',
+      'loop (2 tasks): is replaced, and keeps failing → node2, node3',
     ])
     assert.match(
       explain(rehearseOn(swarm, [changeImage(swarm, 'loop', 'redis:8')]))[0] ?? '',
-      /^loop: replaces 2 tasks,? .*on .* \(failing now\)/,
+      /^loop \(2 tasks\): is replaced \(failing now\) → /,
     )
     const drained = swarm.tasks('loop').find(({ DesiredState }) => DesiredState !== 'shutdown')
     const name = swarm.nodes().find(({ ID }) => ID === drained?.NodeID)?.Description?.Hostname ?? ''
@@ -294,7 +293,7 @@ describe('a service whose tasks keep failing', () => {
   test('can be scaled and removed', () => {
     const swarm = failingSwarm()
     assert.deepEqual(explain(rehearseOn(swarm, [scale(swarm, 'loop', 3)])), [
-      'Starts loop.3, which keeps failing; 0 of 3 running afterwards',
+      'loop.3: 0 of 3 running afterwards; starts, and keeps failing → node2, node3',
     ])
     assert.deepEqual(formatEffects(rehearseOn(swarm, [scale(swarm, 'loop', 0)])), ['loop.1 ends', 'loop.2 ends'])
     const remove = { kind: 'remove-service', name: 'loop', serviceId: serviceIdIn(swarm, 'loop') } as const
@@ -318,7 +317,7 @@ describe('an update that paused because its first task failed', () => {
     const { swarm, failing } = pausedSwarm()
     const plan = rehearseOn(swarm, [rollBack(swarm, 'api')], { defaults: BEHAVIOURS })
     assert.deepEqual(formatEffects(plan), [`${failing} moves`])
-    assert.match(explain(plan)[0] ?? '', new RegExp(`^Replaces ${failing} on .* \\(failing now\\)`))
+    assert.match(explain(plan)[0] ?? '', new RegExp(`^${failing}: is replaced \\(failing now\\)`))
   })
 
   test('a resumed update fails again', () => {
@@ -336,7 +335,7 @@ describe('an update that paused because its first task failed', () => {
 test('pending tasks are still pending after a forced update', () => {
   const swarm = swarmWith({ replicas: 2, constraints: ['node.labels.gpu==yes'] })
   assert.deepEqual(explain(rehearseOn(swarm, [forceUpdate(swarm, 'api')], { defaults: BEHAVIOURS })), [
-    'api: 2 tasks are still pending: no node meets node.labels.gpu==yes; its update waits for a suitable node',
+    'api (2 tasks): its update waits for a suitable node; is still pending: no node meets node.labels.gpu==yes',
   ])
 })
 
@@ -365,7 +364,7 @@ test('scaling up starts tasks on the nodes with the fewest, and the rest stays p
     plan.pendingTasks.map(({ reason, possibleTasks }) => [reason, possibleTasks.length]),
     [['no suitable node (insufficient resources on 3 nodes)', 3]],
   )
-  assert.match(explain(plan)[0] ?? '', /; 3 of 4 running afterwards$/)
+  assert.match(explain(plan)[0] ?? '', /: 3 of 4 running afterwards; stays pending/)
 })
 
 test('scaling down ends tasks without a gap', () => {

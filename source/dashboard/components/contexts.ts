@@ -17,6 +17,9 @@ export const WidthContext = createContext(80)
 
 export const useWidth = (): number => use(WidthContext)
 
+/** Whether a card lies over the screen and has the keys. */
+export const BehindCardContext = createContext(false)
+
 /** For screens, the parts of the frame and cards. The components of this folder receive their data as props. */
 export const StateContext = createContext<State | null>(null)
 

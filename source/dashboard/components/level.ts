@@ -1,12 +1,9 @@
 import { type Consequence, colourOf, splitOffCause } from '../../operations/consequences/consequence.ts'
 import { SWARM } from '../../operations/risks/risk.ts'
 import type { RiskColour } from '../../operations/risks/risk-kinds.ts'
-import type { Severity } from '../../swarm/doctor/finding.ts'
 import type { Prose } from '../../text/passage.ts'
 import { type Row, type Span, span } from '../../text/row.ts'
-import { DANGER, type Look, PLAIN, QUIET, WARNING } from '../../text/theme/theme.ts'
-
-export const SEVERITY_LOOKS: Readonly<Record<Severity, Look>> = { critical: DANGER, degraded: WARNING, advice: QUIET }
+import { DANGER, type Look, PLAIN, WARNING } from '../../text/theme/theme.ts'
 
 /** The symbol that shows the level of a trouble without its colour. */
 export const levelSign = ({ role }: Look): string => (role === 'danger' ? '✗' : role === 'warning' ? '▲' : '·')

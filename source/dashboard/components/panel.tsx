@@ -1,12 +1,12 @@
 import { Box } from 'ink'
-import type { ReactNode } from 'react'
+import { type ReactNode, use } from 'react'
 import { cutRows } from '../../text/command.ts'
 import type { Passage } from '../../text/passage.ts'
 import { addMargins, joinRows, type Row, type Span, span, toRow } from '../../text/row.ts'
 import type { BoxStyle } from '../../text/theme/glyphs.ts'
 import { borderLook, DANGER, QUIET, styleOf, titleLook } from '../../text/theme/theme.ts'
 import { BORDER_COLUMNS, BORDER_ROWS } from './area.ts'
-import { useGlyphs, usePalette, useTypesetter, useWidth, WidthContext } from './contexts.ts'
+import { BehindCardContext, useGlyphs, usePalette, useTypesetter, useWidth, WidthContext } from './contexts.ts'
 import { toBorderProps } from './ink-style.ts'
 import { Line, Lines } from './line.tsx'
 
@@ -35,8 +35,9 @@ type PanelProps = {
 
 /** A box with a title in its border. Children that do not fit are cut off at the bottom. */
 export function Panel({ footer = [], caption = [], height, ...props }: PanelProps): ReactNode {
-  const { width, maxHeight = height, isFocused = false, isAlarming = false, isCard = false, children } = props
+  const { width, maxHeight = height, isAlarming = false, isCard = false, children } = props
   const palette = usePalette()
+  const isFocused = useShownFocus(props.isFocused)
   const border = useBorder(isFocused, isAlarming || isCard)
   const innerWidth = width - BORDER_COLUMNS
   if (maxHeight !== undefined && maxHeight <= 0) return null
@@ -51,7 +52,7 @@ export function Panel({ footer = [], caption = [], height, ...props }: PanelProp
         {...toBorderProps(border, isAlarming ? DANGER : borderLook(isFocused), palette)}
       >
         <WidthContext value={innerWidth}>
-          <Heading {...props} />
+          <Heading {...props} isFocused={isFocused} />
           {caption.length > 0 && (
             <Box position="absolute" bottom={-1} left={1}>
               <Line>{caption}</Line>
@@ -71,6 +72,9 @@ export function Panel({ footer = [], caption = [], height, ...props }: PanelProp
   )
 }
 
+/** A panel behind a card does not show its focus, because two bright frames would compete. */
+const useShownFocus = (isFocused = false): boolean => !use(BehindCardContext) && isFocused
+
 /** The focus has a heavy border only where it has no colour. */
 function useBorder(isFocused: boolean, isHeavy = false): BoxStyle {
   const { border, heavyBorder } = useGlyphs()
@@ -79,7 +83,10 @@ function useBorder(isFocused: boolean, isHeavy = false): BoxStyle {
 }
 
 /** One cell of the lower border, for a caption that continues it. */
-export const useBorderLine = (isFocused: boolean): Span => span(useBorder(isFocused).bottom, borderLook(isFocused))
+export function useBorderLine(hasFocus: boolean): Span {
+  const isFocused = useShownFocus(hasFocus)
+  return span(useBorder(isFocused).bottom, borderLook(isFocused))
+}
 
 /** Lies over the upper border. */
 function Heading({ title, note = '', position = '', isFocused = false }: PanelProps): ReactNode {

@@ -62,7 +62,7 @@ export function connect(options: {
     hasHistory = true,
     startPlanWorker = startWorker,
   } = options
-  const { intervalMs, isReadOnly, preferences, record, nodeRules, work } = options.options
+  const { intervalMs, isReadOnly, preferences, record, nodeRules, work, frameLimits } = options.options
   const { logic, view, bindings, terminal, columns, rows } = ui
   const engines = openEngines(
     source,
@@ -74,6 +74,7 @@ export function connect(options: {
     isReadOnly,
     hasHistory,
     showsEarlyReading: terminal !== NO_TERMINAL,
+    isOutputLimited: frameLimits.bytesPerSecond !== null,
     stateFolder: join(process.env.XDG_STATE_HOME || join(homedir(), '.local', 'state'), 'swarmtop'),
     homeFolder: homedir(),
     operator: getOperatorName(process.env),

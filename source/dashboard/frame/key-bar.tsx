@@ -54,7 +54,7 @@ export function noticeRow(notice: Notice): Row {
   return [notice.weight === 'info' ? span(notice.text, look) : drawLevel(look, notice.text)]
 }
 
-/** The keys of the top layer: the help, the recovery card or the screen. A question has its keys in its card. */
+/** The keys of the top layer: the help or the screen. Cards have their own keys, which the bar does not repeat. */
 function UsefulKeys(): ReactNode {
   const state = useDashboardState()
   if (state.swarm.operations.question !== null) return null
@@ -65,7 +65,7 @@ function UsefulKeys(): ReactNode {
   if (visibleRecoveryCard(state) === null)
     return <Keys keys={listBarKeys(state, state.ui.size.columns - MIN_RIGHT_WIDTH)} back={listBackKey(state)} />
   const keys: readonly KeyHint[] = state.past === null ? [['Ctrl+C', 'quit']] : listPastKeys(state)
-  return <Keys keys={keys.map(toBarKey)} back={[['Esc', 'close']]} />
+  return <Keys keys={keys.map(toBarKey)} back={[]} />
 }
 
 /**

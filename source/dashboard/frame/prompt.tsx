@@ -3,29 +3,20 @@ import type { ReactNode } from 'react'
 import { joinRows, type Row, span } from '../../text/row.ts'
 import { KEY, type Look, PLAIN, QUIET, STRONG } from '../../text/theme/theme.ts'
 import { useDashboardState, usePalette, useTypesetter, useWidth } from '../components/contexts.ts'
-import { KeyHints } from '../components/key-hints.tsx'
 import { Line } from '../components/line.tsx'
-import { isFormPrompt } from '../features/forms/form.ts'
-import { listFormKeys } from '../features/forms/form-keys.ts'
 import { valueHint, valuePromptLabel } from '../features/operations/value-text.ts'
 import { filterHint } from '../input/complete-prompt.ts'
-import { findFormDefinition } from '../input/forms.ts'
 import { caretOf, ghostText, listCompletions } from '../input/prompt.ts'
 import { resolveCommandLine } from '../input/run-command.ts'
 import type { Prompt, State } from '../state/state.ts'
 import { typesetterOf } from '../state/typesetting.ts'
 import { LastLine } from './key-bar.tsx'
 
-/** Takes the place of the key bar. The fields of a form are in its card, so this line has the keys. */
+/** Takes the place of the key bar. */
 export function PromptLine({ prompt }: { readonly prompt: Prompt }): ReactNode {
-  const state = useDashboardState()
   return (
     <LastLine>
-      {isFormPrompt(prompt) ? (
-        <KeyHints hints={listFormKeys(state, prompt, findFormDefinition(prompt))} />
-      ) : (
-        <TypedText prompt={prompt} />
-      )}
+      <TypedText prompt={prompt} />
     </LastLine>
   )
 }

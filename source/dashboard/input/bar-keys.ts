@@ -113,11 +113,13 @@ const toKeyHint = (state: State, binding: KeyBinding, key = binding.keys[0] ?? '
   actionOf(binding).formatBarLabel?.(state) ?? binding.barLabel ?? '',
 ]
 
-/** Esc, if it leads somewhere. */
-export const listBackKey = (state: State): readonly KeyHint[] =>
-  state.settings.bindings
+/** Esc, if it leads somewhere. A proposed maintenance has it among its own keys. */
+export function listBackKey(state: State): readonly KeyHint[] {
+  if (currentView(state).screen.kind === 'maintenance' && state.swarm.maintenance.run?.phase === 'proposed') return []
+  return state.settings.bindings
     .filter(binding => binding.name === 'back' && binding.keys.length > 0 && isUseful(state, binding))
     .map(binding => toKeyHint(state, binding))
+}
 
 /** The right side of the bar. It has the same width on every screen, so that no key in it moves. */
 export function listFixedKeys(state: State): readonly KeyHint[] {

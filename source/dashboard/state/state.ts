@@ -106,6 +106,8 @@ export type Settings = ConnectionSettings & {
   readonly hasHistory?: boolean
   /** Whether a large swarm is shown before its tasks are read. Default: no. */
   readonly showsEarlyReading?: boolean
+  /** Whether the user has limited the bytes that are sent to the terminal. Default: no. */
+  readonly isOutputLimited?: boolean
   /** The default folder for saved files. Omitted if nothing can be saved. */
   readonly stateFolder?: string
   /** Replaces `~` in the names of files. */

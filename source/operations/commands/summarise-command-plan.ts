@@ -1,7 +1,7 @@
 import { formatList, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
-import { type Consequence, info } from '../consequences/consequence.ts'
+import { type Consequence, info, toDurationLine } from '../consequences/consequence.ts'
 import { formatTolerance } from '../consequences/tolerance.ts'
 import { isConfirmedByNodes } from '../risks/inventory-risks.ts'
 import { createClauseRisk, danger, type Risk, SWARM, warning } from '../risks/risk.ts'
@@ -23,7 +23,7 @@ export function summariseCommandEffects(plan: CommandPlan): readonly Consequence
     ...explainChange('Affects tasks of', objects, object => object.change === 'unchanged' && isAffected(object)),
     ...explainRestarts(objects),
   ]
-  return [...(explainOnlyEntry(entries) ?? effects), ...explainCommandDuration(plan).map(info)]
+  return [...(explainOnlyEntry(entries) ?? effects), ...explainCommandDuration(plan).map(toDurationLine)]
 }
 
 /** The risks of a complete plan: its removals, its problems, the reasons to doubt it, and its advice. */
@@ -72,7 +72,6 @@ function explainOnlyEntry([entry, ...others]: readonly PlanEntry[]): readonly Co
   if (entry === undefined || others.length > 0) return null
   return [...Map.groupBy(entry.lines, ({ isSetting }) => isSetting).values()].map((lines, index) => ({
     ...info(`${index === 0 ? `${entry.name}: ` : ''}${lines.map(({ text }) => text).join(', ')}`),
-    isEssential: true,
     ...(lines.some(({ hasCommand }) => hasCommand) && { recorded: NOT_RECORDED }),
   }))
 }
@@ -81,7 +80,7 @@ function explainRestarts(objects: readonly PlannedObject[]): readonly Consequenc
   const { length } = objects
     .flatMap(({ tasks }) => tasks?.slots ?? [])
     .filter(({ change }) => change === 'replaced' || change === 'moved')
-  return length === 0 ? [] : [{ ...info(`Replaces ${formatCount(length, 'task')}`), isEssential: true }]
+  return length === 0 ? [] : [info(`Replaces ${formatCount(length, 'task')}`)]
 }
 
 /** Lost data or settings, downtime, a job that runs again and a refused image are dangers, even if the command succeeds. */
@@ -98,7 +97,7 @@ function explainChange(
   isMeant: (object: PlannedObject) => boolean,
 ): readonly Consequence[] {
   const names = listNames(objects.filter(isMeant))
-  return names === '' ? [] : [{ ...info(`${verb} ${names}`), isEssential: true }]
+  return names === '' ? [] : [info(`${verb} ${names}`)]
 }
 
 const listNames = (objects: readonly PlannedObject[]): string => formatList(objects.map(formatObjectName))

@@ -27,8 +27,10 @@ export type Consequence = {
   readonly isRemark?: boolean
   /** Says what the operation does, for the short question. Not needed if the first harmless consequence does. */
   readonly isEffect?: boolean
-  /** An effect that gets its own row in the short question, if it does not fit beside the one before. */
-  readonly isEssential?: boolean
+  /** The time that the operation takes. The short question has it in its border. */
+  readonly isDuration?: boolean
+  /** The text as a row of the table in the details. */
+  readonly cells?: TaskCells
   /** A changed setting, or a step of a sequence. The short question has a line for each. */
   readonly isSetting?: boolean
   /** Left out if the plan finds that the operation needs a removed object. */
@@ -44,6 +46,9 @@ export type Consequence = {
   /** How to prevent it. */
   readonly remedy?: CommandRemedy
 }
+
+/** `target`: the nodes on which new tasks start; `''` if none starts. */
+export type TaskCells = { readonly task: string; readonly effect: string; readonly target: string }
 
 /** A service, a node or the swarm. `name` is untrusted text. */
 export type RiskSubject = { readonly id: string; readonly name: string }
@@ -63,6 +68,7 @@ export function describe(wording: Wording): Pick<Consequence, 'text' | 'fullText
 export const info = (wording: Wording): Consequence => ({ weight: 'info', ...describe(wording) })
 export const remark = (wording: Wording): Consequence => ({ ...info(wording), isRemark: true })
 export const effect = (wording: Wording): Consequence => ({ ...info(wording), isEffect: true })
+export const toDurationLine = (text: string): Consequence => ({ ...info(text), isDuration: true })
 export const toStepLine = (wording: Wording): Consequence => ({ ...info(wording), isSetting: true })
 export const guess = <C extends Consequence>(consequence: C): C => ({ ...consequence, isGuess: true })
 

@@ -2,7 +2,7 @@ import { A_MOMENT, formatRoughDuration } from '../../basics/durations.ts'
 import { formatList, formatOneOf } from '../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
 import { formatPinnedImage } from '../../swarm/cluster/docker-format.ts'
-import { type Consequence, info } from '../consequences/consequence.ts'
+import { type Consequence, info, toDurationLine } from '../consequences/consequence.ts'
 import { describeNoSpareManager, formatToleranceChange, type Tolerance } from '../consequences/tolerance.ts'
 import { targetKeyOf } from '../operation.ts'
 import { formatResultDetail } from '../progress/result-detail.ts'
@@ -153,5 +153,7 @@ export function explainDuration({ end, moves, updates, blocked, isOpenEnded }: P
   const span = formatRoughDuration(end.afterMs)
   if (end.kind === 'limit') return [warning('unsettled', SWARM, `Not finished after ${span}, the limit of this plan`)]
   const isEndless = isOpenEnded || blocked !== undefined || updates.some(({ state }) => state === 'unfinished')
-  return moves.length === 0 || isEndless ? [] : [info(span === A_MOMENT ? `Takes ${span}` : `Takes about ${span}`)]
+  return moves.length === 0 || isEndless
+    ? []
+    : [toDurationLine(span === A_MOMENT ? `Takes ${span}` : `Takes about ${span}`)]
 }

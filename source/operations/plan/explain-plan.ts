@@ -65,8 +65,7 @@ function summariseEffects(plan: Plan, own: readonly Consequence[], cluster: Clus
   const known = own.filter(({ isGuess }) => isGuess !== true)
   const isCounted = known.length > 0 && plan.operations.every(({ kind }) => kind === 'force-update')
   const isCreation = plan.operations.some(({ kind }) => kind === 'create-service')
-  const isEssential = plan.operations.some(({ kind }) => kind === 'change-image')
-  const tasks = isCounted ? [] : summarisePlannedMoves(plan, cluster).map(moves => ({ ...moves, isEssential }))
+  const tasks = isCounted ? [] : summarisePlannedMoves(plan, cluster)
   return [
     ...known,
     ...explainQuorum(plan),
@@ -103,7 +102,7 @@ export function listOperations(action: RequestedAction): readonly Operation[] {
   }
 }
 
-/** Explains a plan, with one line for each service. Texts contain names and reasons from the cluster: untrusted. */
+/** Explains a plan, with a row for each change of a service. Texts contain names and reasons from the cluster: untrusted. */
 export function explainPlan(plan: Plan): readonly Consequence[] {
   const services = explainPlannedServices(plan)
   return [

@@ -18,21 +18,19 @@ export function summarisePlannedMoves({ moves, operations }: Plan, cluster: Clus
   const phrases = [...Map.groupBy(others, ({ change }) => verbs[change])]
     .toSorted(([one], [other]) => one.localeCompare(other, 'en'))
     .map(([verb, alike]): Phrase => ({ text: `${verb} ${countTasks(alike)}`, moves: alike }))
-  if (usual !== undefined)
-    phrases.push({ text: `stops ${formatCount(usual.length, 'global task')}, as usual`, moves: usual, isMinor: true })
-  if (operations.some(isOnNode)) return phrases.map(nameServices)
+  const globals = usual === undefined ? [] : [info(`Stops ${formatCount(usual.length, 'global task')}, as usual`)]
+  if (operations.some(isOnNode)) return [...phrases.map(nameServices), ...globals]
   return phrases.length === 0 ? [] : [info(capitaliseFirstLetter(phrases.map(({ text }) => text).join(', ')))]
 }
 
-/** `isMinor`: it loses its names before the other phrases do. */
-type Phrase = { readonly text: string; readonly moves: readonly PlannedMove[]; readonly isMinor?: true }
+type Phrase = { readonly text: string; readonly moves: readonly PlannedMove[] }
 
 /** `Moves 3 tasks: api, web (2)`. The services get no numbers if one of these is uncertain. */
-function nameServices({ text, moves, isMinor }: Phrase): Consequence {
+function nameServices({ text, moves }: Phrase): Consequence {
   const names = moves.map(({ service }) => service)
   const listServices = moves.some(({ count }) => count !== null) ? formatNames : formatRepeatedNames
   const format = (max: number): string =>
-    capitaliseFirstLetter(max <= (isMinor ? 1 : 0) ? text : `${text}: ${listServices(names, max)}`)
+    capitaliseFirstLetter(max === 0 ? text : `${text}: ${listServices(names, max)}`)
   return { ...info(format), textsByNameCount: Array.from({ length: MAX_SHOWN_NAMES + 1 }, (_, max) => format(max)) }
 }
 

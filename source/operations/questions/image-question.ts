@@ -73,7 +73,7 @@ function explainCliDifference(operation: ImageOperation, { nodes, serviceById }:
       .join()
   const fitsOtherNodes = next.length > 0 && listNodes(next) !== listNodes(service.settings.platforms)
   const lead = `With ${CLI_WITHOUT_LOOKUP}, the command`
-  if (fitsOtherNodes) return [{ ...remark(`${lead} keeps the old platforms`), isEffect: true, isEssential: true }]
+  if (fitsOtherNodes) return [{ ...remark(`${lead} keeps the old platforms`), isEffect: true }]
   return toImageArguments(operation, service.image).image === image ? [] : [remark(`${lead} doesn't pin the image`)]
 }
 

@@ -140,10 +140,7 @@ function explainFiles(rotation: Rotation, services: readonly RotatedService[]): 
   if (reminder === null) return [kept]
   const stacks = formatList([...new Set(services.flatMap(({ entry }) => stackOf(entry.service) || []))])
   const fullText = `${reminder.text}. Otherwise the next deploy of ${stacks} undoes the rotation, or fails`
-  return [
-    { ...effect(reminder.text), fullText },
-    { ...kept, isEssential: true },
-  ]
+  return [{ ...effect(reminder.text), fullText }, kept]
 }
 
 /**

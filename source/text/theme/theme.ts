@@ -1,6 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import type { Slot } from '../../swarm/cluster/cluster.ts'
 import type { UpdateDescription } from '../../swarm/cluster/updates.ts'
+import type { Severity } from '../../swarm/doctor/finding.ts'
 import type { NodeAvailability } from '../../swarm/rules/node-spec.ts'
 import type { TaskActivity } from '../../swarm/rules/task-activity.ts'
 import type { TaskState } from '../../swarm/rules/task-states.ts'
@@ -15,6 +16,8 @@ export type Palette = {
   readonly depth: Depth
   /** All text is quiet, whatever its look is. */
   readonly isFaded?: boolean
+  /** A card has the attention: everything but a selected row is faint. */
+  readonly isFaint?: boolean
 }
 
 /** The role of a text and its emphasis. Looks never carry information that the text does not have. */
@@ -53,6 +56,8 @@ export const KEY: Look = { role: 'key' }
 /** For facts that the user must not overlook: a simulation, read-only mode. */
 export const BADGE: Look = { role: 'badge' }
 
+export const SEVERITY_LOOKS: Readonly<Record<Severity, Look>> = { critical: DANGER, degraded: WARNING, advice: QUIET }
+
 /** Earlier versions of a service, the latest first. They repeat after the last one. */
 export const OLD_VERSIONS: readonly [Look, ...Look[]] = [{ role: 'old' }, { role: 'older' }]
 /** A search result. */
@@ -82,8 +87,9 @@ const DANGER_SHARE = 0.95
 
 /** The style of a look on this terminal. */
 export function styleOf(look: Look, palette: Palette): Style {
-  const { theme, depth, isFaded } = palette
+  const { theme, depth, isFaded, isFaint } = palette
   if (depth === 1) return {}
+  if (isFaint && look.selection === undefined) return THEMES[theme].faint[depth]
   const { role = 'plain', bold, inverse, selection } = isFaded && !look.isBorder ? QUIET : look
   if (selection !== undefined) return styleOfSelected(look, selection, palette)
   const style = THEMES[theme][role][depth]
@@ -98,9 +104,14 @@ export function styleOf(look: Look, palette: Palette): Style {
  * A selected row keeps its colours on a grey background. The first 16 colours have no grey that suits every terminal:
  * there the row is inverse in the panel in focus, and only warnings keep their colour.
  */
-function styleOfSelected({ selection: _, ...look }: Look, selection: 'focused' | 'unfocused', palette: Palette): Style {
+function styleOfSelected(
+  { selection: _, ...look }: Look,
+  selection: 'focused' | 'unfocused',
+  { theme, depth }: Palette,
+): Style {
+  const palette = { theme, depth }
   const { role = 'plain' } = look
-  const colours = palette.depth === 256 ? SELECTION_COLOURS[palette.theme] : null
+  const colours = depth === 256 ? SELECTION_COLOURS[theme] : null
   const background = colours?.[selection] ?? null
   if (colours !== null && background !== null) {
     const style = styleOf(role === 'quiet' ? PLAIN : role === 'calm' ? GOOD : look, palette)

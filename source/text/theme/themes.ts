@@ -1,7 +1,7 @@
 /** The purpose of a text. The six series distinguish items of one kind and have no other meaning. */
 export type Role = Emphasis | Health | OldVersion | 'key' | 'badge' | SeriesRole
 
-/** `faint` is for borders and the empty part of a meter, never for text. */
+/** `faint` is for borders, the empty part of a meter, and text behind a card, which need not be read. */
 type Emphasis = 'faint' | 'quiet' | 'plain' | 'strong'
 /** `calm` is a fainter `good`, for lines on which nothing has happened, and never for text. */
 type Health = 'calm' | 'good' | 'warning' | 'danger'

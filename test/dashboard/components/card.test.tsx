@@ -8,12 +8,12 @@ import { span } from '../../../source/text/row.ts'
 import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 /** A card with `count` lines over a screen that is full of one character. */
-function cover({ width = 20, height = 5, count = 1, filling = '.', depth = 1 }) {
+function cover({ width = 20, height = 5, count = 1, filling = '.', depth = 1, isAlone = true }) {
   const rowsOf = (length: number, text: string) => Array.from({ length }, () => [span(text)])
   const screen = (
     <Box flexDirection="column" height={height}>
       <Lines rows={rowsOf(height, filling.repeat(width / stringWidth(filling)))} />
-      <Card body={{ width, height }} title="Drain?">
+      <Card body={{ width, height }} title="Drain?" isAlone={isAlone}>
         <Lines rows={rowsOf(count, 'text')} />
       </Card>
     </Box>
@@ -21,8 +21,9 @@ function cover({ width = 20, height = 5, count = 1, filling = '.', depth = 1 }) 
   return renderLines(screen, { columns: width, depth })
 }
 
-test('a card hides the middle of the screen', () => {
-  assert.deepEqual(cover({}), [
+test('a card hides the rows of the screen that it lies on', () => {
+  assert.deepEqual(cover({ height: 6 }), [
+    '....................',
     '....................',
     '┏━ Drain? ━━━━━━━━━┓',
     '┃ text             ┃',
@@ -35,11 +36,11 @@ test('a card keeps the background colour of the terminal', () => {
   assert.doesNotMatch(cover({ depth: 256 }).join(''), /\u001b\[(4\d|10\d)/)
 })
 
-test('an odd free row is below the card, and a card that is too high is cut', () => {
+test('a growing card keeps its top until it reaches the bottom, and is cut at the height of the screen', () => {
   for (let height = 3; height < 9; height += 1) {
     for (let count = 0; count < 9; count += 1) {
       const cardHeight = Math.min(height, count + 2)
-      const above = Math.floor((height - cardHeight) / 2)
+      const above = Math.min(Math.round(0.4 * height), height - cardHeight)
       const edge = `${'.'.repeat(above)}┏${'┃'.repeat(cardHeight - 2)}┗`.padEnd(height, '.')
       assert.equal(
         cover({ height, count })
@@ -51,10 +52,16 @@ test('an odd free row is below the card, and a card that is too high is cut', ()
   }
 })
 
-test('an odd free column is right of the card', () => {
-  assert.match(cover({ width: 95 })[2] ?? '', /^ ┃ text +┃$/)
+test('a card leaves the upper rows of a screen free', () => {
+  const findTop = (count: number) =>
+    cover({ height: 21, count, isAlone: false }).findIndex(line => line.startsWith('┏'))
+  assert.deepEqual([1, 6, 7].map(findTop), [13, 13, 12])
+})
+
+test('the outer borders of the screen stay, and an odd free column is right of the card', () => {
+  assert.match(cover({ width: 95, filling: '│' })[3] ?? '', /^│┃ text +┃ │$/)
 })
 
 test('no part of a word stands beside a card', () => {
-  assert.match(cover({ width: 98, filling: '日' })[2] ?? '', /^ {3}┃ text +┃$/)
+  assert.match(cover({ width: 98, filling: '日' })[3] ?? '', /^ {3}┃ text +┃$/)
 })

@@ -76,8 +76,6 @@ test('a long text loses its start and the hint, so that the caret stays visible'
   assert.deepEqual(promptOf(appWith(wellReading).type('/0123456789abcdefghij'), 16), [' /…9abcdefghij▏'])
 })
 
-test('the prompt of a form lists its keys', () => {
-  assert.deepEqual(promptOf(appWith(wellReading).press('n')), [
-    ' Enter continue  Tab next field  Ctrl+Y copy  Esc cancel',
-  ])
+test('→ inserts the first completion also where it is not shown', () => {
+  assert.equal(appWith(wellReading).type(':dr').press('right').state.ui.navigation.prompt.text, 'drain')
 })

@@ -206,7 +206,7 @@ describe('the node with nine databases', () => {
     assert.match(questionLines(program.state())[1], /^✗ 9 services stay down: /)
     await program.press('?')
     const details = questionLines(program.state()).join(' ')
-    assert.equal(/9 services stay down.* stay pending/.exec(details)[0].match(/\.1\b/g).length, 9)
+    assert.equal(/9 services stay down.*: down afterwards/.exec(details)[0].match(/\.1\b/g).length, 9)
   })
 
   test('is not called ready for a maintenance', async t => {

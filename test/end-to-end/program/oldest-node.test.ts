@@ -54,7 +54,7 @@ describe('the installed package on Node 20', { skip }, () => {
     const { shows, onNode, agree } = controlByKeys(terminal)
     await shows('● live').catch(error => assert.fail(`${readErrors()}${error.message}`))
     await onNode('node4', 'd')
-    await agree('Drain node4?', /Moves web\.\d from node4 to /, /Takes about /)
+    await agree('Drain node4?', /web\.\d .* running for /, /Takes about /)
     await shows(/drain node4: \d tasks? moved/)
     terminal.press('ctrl+c')
     assert.equal((await terminal.exited).exitCode, 0)

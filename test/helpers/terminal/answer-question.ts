@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Shown } from './dashboard-screen.ts'
 import type { Terminal } from './terminal.ts'
 
-const HINT = /Esc (?:cancel|back) {3}(?:(?:g|Ctrl\+O) \w+ {3})?\? (?:details|summary)/
+const HINT = /Esc (?:cancel|back) {2}(?:(?:g|Ctrl\+O) \w+ {2})?\? (?:details|summary)/
 const PLANNING = /Still calculating the effects…|Calculating the effects is slow/
 const OPEN = new RegExp(`${HINT.source}|read first|Yes, once the`)
 

@@ -42,97 +42,67 @@ test('a rollback that the user has requested is not a failed update', () => {
 })
 
 describe('changes of tasks', () => {
+  const listCells = (moves: readonly PlannedMove[], operations: Plan['operations'] = []) =>
+    explainPlan(planOf({ moves, operations })).flatMap(({ cells }) => (cells ? [Object.values(cells).join(' | ')] : []))
+  const drain = [onNode('drain', 'w1')]
+  const listNodes = (length: number) => Array.from({ length }, (_, index) => `n${index}`)
+
   test('a plan without changes affects no tasks', () => {
     assert.deepEqual(explain({}), ['No tasks are affected'])
   })
 
-  test('one task has a line with its name and its nodes', () => {
-    assert.deepEqual(explain({ moves: [move('api.3', 'w1', 'w2')] }), ['Moves api.3 from w1 to w2'])
-    assert.deepEqual(explain({ moves: [move('api.3', 'w1', 'w2', 'w3')] }), ['Moves api.3 from w1 to one of w2 and w3'])
-    assert.deepEqual(explain({ moves: [move('api.3', 'w1', 'w1')] }), ['Replaces api.3 on w1'])
-    assert.deepEqual(explain({ moves: [move('api.3', 'w1', 'w1', 'w2')] }), ['Replaces api.3 on one of w1 and w2'])
-    assert.deepEqual(explain({ moves: [start('api.3', 'w1', 'w2')] }), ['Starts api.3 on one of w1 and w2'])
-    assert.deepEqual(explain({ moves: [stop('ends', 'agent.w1', 'w1')] }), ['Stops agent.w1 on w1'])
+  test('a task has a row with its name, its effect and its target', () => {
+    assert.deepEqual(listCells([move('api.3', 'w1', 'w2')], drain), ['api.3 | moves | w2'])
+    assert.deepEqual(listCells([move('api.3', 'w1', 'w1')]), ['api.3 | is replaced | w1'])
+    assert.deepEqual(listCells([start('api.3', 'w1', 'w2')]), ['api.3 | starts | w1, w2'])
+    assert.deepEqual(listCells([stop('ends', 'api.3', 'w1')]), ['api.3 | stops on w1 | '])
     assert.deepEqual(explain({ moves: [stop('lost', 'once.1', 'w1')] }), [
-      '!! Stops once.1 on w1 without a replacement',
+      '!! once.1: is not replaced after it stops on w1',
     ])
+  })
+
+  test('the drained node is not repeated', () => {
+    assert.deepEqual(listCells([stop('ends', 'agent.w1', 'w1')], drain), ['agent | stops | '])
+  })
+
+  test('more than two targets are counted', () => {
+    for (const [length, target] of [
+      [2, 'n0, n1'],
+      [3, 'any of 3 nodes'],
+      [900, 'any of 900 nodes'],
+    ] as const)
+      assert.deepEqual(listCells([move('api.1', 'w1', ...listNodes(length))], drain), [`api.1 | moves | ${target}`])
+    const fixed = listNodes(3).map((name, index) => move(`api.${index}`, 'w1', name))
+    assert.deepEqual(listCells(fixed, drain), ['api (3 tasks) | moves | 3 nodes'])
   })
 
   test('the possible tasks are listed if only one of them stops', () => {
     const ends: PlannedMove = { ...stop('ends', 'api.3', 'w1'), possibleTasks: ['api.2', 'api.3'] }
-    assert.deepEqual(explain({ moves: [ends] }), ['Stops one of api.2 and api.3 on w1'])
+    assert.deepEqual(listCells([ends]), ['one of api.2 and api.3 | stops on w1 | '])
+    assert.deepEqual(listCells([{ ...ends, from: [node('w1'), node('w2')] }]), ['one of api.2 and api.3 | stops | '])
     const possibleTasks = ['api.1', 'api.2', 'api.3', 'api.4', 'api.5', 'api.6'] as const
-    assert.deepEqual(explain({ moves: [{ ...ends, possibleTasks }] }), ['Stops one of 6 tasks of api on w1'])
-  })
-
-  test('the old node is left out if the possible tasks run on different nodes', () => {
-    const chance: Pick<PlannedMove, 'possibleTasks' | 'from'> = {
-      possibleTasks: ['api.1', 'api.2'],
-      from: [node('w1'), node('w2')],
-    }
-    const task = 'one of api.1 and api.2'
-    assert.deepEqual(explain({ moves: [{ ...stop('ends', 'api.1', 'w1'), ...chance }] }), [`Stops ${task}`])
-    assert.deepEqual(explain({ moves: [{ ...move('api.1', 'w1', 'w3'), ...chance }] }), [`Moves ${task} to w3`])
-    assert.deepEqual(explain({ moves: [{ ...move('api.1', 'w1', 'w1', 'w2'), ...chance }] }), [
-      `Replaces ${task} on one of w1 and w2`,
-    ])
+    assert.deepEqual(listCells([{ ...ends, possibleTasks }]), ['one of 6 tasks of api | stops on w1 | '])
   })
 
   test('an uncertain number of tasks is shown as a range', () => {
-    const of = (least: number, most: number) => [{ ...move('api.1', 'w1', 'w1', 'w2'), count: { least, most } }]
-    assert.deepEqual(explain({ moves: of(1, 2) }), ['api: replaces 1 or 2 tasks, each on one of w1 and w2'])
-    assert.deepEqual(explain({ moves: of(1, 4) }), ['api: replaces 1 to 4 tasks, each on one of w1 and w2'])
-    assert.deepEqual(explain({ moves: of(0, 1) }), ['api: replaces at most 1 task on one of w1 and w2'])
-    const count = { least: 1, most: 3 }
-    const moves = [move('api.1', 'w1', 'w2'), move('api.2', 'w2', 'w2')].map(one => ({ ...one, count }))
-    assert.deepEqual(explain({ moves }), ['api: replaces 1 to 3 tasks on w2'])
-    const others = [move('api.1', 'w1', 'w2'), move('api.2', 'w1', 'w3')].map(one => ({ ...one, count }))
-    assert.deepEqual(explain({ moves: others }), ['api: moves 1 to 3 tasks from w1 to w2 and w3'])
+    const of = (least: number, most: number) => [{ ...move('api.1', 'w1', 'w2'), count: { least, most } }]
+    assert.deepEqual(listCells(of(1, 2)), ['api (1 or 2 tasks) | is replaced | w2'])
+    assert.deepEqual(listCells(of(1, 4)), ['api (1 to 4 tasks) | is replaced | w2'])
+    assert.deepEqual(listCells(of(0, 1)), ['api (at most 1 task) | is replaced | w2'])
   })
 
-  test('several tasks of one service share a line', () => {
-    const moves = [move('api.1', 'w1', 'w2', 'w3'), move('api.2', 'w1', 'w2', 'w3'), move('api.3', 'w1', 'm1')]
-    assert.deepEqual(explain({ moves }), ['api: moves 3 tasks from w1: 2 (each to one of w2 and w3), 1 to m1'])
-    const many = Array.from({ length: 8 }, (_, index) => `n${index}`)
-    assert.deepEqual(
-      explain({ moves: [move('api.1', 'w1', ...many), move('api.2', 'w1', ...many), ...moves.slice(2)] }),
-      ['api: moves 3 tasks from w1: 2 (each to one of 8 nodes), 1 to m1'],
-    )
-    assert.deepEqual(explain({ moves: moves.slice(0, 2) }), ['api: moves 2 tasks from w1, each to one of w2 and w3'])
-  })
-
-  test('all nodes that tasks leave are named, and long lists of possible nodes are cut', () => {
-    const moves = Array.from({ length: 8 }, (_, index) => move(`api.${index}`, `w${index}`, `n${index}`))
-    assert.deepEqual(explain({ moves }), [
-      'api: moves 8 tasks from w0, w1, w2, w3, w4, w5, w6 and w7 to n0, n1, n2, n3, n4, n5, n6 and n7',
-    ])
-    const any = Array.from({ length: 18 }, (_, index) => `n${index}`)
-    assert.deepEqual(explain({ moves: [move('api.1', 'w1', ...any)] }), [
-      'Moves api.1 from w1 to one of 18 nodes (n0, n1, n2 …)',
-    ])
-    const many = Array.from({ length: 900 }, (_, index) => `n${index}`)
-    assert.deepEqual(explain({ moves: [move('api.1', 'w1', ...many)] }), ['Moves api.1 from w1 to one of 900 nodes'])
-    const each = Array.from({ length: 6 }, (_, index) => move(`api.${index}`, 'w1', ...many.slice(index)))
-    assert.deepEqual(explain({ moves: each }), ['api: moves 6 tasks from w1 to many nodes'])
-  })
-
-  test('different changes of one service share a line', () => {
+  test('each change of a service has a row, and rows without a target come last', () => {
     const moves = [
+      stop('ends', 'agent.1', 'm1'),
       move('api.1', 'w1', 'w1'),
       move('api.2', 'w1', 'w2'),
       start('api.4', 'w2'),
-      stop('ends', 'api.3', 'm1'),
     ]
-    assert.deepEqual(explain({ moves }), [
-      'api: moves 1 task from w1 to w2; replaces 1 task on w1; starts 1 task on w2; stops 1 task on m1',
+    assert.deepEqual(listCells(moves), [
+      'api (2 tasks) | is replaced | w1, w2',
+      'api.4 | starts | w2',
+      'agent.1 | stops on m1 | ',
     ])
-  })
-
-  test('equal changes of several services share a line', () => {
-    const moves = ['api.3', 'db.1', 'web.2'].map(task => move(task, 'w1', 'w2'))
-    assert.deepEqual(explain({ moves }), ['Moves api.3, db.1 and web.2 from w1 to w2'])
-    const starts = ['api.3', 'db.1'].map(task => start(task, 'w1', 'w2'))
-    assert.deepEqual(explain({ moves: starts }), ['Starts api.3 and db.1, each on one of w1 and w2'])
   })
 
   test('the changes of hundreds of services are all listed', () => {
@@ -146,26 +116,20 @@ describe('shortages', () => {
   const moves = [move('api.1', 'w1', 'w2')]
 
   test('one missing task for a short time is normal', () => {
-    assert.deepEqual(explain({ moves, shortages: [gap('api', 2, 3, 6_000)] }), [
-      'Moves api.1 from w1 to w2; 2 of 3 running for 6 s',
-    ])
+    assert.deepEqual(explain({ moves, shortages: [gap('api', 2, 3, 6_000)] }), ['api.1: 2 of 3 running for 6 s → w2'])
   })
 
   test('most tasks missing for seconds, or one missing for minutes, is a warning', () => {
-    assert.deepEqual(explain({ moves, shortages: [gap('api', 1, 3, 6_000)] }), [
-      '! Moves api.1 from w1 to w2; 1 of 3 running for 6 s',
-    ])
+    assert.deepEqual(explain({ moves, shortages: [gap('api', 1, 3, 6_000)] }), ['! api.1: 1 of 3 running for 6 s → w2'])
     assert.deepEqual(explain({ moves, shortages: [gap('api', 2, 3, 90_000)] }), [
-      '! Moves api.1 from w1 to w2; 2 of 3 running for 1 min 30 s',
+      '! api.1: 2 of 3 running for 1 min 30 s → w2',
     ])
   })
 
   test('no running task is a danger, even for a moment', () => {
-    assert.deepEqual(explain({ moves, shortages: [gap('api', 0, 1, 6_400)] }), [
-      '!! Moves api.1 from w1 to w2; down for 6 s',
-    ])
+    assert.deepEqual(explain({ moves, shortages: [gap('api', 0, 1, 6_400)] }), ['!! api.1: down for 6 s → w2'])
     assert.deepEqual(explain({ moves, shortages: [gap('api', 0, 3, 900)] }), [
-      '!! Moves api.1 from w1 to w2; 0 of 3 running for a moment',
+      '!! api.1: 0 of 3 running for a moment → w2',
     ])
   })
 
@@ -188,9 +152,17 @@ describe('pending tasks', () => {
       pendingTasks: [wait('web.1', reason), wait('web.2', reason)],
       shortages: [gap('web', 1, 3, null)],
     }
-    assert.deepEqual(explain(words), [`!! web: 2 tasks stay pending: ${reason}; 1 of 3 running afterwards`])
-    assert.deepEqual(explain({ pendingTasks: [wait('web.1', reason)] }), [`!! web.1 stays pending: ${reason}`])
+    assert.deepEqual(explain(words), [`!! web (2 tasks): 1 of 3 running afterwards; stays pending: ${reason}`])
+    assert.deepEqual(explain({ pendingTasks: [wait('web.1', reason)] }), [`!! web.1: stays pending: ${reason}`])
   })
+})
+
+test('services that stay down for one cause share a row', () => {
+  const pendingTasks = [wait('api.1', 'no room'), wait('db.1', 'no room'), wait('web.1', 'no port')]
+  assert.deepEqual(explain({ pendingTasks }), [
+    '!! api.1, db.1: stays pending: no room',
+    '!! web.1: stays pending: no port',
+  ])
 })
 
 describe('results of updates', () => {
@@ -216,15 +188,14 @@ describe('an update that does not finish', () => {
       pendingTasks: [wait('api.2', 'no suitable node')],
     }
     assert.deepEqual(say(words), [
-      'api: moves 1 task from w1 to w2; 1 task stays pending: no suitable node; its update waits for a suitable node',
+      'api.2: its update waits for a suitable node; stays pending: no suitable node',
+      'api.1: is replaced → w2',
     ])
   })
 
   test('cannot finish without a removed network', () => {
     const operations = [{ kind: 'roll-back', serviceId: serviceIdOf('api'), name: 'api' }] as const
-    assert.deepEqual(say({ operations, moves: [move('api.1', 'w1', 'w2')] }), [
-      "Moves api.1 from w1 to w2; the rollback can't finish",
-    ])
+    assert.deepEqual(say({ operations, moves: [move('api.1', 'w1', 'w2')] }), ["api.1: the rollback can't finish → w2"])
   })
 
   test('takes longer than the plan', () => {

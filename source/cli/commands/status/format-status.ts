@@ -19,7 +19,7 @@ import type { Severity } from '../../../swarm/doctor/finding.ts'
 import { determineVerdict, type Verdict } from '../../../swarm/doctor/verdict.ts'
 import { measureWidest } from '../../../text/cut-name.ts'
 import { alignColumns, type PrintedCells } from '../../../text/tables.ts'
-import { DANGER, GOOD, type Look, QUIET, WARNING } from '../../../text/theme/theme.ts'
+import { GOOD, type Look, SEVERITY_LOOKS } from '../../../text/theme/theme.ts'
 import { createTypesetter, type Typesetter } from '../../../text/typesetter.ts'
 import { createPrinter, joinParagraphs, type Printer, type TextOptions } from '../../printer.ts'
 
@@ -71,12 +71,7 @@ export const layOutVerdict = (
 ): readonly string[] =>
   printer.layOutEffect('', [`${sourceName}: ${verdict}`, details], { ...LOOKS[verdict], bold: true })
 
-const LOOKS: Readonly<Record<Verdict | Severity, Look>> = {
-  healthy: GOOD,
-  critical: DANGER,
-  degraded: WARNING,
-  advice: QUIET,
-}
+const LOOKS: Readonly<Record<Verdict | Severity, Look>> = { ...SEVERITY_LOOKS, healthy: GOOD }
 
 /** As in the docker CLI. */
 const MIN_COLUMN_WIDTH = 10

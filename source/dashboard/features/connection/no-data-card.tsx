@@ -10,7 +10,7 @@ import { DANGER, QUIET, WARNING } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
 import { useDashboardState } from '../../components/contexts.ts'
-import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
+import { CardKeys, type KeyHint } from '../../components/key-hints.tsx'
 import { Paragraph, Passages } from '../../components/passages.tsx'
 import { formatTimeSince } from '../../state/clock.ts'
 import { describeFailure, formatRetry, RESTART_REQUEST } from '../../state/explain-failure.ts'
@@ -31,20 +31,20 @@ export function NoDataCard({ body }: { readonly body: Area }): ReactNode {
   const title = state.settings.source.name
   if (state.past !== null) {
     return (
-      <Card body={body} title={title}>
+      <Card body={body} title={title} isAlone>
         <Paragraph>{explainNoMoment(state)}</Paragraph>
       </Card>
     )
   }
   const restart = state.ui.isProgramReplaced ? [{ text: RESTART_REQUEST, look: WARNING }] : []
   return (
-    <Card body={body} title={title}>
+    <Card body={body} title={title} isAlone>
       <Passages
         passages={[...explainMaintenanceWait(state), ...linkParagraphs(state.swarm.polling.link, state), ...restart]}
         maxRows={body.height - BORDER_ROWS}
       />
       <Box marginTop={1}>
-        <KeyHints hints={listKeys(state)} gap={3} labelLook={QUIET} />
+        <CardKeys hints={listKeys(state)} />
       </Box>
     </Card>
   )

@@ -7,10 +7,11 @@ import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
 import { cardTextWidth } from '../../components/card-size.ts'
 import { useDashboardState, useGlyphs, useTypesetter, useWidth } from '../../components/contexts.ts'
+import { CardKeys } from '../../components/key-hints.tsx'
 import { Line } from '../../components/line.tsx'
 import { Passages, useCountRows } from '../../components/passages.tsx'
 import type { FormDefinition, FormField, FormPrompt } from './form.ts'
-import { fillForm } from './form-keys.ts'
+import { fillForm, listFormKeys } from './form-keys.ts'
 
 type FormCardProps = { readonly body: Area; readonly prompt: FormPrompt; readonly definition: FormDefinition }
 
@@ -20,7 +21,7 @@ export function FormCard({ body, prompt, definition }: FormCardProps): ReactNode
   const { fields, values, focused } = fillForm(state, prompt, definition)
   const { measure } = useTypesetter()
   const width = cardTextWidth(body)
-  const height = body.height - BORDER_ROWS
+  const height = body.height - BORDER_ROWS - KEY_ROWS
   // Long names in a list take no room from the other fields.
   const [ownWidth, itemWidth] = [fields.filter(({ isItem }) => !isItem), fields].map(some =>
     Math.min(Math.floor(width / 2), Math.max(...some.map(field => measure(formatLabel(field))))),
@@ -73,10 +74,12 @@ export function FormCard({ body, prompt, definition }: FormCardProps): ReactNode
       <Box flexDirection="column" minHeight={MIN_LOWER_ROWS}>
         <Passages passages={passages} maxRows={height - rows} />
       </Box>
+      <CardKeys hints={listFormKeys(state, prompt, definition)} />
     </Card>
   )
 }
 
+const KEY_ROWS = 1
 /** The fields stay in place while the command grows. */
 const MIN_LOWER_ROWS = 4
 /** A longer form scrolls to make room for its command. */

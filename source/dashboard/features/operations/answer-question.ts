@@ -230,7 +230,8 @@ function pressNameKey(state: State, openQuestion: OpenQuestion, key: string): St
 }
 
 function rejectTypedName(state: State, { typedName }: OpenQuestion, name: string): State {
-  const wrong = typedName === '' ? '' : `"${typedName}" doesn't match. `
+  const cause = typedName === name.toUpperCase() ? ': turn Caps Lock off' : ''
+  const wrong = typedName === '' ? '' : `"${typedName}" doesn't match${cause}. `
   return notify(state, 'warning', `${wrong}Type "${name}" to confirm, or press Esc to cancel`)
 }
 

@@ -3,8 +3,9 @@ import type { ReactNode } from 'react'
 import { formatVerb } from '../../../operations/questions/summary.ts'
 import { span } from '../../../text/row.ts'
 import { KEY, QUIET, STRONG } from '../../../text/theme/theme.ts'
-import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../../components/contexts.ts'
-import { type KeyHint, KeyHints, keyHintsRow } from '../../components/key-hints.tsx'
+import { CARD_INDENT } from '../../components/card-size.ts'
+import { useDashboardState, useTypesetter, useWidth } from '../../components/contexts.ts'
+import { CardKeys, type KeyHint, keyHintsRow } from '../../components/key-hints.tsx'
 import { Line } from '../../components/line.tsx'
 import { REVEAL_KEY } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
@@ -29,29 +30,23 @@ export function Answers({ openQuestion }: Props): ReactNode {
   const reveal: KeyHint = [formatKey(REVEAL_KEY), openQuestion.isRevealed ? 'mask' : 'reveal']
   if (isConfirmed) {
     const awaited = state.swarm.polling.link.kind === 'live' ? 'the effects are known' : 'the swarm responds'
-    return (
-      <Indented>
-        <Line>
-          {[span(`Yes, once ${awaited}`, STRONG), span(' '.repeat(GAP)), ...keyHintsRow([['Esc', 'cancel']])]}
-        </Line>
-      </Indented>
-    )
+    return <Line>{[span(`${CARD_INDENT}Yes, once ${awaited}  `, STRONG), ...keyHintsRow([CANCEL])]}</Line>
   }
   if (obstacle !== undefined) {
     return (
-      <Indented>
-        <Line>{obstacle}</Line>
-        <KeyHints hints={[['Esc', 'close'], details]} gap={GAP} />
-      </Indented>
+      <>
+        <Line>{CARD_INDENT + obstacle}</Line>
+        <CardKeys hints={[['Esc', 'close'], details]} />
+      </>
     )
   }
   const answers = [...listAnswerKeys(openQuestion), ...(hasMaskedValues(openQuestion) ? [reveal] : []), details]
   const hints = addOtherTargetKeys(state, answers, width - INDENT)
   return (
-    <Indented>
+    <>
       {confirmation.kind === 'type' && <TypedName name={confirmation.name} typed={typedLineOf(openQuestion)} />}
-      {isReadyForAnswer(state) ? <KeyHints hints={hints} gap={GAP} /> : <Line look={QUIET}>read first</Line>}
-    </Indented>
+      {isReadyForAnswer(state) ? <CardKeys hints={hints} /> : <Line look={QUIET}>{`${CARD_INDENT}read first`}</Line>}
+    </>
   )
 }
 
@@ -66,16 +61,7 @@ export function countAnswerRows(
   return fitsNameInRow(confirmation.name, width - INDENT) ? 2 : 3
 }
 
-const INDENT = 2
-const GAP = 3
-
-function Indented({ children }: { readonly children: ReactNode }): ReactNode {
-  return (
-    <Box flexDirection="column" paddingLeft={INDENT}>
-      <WidthContext value={useWidth() - INDENT}>{children}</WidthContext>
-    </Box>
-  )
-}
+const INDENT = CARD_INDENT.length
 
 /** Enter stands beside the answer that it gives. */
 function listAnswerKeys(openQuestion: OpenQuestion): readonly KeyHint[] {
@@ -96,7 +82,7 @@ function addOtherTargetKeys(state: State, hints: readonly KeyHint[], width: numb
   const target = findUnfocusedTarget(state)
   if (target === null) return hints
   const all: readonly KeyHint[] = [...hints, ['↑↓', `other ${target.kind}`]]
-  return typesetterOf(state).measure(keyHintsRow(all, { gap: GAP })) <= width ? all : hints
+  return typesetterOf(state).measure(keyHintsRow(all)) <= width ? all : hints
 }
 
 const CANCEL: KeyHint = ['Esc', 'cancel']
@@ -104,14 +90,14 @@ const CANCEL: KeyHint = ['Esc', 'cancel']
 /** The required name and the typed one, in one row if both fit. A long typed name loses its start. */
 function TypedName({ name, typed: { text, caret } }: { readonly name: string; readonly typed: EditLine }): ReactNode {
   const { measure, keepEnd, glyphs } = useTypesetter()
-  const width = useWidth()
+  const width = useWidth() - INDENT
   const request = [span('Type "'), span(name, STRONG), span('" to confirm: ')]
   const isOneRow = fitsNameInRow(name, width)
   const room = isOneRow ? width - measure(request) : width
   const before = keepEnd(text.slice(0, caret), room - 1)
   return (
-    <Box flexDirection={isOneRow ? 'row' : 'column'}>
-      <Line>{request}</Line>
+    <Box flexDirection={isOneRow ? 'row' : 'column'} paddingLeft={INDENT}>
+      <Line width={width}>{request}</Line>
       <Line look={KEY} width={room}>
         {before + glyphs.caret + text.slice(caret)}
       </Line>

@@ -61,8 +61,12 @@ function formatUnmarkedNews({ newRisks, question, hasDetails, scrollOffset }: Op
 
 const warning = (text: string): Consequence => ({ weight: 'warning', text })
 
+const CAPITAL_ANSWERS: readonly string[] = ['Y', 'N']
+
 function explainRejectedKey({ kind, key }: RejectedKey, isName: boolean): string {
   if (!isName && isNonLatinKey(key)) return LAYOUT_NOTICE
+  if (!isName && kind === 'typed' && CAPITAL_ANSWERS.includes(key))
+    return 'Is Caps Lock on? Press a small y twice to confirm, or Esc to cancel.'
   const name = formatKey(key)
   switch (kind) {
     case 'early':

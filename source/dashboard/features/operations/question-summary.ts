@@ -1,16 +1,12 @@
-import { MAX_SHOWN_NAMES } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { type Consequence, colourOf, isNote, isRed } from '../../../operations/consequences/consequence.ts'
 import { isRisk } from '../../../operations/risks/risk.ts'
 import type { Passage } from '../../../text/passage.ts'
+import { CARD_INDENT } from '../../components/card-size.ts'
 import { drawRisk } from '../../components/level.ts'
 import type { CountRows } from '../../components/passages.tsx'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
-
-/** Effects start in the same column as the text of a warning. */
-const INDENT = '  '
-const MAX_EFFECT_ROWS = 2
 
 /** The most rows for the risks. Dangers, red risks and new ones are shown in full, with a row that counts the others. */
 export function countRiskRows(risks: readonly Consequence[], countRows: CountRows): number {
@@ -22,48 +18,22 @@ export function countRiskRows(risks: readonly Consequence[], countRows: CountRow
 const USUAL_RISK_ROWS = 4
 const MAX_RISK_ROWS = 9
 
-/** The effects in a few rows. Lists of names get shorter before an effect is left out. */
-export function fitEffects(effects: readonly Consequence[], countRows: CountRows, cutSign: string): readonly Passage[] {
-  if (effects.every(({ textsByNameCount }) => textsByNameCount === undefined))
-    return fitFirstEffects(effects, countRows, cutSign)
-  const shorten = (nameCount: number): readonly Consequence[] =>
-    effects.map(effect => ({ ...effect, text: effect.textsByNameCount?.[nameCount] ?? effect.text }))
-  for (let nameCount = MAX_SHOWN_NAMES; nameCount >= 0; nameCount--) {
-    const rows = fitAllEffects(shorten(nameCount), countRows)
-    if (rows !== null) return rows
-  }
-  return fitFirstEffects(shorten(0), countRows, cutSign)
+/** A row for each effect, as far as they fit. A list of names is shortened to one row, and other texts may have two. */
+export function fitEffects(effects: readonly Consequence[], height: number, countRows: CountRows): readonly Passage[] {
+  const toPassage = (text: string): Passage => ({ text, sign: CARD_INDENT, maxRows: 2 })
+  const passages = effects.map(({ text, textsByNameCount = [] }) =>
+    toPassage(textsByNameCount.findLast(one => countRows(toPassage(one)) === 1) ?? text),
+  )
+  const maxRows = Math.min(height, MAX_EFFECT_ROWS)
+  if (countRows(...passages.slice(0, maxRows + 1)) <= maxRows || effects.length === 1) return passages
+  const shown = passages.filter(
+    (_, index) => index === 0 || (index < maxRows && countRows(...passages.slice(0, index + 1)) < maxRows),
+  )
+  const more = toPassage(`and ${effects.length - shown.length} more: press ?`)
+  return countRows(...shown) < maxRows ? [...shown, more] : shown
 }
 
-/** All effects in two rows, if possible with the break between two of them. `null` if they do not fit. */
-function fitAllEffects(effects: readonly Consequence[], countRows: CountRows): readonly Passage[] | null {
-  const join = (some: readonly Consequence[]): Passage => ({
-    text: some.map(({ text }) => text).join(' · '),
-    sign: INDENT,
-  })
-  const breakAt = effects.findIndex((_, last) => countRows(join(effects.slice(0, last + 1))) > 1)
-  const broken = breakAt > 0 ? [[effects.slice(0, breakAt), effects.slice(breakAt)].map(join)] : []
-  return [...broken, [join(effects)]].find(rows => countRows(...rows) <= MAX_EFFECT_ROWS) ?? null
-}
-
-/** The first effect, and as many of the others as fit beside it. */
-function fitFirstEffects(effects: readonly Consequence[], countRows: CountRows, cutSign: string): readonly Passage[] {
-  const [first, ...others] = effects
-  if (first === undefined) return []
-  const countLines = (text: string) => countRows({ text, sign: INDENT })
-  let text = first.text
-  let below: readonly Passage[] = []
-  for (const [index, effect] of others.entries()) {
-    const longer = `${text} · ${effect.text}`
-    if (countLines(longer) > countLines(text)) {
-      if (effect.isEssential) below = fitFirstEffects(others.slice(index), countRows, cutSign)
-      else if (effect.isEffect) text = `${text} ${cutSign}`
-      break
-    }
-    text = longer
-  }
-  return [{ text, sign: INDENT, maxRows: MAX_EFFECT_ROWS }, ...below]
-}
+const MAX_EFFECT_ROWS = 6
 
 /** The first notes among the risks, as far as they fit. The details have all of them. */
 export function fitNotes(
@@ -75,7 +45,7 @@ export function fitNotes(
   const notes = risks
     .filter(risk => isNote(risk) && !risk.isRemark && !risk.isNew)
     .slice(0, MAX_NOTES)
-    .map(note => ({ text: note.text + formatKeyHint(state, note), sign: INDENT }))
+    .map(note => ({ text: note.text + formatKeyHint(state, note), sign: CARD_INDENT }))
   return notes.filter((_, index) => countRows(...notes.slice(0, index + 1)) <= height)
 }
 
@@ -97,7 +67,7 @@ export function fitSettings(consequences: readonly Consequence[], height: number
   const shown = texts.length <= Math.max(2, height) ? texts : texts.slice(0, Math.max(1, height - 1))
   const more = shown.length < texts.length ? [`and ${texts.length - shown.length} more changes: press ?`] : []
   const maxRows = Math.max(1, Math.floor(height / texts.length))
-  return [...shown, ...more].map(text => ({ text, sign: INDENT, maxRows }))
+  return [...shown, ...more].map(text => ({ text, sign: CARD_INDENT, maxRows }))
 }
 
 /**

@@ -1,13 +1,15 @@
 import { wrapCommand } from '../../../basics/shell-command.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import { span } from '../../../text/row.ts'
+import { BORDER_COLUMNS } from '../../components/area.ts'
 import { cardColumns } from '../../components/card-size.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { bodySize, type TerminalSize } from '../../state/terminal-size.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
 import { pageStep } from '../navigation/page-step.ts'
-import { markNewRisks, questionRemarks } from './question-remarks.ts'
+import { listDetails } from './question-details.ts'
+import { questionRemarks } from './question-remarks.ts'
 
 /**
  * The scroll position after a key. Null if the key does not scroll, or if the whole question is visible. `isTyped`: the
@@ -25,11 +27,10 @@ export function scrollQuestion(state: State, openQuestion: OpenQuestion, key: st
 /** The keys that scroll while a name is typed. */
 const SCROLL_KEYS: ReadonlySet<string> = new Set(['down', 'up', 'pagedown', 'pageup'])
 
-/** The border, three blank lines, the keys, and the line with the scroll position. */
-const FIXED_ROWS = 7
+/** The border, two blank lines, the keys, and the line with the scroll position. */
+const FIXED_ROWS = 6
 /** The border with its padding, and the sign before a consequence. */
 const FIXED_COLUMNS = 6
-const SIGN = '! '
 /** The commands of many targets are alike. */
 const MAX_COMMANDS = 3
 
@@ -74,29 +75,9 @@ export function fitCommands(commands: readonly string[], columns: number, rows: 
 const textColumns = ({ columns }: TerminalSize): number => Math.max(1, cardColumns(columns) - FIXED_COLUMNS)
 
 function countTextRows(state: State, openQuestion: OpenQuestion): number {
-  const { planRequest } = openQuestion
-  const columns = textColumns(state.ui.size)
-  const unplanned =
-    planRequest?.result?.kind === 'failed'
-      ? countLines(state, `${NO_PLAN_PREFIX}${planRequest.result.text}`, columns)
-      : 0
-  const planned = planRequest !== null && planRequest.result === null ? 1 : unplanned
-  return markNewRisks(openQuestion).consequences.reduce(
-    (sum, { text, fullText = text, label = SIGN, remedy, isNew }) => {
-      const below =
-        remedy === undefined ? 0 : countLines(state, remedy.text, columns) + countCommandLines(remedy.command, columns)
-      return (
-        sum +
-        countLines(state, isNew ? `NEW ${fullText}` : fullText, Math.max(1, columns + SIGN.length - label.length)) +
-        below
-      )
-    },
-    planned,
-  )
+  const width = cardColumns(state.ui.size.columns) - BORDER_COLUMNS
+  return typesetterOf(state).layOut(listDetails(state, { ...openQuestion, hasDetails: true }, width), width).length
 }
-
-/** Stands before the reason. */
-export const NO_PLAN_PREFIX = 'no plan available: '
 
 /** The rows of a command on the screen. */
 const countCommandLines = (command: string, width: number): number =>

@@ -3,12 +3,12 @@ import type { ReactNode } from 'react'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { lacksAddress } from '../../../swarm/cluster/recovery.ts'
 import { span } from '../../../text/row.ts'
-import { GOOD, KEY, PLAIN, QUIET, STRONG } from '../../../text/theme/theme.ts'
+import { GOOD, KEY, PLAIN, STRONG } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
 import { cardTextWidth } from '../../components/card-size.ts'
 import { useDashboardState, useGlyphs } from '../../components/contexts.ts'
-import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
+import { CardKeys, type KeyHint } from '../../components/key-hints.tsx'
 import { Line } from '../../components/line.tsx'
 import { Paragraph, Passages, useCountRows } from '../../components/passages.tsx'
 import { measureLeaderlessMs } from '../../state/lost-quorum.ts'
@@ -59,7 +59,7 @@ function LostQuorum({ body, content }: Props<'lost'>): ReactNode {
       <Passages passages={explain(detail)} maxRows={height} />
       {forcingOn !== null && <Line look={STRONG}>{formatForcing(forcingOn)}</Line>}
       {choices.length > 0 && <Choices choices={choices} chosen={selectedCardLine(state, content)} detail={detail} />}
-      <KeyHints hints={keys} labelLook={QUIET} />
+      <CardKeys hints={keys} />
     </Card>
   )
 }
@@ -109,7 +109,7 @@ function RemainingSteps({ body, content }: Props<'remaining'>): ReactNode {
           </Paragraph>
         ))}
       </Box>
-      <KeyHints hints={STEP_KEYS} labelLook={QUIET} />
+      <CardKeys hints={STEP_KEYS} />
     </Card>
   )
 }

@@ -370,7 +370,7 @@ function abortLines(state: State, run: MaintenanceRun, node: MaintainedNode | nu
       ['give-up', hasStarted ? `abort and set ${node.name} to ${node.before}` : 'abort'],
       hasStarted && ['leave-as-is', `abort and leave ${node.name} as it is`],
     ),
-    weightedLine('key', 'Any other key: do not abort'),
+    weightedLine('plain', 'Any other key: do not abort'),
   ]
 }
 

@@ -136,7 +136,7 @@ function explainMeters(state: State, shown: readonly ClusterNode[], meters: Mete
   if (state.past !== null || meters === 'used') return []
   if (!isMeasuring(state)) {
     const key = findKeyName(state.settings.bindings, 'measure')
-    return key === '' ? [] : keyHintsRow([[key, 'measure CPU and memory']], { labelLook: QUIET })
+    return key === '' ? [] : keyHintsRow([[key, 'measure CPU and memory']], QUIET)
   }
   const hint = keyHint(state, 'nodes', key => `: press ${key} to see why`)
   const failedCount = shown.filter(({ node }) => findNodeProblem(state, node.id, 'usage') !== null).length

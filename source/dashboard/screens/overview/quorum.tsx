@@ -62,7 +62,7 @@ function QuorumPanel(pane: PaneProps): ReactNode {
     </Panel>
   )
   // While an answer is only late, "can lose 1" fades like all other data.
-  return isQuorumOutdated(state) || isQuorumAlarming(state) ? <Unfaded>{panel}</Unfaded> : panel
+  return <Unfaded isCurrent={isQuorumOutdated(state) || isQuorumAlarming(state)}>{panel}</Unfaded>
 }
 
 /** The quorum for the border of another panel, with as much detail as fits into `width`. */

@@ -7,7 +7,7 @@ import { renderCard } from '../../../helpers/rendering/render-component.tsx'
 const cardOf = ({ state }: App) => renderCard(<NoDataCard body={{ width: 70, height: 12 }} />, 12, { state })
 
 test('the card without data names the host while it connects', () => {
-  assert.deepEqual(cardOf(new App().pass(0)), ['test', 'Connecting to unix:///m1.sock', '', 'R retry now   q quit'])
+  assert.deepEqual(cardOf(new App().pass(0)), ['test', 'Connecting to unix:///m1.sock', '', '  R retry now  q quit'])
 })
 
 test('the card offers to create a swarm, unless swarmtop is read-only', () => {
@@ -18,7 +18,7 @@ test('the card offers to create a swarm, unless swarmtop is read-only', () => {
     'swarm init there, or connect to a manager with --host',
     'Retry in 1 s',
     '',
-    'I create a swarm   R retry now   q quit',
+    '  I create a swarm  R retry now  q quit',
   ])
-  assert.equal(cardOf(fail(new App({ isReadOnly: true }))).at(-1), 'R retry now   q quit')
+  assert.equal(cardOf(fail(new App({ isReadOnly: true }))).at(-1), '  R retry now  q quit')
 })

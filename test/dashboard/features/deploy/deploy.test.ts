@@ -98,7 +98,7 @@ describe(':deploy', () => {
     const session = new Session().enter('deploy shop stack.yml')
     session.on.press('y')
     assert.match(session.screen, /Planning on a copy of the swarm/)
-    assert.match(session.plan(GOOD).screen, /Changes shop_api and shop_web · Replaces 4 tasks · Takes about/)
+    assert.match(session.plan(GOOD).screen, /Takes about [\s\S]*Changes shop_api and shop_web[\s\S]*Replaces 4 tasks/)
     assert.doesNotMatch(session.screen, /not ready/)
     session.on.press('?')
     assert.match(session.screen, /~ shop_api +image api:1 → api:2/)

@@ -26,15 +26,21 @@ test('a form shows its fields, and the command for their values', () => {
     '› Name          web▏                  empty: Docker chooses one',
     '  Replicas                            empty: 1',
   ])
-  assert.deepEqual(lines.slice(7), ['', '$ docker service create --name web nginx:1', '', ''])
+  assert.deepEqual(lines.slice(7), [
+    '',
+    '$ docker service create --name web nginx:1',
+    '',
+    '',
+    '  Enter continue  Tab next field  Ctrl+Y copy  Esc cancel',
+  ])
 })
 
 test('a low form shows no part of its command', () => {
   const app = appWith(wellReading)
     .press('n')
     .type(`nginx:${'1'.repeat(50)}`)
-  assert.match(cardOf(app, 11).slice(-2).join('\n'), /^\$ docker service create .* \\\n {2}nginx:1+$/)
-  assert.equal(cardOf(app, 10).at(-1), 'make the window taller to see the command')
+  assert.match(cardOf(app, 12).slice(-3, -1).join('\n'), /^\$ docker service create .* \\\n {2}nginx:1+$/)
+  assert.equal(cardOf(app, 11).at(-2), 'make the window taller to see the command')
 })
 
 for (const [columns, rows] of [

@@ -51,7 +51,7 @@ function markNodes(session: AppOnSwarm, names: readonly string[]): AppOnSwarm {
 
 /** The line of the maintenance screen that shows the keys. */
 const readKeyLine = ({ app }: AppOnSwarm): string =>
-  maintenanceLines(app.state).find(({ weight }) => weight === 'key')?.text ?? ''
+  maintenanceLines(app.state).find(({ hints }) => hints !== undefined)?.text ?? ''
 
 const findNode = (swarm: SimulatedSwarm, name: string) =>
   swarm.nodes().find(node => node.Description?.Hostname === name)

@@ -33,7 +33,7 @@ function isStoppedByLabel(swarm) {
 }
 
 const readScreen = (swarm, command) =>
-  frameOf(new AppOnSwarm(swarm).type(`:${command}`).press('enter').pass(1).app.state).replace(/[\s│┃]+/g, ' ')
+  frameOf(new AppOnSwarm(swarm).type(`:${command}`).press('enter').pass(1).app.state).replace(/[\s│┃┌┐└┘]+/g, ' ')
 
 for (const [cause, words, effect] of [
   ['agent', 'the pending task of agent', 'stop tasks of db'],

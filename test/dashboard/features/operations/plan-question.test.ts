@@ -28,7 +28,7 @@ describe('a plan', () => {
     assert.deepEqual(effectKinds(app), ['request-plan'])
     assert.ok(texts(app).some(text => /to other nodes/.test(text)))
     app.plan(harmless)
-    assert.ok(texts(app).includes('Moves api.3 from w2 to w1; 2 of 3 running for 6 s'))
+    assert.ok(texts(app).includes('api.3: 2 of 3 running for 6 s → w1'))
     assert.ok(!texts(app).some(text => /to other nodes/.test(text)))
   })
 
@@ -173,7 +173,7 @@ describe('the plan on the screen', () => {
     app.effects = []
     app.pass(2000).answer(changedReading)
     assert.equal(countPlanRequests(app), 1)
-    assert.ok(texts(app).includes('Moves api.3 from w2 to w1; 2 of 3 running for 6 s'))
+    assert.ok(texts(app).includes('api.3: 2 of 3 running for 6 s → w1'))
   })
 
   test('is not requested again without a change, or in the first second', () => {
@@ -190,7 +190,7 @@ describe('the plan on the screen', () => {
   test('needs no new answer if tasks only move to other nodes than before', () => {
     const app = askToDrain().consider(harmless).pass(2000).answer(changedReading)
     app.plan(planOf({ ...harmless, moves: [move('api.3', 'w2', 'm1')] }))
-    assert.ok(texts(app).includes('Moves api.3 from w2 to m1; 2 of 3 running for 6 s'))
+    assert.ok(texts(app).includes('api.3: 2 of 3 running for 6 s → m1'))
     assert.equal(app.notice, '')
     assert.deepEqual(app.press('y').answer(changedReading).asked().includes('operate 0'), true)
   })

@@ -50,7 +50,7 @@ test('on a small terminal, the details show the first consequences, their total 
 })
 
 const drawRisks = (risks: readonly Consequence[]) =>
-  questionLines(stateWith(risks, { columns: 80, rows: 24 })).slice(1, -3)
+  questionLines(stateWith(risks, { columns: 80, rows: 24 })).slice(1, -4)
 const LONG = 'a long text '.repeat(8).trim()
 
 test('the summary leaves out warnings before it cuts a danger', () => {

@@ -18,22 +18,22 @@ test('a question shows the effect, the command and the answers', () => {
   assert.deepEqual(cardOf(drain()), [
     'Drain w2?',
     '  No tasks are affected',
+    '',
     '$ docker node update --availability drain w2',
     '',
-    '  y drain   Enter/Esc cancel   g graceful   ? details',
+    '  y drain  Enter/Esc cancel  g graceful  ? details',
   ])
 })
 
 test('the details have all consequences', () => {
   assert.deepEqual(cardOf(drain().press('?')), [
     'Drain w2?',
-    '',
     '  No tasks are affected',
     '  Containers started outside the swarm keep running on w2',
     '',
     '$ docker node update --availability drain w2',
     '',
-    '  y drain   Enter/Esc cancel   g graceful   ? summary',
+    '  y drain  Enter/Esc cancel  g graceful  ? summary',
   ])
 })
 
@@ -41,7 +41,7 @@ test('the answers stay visible in a low card', () => {
   for (let height = 4; height < 9; height += 1) {
     assert.deepEqual(cardOf(remove(), height).slice(-2), [
       '  Type "api" to confirm: ▏',
-      '  Enter remove service   Esc cancel   ? details',
+      '  Enter remove service  Esc cancel  ? details',
     ])
   }
 })
@@ -50,14 +50,14 @@ const withQuestion = (open, change) => ({ ...open, question: { ...open.question,
 const LONG_NAME = 'shop_payment-gateway-worker'
 
 const ANSWERS = [
-  ['a typed name', open => open, ['  Type "api" to confirm: ap▏', '  Enter remove service   Esc cancel   ? details']],
+  ['a typed name', open => open, ['  Type "api" to confirm: ap▏', '  Enter remove service  Esc cancel  ? details']],
   [
     'a long name',
     open => withQuestion(open, { confirmation: { kind: 'type', name: LONG_NAME } }),
-    [`  Type "${LONG_NAME}" to confirm:`, '  ap▏', '  Enter remove service   Esc cancel   ? details'],
+    [`  Type "${LONG_NAME}" to confirm:`, '  ap▏', '  Enter remove service  Esc cancel  ? details'],
   ],
-  ['an obstacle', open => withQuestion(open, { obstacle: 'Not now' }), ['  Not now', '  Esc close   ? details']],
-  ['an early yes', open => ({ ...open, isConfirmed: true }), ['  Yes, once the effects are known   Esc cancel']],
+  ['an obstacle', open => withQuestion(open, { obstacle: 'Not now' }), ['  Not now', '  Esc close  ? details']],
+  ['an early yes', open => ({ ...open, isConfirmed: true }), ['  Yes, once the effects are known  Esc cancel']],
 ] as const
 
 for (const [what, change, lines] of ANSWERS) {

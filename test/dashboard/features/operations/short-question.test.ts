@@ -31,10 +31,10 @@ const listCommands = (manager: string, worker: string, service: string): readonl
 /** A graceful drain, marked nodes and marked services. */
 const KEYS = [['2 G d', 'g'], ['2 g space space space d'], ['3 space space space f']]
 
-/** The title, two rows for the effect, six for risks, three for commands, a blank one, the name to type, the keys. */
-const MAX_LINES = 15
-/** The title, two rows for the effect, a note, the command, a blank row, the keys. */
-const MAX_HARMLESS_LINES = 7
+/** The title, three facts, six rows for risks, three for commands between two blank ones, the name to type, the keys. */
+const MAX_LINES = 17
+/** The title, three facts, a note, the command between two blank rows, the keys. */
+const MAX_HARMLESS_LINES = 9
 
 for (const [scenario, afterMs, commands] of [
   ['quiet-day', 0, listCommands('node1', 'node5', 'orders-db')],
@@ -72,7 +72,7 @@ for (const [scenario, afterMs, commands] of [
       await program.press('esc esc')
     }
     assert.ok(lengths.length >= 15, `${lengths.length} questions`)
-    assert.ok((lengths.toSorted((one, other) => one - other)[lengths.length >> 1] ?? 0) <= 8, lengths.join(' '))
+    assert.ok((lengths.toSorted((one, other) => one - other)[lengths.length >> 1] ?? 0) <= 10, lengths.join(' '))
   })
 }
 
@@ -82,14 +82,14 @@ test('? opens and closes the details, and changes no answer', async context => {
   const summary = program.card()
   assert.match(
     summary.join('\n'),
-    /^Scale web to 9\?\nReplicas: 8 → 9 · Starts 1 task.*\n\$ docker service scale web=9\n/,
+    /^Scale web to 9\?\nReplicas: 8 → 9\nStarts 1 task\n\n\$ docker service scale web=9\n/,
   )
   await program.press('?')
-  assert.match(program.card().join('\n'), /Starts web\.9 on [\s\S]*Enter\/y scale {3}Esc cancel {3}\? summary$/)
+  assert.match(program.card().join('\n'), /web\.9 +starts +\S[\s\S]*Enter\/y scale {2}Esc cancel {2}\? summary$/)
   await program.press('?')
   assert.deepEqual(program.card(), summary)
   await program.press('tab')
-  assert.equal(program.card().at(-1), 'y scale   Enter/Esc cancel   ? details')
+  assert.equal(program.card().at(-1), 'y scale  Enter/Esc cancel  ? details')
   await program.press('tab enter')
   assert.equal(program.state().swarm.operations.running.length, 1)
 })
@@ -100,12 +100,12 @@ test('? is not typed into a name, and the details stay open when g changes the d
   await program.press('w ? e')
   assert.deepEqual(program.card().slice(-2), [
     'Type "web" to confirm: we▏',
-    'Enter remove service   Esc cancel   ? summary',
+    'Enter remove service  Esc cancel  ? summary',
   ])
   await program.press('esc')
   await program.enter(':drain b-worker2')
   await program.press('? g')
-  assert.equal(program.card().at(-1), 'y drain   Enter/Esc cancel   g plain   ? summary')
+  assert.equal(program.card().at(-1), 'y drain  Enter/Esc cancel  g plain  ? summary')
 })
 
 test('No is the default for one replica and for a second manager, before the plan and with it', async context => {
@@ -137,7 +137,7 @@ test('questions about a lost quorum are short, and replace the recovery card', a
   assert.match(program.screen(), /━ No quorum/)
   await program.press('down down enter')
   assert.equal(program.card()[0], 'Force a new cluster on a-manager1?')
-  assert.ok(program.card().length <= 10)
+  assert.ok(program.card().length <= 11)
   assert.doesNotMatch(program.screen(), /━ No quorum/)
   await program.press('esc')
   assert.match(program.screen(), /━ No quorum/)

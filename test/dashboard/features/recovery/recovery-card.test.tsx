@@ -40,6 +40,6 @@ test('the steps after a new cluster are a check list', () => {
     '  [x] Remove m2',
     '› [ ] Promote two nodes',
     '',
-    'Enter go there  Esc close (:recovery reopens it)',
+    '  Enter go there  Esc close (:recovery reopens it)',
   ])
 })
