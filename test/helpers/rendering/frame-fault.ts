@@ -12,8 +12,8 @@ export function findFrameFault(lines: readonly string[], { columns, rows }: Term
     return first.startsWith('The terminal') ? null : `not too small for: ${first}`
   if (lines.length > rows) return `${lines.length} lines`
   if (!/SIMULATION|^Log of|^[┌┏]. Help: /.test(first)) return `no header in the first line: ${first}`
-  // A question has its keys in its card.
-  if (!lines[rows - 1] && !lines.some(line => /┏━ .*[?…] ━/.test(line))) return 'no keys in the last line'
+  // Questions and forms have their keys in their card.
+  if (!lines[rows - 1] && !lines.some(line => /┏━ .*[?…] ━|┃ +Enter \w/.test(line))) return 'no keys in the last line'
   const torn = lines.find(line => {
     const width = stringWidth(line)
     return width > columns || (LEFT.test(line) && !(width === columns && RIGHT.test(line)))
