@@ -9,5 +9,8 @@ export const cardColumns = (columns: number): number => (columns < MAX_CARD_COLU
 /** Facts and keys begin in the same column as the text behind a symbol. */
 export const CARD_INDENT = '  '
 
+/** The height of `<CardKeys>`. */
+export const KEY_ROWS = 1
+
 /** Longer lines of text are hard to read. */
 const MAX_CARD_COLUMNS = 92

@@ -5,7 +5,7 @@ import { joinRows, type Row, span } from '../../../text/row.ts'
 import { DANGER, KEY, PLAIN, QUIET, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
-import { cardTextWidth } from '../../components/card-size.ts'
+import { cardTextWidth, KEY_ROWS } from '../../components/card-size.ts'
 import { useDashboardState, useGlyphs, useTypesetter, useWidth } from '../../components/contexts.ts'
 import { CardKeys } from '../../components/key-hints.tsx'
 import { Line } from '../../components/line.tsx'
@@ -79,7 +79,6 @@ export function FormCard({ body, prompt, definition }: FormCardProps): ReactNode
   )
 }
 
-const KEY_ROWS = 1
 /** The fields stay in place while the command grows. */
 const MIN_LOWER_ROWS = 4
 /** A longer form scrolls to make room for its command. */

@@ -97,7 +97,7 @@ function copyCommand(state: State, form: OpenForm, { definition, values }: Fille
   return { state: showForm(state, form), effects: [{ kind: 'copy', text: preview.command, notice: null }] }
 }
 
-/** The keys for the last line of the screen. */
+/** The keys for the last row of the form's card. */
 export function listFormKeys(state: State, prompt: FormPrompt, definition: FormDefinition): readonly KeyHint[] {
   const { fields, focused, isCopyOnly } = fillForm(state, prompt, definition)
   return [

@@ -6,7 +6,7 @@ import { span } from '../../../text/row.ts'
 import { GOOD, KEY, PLAIN, STRONG } from '../../../text/theme/theme.ts'
 import { type Area, BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
-import { cardTextWidth } from '../../components/card-size.ts'
+import { cardTextWidth, KEY_ROWS } from '../../components/card-size.ts'
 import { useDashboardState, useGlyphs } from '../../components/contexts.ts'
 import { CardKeys, type KeyHint } from '../../components/key-hints.tsx'
 import { Line } from '../../components/line.tsx'
@@ -63,8 +63,6 @@ function LostQuorum({ body, content }: Props<'lost'>): ReactNode {
     </Card>
   )
 }
-
-const KEY_ROWS = 1
 
 const formatForcing = (machine: string): string =>
   `Forcing a new cluster on ${machine}. The swarm doesn't answer until this is done.`
