@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { parseArgs } from 'node:util'
 import { findCommand } from './commands.ts'
 import { describeEngine } from './engine.ts'
-import { FETCHED_FOLDER, fetchEngine, readEngineVersion } from './fetched-engine.ts'
+import { FETCHED_FOLDER, fetchEngine, readProgramVersion } from './fetched-engine.ts'
 import { type Lab, openLab, startLab } from './lab.ts'
 import { labObstacle } from './obstacle.ts'
 import { findRecord } from './record.ts'
@@ -13,7 +13,7 @@ const HELP = `npm run lab -- COMMAND        a lab of real engines that stays unt
 
   fetch                       downloads a current Docker and a registry from Debian; all labs then use them
   up [ENGINES] [MANAGERS]     five engines, three of them managers, unless told; 0 managers: no swarm
-     --containerd-store       containerd stores the images, as on a new Engine 29
+     --containerd-store       containerd stores the images, which is the default of Engine 29
   status                      the machines, their sockets, and the swarm as each manager sees it
   docker MACHINE ARGUMENTS…   the docker CLI on a machine's engine
   kill, poweroff, stop, start, cut, heal MACHINE
@@ -22,6 +22,7 @@ const HELP = `npm run lab -- COMMAND        a lab of real engines that stays unt
   down                        removes everything
 
 With SWARMTOP_LAB_ENGINE=system, the lab uses the engine of this machine even after a fetch.
+With SWARMTOP_LAB_ENGINE=FOLDER, it uses the dockerd of that folder.
 
 Images on every engine: swarmtop-lab:1 and :2 run, :stubborn ignores SIGTERM, :crash fails after 3 s, :bad at once,
 :done ends well after 1 s.
@@ -61,11 +62,11 @@ function theLab(): Lab {
 function fetchAndReport(): void {
   console.log('Fetching Docker and a registry from Debian…')
   fetchEngine()
-  console.log(`Docker ${readEngineVersion(`${FETCHED_FOLDER}/dockerd`)} and the registry are in ${FETCHED_FOLDER}.`)
+  console.log(`Docker ${readProgramVersion(`${FETCHED_FOLDER}/dockerd`)} and the registry are in ${FETCHED_FOLDER}.`)
 }
 
 async function up(args: readonly string[]): Promise<void> {
-  const options = { 'containerd-store': { type: 'boolean', default: false } } as const
+  const options = { 'containerd-store': { type: 'boolean' } } as const
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true })
   const [engines = 5, managers = 3] = positionals.map(Number)
   const obstacle = labObstacle()

@@ -2,11 +2,11 @@ import { execFile, execFileSync } from 'node:child_process'
 import { accessSync, constants } from 'node:fs'
 import { join } from 'node:path'
 import { WAIT_LIMIT_MS } from '../../helpers/process/wait-for.ts'
-import { FETCHED_FOLDER, usesFetchedEngine } from './fetched-engine.ts'
+import { FETCHED_FOLDER, GIVEN_FOLDER, usesFetchedEngine } from './fetched-engine.ts'
 
 /** The system's tools live in sbin, which is not on every PATH. */
 const SYSTEM_PATH = `${process.env.PATH ?? ''}:/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin`
-const SEARCH_PATH = [process.env.DOCKER_CLI_FOLDER, usesFetchedEngine() && FETCHED_FOLDER, SYSTEM_PATH]
+const SEARCH_PATH = [process.env.DOCKER_CLI_FOLDER, GIVEN_FOLDER, usesFetchedEngine() && FETCHED_FOLDER, SYSTEM_PATH]
   .filter(Boolean)
   .join(':')
 

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { WAIT_LIMIT_MS, waitFor } from '../../helpers/process/wait-for.ts'
 import { COMMAND_ENV, findCommand } from './commands.ts'
 import { groupMembers, killGroup, makeGroup, readProcessName } from './control-group.ts'
-import { FETCH_COMMAND, FETCHED_FOLDER, readEngineVersion, usesFetchedEngine } from './fetched-engine.ts'
+import { FETCH_COMMAND, FETCHED_FOLDER, GIVEN_FOLDER, readProgramVersion, usesFetchedEngine } from './fetched-engine.ts'
 import type { Machine } from './machine.ts'
 import type { LabRecord } from './record.ts'
 import { REGISTRY_ADDRESS } from './registry.ts'
@@ -40,20 +40,24 @@ exec nice -n -10 dockerd --config-file "$directory/daemon.json" --data-root "$di
  * crun runs the containers where it is installed: it takes a third less processor time for one than runc.
  * The crun of Debian 12 and Ubuntu 24.04 refuses the OCI version of newer engines than 20.10.
  */
-function daemonSettings({ hasContainerdStore = false }: LabRecord): object {
+function daemonSettings({ hasContainerdStore }: LabRecord): object {
   const path = readLabVersion().startsWith('20.') ? findCommand('crun') : null
   return {
     'insecure-registries': [REGISTRY_ADDRESS],
-    features: { 'containerd-snapshotter': hasContainerdStore },
+    features: { 'containerd-snapshotter': hasContainerdStore, 'time-namespaces': hasOldRunc() ? false : undefined },
     ...(path === null ? {} : { runtimes: { crun: { path } }, 'default-runtime': 'crun' }),
   }
 }
 
+/** Engine 29 gives each container a time namespace, which runc supports since 1.2. Older engines ignore the feature. */
+const hasOldRunc = (): boolean => /^1\.[01]\./.test(readProgramVersion(findCommand('runc') ?? 'runc'))
+
 /** The version of the engines that the lab starts: `28.5.2`. */
-export const readLabVersion = (): string => readEngineVersion(findCommand('dockerd') ?? 'dockerd')
+export const readLabVersion = (): string => readProgramVersion(findCommand('dockerd') ?? 'dockerd')
 
 export function describeEngine(): string {
   const engine = `Real engines: Docker ${readLabVersion()}`
+  if (GIVEN_FOLDER !== null) return `${engine}, from ${GIVEN_FOLDER}.`
   if (usesFetchedEngine()) return `${engine}, from ${FETCHED_FOLDER}.`
   if (existsSync(FETCHED_FOLDER)) return `${engine} of this machine, because SWARMTOP_LAB_ENGINE=system.`
   return `${engine} of this machine. To use a current version and a registry: ${FETCH_COMMAND}`

@@ -1,15 +1,19 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 
 /** The programs of a current Docker and of a registry. All clones of a user share them. */
 export const FETCHED_FOLDER = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'swarmtop-lab', 'bin')
 
 export const FETCH_COMMAND = 'npm run lab -- fetch'
 
-export const usesFetchedEngine = (): boolean =>
-  process.env.SWARMTOP_LAB_ENGINE !== 'system' && existsSync(FETCHED_FOLDER)
+const { SWARMTOP_LAB_ENGINE = '' } = process.env
+
+export const usesFetchedEngine = (): boolean => SWARMTOP_LAB_ENGINE !== 'system' && existsSync(FETCHED_FOLDER)
+
+/** The folder with `dockerd` that `SWARMTOP_LAB_ENGINE` names. Programs that it lacks come from the fetch or the machine. */
+export const GIVEN_FOLDER = ['', 'system'].includes(SWARMTOP_LAB_ENGINE) ? null : resolve(SWARMTOP_LAB_ENGINE)
 
 const SUITE = 'testing'
 const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg'
@@ -35,7 +39,7 @@ export function fetchEngine(): void {
   try {
     downloadPackages(mirror, work)
     const programs = unpackPrograms(work)
-    const version = readEngineVersion(join(programs, 'dockerd'))
+    const version = readProgramVersion(join(programs, 'dockerd'))
     if (Number.parseInt(version, 10) < MINIMUM_VERSION) {
       throw new Error(
         `Debian ${SUITE} has Docker ${version} on this mirror. The lab needs ${MINIMUM_VERSION} or later.`,
@@ -48,9 +52,9 @@ export function fetchEngine(): void {
   }
 }
 
-/** `28.5.2` */
-export function readEngineVersion(dockerd: string): string {
-  return /version ([\d.]+)/.exec(runSync(dockerd, ['--version']))?.[1] ?? '0'
+/** `28.5.2`, of `dockerd` or `runc`. */
+export function readProgramVersion(program: string): string {
+  return /version ([\d.]+)/.exec(runSync(program, ['--version']))?.[1] ?? '0'
 }
 
 export const hasDebianKeyring = (): boolean => existsSync(KEYRING)

@@ -42,7 +42,7 @@ type LabOptions = { readonly engines: number; readonly id?: string; readonly has
  * Starts engines, not yet in a swarm. They are removed when this process ends, whatever its end, or by the next lab if
  * it was killed. With `id` the lab is not tied to this process: it stays until somebody takes it down.
  */
-export async function startLab({ engines, id, hasContainerdStore = false }: LabOptions): Promise<Lab> {
+export async function startLab({ engines, id, hasContainerdStore }: LabOptions): Promise<Lab> {
   removeAbandonedLabs()
   const owner = id === undefined ? thisProcess() : null
   const record = { ...newRecord(id ?? `${process.pid}-${++labsStarted}`, engines, owner), hasContainerdStore }

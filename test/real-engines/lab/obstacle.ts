@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { COMMAND_ENV, findCommand } from './commands.ts'
 import { hasControlGroups } from './control-group.ts'
+import { GIVEN_FOLDER } from './fetched-engine.ts'
 
 const TOOLS = {
   dockerd: 'docker.io',
@@ -19,6 +21,8 @@ const TOOLS = {
 export function labObstacle(): string | null {
   if (process.platform !== 'linux') return 'the lab needs Linux'
   if (process.getuid?.() !== 0) return 'the lab needs root'
+  if (GIVEN_FOLDER !== null && !existsSync(join(GIVEN_FOLDER, 'dockerd')))
+    return `${GIVEN_FOLDER} has no dockerd (SWARMTOP_LAB_ENGINE takes a folder with it, or the word system)`
   const missing = Object.entries(TOOLS).find(([tool]) => findCommand(tool) === null)
   if (missing) return `${missing[0]} is missing (Debian: apt-get install ${missing[1]})`
   if (!isStatic(findCommand('busybox') ?? '')) return 'busybox is not static (Debian: apt-get install busybox-static)'

@@ -11,7 +11,7 @@ export type LabRecord = {
   /** `null`: outlives the process that made it. */
   readonly owner: Owner | null
   readonly machines: readonly string[]
-  /** Whether containerd stores the images, as on a new Engine 29. Engine 20.10 ignores this. */
+  /** Whether containerd stores the images. Left out: only from Engine 29 on. Engine 20.10 ignores this. */
   readonly hasContainerdStore?: boolean
 }
 
