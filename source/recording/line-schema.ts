@@ -212,7 +212,7 @@ const slotState: z.ZodType<SlotState> = z.object({
   slot: text,
   reason: unionOf<SlotState['reason']>({
     pending: { ...placed, error: text },
-    'under-way': { ...placed, state: startupState },
+    'under-way': { ...placed, state: startupState, error: text.exactOptional() },
     'waiting-to-start': placed,
     stopping: placed,
     unreported: placed,
@@ -285,7 +285,7 @@ const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[
   'engine-text': text,
   problem,
   'slot-state': slotState,
-  'slot-state?': slotState.nullable(),
+  'slot-state?': slotState.nullable().default(null),
   'update-stop': updateStop,
   'call-refusal': callRefusal,
   refusals: z.array(

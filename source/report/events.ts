@@ -5,7 +5,7 @@ import { toEventFacts } from '../dashboard/state/journal.ts'
 import type { EntryText } from '../dashboard/state/journal-text.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import { groupByCause } from '../swarm/cluster/failure-series.ts'
-import { formatFailureReason, formatLoss } from '../swarm/cluster/task-end.ts'
+import { formatFailureReason, formatLoss, shortenPullError } from '../swarm/cluster/task-end.ts'
 import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { describeMaskedEntry } from './commands.ts'
 import { formatDataGap, listDataGaps } from './data-gaps.ts'
@@ -102,7 +102,7 @@ function createFailureLines({ failureEpisodes }: ReportFacts, time: TimeFormat):
     const text =
       lostWith === null
         ? formatCrashes(group)
-        : formatLoss(lostWith, maskTextStrictly(nodes[0] ?? ''), slots.map(maskTextStrictly))
+        : formatLoss(group, maskTextStrictly(nodes[0] ?? ''), slots.map(maskTextStrictly))
     return { at: firstAt, weight: 'danger', text: `${text}${late}` }
   })
 }
@@ -112,7 +112,7 @@ function formatCrashes(group: FailureGroup): string {
   const duration = firstAt === lastAt ? '' : ` in ${formatRoundedDuration(lastAt - firstAt)}`
   const frequency = count === 1 ? '' : ` (${count} times${duration})`
   const subject = slots.length === 1 ? slots.join() : `${service} (${formatCount(slots.length, 'slot')})`
-  const reason = maskTextStrictly(formatFailureReason(group))
+  const reason = maskTextStrictly(shortenPullError(formatFailureReason(group)))
   return `${maskTextStrictly(subject)} ${formatEndState(state)}: ${reason}${frequency}`
 }
 

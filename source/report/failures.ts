@@ -17,6 +17,7 @@ import { countsAsFailure } from '../swarm/cluster/service-kind.ts'
 import { findCurrentTask } from '../swarm/cluster/slot-task.ts'
 import { formatFailureReason, hasProbablyFailedHealthCheck } from '../swarm/cluster/task-end.ts'
 import { SLACK_MS } from '../swarm/life/node-times.ts'
+import { mayHaveBeenStopped } from '../swarm/life/outcome.ts'
 import type { TaskState } from '../swarm/rules/task-states.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../swarm/snapshot/task.ts'
@@ -221,10 +222,15 @@ const MAX_CAUSES = 10
 /** The task of a server that is `complete` has failed too. */
 export const formatEndState = (state: TaskState): string => (state === 'complete' ? 'exited' : state)
 
-const LOSSES = { node: 'lost with its node', engine: 'ended by a restart of its engine' } as const
+function formatGroupEnd(group: FailureGroup): string {
+  if (group.lostWith === 'node') return 'lost with its node'
+  if (group.lostWith === 'engine')
+    return `${mayHaveBeenStopped(group) ? 'probably ' : ''}ended by a restart of its engine`
+  return `${formatEndState(group.state)}: ${codeSpan(formatFailureReason(group))}`
+}
 
 function formatCause(group: FailureGroup, time: TimeFormat): readonly string[] {
-  const { count, state, lostWith, firstAt, lastAt, slots, nodes, images } = group
+  const { count, lostWith, firstAt, lastAt, slots, nodes, images } = group
   const timing = formatFailureTiming(count > 2 ? group : { ...group, typicalIntervalMs: null })
   const onNodes = nodes.length === 0 ? '' : ` on ${formatList(nodes.map(codeSpan))}`
   const withImages =
@@ -234,7 +240,7 @@ function formatCause(group: FailureGroup, time: TimeFormat): readonly string[] {
       ? `${count === 1 ? 'once' : `${count} tasks`}, at ${time.format(firstAt)}`
       : `${count} times, first at ${time.format(firstAt)}, last at ${time.format(lastAt)}`
   return [
-    lostWith === null ? `- ${formatEndState(state)}: ${codeSpan(formatFailureReason(group))}` : `- ${LOSSES[lostWith]}`,
+    `- ${formatGroupEnd(group)}`,
     `  - ${when}${timing === '' ? '' : `, ${timing}`}`,
     `  - ${formatList(slots.map(codeSpan))}${onNodes}${withImages}`,
     `  - ${formatRecovery(group)}`,

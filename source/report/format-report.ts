@@ -4,7 +4,7 @@ import { showMaskedValues } from '../basics/shell-command.ts'
 import { formatCount } from '../basics/text.ts'
 import type { TimeSpan, Visibility, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { TimeZone } from '../dashboard/state/calendar.ts'
-import { formatFailureReason } from '../swarm/cluster/task-end.ts'
+import { formatFailureReason, formatRestarted } from '../swarm/cluster/task-end.ts'
 import { formatMarkdownTable } from '../text/tables.ts'
 import { countLeaderChanges, formatChanges, hasUpdateFailed, isNodeDownEvent } from './changes.ts'
 import { formatSentCommands } from './commands.ts'
@@ -83,9 +83,8 @@ function formatVerdict(facts: ReportFacts): string {
   const causeCount = new Set(crashes.map(formatFailureReason)).size
   const leaderChanges = countLeaderChanges(changes)
   const downNodes = new Set(changes.flatMap(({ event }) => (isNodeDownEvent(event) ? [codeSpan(event.node)] : [])))
-  const restarted = new Set(
-    failureEpisodes.flatMap(({ lostWith, nodes }) => (lostWith === 'engine' ? nodes.map(codeSpan) : [])),
-  )
+  const restarts = failureEpisodes.filter(({ lostWith }) => lostWith === 'engine')
+  const restarted = new Set(restarts.flatMap(({ nodes }) => nodes.map(codeSpan)))
   const notUpdated = new Set(updates.filter(hasUpdateFailed).map(({ service }) => codeSpan(service)))
   const failedCommands = commands.filter(({ outcome }) => outcome.kind === 'failed').length
   const named = new Set([...downNodes, ...restarted, ...notUpdated, ...belowTarget.map(({ name }) => codeSpan(name))])
@@ -94,7 +93,7 @@ function formatVerdict(facts: ReportFacts): string {
     ...formatGaps(true),
     ...(leaderChanges === 0 ? [] : [`the leader changed ${leaderChanges === 1 ? 'once' : `${leaderChanges} times`}`]),
     ...(downNodes.size === 0 ? [] : [`${formatList([...downNodes])} went down`]),
-    ...(restarted.size === 0 ? [] : [`the engine of ${formatList([...restarted])} restarted`]),
+    ...restarts.slice(0, 1).map(first => `the engine of ${formatList([...restarted])} ${formatRestarted(first)}`),
     ...(belowTarget.length === 0 ? [] : [formatBelowTarget(belowTarget, services.length)]),
     ...(failureCount === 0
       ? []

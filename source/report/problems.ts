@@ -2,7 +2,7 @@ import { lazy } from '../basics/memoize.ts'
 import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { JUST_FAILED_MS } from '../swarm/cluster/stability.ts'
-import { formatFailureReason } from '../swarm/cluster/task-end.ts'
+import { formatFailureReason, shortenPullError } from '../swarm/cluster/task-end.ts'
 import { type Blocker, findBlockers } from '../swarm/doctor/blockers.ts'
 import { findBrokenObjects } from '../swarm/doctor/broken-objects.ts'
 import { diagnoseTroubles } from '../swarm/doctor/diagnose.ts'
@@ -72,7 +72,8 @@ export function trackProblems() {
       }
       for (const { kind, spec, end } of findings.filter(finding => finding.kind === 'crash-loop')) {
         const episode = latest.get(keyOf(spec.id, kind))
-        if (episode !== undefined) episode.loopText ??= `${spec.name} keeps failing: ${formatFailureReason(end)}`
+        if (episode !== undefined)
+          episode.loopText ??= `${spec.name} keeps failing: ${shortenPullError(formatFailureReason(end))}`
       }
       for (const episode of present) {
         const { id, periods, blocker } = episode

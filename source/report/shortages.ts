@@ -9,6 +9,7 @@ import { hasServiceRun } from '../swarm/cluster/replacement.ts'
 import { hasRecycledItself } from '../swarm/cluster/service-kind.ts'
 import { formatShortage, formatShortageCause } from '../swarm/cluster/shortage.ts'
 import { judgeSlot } from '../swarm/cluster/slot-condition.ts'
+import { formatRestarted } from '../swarm/cluster/task-end.ts'
 import { isUpdateRunning } from '../swarm/cluster/update-progress.ts'
 import { rateShortage } from '../swarm/doctor/finding.ts'
 import { mayHaveEndedWithEngine } from '../swarm/life/outcome.ts'
@@ -183,7 +184,7 @@ function explainEnd(task: Task | undefined, service: Service, cluster: Comparabl
   const name = formatNodeName(task.nodeId, cluster)
   const node = cluster.nodeById.get(task.nodeId)?.node
   if (node === undefined) return `${name} was removed`
-  if (task.lostWith === 'engine') return `the engine of ${name} restarted`
+  if (task.lostWith === 'engine') return `the engine of ${name} ${formatRestarted(task)}`
   if (node.state === 'down') return `${name} is down`
   if (hasRecycledItself(task)) return 'its task exits with 0 and is restarted'
   return node.availability === 'drain' ? `${name} is drained` : update

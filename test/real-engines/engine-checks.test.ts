@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test'
 import type { CommandPlan } from '../../source/operations/commands/command-plan.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
 import { onSockets, swarmtop } from '../helpers/built-program.ts'
-import { ENGINE_CASES, formatCase } from '../helpers/docker-cli/engine-cases.ts'
+import { adaptCase, ENGINE_CASES, formatCase } from '../helpers/docker-cli/engine-cases.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 import { waitFor } from '../helpers/process/wait-for.ts'
 import { callSocket } from '../helpers/servers/served-world.ts'
@@ -15,7 +15,7 @@ import { newSwarm } from './lab/process-lab.ts'
 
 /** Plans each command, runs it on a real engine, and expects the same outcome and error from both. */
 let lab: Lab
-let engineMajor: number
+let version: string
 const folder = temporaryFolder({ after })
 const docker = (...words: readonly string[]) => lab.docker('node1', ...words)
 const IMAGE = 'swarmtop-lab:1'
@@ -23,15 +23,16 @@ const EXIT_CODES = { refused: 4, rejected: 1, failed: 1, new: 1, running: 2 }
 
 before(async () => {
   lab = await newSwarm({ nodes: 1, managers: 1, hasIngress: true })
-  engineMajor = Number.parseInt(await docker('version', '--format', '{{.Server.Version}}'), 10)
+  version = await docker('version', '--format', '{{.Server.Version}}')
 })
 
 for (const [index, row] of ENGINE_CASES.entries()) {
   test(formatCase(row), async t => {
-    if (engineMajor < (row.since ?? 0)) return t.skip(`needs Engine ${row.since}`)
+    if (Number.parseInt(version, 10) < (row.since ?? 0)) return t.skip(`needs Engine ${row.since}`)
     const stack = `case${index}`
     const words = row.flags === undefined ? deploy(stack, row.yaml) : create(stack, row.flags)
-    await compare(stack, words, row.outcome, row.error)
+    const { outcome, error } = adaptCase(row, version)
+    await compare(stack, words, outcome, error)
   })
 }
 

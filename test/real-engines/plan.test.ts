@@ -221,6 +221,6 @@ test('a service with a missing image is advice, in its own plan and in others', 
     ]).run()
     const advice = JSON.parse(out).advice.filter(({ services }) => services.includes('broken_app'))
     assert.deepEqual([code, advice.map(({ kind }) => kind)], [expected, kinds], out)
-    assert.match(advice.at(-1).text, /No such image/)
+    assert.match(advice.at(-1).text, /No such image|failed to resolve reference/)
   }
 })

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { memoize } from '../../basics/memoize.ts'
 import { isSameData } from '../../basics/objects.ts'
 import { targetKeyOf } from '../../operations/operation.ts'
-import { shortenStartError } from '../../swarm/cluster/task-end.ts'
+import { shortenTaskError } from '../../swarm/cluster/task-end.ts'
 import { joinRows, type Row, SEPARATOR, span } from '../../text/row.ts'
 import { KEY, QUIET } from '../../text/theme/theme.ts'
 import { BORDER_ROWS } from '../components/area.ts'
@@ -132,7 +132,7 @@ const isResultOf = (later: JournalEntry, entry: JournalEntry): boolean =>
 function shortenErrors(state: State, entry: JournalEntry): JournalEntry {
   if (entry.kind !== 'happening') return entry
   const { happening } = entry
-  const shorten = (error: string): string => (isErrorExplained(state, error) ? '' : shortenStartError(error))
+  const shorten = (error: string): string => (isErrorExplained(state, error) ? '' : shortenTaskError(error))
   if (happening.kind === 'task-ended' && happening.error !== '') {
     const error = shorten(happening.error)
     return error === happening.error ? entry : { ...entry, happening: { ...happening, error, exitCode: null } }

@@ -13,7 +13,7 @@ import type { MachineAction } from '../../swarm/api/simulation.ts'
 import { ALL_MACHINES } from '../../swarm/api/simulation.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { formatImageDifference } from '../../swarm/cluster/docker-format.ts'
-import { formatLoss, PROBABLY_UNHEALTHY } from '../../swarm/cluster/task-end.ts'
+import { formatLoss, PROBABLY_UNHEALTHY, shortenPullError } from '../../swarm/cluster/task-end.ts'
 import { explainUpdateChange } from '../../swarm/cluster/update-progress.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { JournalEntry, RepeatedFailure } from './observations.ts'
@@ -82,7 +82,7 @@ function formatNoAnswer({ host, node, problem, isSimulated }: RecordedEntry & { 
 function describeRepeated(happening: SwarmEvent, { times, tasks, nodes }: RepeatedFailure): EntryText {
   const [task = ''] = tasks
   if (happening.kind === 'task-ended' && happening.lostWith !== undefined)
-    return danger(formatLoss(happening.lostWith, happening.node, [...tasks]))
+    return danger(formatLoss(happening, happening.node, [...tasks]))
   const subject = tasks.size > 1 ? `${serviceOfTaskName(task)} (${formatCount(tasks.size, 'slot')})` : task
   const where = formatOnNodes([...nodes].toSorted(compareNaturally))
   const { weight, text } = describeHappening('task' in happening ? { ...happening, task: subject } : happening, where)
@@ -256,8 +256,7 @@ function describeHappening(happening: SwarmEvent, where: string | null = null): 
     case 'update-changed':
       return describeUpdate(happening)
     case 'task-ended':
-      if (happening.lostWith !== undefined)
-        return danger(formatLoss(happening.lostWith, happening.node, [happening.task]))
+      if (happening.lostWith !== undefined) return danger(formatLoss(happening, happening.node, [happening.task]))
       return danger(formatTaskEnd(happening, where ?? formatOnNodes(happening.node === '' ? [] : [happening.node])))
     case 'task-pending':
       return warning(`${happening.task} pending: ${happening.cause ?? happening.error}`)
@@ -307,7 +306,7 @@ function formatTaskEnd(
 ): string {
   if (isProbablyUnhealthy) return `${task} exited${where} with code 0, ${PROBABLY_UNHEALTHY}`
   if (state === 'complete') return `${task} exited${where} with code 0`
-  const why = error === '' ? '' : `: ${error}`
+  const why = error === '' ? '' : `: ${shortenPullError(error)}`
   const needsNoExitCode = exitCode === null || exitCode === 0 || error.includes(String(exitCode))
   return `${task} ${state}${where}${why}${needsNoExitCode ? '' : ` (exit code ${exitCode})`}`
 }

@@ -1,5 +1,6 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, Quorum } from '../../swarm/cluster/cluster.ts'
+import { compareEngineVersions } from '../../swarm/cluster/engine-versions.ts'
 import { findMember, listMissingManagers, listOldEntries } from '../../swarm/cluster/quorum.ts'
 import { type DataEffect, findDataLeftBehind } from '../data/data-effect.ts'
 import { explainDataEffect } from '../data/explain-data-effects.ts'
@@ -7,7 +8,7 @@ import { explainLock } from '../maintenance/lock.ts'
 import { danger, isRisk, type Risk, warning } from '../risks/risk.ts'
 import { explainEviction } from './eviction.ts'
 import { explainRepeatedJobs } from './new-leader.ts'
-import { tasksOnNode } from './tasks-on-node.ts'
+import { mayBeRunning, tasksOnNode } from './tasks-on-node.ts'
 import { formatTolerance, toleranceWithoutHosts } from './tolerance.ts'
 
 /** A restart of a node's engine or machine, which the user makes there. */
@@ -24,9 +25,24 @@ export function explainEngineRestart({ nodeId }: EngineRestart, cluster: Cluster
     ...explainMissingVote(entry, cluster),
     ...explainRepeatedJobs(nodeId, cluster),
     ...explainEviction([entry], cluster, 'restart').filter(isRisk),
+    ...explainMissedRestarts(entry, cluster),
     ...explainDataEffect([findDataEffectOfRestart(entry, cluster)], cluster),
     ...(jobs.length === 0 ? [] : [warning('stops-run', jobs, max => `Stops the jobs ${formatNames(names, max)}`)]),
   ]
+}
+
+/** Older engines remove the containers that they stop, so these tasks fail, and Swarm replaces them. */
+function explainMissedRestarts(entry: ClusterNode, cluster: Cluster): readonly Risk[] {
+  if (compareEngineVersions(entry.node.engineVersion, '29.0.0') < 0) return []
+  const { moving, global } = tasksOnNode(entry, cluster)
+  const running = new Set([...moving, ...global].filter(mayBeRunning).map(({ service }) => service))
+  const services = [...running].filter(
+    ({ kind, service }) => kind === 'server' && service.restartCondition === 'on-failure',
+  )
+  const names = services.map(({ service }) => service.name)
+  const explain = (max: number): string =>
+    `Tasks of ${formatNames(names, max)} may stay down: Docker 29 can list a stopped task as Complete, which on-failure does not restart`
+  return services.length === 0 ? [] : [warning('may-stay-down', services, explain)]
 }
 
 /** After a quick restart, the scheduler may choose the same node again. */

@@ -3,7 +3,7 @@ import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { findOverbooking, formatOverbookingCauses } from '../../swarm/cluster/overbooking.ts'
 import { findPlacementObstacle, nodeMeetsConstraints } from '../../swarm/cluster/placement.ts'
-import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
+import { findUnplacedReplacements } from '../../swarm/cluster/shortage.ts'
 import { isUpdateFailing } from '../../swarm/cluster/update-condition.ts'
 import { findUpdateSlots } from '../../swarm/cluster/update-progress.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
@@ -164,7 +164,10 @@ export function findAdmitted(
   cluster: Cluster,
 ): readonly Slot[] {
   const { service, slots } = waiting
-  const pending = [...slots.filter(({ downReason }) => downReason?.kind === 'pending'), ...findBlockedSlots(waiting)]
+  const pending = [
+    ...slots.filter(({ downReason }) => downReason?.kind === 'pending'),
+    ...findUnplacedReplacements(waiting),
+  ]
   if (pending.length === 0 || findPlacementObstacle(entry, service, null, cluster) === null) return []
   return findPlacementObstacle({ ...entry, node: changed }, service, null, cluster) === null ? pending : []
 }

@@ -1,5 +1,6 @@
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { isRecentCrash } from '../../swarm/cluster/crash-loops.ts'
+import { findHeldTask } from '../../swarm/cluster/down-reason.ts'
 import { findFailureSeries } from '../../swarm/cluster/failure-series.ts'
 import { isAwaitingRetry } from '../../swarm/cluster/jobs.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
@@ -134,7 +135,7 @@ export function checkKeptTasks(finished: FinishedService, cluster: Cluster): Kep
   const isRolledBack = service.update?.state.startsWith('rollback') === true
   const isChangedByOthers = service.template.version !== version && !isRolledBack
   if (isChangedByOthers) return { kind: 'kept' }
-  if (isUpdateRunning(service) && findUnplacedTask(entry, cluster) === null) return { kind: 'open' }
+  if (isUpdateRunning(service) && findOverdueTask(entry, cluster) === null) return { kind: 'open' }
   const verdict = compareTasks(tasksBefore, entry, cluster)
   const waitedMs = cluster.snapshot.takenAt - Math.max(finishedAt, service.updatedAt)
   if (waitedMs > estimateRestartMs(service)) return verdict
@@ -173,12 +174,13 @@ function findNewLoop(entry: ClusterService, now: number): readonly Slot[] {
   return crashed.some(slot => countCrashes(slot) >= PROOF.newLoop.crashes) ? crashed : []
 }
 
-/** A task that has had no node for longer than a restart takes. A running update waits only for its own tasks. */
-export function findUnplacedTask({ service, slots, stopping }: ClusterService, cluster: Cluster): ResultDetail | null {
+/** A task that has had no node, or an error on its node, for longer than a restart takes. A running update waits only for its own tasks. */
+export function findOverdueTask({ service, slots, stopping }: ClusterService, cluster: Cluster): ResultDetail | null {
   if (stopping > 0 || !isReadingFinal(service, cluster)) return null
   const since = isUpdateRunning(service) ? (service.update?.startedAt ?? 0) : 0
-  const isUnplaced = ({ state, createdAt }: Task): boolean =>
-    state === 'pending' && createdAt >= since && cluster.snapshot.takenAt - createdAt > estimateRestartMs(service)
-  const slot = slots.find(({ liveTask }) => liveTask !== null && isUnplaced(liveTask))
+  const isOverdue = ({ createdAt }: Task): boolean =>
+    createdAt >= since && cluster.snapshot.takenAt - createdAt > estimateRestartMs(service)
+  const isWaiting = (slot: Slot): boolean => slot.liveTask?.state === 'pending' || findHeldTask(slot) !== null
+  const slot = slots.find(one => one.liveTask !== null && isWaiting(one) && isOverdue(one.liveTask))
   return slot?.liveTask ? describeFailedTask(slot, slot.liveTask, service, cluster) : null
 }

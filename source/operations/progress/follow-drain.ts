@@ -2,10 +2,11 @@ import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
+import { isHeldByError, SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
 import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { mayGetNodeSoon } from '../../swarm/cluster/pending-tasks.ts'
 import { hasRecycledItself } from '../../swarm/cluster/service-kind.ts'
+import { findProblemSlots } from '../../swarm/cluster/shortage.ts'
 import { isRecycling, isUnlikelyToRun, judgeSlot } from '../../swarm/cluster/slot-condition.ts'
 import { countDownSteady, PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { hasEndedByItself } from '../../swarm/life/outcome.ts'
@@ -22,7 +23,7 @@ type DrainReadings = Pick<WatchedOperation, 'before' | 'after'>
 
 /**
  * A drain has converged when only tasks of jobs and next runs of timers are left on the node, and every slot that ran
- * there runs again, has completed, has no node or keeps failing. A slot that did not run before only has to leave the node.
+ * there runs again, has completed, has no node or can't start. A slot that did not run before only has to leave the node.
  * A slot that worked before is monitored like the new task of an update, and its crash fails the drain.
  */
 export function followDrain(node: ClusterNode, { before, after }: DrainReadings): Progress {
@@ -108,8 +109,8 @@ type Wait = {
   readonly halt: Halt | null
 }
 
-/** A slot that will not run by itself. */
-type Halt = { readonly entry: ClusterService; readonly isFailing: boolean }
+/** A slot that will not run by itself. `held`: its state, if an error holds its task on a node. */
+type Halt = { readonly entry: ClusterService; readonly isFailing: boolean; readonly held?: SlotState | null }
 
 /** The values of `urgency`. */
 const NEEDS_TIME = 0
@@ -149,6 +150,10 @@ function findHalt(slot: Slot, drained: Task, after: Cluster): Halt | null {
   const entry = after.serviceById.get(drained.serviceId)
   if (entry === undefined) return null
   if (hasLoopedSinceDrain(slot, drained, after) && !isRecycling(slot)) return { entry, isFailing: true }
+  if (isHeldByError(slot.downReason)) {
+    const isLasting = findProblemSlots(entry, after.snapshot.takenAt).includes(slot)
+    return isLasting ? { entry, isFailing: false, held: describeSlot(slot, after) } : null
+  }
   const condition = judgeSlot(slot)
   const hasNoNode =
     condition === 'waiting' && liveTask !== null && !mayGetNodeSoon(liveTask, tasks, entry.service, after)
@@ -183,6 +188,7 @@ function describeEmptied({ name }: ClusterNode, halts: readonly Halt[]): ResultD
     down: listNames(({ entry, isFailing }) => !isFailing && entry.running === 0),
     short: listNames(({ entry, isFailing }) => !isFailing && entry.running > 0),
     failing: listNames(({ isFailing }) => isFailing),
+    held: halts.find(({ held }) => held)?.held ?? null,
   }
 }
 

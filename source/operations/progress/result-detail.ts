@@ -51,10 +51,11 @@ export const RESULT_DETAILS = {
   'node-drained': detail({ moved: 'count', places: 'places', stopped: 'count', jobs: 'count' }, drained =>
     formatDrained(drained),
   ),
-  /** A drain is over, but services lack tasks. `down`: all of them. `short`: some of them. */
+  /** A drain is over, but services lack tasks. `down`: all of them. `short`: some of them. `held`: a slot that an error holds. */
   'node-emptied': detail(
-    { node: 'node', down: 'services', short: 'services', failing: 'services' },
-    ({ node, ...services }) => [`${node} is empty`, ...formatHaltedServices(services)].join('; '),
+    { node: 'node', down: 'services', short: 'services', failing: 'services', held: 'slot-state?' },
+    ({ node, held, ...services }) =>
+      [`${node} is empty`, ...formatHaltedServices(services), ...(held ? [formatSlotState(held)] : [])].join('; '),
   ),
   managers: detail({ members: 'count', reachable: 'count' }, ({ members, reachable }) =>
     formatTolerance(toleranceOf(members, reachable)),

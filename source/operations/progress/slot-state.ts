@@ -1,7 +1,7 @@
 import type { Cluster, Slot } from '../../swarm/cluster/cluster.ts'
 import { explainDownReason } from '../../swarm/cluster/down-reason.ts'
 import { findPendingCause } from '../../swarm/cluster/pending-tasks.ts'
-import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, shortenPullError } from '../../swarm/cluster/task-end.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import type { SlotState } from './recorded-fields.ts'
@@ -29,7 +29,7 @@ export function describeFailedTask({ name }: Slot, task: Task, service: Service,
 /** `api.2 pending 5 seconds: w1 is drained`: one line. Contains errors from the cluster: untrusted text. */
 export function formatSlotState({ slot, reason, node, at, cause }: SlotState): string {
   if (reason.kind === 'new-task')
-    return `${slot} ${reason.state}${reason.error === '' ? '' : `: ${cause ?? reason.error}`}`
+    return `${slot} ${reason.state}${reason.error === '' ? '' : `: ${cause ?? shortenPullError(reason.error)}`}`
   const plain = reason.kind === 'pending' ? { ...reason, error: cause ?? reason.error } : reason
   const line = explainDownReason(plain, () => node, at)
   return `${slot} ${line.charAt(0).toLowerCase()}${line.slice(1)}`

@@ -8,6 +8,7 @@ import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding, FindingOf } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import { DEFAULT_HISTORY_LIMIT } from '../../swarm/rules/history-limit.ts'
+import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { formatNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { formatDockerCommand } from '../operation.ts'
@@ -201,9 +202,14 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       ]
     case 'node-unready':
       return [manualRemedy('look', `Check ${its} engine, and port 2377 between it and the managers`)]
+    case 'update-blocked': {
+      if (entry === undefined) return []
+      if (finding.held === undefined) return remediesForService(finding, entry, cluster)
+      const { task } = finding.held
+      return remediesForStuckTask(task, entry.service, formatNodeName(task.nodeId, cluster), cluster)
+    }
     case 'update-paused':
     case 'update-stalled':
-    case 'update-blocked':
     case 'no-spare-node':
     case 'all-on-one-node':
     case 'mixed-digests':

@@ -72,7 +72,7 @@ export function remediesForEndedTask(task: Task, service: Service, cluster: Clus
   ]
 }
 
-/** For a task that stays in a state before Running. A node tries again after a timeout, and reports the error. */
+/** For a task that stays in a state before Running. After an error, its node repeats every step but the pull. */
 export function remediesForStuckTask(
   task: Task,
   service: Service,
@@ -80,6 +80,15 @@ export function remediesForStuckTask(
   cluster: Cluster,
 ): readonly Proposal[] {
   const fixes = listFixes(task, service, cluster)
+  const update = { kind: 'force-update', serviceId: service.id, name: service.name } as const
+  if (explainError(task, cluster).step === 'pull') {
+    const words = `Docker does not pull again: fix the cause, then force an update${formatReplacement(service, cluster)}`
+    return [
+      ...fixes,
+      operationRemedy('other', words, update, cluster),
+      rollbackRemedy('Or roll back', service, cluster),
+    ]
+  }
   if (fixes.length > 0) return fixes
   const { next, command, change, alternative } = explainTaskState(task, { service, node })
   if (change === 'restart-engine')
@@ -91,7 +100,6 @@ export function remediesForStuckTask(
         node === formatNodeName(task.nodeId, cluster) ? node : 'NODE',
       ),
     ]
-  const update = { kind: 'force-update', serviceId: service.id, name: service.name } as const
   if (change === 'force-update') return [manualRemedy('other', next, '', update)]
   return [
     manualRemedy(change === undefined ? 'look' : 'other', next, command),

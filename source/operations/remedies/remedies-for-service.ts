@@ -17,7 +17,7 @@ import {
   findRemovedReference,
   RECREATE_SERVICE_ADVICE,
 } from '../../swarm/cluster/removed-references.ts'
-import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
+import { findUnplacedReplacements } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
 import { isOnlyForced } from '../../swarm/cluster/task-version.ts'
@@ -134,7 +134,7 @@ export function remediesForService(
  */
 export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { service } = entry
-  const [slot] = findBlockedSlots(entry)
+  const [slot] = findUnplacedReplacements(entry)
   const node = slot && cluster.nodeById.get(findCurrentTask(slot)?.nodeId ?? '')
   if (slot === undefined || node === undefined) return []
   const obstacle = findPlacementObstacle(node, service, slot.liveTask, cluster)

@@ -2,7 +2,7 @@ import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
 import { newRecord } from '../../basics/objects.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
-import { isTerminal } from '../../swarm/rules/task-states.ts'
+import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitNetworkEvent } from '../events/local-events.ts'
 import { updateAllLoads } from '../load.ts'
 import { predictProbe } from '../overlay.ts'
@@ -26,7 +26,13 @@ import {
 import { killExecs } from './exec.ts'
 import { repeatReport, reportToLeader } from './reports.ts'
 import { cancelStep, nodeTime, reportInterruptedWait } from './task-status.ts'
-import { applyDesiredState, continueTask, resumeAttachedTasks, waitForMissingContainer } from './task-steps.ts'
+import {
+  applyDesiredState,
+  continueTask,
+  resumeAttachedTasks,
+  stayPreparing,
+  waitForMissingContainer,
+} from './task-steps.ts'
 
 /**
  * Applies an assignment: a new task, a changed desired state, or `null` for a task that was deleted. The agent removes
@@ -70,7 +76,7 @@ export function applyAllAssignments(world: World, machine: Machine, tasks: reado
 export function restoreAgentTask(world: World, machine: Machine, task: StoredTask): void {
   const agentTask = createAgentTask(world, machine, task)
   machine.tasks[task.id] = agentTask
-  const { container, state, at } = task.status
+  const { container, state, error, at } = task.status
   if (container !== null && container.id !== '') {
     const restored = createContainer(world, machine, agentTask, container.id, Math.min(task.createdAt, at))
     agentTask.containerId = restored.id
@@ -82,6 +88,7 @@ export function restoreAgentTask(world: World, machine: Machine, task: StoredTas
     }
     if (isTerminal(state)) Object.assign(restored, { state: 'exited', exitCode: container.exitCode, finishedAt: at })
   }
+  if (state === 'preparing' && error !== '' && isLive(task.desiredState)) stayPreparing(world, machine, agentTask)
   continueTask(world, machine, agentTask)
 }
 

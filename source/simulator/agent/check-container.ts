@@ -52,6 +52,7 @@ export function listContainerErrors(
       ({ driver, ipam }) => (driver === 'overlay' && checkLocalPools(machine, ipam?.pools ?? [])) || [],
     ),
     ...checkProcess(container),
+    ...(isVersionBelow(machine.engine.version, '29.7') ? [] : checkHostname(container.Hostname, values)),
     ...checkResources(spec, machine),
     ...checkMounts(mounts, machine, values),
     ...checkLogOptions(spec),
@@ -225,6 +226,12 @@ function* checkStart(
   if (limit > 0 && limit < MIN_CPU_LIMIT) {
     yield `${INIT_FAILED}: error setting cgroup config for procHooks process: failed to write "${Math.floor(limit / 1e4)}": write cpu.cfs_quota_us: invalid argument`
   }
-  const hostname = expandFields(ContainerSpec?.Hostname ?? '', values) ?? ''
-  if (hostname.length > MAX_HOSTNAME_LENGTH) yield `${INIT_FAILED}: sethostname: invalid argument`
+  if (checkHostname(ContainerSpec?.Hostname, values).length > 0) yield `${INIT_FAILED}: sethostname: invalid argument`
+}
+
+/** Before 29.7, only runc notices the length. */
+function checkHostname(template: string | undefined, values: TemplateValues): readonly string[] {
+  const hostname = expandFields(template ?? '', values) ?? ''
+  const isTooLong = hostname.length > MAX_HOSTNAME_LENGTH
+  return isTooLong ? [`hostname "${hostname}" is too long (maximum ${MAX_HOSTNAME_LENGTH} bytes)`] : []
 }

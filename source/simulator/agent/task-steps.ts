@@ -206,10 +206,14 @@ function rejectUnattached(world: World, machine: Machine, task: AgentTask): void
 
 function finishPrepare(world: World, machine: Machine, task: AgentTask): void {
   const image = task.assigned.spec.ContainerSpec?.Image ?? ''
-  const error =
-    task.behaviour.prepareError ??
-    checkContainer(world, machine, task.assigned, 'create') ??
-    (hasImage(world, machine, withTag(image)) ? '' : formatPullError(machine, image, isPullRefused(task)))
+  const setupError = task.behaviour.prepareError ?? checkContainer(world, machine, task.assigned, 'create')
+  const lacksImage = setupError === null && !hasImage(world, machine, withTag(image))
+  const error = lacksImage ? formatPullError(machine, image, isPullRefused(task)) : (setupError ?? '')
+  if (lacksImage && machine.isDnsBroken && reportsPullError(machine, image)) {
+    reportTaskStatus(world, machine, task, 'preparing', 'preparing', { error })
+    stayPreparing(world, machine, task)
+    return
+  }
   if (error !== '') {
     reportTaskStatus(world, machine, task, 'rejected', 'preparing', { error })
     return
@@ -217,6 +221,15 @@ function finishPrepare(world: World, machine: Machine, task: AgentTask): void {
   task.containerId = createContainer(world, machine, task).id
   reportTaskStatus(world, machine, task, 'ready', 'prepared')
 }
+
+/**
+ * The agent takes the error of a name server for temporary, and prepares the task again and again. But the engine returns
+ * the error of its first pull each time, so only a shutdown of the task or a restart of the engine ends this.
+ *
+ * Source: moby/swarmkit agent/exec/controller.go (Do); moby/moby daemon/cluster/executor/container/controller.go (Prepare)
+ */
+export const stayPreparing = (world: World, machine: Machine, task: AgentTask): void =>
+  beginStep(world, machine, task, { kind: 'prepare' }, null)
 
 function finishStart(world: World, machine: Machine, task: AgentTask): void {
   const container = containerOf(machine, task)
@@ -291,7 +304,8 @@ function pullMs(world: World, machine: Machine, task: AgentTask): number {
   const pulledAt = machine.pulls[image]
   if (pulledAt !== undefined) return pulledAt - world.now
   const ms = drawWithin(world.random, behaviour.pullMs)
-  if (!behaviour.isMissing && !isPullRefused(task)) machine.pulls[image] = world.now + ms
+  const canPull = !behaviour.isMissing && !isPullRefused(task) && (!machine.isDnsBroken || behaviour.isLocal)
+  if (canPull) machine.pulls[image] = world.now + ms
   return ms
 }
 
@@ -319,17 +333,28 @@ function isNodeAttached(world: World, machine: Machine, { assigned }: AgentTask)
   )
 }
 
+/** Before 29.7, an engine only logs the error of the pull. An image ID is never pulled. */
+const reportsPullError = ({ engine }: Machine, image: string): boolean =>
+  !isVersionBelow(engine.version, '29.7') && !image.startsWith('sha256:')
+
 /**
- * Before 29.7, an engine only logs the error of the pull. An image ID is never pulled.
  * Leaves out: the texts of the classic image store, which an upgraded engine keeps.
  * Source: moby/moby daemon/cluster/executor/container/controller.go (Prepare)
  */
-function formatPullError({ engine }: Machine, image: string, isRefused: boolean): string {
-  if (isVersionBelow(engine.version, '29.7') || image.startsWith('sha256:')) return `No such image: ${withTag(image)}`
+function formatPullError(machine: Machine, image: string, isRefused: boolean): string {
+  if (!reportsPullError(machine, image)) return `No such image: ${withTag(image)}`
   const reference = withRegistry(normaliseImage(image))
-  const reason = isRefused ? NO_LOGIN_ERROR : `${reference}: not found`
-  return `failed to resolve reference "${reference}": ${reason}`
+  const refusal = isRefused ? NO_LOGIN_ERROR : `${reference}: not found`
+  return `failed to resolve reference "${reference}": ${machine.isDnsBroken ? formatLookupError(reference) : refusal}`
 }
+
+function formatLookupError(reference: string): string {
+  const [, host = '', name, version] = /^([^/]+)\/([^:@]+).*?(sha256:\w+|[^:]+)$/.exec(reference) ?? []
+  const request = `Head "https://${host}/v2/${name}/manifests/${version}"`
+  return `failed to do request: ${request}: dial tcp: lookup ${host.replace(/:\d+$/, '')} on ${DNS_REFUSED}`
+}
+
+const DNS_REFUSED = '127.0.0.1:53: read udp 127.0.0.1:34778->127.0.0.1:53: read: connection refused'
 
 const NO_LOGIN_ERROR =
   'pull access denied, repository does not exist or may require authorization: authorization failed: no basic auth credentials'

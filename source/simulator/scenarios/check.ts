@@ -173,7 +173,7 @@ function checkNames(step: TimelineEntry, action: ActionWord, known: KnownNames):
 }
 
 function findTargets(action: ActionWord, known: KnownNames): readonly [kind: string, names: readonly string[]] {
-  if (isMachineAction(action)) return ['machine', known.machines]
+  if (isMachineAction(action) || action === 'break-dns' || action === 'fix-dns') return ['machine', known.machines]
   const isNodeAction = ['activate', 'pause', 'drain', 'promote', 'demote'].includes(action)
   return isNodeAction ? ['node', known.nodes] : ['service', known.services]
 }

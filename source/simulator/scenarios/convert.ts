@@ -244,6 +244,9 @@ function toActions(entry: TimelineEntry): readonly ScenarioAction[] {
       return [{ kind: 'set-role', nodes: entry.promote ?? [], role: 'manager' }]
     case 'demote':
       return [{ kind: 'set-role', nodes: entry.demote ?? [], role: 'worker' }]
+    case 'break-dns':
+    case 'fix-dns':
+      return [{ kind: 'set-dns', machines: entry[word] ?? [], isBroken: word === 'break-dns' }]
     default:
       return isMachineAction(word) ? [{ kind: 'change-machine', machines: entry[word] ?? [], action: word }] : []
   }

@@ -28,6 +28,9 @@ export function playStep(world: World, step: number, round: number): void {
     for (const machine of resolveMachines(world, pickForRound(action.machines, round))) {
       injectFault(world, { kind: 'machine', machine, action: action.action })
     }
+  } else if (action.kind === 'set-dns') {
+    const names = resolveMachines(world, pickForRound(action.machines, round))
+    for (const machine of names.flatMap(name => world.machines[name] ?? [])) machine.isDnsBroken = action.isBroken
   } else if (action.kind === 'set-load') {
     setLoad(world, action.service, pickForRound(action.requestsPerSecond, round))
   } else {
@@ -36,7 +39,7 @@ export function playStep(world: World, step: number, round: number): void {
   }
 }
 
-type SwarmAction = Exclude<ScenarioAction, { readonly kind: 'change-machine' | 'set-load' }>
+type SwarmAction = Exclude<ScenarioAction, { readonly kind: 'change-machine' | 'set-dns' | 'set-load' }>
 
 /** Makes the change that a docker command would make. The swarm must have a leader that can commit. */
 function changeSwarm(world: World, swarm: Swarm, action: SwarmAction, round: number): void {

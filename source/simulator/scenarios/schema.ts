@@ -202,6 +202,9 @@ const ACTIONS = {
   start: nameList.optional(),
   cut: nameList.optional(),
   heal: nameList.optional(),
+  /** In between, the machine can't pull images. */
+  'break-dns': nameList.optional(),
+  'fix-dns': nameList.optional(),
 }
 
 export type ActionWord = keyof typeof ACTIONS

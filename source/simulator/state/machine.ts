@@ -33,6 +33,8 @@ export type Machine = MachineHealth & {
   /** The machine is off, and connections to it time out instead of being refused. */
   isUnresponsive: boolean
   isNetworkCut: boolean
+  /** Its name server refuses all requests, so pulls fail. Missing unless a scenario sets it. */
+  isDnsBroken?: boolean
   /** `null` if the machine is in no swarm. Stored on disk, so it survives while the machine is off. */
   membership: Membership | null
   /** A membership that is only on disk, because its swarm node has failed to start. The next boot uses it. */

@@ -59,3 +59,4 @@ export type ScenarioAction =
   | { readonly kind: 'set-role'; readonly nodes: readonly string[]; readonly role: NodeRole }
   /** `machines` are names, `leader` for the leader at that time, or `all`. */
   | { readonly kind: 'change-machine'; readonly machines: readonly string[]; readonly action: MachineAction }
+  | { readonly kind: 'set-dns'; readonly machines: readonly string[]; readonly isBroken: boolean }

@@ -124,8 +124,15 @@ export type StartupState = Extract<
 export type DownReason =
   /** `nodeId`: set for tasks of global services and global jobs, which have a node from the start; otherwise `''`. */
   | { readonly kind: 'pending'; readonly error: string; readonly nodeId: string; readonly since: number }
-  /** `nodeId`: `''` if the task has no node yet. */
-  | { readonly kind: 'under-way'; readonly state: StartupState; readonly nodeId: string; readonly since: number }
+  | {
+      readonly kind: 'under-way'
+      readonly state: StartupState
+      /** `''` if the task has no node yet. */
+      readonly nodeId: string
+      readonly since: number
+      /** An error for which the node does not give the task up. From Docker 29.7, a failed pull can stay like this for good. */
+      readonly error?: string
+    }
   | { readonly kind: 'waiting-to-start'; readonly nodeId: string; readonly since: number }
   /** The new task waits for the old one, which is stopping on `nodeId`. */
   | { readonly kind: 'stopping'; readonly nodeId: string; readonly since: number }

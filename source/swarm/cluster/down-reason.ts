@@ -5,10 +5,10 @@ import { isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { DownReason, NodeIndex, Slot, SlotOwner, StartupState } from './cluster.ts'
+import type { ClusterService, DownReason, NodeIndex, Slot, SlotOwner, StartupState } from './cluster.ts'
 import { findFailureSeries, selectLatestCause } from './failure-series.ts'
 import { findActivity } from './find-activity.ts'
-import { describeTaskEnd, formatFailureReason, type TaskEnd } from './task-end.ts'
+import { describeTaskEnd, formatFailureReason, shortenPullError, type TaskEnd } from './task-end.ts'
 
 /**
  * Finds the reason why `liveTask`, the task that should run in a slot, is not running. The most serious reason counts:
@@ -80,17 +80,30 @@ export function findCurrentDownReason(
 /** A task that stays in one startup state for longer is slow. */
 export const SLOW_STARTUP_MS = 30_000
 
+/** Whether the task has an error while it starts. Swarm neither replaces such a task, nor pauses its update. */
+export const isHeldByError = (reason: DownReason | null): boolean =>
+  reason?.kind === 'under-way' && reason.error !== undefined
+
 /**
- * Finds the reason why no node accepts the new task of a slot whose old task still runs, as in a start-first update.
- * `null` if nothing blocks the new task.
+ * Finds what blocks the new task of a slot whose old task still runs, as in a start-first update: no node accepts it, or
+ * an error holds it on its node. `null` if nothing does.
  */
 export function findReplacementBlocker({
   isRunning,
   liveTask,
 }: Pick<Slot, 'isRunning' | 'liveTask'>): DownReason | null {
-  const isBlocked = isRunning && liveTask?.state === 'pending' && liveTask.error !== ''
-  return isBlocked ? { kind: 'pending', error: liveTask.error, nodeId: liveTask.nodeId, since: liveTask.stateAt } : null
+  if (!isRunning || liveTask === null || liveTask.error === '') return null
+  const { state, error, nodeId, stateAt: since } = liveTask
+  if (state === 'pending') return { kind: 'pending', error, nodeId, since }
+  const reason = findStartupReason(liveTask)
+  return isHeldByError(reason) ? reason : null
 }
+
+/** The live task of a slot if an error holds it, whether or not an old task still runs. Otherwise `null`. */
+export const findHeldTask = (slot: Slot): Task | null =>
+  isHeldByError(slot.downReason ?? findReplacementBlocker(slot)) ? slot.liveTask : null
+
+export const hasHeldTask = ({ slots }: ClusterService): boolean => slots.some(slot => findHeldTask(slot) !== null)
 
 /** A slot is failing if its live task, or the one before it, has crashed. `tasks`: the live task first. */
 export function findFailingReason(tasks: readonly Task[], owner: SlotOwner): DownReason | null {
@@ -108,7 +121,7 @@ export function findFailingReason(tasks: readonly Task[], owner: SlotOwner): Dow
 }
 
 function findStartupReason(liveTask: Task): DownReason {
-  const { state, nodeId, stateAt: since } = liveTask
+  const { state, error, nodeId, stateAt: since } = liveTask
   switch (state) {
     case 'pending':
       return { kind: 'pending', error: '', nodeId, since }
@@ -118,7 +131,7 @@ function findStartupReason(liveTask: Task): DownReason {
     case 'accepted':
     case 'preparing':
     case 'starting':
-      return { kind: 'under-way', state, nodeId, since }
+      return { kind: 'under-way', state, nodeId, since, ...(error !== '' && { error }) }
     case 'ready':
       // The task may have waited for long. Its last update is the permission to start.
       return liveTask.desired === 'ready'
@@ -149,7 +162,7 @@ export function explainDownReason(reason: DownReason, nodeName: (id: string) => 
     case 'pending':
       return `Pending${formatTimeSince(reason, now)}: ${reason.error || (reason.nodeId === '' ? 'no node has been chosen yet' : `waits for ${nodeName(reason.nodeId)}`)}`
     case 'under-way':
-      return `${capitalise(reason.state)}${formatTimeSince(reason, now)}${formatStartupState(reason.state, nodeName(reason.nodeId))}`
+      return `${capitalise(reason.state)}${formatTimeSince(reason, now)}${formatStartupState(reason.state, nodeName(reason.nodeId))}${formatHoldingError(reason.error)}`
     case 'waiting-to-start':
       return `Waiting to start on ${nodeName(reason.nodeId)}${formatTimeSince(reason, now, '(', ')')}: restart delay, or the old task is still stopping`
     case 'stopping':
@@ -194,9 +207,12 @@ export function formatStartupState(state: StartupState, node: string): string {
   }
 }
 
+/** The end of a sentence about a startup state; `''` without an error. */
+export const formatHoldingError = (error = ''): string => error && `: ${shortenPullError(error)}`
+
 /** Begins with a space. `''` if the time is unknown, as for a node that was removed. */
 const formatTimeSince = ({ since }: { readonly since: number }, now: number, before = '', after = '') =>
   since === 0 ? '' : ` ${before}${formatShortDuration(now - since)}${after}`
 
 const formatFailure = (end: TaskEnd): string =>
-  end.error === '' && end.exitCode === null ? '' : `: ${formatFailureReason(end)}`
+  end.error === '' && end.exitCode === null ? '' : `: ${shortenPullError(formatFailureReason(end))}`

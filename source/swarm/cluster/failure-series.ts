@@ -1,6 +1,6 @@
 import { memoize, memoizeText, shareText } from '../../basics/memoize.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
-import { mayHaveEndedWithEngine } from '../life/outcome.ts'
+import { hasFailed, mayHaveBeenStopped, mayHaveEndedWithEngine } from '../life/outcome.ts'
 import { isTerminal, type TaskState } from '../rules/task-states.ts'
 import type { Loss, Task } from '../snapshot/task.ts'
 import type { SlotOwner } from './cluster.ts'
@@ -71,7 +71,7 @@ export const belongsToRestart = (failure: FailureFacts, restart: FailureFacts): 
   restart.at - failure.at < MAX_REPORT_SPREAD_MS
 
 export const mayBelongToRestart = (failure: FailureFacts): boolean =>
-  failure.lostWith === null && mayHaveEndedWithEngine(failure)
+  failure.lostWith === null && (mayHaveEndedWithEngine(failure) || mayHaveBeenStopped(failure))
 
 const MAX_REPORT_SPREAD_MS = 10_000
 
@@ -82,7 +82,8 @@ export const identifyCause = ({ service, node, state, error, exitCode, lostWith 
 /** A task that has an error of its own keeps it as the cause, even if its node was away. */
 export const toFailureFacts = memoize((task: Task): FailureFacts => {
   const { stateAt, serviceId, nodeId, state, error, exitCode } = task
-  const lostWith = state === 'orphaned' || mayHaveEndedWithEngine(task) ? task.lostWith : null
+  const hasOwnError = hasFailed(task) && !mayHaveEndedWithEngine(task) && task.lostWith !== 'engine'
+  const lostWith = hasOwnError ? null : task.lostWith
   const facts = { at: stateAt, service: serviceId, node: nodeId, state, error, exitCode, lostWith }
   return { cause: shareText(identifyCause(facts)), ...facts }
 })

@@ -1,5 +1,6 @@
 import { getField } from '../../basics/objects.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
+import { MIN_TIMER_DELAY_MS } from '../life/outcome.ts'
 import { measureSeenRuntime } from '../life/task-life.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -51,8 +52,6 @@ function hasSpecOfServer(service: Service): boolean {
 export const hasHealthCheck = ({ settings: { healthCheck } }: Service): boolean =>
   healthCheck !== null && healthCheck.test[0] !== 'NONE'
 
-/** With a shorter delay, a program that exits at once is in a crash loop. */
-const MIN_TIMER_DELAY_MS = MINUTE_MS
 /** A server would be down for too long after each exit, so only timers have such a delay. */
 const CERTAIN_TIMER_DELAY_MS = 10 * MINUTE_MS
 
@@ -93,6 +92,7 @@ export const hasEndedUnexpectedly = ({ state }: Pick<Task, 'state'>, kind: Servi
  */
 export const hasRecycledItself = (task: Task): boolean =>
   task.state === 'complete' &&
+  task.lostWith === null &&
   task.template.isAlwaysRestarted &&
   task.stateAt - task.createdAt >= MIN_WORK_MS + task.template.restartDelayMs &&
   (measureSeenRuntime(task) ?? MIN_SEEN_WORK_MS) >= MIN_SEEN_WORK_MS &&

@@ -6,12 +6,19 @@ import { MAX_STOP_WAIT_MS } from '../life/task-times.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, ComparableCluster, DownReason, Slot } from './cluster.ts'
-import { findCurrentDownReason, findReplacementBlocker, formatStartupState, SLOW_STARTUP_MS } from './down-reason.ts'
+import {
+  findCurrentDownReason,
+  findReplacementBlocker,
+  formatHoldingError,
+  formatStartupState,
+  isHeldByError,
+  SLOW_STARTUP_MS,
+} from './down-reason.ts'
 import { isAwaitingRetry } from './jobs.ts'
 import { findPendingCause } from './pending-tasks.ts'
 import { isRecycling, judgeSlot } from './slot-condition.ts'
 import type { StuckSlot } from './stuck-slots.ts'
-import { formatFailureReason, type TaskEnd } from './task-end.ts'
+import { formatFailureReason, shortenPullError, type TaskEnd } from './task-end.ts'
 
 /** The slots that make a shortage a problem: they are down, and not within the usual time for a start or a retry. */
 export const findProblemSlots = (entry: ClusterService, now: number): readonly Slot[] =>
@@ -21,6 +28,7 @@ function isProblem(slot: Slot, entry: ClusterService, now: number): boolean {
   const { downReason } = slot
   if (downReason === null) return false
   if (downReason.kind === 'no-task') return now - entry.service.updatedAt >= SLOW_STARTUP_MS
+  if (isHeldByError(downReason)) return now - downReason.since >= SLOW_STARTUP_MS
   const condition = judgeSlot(slot)
   if (condition === 'starting') return now - downReason.since >= findUsualStartMs(slot, downReason, entry)
   return condition !== 'failing' || !isAwaitingRetry(slot, entry)
@@ -40,9 +48,19 @@ function findUsualStartMs(slot: Slot, reason: DownReason, { service, running }: 
   return SLOW_STARTUP_MS + (running === 0 ? delayMs : Math.max(MAX_STOP_WAIT_MS, delayMs))
 }
 
-/** The slots whose old task runs while no node accepts the new one. A task that is stopping may still make room. */
+/** The slots whose old task runs while the new one can't start. A task that is stopping may still make room. */
 export const findBlockedSlots = (entry: ClusterService): readonly Slot[] =>
   entry.stopping > 0 ? [] : listSlotsWithBlocker(entry)
+
+/** Those of them that are a problem. A node gets the usual time of a start to overcome its error. */
+export const findLastingBlocks = (entry: ClusterService, now: number): readonly Slot[] =>
+  findBlockedSlots(entry).filter(
+    ({ liveTask }) => liveTask?.state === 'pending' || now - (liveTask?.stateAt ?? 0) >= SLOW_STARTUP_MS,
+  )
+
+/** Those of them whose new task no node accepts. */
+export const findUnplacedReplacements = (entry: ClusterService): readonly Slot[] =>
+  findBlockedSlots(entry).filter(({ liveTask }) => liveTask?.state === 'pending')
 
 const listSlotsWithBlocker = memoize(({ slots }: ClusterService): readonly Slot[] =>
   slots.filter(slot => findReplacementBlocker(slot) !== null),
@@ -66,7 +84,7 @@ export function formatShortage(name: string, shortage: Shortage): string {
 
 /**
  * Formats the first known cause: `m3 is down`. Durations are left out, so that the text stays the same while nothing
- * changes. A startup state is a cause only if it lasts longer than usual and no other slot has an error.
+ * changes. A startup state without an error is a cause only if it lasts longer than usual and no slot has an error.
  */
 export function formatShortageCause(
   { service, slots }: Pick<ClusterService, 'service' | 'slots'>,
@@ -78,7 +96,9 @@ export function formatShortageCause(
     const reason = findCurrentDownReason(slot, now)
     const cause = reason === null ? '' : formatCause(slot, reason, service, cluster)
     if (cause === '') continue
-    if (reason?.kind !== 'under-way' && reason?.kind !== 'waiting-to-start' && reason?.kind !== 'stopping') return cause
+    const isOnItsWay =
+      reason?.kind === 'under-way' || reason?.kind === 'waiting-to-start' || reason?.kind === 'stopping'
+    if (!isOnItsWay || isHeldByError(reason)) return cause
     waiting.push(cause)
   }
   return waiting[0] ?? ''
@@ -96,7 +116,7 @@ function formatCause(
       if (reason.error === '' && !isSlow) return ''
       return findPendingCause(liveTask, cluster) ?? (reason.error || 'no node has been chosen yet')
     case 'under-way':
-      return isSlow ? formatStuckTask({ name, downReason: reason }, cluster) : ''
+      return isSlow || isHeldByError(reason) ? formatStuckTask({ name, downReason: reason }, cluster) : ''
     case 'waiting-to-start':
       return isSlow
         ? `${name} waits to start on ${formatNodeName(reason.nodeId, cluster)}: restart delay, or the old task is still stopping`
@@ -124,10 +144,10 @@ export const formatStuckTask = (
   { name, downReason }: Pick<StuckSlot, 'name' | 'downReason'>,
   cluster: Pick<Cluster, 'nodeById'>,
 ): string =>
-  `${name} is still ${capitalise(downReason.state)}${formatStartupState(downReason.state, formatNodeName(downReason.nodeId, cluster))}`
+  `${name} is still ${capitalise(downReason.state)}${formatStartupState(downReason.state, formatNodeName(downReason.nodeId, cluster))}${formatHoldingError(downReason.error)}`
 
 const formatFailure = (end: TaskEnd): string =>
-  end.error === '' && end.exitCode === null ? '' : formatFailureReason(end)
+  end.error === '' && end.exitCode === null ? '' : shortenPullError(formatFailureReason(end))
 
 /** `22/24`. Tasks on a node that does not report may still run, so the number is a range then: `14-24/24`. */
 export function formatTaskTotal({ running, desired, services }: Cluster): string {

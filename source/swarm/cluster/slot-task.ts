@@ -36,6 +36,7 @@ export function rateSlotUrgency({ downReason }: Slot): number {
     case 'no-task':
       return 3
     case 'under-way':
+      if (downReason.error !== undefined) return 5
       return SHORT_STATES.has(downReason.state) ? 2 : 1
     case 'waiting-to-start':
     case 'stopping':

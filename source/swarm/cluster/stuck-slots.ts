@@ -3,18 +3,19 @@ import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Service } from '../snapshot/service.ts'
 import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
 import type { ClusterService, Slot, StartupState } from './cluster.ts'
-import { findCurrentDownReason } from './down-reason.ts'
+import { findCurrentDownReason, isHeldByError, SLOW_STARTUP_MS } from './down-reason.ts'
 
 /** A slot whose task stays in one startup state. */
 export type StuckSlot = Slot & { readonly downReason: Extract<Slot['downReason'], { readonly kind: 'under-way' }> }
 
-/** Finds the slots whose tasks have been in the same startup state for much longer than usual. */
+/** Finds the slots whose tasks have been in the same startup state for much longer than usual. An error shortens the wait. */
 export const findStuckSlots = ({ service, slots }: ClusterService, now: number): readonly StuckSlot[] =>
   slots.flatMap(slot => {
     const reason = slot.downReason === null ? null : findCurrentDownReason(slot, now)
     // Without a timestamp, the duration is unknown.
     if (reason?.kind !== 'under-way' || reason.since === 0) return []
-    return now - reason.since >= longestStartupMs(reason.state, service) ? [{ ...slot, downReason: reason }] : []
+    const limitMs = isHeldByError(reason) ? SLOW_STARTUP_MS : longestStartupMs(reason.state, service)
+    return now - reason.since >= limitMs ? [{ ...slot, downReason: reason }] : []
   })
 
 /** The longest time that a task normally stays in a startup state. */

@@ -1,7 +1,7 @@
 import { formatList } from '../../basics/name-lists.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
-import { isStartError } from '../life/outcome.ts'
+import { isStartError, mayHaveBeenStopped } from '../life/outcome.ts'
 import { measureSeenRuntime } from '../life/task-life.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { longestHealthCheckMs, shortestHealthCheckMs } from '../snapshot/service-settings.ts'
@@ -22,8 +22,16 @@ export const describeTaskEnd = (task: Task, service: Service | null): TaskEnd =>
   ...(service !== null && !isJob(service) && hasProbablyFailedHealthCheck(task) && { isProbablyUnhealthy: true }),
 })
 
-/** Removes the names of the layers through which the error of a start has passed, for a line that has little room. */
-export const shortenStartError = (error: string): string => error.replace(START_LAYERS, "can't start: ")
+/** Removes the names of the layers through which the error of a pull or a start has passed, for a line that has little room. */
+export const shortenTaskError = (error: string): string =>
+  shortenPullError(error).replace(START_LAYERS, "can't start: ")
+
+/** Puts the reason first. From Docker 29.7, the error of a pull names the image up to three times before it. */
+export const shortenPullError = (error: string): string =>
+  error.replace(PULL_LAYERS, "can't pull: ").replace(/^(can't pull: )(\S+): not found$/, '$1not found: $2')
+
+const PULL_LAYERS =
+  /^failed to resolve reference "[^"]*": (?:failed to (?:do request|authorize): |(?:Head|Get) "[^"]*": |dial tcp: )*/
 
 const START_LAYERS =
   /^starting container failed: (?:failed to create (?:task for container|shim task|shim): |(?:OCI runtime|runc) create failed: |unable to start container process: |error during container init: |container_linux\.go:\d+: starting container process caused:? )*/
@@ -37,7 +45,7 @@ const START_LAYERS =
 export function hasProbablyFailedHealthCheck(task: Task): boolean {
   const { state, createdAt, stateAt, template } = task
   const { healthCheck: check, restartDelayMs } = template
-  if (state !== 'complete' || check === null) return false
+  if (state !== 'complete' || check === null || task.lostWith !== null) return false
   const shortestMs = shortestHealthCheckMs(check)
   const longestMs = restartDelayMs + USUAL_PULL_MS + longestHealthCheckMs(check)
   return (measureSeenRuntime(task) ?? stateAt - createdAt) >= shortestMs && stateAt - createdAt <= longestMs
@@ -45,12 +53,22 @@ export function hasProbablyFailedHealthCheck(task: Task): boolean {
 
 const USUAL_PULL_MS = 10 * MINUTE_MS
 
+/** The end of a task that was lost, or of the latest one in a group. */
+type LostEnd = Pick<Task, 'state' | 'exitCode'>
+
+/** `restarted`, as the verb for an engine. Tasks that look stopped may also have ended by themselves. */
+export const formatRestarted = (end: LostEnd): string => (mayHaveBeenStopped(end) ? 'probably restarted' : 'restarted')
+
 /** `the engine of w1 restarted, which ended 11 tasks`, or `api.2 and db.1 were lost with w1`. `tasks`: their names. */
-export function formatLoss(loss: Loss, node: string, tasks: readonly string[]): string {
+export function formatLoss(
+  end: LostEnd & { readonly lostWith?: Loss | null },
+  node: string,
+  tasks: readonly string[],
+): string {
   const subject =
     tasks.length > MAX_NAMED_TASKS ? `${tasks.length} tasks` : formatList(tasks.toSorted(compareNaturally))
-  return loss === 'engine'
-    ? `the engine of ${node} restarted, which ended ${subject}`
+  return end.lostWith === 'engine'
+    ? `the engine of ${node} ${formatRestarted(end)}, which ended ${subject}`
     : `${subject} ${tasks.length === 1 ? 'was' : 'were'} lost with ${node}`
 }
 

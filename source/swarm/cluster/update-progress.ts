@@ -5,7 +5,7 @@ import { isPausedState, isUnfinishedUpdateState, isUpdatingState } from '../rule
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 import type { ClusterService, Slot, SwarmEvent, UpdateStop } from './cluster.ts'
-import { hasProbablyFailedHealthCheck } from './task-end.ts'
+import { hasProbablyFailedHealthCheck, shortenPullError } from './task-end.ts'
 import { createWantedFilter } from './task-version.ts'
 
 /**
@@ -127,7 +127,7 @@ export function formatUpdateStop(stop: UpdateStop): string {
   if (stop.isProbablyUnhealthy) return `${stop.task} probably unhealthy${where}`
   // While Swarm monitors a new task, even an exit without an error counts as a failure.
   const end = stop.state === 'complete' ? 'exited without an error' : stop.state
-  return `${stop.task} ${end}${where}${stop.error === '' ? '' : `: ${stop.error}`}`
+  return `${stop.task} ${end}${where}${stop.error === '' ? '' : `: ${shortenPullError(stop.error)}`}`
 }
 
 type UpdateEvent = SwarmEvent & { readonly kind: 'update-changed' }

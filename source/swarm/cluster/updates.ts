@@ -12,6 +12,7 @@ import { formatUpdateState } from './docker-format.ts'
 import { findPendingCause } from './pending-tasks.ts'
 import { hasEndedBadly } from './service-kind.ts'
 import { findBlockedSlots } from './shortage.ts'
+import { shortenPullError } from './task-end.ts'
 import { countUpdatedSlots, findUpdateSlots, isUpdateRunning, type SlotProgress } from './update-progress.ts'
 import { isUpdateSuspect } from './versions.ts'
 
@@ -90,12 +91,13 @@ export const findStalledUpdate = memoizeLast((entry: ClusterService, cluster: Cl
   const waiting = findUpdateSlots(entry).flatMap(findWaitingTasks)
   if (takenAt - since < longestPauseMs(service, waiting)) return null
   const [first] = waiting
+  const plainError = first && (findPendingCause(first.task, cluster) ?? shortenPullError(first.task.error))
   return {
     isRollback: state === 'rollback_started',
     since,
     ...progress,
-    cause: first === undefined ? '' : formatWaitingTask(first, cluster, findPendingCause(first.task, cluster)),
-    jsonCause: first === undefined ? '' : formatWaitingTask(first, cluster, null),
+    cause: first === undefined ? '' : formatWaitingTask(first, cluster, plainError),
+    jsonCause: first === undefined ? '' : formatWaitingTask(first, cluster),
     isUnplaced: first?.task.state === 'pending' && first.task.error !== '',
   }
 })
@@ -151,8 +153,8 @@ export const findActiveUpdateSettings = ({ settings, update }: Service): UpdateS
 function formatWaitingTask(
   { name, task }: WaitingTask,
   names: Pick<NameLookup, 'nodeById'>,
-  cause: string | null,
+  cause = task.error,
 ): string {
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, names)}`
-  return `${name} is ${task.state}${where}${task.error === '' ? '' : `: ${cause ?? task.error}`}`
+  return `${name} is ${task.state}${where}${task.error === '' ? '' : `: ${cause}`}`
 }

@@ -2,7 +2,7 @@ import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { findJustFailedSlots } from '../cluster/crash-loops.ts'
 import { findNotableServices } from '../cluster/notable.ts'
-import { findBlockedSlots, findProblemSlots } from '../cluster/shortage.ts'
+import { findLastingBlocks, findProblemSlots } from '../cluster/shortage.ts'
 import { type Finding, isLastingProblem } from './finding.ts'
 import type { Subject } from './subject.ts'
 
@@ -84,7 +84,7 @@ const RUNNING_KINDS: ReadonlySet<Finding['kind']> = new Set(['stop-overdue', 'du
 function collectSlots(entry: ClusterService, findings: readonly Finding[], cluster: Cluster): readonly Slot[] {
   const subjects = findings.flatMap(({ kind, subjects }) => (RUNNING_KINDS.has(kind) ? [] : subjects))
   const now = cluster.snapshot.takenAt
-  const others = [...findProblemSlots(entry, now), ...findJustFailedSlots(entry, now), ...findBlockedSlots(entry)]
+  const others = [...findProblemSlots(entry, now), ...findJustFailedSlots(entry, now), ...findLastingBlocks(entry, now)]
   const keys = new Set([
     ...subjects.flatMap(one => (one.kind === 'slot' ? [one.slot] : [])),
     ...others.map(({ key }) => key),

@@ -5,7 +5,7 @@ import type { Cluster, ClusterService } from '../cluster/cluster.ts'
 import { type FailingSlot, findCrashLoops, findRecoveredSlots } from '../cluster/crash-loops.ts'
 import { findCurrentTask } from '../cluster/slot-task.ts'
 import { JUST_FAILED_MS } from '../cluster/stability.ts'
-import { describeTaskEnd, formatFailureReason, type TaskEnd } from '../cluster/task-end.ts'
+import { describeTaskEnd, formatFailureReason, shortenPullError, type TaskEnd } from '../cluster/task-end.ts'
 import { explainError } from '../errors/explain-error.ts'
 import { hasFailedToStart } from '../life/outcome.ts'
 import { deletesEndedTasks, hidesCrashLoops } from '../rules/history-limit.ts'
@@ -94,7 +94,7 @@ const listSubjects = (entry: ClusterService, slots: readonly FailingSlot[]): rea
 
 export const FAILURE_EXPLANATIONS = {
   'crash-loop': ({ service, times, withinMs, end, cause, task, spec, subjects }) => ({
-    text: `${formatSubjects(subjects, 'slot', 'keeps', `of ${service} keep`)} failing: ${formatFailureReason(end)}`,
+    text: `${formatSubjects(subjects, 'slot', 'keeps', `of ${service} keep`)} failing: ${shortenPullError(formatFailureReason(end))}`,
     why: [
       `${formatCount(times, 'failure')} in ${formatShortDuration(withinMs)}`,
       ...(isJob(spec) ? [cause, JOB_KEEPS_TASKS] : [cause || explainLoop(end, task)]),

@@ -9,6 +9,7 @@ import { endsByItself } from '../cluster/service-kind.ts'
 import { judgeSlot } from '../cluster/slot-condition.ts'
 import { JUST_FAILED_MS, PROOF, RECENT_CRASH_MS } from '../cluster/stability.ts'
 import { MAX_REPORT_DELAY_MS } from '../life/node-times.ts'
+import { mayHaveBeenStopped } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import {
   type CheckResult,
@@ -63,6 +64,7 @@ export function checkEngineRestarts({ services, nodeById, snapshot }: Cluster): 
         times,
         starting,
         running: slots.filter(({ isRunning }) => isRunning).length,
+        isGuess: latest.every(({ task }) => mayHaveBeenStopped(task)),
       },
     ]
   })
@@ -92,9 +94,9 @@ const isJustReplaced = ({ slot: { tasks, liveTask }, task }: LostTask): boolean 
   tasks.indexOf(task) <= 1 && liveTask !== null && liveTask.createdAt - task.stateAt < MAX_REPORT_DELAY_MS
 
 /** `restarted, and 11 tasks are starting`. A slot that neither starts nor runs has a problem of its own. */
-export function formatRestart({ times, starting, running }: FindingOf<'engine-restarted'>): string {
+export function formatRestart({ times, starting, running, isGuess }: FindingOf<'engine-restarted'>): string {
   const tasks = starting > 0 ? starting : running
-  const restarted = times < MIN_OUTAGES ? 'restarted' : `restarted ${times} times`
+  const restarted = `${isGuess ? 'probably ' : ''}restarted${times < MIN_OUTAGES ? '' : ` ${times} times`}`
   const verb = starting > 0 ? `${tasks === 1 ? 'is' : 'are'} starting` : 'recovered'
   return tasks === 0 ? restarted : `${restarted}, and ${formatCount(tasks, 'task')} ${verb}`
 }
@@ -102,7 +104,7 @@ export function formatRestart({ times, starting, running }: FindingOf<'engine-re
 export const OUTAGE_EXPLANATIONS = {
   'engine-restarted': finding => ({
     text: `The engine of ${finding.subjects[0].name} ${formatRestart(finding)}`,
-    why: 'A restart of Docker or of its machine ends all tasks there. Swarm lists them as failed, and replaces them',
+    why: 'A restart of Docker or of its machine ends all tasks there. Swarm lists them as failed or complete, and replaces them',
   }),
   'node-flapping': ({ subjects }) => ({
     text: formatSubjects(subjects, 'node', `was down ${subjects[0].detail}`, 'were down several times'),

@@ -1,7 +1,7 @@
 import { capitalise, formatCount } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
-import { formatStartupState, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
+import { formatHoldingError, formatStartupState, isHeldByError, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { explainTaskState } from '../cluster/explain-state.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../cluster/jobs.ts'
 import { findNotableServices, isIrregular } from '../cluster/notable.ts'
@@ -77,7 +77,7 @@ function explainPendingSlots({ service }: ClusterService, slots: readonly Slot[]
 function findStuckTasks(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const stuck = findStuckSlots(service, cluster.snapshot.takenAt)
   return [...Map.groupBy(stuck, ({ downReason }) => downReason.state)].flatMap(([state, group]) => {
-    const [first] = group
+    const first = group.find(({ downReason }) => isHeldByError(downReason)) ?? group[0]
     if (first?.liveTask == null) return []
     const nodes = new Set(group.map(({ downReason }) => downReason.nodeId))
     return groupIntoFinding(
@@ -165,6 +165,8 @@ function findOverdueRuns(entry: ClusterService, now: number): readonly CheckResu
 /** Covers an election, and the time until all tasks are read again. */
 const OVERDUE_MS = 5 * MINUTE_MS
 
+const SWARM_WAITS = 'Swarm does not count this as a failure, and waits without a time limit'
+
 export const SLOT_EXPLANATIONS = {
   pending: ({ service, cause, isDropped, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'is', `of ${service} are`)} pending: ${cause || 'no node has been chosen yet'}`,
@@ -173,12 +175,11 @@ export const SLOT_EXPLANATIONS = {
       : "It waits for a node that meets all its needs and has room. Swarm doesn't move other tasks to make room",
   }),
   'stuck-task': ({ spec, task, state, node, cause, subjects }) => ({
-    text: `${formatSubjects(subjects, 'slot', 'stays', `of ${spec.name} stay`)} ${capitalise(state)}${formatStartupState(state, node)}`,
+    text: `${formatSubjects(subjects, 'slot', 'stays', `of ${spec.name} stay`)} ${capitalise(state)}${formatStartupState(state, node)}${formatHoldingError(task.error)}`,
     why:
-      cause ||
-      (task.error
-        ? `Its last error: ${task.error}`
-        : `Usual causes: ${explainTaskState(task, { service: spec, node }).causes}`),
+      task.error === ''
+        ? `Usual causes: ${explainTaskState(task, { service: spec, node }).causes}`
+        : [cause, SWARM_WAITS].filter(Boolean).join('. '),
   }),
   short: finding => ({
     text: formatShortage(finding.subjects[0].name, {

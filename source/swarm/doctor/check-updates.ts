@@ -1,12 +1,14 @@
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../cluster/cluster.ts'
+import { findReplacementBlocker } from '../cluster/down-reason.ts'
 import { findIrregularServices } from '../cluster/notable.ts'
 import { findPendingCause } from '../cluster/pending-tasks.ts'
 import { explainMissingNodes } from '../cluster/placement.ts'
-import { findBlockedSlots } from '../cluster/shortage.ts'
+import { findLastingBlocks, formatStuckTask } from '../cluster/shortage.ts'
 import { judgePausedUpdate } from '../cluster/update-condition.ts'
 import { explainStoppedUpdate, findTaskThatStoppedUpdate } from '../cluster/update-progress.ts'
 import { findStalledUpdate, formatStalledUpdate, type StalledUpdate } from '../cluster/updates.ts'
+import { explainError } from '../errors/explain-error.ts'
 import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
 import { serviceSubject, slotSubject } from './subject.ts'
 
@@ -55,9 +57,12 @@ function reportStalledUpdate(service: ClusterService, cluster: Cluster): readonl
 
 function reportBlockedUpdate(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const { service } = entry
-  const blocked = findBlockedSlots(entry)
-  const task = blocked[0]?.liveTask
-  if (task == null) return []
+  const blocked = findLastingBlocks(entry, cluster.snapshot.takenAt)
+  const [first] = blocked
+  if (first?.liveTask == null) return []
+  const task = first.liveTask
+  const downReason = findReplacementBlocker(first)
+  const heldCause = downReason?.kind === 'under-way' ? formatStuckTask({ ...first, downReason }, cluster) : null
   return groupIntoFinding(
     blocked.map(slot => slotSubject(entry, slot, { since: slot.liveTask?.createdAt ?? 0 })),
     {
@@ -65,8 +70,9 @@ function reportBlockedUpdate(entry: ClusterService, cluster: Cluster): readonly 
       kind: 'update-blocked',
       severity: 'degraded',
       service: service.name,
-      cause: findPendingCause(task, cluster) ?? task.error,
-      jsonCause: explainMissingNodes(service, cluster.nodeById) ?? task.error,
+      cause: heldCause ?? findPendingCause(task, cluster) ?? task.error,
+      jsonCause: heldCause ?? explainMissingNodes(service, cluster.nodeById) ?? task.error,
+      ...(heldCause !== null && { held: { task, cause: explainError(task, cluster).cause } }),
     },
   )
 }
@@ -107,9 +113,14 @@ export const UPDATE_EXPLANATIONS = {
     text: formatStalledUpdate(finding.subjects[0].name, finding, now),
     why: explainStalledUpdate(finding),
   }),
-  'update-blocked': ({ service, cause }) => ({
+  'update-blocked': ({ service, cause, held }) => ({
     text: `The update of ${service} waits: ${cause}`,
-    why: 'Each new task must start before its old one stops, and no node accepts it. The old tasks keep running, and Swarm waits without a time limit',
+    why: [
+      held?.cause ?? 'Each new task must start before its old one stops, and no node accepts it',
+      'The old tasks keep running, and Swarm waits without a time limit',
+    ]
+      .filter(Boolean)
+      .join('. '),
   }),
   'update-rolled-back': ({ message, isDone, subjects: [first] }) => ({
     text: `The update of ${first.name} failed and ${isDone ? 'was' : 'is being'} rolled back: ${message}`,

@@ -122,7 +122,7 @@ type FindingData =
       readonly spec: Service
       readonly task: Task
       readonly node: string
-      /** The cause of an error after which the node tries again; `''` without one. */
+      /** The cause of the error that holds the task; `''` without one. */
       readonly cause: string
     }
   /** `cause`: text such as `m3 is down`, or `''`. `lastTask`: a task that Swarm does not restart, or null. */
@@ -144,8 +144,15 @@ type FindingData =
       readonly message: string
       readonly newTasks: PausedUpdate
     }
-  /** Slots whose old task runs while no node accepts the new one. */
-  | { readonly kind: 'update-blocked'; readonly service: string; readonly cause: string; readonly jsonCause: string }
+  /** Slots whose old task runs while the new one can't start. */
+  | {
+      readonly kind: 'update-blocked'
+      readonly service: string
+      readonly cause: string
+      readonly jsonCause: string
+      /** Set if a node has accepted the new task, and an error holds it there. `cause`: of that error; `''` if unknown. */
+      readonly held?: { readonly task: Task; readonly cause: string }
+    }
   /** Swarm is rolling back a failed update, or has just done so. */
   | { readonly kind: 'update-rolled-back'; readonly message: string; readonly isDone: boolean }
   | ({ readonly kind: 'update-stalled' } & StalledUpdate)
@@ -165,7 +172,14 @@ type FindingData =
   /** The `detail` of each node says how often it was down. */
   | { readonly kind: 'node-flapping' }
   /** `times`: the recent restarts of a node's engine. `starting` and `running`: the slots of the latest one. */
-  | { readonly kind: 'engine-restarted'; readonly times: number; readonly starting: number; readonly running: number }
+  | {
+      readonly kind: 'engine-restarted'
+      readonly times: number
+      readonly starting: number
+      readonly running: number
+      /** All lost tasks of the latest restart may also have ended by themselves. */
+      readonly isGuess: boolean
+    }
   /** Slots with an old task that does not stop, or with several running tasks. Their `detail` names tasks and nodes. */
   | { readonly kind: 'stop-overdue' }
   | { readonly kind: 'duplicate-task'; readonly service: string }

@@ -1,10 +1,11 @@
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../cluster/cluster.ts'
+import { hasHeldTask, isHeldByError } from '../cluster/down-reason.ts'
 import { findNotableNodes, isNotable } from '../cluster/notable.ts'
 import { findMember } from '../cluster/quorum.ts'
 import { formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
 import { isRecycling } from '../cluster/slot-condition.ts'
-import { findStuckSlots } from '../cluster/stuck-slots.ts'
+import { findStuckSlots, type StuckSlot } from '../cluster/stuck-slots.ts'
 import { formatFailureReason } from '../cluster/task-end.ts'
 import { formatStalledUpdate } from '../cluster/updates.ts'
 import type { Service } from '../snapshot/service.ts'
@@ -203,10 +204,10 @@ function findJsonText(finding: Finding, { name, update }: Service): Pick<SwarmPr
 /** A job is not below its target while all its tasks are starting, although one of them may be stuck. */
 function describeShortage(entry: ClusterService, finding: Finding, cluster: Cluster): Omit<ProblemLine, 'kinds'> {
   const { severity, phase } = finding
-  const { service, kind, slots, running, unreported, desired, isBelowTarget } = entry
+  const { service, kind, running, unreported, desired } = entry
   const [stuck] = findStuckSlots(entry, cluster.snapshot.takenAt)
   const cause = stuck === undefined ? formatShortageCause(entry, cluster) : formatStuckTask(stuck, cluster)
-  const jsonCause = isBelowTarget ? formatJsonCause(slots, cluster) : cause
+  const jsonCause = formatJsonCause(entry, stuck, cluster)
   const counts = running + unreported === 0 ? `has nothing running, ${desired} wanted` : `runs ${running} of ${desired}`
   return {
     severity,
@@ -222,11 +223,20 @@ function describeShortage(entry: ClusterService, finding: Finding, cluster: Clus
   }
 }
 
-/** The cause in the wording of `problems` in `status --json`, which never changes. */
-function formatJsonCause(slots: readonly Slot[], cluster: Pick<Cluster, 'nodeById'>): string {
+/** The cause in the wording of `problems` in `status --json`, which never changes. It lacks an error that holds a task. */
+function formatJsonCause(entry: ClusterService, stuck: StuckSlot | undefined, cluster: Cluster): string {
+  const { kind, slots, isBelowTarget } = entry
+  const ofSlots = isBelowTarget ? formatJsonSlotCause(slots, cluster) : ''
+  const namesStartupState = !isBelowTarget || (kind !== 'server' && hasHeldTask(entry))
+  if (ofSlots !== '' || !namesStartupState) return ofSlots
+  if (stuck === undefined) return formatShortageCause(entry, cluster)
+  return formatStuckTask({ ...stuck, downReason: { ...stuck.downReason, error: '' } }, cluster)
+}
+
+function formatJsonSlotCause(slots: readonly Slot[], cluster: Pick<Cluster, 'nodeById'>): string {
   for (const slot of slots) {
     const { downReason } = slot
-    if (downReason === null) continue
+    if (downReason === null || isHeldByError(downReason)) continue
     if (isRecycling(slot)) return 'exit code 0'
     if (downReason.kind === 'on-down-node') return `${formatNodeName(downReason.nodeId, cluster)} is down`
     if (downReason.kind === 'unreported') return `${formatNodeName(downReason.nodeId, cluster)} does not report`

@@ -6,8 +6,16 @@ import {
   type ErrorStep,
   fixWithFlags,
   hasOtherLimit,
+  type KnownError,
   LIMIT_CHANGED,
 } from './known-error.ts'
+
+/** Before Engine 29.7, only the runtime refuses it, with other words. */
+export const LONG_HOSTNAME: KnownError = {
+  sentence: /^hostname ".*" is too long/,
+  cause: () => 'The hostname of the container is longer than 64 characters',
+  fixes: () => [advise('other', 'Shorten it with --hostname')],
+}
 
 /**
  * The settings that managers accept, and that only the engine of the node checks.
@@ -72,6 +80,7 @@ export const CREATE: ErrorStep = {
       cause: (_, signal) => `The stop signal ${signal} does not exist`,
       fixes: () => [fixWithFlags('other', 'Use the usual signal', '--stop-signal', 'SIGTERM')],
     },
+    LONG_HOSTNAME,
     DISK_FULL,
   ],
 }

@@ -1,3 +1,4 @@
+import { LONG_HOSTNAME } from './create-errors.ts'
 import { raiseMemoryLimit } from './exit-errors.ts'
 import {
   advise,
@@ -106,10 +107,14 @@ export const START: ErrorStep = {
       cause: ({ node }) => `The runtime on ${node} lacks a capability that the container needs`,
       fixes: ({ node }) => [advise('other', `Remove the capability from the service, or give it to ${node}`)],
     },
+    { ...LONG_HOSTNAME, sentence: /sethostname: invalid argument/i },
     {
-      sentence: /sethostname: invalid argument/i,
-      cause: () => 'The hostname of the container is longer than 64 characters',
-      fixes: () => [advise('other', 'Shorten it with --hostname')],
+      sentence: /namespace \{\\*"time\\*" [^}]*\} does not exist/,
+      cause: ({ node }) => `runc on ${node} is too old for its engine, which gives each container a time namespace`,
+      fixes: ({ node }) => [
+        advise('other', `Upgrade runc on ${node} to 1.2 or later`),
+        adviseRestart(`Or set the feature time-namespaces to false in daemon.json on ${node}, and restart its engine`),
+      ],
     },
     {
       sentence: /container init was OOM-killed/,

@@ -1,10 +1,11 @@
+import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
 import type { Sighting } from '../snapshot/sighting.ts'
 import type { Task } from '../snapshot/task.ts'
-import { isEvicted, mayHaveEndedWithEngine } from './outcome.ts'
+import { isEvicted, isMeantToEnd, mayHaveBeenStopped, mayHaveEndedWithEngine } from './outcome.ts'
 
 /** A time by the leader's clock, in milliseconds since 1970. Both limits are equal if the time is known. */
 export type Bounds = { readonly earliest: number; readonly latest: number }
@@ -143,11 +144,13 @@ export const findDatedTogetherInService = memoize((tasks: readonly Task[]) =>
 
 /**
  * The IDs of the tasks that an engine found dead when it started, although their start was seen. Replicas of one program
- * may exit with 255 together, so it takes tasks of two services.
+ * may exit together, so it takes tasks of two services. Killed tasks prove nothing: a node without memory kills several.
  */
 export const findEndedTogether = memoize((tasks: readonly Task[]): ReadonlySet<string> => {
+  const isSuspect = (task: Task): boolean =>
+    mayHaveEndedWithEngine(task) || (mayHaveBeenStopped(task) && !isMeantToEnd(task))
   const suspects = tasks
-    .filter(task => mayHaveEndedWithEngine(task) && task.sighting.storedAt - task.createdAt > SHORT_LIFE_MS)
+    .filter(task => isSuspect(task) && task.sighting.storedAt - task.createdAt > SHORT_LIFE_MS)
     .sort((one, other) => one.sighting.at - other.sighting.at)
   const groups: Task[][] = []
   for (const [index, task] of suspects.entries()) {
@@ -155,7 +158,9 @@ export const findEndedTogether = memoize((tasks: readonly Task[]): ReadonlySet<s
     if (gapMs <= MAX_END_GAP_MS) groups.at(-1)?.push(task)
     else groups.push([task])
   }
-  const together = groups.filter(group => group.some(({ serviceId }) => serviceId !== group[0]?.serviceId))
+  const hasSeveralServices = (group: readonly Task[]): boolean =>
+    new Set(group.filter(({ exitCode }) => exitCode !== EXIT_SIGKILL).map(({ serviceId }) => serviceId)).size > 1
+  const together = groups.filter(hasSeveralServices)
   return new Set(together.flat().map(({ id }) => id))
 })
 

@@ -1,4 +1,5 @@
-import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
+import { EXIT_SIGKILL, EXIT_SIGTERM, EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Task } from '../snapshot/task.ts'
 
 /** Whether the task ended with an error. An orphaned task had none: it was lost with its node. */
@@ -38,3 +39,17 @@ export const hasLostContainer = ({ state, error }: Pick<Task, 'state' | 'error'>
  */
 export const mayHaveEndedWithEngine = (task: Pick<Task, 'state' | 'error' | 'exitCode'>): boolean =>
   hasLostContainer(task) || (task.state === 'failed' && task.exitCode === EXIT_UNKNOWN)
+
+/**
+ * Whether the task has ended as a program does that is stopped: with 0, by SIGTERM, or by the kill after the grace period.
+ * In an orderly stop, Engine 29 often ends before it has removed its containers. It reports them like this at its next start.
+ */
+export const mayHaveBeenStopped = ({ state, exitCode }: Pick<Task, 'state' | 'exitCode'>): boolean =>
+  state === 'complete' || (state === 'failed' && (exitCode === EXIT_SIGTERM || exitCode === EXIT_SIGKILL))
+
+/** Whether the task is one of a job or a timer, or runs only once. Unlike the kind of a service, this needs no other task. */
+export const isMeantToEnd = ({ desired, template }: Task): boolean =>
+  desired === 'complete' || template.isNeverRestarted || template.restartDelayMs >= MIN_TIMER_DELAY_MS
+
+/** With a shorter delay, a program that exits at once is in a crash loop. */
+export const MIN_TIMER_DELAY_MS = MINUTE_MS

@@ -21,7 +21,13 @@ import {
   type NodeClock,
   SLACK_MS,
 } from './node-times.ts'
-import { hasEndedByItself, hasFailedToStart, hasLostContainer, mayHaveEndedWithEngine } from './outcome.ts'
+import {
+  hasEndedByItself,
+  hasFailedToStart,
+  hasLostContainer,
+  mayHaveBeenStopped,
+  mayHaveEndedWithEngine,
+} from './outcome.ts'
 
 /** The facts outside of a slot that say something about its tasks. */
 export type Surroundings = {
@@ -130,17 +136,26 @@ function findLastSignOfLife(placed: PlacedTask, reported: Bounds): number {
 /**
  * Whether the data proves that the engine stopped: the container of a running task was gone, other tasks ended in the
  * same instant and none survived, or the next task of a global service had no restart delay, because Swarm created it for a
- * node that returned.
+ * node that returned. For a task that ended as if it was stopped, the answer is only probable.
  */
 export function hasEndedWithEngine(placed: PlacedTask): boolean {
   const { task, service, tasksByNode } = placed
-  if (!mayHaveEndedWithEngine(task)) return false
+  if (!mayHaveEndedWithEngine(task)) return mayHaveBeenStopped(task) && wasProbablyStoppedByEngine(placed)
   if (hasLostContainer(task) && hasCertainlyRun(task)) return true
   const onNode = tasksByNode.get(task.nodeId) ?? NO_TASKS
   if (isDatedTogether(placed) || findEndedTogether(onNode).has(task.id)) return !hasSurvivor(task, onNode)
   const next = findSuccessor(placed)
   if (service.mode.kind !== 'global' || next?.desired !== 'running' || !isSameProgram(task, next)) return false
   return next.updatedAt - next.createdAt < task.template.restartDelayMs
+}
+
+/** A task that Swarm had replaced before its report has ended earlier, and the start of the engine has dated it again. */
+function wasProbablyStoppedByEngine(placed: PlacedTask): boolean {
+  const { task, tasksByNode } = placed
+  const onNode = tasksByNode.get(task.nodeId) ?? NO_TASKS
+  if (!findEndedTogether(onNode).has(task.id) || hasSurvivor(task, onNode)) return false
+  const reportedAt = dateState(placed, task.sighting).earliest
+  return (findRelease(placed) ?? reportedAt) >= reportedAt - SLACK_MS
 }
 
 /** Whether a task ended as in an update: on its own, and before the start of a task with another spec. */

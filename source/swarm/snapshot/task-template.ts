@@ -18,6 +18,7 @@ export type TaskTemplate = {
   readonly placement: string
   /** Whether Swarm also restarts a task that exits with 0. */
   readonly isAlwaysRestarted: boolean
+  readonly isNeverRestarted: boolean
   readonly restartDelayMs: number
   readonly stopGraceMs: number
   readonly healthCheck: HealthCheck | null
@@ -56,10 +57,12 @@ function createTemplate(spec: ApiTaskSpec): TaskTemplate {
   const { Placement, Runtime: _, ...rest } = spec
   const { restart, stopGraceMs, healthCheck } = readServiceSettings({ TaskTemplate: spec })
   const { Secrets, Configs, Mounts } = asObject(spec.ContainerSpec)
+  const condition = asText(asObject(spec.RestartPolicy).Condition) || 'any'
   return {
     version: hashSettings(rest),
     placement: hashSettings(Placement),
-    isAlwaysRestarted: (asText(asObject(spec.RestartPolicy).Condition) || 'any') === 'any',
+    isAlwaysRestarted: condition === 'any',
+    isNeverRestarted: condition === 'none',
     restartDelayMs: restart.delayMs,
     stopGraceMs: stopGraceMs ?? DEFAULT_STOP_GRACE_NS / MILLISECOND_NS,
     healthCheck: healthCheck?.test[0] === 'NONE' ? null : healthCheck,

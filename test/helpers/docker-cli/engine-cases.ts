@@ -1,9 +1,10 @@
 import type { ApiTaskSpec } from '../../../source/swarm/api/task.ts'
+import { compareEngineVersions } from '../../../source/swarm/cluster/engine-versions.ts'
 
 /**
  * A service for the engine's checks. `yaml`: its settings in a stack file, or `flags` if only the CLI has them.
  * `template`, `endpoint`: the same for the API. `error`: a part of the engine's message. `since`: the first major version for which
- * the case holds.
+ * the case holds. `later`: the result from another version on.
  */
 export type EngineCase = {
   readonly yaml?: object
@@ -13,6 +14,7 @@ export type EngineCase = {
   readonly outcome: 'refused' | 'rejected' | 'failed' | 'running'
   readonly error: string
   readonly since?: number
+  readonly later?: Pick<EngineCase, 'outcome' | 'error'> & { readonly version: string }
 }
 
 type Settings = Omit<EngineCase, 'outcome' | 'error'>
@@ -102,7 +104,10 @@ const REJECTED: readonly (readonly [Settings, string])[] = [
   [mount('volume', 'd', '/data'), 'volume name is too short'],
   [mount('volume', 'data/{{.Task.Slot}}', '/data'), '"data/1" includes invalid characters'],
   [
-    cli('--mount=dst=/data,ro', { Mounts: [{ Type: 'volume', Target: '/data', ReadOnly: true }] }),
+    {
+      ...cli('--mount=dst=/data,ro', { Mounts: [{ Type: 'volume', Target: '/data', ReadOnly: true }] }),
+      later: { version: '29.2.0', outcome: 'running', error: '' },
+    },
     'must not set ReadOnly mode',
   ],
   [since(27, volume('volume-subpath=a/../../b', { Subpath: 'a/../../b' })), 'subpath must be a relative path'],
@@ -123,7 +128,13 @@ const REJECTED: readonly (readonly [Settings, string])[] = [
 
 const FAILED: readonly (readonly [Settings, string])[] = [
   [sysctls({ 'vm.max_map_count': '262144' }), 'vm.max_map_count'],
-  [hostname('{{.Node.ID}}-{{.Service.ID}}-{{.Task.ID}}'), 'sethostname: '],
+  [
+    {
+      ...hostname('{{.Node.ID}}-{{.Service.ID}}-{{.Task.ID}}'),
+      later: { version: '29.7.0', outcome: 'rejected', error: 'is too long (maximum 64 bytes)' },
+    },
+    'sethostname: ',
+  ],
   [limit({ cpus: '0.005' }, { NanoCPUs: 5e6 }), 'OCI runtime create failed'],
   [log('json-file', { 'max-size': 'big' }), "invalid size: 'big'"],
   [log('json-file', { 'max-file': '0' }), 'max-file cannot be less than 1'],
@@ -186,6 +197,10 @@ export const ENGINE_CASES: readonly EngineCase[] = [
   ...FAILED.map(([settings, error]) => ({ ...settings, error, outcome: 'failed' as const })),
   ...RUNNING.map(settings => ({ ...settings, error: '', outcome: 'running' as const })),
 ]
+
+/** The case as it is on this version of the engine. */
+export const adaptCase = (row: EngineCase, version: string): EngineCase =>
+  row.later !== undefined && compareEngineVersions(version, row.later.version) >= 0 ? { ...row, ...row.later } : row
 
 export const formatCase = ({ outcome, yaml, flags }: EngineCase): string =>
   `${outcome}: ${JSON.stringify(yaml ?? flags).slice(0, 100)}`

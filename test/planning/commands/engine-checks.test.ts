@@ -5,7 +5,7 @@ import type { InitialSwarm } from '../../../source/planning/initial-swarm.ts'
 import { simulateRecordedSwarm } from '../../../source/planning/simulate-recorded-swarm.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../../source/swarm/api/task.ts'
-import { ENGINE_CASES, formatCase } from '../../helpers/docker-cli/engine-cases.ts'
+import { adaptCase, ENGINE_CASES, formatCase } from '../../helpers/docker-cli/engine-cases.ts'
 import { type CopyClient, planRequests, readWholeSwarm, withContainer } from '../../helpers/operations/command-plans.ts'
 import { driveSwarm, EPOCH_MS, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
@@ -33,9 +33,10 @@ function assertCause(plan: CommandPlan, cause: RegExp | null): void {
 }
 
 describe("the engine's checks of a service", () => {
-  for (const row of ENGINE_CASES) {
+  const changed = ENGINE_CASES.filter(({ later }) => later).map(row => [adaptCase(row, '29.7.2'), '29.7.2'] as const)
+  for (const [row, engine] of [...ENGINE_CASES.map(row => [row, undefined] as const), ...changed]) {
     test(formatCase(row), () => {
-      const swarm = createSwarm()
+      const swarm = createSwarm(engine)
       const answer = swarm.call('POST', '/services/create', {
         ...app({ ...row.template, RestartPolicy: { Condition: 'none' } }),
         EndpointSpec: row.endpoint,

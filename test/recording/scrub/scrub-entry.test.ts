@@ -27,6 +27,8 @@ function listSamples(schema: z.core.$ZodType): readonly unknown[] {
       return []
     case 'optional':
       return [...listSamples(def.innerType), undefined]
+    case 'default':
+      return listSamples(def.innerType)
     case 'nullable':
       return [...listSamples(def.innerType), null]
     case 'array':

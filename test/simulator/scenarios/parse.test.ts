@@ -320,7 +320,7 @@ const INVALID: readonly (readonly [yaml: string, ...messages: string[]])[] = [
     `${ONE_MANAGER}\nservices: { web: { image: nginx } }\ntimeline:\n  - { at: 5s, scale: { wbe: 3 } }\n  - { at: 5s, kill: m2 }\n  - { at: 5s }`,
     'shop.yaml:4:24: There is no service "wbe": did you mean web?',
     'shop.yaml:5:15: There is no machine "m2": did you mean m1?',
-    'shop.yaml:6:5: This entry has no action: add one of create, image, scale, load, force-update, roll-back, remove, crash, activate, pause, drain, promote, demote, kill, poweroff, stop, start, cut, heal',
+    'shop.yaml:6:5: This entry has no action: add one of create, image, scale, load, force-update, roll-back, remove, crash, activate, pause, drain, promote, demote, kill, poweroff, stop, start, cut, heal, break-dns, fix-dns',
   ],
   [
     `${ONE_MANAGER}\ntimeline:\n  - { at: -1s, kill: m1 }\n  - { at: 1s, every: 10ms, kill: m1, start: m1 }`,

@@ -125,6 +125,72 @@ test('services that exit with 255 together are no restart if another task runs o
   )
 })
 
+describe('an orderly restart of Engine 29, which leaves its stopped containers behind', () => {
+  /** `exitCodes`: by service; 0 for the others. */
+  function restart(seen: Onlookers, exitCodes = {}): Onlookers {
+    const { swarm } = seen
+    swarm.strike('node2', 'kill')
+    const { containers, tasks } = swarm.simulator.world.machines.node2
+    for (const container of Object.values(containers))
+      container.exitCode = exitCodes[tasks[container.taskId].assigned.serviceName] ?? 0
+    seen.pass(1).swarm.strike('node2', 'start')
+    return seen.pass(6)
+  }
+
+  const RESTART = 'the engine of node2 probably restarted, which ended 4 tasks'
+
+  test('is one probable problem and one event', async context => {
+    const seen = restart(watch(context))
+    assert.deepEqual(problemsOf(seen), ['node2: its engine probably restarted, and 4 tasks are starting'])
+    assert.deepEqual(textsOf(seen.pass(60, 5).app.state.swarm.journal), [RESTART])
+    assert.deepEqual([problemsOf(seen), seen.alerts], [[], []])
+    const report = await seen.report()
+    assert.match(report, /the engine of `node2` probably restarted.*probably ended by a restart of its engine/s)
+    assert.doesNotMatch(report, /exit code 0|exited/)
+    assert.deepEqual(earlierFailuresOf(new Onlookers(context, seen.swarm).pass(1)), [RESTART])
+  })
+
+  test('includes tasks that the signal or the kill has ended', context => {
+    const seen = watch(context)
+    seen.swarm.create(serviceSpec('slow', { image: 'app:1', constraints }))
+    const { journal } = restart(seen.pass(60, 10), { db: 143, slow: 137 }).app.state.swarm
+    assert.deepEqual(textsOf(journal), ['slow created', 'the engine of node2 probably restarted, which ended 5 tasks'])
+  })
+
+  test('is not assumed for tasks that were killed, because memory may have run out', context => {
+    assert.doesNotMatch(problemsOf(restart(watch(context), { db: 137 })).join(), /engine/)
+  })
+
+  test('leaves a server with on-failure down, which is a problem of its own', context => {
+    const seen = watch(context)
+    const options = { image: 'app:1', constraints, ports: [80], restart: { Condition: 'on-failure' } }
+    seen.swarm.create(serviceSpec('web', options))
+    restart(seen.pass(60, 10)).pass(90, 10)
+    assert.deepEqual(problemsOf(seen), ['web: not restarted: exit code 0'])
+    assert.match(seen.screen('w'), /exit code 0, probably at a restart of its engine/)
+  })
+
+  for (const [name, other] of Object.entries({
+    job: { ...serviceSpec('other', { image: 'app:1', constraints }), Mode: { ReplicatedJob: {} } },
+    timer: serviceSpec('other', { image: 'app:1', constraints, restart: { Delay: 3600e9 } }),
+    'single run': serviceSpec('other', { image: 'app:1', constraints, restart: { Condition: 'none' } }),
+  })) {
+    test(`is not assumed if a server completes together with a ${name}`, context => {
+      const swarm = simulatedSwarm({ managers: 1, workers: 1, images: { 'app:1': {} } })
+      for (const spec of [serviceSpec('api', { image: 'app:1', replicas: 2, constraints }), other]) swarm.create(spec)
+      const seen = restart(new Onlookers(context, swarm).pass(40, 10))
+      assert.deepEqual(textsOf(seen.app.state.swarm.journal), ['api (2 slots) exited on node2 with code 0'])
+    })
+  }
+
+  test('is not assumed if another task runs on', context => {
+    const seen = watch(context)
+    for (const service of ['api', 'db'])
+      seen.swarm.simulator.inject({ kind: 'kill-container', taskId: seen.swarm.tasks(service)[0].ID, exitCode: 143 })
+    assert.doesNotMatch(problemsOf(seen.pass(2)).join(), /engine/)
+  })
+})
+
 describe('tasks that a node reports when it returns', () => {
   const loseNode = (context: TestContext) => switchOff(watch(context), 'kill', 90).pass(40, 2)
   const LOSS = '4 tasks were lost with node2'

@@ -6,9 +6,11 @@ import type { State } from '../../../dashboard/state/state.ts'
 import { parseHost } from '../../../engine/endpoints/parse-host.ts'
 import { formatLocked } from '../../../swarm/cluster/autolock.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { hasHeldTask } from '../../../swarm/cluster/down-reason.ts'
 import { formatShortage } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
+import { shortenPullError } from '../../../swarm/cluster/task-end.ts'
 import { findUpdateStop, isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { Blocker } from '../../../swarm/doctor/blockers.ts'
 import type { SwarmProblem } from '../../../swarm/doctor/verdict.ts'
@@ -42,14 +44,18 @@ export function listServiceClauses(problems: readonly SwarmProblem[], entry: Clu
       const subject = operation === 'update' ? 'an update' : 'a rollback'
       return [text, `${subject} is replacing its ${entry.desired === 1 ? 'task' : 'tasks'}`]
     }
-    return isStarting ? [text, 'new tasks are starting'] : text
+    return isStarting && !hasHeldTask(entry) ? [text, 'new tasks are starting'] : text
   })
 }
 
 /** Whether one of the problems quotes the error that has paused the update of the service. */
 function hasErrorOfPause(problems: readonly SwarmProblem[], entry: ClusterService): boolean {
   const stop = findUpdateStop(entry)
-  return stop.kind === 'task' && stop.error !== '' && problems.some(({ text }) => text.includes(stop.error))
+  return (
+    stop.kind === 'task' &&
+    stop.error !== '' &&
+    problems.some(({ text }) => text.includes(shortenPullError(stop.error)))
+  )
 }
 
 /** Whether an update or a rollback runs, and the missing tasks are on their way without an error. */

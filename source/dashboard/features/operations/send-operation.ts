@@ -12,7 +12,7 @@ import {
   targetKeyOf,
   withoutSecrets,
 } from '../../../operations/operation.ts'
-import { findUnplacedTask } from '../../../operations/progress/finished-services.ts'
+import { findOverdueTask } from '../../../operations/progress/finished-services.ts'
 import { findPortPlaces } from '../../../operations/progress/port-places.ts'
 import type { Progress, WatchedOperation } from '../../../operations/progress/progress.ts'
 import type { ResultDetail } from '../../../operations/progress/result-detail.ts'
@@ -21,6 +21,7 @@ import { findRunningTask } from '../../../operations/restart-task.ts'
 import { findUpdatedServiceId } from '../../../operations/sequence.ts'
 import type { OperationResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { hasHeldTask } from '../../../swarm/cluster/down-reason.ts'
 import { findMember } from '../../../swarm/cluster/quorum.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
@@ -190,7 +191,10 @@ function nameNextStep(state: State, { operation, clusterBefore, sequenceId }: Ru
   return notify(state, 'info', `Next, ${next.text}${keyHint(state, next.keyAction, key => ` (${key})`)}`)
 }
 
-/** Fails the step of an already broken service if no node takes its task. Otherwise its sequence would wait forever. */
+/**
+ * Fails a step whose task an error holds on its node, and that of an already broken service if no node takes its task.
+ * Otherwise the sequence would wait forever.
+ */
 function findBlockedStep(
   state: State,
   { operation, sequenceId }: RunningOperation,
@@ -198,8 +202,9 @@ function findBlockedStep(
 ): Progress | null {
   const sequence = state.swarm.operations.sequences.find(({ id }) => id === sequenceId)
   const entry = after.serviceById.get(findUpdatedServiceId(operation) ?? '')
-  if (entry === undefined || !sequence?.excused.includes(entry.service.id)) return null
-  const detail = entry.service.version > version ? findUnplacedTask(entry, after) : null
+  if (entry === undefined || sequence === undefined) return null
+  if (!sequence.excused.includes(entry.service.id) && !hasHeldTask(entry)) return null
+  const detail = entry.service.version > version ? findOverdueTask(entry, after) : null
   return detail === null ? null : { kind: 'failed', detail }
 }
 

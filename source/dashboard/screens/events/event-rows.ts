@@ -3,7 +3,7 @@ import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { formatAge, formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import { groupByCause, toFailureFacts } from '../../../swarm/cluster/failure-series.ts'
-import { formatLoss } from '../../../swarm/cluster/task-end.ts'
+import { formatLoss, shortenPullError } from '../../../swarm/cluster/task-end.ts'
 import { hasFailed } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { formatNodeName, formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
@@ -51,12 +51,12 @@ export function formatEarlierEvent(
   if (reading === null) return ''
   if (lostTasks !== undefined && task.lostWith !== null) {
     const names = lostTasks.map(lost => formatTaskName(lost, reading.cluster))
-    return formatLoss(task.lostWith, formatNodeName(task.nodeId, reading.cluster), names)
+    return formatLoss(task, formatNodeName(task.nodeId, reading.cluster), names)
   }
   const name = formatTaskName(task, reading.cluster)
   const node = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, reading.cluster)}`
   return isFailure
-    ? `${name} ${task.state}${node}: ${task.error}`
+    ? `${name} ${task.state}${node}: ${shortenPullError(task.error)}`
     : `${name} created${node} with ${formatShortImage(task.image)}`
 }
 
@@ -95,7 +95,8 @@ const listTaskEvents = memoizeLast((tasks: readonly ObservedTask[], before: numb
     .filter(({ task }) => task.createdAt < before)
     .flatMap(({ task }) => {
       const created: EarlierEvent = { kind: 'earlier', at: task.createdAt, task, isFailure: false }
-      const isUnseenFailure = hasFailed(task) && task.sighting.earlier === null && task.stateAt < before
+      const isFailure = hasFailed(task) || task.lostWith === 'engine'
+      const isUnseenFailure = isFailure && task.sighting.earlier === null && task.stateAt < before
       return isUnseenFailure ? [{ ...created, at: task.stateAt, isFailure: true }, created] : [created]
     }),
 )

@@ -8,7 +8,7 @@ import {
   formatFailureCount,
   formatFailureTiming,
 } from '../../../swarm/cluster/failures.ts'
-import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, formatFailureReason, shortenPullError } from '../../../swarm/cluster/task-end.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { measureRuntime, type ObservedTask, type Runtime, type TaskLife } from '../../../swarm/life/task-life.ts'
 import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -113,7 +113,7 @@ function describeFailures(
     ...groups
       .filter(group => group !== same)
       .map(group => ({
-        text: `other tasks failed ${formatFailureCount(group)}: ${formatFailureReason(group)}`,
+        text: `other tasks failed ${formatFailureCount(group)}: ${shortenPullError(formatFailureReason(group))}`,
         look: DANGER,
       })),
   ]

@@ -5,7 +5,7 @@ import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from '../..
 import { hasEndedUnexpectedly, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
-import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, formatFailureReason, shortenTaskError } from '../../../swarm/cluster/task-end.ts'
 import { findTaskThatStoppedUpdate, findUpdateStop } from '../../../swarm/cluster/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
@@ -93,12 +93,12 @@ export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, c
   const reason = findCurrentDownReason(slot, cluster.snapshot.takenAt)
   if (reason?.kind === 'ended' && cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS) {
     const hasCause = reason.error !== '' || reason.state === 'complete'
-    return `not restarted${kind === 'job' ? ' for now' : ''}: ${hasCause ? shortenStartError(formatFailureReason(reason)) : `its task ended as ${reason.state}`}`
+    return `not restarted${kind === 'job' ? ' for now' : ''}: ${hasCause ? shortenTaskError(formatFailureReason(reason)) : `its task ended as ${reason.state}`}`
   }
   // A slot in a crash loop runs between two failures.
   const isFailing = reason === null || reason.kind === 'failing'
   const failed = isFailing ? slot.tasks.find(task => hasEndedUnexpectedly(task, kind)) : undefined
-  if (failed !== undefined) return shortenStartError(formatFailureReason(describeTaskEnd(failed, service)))
+  if (failed !== undefined) return shortenTaskError(formatFailureReason(describeTaskEnd(failed, service)))
   return formatCause(slot) || `${slot.name} has no running task`
 }
 

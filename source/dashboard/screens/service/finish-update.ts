@@ -1,9 +1,10 @@
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
-import { listFixes } from '../../../operations/remedies/remedies-for-failure.ts'
+import { listFixes, remediesForStuckTask } from '../../../operations/remedies/remedies-for-failure.ts'
 import { listWaysAroundOldTask, replaceReferenceRemedy } from '../../../operations/remedies/remedies-for-service.ts'
 import { manualRemedy, operationRemedy, type Proposal } from '../../../operations/remedies/remedy.ts'
 import { explainUnsupportedRollback } from '../../../operations/roll-back.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { findHeldTask } from '../../../swarm/cluster/down-reason.ts'
 import {
   canBeMissingNetwork,
   explainReferenceReplacement,
@@ -16,6 +17,7 @@ import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate, isShortAfterUpdate } from '../../../swarm/cluster/updates.ts'
 import { isRollbackAdvisable } from '../../../swarm/cluster/versions.ts'
 import { isPausedState, isUnfinishedUpdateState } from '../../../swarm/rules/update-states.ts'
+import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import { type Fact, factList } from '../../components/facts/fact.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
@@ -57,8 +59,7 @@ const OPERATION_NAMES: Readonly<Record<WayToFinish, string>> = {
 
 /** How to finish an update that Swarm does not finish: the key and the command for each way. */
 export function finishFacts(entry: ClusterService, cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] {
-  const failed = findPausingFailure(entry)
-  const fixes = failed === null ? [] : listFixes(failed, entry.service, cluster)
+  const fixes = listUpdateFixes(entry, cluster)
   const remedies = guardRemedies(listFinishSteps(entry, cluster, keys, fixes), cluster, { service: entry })
   // The service's page does not wrap, so a long instruction would push its command out of sight.
   return factList(
@@ -68,6 +69,15 @@ export function finishFacts(entry: ClusterService, cluster: Cluster, keys: reado
 }
 
 const MAX_INLINE_LENGTH = 30
+
+/** The remedies for the error that has paused the update, or holds its new task. `listFinishSteps` adds the rollback. */
+function listUpdateFixes(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
+  const failed = findPausingFailure(entry)
+  if (failed !== null) return listFixes(failed, entry.service, cluster)
+  const [held] = entry.slots.flatMap(slot => findHeldTask(slot) ?? [])
+  const remedies = held ? remediesForStuckTask(held, entry.service, formatNodeName(held.nodeId, cluster), cluster) : []
+  return remedies.filter(({ effect }) => effect !== 'go-back')
+}
 
 /** `fixes`: the remedies for the failure that stopped the update, if they are known. */
 export function listFinishSteps(

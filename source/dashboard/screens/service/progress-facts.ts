@@ -15,7 +15,12 @@ import {
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { findPendingCause, withPendingCause } from '../../../swarm/cluster/pending-tasks.ts'
-import { explainExitCode, hasProbablyFailedHealthCheck, PROBABLY_UNHEALTHY } from '../../../swarm/cluster/task-end.ts'
+import {
+  explainExitCode,
+  hasProbablyFailedHealthCheck,
+  PROBABLY_UNHEALTHY,
+  shortenPullError,
+} from '../../../swarm/cluster/task-end.ts'
 import {
   explainStoppedUpdate,
   findPausingFailure,
@@ -190,7 +195,10 @@ const MAX_FAILURES = 5
 function formatTaskEnd(task: Task): string {
   const { state, error, exitCode } = task
   if (hasProbablyFailedHealthCheck(task)) return PROBABLY_UNHEALTHY
-  return [error || (exitCode === null ? state : `exit code ${exitCode}`), explainExitCode(exitCode, error)]
+  return [
+    shortenPullError(error) || (exitCode === null ? state : `exit code ${exitCode}`),
+    explainExitCode(exitCode, error),
+  ]
     .filter(Boolean)
     .join(', ')
 }
@@ -251,7 +259,7 @@ function formatSlotProgress(progress: SlotProgress, cluster: Cluster, now: numbe
     case 'starting':
       if (slot.downReason?.kind === 'stopping')
         return `old, stopping on ${formatNodeName(slot.downReason.nodeId, cluster)}`
-      return `${state}${where} for ${age}${task.error && `: ${findPendingCause(task, cluster) ?? task.error}`}`
+      return `${state}${where} for ${age}${task.error && `: ${findPendingCause(task, cluster) ?? shortenPullError(task.error)}`}`
     case 'failed':
       return formatTaskFailure(task, cluster)
     case 'old':

@@ -13,8 +13,8 @@ import {
   formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
 import { hasNoNode } from '../../../swarm/cluster/placement.ts'
-import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
-import { shortenStartError } from '../../../swarm/cluster/task-end.ts'
+import { findUnplacedReplacements, formatShortageCause } from '../../../swarm/cluster/shortage.ts'
+import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
 import {
   describeUpdate,
   findStalledUpdate,
@@ -135,9 +135,10 @@ function explainUpdate(
     const isExplained = entry.slots.some(
       ({ downReason }) => downReason?.kind === 'failing' && isErrorExplained(state, downReason.error),
     )
-    return isExplained ? '' : shortenStartError(cause)
+    return isExplained ? '' : shortenTaskError(cause)
   }
-  if (problem === 'blocked') return 'no node accepts the new task'
+  if (problem === 'blocked')
+    return findUnplacedReplacements(entry).length > 0 ? 'no node accepts the new task' : "the new task can't start"
   const stalled = problem === 'stalled' ? findStalledUpdate(entry, cluster) : null
   return stalled === null
     ? explainStopBriefly(entry, cluster, error => isErrorExplained(state, error))

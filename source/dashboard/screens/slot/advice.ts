@@ -40,14 +40,14 @@ export function findSlotCause(context: SlotContext): SlotCause | null {
   return causes === '' ? null : { text: `Usually ${causes}`, isKnown: false }
 }
 
-/** The cause, and the error of a start that its node retries. Sentences after the first are guesses, and have no colour. */
+/** The cause, and the error that holds a start. Sentences after the first are guesses, and have no colour. */
 export function causeFacts(context: SlotContext, cause: SlotCause | null): readonly Fact[] {
-  const retriedError = findHeldUpTask(context)?.error ?? ''
+  const heldError = findHeldUpTask(context)?.error ?? ''
   const [first = '', ...others] = cause?.text.split(/(?=\. )/) ?? []
   const look = cause?.isKnown ? findFailureLook(context) : PLAIN
   return [
     ...(cause === null ? [] : [fact('cause', span(first, look), span(others.join('')))]),
-    ...(retriedError === '' ? [] : [fact('error', span(retriedError, cause?.isKnown ? PLAIN : WARNING))]),
+    ...(heldError === '' ? [] : [fact('error', span(heldError, cause?.isKnown ? PLAIN : WARNING))]),
   ]
 }
 

@@ -3,7 +3,7 @@
 import { HOUR_MS } from '../../../basics/time-units.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { normaliseError } from '../../../swarm/cluster/failure-series.ts'
-import { shortenStartError } from '../../../swarm/cluster/task-end.ts'
+import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
 import { findUpdateStop, formatUpdateStop } from '../../../swarm/cluster/update-progress.ts'
 import { hasFailed } from '../../../swarm/life/outcome.ts'
 import type { NameLookup } from '../../../swarm/snapshot/task.ts'
@@ -36,5 +36,5 @@ export function explainStopBriefly(
 ): string {
   const stop = findUpdateStop(entry, names)
   if (stop.kind === 'message') return stop.message
-  return formatUpdateStop({ ...stop, error: isShown(stop.error) ? '' : shortenStartError(stop.error) })
+  return formatUpdateStop({ ...stop, error: isShown(stop.error) ? '' : shortenTaskError(stop.error) })
 }

@@ -72,6 +72,7 @@ export function completedTaskFacts(context: SlotContext): readonly Fact[] {
       parts: [
         span(`${formatFailureCount(group)}: `, STRONG),
         span(formatFailureReason(end), look),
+        span(last?.lostWith === 'engine' ? ', probably at a restart of its engine' : ''),
         span(`; last ${formatShortDuration(now - group.lastAt)} ago`, QUIET),
         ...(timing === '' ? [] : [span(`, ${timing}`, QUIET)]),
       ],

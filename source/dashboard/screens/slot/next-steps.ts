@@ -5,6 +5,7 @@ import { SECOND_MS } from '../../../basics/time-units.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
 import { formatAge, formatImage } from '../../../swarm/cluster/docker-format.ts'
+import { findHeldTask } from '../../../swarm/cluster/down-reason.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/cluster/jobs.ts'
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
@@ -41,9 +42,10 @@ export function nextStepFacts(context: SlotContext): readonly Fact[] {
   return nextFacts([hasEndedBefore ? 'Starting again' : 'Starting'])
 }
 
-/** The live task of the slot, if a step of its start takes longer than usual. */
+/** The live task of the slot, if a step of its start has an error or takes longer than usual. */
 export function findHeldUpTask(context: SlotContext): Task | null {
   const { downReason, liveTask } = context.slot
+  if (findHeldTask(context.slot) !== null) return liveTask
   if (downReason === null || downReason.kind === 'no-task') return null
   if (downReason.kind !== 'under-way' && !isUnscheduled(downReason)) return null
   return context.now - downReason.since >= SLOW_AFTER_MS || hasExhaustedNetwork(context) ? liveTask : null

@@ -118,10 +118,10 @@ function explainSlot(context: SlotContext, isLastKnown: boolean): readonly Fact[
   const hasCause = cause?.isKnown === true
   return [
     currentStateFact(context, hasCause),
+    ...newTaskFacts(context),
     ...causeFacts(context, cause),
     ...extraTaskFacts(context),
     ...missingDataFacts(context),
-    ...newTaskFacts(context),
     ...slotPlacementFacts(context),
     ...networkFacts(context),
     ...failureFacts(context, hasCause),
@@ -201,11 +201,11 @@ const KIND_REASONS: Readonly<Record<ServiceKind, string>> = {
   timer: ', after its restart delay',
 }
 
-/** The old task runs until Swarm finds a node for the new one. An update waits for that without a limit. */
+/** The old task runs until the new one does. An update waits for that without a limit. */
 function newTaskFacts(context: SlotContext): readonly Fact[] {
   const downReason = findReplacementBlocker(context.slot)
   if (downReason === null) return []
-  const text = explainDownReason(downReason, id => formatNodeName(id, context.cluster), context.now)
+  const text = formatDownReason(downReason, id => formatNodeName(id, context.cluster), context.now)
   return [
     { id: 'new-task', label: 'new task', parts: [span(text, WARNING)] },
     ...slotPlacementFacts({ ...context, slot: { ...context.slot, downReason } }),
@@ -215,9 +215,10 @@ function newTaskFacts(context: SlotContext): readonly Fact[] {
 const hasFailedRecently = ({ service, tasks, now }: SlotContext): boolean =>
   tasks.some(({ task }) => isRecentCrash(task, service.kind, now))
 
-/** Short for failures: the facts below give the error, the count and the node. */
+/** Short for errors: the facts below give the error, the count and the node. */
 function formatDownReason(reason: DownReason, nodeName: (id: string) => string, now: number): string {
   if (reason.kind === 'ended' && reason.error !== '') return `${capitalise(reason.state)}, not restarted`
+  if (reason.kind === 'under-way') return explainDownReason({ ...reason, error: '' }, nodeName, now)
   if (reason.kind !== 'failing') return explainDownReason(reason, nodeName, now)
   if (reason.exitCode === 0 && reason.error === '') return reason.times === 1 ? 'It has exited' : 'It keeps exiting'
   if (isStartError(reason.error)) return reason.times === 1 ? 'It did not start' : 'It keeps failing to start'

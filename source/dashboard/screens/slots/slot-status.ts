@@ -16,6 +16,7 @@ import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { withPendingCause } from '../../../swarm/cluster/pending-tasks.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
+import { formatRestarted, shortenPullError } from '../../../swarm/cluster/task-end.ts'
 import { formatNodesOf } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
@@ -121,7 +122,7 @@ const countFailures = memoizeLast((tasks: readonly ObservedTask[], service: Serv
 
 /** The failures that Swarm still lists. */
 const listFailures = memoize((tasks: readonly ObservedTask[]) =>
-  tasks.filter(({ task, removedAt }) => removedAt === null && hasFailedOrWasLost(task)),
+  tasks.filter(({ task, removedAt }) => removedAt === null && (hasFailedOrWasLost(task) || task.lostWith === 'engine')),
 )
 
 function formatShortReason(reason: DownReason, now: number, width: number): string {
@@ -180,8 +181,9 @@ const RECENT_MS = HOUR_MS
 const LOUD_MS = 5 * MINUTE_MS
 
 function formatFailure(task: Task, cluster: Cluster): string {
-  if (task.lostWith === 'engine') return `The engine of ${formatNodeName(task.nodeId, cluster)} restarted`
+  if (task.lostWith === 'engine')
+    return `The engine of ${formatNodeName(task.nodeId, cluster)} ${formatRestarted(task)}`
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
-  const error = task.error === '' ? '' : `: ${task.error}`
+  const error = task.error === '' ? '' : `: ${shortenPullError(task.error)}`
   return `${capitalise(task.state)}${where}${error}`
 }

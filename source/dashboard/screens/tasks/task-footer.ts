@@ -5,7 +5,7 @@ import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { createFailureKey, formatFailureCount, formatFailureTiming } from '../../../swarm/cluster/failures.ts'
-import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, formatFailureReason, shortenTaskError } from '../../../swarm/cluster/task-end.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
@@ -95,7 +95,7 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
   const end = describeTaskEnd(task, service?.service ?? null)
   const failure = formatFailureReason(end)
   // The panel above has the whole error, its cause and its count.
-  if (isErrorExplained(state, task.error)) return [{ text: `${name}: ${shortenStartError(failure)}`, look: PLAIN }]
+  if (isErrorExplained(state, task.error)) return [{ text: `${name}: ${shortenTaskError(failure)}`, look: PLAIN }]
   const look = hasFailedOrWasLost(task) ? DANGER : WARNING
   const isExplained = why === null || why.kind === 'failing' || (why.kind === 'pending' && why.error === task.error)
   const ofTask =

@@ -7,7 +7,7 @@ import {
   formatTaskState,
   TASK_STATE_WIDTH,
 } from '../../../swarm/cluster/docker-format.ts'
-import { describeTaskEnd, shortenStartError } from '../../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, shortenTaskError } from '../../../swarm/cluster/task-end.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { removeDigest } from '../../../swarm/rules/images.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
@@ -244,4 +244,4 @@ function drawError({ task, isHistory }: TaskRow, { state, isNarrow }: CellContex
 
 /** Returns `exit code 137`. If `task: non-zero exit (137)` were cut at its end, the code would be lost. */
 const shortenError = ({ error }: Task): string =>
-  shortenStartError(error).replace(/^task: non-zero exit \((\d+)\)/, 'exit code $1')
+  shortenTaskError(error).replace(/^task: non-zero exit \((\d+)\)/, 'exit code $1')
