@@ -147,7 +147,7 @@ function estimateFailure(failed: readonly StoredTask[], startMs: number): Partia
   const { state, error, container } = last.status
   if (state === 'rejected') {
     const pullMs = exactRange(Math.max(0, last.status.at - last.createdAt))
-    return { isMissing: true, pullMs, ...(!isMissingImage(error) && { prepareError: error }) }
+    return { isMissing: true, pullMs, ...(!error.startsWith('No such image') && { prepareError: error }) }
   }
   const cause = error.replace(/^starting container failed: /, '')
   if (cause !== error) return { startError: cause }

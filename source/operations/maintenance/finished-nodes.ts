@@ -3,6 +3,7 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { shortenText } from '../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
+import { shortenPullError } from '../../swarm/cluster/task-end.ts'
 import { isMissingImage } from '../../swarm/life/outcome.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { warning } from '../risks/risk.ts'
@@ -91,7 +92,7 @@ export const findEarlierRejections = ({ nodeId }: MaintainedNode, cluster: Clust
 const createRejection = ({ service }: ClusterService, task: Task, state: Rejection['state']): Rejection => ({
   serviceId: service.id,
   service: service.name,
-  error: shortenText(task.error, MAX_ERROR_LENGTH),
+  error: shortenText(shortenPullError(task.error), MAX_ERROR_LENGTH),
   at: task.createdAt,
   state,
 })

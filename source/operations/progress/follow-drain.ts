@@ -47,8 +47,9 @@ export function followDrain(node: ClusterNode, { before, after }: DrainReadings)
     running(`${done} of ${formatCount(total, 'task')} ${formatMoved(tasks)}`, done, total, wait)
   const halts = stopped.flatMap(({ halt }) => halt ?? [])
   if (first !== undefined && halts.length < waits.length) {
-    const text = waits.length > 1 ? `${first.text} and ${waits.length - 1} more` : first.text
-    return report({ kind: first.urgency === NEEDS_TIME ? 'usual' : 'trouble', text })
+    // Trouble needs the room for its cause.
+    if (first.urgency !== NEEDS_TIME) return report({ kind: 'trouble', text: first.text })
+    return report({ kind: 'usual', text: waits.length > 1 ? `${first.text} and ${waits.length - 1} more` : first.text })
   }
   const leftMs = Math.max(...moved.flatMap(service => listMonitoringLeftMs(service, { before, after })))
   if (leftMs > 0) return report({ kind: 'countdown', text: `monitoring for ${Math.ceil(leftMs / SECOND_MS)} s` })

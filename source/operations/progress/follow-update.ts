@@ -1,7 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
-import { findPendingCause } from '../../swarm/cluster/pending-tasks.ts'
 import { isAlwaysServer } from '../../swarm/cluster/service-kind.ts'
 import { isUnlikelyToRun } from '../../swarm/cluster/slot-condition.ts'
 import { findTaskThatStoppedUpdate, findUpdateStop } from '../../swarm/cluster/update-progress.ts'
@@ -13,7 +12,7 @@ import type { Task } from '../../swarm/snapshot/task.ts'
 import { converged, failed, type Progress, running, type WatchedOperation, waitForSlotState } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import { formatReplaced } from './result-detail.ts'
-import { describeSlot } from './slot-state.ts'
+import { describeSlot, findPlainCause } from './slot-state.ts'
 
 /** The update to follow. */
 type RequestedUpdate = {
@@ -230,7 +229,7 @@ function stateOfNewTask(slot: Slot, after: Cluster, isNew: RequestedUpdate['isNe
   if (task === undefined) return null
   const { state, error } = task
   const reason = { kind: 'new-task', state, error } as const
-  const cause = findPendingCause(task, after)
+  const cause = findPlainCause(task, after)
   return { slot: slot.name, reason, node: '', at: after.snapshot.takenAt, ...(cause !== null && { cause }) }
 }
 

@@ -99,7 +99,7 @@ export type SlotState = {
   readonly reason: DownReason | NewTaskState
   readonly node: string
   readonly at: number
-  /** The plain reason for a pending task, if it is known. Scrubbed copies leave it out. */
+  /** The plain reason for the error of a task that waits, if it is known. Scrubbed copies leave it out. */
   readonly cause?: string
 }
 

@@ -2,6 +2,8 @@ import type { Cluster, Slot } from '../../swarm/cluster/cluster.ts'
 import { explainDownReason } from '../../swarm/cluster/down-reason.ts'
 import { findPendingCause } from '../../swarm/cluster/pending-tasks.ts'
 import { describeTaskEnd, shortenPullError } from '../../swarm/cluster/task-end.ts'
+import { explainError } from '../../swarm/errors/explain-error.ts'
+import { isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import type { SlotState } from './recorded-fields.ts'
@@ -10,8 +12,14 @@ import type { SlotState } from './recorded-fields.ts'
 export function describeSlot({ name, downReason, liveTask }: Slot, cluster: Cluster): SlotState | null {
   if (downReason === null) return null
   const node = 'nodeId' in downReason ? formatNodeName(downReason.nodeId, cluster) : ''
-  const cause = findPendingCause(liveTask, cluster)
+  const cause = findPlainCause(liveTask, cluster)
   return { slot: name, reason: downReason, node, at: cluster.snapshot.takenAt, ...(cause !== null && { cause }) }
+}
+
+/** The cause of the error of a task that has not ended. It is shorter than the error. `null` if it is unknown. */
+export function findPlainCause(task: Task | null, cluster: Cluster): string | null {
+  if (task === null || task.error === '' || isTerminal(task.state)) return null
+  return task.state === 'pending' ? findPendingCause(task, cluster) : explainError(task, cluster).cause || null
 }
 
 export type TaskFailure = { readonly kind: 'task-failed'; readonly slot: SlotState }
@@ -30,7 +38,10 @@ export function describeFailedTask({ name }: Slot, task: Task, service: Service,
 export function formatSlotState({ slot, reason, node, at, cause }: SlotState): string {
   if (reason.kind === 'new-task')
     return `${slot} ${reason.state}${reason.error === '' ? '' : `: ${cause ?? shortenPullError(reason.error)}`}`
-  const plain = reason.kind === 'pending' ? { ...reason, error: cause ?? reason.error } : reason
-  const line = explainDownReason(plain, () => node, at)
+  const isExplained = cause !== undefined && (reason.kind === 'pending' || reason.kind === 'under-way')
+  // A cause names the node itself.
+  const line = isExplained
+    ? explainDownReason({ ...reason, error: cause }, () => '', at)
+    : explainDownReason(reason, () => node, at)
   return `${slot} ${line.charAt(0).toLowerCase()}${line.slice(1)}`
 }

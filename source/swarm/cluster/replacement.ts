@@ -1,6 +1,6 @@
 import { memoize } from '../../basics/memoize.ts'
 import { SLACK_MS } from '../life/node-times.ts'
-import { hasFailedToStart, isEvicted, isMissingImage } from '../life/outcome.ts'
+import { hasFailedToStart, isEvicted, isMissingImage, isPreparingWithError } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
 import { hasRun } from './local-data.ts'
@@ -37,21 +37,23 @@ export function hasUsedAllRestarts(task: Task, { service, slots }: ClusterServic
 /** The nodes on which the last task with the present version of a service could not start: that task, by node ID. */
 export const findRejectingNodes = memoize(({ service, slots }: ClusterService): ReadonlyMap<string, Task> => {
   const tasks = slots.flatMap(slot => slot.tasks)
-  if (!tasks.some(hasFailedToStart)) return new Map()
+  if (!tasks.some(cannotStart)) return new Map()
   const newest = tasks.reduce((latest, task) => (task.createdAt > latest.createdAt ? task : latest))
   const isWanted = createWantedFilter({ service, slots })
   // A node lacks or has an image whatever the other settings are, so a rollback does not change that.
   const lacksImage = (task: Task): boolean => task.image === service.image && isMissingImage(task.error)
   const lackingIds = new Set(tasks.filter(lacksImage).map(({ nodeId }) => nodeId))
   const hasGotImage = (task: Task): boolean =>
-    task.image === service.image && lackingIds.has(task.nodeId) && !hasFailedToStart(task)
+    task.image === service.image && lackingIds.has(task.nodeId) && !cannotStart(task)
   const attempts = tasks
     .filter(task => lacksImage(task) || hasGotImage(task) || (isWanted(task) && isSameVersion(task, newest, service)))
-    .filter(task => hasFailedToStart(task) || (hasRun(task) && !wasCancelled(task)))
+    .filter(task => cannotStart(task) || (hasRun(task) && !wasCancelled(task)))
     .toSorted((one, other) => one.createdAt - other.createdAt)
   const lastOnNode = new Map(attempts.map(task => [task.nodeId, task]))
-  return new Map([...lastOnNode].filter(([, task]) => hasFailedToStart(task)))
+  return new Map([...lastOnNode].filter(([, task]) => cannotStart(task)))
 })
+
+const cannotStart = (task: Task): boolean => hasFailedToStart(task) || isPreparingWithError(task)
 
 /** Swarm has stopped the task before it had a container. */
 const wasCancelled = ({ state, containerId }: Task): boolean => state === 'shutdown' && containerId === ''

@@ -1,7 +1,7 @@
 import { capitalise, formatCount } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
-import { formatHoldingError, formatStartupState, isHeldByError, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
+import { formatStartupState, isHeldByError, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { explainTaskState } from '../cluster/explain-state.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../cluster/jobs.ts'
 import { findNotableServices, isIrregular } from '../cluster/notable.ts'
@@ -165,8 +165,6 @@ function findOverdueRuns(entry: ClusterService, now: number): readonly CheckResu
 /** Covers an election, and the time until all tasks are read again. */
 const OVERDUE_MS = 5 * MINUTE_MS
 
-const SWARM_WAITS = 'Swarm does not count this as a failure, and waits without a time limit'
-
 export const SLOT_EXPLANATIONS = {
   pending: ({ service, cause, isDropped, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'is', `of ${service} are`)} pending: ${cause || 'no node has been chosen yet'}`,
@@ -175,11 +173,11 @@ export const SLOT_EXPLANATIONS = {
       : "It waits for a node that meets all its needs and has room. Swarm doesn't move other tasks to make room",
   }),
   'stuck-task': ({ spec, task, state, node, cause, subjects }) => ({
-    text: `${formatSubjects(subjects, 'slot', 'stays', `of ${spec.name} stay`)} ${capitalise(state)}${formatStartupState(state, node)}${formatHoldingError(task.error)}`,
+    text: `${formatSubjects(subjects, 'slot', 'stays', `of ${spec.name} stay`)} ${capitalise(state)}${formatStartupState(state, node)}`,
     why:
       task.error === ''
         ? `Usual causes: ${explainTaskState(task, { service: spec, node }).causes}`
-        : [cause, SWARM_WAITS].filter(Boolean).join('. '),
+        : `${cause || `Its error: ${task.error}`}. Swarm waits for this task without a time limit`,
   }),
   short: finding => ({
     text: formatShortage(finding.subjects[0].name, {

@@ -24,8 +24,12 @@ export const hasFailedToStart = ({ state, error }: Pick<Task, 'state' | 'error'>
 export const isEvicted = (task: Pick<Task, 'state' | 'error'>): boolean =>
   task.state === 'rejected' && !hasFailedToStart(task)
 
-/** Before version 29, engines report every failed pull in this way, also one that lacks a login. */
-export const isMissingImage = (error: string): boolean => error.startsWith('No such image')
+/** Whether the pull has failed, for any reason. Before 29.7, engines report all of them as `No such image`. */
+export const isMissingImage = (error: string): boolean => /^No such image|^failed to resolve reference/.test(error)
+
+/** Whether the node reports an error and still prepares the task. */
+export const isPreparingWithError = ({ state, error }: Pick<Task, 'state' | 'error'>): boolean =>
+  state === 'preparing' && error !== ''
 
 export const isStartError = (error: string): boolean => /^starting container failed|^failed to create task/i.test(error)
 

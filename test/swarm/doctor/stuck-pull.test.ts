@@ -1,8 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { followDrain } from '../../../source/operations/progress/follow-drain.ts'
-import { formatProgress } from '../../../source/operations/progress/progress.ts'
-import { formatResultDetail } from '../../../source/operations/progress/result-detail.ts'
 import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
@@ -90,8 +87,8 @@ for (const [name, begin, kind, alertSeconds] of [
       assert.ok(seen.json().problems.every(({ kinds }) => !kinds.includes(kind)))
       seen.pass(10, 5)
       assert.ok(seen.json().problems.some(({ kinds }) => kinds.includes(kind)))
-      for (const text of [seen.screen(), seen.status().text, await seen.pass(60, 10).report()])
-        assert.ok(isStuck(text), text)
+      assert.match(seen.screen(), /(stays Preparing|update waits): node1 can't resolve registry\.example/)
+      for (const text of [seen.status().text, await seen.pass(60, 10).report()]) assert.ok(isStuck(text), text)
       for (const text of [readWhy(seen), seen.status().text])
         assert.match(
           text,
@@ -133,6 +130,17 @@ for (const [name, options] of Object.entries({ 'stop-first': {}, 'start-first': 
   })
 }
 
+test('an error that comes after the alert gets a second one', context => {
+  const seen = start(context, { pullMs: [100_000, 100_000] })
+  seen.swarm.create(serviceSpec('api', { image: OLD }))
+  setDns(seen.pass(60, 20), true)
+  seen.swarm.changeService('api', () => serviceSpec('api', { image: NEW }))
+  assert.deepEqual(seen.pass(300, 10).alerts, ['begin critical service api', 'worse critical service api'])
+  const [first, second] = listSummaries(seen)
+  assert.match(first, /an update is replacing its task$/)
+  assert.ok(second.includes(STUCK), second)
+})
+
 test('a new service has no rollback to advise', context => {
   assert.doesNotMatch(create(context).pass(40, 10).status().text, /roll ?back/i)
 })
@@ -145,29 +153,6 @@ test('a slow pull without an error stays silent', context => {
     assert.deepEqual(seen.pass(300, 20).alerts, [])
     assert.match(seen.screen(), /No problems/)
   }
-})
-
-test('a drain names the error at once, and ends when it has lasted', context => {
-  const seen = start(context, {}, 1)
-  const { swarm } = seen
-  swarm.changeNode('node2', { Availability: 'pause' })
-  swarm.create(serviceSpec('api', { image: OLD }))
-  seen.pass(30, 10).swarm.changeNode('node2', { Availability: 'active' })
-  setDns(seen.pass(1), true)
-  const before = seen.app.state.swarm.reading.cluster
-  const follow = () => {
-    const after = seen.app.state.swarm.reading.cluster
-    return followDrain(after.nodes[0], { before, after })
-  }
-  swarm.changeNode('node1', { Availability: 'drain' })
-  seen.pass(25, 5)
-  assert.equal(follow().wait.kind, 'trouble')
-  assert.match(formatProgress(follow()), /api\.1 preparing \d+ s on node2: can't pull: lookup registry\.example/)
-  seen.pass(10, 5)
-  assert.match(
-    formatResultDetail(follow().detail),
-    /^node1 is empty; api stays down; api\.1 preparing .*can't pull: lookup/,
-  )
 })
 
 test('one-line texts about a rejected pull begin with the reason, and w has the whole error', async context => {

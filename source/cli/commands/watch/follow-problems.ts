@@ -24,6 +24,8 @@ export type OpenProblem = {
   readonly lastedMs?: number
   /** For missing data: it is reported even if another cause of missing data has been. */
   readonly needsOwnAlert?: boolean
+  /** An error holds a task of the service. It can appear minutes after an alert that read like a slow start. */
+  readonly hasHeldTask?: boolean
 }
 
 /** The problems of the swarm at one time. */
@@ -44,7 +46,7 @@ export type Observation = {
   readonly data: 'current' | 'resumed' | 'missing'
 }
 
-/** Something to report. `worse`: a degraded object has become critical. */
+/** Something to report. `worse`: a degraded object has become critical, or an error has begun to hold a task. */
 export type ProblemChange = {
   readonly event: 'begin' | 'worse' | 'end'
   /** For `end`: as it was reported before, unless it has an end text. */
@@ -129,7 +131,9 @@ function follow(
     const ended = { ...UNKNOWN, any, critical: critical && { ...critical, isReported: false } }
     return { after: ended, change: changeOf('end', before.reported, before.any, timing) }
   }
-  if (is === null || is === was || was === 'critical') return { after, change: null }
+  const isNewlyHeld = problem?.severity === was && problem.hasHeldTask && !before.reported?.hasHeldTask
+  const isUnchanged = (is === was || was === 'critical') && !isNewlyHeld
+  if (is === null || isUnchanged) return { after, change: null }
   const reported = latest[is] ?? problem
   const change = changeOf(was === null ? 'begin' : 'worse', reported, any, timing)
   return { after: { ...after, reported }, change }

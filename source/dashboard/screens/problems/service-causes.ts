@@ -1,6 +1,12 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
+import { capitalise } from '../../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
+import {
+  findCurrentDownReason,
+  findHeldTask,
+  findReplacementBlocker,
+  SLOW_STARTUP_MS,
+} from '../../../swarm/cluster/down-reason.ts'
 import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from '../../../swarm/cluster/failure-series.ts'
 import { hasEndedUnexpectedly, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
@@ -10,6 +16,7 @@ import { findTaskThatStoppedUpdate, findUpdateStop } from '../../../swarm/cluste
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
+import { explainError } from '../../../swarm/errors/explain-error.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
@@ -87,6 +94,12 @@ const findStopTime = (entry: ClusterService): number =>
 
 export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, cluster: Cluster): string {
   const formatCause = (one: Slot) => formatShortageCause({ service, slots: [one] }, cluster)
+  const held = findHeldTask(slot)
+  if (held !== null) {
+    // A narrow line would cut the error before its reason.
+    const cause = explainError(held, cluster).cause || shortenTaskError(held.error)
+    return `${slot.isRunning ? 'update waits' : `stays ${capitalise(held.state)}`}: ${cause}`
+  }
   const blocker = findReplacementBlocker(slot)
   if (blocker !== null) return `update waits: ${formatCause({ ...slot, downReason: blocker })}`
   if (slot.idleReason !== null) return 'its next run is overdue'

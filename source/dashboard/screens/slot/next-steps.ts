@@ -5,7 +5,7 @@ import { SECOND_MS } from '../../../basics/time-units.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
 import { formatAge, formatImage } from '../../../swarm/cluster/docker-format.ts'
-import { findHeldTask } from '../../../swarm/cluster/down-reason.ts'
+import { findHeldTask, hasHeldTask } from '../../../swarm/cluster/down-reason.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/cluster/jobs.ts'
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
@@ -242,7 +242,7 @@ export function updateFacts(context: SlotContext): readonly Fact[] {
       parts: [
         span(described.text, WARNING),
         span(reason && `: ${reason}`),
-        span(`; ${explainUpdateEffect(entry, isStopped && !isBlocked)}`, QUIET),
+        span(`; ${explainUpdateEffect(entry, isStopped && (!isBlocked || hasHeldTask(entry)))}`, QUIET),
       ],
       opens: screenOf({ kind: 'service', id: serviceId }),
     },
