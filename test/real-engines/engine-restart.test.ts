@@ -6,9 +6,11 @@ import { newSwarm } from './lab/process-lab.ts'
 
 test('a restart of the only engine is one problem and one event, in order and after a power loss', async t => {
   const lab = await newSwarm({ nodes: 1, managers: 1 })
+  // Engine 29 needs longer to remove a container with a network, and ends before that. Its task is then Complete.
+  await lab.docker('node1', 'network', 'create', '--driver', 'overlay', 'back')
   for (const name of ['api', 'web']) {
     const create = ['service', 'create', '--no-resolve-image', '--detach', '--name', name, '--replicas', '2']
-    await lab.docker('node1', ...create, 'swarmtop-lab:1')
+    await lab.docker('node1', ...create, '--network', 'back', '--endpoint-mode', 'dnsrr', 'swarmtop-lab:1')
   }
   const dashboard = swarmtop(onSockets(lab.socket('node1')), { columns: 120, rows: 36 }).open(t)
   const shows = (...expected) => dashboard.waitForScreen(allShown(...expected))
@@ -17,7 +19,6 @@ test('a restart of the only engine is one problem and one event, in order and af
     await shows('No problems', '4/4 tasks', /Running [3-5]\d s/)
     await lab[action]('node1')
     await lab.start('node1')
-    // Engine 29 often lists the tasks of an orderly stop as Complete.
     await shows('Problems 1', /its engine (probably )?restarted, and 4 tasks (are starting|recovered)/)
   }
   dashboard.press('7')

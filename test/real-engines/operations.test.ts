@@ -11,11 +11,13 @@ import { formatProgress } from '../../source/operations/progress/progress.ts'
 import { formatResultDetail } from '../../source/operations/progress/result-detail.ts'
 import { buildCluster } from '../../source/swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../source/swarm/cluster/cluster.ts'
+import { compareEngineVersions } from '../../source/swarm/cluster/engine-versions.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
 import { reportAdvice } from '../helpers/builders/cluster.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 import { waitFor } from '../helpers/process/wait-for.ts'
 import { type ProxiedRequest, startSocketProxy } from '../helpers/servers/socket-proxy.ts'
+import { readLabVersion } from './lab/engine.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
 
@@ -78,6 +80,23 @@ test('tasks that cannot start get their true cause, and the proposed update star
   await docker('service', 'rm', ...Object.keys(FAULTS))
 })
 
+test('a task that stays Preparing after a failed name lookup needs the advised force update', async t => {
+  if (compareEngineVersions(readLabVersion(), '29.7.0') < 0) return t.skip('needs Engine 29.7')
+  // The name server of the lab refuses every request.
+  const image = 'registry.example/stuck:1'
+  await docker(...CREATE, '--name', 'stuck', '--constraint', 'node.hostname == node1', image)
+  await waitFor('the error', () => docker('service', 'ps', '--format', '{{.Error}}', 'stuck'))
+  await docker('tag', 'swarmtop-lab:1', image)
+  const advice = await waitFor('the finding', async () =>
+    reportAdvice(await readCluster()).find(({ kind }) => kind === 'stuck-task'),
+  )
+  assert.match(advice.why, /^node1 can't resolve registry\.example/)
+  const [, ...words] = advice.commands.find(command => command.includes('--force')).split(' ')
+  await docker(...words, '--detach')
+  await waitFor('the task to run', () => running('stuck'), { until: count => count === 1 })
+  await docker('service', 'rm', 'stuck')
+})
+
 test('scale, change of image, rollback', async () => {
   const web = await serviceCalled('web')
   assert.deepEqual(await carryOut({ kind: 'scale', ...web, replicas: 3 }), {
@@ -95,14 +114,17 @@ test('scale, change of image, rollback', async () => {
   assert.equal(await inspect('web', '{{.UpdateStatus.State}}'), 'rollback_completed')
 })
 
+/** Its registry refuses the connection. With a host name, Engine 29.7 would keep the task Preparing. */
+const LATE_IMAGE = '127.0.0.1:9/late:1'
+
 test('an update that is paused for an image that is missing says which task failed, and goes on when it is there', async () => {
   const web = await serviceCalled('web')
-  const paused = await carryOut({ kind: 'change-image', ...web, image: 'swarmtop-lab:late' })
+  const paused = await carryOut({ kind: 'change-image', ...web, image: LATE_IMAGE })
   assert.equal(paused.kind, 'failed')
-  assert.match(paused.text, /^paused: web\.\d rejected on node\d: No such image: swarmtop-lab:late$/)
+  assert.match(paused.text, /^paused: web\.\d rejected on node\d: (No such image: \S+late:1|can't pull: .* refused)$/)
 
   for (const { name } of lab.machines.filter(({ name }) => lab.isRunning(name))) {
-    await lab.docker(name, 'tag', 'swarmtop-lab:2', 'swarmtop-lab:late')
+    await lab.docker(name, 'tag', 'swarmtop-lab:2', LATE_IMAGE)
   }
   // A task that looked for the image before it was there may fail after the update is over.
   await waitFor('the task that failed to run', () => running('web'), { until: count => count === 3 })

@@ -1,6 +1,6 @@
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { isRecentCrash } from '../../swarm/cluster/crash-loops.ts'
-import { findHeldTask } from '../../swarm/cluster/down-reason.ts'
+import { findTaskStuckOnError } from '../../swarm/cluster/down-reason.ts'
 import { findFailureSeries } from '../../swarm/cluster/failure-series.ts'
 import { isAwaitingRetry } from '../../swarm/cluster/jobs.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
@@ -174,13 +174,16 @@ function findNewLoop(entry: ClusterService, now: number): readonly Slot[] {
   return crashed.some(slot => countCrashes(slot) >= PROOF.newLoop.crashes) ? crashed : []
 }
 
-/** A task that has had no node, or an error on its node, for longer than a restart takes. A running update waits only for its own tasks. */
+/**
+ * A task that has had no node, or an error on its node, for longer than a restart takes. A running update waits only for
+ * its own tasks.
+ */
 export function findOverdueTask({ service, slots, stopping }: ClusterService, cluster: Cluster): ResultDetail | null {
   if (stopping > 0 || !isReadingFinal(service, cluster)) return null
   const since = isUpdateRunning(service) ? (service.update?.startedAt ?? 0) : 0
   const isOverdue = ({ createdAt }: Task): boolean =>
     createdAt >= since && cluster.snapshot.takenAt - createdAt > estimateRestartMs(service)
-  const isWaiting = (slot: Slot): boolean => slot.liveTask?.state === 'pending' || findHeldTask(slot) !== null
+  const isWaiting = (slot: Slot): boolean => slot.liveTask?.state === 'pending' || findTaskStuckOnError(slot) !== null
   const slot = slots.find(one => one.liveTask !== null && isWaiting(one) && isOverdue(one.liveTask))
   return slot?.liveTask ? describeFailedTask(slot, slot.liveTask, service, cluster) : null
 }

@@ -2,13 +2,13 @@ import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { isHeldByError, SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
+import { findTaskStuckOnError, SLOW_STARTUP_MS } from '../../swarm/cluster/down-reason.ts'
 import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { mayGetNodeSoon } from '../../swarm/cluster/pending-tasks.ts'
 import { hasRecycledItself } from '../../swarm/cluster/service-kind.ts'
-import { findProblemSlots } from '../../swarm/cluster/shortage.ts'
 import { isRecycling, isUnlikelyToRun, judgeSlot } from '../../swarm/cluster/slot-condition.ts'
 import { countDownSteady, PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { findStuckSlots } from '../../swarm/cluster/stuck-slots.ts'
 import { hasEndedByItself } from '../../swarm/life/outcome.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
@@ -110,8 +110,8 @@ type Wait = {
   readonly halt: Halt | null
 }
 
-/** A slot that will not run by itself. `held`: its state, if an error holds its task on a node. */
-type Halt = { readonly entry: ClusterService; readonly isFailing: boolean; readonly held?: SlotState | null }
+/** A slot that will not run by itself. `stuck`: its state, if an error holds its task on a node. */
+type Halt = { readonly entry: ClusterService; readonly isFailing: boolean; readonly stuck?: SlotState | null }
 
 /** The values of `urgency`. */
 const NEEDS_TIME = 0
@@ -150,11 +150,11 @@ function findHalt(slot: Slot, drained: Task, after: Cluster): Halt | null {
   const { liveTask, tasks } = slot
   const entry = after.serviceById.get(drained.serviceId)
   if (entry === undefined) return null
-  if (hasLoopedSinceDrain(slot, drained, after) && !isRecycling(slot)) return { entry, isFailing: true }
-  if (isHeldByError(slot.downReason)) {
-    const isLasting = findProblemSlots(entry, after.snapshot.takenAt).includes(slot)
-    return isLasting ? { entry, isFailing: false, held: describeSlot(slot, after) } : null
+  if (findTaskStuckOnError(slot) !== null) {
+    const stuck = findStuckSlots(entry, after.snapshot.takenAt).find(({ key }) => key === slot.key)
+    return stuck === undefined ? null : { entry, isFailing: false, stuck: describeSlot(stuck, after) }
   }
+  if (hasLoopedSinceDrain(slot, drained, after) && !isRecycling(slot)) return { entry, isFailing: true }
   const condition = judgeSlot(slot)
   const hasNoNode =
     condition === 'waiting' && liveTask !== null && !mayGetNodeSoon(liveTask, tasks, entry.service, after)
@@ -189,7 +189,7 @@ function describeEmptied({ name }: ClusterNode, halts: readonly Halt[]): ResultD
     down: listNames(({ entry, isFailing }) => !isFailing && entry.running === 0),
     short: listNames(({ entry, isFailing }) => !isFailing && entry.running > 0),
     failing: listNames(({ isFailing }) => isFailing),
-    held: halts.find(({ held }) => held)?.held ?? null,
+    stuck: halts.find(({ stuck }) => stuck)?.stuck ?? null,
   }
 }
 

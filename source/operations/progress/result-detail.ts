@@ -51,11 +51,14 @@ export const RESULT_DETAILS = {
   'node-drained': detail({ moved: 'count', places: 'places', stopped: 'count', jobs: 'count' }, drained =>
     formatDrained(drained),
   ),
-  /** A drain is over, but services lack tasks. `down`: all of them. `short`: some of them. `held`: a slot that an error holds. */
+  /**
+   * A drain is over, but services lack tasks. `down`: all of them. `short`: some of them. `stuck`: a slot whose task an
+   * error holds on its new node.
+   */
   'node-emptied': detail(
-    { node: 'node', down: 'services', short: 'services', failing: 'services', held: 'slot-state?' },
-    ({ node, held, ...services }) =>
-      [`${node} is empty`, ...formatHaltedServices(services), ...(held ? [formatSlotState(held)] : [])].join('; '),
+    { node: 'node', down: 'services', short: 'services', failing: 'services', stuck: 'slot-state?' },
+    ({ node, stuck, ...services }) =>
+      [`${node} is empty`, ...formatHaltedServices(services), ...(stuck ? [formatSlotState(stuck)] : [])].join('; '),
   ),
   managers: detail({ members: 'count', reachable: 'count' }, ({ members, reachable }) =>
     formatTolerance(toleranceOf(members, reachable)),

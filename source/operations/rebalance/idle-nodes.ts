@@ -1,7 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import { isSameList } from '../../basics/objects.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { isHeldByError } from '../../swarm/cluster/down-reason.ts'
+import { isStuckOnError } from '../../swarm/cluster/down-reason.ts'
 import { findIrregularSlots, findNotableServices } from '../../swarm/cluster/notable.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { checkFailures } from '../../swarm/doctor/check-failures.ts'
@@ -52,7 +52,7 @@ const hasReplicas = ({ service, kind }: ClusterService): boolean =>
 /** A slot that no node accepts, that an error holds, or that Swarm does not restart, can stay down for days. */
 function isSlotMoving({ downReason, stoppingTasks }: Slot): boolean {
   if (downReason === null) return stoppingTasks.length > 0
-  if (isHeldByError(downReason)) return false
+  if (isStuckOnError(downReason)) return false
   return downReason.kind === 'pending' ? downReason.error === '' : downReason.kind !== 'ended'
 }
 

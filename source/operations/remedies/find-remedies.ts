@@ -204,8 +204,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [manualRemedy('look', `Check ${its} engine, and port 2377 between it and the managers`)]
     case 'update-blocked': {
       if (entry === undefined) return []
-      if (finding.held === undefined) return remediesForService(finding, entry, cluster)
-      const { task } = finding.held
+      if (finding.stuck === undefined) return remediesForService(finding, entry, cluster)
+      const { task } = finding.stuck
       return remediesForStuckTask(task, entry.service, formatNodeName(task.nodeId, cluster), cluster)
     }
     case 'update-paused':

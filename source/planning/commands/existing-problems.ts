@@ -5,7 +5,7 @@ import { isLiveTask, type StoredService, type StoredTask } from '../../simulator
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findHeldTask } from '../../swarm/cluster/down-reason.ts'
+import { findTaskStuckOnError } from '../../swarm/cluster/down-reason.ts'
 import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { isMissingImage } from '../../swarm/life/outcome.ts'
@@ -88,8 +88,8 @@ function describeWait({ slots, service }: ClusterService, cluster: Cluster, swar
   const tasks = slots.flatMap(({ liveTask }) => liveTask ?? [])
   const pending = tasks.find(({ state, error }) => state === 'pending' && error !== '')
   if (pending !== undefined) return { isFailure: false, reason: explainUnplaced(service.id, cluster) ?? pending.error }
-  const [held] = slots.flatMap(slot => findHeldTask(slot) ?? [])
-  if (held) return { isFailure: false, reason: maskTextStrictly(held.error) }
+  const [stuck] = slots.flatMap(slot => findTaskStuckOnError(slot) ?? [])
+  if (stuck) return { isFailure: false, reason: maskTextStrictly(stuck.error) }
   // A task is also new for a moment after its creation. Such a task has an address in the copy by now.
   const unallocated = tasksOfService(swarm, service.id).find(task => isLiveTask(task) && task.status.state === 'new')
   if (unallocated === undefined || !tasks.some(({ state }) => state === 'new')) return null

@@ -81,7 +81,7 @@ export function findCurrentDownReason(
 export const SLOW_STARTUP_MS = 30_000
 
 /** Whether the task has an error while it starts. Swarm neither replaces such a task, nor pauses its update. */
-export const isHeldByError = (reason: DownReason | null): boolean =>
+export const isStuckOnError = (reason: DownReason | null): boolean =>
   reason?.kind === 'under-way' && reason.error !== undefined
 
 /**
@@ -96,14 +96,18 @@ export function findReplacementBlocker({
   const { state, error, nodeId, stateAt: since } = liveTask
   if (state === 'pending') return { kind: 'pending', error, nodeId, since }
   const reason = findStartupReason(liveTask)
-  return isHeldByError(reason) ? reason : null
+  return isStuckOnError(reason) ? reason : null
 }
 
-/** The live task of a slot if an error holds it, whether or not an old task still runs. Otherwise `null`. */
-export const findHeldTask = (slot: Slot): Task | null =>
-  isHeldByError(slot.downReason ?? findReplacementBlocker(slot)) ? slot.liveTask : null
+/** The live task of a slot if an error holds it, also beside a running task and after failures. Otherwise `null`. */
+export function findTaskStuckOnError({ liveTask, downReason, idleReason }: Slot): Task | null {
+  const isNodeAbsent = downReason?.kind === 'on-down-node' || downReason?.kind === 'unreported'
+  if (liveTask === null || idleReason !== null || isNodeAbsent) return null
+  return isStuckOnError(findStartupReason(liveTask)) ? liveTask : null
+}
 
-export const hasHeldTask = ({ slots }: ClusterService): boolean => slots.some(slot => findHeldTask(slot) !== null)
+export const hasTaskStuckOnError = ({ slots }: ClusterService): boolean =>
+  slots.some(slot => findTaskStuckOnError(slot) !== null)
 
 /** A slot is failing if its live task, or the one before it, has crashed. `tasks`: the live task first. */
 export function findFailingReason(tasks: readonly Task[], owner: SlotOwner): DownReason | null {
@@ -162,7 +166,7 @@ export function explainDownReason(reason: DownReason, nodeName: (id: string) => 
     case 'pending':
       return `Pending${formatTimeSince(reason, now)}: ${reason.error || (reason.nodeId === '' ? 'no node has been chosen yet' : `waits for ${nodeName(reason.nodeId)}`)}`
     case 'under-way':
-      return `${capitalise(reason.state)}${formatTimeSince(reason, now)}${formatStartupState(reason.state, nodeName(reason.nodeId))}${formatHoldingError(reason.error)}`
+      return `${capitalise(reason.state)}${formatTimeSince(reason, now)}${formatStartupState(reason.state, nodeName(reason.nodeId))}${formatStartupError(reason.error)}`
     case 'waiting-to-start':
       return `Waiting to start on ${nodeName(reason.nodeId)}${formatTimeSince(reason, now, '(', ')')}: restart delay, or the old task is still stopping`
     case 'stopping':
@@ -208,7 +212,7 @@ export function formatStartupState(state: StartupState, node: string): string {
 }
 
 /** The end of a sentence about a startup state; `''` without an error. */
-export const formatHoldingError = (error = ''): string => error && `: ${shortenPullError(error)}`
+export const formatStartupError = (error = ''): string => error && `: ${shortenPullError(error)}`
 
 /** Begins with a space. `''` if the time is unknown, as for a node that was removed. */
 const formatTimeSince = ({ since }: { readonly since: number }, now: number, before = '', after = '') =>

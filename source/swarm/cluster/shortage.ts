@@ -9,9 +9,9 @@ import type { Cluster, ClusterService, ComparableCluster, DownReason, Slot } fro
 import {
   findCurrentDownReason,
   findReplacementBlocker,
-  formatHoldingError,
+  formatStartupError,
   formatStartupState,
-  isHeldByError,
+  isStuckOnError,
   SLOW_STARTUP_MS,
 } from './down-reason.ts'
 import { isAwaitingRetry } from './jobs.ts'
@@ -28,7 +28,7 @@ function isProblem(slot: Slot, entry: ClusterService, now: number): boolean {
   const { downReason } = slot
   if (downReason === null) return false
   if (downReason.kind === 'no-task') return now - entry.service.updatedAt >= SLOW_STARTUP_MS
-  if (isHeldByError(downReason)) return now - downReason.since >= SLOW_STARTUP_MS
+  if (isStuckOnError(downReason)) return now - downReason.since >= SLOW_STARTUP_MS
   const condition = judgeSlot(slot)
   if (condition === 'starting') return now - downReason.since >= findUsualStartMs(slot, downReason, entry)
   return condition !== 'failing' || !isAwaitingRetry(slot, entry)
@@ -98,7 +98,7 @@ export function formatShortageCause(
     if (cause === '') continue
     const isOnItsWay =
       reason?.kind === 'under-way' || reason?.kind === 'waiting-to-start' || reason?.kind === 'stopping'
-    if (!isOnItsWay || isHeldByError(reason)) return cause
+    if (!isOnItsWay || isStuckOnError(reason)) return cause
     waiting.push(cause)
   }
   return waiting[0] ?? ''
@@ -116,7 +116,7 @@ function formatCause(
       if (reason.error === '' && !isSlow) return ''
       return findPendingCause(liveTask, cluster) ?? (reason.error || 'no node has been chosen yet')
     case 'under-way':
-      return isSlow || isHeldByError(reason) ? formatStuckTask({ name, downReason: reason }, cluster) : ''
+      return isSlow || isStuckOnError(reason) ? formatStuckTask({ name, downReason: reason }, cluster) : ''
     case 'waiting-to-start':
       return isSlow
         ? `${name} waits to start on ${formatNodeName(reason.nodeId, cluster)}: restart delay, or the old task is still stopping`
@@ -144,7 +144,7 @@ export const formatStuckTask = (
   { name, downReason }: Pick<StuckSlot, 'name' | 'downReason'>,
   cluster: Pick<Cluster, 'nodeById'>,
 ): string =>
-  `${name} is still ${capitalise(downReason.state)}${formatStartupState(downReason.state, formatNodeName(downReason.nodeId, cluster))}${formatHoldingError(downReason.error)}`
+  `${name} is still ${capitalise(downReason.state)}${formatStartupState(downReason.state, formatNodeName(downReason.nodeId, cluster))}${formatStartupError(downReason.error)}`
 
 const formatFailure = (end: TaskEnd): string =>
   end.error === '' && end.exitCode === null ? '' : shortenPullError(formatFailureReason(end))

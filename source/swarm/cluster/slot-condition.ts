@@ -5,7 +5,7 @@ import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, DownReason, Slot } from './cluster.ts'
 import { isInCrashLoop } from './crash-loops.ts'
-import { isHeldByError, SLOW_STARTUP_MS } from './down-reason.ts'
+import { isStuckOnError, SLOW_STARTUP_MS } from './down-reason.ts'
 import { hasCrashed, hasRecycledItself } from './service-kind.ts'
 import { findProofMs, lifetimeOf, PROOF, type SlotProof, STEADY_MS } from './stability.ts'
 
@@ -59,7 +59,7 @@ export const isRecycling = (slot: Slot): boolean =>
 function readPresentCondition({ isRunning, downReason }: Slot): SlotCondition {
   if (downReason === null) return isRunning ? 'working' : 'finished'
   if (downReason.kind === 'pending') return downReason.error === '' ? 'starting' : 'waiting'
-  return isHeldByError(downReason) ? 'waiting' : CONDITION_BY_REASON[downReason.kind]
+  return isStuckOnError(downReason) ? 'waiting' : CONDITION_BY_REASON[downReason.kind]
 }
 
 const CONDITION_BY_REASON: Readonly<Record<Exclude<DownReason['kind'], 'pending'>, SlotCondition>> = {

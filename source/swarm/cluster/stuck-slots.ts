@@ -3,7 +3,7 @@ import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Service } from '../snapshot/service.ts'
 import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
 import type { ClusterService, Slot, StartupState } from './cluster.ts'
-import { findCurrentDownReason, isHeldByError, SLOW_STARTUP_MS } from './down-reason.ts'
+import { findCurrentDownReason, isStuckOnError, SLOW_STARTUP_MS } from './down-reason.ts'
 
 /** A slot whose task stays in one startup state. */
 export type StuckSlot = Slot & { readonly downReason: Extract<Slot['downReason'], { readonly kind: 'under-way' }> }
@@ -14,7 +14,7 @@ export const findStuckSlots = ({ service, slots }: ClusterService, now: number):
     const reason = slot.downReason === null ? null : findCurrentDownReason(slot, now)
     // Without a timestamp, the duration is unknown.
     if (reason?.kind !== 'under-way' || reason.since === 0) return []
-    const limitMs = isHeldByError(reason) ? SLOW_STARTUP_MS : longestStartupMs(reason.state, service)
+    const limitMs = isStuckOnError(reason) ? SLOW_STARTUP_MS : longestStartupMs(reason.state, service)
     return now - reason.since >= limitMs ? [{ ...slot, downReason: reason }] : []
   })
 

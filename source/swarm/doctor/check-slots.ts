@@ -1,7 +1,7 @@
 import { capitalise, formatCount } from '../../basics/text.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
-import { formatStartupState, isHeldByError, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
+import { formatStartupState, isStuckOnError, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { explainTaskState } from '../cluster/explain-state.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../cluster/jobs.ts'
 import { findNotableServices, isIrregular } from '../cluster/notable.ts'
@@ -77,7 +77,7 @@ function explainPendingSlots({ service }: ClusterService, slots: readonly Slot[]
 function findStuckTasks(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const stuck = findStuckSlots(service, cluster.snapshot.takenAt)
   return [...Map.groupBy(stuck, ({ downReason }) => downReason.state)].flatMap(([state, group]) => {
-    const first = group.find(({ downReason }) => isHeldByError(downReason)) ?? group[0]
+    const first = group.find(({ downReason }) => isStuckOnError(downReason)) ?? group[0]
     if (first?.liveTask == null) return []
     const nodes = new Set(group.map(({ downReason }) => downReason.nodeId))
     return groupIntoFinding(

@@ -62,7 +62,7 @@ function reportBlockedUpdate(entry: ClusterService, cluster: Cluster): readonly 
   if (first?.liveTask == null) return []
   const task = first.liveTask
   const downReason = findReplacementBlocker(first)
-  const heldCause = downReason?.kind === 'under-way' ? formatStuckTask({ ...first, downReason }, cluster) : null
+  const stuckCause = downReason?.kind === 'under-way' ? formatStuckTask({ ...first, downReason }, cluster) : null
   return groupIntoFinding(
     blocked.map(slot => slotSubject(entry, slot, { since: slot.liveTask?.createdAt ?? 0 })),
     {
@@ -70,9 +70,9 @@ function reportBlockedUpdate(entry: ClusterService, cluster: Cluster): readonly 
       kind: 'update-blocked',
       severity: 'degraded',
       service: service.name,
-      cause: heldCause ?? findPendingCause(task, cluster) ?? task.error,
-      jsonCause: heldCause ?? explainMissingNodes(service, cluster.nodeById) ?? task.error,
-      ...(heldCause !== null && { held: { task, cause: explainError(task, cluster).cause } }),
+      cause: stuckCause ?? findPendingCause(task, cluster) ?? task.error,
+      jsonCause: stuckCause ?? explainMissingNodes(service, cluster.nodeById) ?? task.error,
+      ...(stuckCause !== null && { stuck: { task, cause: explainError(task, cluster).cause } }),
     },
   )
 }
@@ -113,10 +113,10 @@ export const UPDATE_EXPLANATIONS = {
     text: formatStalledUpdate(finding.subjects[0].name, finding, now),
     why: explainStalledUpdate(finding),
   }),
-  'update-blocked': ({ service, cause, held }) => ({
+  'update-blocked': ({ service, cause, stuck }) => ({
     text: `The update of ${service} waits: ${cause}`,
     why: [
-      held?.cause ?? 'Each new task must start before its old one stops, and no node accepts it',
+      stuck?.cause ?? 'Each new task must start before its old one stops, and no node accepts it',
       'The old tasks keep running, and Swarm waits without a time limit',
     ]
       .filter(Boolean)

@@ -151,7 +151,7 @@ type FindingData =
       readonly cause: string
       readonly jsonCause: string
       /** Set if a node has accepted the new task, and an error holds it there. `cause`: of that error; `''` if unknown. */
-      readonly held?: { readonly task: Task; readonly cause: string }
+      readonly stuck?: { readonly task: Task; readonly cause: string }
     }
   /** Swarm is rolling back a failed update, or has just done so. */
   | { readonly kind: 'update-rolled-back'; readonly message: string; readonly isDone: boolean }

@@ -1,6 +1,6 @@
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../cluster/cluster.ts'
-import { hasHeldTask, isHeldByError } from '../cluster/down-reason.ts'
+import { hasTaskStuckOnError, isStuckOnError } from '../cluster/down-reason.ts'
 import { findNotableNodes, isNotable } from '../cluster/notable.ts'
 import { findMember } from '../cluster/quorum.ts'
 import { formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
@@ -227,7 +227,7 @@ function describeShortage(entry: ClusterService, finding: Finding, cluster: Clus
 function formatJsonCause(entry: ClusterService, stuck: StuckSlot | undefined, cluster: Cluster): string {
   const { kind, slots, isBelowTarget } = entry
   const ofSlots = isBelowTarget ? formatJsonSlotCause(slots, cluster) : ''
-  const namesStartupState = !isBelowTarget || (kind !== 'server' && hasHeldTask(entry))
+  const namesStartupState = !isBelowTarget || (kind !== 'server' && hasTaskStuckOnError(entry))
   if (ofSlots !== '' || !namesStartupState) return ofSlots
   if (stuck === undefined) return formatShortageCause(entry, cluster)
   return formatStuckTask({ ...stuck, downReason: { ...stuck.downReason, error: '' } }, cluster)
@@ -236,7 +236,7 @@ function formatJsonCause(entry: ClusterService, stuck: StuckSlot | undefined, cl
 function formatJsonSlotCause(slots: readonly Slot[], cluster: Pick<Cluster, 'nodeById'>): string {
   for (const slot of slots) {
     const { downReason } = slot
-    if (downReason === null || isHeldByError(downReason)) continue
+    if (downReason === null || isStuckOnError(downReason)) continue
     if (isRecycling(slot)) return 'exit code 0'
     if (downReason.kind === 'on-down-node') return `${formatNodeName(downReason.nodeId, cluster)} is down`
     if (downReason.kind === 'unreported') return `${formatNodeName(downReason.nodeId, cluster)} does not report`

@@ -141,6 +141,18 @@ test('an error that comes after the alert gets a second one', context => {
   assert.ok(second.includes(STUCK), second)
 })
 
+test('the cause of a stuck task replaces that of the crash before it', context => {
+  const seen = start(context)
+  seen.swarm.create(serviceSpec('api', { image: OLD }))
+  const { simulator } = seen.pass(60, 20).swarm
+  setDns(seen, true)
+  delete simulator.world.machines.node1.images[OLD]
+  simulator.inject({ kind: 'kill-container', taskId: seen.swarm.tasks()[0].ID, exitCode: 1 })
+  assert.match(seen.pass(40, 5).screen(), /stays Preparing: node1 can't resolve/)
+  assert.ok(listSummaries(seen)[0].includes(STUCK), listSummaries(seen)[0])
+  assert.match(readWhy(seen), /does not pull again/)
+})
+
 test('a new service has no rollback to advise', context => {
   assert.doesNotMatch(create(context).pass(40, 10).status().text, /roll ?back/i)
 })

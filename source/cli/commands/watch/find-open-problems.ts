@@ -10,7 +10,7 @@ import { findAwaitedManager } from '../../../dashboard/state/planned-outage.ts'
 import type { Settings, State } from '../../../dashboard/state/state.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { hasHeldTask } from '../../../swarm/cluster/down-reason.ts'
+import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { type EngineProblem, isCountedLogin, needsUserLogin } from '../../../swarm/connection/engine-problem.ts'
 import { type Blocker, findBlockers } from '../../../swarm/doctor/blockers.ts'
 import { findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
@@ -114,7 +114,7 @@ function findProblems(
       text: joinClauses(...all.map(problem => createProblemReport(problem).text), maintenance),
       summary: joinSummary(maintenance, ...listSummaryClauses(all, state, blockers, cluster)),
       minDurationMs: subject.kind === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0,
-      ...(entry !== undefined && hasHeldTask(entry) && { hasHeldTask: true }),
+      ...(entry !== undefined && hasTaskStuckOnError(entry) && { hasTaskStuckOnError: true }),
       ...(cause && { causeKey: nodeKey(cause.node.id) }),
     }
   })

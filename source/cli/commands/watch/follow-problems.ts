@@ -25,7 +25,7 @@ export type OpenProblem = {
   /** For missing data: it is reported even if another cause of missing data has been. */
   readonly needsOwnAlert?: boolean
   /** An error holds a task of the service. It can appear minutes after an alert that read like a slow start. */
-  readonly hasHeldTask?: boolean
+  readonly hasTaskStuckOnError?: boolean
 }
 
 /** The problems of the swarm at one time. */
@@ -131,8 +131,8 @@ function follow(
     const ended = { ...UNKNOWN, any, critical: critical && { ...critical, isReported: false } }
     return { after: ended, change: changeOf('end', before.reported, before.any, timing) }
   }
-  const isNewlyHeld = problem?.severity === was && problem.hasHeldTask && !before.reported?.hasHeldTask
-  const isUnchanged = (is === was || was === 'critical') && !isNewlyHeld
+  const isNewlyStuck = problem?.severity === was && problem.hasTaskStuckOnError && !before.reported?.hasTaskStuckOnError
+  const isUnchanged = (is === was || was === 'critical') && !isNewlyStuck
   if (is === null || isUnchanged) return { after, change: null }
   const reported = latest[is] ?? problem
   const change = changeOf(was === null ? 'begin' : 'worse', reported, any, timing)

@@ -6,7 +6,7 @@ import type { State } from '../../../dashboard/state/state.ts'
 import { parseHost } from '../../../engine/endpoints/parse-host.ts'
 import { formatLocked } from '../../../swarm/cluster/autolock.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { hasHeldTask } from '../../../swarm/cluster/down-reason.ts'
+import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { formatShortage } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
@@ -44,7 +44,7 @@ export function listServiceClauses(problems: readonly SwarmProblem[], entry: Clu
       const subject = operation === 'update' ? 'an update' : 'a rollback'
       return [text, `${subject} is replacing its ${entry.desired === 1 ? 'task' : 'tasks'}`]
     }
-    return isStarting && !hasHeldTask(entry) ? [text, 'new tasks are starting'] : text
+    return isStarting && !hasTaskStuckOnError(entry) ? [text, 'new tasks are starting'] : text
   })
 }
 

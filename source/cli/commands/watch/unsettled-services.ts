@@ -4,7 +4,7 @@
  */
 
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { hasHeldTask } from '../../../swarm/cluster/down-reason.ts'
+import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
 import { findProblemSlots } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition, isRecycling } from '../../../swarm/cluster/slot-condition.ts'
@@ -23,7 +23,7 @@ import type { Task } from '../../../swarm/snapshot/task.ts'
  */
 export function isNormalStart({ object, kind, severity, isStarting }: SwarmProblem, cluster: Cluster): boolean {
   const entry = object.kind === 'service' ? cluster.serviceById.get(object.id) : undefined
-  if (entry === undefined || kind !== 'short' || hasHeldTask(entry)) return false
+  if (entry === undefined || kind !== 'short' || hasTaskStuckOnError(entry)) return false
   const { historyLimit } = cluster.snapshot.swarm
   const isHistoryKept = !deletesEndedTasks(historyLimit)
   const areTasksRequested = listDownSlots(entry).every(slot => hasRequestedTask(slot, entry, historyLimit))

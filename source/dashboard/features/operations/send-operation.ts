@@ -21,7 +21,7 @@ import { findRunningTask } from '../../../operations/restart-task.ts'
 import { findUpdatedServiceId } from '../../../operations/sequence.ts'
 import type { OperationResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { hasHeldTask } from '../../../swarm/cluster/down-reason.ts'
+import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { findMember } from '../../../swarm/cluster/quorum.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
@@ -203,7 +203,7 @@ function findBlockedStep(
   const sequence = state.swarm.operations.sequences.find(({ id }) => id === sequenceId)
   const entry = after.serviceById.get(findUpdatedServiceId(operation) ?? '')
   if (entry === undefined || sequence === undefined) return null
-  if (!sequence.excused.includes(entry.service.id) && !hasHeldTask(entry)) return null
+  if (!sequence.excused.includes(entry.service.id) && !hasTaskStuckOnError(entry)) return null
   const detail = entry.service.version > version ? findOverdueTask(entry, after) : null
   return detail === null ? null : { kind: 'failed', detail }
 }

@@ -3,8 +3,8 @@ import { capitalise } from '../../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import {
   findCurrentDownReason,
-  findHeldTask,
   findReplacementBlocker,
+  findTaskStuckOnError,
   SLOW_STARTUP_MS,
 } from '../../../swarm/cluster/down-reason.ts'
 import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from '../../../swarm/cluster/failure-series.ts'
@@ -94,11 +94,11 @@ const findStopTime = (entry: ClusterService): number =>
 
 export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, cluster: Cluster): string {
   const formatCause = (one: Slot) => formatShortageCause({ service, slots: [one] }, cluster)
-  const held = findHeldTask(slot)
-  if (held !== null) {
+  const stuck = findTaskStuckOnError(slot)
+  if (stuck !== null) {
     // A narrow line would cut the error before its reason.
-    const cause = explainError(held, cluster).cause || shortenTaskError(held.error)
-    return `${slot.isRunning ? 'update waits' : `stays ${capitalise(held.state)}`}: ${cause}`
+    const cause = explainError(stuck, cluster).cause || shortenTaskError(stuck.error)
+    return `${slot.isRunning ? 'update waits' : `stays ${capitalise(stuck.state)}`}: ${cause}`
   }
   const blocker = findReplacementBlocker(slot)
   if (blocker !== null) return `update waits: ${formatCause({ ...slot, downReason: blocker })}`

@@ -4,7 +4,7 @@ import { listWaysAroundOldTask, replaceReferenceRemedy } from '../../../operatio
 import { manualRemedy, operationRemedy, type Proposal } from '../../../operations/remedies/remedy.ts'
 import { explainUnsupportedRollback } from '../../../operations/roll-back.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { findHeldTask } from '../../../swarm/cluster/down-reason.ts'
+import { findTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import {
   canBeMissingNetwork,
   explainReferenceReplacement,
@@ -74,8 +74,10 @@ const MAX_INLINE_LENGTH = 30
 function listUpdateFixes(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const failed = findPausingFailure(entry)
   if (failed !== null) return listFixes(failed, entry.service, cluster)
-  const [held] = entry.slots.flatMap(slot => findHeldTask(slot) ?? [])
-  const remedies = held ? remediesForStuckTask(held, entry.service, formatNodeName(held.nodeId, cluster), cluster) : []
+  const [stuck] = entry.slots.flatMap(slot => findTaskStuckOnError(slot) ?? [])
+  const remedies = stuck
+    ? remediesForStuckTask(stuck, entry.service, formatNodeName(stuck.nodeId, cluster), cluster)
+    : []
   return remedies.filter(({ effect }) => effect !== 'go-back')
 }
 

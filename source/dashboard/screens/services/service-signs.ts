@@ -1,6 +1,6 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { isHeldByError } from '../../../swarm/cluster/down-reason.ts'
+import { isStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
 import { findUpdateSlots } from '../../../swarm/cluster/update-progress.ts'
 import { decideActivity } from '../../../swarm/rules/task-activity.ts'
@@ -36,7 +36,7 @@ function chooseSign(slot: Slot, stopped: ReadonlySet<string>): SignKind {
   const activity = task === null ? 'ended' : decideActivity(task, isAbsent)
   if (activity === 'unknown') return activity
   if (reason === 'failing' || reason === 'ended') return activity === 'stopping' ? activity : 'failing'
-  if (reason === 'no-task' || isHeldByError(slot.downReason)) return 'waiting'
+  if (reason === 'no-task' || isStuckOnError(slot.downReason)) return 'waiting'
   return slot.idleReason === null ? activity : 'completed'
 }
 

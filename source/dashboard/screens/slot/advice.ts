@@ -42,12 +42,12 @@ export function findSlotCause(context: SlotContext): SlotCause | null {
 
 /** The cause, and the error that holds a start. Sentences after the first are guesses, and have no colour. */
 export function causeFacts(context: SlotContext, cause: SlotCause | null): readonly Fact[] {
-  const heldError = findHeldUpTask(context)?.error ?? ''
+  const startupError = findHeldUpTask(context)?.error ?? ''
   const [first = '', ...others] = cause?.text.split(/(?=\. )/) ?? []
   const look = cause?.isKnown ? findFailureLook(context) : PLAIN
   return [
     ...(cause === null ? [] : [fact('cause', span(first, look), span(others.join('')))]),
-    ...(heldError === '' ? [] : [fact('error', span(heldError, cause?.isKnown ? PLAIN : WARNING))]),
+    ...(startupError === '' ? [] : [fact('error', span(startupError, cause?.isKnown ? PLAIN : WARNING))]),
   ]
 }
 

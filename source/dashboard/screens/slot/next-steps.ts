@@ -5,7 +5,7 @@ import { SECOND_MS } from '../../../basics/time-units.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
 import { formatAge, formatImage } from '../../../swarm/cluster/docker-format.ts'
-import { findHeldTask, hasHeldTask } from '../../../swarm/cluster/down-reason.ts'
+import { findTaskStuckOnError, hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/cluster/jobs.ts'
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
@@ -45,7 +45,7 @@ export function nextStepFacts(context: SlotContext): readonly Fact[] {
 /** The live task of the slot, if a step of its start has an error or takes longer than usual. */
 export function findHeldUpTask(context: SlotContext): Task | null {
   const { downReason, liveTask } = context.slot
-  if (findHeldTask(context.slot) !== null) return liveTask
+  if (findTaskStuckOnError(context.slot) !== null) return liveTask
   if (downReason === null || downReason.kind === 'no-task') return null
   if (downReason.kind !== 'under-way' && !isUnscheduled(downReason)) return null
   return context.now - downReason.since >= SLOW_AFTER_MS || hasExhaustedNetwork(context) ? liveTask : null
@@ -242,7 +242,7 @@ export function updateFacts(context: SlotContext): readonly Fact[] {
       parts: [
         span(described.text, WARNING),
         span(reason && `: ${reason}`),
-        span(`; ${explainUpdateEffect(entry, isStopped && (!isBlocked || hasHeldTask(entry)))}`, QUIET),
+        span(`; ${explainUpdateEffect(entry, isStopped && (!isBlocked || hasTaskStuckOnError(entry)))}`, QUIET),
       ],
       opens: screenOf({ kind: 'service', id: serviceId }),
     },
