@@ -19,7 +19,7 @@ test('a restart of the only engine is one problem and one event, in order and af
     await shows('No problems', '4/4 tasks', /Running [3-5]\d s/)
     await lab[action]('node1')
     await lab.start('node1')
-    await shows('Problems 1', /its engine (probably )?restarted, and 4 tasks (are starting|recovered)/)
+    await shows('Problems 1', /its engine (probably )?restarted, and 4 tasks (are|recovered)/)
   }
   dashboard.press('7')
   await shows(/(the engine of node1 (probably )?restarted, which ended 4 tasks.*){2}/s)

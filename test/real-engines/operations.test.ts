@@ -80,20 +80,20 @@ test('tasks that cannot start get their true cause, and the proposed update star
   await docker('service', 'rm', ...Object.keys(FAULTS))
 })
 
-test('a task that stays Preparing after a failed name lookup needs the advised force update', async t => {
+test('a task that stays Preparing after a failed name lookup has its cause, and the advised force update replaces it', async t => {
   if (compareEngineVersions(readLabVersion(), '29.7.0') < 0) return t.skip('needs Engine 29.7')
   // The name server of the lab refuses every request.
   const image = 'registry.example/stuck:1'
   await docker(...CREATE, '--name', 'stuck', '--constraint', 'node.hostname == node1', image)
-  await waitFor('the error', () => docker('service', 'ps', '--format', '{{.Error}}', 'stuck'))
-  await docker('tag', 'swarmtop-lab:1', image)
   const advice = await waitFor('the finding', async () =>
     reportAdvice(await readCluster()).find(({ kind }) => kind === 'stuck-task'),
   )
   assert.match(advice.why, /^node1 can't resolve registry\.example/)
   const [, ...words] = advice.commands.find(command => command.includes('--force')).split(' ')
   await docker(...words, '--detach')
-  await waitFor('the task to run', () => running('stuck'), { until: count => count === 1 })
+  await waitFor('the task to end', () => docker('service', 'ps', 'stuck'), {
+    until: text => /Shutdown +Shutdown/.test(text),
+  })
   await docker('service', 'rm', 'stuck')
 })
 

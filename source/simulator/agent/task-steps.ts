@@ -224,9 +224,10 @@ function finishPrepare(world: World, machine: Machine, task: AgentTask): void {
 
 /**
  * The agent takes the error of a name server for temporary, and prepares the task again and again. But the engine returns
- * the error of its first pull each time, so only a shutdown of the task or a restart of the engine ends this.
+ * the error of its first pull each time, until the task is shut down or the engine restarts.
  *
  * Source: moby/swarmkit agent/exec/controller.go (Do); moby/moby daemon/cluster/executor/container/controller.go (Prepare)
+ * Leaves out: a task that continues because its machine has got the image in another way.
  */
 export const stayPreparing = (world: World, machine: Machine, task: AgentTask): void =>
   beginStep(world, machine, task, { kind: 'prepare' }, null)
