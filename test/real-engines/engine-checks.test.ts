@@ -120,7 +120,11 @@ async function compare(stack: string, words: readonly string[], outcome: keyof t
   assert.equal(refusal !== null, outcome === 'refused', refusal ?? 'the engine accepts the command')
   const real = refusal ?? (await waitForTask(stack, outcome).finally(() => docker('service', 'rm', `${stack}_app`)))
   // Every task is new at first. It stays so if its network is not allocated, which leaves the driver empty.
-  if (outcome === 'new') assert.equal(await docker('network', 'inspect', '--format={{.Driver}}', `${stack}_inner`), '')
+  if (outcome === 'new')
+    assert.equal(
+      await docker('network', 'ls', '--format={{.Name}}:{{.Driver}}', `--filter=name=${stack}_inner`),
+      `${stack}_inner:`,
+    )
   else assert.ok(real.includes(error), `engine: ${real}`)
   const planned = objects.flatMap(({ problems }) => problems.map(({ text }) => text)).join('\n')
   assert.deepEqual([code, isSettled], [EXIT_CODES[outcome], true], planned)

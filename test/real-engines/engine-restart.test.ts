@@ -6,7 +6,7 @@ import { newSwarm } from './lab/process-lab.ts'
 
 test('a restart of the only engine is one problem and one event, in order and after a power loss', async t => {
   const lab = await newSwarm({ nodes: 1, managers: 1 })
-  // Engine 29 needs longer to remove a container with a network, and ends before that. Its task is then Complete.
+  // An engine needs longer to remove a container with a network, and ends before that. Its task is then Complete.
   await lab.docker('node1', 'network', 'create', '--driver', 'overlay', 'back')
   for (const name of ['api', 'web']) {
     const create = ['service', 'create', '--no-resolve-image', '--detach', '--name', name, '--replicas', '2']

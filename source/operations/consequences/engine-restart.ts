@@ -31,17 +31,23 @@ export function explainEngineRestart({ nodeId }: EngineRestart, cluster: Cluster
   ]
 }
 
-/** Older engines remove the containers that they stop, so these tasks fail, and Swarm replaces them. */
+/**
+ * An engine that ends before it has removed a stopped container reports its task as Complete. Any engine does so for a task in
+ * an overlay network, which takes 2 s longer to stop. Engine 29 often does so for the others too.
+ */
 function explainMissedRestarts(entry: ClusterNode, cluster: Cluster): readonly Risk[] {
-  if (compareEngineVersions(entry.node.engineVersion, '29.0.0') < 0) return []
+  const endsEarly = compareEngineVersions(entry.node.engineVersion, '29.0.0') >= 0
   const { moving, global } = tasksOnNode(entry, cluster)
-  const running = new Set([...moving, ...global].filter(mayBeRunning).map(({ service }) => service))
+  const affected = [...moving, ...global].filter(
+    one => mayBeRunning(one) && (endsEarly || one.task.networkIds.length > 0),
+  )
+  const running = new Set(affected.map(({ service }) => service))
   const services = [...running].filter(
     ({ kind, service }) => kind === 'server' && service.restartCondition === 'on-failure',
   )
   const names = services.map(({ service }) => service.name)
   const explain = (max: number): string =>
-    `Tasks of ${formatNames(names, max)} may stay down: Docker 29 can list a stopped task as Complete, which on-failure does not restart`
+    `Tasks of ${formatNames(names, max)} may stay down: Docker can list a stopped task as Complete, which on-failure does not restart`
   return services.length === 0 ? [] : [warning('may-stay-down', services, explain)]
 }
 

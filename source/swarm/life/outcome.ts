@@ -46,7 +46,7 @@ export const mayHaveEndedWithEngine = (task: Pick<Task, 'state' | 'error' | 'exi
 
 /**
  * Whether the task has ended as a program does that is stopped: with 0, by SIGTERM, or by the kill after the grace period.
- * In an orderly stop, Engine 29 often ends before it has removed its containers. It reports them like this at its next start.
+ * In an orderly stop, an engine can end before it has removed its containers. It reports them like this at its next start.
  */
 export const mayHaveBeenStopped = ({ state, exitCode }: Pick<Task, 'state' | 'exitCode'>): boolean =>
   state === 'complete' || (state === 'failed' && (exitCode === EXIT_SIGTERM || exitCode === EXIT_SIGKILL))

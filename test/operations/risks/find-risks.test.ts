@@ -259,7 +259,7 @@ test('a drain that stops the last working version begins with that, not with a s
     assert.equal(listLines(question)[0], 'api stays down: its new tasks fail')
 })
 
-test('a restart of Engine 29 names the running servers with on-failure', () => {
+test('a restart names the running servers with on-failure: all on Engine 29, else those in a network', () => {
   const restart = { Condition: 'on-failure' }
   const listTexts = (engineVersion: string) => {
     const swarm = simulatedSwarm({ managers: 1, workers: 0, engines: [engineVersion] })
@@ -267,13 +267,14 @@ test('a restart of Engine 29 names the running servers with on-failure', () => {
     swarm.create(serviceSpec('agent', { restart, replicas: 'global' }))
     swarm.create(serviceSpec('idle', { restart, replicas: 0 }))
     swarm.create(serviceSpec('api'))
+    swarm.create(serviceSpec('shop', { restart, ports: [80] }))
     swarm.pass(30_000)
     const cluster = clusterOf({ nodes: swarm.nodes(), services: swarm.services(), tasks: swarm.tasks() })
     const change = { kind: 'restart-engine', nodeId: cluster.nodes[0].node.id, name: 'node1' } as const
     return findRisks([change], cluster).flatMap(({ kind, text }) => (kind === 'may-stay-down' ? text : []))
   }
-  assert.deepEqual(listTexts('28.5.2'), [])
-  assert.match(listTexts('29.0.0').join('\n'), /^Tasks of web, agent may stay down: .*on-failure[^\n]*$/)
+  assert.match(listTexts('28.5.2').join('\n'), /^Tasks of shop may stay down/)
+  assert.match(listTexts('29.0.0').join('\n'), /^Tasks of shop, web, agent may stay down: .*on-failure[^\n]*$/)
 })
 
 describe('a service that runs only on w1', () => {
