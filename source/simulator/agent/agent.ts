@@ -1,7 +1,6 @@
 import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
 import { newRecord } from '../../basics/objects.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
-import { isPreparingWithError } from '../../swarm/life/outcome.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitNetworkEvent } from '../events/local-events.ts'
@@ -77,7 +76,7 @@ export function applyAllAssignments(world: World, machine: Machine, tasks: reado
 export function restoreAgentTask(world: World, machine: Machine, task: StoredTask): void {
   const agentTask = createAgentTask(world, machine, task)
   machine.tasks[task.id] = agentTask
-  const { container, state, at } = task.status
+  const { container, state, error, at } = task.status
   if (container !== null && container.id !== '') {
     const restored = createContainer(world, machine, agentTask, container.id, Math.min(task.createdAt, at))
     agentTask.containerId = restored.id
@@ -89,7 +88,7 @@ export function restoreAgentTask(world: World, machine: Machine, task: StoredTas
     }
     if (isTerminal(state)) Object.assign(restored, { state: 'exited', exitCode: container.exitCode, finishedAt: at })
   }
-  if (isPreparingWithError(task.status) && isLive(task.desiredState)) stayPreparing(world, machine, agentTask)
+  if (state === 'preparing' && error !== '' && isLive(task.desiredState)) stayPreparing(world, machine, agentTask)
   continueTask(world, machine, agentTask)
 }
 

@@ -1,6 +1,6 @@
 import { memoize } from '../../basics/memoize.ts'
 import { SLACK_MS } from '../life/node-times.ts'
-import { hasFailedToStart, isEvicted, isMissingImage, isPreparingWithError } from '../life/outcome.ts'
+import { hasFailedToStart, isEvicted, isMissingImage } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
 import { hasRun } from './local-data.ts'
@@ -53,7 +53,8 @@ export const findRejectingNodes = memoize(({ service, slots }: ClusterService): 
   return new Map([...lastOnNode].filter(([, task]) => cannotStart(task)))
 })
 
-const cannotStart = (task: Task): boolean => hasFailedToStart(task) || isPreparingWithError(task)
+/** A task that is stuck on an error counts like a rejected one. */
+const cannotStart = (task: Task): boolean => hasFailedToStart(task) || (task.state === 'preparing' && task.error !== '')
 
 /** Swarm has stopped the task before it had a container. */
 const wasCancelled = ({ state, containerId }: Task): boolean => state === 'shutdown' && containerId === ''

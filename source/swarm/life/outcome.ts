@@ -27,10 +27,6 @@ export const isEvicted = (task: Pick<Task, 'state' | 'error'>): boolean =>
 /** Whether the pull has failed, for any reason. Before 29.7, engines report all of them as `No such image`. */
 export const isMissingImage = (error: string): boolean => /^No such image|^failed to resolve reference/.test(error)
 
-/** Whether the node reports an error and still prepares the task. */
-export const isPreparingWithError = ({ state, error }: Pick<Task, 'state' | 'error'>): boolean =>
-  state === 'preparing' && error !== ''
-
 export const isStartError = (error: string): boolean => /^starting container failed|^failed to create task/i.test(error)
 
 /** Whether an engine that started again found the container of the task gone. It removes them in an orderly stop. */
