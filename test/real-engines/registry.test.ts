@@ -89,7 +89,7 @@ describe('an image in a private registry', { skip: registryObstacle() ?? false }
     enter(`:create --name late --stop-grace-period 1s --constraint node.role==manager ${image}`)
     await asks(/✗ late: the nodes need your login/)
     await answer(terminal)
-    await shows(/No such image|no basic auth/)
+    await shows(/No such image|pull access denied/)
     enter(':image late :1')
     await asks(/Change the image.*✗ late: the nodes need your login/)
     terminal.press('ctrl+r')
