@@ -202,7 +202,7 @@ const ACTIONS = {
   start: nameList.optional(),
   cut: nameList.optional(),
   heal: nameList.optional(),
-  /** In between, the machine can't pull images. */
+  /** A machine can't pull images while its DNS is broken. */
   'break-dns': nameList.optional(),
   'fix-dns': nameList.optional(),
 }

@@ -52,13 +52,13 @@ function findUsualStartMs(slot: Slot, reason: DownReason, { service, running }: 
 export const findBlockedSlots = (entry: ClusterService): readonly Slot[] =>
   entry.stopping > 0 ? [] : listSlotsWithBlocker(entry)
 
-/** Those of them that are a problem. A node gets the usual time of a start to overcome its error. */
+/** The blocked slots that are a problem. A node gets the usual time of a start to overcome its error. */
 export const findLastingBlocks = (entry: ClusterService, now: number): readonly Slot[] =>
   findBlockedSlots(entry).filter(
     ({ liveTask }) => liveTask?.state === 'pending' || now - (liveTask?.stateAt ?? 0) >= SLOW_STARTUP_MS,
   )
 
-/** Those of them whose new task no node accepts. */
+/** The blocked slots whose new task no node accepts. */
 export const findUnplacedReplacements = (entry: ClusterService): readonly Slot[] =>
   findBlockedSlots(entry).filter(({ liveTask }) => liveTask?.state === 'pending')
 

@@ -2,7 +2,7 @@ import type { Clock } from '../../../basics/clock.ts'
 import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import type { Alert } from './alert.ts'
 
-/** The limit for new problems. Each problem that has begun can add a `worse` and an `end`. */
+/** The limit for new problems. Each problem that has begun can add `worse` messages and an `end`. */
 const MAX_WAITING = 100
 const FIRST_PAUSE_MS = 2 * SECOND_MS
 const MAX_PAUSE_MS = MINUTE_MS
