@@ -1,6 +1,6 @@
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
-import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
-import { canTakeTasks, findAllowedNodes, findEligibleNodes } from '../swarm/cluster/placement.ts'
+import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import { findEligibleNodes } from '../swarm/cluster/placement.ts'
 import { haveSameTasks } from '../swarm/cluster/task-version.ts'
 import { looksLikePassword } from '../swarm/masking/find-passwords.ts'
 import { MASK } from '../swarm/masking/masking.ts'
@@ -18,13 +18,12 @@ import { explainTypedChange, joinMounts, listSettingChanges } from './consequenc
 import { explainPace, findReplacementRisks, mayReplaceTasks } from './consequences/task-replacement.ts'
 import { explainChangedMounts } from './data/changed-mounts.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
-import { explainNewPlacement } from './data/new-placement.ts'
+import { explainLastNode, explainNewPlacement } from './data/new-placement.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
 import { pairOptions } from './new-service/service-options.ts'
 import { converged, describeReplicas, type Progress, type WatchedOperation } from './progress/progress.ts'
 import { warning } from './risks/risk.ts'
-import { describeLastingShortage } from './risks/service-risks.ts'
 import { explainDataOfScaled, explainFewReplicas } from './scale.ts'
 import { findEditConflict } from './service-edit/check-edit.ts'
 import { listChangedPaths, type MergedSpec, mergeEdit, type SpecEdit, specOf } from './service-edit/merge-specs.ts'
@@ -174,7 +173,7 @@ function explainEdit(operation: EditService, entry: ClusterService, cluster: Clu
     ...(entry.kind === 'job'
       ? []
       : explainPace({ ...entry, service: next }, replaced, { keepsSome: false }).map(guess)),
-    ...explainLastNode(entry, next, cluster),
+    ...explainLastNode(entry, next, cluster.nodes),
     ...explainChangedMounts(entry, next, cluster),
     ...explainNewPlacement(entry, next, cluster.nodes, cluster),
     ...explainOtherImage(entry, next.image),
@@ -182,16 +181,6 @@ function explainEdit(operation: EditService, entry: ClusterService, cluster: Clu
     ...(replicas === entry.desired ? [] : explainFewReplicas(replicas, entry)),
     ...explainRunningUpdate(entry, cluster, hasSameProgram ? 'Resumes' : 'Replaces'),
   ]
-}
-
-/** A plan does not warn of this, because the tasks of a global service end as intended. */
-function explainLastNode(entry: ClusterService, next: Service, { nodes }: Cluster): readonly Consequence[] {
-  const isGlobalServer = entry.service.mode.kind === 'global' && entry.kind === 'server' && entry.running > 0
-  const keepsTask = ({ node }: ClusterNode): boolean =>
-    canTakeTasks(node) || entry.slots.some(({ isRunning, key }) => isRunning && key === node.id)
-  if (!isGlobalServer || findAllowedNodes(next, nodes).some(keepsTask)) return []
-  const cause = 'no available node meets its constraints'
-  return [describeLastingShortage(entry.service, { running: 0, desired: entry.desired }, { one: cause, many: cause })]
 }
 
 const countReplicas = ({ mode }: Service, { desired }: ClusterService): number =>

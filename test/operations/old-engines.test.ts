@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { findWaysToFinish } from '../../source/dashboard/screens/service/finish-update.ts'
+import { hasRollbackFix } from '../../source/dashboard/screens/doctor/diagnosis.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { parseCreateArguments } from '../../source/operations/new-service/parse-arguments.ts'
 import { gracefulDrain } from '../../source/operations/questions/graceful-drain.ts'
@@ -8,6 +8,7 @@ import type { ApiService } from '../../source/swarm/api/service.ts'
 import { apiManager, apiNode, apiService, apiTasks } from '../helpers/builders/api.ts'
 import { clusterOf, nodeNamed } from '../helpers/builders/cluster.ts'
 import { serviceRef } from '../helpers/builders/operation.ts'
+import { appWith } from '../helpers/dashboard/app.ts'
 import { listRemedies } from './remedies/list-remedies.ts'
 
 const readingOn = (ApiVersion: string, update?: ApiService['UpdateStatus']) => ({
@@ -40,7 +41,7 @@ test('neither the doctor nor the page of the service proposes a refused rollback
     const reading = readingOn(version, { State: 'paused' })
     const cluster = clusterOf(reading)
     assert.equal(listRemedies('update-paused', reading).includes('roll-back: docker service rollback api'), isProposed)
-    assert.equal(findWaysToFinish(cluster.services[0], cluster).includes('roll-back'), isProposed)
+    assert.equal(hasRollbackFix(cluster.services[0].service.id, appWith(reading).state), isProposed)
   }
 })
 

@@ -52,8 +52,7 @@ export function findShownSubject(state: State): Subject | null {
 /** The nodes for this key in the selected tip about the managers. `null` without such a tip. */
 export function findAdvisedNodeIds(state: State, keyAction: string): readonly string[] | null {
   const row = findShownSubject(state)?.kind === 'managers' ? findSelectedRow(state, DOCTOR) : null
-  const { reading } = state.swarm
-  const remedies = row === null || reading === null ? [] : findRowRemedies(row, reading.cluster)
+  const remedies = row === null ? [] : findRowRemedies(row, state)
   const changes = remedies.flatMap(remedy => (remedy.keyAction === keyAction ? remedy.changes : []))
   return changes.length === 0 ? null : listChangeOperations(changes).flatMap(one => ('nodeId' in one ? one.nodeId : []))
 }

@@ -22,6 +22,16 @@ export function findObservedTasks(state: State, service: ClusterService, slot: s
 
 const NONE: SlotTasks = []
 
+/** The tasks of all slots of a service, deleted ones included. Empty for an unknown service. */
+export function listObservedTasks({ swarm: { reading, taskHistory } }: State, serviceId: string): readonly Task[] {
+  const entry = reading?.cluster.serviceById.get(serviceId)
+  return entry === undefined ? NO_TASKS : flattenSlots(observedTasksBySlot(taskHistory, entry))
+}
+
+const flattenSlots = memoize((slots: ReadonlyMap<string, SlotTasks>) =>
+  [...slots.values()].flat().map(({ task }) => task),
+)
+
 /**
  * By `Slot.key`, including slots that the service no longer has. The result is not cached by the history, because the
  * past keeps old histories, and would keep their results too.

@@ -3,7 +3,7 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatImage } from '../../swarm/cluster/docker-format.ts'
 import { isUpdateFailing, judgePausedUpdate } from '../../swarm/cluster/update-condition.ts'
-import { explainStoppedUpdate } from '../../swarm/cluster/update-progress.ts'
+import { countOldTasks, explainStoppedUpdate } from '../../swarm/cluster/update-progress.ts'
 import { findRollbackTarget } from '../../swarm/cluster/versions.ts'
 import { isPausedState } from '../../swarm/rules/update-states.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
@@ -38,7 +38,9 @@ export function explainRunningUpdate(
     }
     case 'paused':
     case 'rollback_paused': {
-      const isFailing = effect === 'Resumes' && judgePausedUpdate(entry, snapshot.takenAt) === 'failing'
+      const hasWorkingTask = countOldTasks(entry) > 0
+      const isFailing =
+        effect === 'Resumes' && hasWorkingTask && judgePausedUpdate(entry, snapshot.takenAt) === 'failing'
       const text = `${effect} the paused ${noun} of ${name}${isFailing ? ': failing tasks may replace those that run' : ''}`
       const risk = isFailing ? danger('resumes-failure', entry, text) : warning('resumes-update', entry, text)
       return [{ ...risk, fullText: `${text} (${explainStoppedUpdate(entry)})` }]

@@ -3,7 +3,7 @@ import { formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-list
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { isServiceFailing, isUpdateFailing } from '../../swarm/cluster/update-condition.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
-import { explainNewPlacement } from '../data/new-placement.ts'
+import { explainLastNode, explainLostSpareNode, explainNewPlacement } from '../data/new-placement.ts'
 import { explainLock } from '../maintenance/lock.ts'
 import {
   definitionOf,
@@ -56,7 +56,11 @@ function explainChangedNodes(operations: readonly Operation[], cluster: Cluster)
   const changed = nodes.flatMap(({ node }, index) => (node === cluster.nodes[index]?.node ? [] : node))
   return [
     ...explainStrandedTasks(changed, cluster),
-    ...cluster.services.flatMap(entry => explainNewPlacement(entry, entry.service, nodes, cluster)),
+    ...cluster.services.flatMap(entry => [
+      ...explainLastNode(entry, entry.service, nodes),
+      ...explainLostSpareNode(entry, nodes, cluster),
+      ...explainNewPlacement(entry, entry.service, nodes, cluster),
+    ]),
   ]
 }
 

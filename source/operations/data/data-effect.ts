@@ -109,7 +109,7 @@ export function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Clus
             data,
             max => `${start(max)} without ${names.length === 1 ? 'its' : 'their'} data on ${entry.name}`,
           )
-        : explainEmptyStart(start, entry.name, data),
+        : explainEmptyStart(start, [{ nodeId: changed.id, name: entry.name }], data),
     )
   })
 }
@@ -160,7 +160,7 @@ function explainRestartElsewhere(service: Service, data: ServiceData, cluster: C
   const hasData =
     data.isReplicated && data.desiredTasks > 0 && data.persistentMounts.length > 0 && data.placeIds?.length !== 0
   return hasData && checkOtherNodes(service, new Set(data.placeIds), cluster) === 'open'
-    ? [guess(explainEmptyStart(() => `${data.name} may start`, 'another node', data))]
+    ? [guess(explainEmptyStart(() => `${data.name} may start`, [], data))]
     : []
 }
 

@@ -35,12 +35,18 @@ export type TasksLeavingData = {
  */
 export type ResultWhenTied = 'stays' | 'waits' | 'lost'
 
-/** `start`: `db.1 starts`. */
-export function explainEmptyStart(start: (max: number) => string, where: string, data: ServiceData): Risk {
+/** `start`: `db.1 starts`. `to`: the nodes that it may get; empty if they are unknown. */
+export function explainEmptyStart(
+  start: (max: number) => string,
+  to: readonly NodeIdentity[],
+  data: ServiceData,
+): Risk {
+  const where = to.length === 0 ? 'another node' : formatAlternatives(to.map(({ name }) => name))
+  const hasRunThere = data.nodes.some(({ nodeId }) => to.some(node => node.nodeId === nodeId))
   const explain = (max: number): string =>
     data.placeIds === null
       ? explainUnknownPlace(data, max)
-      : `${start(max)} empty on ${where}: the data of ${data.name} is on ${formatPlaces(data, max)}`
+      : `${start(max)} ${hasRunThere ? 'with old data' : 'empty'} on ${where}: the data of ${data.name} is on ${formatPlaces(data, max)}`
   return { ...danger('data-left', data, explain), ...(data.isDown ? offerTieBeforeStart(data) : {}) }
 }
 
@@ -72,8 +78,9 @@ export const explainUnknownPlace = ({ name, persistentMounts, isStranded }: Serv
 
 /** The warning of advice, and of its confirmation, that lets a service run on another node. */
 export const formatEmptyStartElsewhere = (name: string, mounts: readonly Mount[], max?: number): string =>
-  `${name} starts empty unless that node has its data (${formatMounts(mounts, max)})${formatSharingCaveat(mounts).replace(', ', ', or ')}`
+  `${name} ${STARTS_EMPTY_ELSEWHERE} (${formatMounts(mounts, max)})${formatSharingCaveat(mounts).replace(', ', ', or ')}`
 
+const STARTS_EMPTY_ELSEWHERE = 'starts empty unless that node has its data'
 const UNKNOWN_PLACE = "the task history doesn't show which node has it"
 
 export const offerTieBeforeStart = (data: ServiceData): Pick<Consequence, 'remedy'> =>
@@ -137,10 +144,11 @@ export const formatStartWithoutData = (
   mounts: readonly Mount[],
   nodes: readonly string[],
   isCertain: boolean,
-): string =>
-  data.placeIds === null
-    ? `may start without its data: ${UNKNOWN_PLACE}`
-    : `${isCertain ? 'starts' : 'may start'} without its data: ${formatDataLeftOnNodes(mounts, nodes)}`
+): string => {
+  if (data.placeIds === null)
+    return data.isStranded ? STARTS_EMPTY_ELSEWHERE : `may start without its data: ${UNKNOWN_PLACE}`
+  return `${isCertain ? 'starts' : 'may start'} without its data: ${formatDataLeftOnNodes(mounts, nodes)}`
+}
 
 /** `its volume db stays on w1`. */
 function formatDataLeftOnNodes(mounts: readonly Mount[], nodes: readonly string[]): string {

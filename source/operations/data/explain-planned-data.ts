@@ -1,7 +1,8 @@
 import { sum } from '../../basics/amounts.ts'
-import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
+import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import { isSameMachine } from '../../swarm/cluster/local-data.ts'
 import { dropRepeatedVolumes, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
 import { danger, type Risk } from '../risks/risk.ts'
@@ -76,7 +77,7 @@ function explainPlannedBindings(
   const from = isDown ? data.lastNodes : starts.flatMap(move => move.from ?? [])
   const fromIds = new Set(from.map(({ nodeId }) => nodeId))
   const toIds = new Set(starts.flatMap(({ to }) => to?.map(({ nodeId }) => nodeId) ?? []))
-  const otherIds = [...toIds].filter(id => !fromIds.has(id))
+  const otherIds = [...toIds].filter(id => ![...fromIds].some(fromId => isSameMachine(fromId, id, cluster)))
   const move = {
     data,
     from: [...new Set(from.map(({ name }) => name))],
@@ -201,8 +202,8 @@ function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): read
   if (empty.length === 0) return []
   const isCertain = placeIds !== null && empty.every(({ to, isSure }) => isSure && to.every(isNew))
   const verb = isCertain ? (empty.length === 1 ? 'starts' : 'start') : 'may start'
-  const where = formatAlternatives([...new Set(empty.flatMap(({ to }) => to.filter(isNew)).map(node => node.name))])
-  const risk = explainEmptyStart(max => `${formatList(listTaskNames(empty), max)} ${verb}`, where, data)
+  const targets = new Map(empty.flatMap(({ to }) => to.filter(isNew)).map(node => [node.nodeId, node]))
+  const risk = explainEmptyStart(max => `${formatList(listTaskNames(empty), max)} ${verb}`, [...targets.values()], data)
   const clause = formatStartWithoutData(data, persistentMounts, listPlaceNames(data), isCertain)
   // New replicas beside running ones have no data to lose.
   return [isDown ? { ...risk, isCertain, clause } : risk]

@@ -3,12 +3,14 @@ import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { NodeBindings } from '../../swarm/cluster/node-bindings.ts'
 import { findBindings, formatHostPorts, isWorkerEntry, listSolePorts } from '../../swarm/cluster/node-bindings.ts'
-import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
+import { canTakeTasks, findAllowedNodes, findEligibleNodes } from '../../swarm/cluster/placement.ts'
+import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatKeepOnNodeCommand, formatNodeConstraint } from '../changes/docker-command.ts'
 import { formatUpdateSideEffects } from '../consequences/any-update.ts'
-import { type Risk, warning } from '../risks/risk.ts'
+import { createClauseRisk, type Risk, warning } from '../risks/risk.ts'
+import { describeLastingShortage } from '../risks/service-risks.ts'
 import { explainWorkerSocket } from './moved-bindings.ts'
 
 /** A node as it is after a change of its role or labels. */
@@ -28,6 +30,36 @@ export function explainNewPlacement(
   return [
     ...(untied === null ? [] : [explainUntied(untied, cluster)]),
     ...explainNewWorkers(entry, next, nodes, cluster),
+  ]
+}
+
+/** Warns if a global service loses its last node. A plan does not, because its tasks end as intended. */
+export function explainLastNode(entry: ClusterService, next: Service, nodes: readonly ChangedNode[]): readonly Risk[] {
+  const isGlobalServer = entry.service.mode.kind === 'global' && entry.kind === 'server' && entry.running > 0
+  const keepsTask = ({ node }: ChangedNode): boolean =>
+    canTakeTasks(node) || entry.slots.some(({ isRunning, key }) => isRunning && key === node.id)
+  if (!isGlobalServer || findAllowedNodes(next, nodes).some(keepsTask)) return []
+  const cause = 'no available node meets its constraints'
+  return [describeLastingShortage(entry.service, { running: 0, desired: entry.desired }, { one: cause, many: cause })]
+}
+
+/** Warns if a change of nodes leaves a service no spare one. `nodes`: all nodes afterwards. */
+export function explainLostSpareNode(
+  entry: ClusterService,
+  nodes: readonly ChangedNode[],
+  cluster: Cluster,
+): readonly Risk[] {
+  const { service, kind, desired } = entry
+  if (kind !== 'server' || service.mode.kind !== 'replicated' || desired === 0) return []
+  const [last, second] = findEligibleNodes(service, nodes)
+  if (last === undefined || second !== undefined || findEligibleNodes(service, cluster.nodes).length < 2) return []
+  return [
+    createClauseRisk(
+      'warning',
+      'last-node',
+      service,
+      `only ${last.name} can run it afterwards, so it has no spare node`,
+    ),
   ]
 }
 
@@ -58,7 +90,10 @@ function findUntied(
   const wantsNodes = next.mode.kind !== 'replicated' || (data.length === 0 && next.mode.replicas > 1)
   const allowedAsBefore = findAllowedNodes(entry.service, nodes)
   const allowed = findAllowedNodes(next, wantsNodes ? allowedAsBefore : nodes)
-  const others = allowed.filter(({ node }) => node.id !== home.node.id).map(({ name }) => name)
+  const successorId = findRejoinedNode(home.node.id, cluster)?.node.id
+  const others = allowed
+    .filter(({ node }) => node.id !== home.node.id && node.id !== successorId)
+    .map(({ name }) => name)
   const isByEdit = allowed.some(node => !allowedAsBefore.includes(node))
   return others.length > 0 && others.length < allowed.length ? { entry, home, others, isByEdit, data, ports } : null
 }

@@ -8,6 +8,7 @@ import { findHome, findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
 import { listKeptDataNodes, readKeptReplicas } from '../../swarm/cluster/stacks.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { dropRepeatedVolumes, listOpenedVolumes, type OpenedVolume } from '../../swarm/cluster/task-volumes.ts'
+import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
@@ -43,9 +44,9 @@ export type ServiceData = {
   readonly earlierIds: readonly string[]
   /** No task works now: it has none on a node, or only one in a crash loop. */
   readonly isDown: boolean
-  /** No node meets its constraints. */
+  /** No node meets its constraints, or its machine has joined again as another node. */
   readonly isStranded: boolean
-  /** Ties the service to the node with its data. `null` if that is several nodes, or if the service is already tied. */
+  /** Ties the service to the node with its data. `null` if that is several nodes or an excluded one, or if it is already tied. */
   readonly tieCommand: string | null
   /** A sentence about what else that command does; `''` if it does nothing else. */
   readonly tieEffect: string
@@ -85,10 +86,13 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
   const hasSlotData = isReplicated && data.length > 0 && kept.length === 0
   const allowed = findAllowedNodes(service, cluster.nodes)
   const place = hasSlotData ? findDataPlace(entry, [...present.keys()], allowed, cluster) : null
-  const placeIds = place === null ? (present.size > 0 ? [...present.keys()] : ids) : place.nodeIds
+  const lastIds = place === null ? (present.size > 0 ? [...present.keys()] : ids) : place.nodeIds
+  // The new entry of a machine may have its volumes, or be a new installation.
+  const hasRejoined = present.size === 0 && (lastIds ?? []).some(id => findRejoinedNode(id, cluster) !== null)
+  const placeIds = hasRejoined ? null : lastIds
   const tie = (flags: readonly string[]): string | null =>
     isReplicated ? findTieCommand(entry, placeIds ?? [], flags, cluster) : null
-  const nodes = ids.map(nodeId => ({
+  const nodes = [...new Set([...ids, ...(placeIds ?? [])])].map(nodeId => ({
     nodeId,
     name: formatNodeName(nodeId, cluster),
     tasks: present.get(nodeId)?.length ?? 0,
@@ -112,7 +116,7 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
     home: place?.home ?? null,
     earlierIds: place?.earlierIds ?? [],
     isDown: present.size === 0 || place?.isDown === true,
-    isStranded: allowed.length === 0,
+    isStranded: allowed.length === 0 || hasRejoined,
     tieCommand: tie([]),
     tieWithPreviousImage: previousImage === service.image ? null : tie(['--image', previousImage]),
     tieEffect: formatUpdateSideEffects(entry, cluster),
@@ -167,7 +171,14 @@ function findDataPlace(
   // Swarm deletes the tasks of a removed node.
   const hasKnownNode = slots.some(({ tasks }) => tasks.some(({ nodeId }) => cluster.nodeById.has(nodeId)))
   if (allowed.length === 0 && !hasKnownNode && hasServiceRun(entry)) return { nodeIds: null }
-  if (desired > 1 || slots.length === 0 || allowed.length === 1) return null
+  if (desired > 1 || slots.length === 0) return null
+  if (allowed.length === 1) {
+    // A service that waits for its only node has its data there, although it may have worked elsewhere too.
+    const last = slots.find(({ liveTask }) => liveTask !== null)?.tasks.find(hasRun)
+    return presentIds.length === 0 && last !== undefined && last.nodeId === allowed[0]?.node.id
+      ? { nodeIds: [last.nodeId] }
+      : null
+  }
   // A service that starts again from 0 uses its first slot.
   const slot = slots.find(({ liveTask }) => liveTask !== null) ?? slots.find(({ number }) => number === 1)
   if (slot === undefined) return { nodeIds: null }
@@ -195,7 +206,8 @@ function findTieCommand(
   flags: readonly string[],
   cluster: Cluster,
 ): string | null {
-  return nodeId === undefined || others.length > 0 || isTiedToNode(service) || !cluster.nodeById.has(nodeId)
-    ? null
-    : formatKeepOnNodeCommand(service.id, nodeId, cluster, flags)
+  const node = cluster.nodeById.get(nodeId ?? '')
+  if (node === undefined || others.length > 0 || isTiedToNode(service)) return null
+  const isAllowed = findAllowedNodes(service, [node]).length > 0
+  return isAllowed ? formatKeepOnNodeCommand(service.id, node.node.id, cluster, flags) : null
 }

@@ -13,7 +13,7 @@ import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { isUpdateFailing } from '../../swarm/cluster/update-condition.ts'
-import { findRollbackTarget, isRollbackAdvisable } from '../../swarm/cluster/versions.ts'
+import { findRollbackTarget, isRollbackAdvisable, judgeRolledBackVersion } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -67,7 +67,7 @@ function putRecoveryFirst(
 ): readonly Proposal[] {
   const isServiceTip = service !== undefined && isTip
   const isServiceProblem = service !== undefined && !isTip
-  const rollback = isServiceProblem ? proposeUrgentRollback(proposals, service, cluster) : []
+  const rollback = isServiceProblem ? proposeUrgentRollback(proposals, service, cluster, seen) : []
   const lacksReturn = isServiceProblem && proposals.length > 0 && !proposals.some(isReturn)
   const returns = lacksReturn ? proposeReturn(service, cluster, seen) : proposals.filter(isReturn)
   const managerCheck = isServiceTip ? [] : proposeManagerCheck(returns, cluster)
@@ -80,7 +80,8 @@ const isReturn = ({ effect }: Proposal): boolean => effect === 'bring-back'
 const isRiskyMove = ({ effect, risks }: Remedy): boolean => effect === 'run-elsewhere' && risks.length > 0
 
 /** Returns the remedy, a safer one, or nothing. */
-function applyRule(remedy: Remedy, cluster: Cluster, { service, isTip = false }: AdviceContext): readonly Remedy[] {
+function applyRule(remedy: Remedy, cluster: Cluster, context: AdviceContext): readonly Remedy[] {
+  const { service, isTip = false, seen = [] } = context
   if (remedy.joinsReplicas && service !== undefined && sharesDataOnNode(service.service))
     return isTip ? [adviseInsteadOfMove(service, [service], cluster)] : []
   switch (remedy.effect) {
@@ -90,13 +91,13 @@ function applyRule(remedy: Remedy, cluster: Cluster, { service, isTip = false }:
     case 'bring-back':
       return judgeReturn(remedy, service, cluster)
     case 'run-elsewhere':
-      return service === undefined ? [remedy] : judgeMove(remedy, service, isTip, cluster)
+      return judgeMove(remedy, service, isTip, cluster)
     case 'tie':
       return [isTieCertain(remedy, service, cluster) ? remedy : withoutCommand(remedy)]
     case 'overwrite-data':
       return []
     case 'go-back':
-      return service !== undefined && isRollbackAdvisable(service, cluster.snapshot.takenAt) ? [remedy] : []
+      return service === undefined ? [] : judgeRollback(remedy, service, cluster, seen)
     case 'new-version':
       return service === undefined ? [remedy] : [{ ...remedy, risks: [warnOfNewVersion(service, cluster)] }]
     default:
@@ -106,20 +107,42 @@ function applyRule(remedy: Remedy, cluster: Cluster, { service, isTip = false }:
 
 const withoutCommand = (remedy: Remedy): Remedy => ({ ...remedy, command: '', changes: [], action: undefined })
 
-/** Rolls back a paused update that fails. Any other update resumes it, and overwrites the spec to which a rollback returns. */
+/**
+ * Rolls back a paused update that fails, or a rollback that does. Any other update resumes it, and overwrites the spec to which a
+ * rollback returns.
+ */
 function proposeUrgentRollback(
   proposals: readonly Proposal[],
   entry: ClusterService,
   cluster: Cluster,
+  seen: readonly Task[],
 ): readonly Proposal[] {
   const { service } = entry
   const now = cluster.snapshot.takenAt
-  if (service.update?.state !== 'paused' || !isUpdateFailing(entry, now) || findRollbackTarget(entry, now) === null)
-    return []
+  const isPausedByFailure =
+    service.update?.state === 'paused' && isUpdateFailing(entry, now) && findRollbackTarget(entry, now) !== null
+  if (!isPausedByFailure && judgeRolledBackVersion(entry, cluster, seen) === null) return []
   return [
     proposals.find(({ effect }) => effect === 'go-back') ??
       rollbackRemedy('Roll back first: the update is paused, and its new tasks fail', service, cluster),
   ]
+}
+
+/** Drops a rollback that can't help. After a rollback, a second one leads to the newer version, so it gets other words. */
+function judgeRollback(
+  remedy: Remedy,
+  entry: ClusterService,
+  cluster: Cluster,
+  seen: readonly Task[],
+): readonly Remedy[] {
+  switch (judgeRolledBackVersion(entry, cluster, seen)) {
+    case 'worked':
+      return [{ ...remedy, instruction: 'Roll back again: the newer version has worked' }]
+    case 'unknown':
+      return [{ ...remedy, instruction: 'If the newer version has worked, roll back again', command: '' }]
+    default:
+      return isRollbackAdvisable(entry, cluster, seen) ? [remedy] : []
+  }
 }
 
 /** Brings back the former node of a service that can't start on its new one. A guess gets no command. */
@@ -172,14 +195,20 @@ const explainReturn = memoizePair((entry: ClusterNode, cluster: Cluster): readon
 })
 
 /** Warns that a task starts without its local data on another node. That may be worth it in an outage, but never for a tip. */
-function judgeMove(remedy: Remedy, entry: ClusterService, isTip: boolean, cluster: Cluster): readonly Remedy[] {
+function judgeMove(
+  remedy: Remedy,
+  entry: ClusterService | undefined,
+  isTip: boolean,
+  cluster: Cluster,
+): readonly Remedy[] {
   const { meets, nodeIds } = remedy
   // A new or returning node takes the tasks of other services too. A returning one meets the constraints of this service.
   const addsNode = meets !== undefined || nodeIds !== undefined
-  const waiting = addsNode ? listWaitingServices(meets ?? entry.service.constraints, cluster) : []
+  const waiting = addsNode ? listWaitingServices(meets ?? entry?.service.constraints ?? [], cluster) : []
   // Some services stay with their data only because no second node meets their constraints. A returning node meets them already.
-  const untied = meets === undefined ? [] : listUntiedServices(meets, cluster)
-  const endangered = [...new Set([entry, ...untied, ...waiting])].filter(mayHaveData)
+  // Advice about managers ties such services first.
+  const untied = meets === undefined || entry === undefined ? [] : listUntiedServices(meets, cluster)
+  const endangered = [...new Set([...(entry === undefined ? [] : [entry]), ...untied, ...waiting])].filter(mayHaveData)
   if (isTip && endangered.length > 0) return [adviseInsteadOfMove(entry, endangered, cluster)]
   const risks = [
     ...endangered.map(one => warnOfEmptyStart(one, cluster)),
@@ -202,8 +231,13 @@ function warnOfNewVersion(entry: ClusterService, cluster: Cluster): Risk {
 }
 
 /** Replaces a tip that endangers data: by a backup if it is the service's own data, and otherwise by advice against a new node. */
-function adviseInsteadOfMove(entry: ClusterService, endangered: readonly ClusterService[], cluster: Cluster): Remedy {
-  if (!endangered.includes(entry)) return { ...manualRemedy('look', adviseAgainstNewNode(endangered)), risks: [] }
+function adviseInsteadOfMove(
+  entry: ClusterService | undefined,
+  endangered: readonly ClusterService[],
+  cluster: Cluster,
+): Remedy {
+  if (entry === undefined || !endangered.includes(entry))
+    return { ...manualRemedy('look', adviseAgainstNewNode(endangered)), risks: [] }
   const formatBackup = (data: string): string =>
     `Keep a backup of ${data}: on another node, a task would start without it`
   // Alone, the advice names the volumes. Merged with that of other services, it names the services.

@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { ACCEPT_RISK_LABEL } from '../../swarm/cluster/accepted-risk.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
 import { needsLabel } from '../../swarm/cluster/placement.ts'
@@ -6,9 +7,9 @@ import { isServiceFailing } from '../../swarm/cluster/update-condition.ts'
 import { listOverdueStops } from '../../swarm/doctor/check-extra-tasks.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding, FindingOf } from '../../swarm/doctor/finding.ts'
-import type { Subject } from '../../swarm/doctor/subject.ts'
+import { findServiceId, type Subject } from '../../swarm/doctor/subject.ts'
 import { DEFAULT_HISTORY_LIMIT } from '../../swarm/rules/history-limit.ts'
-import { formatNodeName } from '../../swarm/snapshot/task.ts'
+import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { formatDockerCommand } from '../operation.ts'
@@ -52,11 +53,17 @@ import {
 /**
  * Returns the remedies for one subject of a finding, the most likely ones first. The `remediesFor…` functions make proposals,
  * and `guardRemedies` drops the harmful ones and adds the risks. Names in shell commands are quoted.
+ * `seen`: tasks of the subject's service that Swarm may have deleted.
  */
-export function findRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
+export function findRemedies(
+  finding: Finding,
+  subject: Subject,
+  cluster: Cluster,
+  seen: readonly Task[] = [],
+): readonly Remedy[] {
   const proposals = [...remediesForAutolock(finding, subject, cluster), ...proposeRemedies(finding, subject, cluster)]
-  const service = cluster.serviceById.get(serviceIdOf(subject))
-  return guardRemedies(proposals, cluster, { service, isTip: finding.severity === 'advice' })
+  const service = cluster.serviceById.get(findServiceId(subject))
+  return guardRemedies(proposals, cluster, { service, isTip: finding.severity === 'advice', seen })
 }
 
 function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Proposal[] {
@@ -66,7 +73,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
   const { it, its } = hasSeveralSubjects ? { it: 'it', its: 'its' } : { it: name, its: `${name}'s` }
   const nodeArgument = hasSeveralSubjects ? 'NODE' : name
   const nodeId = subject.kind === 'node' ? subject.id : ''
-  const serviceId = serviceIdOf(subject)
+  const serviceId = findServiceId(subject)
   const entry = cluster.serviceById.get(serviceId)
   const showTasks = (words: string): Proposal =>
     viewRemedy('look', 'why', words, formatServiceCommand(['ps', '--no-trunc'], serviceId, cluster))
@@ -274,11 +281,15 @@ const unlessOwnAddressIsOld = (usual: readonly Proposal[], cluster: Cluster): re
   remediesForOldAddress(cluster) ?? usual
 
 /** Several replicas get no steps: a constraint applies to the whole service, so it can't send each to its own data. */
-function remediesForLeftData({ missing }: FindingOf<'data-left'>, cluster: Cluster): readonly Proposal[] {
+function remediesForLeftData({ missing, severity }: FindingOf<'data-left'>, cluster: Cluster): readonly Proposal[] {
   if (missing.length > 1) return [manualRemedy('look', 'Check that these replicas have their data')]
   // Only the first step can be run now. A later one adds a constraint, which stops the service until its old node is back.
   const steps = listDataRecoverySteps(missing[0], cluster)
-  return steps.map((step, index) => (index === 0 ? step : moveCommandIntoText(step)))
+  const accept = manualRemedy('other', `If this data doesn't matter, label the service ${ACCEPT_RISK_LABEL}=true`)
+  return [
+    ...steps.map((step, index) => (index === 0 ? step : moveCommandIntoText(step))),
+    ...(severity === 'advice' ? [] : [accept]),
+  ]
 }
 
 const moveCommandIntoText = (step: Proposal): Proposal =>
@@ -338,6 +349,3 @@ const remediesForNetwork = (subject: Subject): readonly Proposal[] =>
         ),
         manualRemedy('other', 'Or scale down services that are not needed'),
       ]
-
-const serviceIdOf = (subject: Subject): string =>
-  subject.kind === 'service' ? subject.id : subject.kind === 'slot' ? subject.serviceId : ''

@@ -20,7 +20,6 @@ import {
   isDiagnostic,
   listChangeOperations,
   listingRemedy,
-  listWarnings,
   manualRemedy,
   type Proposal,
   type Remedy,
@@ -30,19 +29,21 @@ import {
 /**
  * Turns proposals into the remedies that may be shown. After the rule for its effect, a proposal gets the risks of its changes,
  * as the last reading shows them. It is left out if the swarm would refuse it, or if it is not worth its risks.
- * If no change remains, a note says why the first one was left out.
+ * If no change remains, a note says why the first one is refused.
  */
 export function guardRemedies(
   proposals: readonly Proposal[],
   cluster: Cluster,
   context: AdviceContext = {},
 ): readonly Remedy[] {
-  const results = applyEffectRules(proposals, cluster, context).map(remedy => guardChanges(remedy, cluster, context))
+  const results = applyEffectRules(proposals, cluster, context).flatMap(remedy =>
+    guardChanges(remedy, cluster, context),
+  )
   const hasChange = results.some(result => 'remedy' in result && result.remedy.changes.length > 0)
-  const firstLeftOut = results.find(result => 'whyNot' in result)
+  const firstRefused = results.find(result => 'whyNot' in result)
   const remedies = results.flatMap(result => {
     if ('remedy' in result) return [...listTiesBefore(result.remedy, cluster), result.remedy]
-    return result === firstLeftOut && !hasChange ? { ...manualRemedy('look', result.whyNot), risks: [] } : []
+    return result === firstRefused && !hasChange ? { ...manualRemedy('look', result.whyNot), risks: [] } : []
   })
   // Removes a leading `Or`, and duplicates: the rules may have dropped the first alternative, or given two the same sentence.
   const first = remedies.find(remedy => !isDiagnostic(remedy))
@@ -50,11 +51,11 @@ export function guardRemedies(
   return [...new Map(worded.map(remedy => [`${remedy.instruction} ${remedy.command}`, remedy])).values()]
 }
 
-/** Whether the changes of a remedy leave a service with too few tasks, or without its data. */
+/** Whether the changes of a remedy leave a service with too few tasks, with a single node, or without its data. */
 export const harmsService = ({ changes }: Proposal, cluster: Cluster): boolean =>
   findChangeRisks(changes, cluster).some(({ kind }) => LASTING_HARMS.includes(kind))
 
-const LASTING_HARMS: readonly RiskKind[] = ['stays-down', 'stays-short', 'data-left', 'data-deleted']
+const LASTING_HARMS: readonly RiskKind[] = ['stays-down', 'stays-short', 'last-node', 'data-left', 'data-deleted']
 
 /**
  * The risk `untied` means that a remedy allows more nodes to a service that needs its present one. These steps first tie each
@@ -78,18 +79,20 @@ function listTiesBefore({ risks }: Remedy, cluster: Cluster): readonly Remedy[] 
 
 type GuardResult = { readonly remedy: Remedy } | { readonly whyNot: string }
 
-/** Returns the remedy with the risks of its changes, or the reason why it is left out. */
-function guardChanges(remedy: Remedy, cluster: Cluster, { isTip }: AdviceContext): GuardResult {
+/** Returns the remedy with the risks of its changes, or the reason why it is refused. Empty if it is not worth its risks. */
+function guardChanges(remedy: Remedy, cluster: Cluster, { isTip }: AdviceContext): readonly GuardResult[] {
   const { changes, isOptional } = remedy
-  if (changes.length === 0) return { remedy }
+  if (changes.length === 0) return [{ remedy }]
   const refusal = findRefusal(remedy, cluster)
-  if (refusal !== null) return { whyNot: refusal }
-  const isKnown = ({ kind }: Risk): boolean => remedy.risks.some(known => known.kind === kind)
+  if (refusal !== null) return [{ whyNot: refusal }]
+  const isKnown = ({ kind, subjects }: Risk): boolean =>
+    subjects.every(({ id }) =>
+      remedy.risks.some(known => known.kind === kind && known.subjects.some(one => one.id === id)),
+    )
   const risks = [...remedy.risks, ...findChangeRisks(changes, cluster).filter(risk => !isKnown(risk))]
   // Nothing is broken yet in a tip, so its remedy must never take a service down for good.
-  const blocking = risks.filter(risk => (isOptional && blocksOptional(risk)) || (isTip && risk.kind === 'stays-down'))
-  if (blocking.length === 0) return { remedy: { ...remedy, risks } }
-  return { whyNot: `The usual fix is not safe now. ${listWarnings({ risks: blocking })[0]?.text}` }
+  const isBlocked = risks.some(risk => (isOptional && blocksOptional(risk)) || (isTip && risk.kind === 'stays-down'))
+  return isBlocked ? [] : [{ remedy: { ...remedy, risks } }]
 }
 
 /** Whether a risk rules out an optional remedy, which only improves something that works. */

@@ -15,12 +15,13 @@ export const mayHaveData = memoize(
 /** The services with data that these constraints hold on their nodes. Any later restart may move them to one more such node. */
 export const listUntiedServices = (constraints: readonly string[], cluster: Cluster): readonly ClusterService[] =>
   listMovableServices(cluster).held.filter(
-    entry => entry.service.constraints.some(text => isAmong(text, constraints)) && !needsOtherLabel(entry, constraints),
+    entry =>
+      entry.service.constraints.some(text => isAmong(text, constraints)) && mayAdmit(entry, constraints, cluster),
   )
 
 /** The services whose pending tasks may start on a new node that meets these constraints. */
 export const listWaitingServices = (constraints: readonly string[], cluster: Cluster): readonly ClusterService[] =>
-  listMovableServices(cluster).waiting.filter(entry => !needsOtherLabel(entry, constraints))
+  listMovableServices(cluster).waiting.filter(entry => mayAdmit(entry, constraints, cluster))
 
 export const adviseAgainstNewNode = (endangered: readonly ClusterService[]): string =>
   `Don't add or label a node while ${formatList(endangered.map(({ service }) => service.name))} could start empty there`
@@ -35,8 +36,16 @@ const listMovableServices = memoize(({ services, nodes }: Cluster) => {
   }
 })
 
-const needsOtherLabel = ({ service }: ClusterService, constraints: readonly string[]): boolean =>
-  needsLabel({ constraints: service.constraints.filter(text => !isAmong(text, constraints)) })
+/** Whether one more node that meets these constraints may also meet the other ones of the service. */
+function mayAdmit({ service }: ClusterService, constraints: readonly string[], { nodes }: Cluster): boolean {
+  const rest = { ...service, constraints: service.constraints.filter(text => !isAmong(text, constraints)) }
+  if (namesRole(constraints) && namesRole(rest.constraints)) return false
+  // A new node has no other label, but a node that gets the missing one may have the others.
+  return !needsLabel(rest) || findAllowedNodes(rest, nodes).length > findAllowedNodes(service, nodes).length
+}
+
+const namesRole = (constraints: readonly string[]): boolean =>
+  constraints.some(text => normalise(text).startsWith('node.role'))
 
 const isAmong = (text: string, constraints: readonly string[]): boolean =>
   constraints.some(other => normalise(other) === normalise(text))

@@ -1,7 +1,7 @@
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { findPersistentMounts, formatMountName, type MissingData } from '../../swarm/cluster/local-data.ts'
+import { findPersistentMounts, formatMountName, isOnlyCache, type MissingData } from '../../swarm/cluster/local-data.ts'
 import { isWorkerEntry } from '../../swarm/cluster/node-bindings.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
@@ -19,13 +19,15 @@ export function listDataRecoverySteps(missing: MissingData, cluster: Cluster): r
   // With its new ID or role, the node may not meet the constraints.
   if (evidence !== 'home' || hasRejoined || isRoleChanging) return listComparisonSteps(missing)
   const preparation = listReturnSteps(dataNode, cluster)
-  const words = `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${name}; it leaves what it has written on ${missing.currentNodeName}`
+  const words = `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${name}${isOnlyCache(missing) ? ' if this data matters' : ''}; it leaves what it has written on ${missing.currentNodeName}`
   const tie = tieRemedy(words, service, { nodeId: node.id, tasks: 'moved-to-data' }, cluster)
   // The tie has no action before the node is back, because the constraint would stop the service.
   return [...preparation, preparation.length === 0 ? tie : { ...tie, action: undefined }]
 }
 
-function listComparisonSteps({ entry, mounts, nodeNames }: MissingData): readonly Proposal[] {
+function listComparisonSteps(missing: MissingData): readonly Proposal[] {
+  const { entry, mounts, nodeNames } = missing
+  const condition = isOnlyCache(missing) ? ', if this data matters' : ''
   const differsByNode = findPersistentMounts(entry).some(({ source }) => source.includes('.Node.'))
   return [
     manualRemedy(
@@ -33,7 +35,10 @@ function listComparisonSteps({ entry, mounts, nodeNames }: MissingData): readonl
       `On ${formatList(nodeNames)}, compare the size of ${formatNames(mounts.map(formatMountName))}`,
       differsByNode ? '' : formatSizeCommand(mounts),
     ),
-    manualRemedy('tie', `Then limit ${entry.service.name} to the node with the right data, once that node can run it`),
+    manualRemedy(
+      'tie',
+      `Then limit ${entry.service.name} to the node with the right data, once that node can run it${condition}`,
+    ),
   ]
 }
 

@@ -4,12 +4,13 @@ import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { canBePromoted, findMember } from '../../swarm/cluster/quorum.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { FindingOf } from '../../swarm/doctor/finding.ts'
+import type { NodeRole } from '../../swarm/rules/node-spec.ts'
 import { formatNodeCommand } from '../changes/docker-command.ts'
 import { findStepAfterDemotion } from '../consequences/replace-manager.ts'
 import { adviseTiesBeforeNewManager } from '../data/new-placement.ts'
 import { createSequence } from '../sequence.ts'
 import { harmsService } from './guard-remedies.ts'
-import { manualRemedy, operationRemedy, type Pronouns, type Proposal, returnRemedy } from './remedy.ts'
+import { manualRemedy, newNodeRemedy, operationRemedy, type Pronouns, type Proposal, returnRemedy } from './remedy.ts'
 
 /** For a node that has the role `manager`, but is no raft member. Swarm refuses to demote such a node. */
 export function remediesForUnjoined(
@@ -98,12 +99,16 @@ function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readon
 export function remediesForDeadManager(node: NodeIdentity, it: string, cluster: Cluster): readonly Proposal[] {
   const member = findMember(cluster.quorum, node.nodeId)
   const next = member === undefined ? null : findStepAfterDemotion(member, cluster)
-  return [
-    operationRemedy('other', `Demote ${it} if it doesn't come back soon`, { kind: 'demote', ...node }, cluster),
-    ...(next === null
-      ? []
-      : [{ ...manualRemedy('other', `After the demotion, ${next.text}`), keyAction: next.keyAction }]),
-  ]
+  const demotion = operationRemedy(
+    'other',
+    `Demote ${it} if it doesn't come back soon`,
+    { kind: 'demote', ...node },
+    cluster,
+  )
+  if (next === null) return [demotion]
+  const words = `After the demotion, ${next.text}`
+  const step = next.keyAction === 'join' ? newNodeRemedy(words, ['node.role==manager']) : manualRemedy('other', words)
+  return [demotion, { ...step, keyAction: next.keyAction }]
 }
 
 /** Suggests how to reach a recommended number of managers. New machines replace a promotion that harms a service. */
@@ -145,14 +150,17 @@ function putTiesFirst(newManager: Proposal, cluster: Cluster): readonly Proposal
 /** Two managers lose the quorum if either one fails. So a single manager gets two more at the same time. */
 function joinRemedy(count: number, managers: number): Proposal {
   if (managers === 1 && count === 1)
-    return manualRemedy(
-      'other',
-      'Add another machine as a worker, then promote two workers',
-      'docker swarm join-token worker',
-    )
-  const instruction = count === 1 ? 'Add another machine as a manager' : `Add ${count} more machines as managers`
-  return manualRemedy('other', instruction, 'docker swarm join-token manager')
+    return newMachineRemedy('Add another machine as a worker, then promote two workers', 'worker')
+  return newMachineRemedy(
+    count === 1 ? 'Add another machine as a manager' : `Add ${count} more machines as managers`,
+    'manager',
+  )
 }
+
+const newMachineRemedy = (instruction: string, role: NodeRole): Proposal => ({
+  ...newNodeRemedy(instruction, [`node.role==${role}`]),
+  command: `docker swarm join-token ${role}`,
+})
 
 /** Promotes a node in another zone first, so that the number of managers never drops. */
 export function remediesForZone(zone: string, cluster: Cluster): readonly Proposal[] {
@@ -163,11 +171,7 @@ export function remediesForZone(zone: string, cluster: Cluster): readonly Propos
       manualRemedy('bring-back', `First bring ${formatList(recommendedChange.nodes.map(({ name }) => name))} back`),
     ]
   const advice = cluster.quorum.advice.find(piece => piece.kind === 'one-zone')
-  const addMachine = manualRemedy(
-    'other',
-    'Add a machine in another zone as a manager',
-    'docker swarm join-token manager',
-  )
+  const addMachine = newMachineRemedy('Add a machine in another zone as a manager', 'manager')
   if (advice?.kind !== 'one-zone' || advice.move === null) return putTiesFirst(addMachine, cluster)
   const { promoted, demoted } = advice.move
   // One remedy, so that the demotion is not advised without the promotion.

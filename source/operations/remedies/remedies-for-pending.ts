@@ -4,29 +4,19 @@ import { memoizeLast } from '../../basics/memoize.ts'
 import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { formatCount } from '../../basics/text.ts'
-import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../swarm/cluster/format-obstacle.ts'
 import { findNodeLocalMounts, findPersistentMounts, hasRun } from '../../swarm/cluster/local-data.ts'
-import { findBindings } from '../../swarm/cluster/node-bindings.ts'
 import {
   findUnusedNode,
   listRejectedNodes,
   mayBeDropped,
   type RejectedNode,
 } from '../../swarm/cluster/pending-tasks.ts'
-import {
-  canTakeTasks,
-  evaluatePlacement,
-  findAllowedNodes,
-  findHeadroom,
-  nodeMeetsConstraints,
-} from '../../swarm/cluster/placement.ts'
-import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
+import { evaluatePlacement, findAllowedNodes, findHeadroom } from '../../swarm/cluster/placement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
-import { type Constraint, parseConstraints } from '../../swarm/rules/constraints.ts'
 import { isArmMismatch } from '../../swarm/rules/platforms.ts'
 import { lacksPlugin } from '../../swarm/rules/plugins.ts'
 import {
@@ -41,12 +31,14 @@ import type { Task } from '../../swarm/snapshot/task.ts'
 import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
 import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { readLock } from '../maintenance/lock.ts'
+import { constraintRemedy, remediesForConstraint } from './remedies-for-constraint.ts'
 import { higherLimitRemedy } from './remedies-for-service.ts'
 import {
   activationRemedy,
   asAlternative,
   manualRemedy,
   newNodeRemedy,
+  offerNewNode,
   operationRemedy,
   type Proposal,
   returnRemedy,
@@ -88,7 +80,7 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
   const isBound = tasks.some(({ nodeId }) => nodeId !== '')
   const hasFixedNode = isBound || findAllowedNodes(entry.service, cluster.nodes).length === 1
   const pending: PendingService = { entry, tasks, isBound, effect: hasFixedNode ? 'other' : 'run-elsewhere', cluster }
-  const rejected = listRejectedNodes(entry.service, tasks, cluster)
+  const rejected = listRejectedNodes(entry.service, tasks, cluster).map(one => ignoreLostTask(one, entry))
   const unavailable = preferDataNodes(rejected.filter(isOnlyUnavailable), entry)
   const unfit = (isBound ? rejected : keepFewestObstacles(rejected)).filter(node => !isOnlyUnavailable(node))
   const bringBack = proposeForNodes(unavailable, pending)
@@ -106,6 +98,13 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
 function isDroppedFromQueue(tasks: readonly Task[], { service }: ClusterService, cluster: Cluster): boolean {
   const dropped = tasks.find(task => mayBeDropped(task, service))
   return dropped !== undefined && findUnusedNode(dropped, service, cluster) !== null
+}
+
+/** A task on a node that is down holds its port and its reservation, but only until the node is back. */
+function ignoreLostTask({ node, obstacles }: RejectedNode, { service }: ClusterService): RejectedNode {
+  const hasLostTask =
+    node.node.state === 'down' && node.tasks.some(task => task.serviceId === service.id && holdsResources(task.state))
+  return { node, obstacles: hasLostTask ? obstacles.filter(({ kind }) => !ROOM_OBSTACLES.includes(kind)) : obstacles }
 }
 
 /** Whether the node would take the task if it were not down, drained or paused. */
@@ -142,7 +141,9 @@ function keepFewestObstacles(rejected: readonly RejectedNode[]): readonly Reject
 const isCrowding = (obstacle: PlacementObstacle): boolean =>
   obstacle.kind === 'volume'
     ? obstacle.refused.some(({ problem }) => problem.kind === 'in-use')
-    : ['cpu', 'memory', 'generic', 'port', 'max-replicas'].includes(obstacle.kind)
+    : ROOM_OBSTACLES.includes(obstacle.kind)
+
+const ROOM_OBSTACLES: readonly PlacementObstacle['kind'][] = ['cpu', 'memory', 'generic', 'port', 'max-replicas']
 
 /** All obstacles of `blocks` have the same kind. */
 function proposeForObstacle(blocks: readonly Block[], pending: PendingService): readonly Proposal[] {
@@ -163,7 +164,7 @@ function proposeForObstacle(blocks: readonly Block[], pending: PendingService): 
     case 'plugin':
       return proposeForPlugins(obstacle, blocks, pending)
     case 'constraint':
-      return proposeForConstraint(obstacle, pending)
+      return remediesForConstraint(obstacle.constraint, pending.entry, pending.tasks, pending.cluster)
     case 'platform':
       return proposeForPlatform(obstacle, blocks, pending)
     case 'port':
@@ -183,15 +184,13 @@ const mayShareNode = ({ entry, isBound }: PendingService): boolean =>
 const nameNodes = (nodes: readonly ClusterNode[], { isBound }: PendingService): string =>
   (isBound ? formatList : formatAlternatives)(nodes.map(({ name }) => name))
 
-/** A `docker service update` with these flags. If only a constraint changes, Swarm keeps the tasks that meet it. */
+/** A `docker service update` with these flags. */
 function proposeUpdate(
   instruction: string,
   flags: readonly string[],
   { entry, effect, cluster }: PendingService,
 ): Proposal {
-  const isPlacement = flags[0]?.startsWith('--constraint-')
-  const update = { flags, tasks: isPlacement ? 'kept' : 'replaced' } as const
-  return updateRemedy(isPlacement ? 'run-elsewhere' : effect, instruction, entry.service, update, cluster)
+  return updateRemedy(effect, instruction, entry.service, { flags, tasks: 'replaced' }, cluster)
 }
 
 function proposeForDownNodes(nodes: readonly ClusterNode[], pending: PendingService): readonly Proposal[] {
@@ -224,7 +223,8 @@ function proposeForRejoinedNode(
       newNodeRemedy(`Make ${name}, the new entry of its machine, meet ${formatList(unmet) || 'its needs'}`, unmet),
     ]
   const flags = ['--constraint-rm', tieToOldId, '--constraint-add', `node.id==${node.id}`]
-  return [proposeUpdate(`Replace the ID in its constraint: the machine has joined again as ${name}`, flags, pending)]
+  const words = `Replace the ID in its constraint: the machine has joined again as ${name}`
+  return [constraintRemedy(words, flags, service, pending.cluster)]
 }
 
 /** Activates one node, if possible a worker outside of maintenance. Managers are often drained on purpose. */
@@ -256,9 +256,9 @@ function proposeForAmount(
     ...(steps < least
       ? []
       : [{ ...proposeUpdate(`Reserve less ${noun}, if that is enough for its tasks`, flags, pending), joinsReplicas }]),
-    joinsReplicas && sharesDataOnNode(pending.entry.service)
-      ? newNodeRemedy('Add a node that can run it', pending.entry.service.constraints)
-      : manualRemedy(pending.effect, `Add ${noun} to ${nameNodes(nodes, pending)}`),
+    ...(joinsReplicas && sharesDataOnNode(pending.entry.service)
+      ? offerNewNode(pending.entry.service, 'Add a node that can run it')
+      : [manualRemedy(pending.effect, `Add ${noun} to ${nameNodes(nodes, pending)}`)]),
   ]
 }
 
@@ -365,46 +365,6 @@ function proposeForPlugins(
   ]
 }
 
-/** No node meets all constraints. The advice is about one of them, if possible one that no node meets at all. */
-function proposeForConstraint(obstacle: ObstacleOf<'constraint'>, pending: PendingService): readonly Proposal[] {
-  const { entry, cluster } = pending
-  const { constraints } = evaluatePlacement(entry.service, cluster.nodes)
-  const text = constraints.find(({ met }) => met.length === 0)?.text ?? obstacle.constraint
-  const parsed = parseConstraints([text])
-  const [constraint] = parsed.ok ? parsed.constraints : []
-  const isTieToExcludedNode =
-    constraint?.operator === '==' &&
-    /^node\.(?:id|hostname)$/i.test(constraint.key) &&
-    cluster.nodes.some(({ node }) => nodeMeetsConstraints(node, [constraint]))
-  if (isTieToExcludedNode)
-    return [manualRemedy('run-elsewhere', `Remove ${text}, or the constraints that exclude that node`)]
-  const addNode = newNodeRemedy(adviseMatchingNode(text, constraint, pending), [text])
-  const keepsWithData = findNodeLocalMounts(entry.service).length > 0
-  const keepsOnManager = constraint?.key.toLowerCase() === 'node.role' && findBindings(entry, cluster).needsManager
-  if (keepsWithData || keepsOnManager) return [addNode]
-  return [addNode, proposeUpdate('Remove the constraint, if it is wrong', ['--constraint-rm', text], pending)]
-}
-
-function adviseMatchingNode(text: string, constraint: Constraint | undefined, pending: PendingService): string {
-  if (constraint?.operator === '==') {
-    const label = /^node\.labels\.(.+)$/i.exec(constraint.key)?.[1]
-    if (label !== undefined) return adviseLabel(`${label}=${constraint.value}`, pending)
-    if (constraint.key.toLowerCase() === 'node.id')
-      return 'Replace the ID in its constraint: a new node never gets an old ID'
-  }
-  return `Add a node that meets ${text}`
-}
-
-/** Suggests the nodes that have joined since the task waits: `docker node rm` deletes labels and tasks, so no other hint is left. */
-function adviseLabel(label: string, { entry, tasks, cluster }: PendingService): string {
-  // Swarm needs a while to notice that a node has left.
-  const leftAt = Math.max(entry.service.createdAt, (tasks[0]?.createdAt ?? 0) - MINUTE_MS)
-  const joined = cluster.nodes.flatMap(({ node, name }) => (node.createdAt > leftAt && canTakeTasks(node) ? name : []))
-  return joined.length === 0 || !hasServiceRun(entry)
-    ? `Give a node the label ${label}`
-    : `If its old node has joined again as ${formatAlternatives(joined)}, give that node the label ${label}`
-}
-
 /**
  * No flag of `docker service update` removes the platforms, not even `--no-resolve-image`. With `--image`, the CLI
  * reads them from the registry again and leaves out the architecture `arm`, except in `CLI_WITHOUT_LOOKUP`.
@@ -419,15 +379,21 @@ function proposeForPlatform(
   const arm = blocks.find(({ node }) => isArmMismatch(supported, node.node.platform))?.node.node.platform
   if (arm === undefined) {
     const name = formatOsAndArchitecture(platform)
-    const other = pending.isBound ? `exclude ${name} with a constraint` : 'add a node that the image supports'
-    return [manualRemedy(pending.effect, `Use an image that is built for ${name}, or ${other}`)]
+    const words = `Use an image that is built for ${name}`
+    if (pending.isBound) return [manualRemedy('other', `${words}, or exclude ${name} with a constraint`)]
+    return [
+      manualRemedy(pending.effect, words),
+      ...offerNewNode(pending.entry.service, 'Add a node that the image supports'),
+    ]
   }
   const { image, labels } = pending.entry.service
   const words = `Swarm doesn't match arm with ${arm.architecture}: set the image again, but not with ${CLI_WITHOUT_LOOKUP}`
   return [
     // swarmtop itself refuses an unchanged image.
     { ...proposeUpdate(words, ['--image', image], pending), action: undefined },
-    ...(readStackLabel(labels) === '' ? [] : [manualRemedy('other', 'Deploy its stack with --resolve-image never')]),
+    ...(readStackLabel(labels) === ''
+      ? []
+      : [manualRemedy(pending.effect, 'Deploy its stack with --resolve-image never')]),
   ]
 }
 
@@ -448,7 +414,7 @@ function proposeForPort(
     ]
   }
   return [
-    newNodeRemedy('Add a node', entry.service.constraints),
+    ...offerNewNode(entry.service),
     {
       ...manualRemedy('run-elsewhere', `Publish ${port} in ingress mode, which opens it on every node`),
       joinsReplicas: mayShareNode(pending),
@@ -463,10 +429,7 @@ function proposeHigherLimit(
 ): readonly Proposal[] {
   const higher = limit + Math.ceil(pending.tasks.length / nodes.length)
   const { service } = pending.entry
-  return [
-    higherLimitRemedy('Raise the limit per node', higher, service, pending.cluster),
-    newNodeRemedy('Add a node', service.constraints),
-  ]
+  return [higherLimitRemedy('Raise the limit per node', higher, service, pending.cluster), ...offerNewNode(service)]
 }
 
 function proposeForVolume({ source, refused }: ObstacleOf<'volume'>, pending: PendingService): readonly Proposal[] {
@@ -500,7 +463,7 @@ function proposeForVolumeProblem(
     case 'read-only':
       return [manualRemedy('other', `Mount ${name} read-only`)]
     case 'out-of-reach':
-      return [manualRemedy('run-elsewhere', `Add a node in ${formatTopologies(topologies)}`)]
+      return offerNewNode(entry.service, `Add a node in ${formatTopologies(topologies)}`)
     case 'in-use':
       if (cluster.nodeById.get(problem.user.nodeId)?.node.state === 'down')
         return [

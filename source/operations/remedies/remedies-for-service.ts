@@ -9,6 +9,7 @@ import {
   findEligibleNodes,
   findPlacementObstacle,
   formatUnavailability,
+  isTiedToNode,
   needsLabel,
 } from '../../swarm/cluster/placement.ts'
 import {
@@ -20,9 +21,9 @@ import {
 import { findUnplacedReplacements } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
-import { isOnlyForced } from '../../swarm/cluster/task-version.ts'
+import { hasOnlyNewImage, isOnlyForced } from '../../swarm/cluster/task-version.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
-import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
+import { isRollbackAdvisable } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -138,21 +139,21 @@ export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): 
   const node = slot && cluster.nodeById.get(findCurrentTask(slot)?.nodeId ?? '')
   if (slot === undefined || node === undefined) return []
   const obstacle = findPlacementObstacle(node, service, slot.liveTask, cluster)
-  const freeNode = remedyForBlockingTask(entry, cluster)
+  const freeNode = remediesForBlockingTask(entry, cluster)
   const bringBack = service.mode.kind === 'global' ? [] : offerAbsentNodes(entry, cluster)
   switch (obstacle?.kind) {
     case 'max-replicas':
       return [
         ...bringBack,
         higherLimitRemedy('Raise the limit per node', obstacle.limit + 1, service, cluster),
-        freeNode,
+        ...freeNode,
       ]
     case 'port':
-      return obstacle.heldBy === service.name ? [...bringBack, freeNode] : []
+      return obstacle.heldBy === service.name ? [...bringBack, ...freeNode] : []
     case 'cpu':
     case 'memory': {
       const held = findCurrentTask(slot)?.reservation[obstacle.kind === 'cpu' ? 'nanoCpus' : 'memoryBytes'] ?? 0
-      return obstacle.wanted <= obstacle.free + held ? [...bringBack, freeNode] : []
+      return obstacle.wanted <= obstacle.free + held ? [...bringBack, ...freeNode] : []
     }
     default:
       return []
@@ -161,32 +162,44 @@ export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): 
 
 /**
  * Switches a single replica to stop-first. Several slots need a rollback first, or must all stop at once: the waiting task can
- * take the room that another slot frees, and the scheduler never tries it again once it has failed with an outdated spec.
+ * take the room that another slot frees. The scheduler never tries a task again that has found no node with an outdated spec,
+ * so `--force` replaces the waiting ones.
  * Source: moby/swarmkit manager/scheduler/scheduler.go (noSuitableNode)
  */
-function remedyForBlockingTask({ service, desired }: ClusterService, cluster: Cluster): Proposal {
+function remediesForBlockingTask(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
+  const { service, desired } = entry
   const { settings } = service
   const stopFirst = (words: string, parallelism: number, ...flags: readonly string[]): Proposal => {
     const next = {
       ...service,
       settings: { ...settings, updateConfig: { ...settings.updateConfig, order: 'stop-first' as const, parallelism } },
     }
-    const update = { flags: ['--update-order', 'stop-first', ...flags], tasks: 'replaced' } as const
+    const update = { flags: [...STOP_FIRST, ...flags, '--force'], tasks: 'replaced' } as const
     return {
       ...updateRemedy('other', words, service, update, cluster),
       changes: [{ ...describeUpdateOf(service, 'replaced'), next }],
     }
   }
-  if (desired === 1) return stopFirst('Stop the old task first', 1)
+  if (desired === 1) return [stopFirst('Stop the old task first', 1)]
   // A force update is not worth stopping all at once: the waiting task could open a volume that an old task still writes to.
   if (isOnlyForced(service) && sharesDataOnNode(service))
-    return manualRemedy('look', 'Let it wait: its old tasks have the same version, and keep running')
-  if (hasVersionToReturnTo(service) && !isOnlyForced(service))
-    return rollbackRemedy('Roll back, then update with --update-order stop-first', service, cluster)
+    return [manualRemedy('look', 'Let it wait: its old tasks have the same version, and keep running')]
+  if (isRollbackAdvisable(entry, cluster))
+    return [rollbackRemedy('Roll back', service, cluster), deployAgain(service, cluster)]
   const words = 'If it can be down for a while, stop all old tasks first, and set the parallelism back afterwards'
-  return stopFirst(words, ALL_AT_ONCE, '--update-parallelism', String(ALL_AT_ONCE))
+  return [stopFirst(words, ALL_AT_ONCE, '--update-parallelism', String(ALL_AT_ONCE))]
 }
 
+/** The step after a rollback. It has no action, because it is wrong before that, and no screen shows it afterwards. */
+function deployAgain(service: Service, cluster: Cluster): Proposal {
+  const risk = `if the new tasks fail, ${service.name} may stay down`
+  if (!hasOnlyNewImage(service))
+    return manualRemedy('other', `Then make the same change with ${STOP_FIRST.join(' ')}; ${risk}`)
+  const command = formatServiceCommand(['update', ...STOP_FIRST, '--image', service.image], service.id, cluster)
+  return manualRemedy('other', `Then deploy it with stop-first; ${risk}`, command)
+}
+
+const STOP_FIRST = ['--update-order', 'stop-first'] as const
 const ALL_AT_ONCE = 0
 
 /** For a service with the log driver `none`. Unlike `json-file`, the driver `local` limits its files by default. */
@@ -303,6 +316,7 @@ function remediesForSpareNode(
 /** For a service that only one node can run, also if all nodes are active. */
 function adviseSecondNode(entry: ClusterService, cluster: Cluster): string {
   const { constraints } = entry.service
+  if (isTiedToNode(entry.service)) return 'Remove the constraint that names its node, if it can run elsewhere'
   if (cluster.quorum.members.length === 1 && constraints.some(one => ON_MANAGERS.test(one)))
     return 'It must run on a manager: add two more managers, or accept the risk'
   if (findBindings(entry, cluster).needsManager) return 'Let a second manager run it: it uses the Docker socket'

@@ -3,6 +3,7 @@ import { isSameList } from '../../basics/objects.ts'
 import type { ShellWord } from '../../basics/shell-command.ts'
 import type { AdviceEffect } from '../../swarm/cluster/advice-effect.ts'
 import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import { isTiedToNode } from '../../swarm/cluster/placement.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeConstraint, formatServiceCommand } from '../changes/docker-command.ts'
@@ -138,6 +139,10 @@ export const newNodeRemedy = (instruction: string, meets: readonly string[]): Pr
   ...manualRemedy('run-elsewhere', instruction),
   meets,
 })
+
+/** Empty if a constraint names the node of the service, because a new one could not run it. */
+export const offerNewNode = (service: Service, instruction = 'Add a node'): readonly Proposal[] =>
+  isTiedToNode(service) ? [] : [newNodeRemedy(instruction, service.constraints)]
 
 /** `tasks`: the effect of the flags on the tasks of the service. */
 type UpdateFlags = { readonly flags: readonly ShellWord[]; readonly tasks: ServiceUpdate['tasks'] }

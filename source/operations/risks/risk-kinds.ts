@@ -58,6 +58,8 @@ export const RISK_COLOURS = {
   'mount-moved': 'yellow',
   /** Constraints that kept a service with its data or its host port allow more nodes afterwards. */
   untied: 'yellow',
+  /** Only one node can run the service afterwards. */
+  'last-node': 'yellow',
   /** A service gets the Docker socket of a worker instead of a manager's. */
   'worker-socket': 'yellow',
   /** Working tasks are replaced by tasks that fail. */
@@ -200,7 +202,7 @@ const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = 
   'may-stay-down': ['rejected', 'other-system', 'local-image', 'needs-login', 'long-outage', 'outage', 'shortage'],
   rejected: ['local-image', 'needs-login', 'other-system'],
   'local-image': ['needs-login'],
-  'data-left': ['data-unused'],
+  'data-left': ['data-unused', 'untied'],
   'data-deleted': ['image-volume', 'no-volume'],
   'image-volume': ['no-volume'],
   'stays-short': MISSING_TASKS,

@@ -28,6 +28,9 @@ export type EditableSetting = {
 
 export type Flag = readonly [name: string, value: string]
 
+/** The only flag of an edit that has no value. */
+export const FORCE = '--force'
+
 /** `flags`: as the docker CLI accepts them. */
 export type AppliedFlags = { readonly spec: ApiServiceSpec; readonly flags: readonly Flag[] }
 export type FlagError = { readonly flag: string; readonly error: string }

@@ -2,7 +2,7 @@ import { findOpenQuote, findTypedWords, splitQuotedWords } from '../../basics/ty
 import { MASK } from '../../swarm/masking/masking.ts'
 import { IMPLIED_OPTIONS, NO_LOOKUP, splitArguments } from '../new-service/parse-arguments.ts'
 import { acceptValue, type Parsed, rejectValue } from '../values/typed-value.ts'
-import type { Flag } from './setting.ts'
+import { type Flag, FORCE } from './setting.ts'
 import { findSettingOfFlag } from './settings.ts'
 
 /** `image`: `''` if it stays. `cliArgument`: the first one that only the docker CLI or a shell can read. */
@@ -10,6 +10,7 @@ export type UpdateArguments = {
   readonly flags: readonly Flag[]
   readonly image: string
   readonly asksRegistry: boolean
+  readonly isForced: boolean
   readonly cliArgument: string | null
 }
 
@@ -21,6 +22,7 @@ export function parseUpdateArguments(text: string): Parsed<UpdateArguments> {
   if (words.includes('--help')) return rejectValue('--help works in a shell: run docker service update --help there')
   const asksRegistry = !words.includes(NO_LOOKUP)
   const flags: Flag[] = []
+  let isForced = false
   let cliArgument = Array.isArray(split) ? null : split.argument
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (word === NO_LOOKUP || IMPLIED_OPTIONS.includes(word)) continue
@@ -32,7 +34,8 @@ export function parseUpdateArguments(text: string): Parsed<UpdateArguments> {
       if (name === '--env-add' && Array.isArray(split) && !NEXT_OPTION.test(words[0] ?? '--'))
         return rejectValue(STRAY_WORD)
       if (setting?.needsCli?.(flag)) cliArgument ??= `this ${name}`
-    } else if (word.startsWith('-')) cliArgument ??= name.startsWith('--') ? name : name.slice(0, 2)
+    } else if (word === FORCE) isForced = true
+    else if (word.startsWith('-')) cliArgument ??= name.startsWith('--') ? name : name.slice(0, 2)
     else if (cliArgument === null) return rejectValue(STRAY_WORD)
   }
   const [, image] = flags.findLast(([name]) => name === '--image') ?? []
@@ -41,7 +44,9 @@ export function parseUpdateArguments(text: string): Parsed<UpdateArguments> {
     flags: flags.filter(([name]) => name !== '--image'),
     image: image ?? '',
     asksRegistry,
-    cliArgument,
+    isForced,
+    // Without a setting, there is no edit.
+    cliArgument: cliArgument ?? (isForced && flags.length === 0 ? FORCE : null),
   })
 }
 

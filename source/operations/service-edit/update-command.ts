@@ -6,7 +6,7 @@ import { asList, asObject } from '../../swarm/snapshot/read-field.ts'
 import { toImageArguments, type WithImage } from '../changes/image-resolution.ts'
 import { pairOptions } from '../new-service/service-options.ts'
 import { nameOfVariable } from './merge-specs.ts'
-import type { Flag } from './setting.ts'
+import { type Flag, FORCE } from './setting.ts'
 import { formatPortFlag, imageOf } from './settings.ts'
 
 /** Whether a command shows the value of a variable. */
@@ -38,6 +38,7 @@ export function formatUpdateCommand(update: UpdateCommand, service: string, spec
     .join(' && ')
 
   function toShellWords([name, value]: Flag): readonly ShellWord[] {
+    if (name === FORCE) return [name]
     if (value === MASK) return [name, { maskedAfter: '' }]
     const isMasked = name === '--env-add' && !update.showsValue(...splitVariable(value))
     return [name, isMasked ? { maskedAfter: `${nameOfVariable(value)}=` } : value]

@@ -1,9 +1,11 @@
+import { incrementCounter } from '../../basics/exact-json.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { asUint64 } from '../../swarm/snapshot/read-field.ts'
 import { listSettingChanges } from '../consequences/setting-changes.ts'
 import { type SpecEdit, writePath } from './merge-specs.ts'
 import { completeReferences } from './references.ts'
-import type { AppliedFlags, EditableSetting, Flag, FlagError } from './setting.ts'
+import { type AppliedFlags, type EditableSetting, type Flag, type FlagError, FORCE } from './setting.ts'
 import { findSettingOfFlag, IMAGE_PATH, imageOf, listSettingsOf, VARIABLES } from './settings.ts'
 import { listVariableChanges, toVariableFlag, type VariableChange } from './variables.ts'
 
@@ -18,6 +20,12 @@ export function applyFlags(flags: readonly Flag[], spec: ApiServiceSpec): Applie
     applied = { spec: next.spec, flags: [...applied.flags, ...next.flags] }
   }
   return applied
+}
+
+/** Adds `--force`, so that Swarm replaces all tasks whatever else changes. */
+export function addForce({ spec, flags }: AppliedFlags): AppliedFlags {
+  const counter = incrementCounter(asUint64(spec.TaskTemplate?.ForceUpdate))
+  return { spec: writePath(spec, ['TaskTemplate', 'ForceUpdate'], counter), flags: [...flags, [FORCE, '']] }
 }
 
 /** Changes a spec to the texts of its settings, and changes its variables. */

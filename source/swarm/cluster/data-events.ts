@@ -5,7 +5,7 @@ import { isTerminal } from '../rules/task-states.ts'
 import type { Task } from '../snapshot/task.ts'
 import { formatNodeName, formatTaskName } from '../snapshot/task.ts'
 import type { ClusterService, ComparableCluster, SwarmEvent } from './cluster.ts'
-import { findPersistentMounts, hasRun, isPath } from './local-data.ts'
+import { findPersistentMounts, hasRun, isPath, isSameMachine } from './local-data.ts'
 import { findEligibleNodes } from './placement.ts'
 import { isFalseStart, predatesMounts, wasStopped } from './slot-home.ts'
 import { lifetimeOf } from './stability.ts'
@@ -52,7 +52,11 @@ export function findDataLeftEvents(
     const mayHaveMoved = isHistoryCut && earlier.some(hasFailed) && findEligibleNodes(service, after.nodes).length > 1
     return mayHaveMoved && !isRestart ? [{ ...event, from: '', isBack: false }] : []
   }
-  if (previous.nodeId === nodeId || (isRestart && last.nodeId === nodeId) || predatesMounts(previous, task, mounts))
+  if (
+    isSameMachine(previous.nodeId, nodeId, after) ||
+    (isRestart && last.nodeId === nodeId) ||
+    predatesMounts(previous, task, mounts)
+  )
     return []
   // The stop has deleted the real predecessor.
   if (wasStopped(entry) && previous.createdAt < service.updatedAt) return []

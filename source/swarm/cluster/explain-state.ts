@@ -32,6 +32,12 @@ type TaskContext = { readonly service: Service | null; readonly node: string }
  * Source: moby/swarmkit api/types.proto (TaskState), agent/exec/controller.go (Do)
  */
 export function explainTaskState(task: Task, context: TaskContext): StateExplanation {
+  const explanation = explainState(task, context)
+  // The usual causes would contradict the error.
+  return task.error === '' ? explanation : { ...explanation, causes: '' }
+}
+
+function explainState(task: Task, context: TaskContext): StateExplanation {
   const node = context.node || 'its node'
   const namedContext: TaskContext = { ...context, node }
   switch (task.state) {

@@ -6,6 +6,8 @@
 import { formatShortDuration } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { DAY_MS, HOUR_MS } from '../../basics/time-units.ts'
+import { isEvictedByNode } from '../life/outcome.ts'
+import { guessStore } from '../rules/data-folders.ts'
 import { stateRank } from '../rules/task-states.ts'
 import type { Mount } from '../snapshot/mount.ts'
 import type { Service } from '../snapshot/service.ts'
@@ -54,7 +56,9 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   const move = findLastMove(stays, nodeId, cluster)
   if (move === null || cluster.snapshot.takenAt - move.movedAt >= DAY_MS) return null
   const usedNodes = [...new Set(stays.flatMap(stay => cluster.nodeById.get(stay.nodeId ?? '') ?? []))]
-  const otherNodes = findAllowedNodes(entry.service, usedNodes).filter(({ node }) => node.id !== nodeId)
+  const otherNodes = findAllowedNodes(entry.service, usedNodes).filter(
+    ({ node }) => !isSameMachine(node.id, nodeId, cluster),
+  )
   const choice = chooseDataNode(stays, nodeId, otherNodes)
   // Several replicas may copy their data to each other, so the weakest evidence is not enough for them.
   if (choice === null || (choice.evidence === 'visited' && entry.desired > 1)) return null
@@ -65,8 +69,19 @@ export function findMissingData(slot: Slot, cluster: Cluster): MissingData | nul
   const mounts = dataMounts.filter(({ isPerSlot }) => isPerSlot || !wasOtherSlotHere)
   if (mounts.length === 0) return null
   const currentNodeName = formatNodeName(nodeId, cluster)
-  const nodeNames = [...otherNodes.map(({ name }) => name), currentNodeName]
+  const machines = otherNodes.filter(
+    one => otherNodes.findLast(({ node }) => isSameMachine(node.id, one.node.id, cluster)) === one,
+  )
+  const nodeNames = [...machines.map(({ name }) => name), currentNodeName]
   return { entry, slot, mounts, ...choice, currentNodeName, nodeNames, ...move }
+}
+
+/** Whether two node IDs belong to one machine. A machine that leaves and joins again gets a new ID, and keeps its data. */
+export function isSameMachine(oneId: string, otherId: string, { nodeById }: Pick<Cluster, 'nodeById'>): boolean {
+  if (oneId === otherId) return true
+  const [one, other] = [oneId, otherId].map(id => nodeById.get(id)?.node)
+  if (one === undefined || other === undefined || (one.state !== 'down' && other.state !== 'down')) return false
+  return one.hostname === other.hostname && one.address === other.address
 }
 
 export const listStaysOfSlot = (slot: Slot, entry: ClusterService, cluster: Cluster): readonly Stay[] =>
@@ -168,6 +183,13 @@ export function explainMissingData(missing: MissingData, now: number): string {
     : `${name} runs on ${currentNodeName}, its ${data} stayed on ${dataNode.name}${caveat}`
 }
 
+/** A guess from names. A store such as Redis often has a volume named `cache`, and may still be the only copy of its data. */
+export const isOnlyCache = ({ entry, mounts }: MissingData): boolean =>
+  guessStore(entry.service.image) === null &&
+  mounts.every(({ source, target }) => CACHE.test(source) && CACHE.test(target))
+
+const CACHE = /cache/i
+
 /** `, unless the nodes share this path`, or `''` if one of the mounts is a volume of the node. */
 export function formatSharingCaveat(mounts: readonly Mount[]): string {
   if (!mounts.every(isPath)) return ''
@@ -194,6 +216,9 @@ export const findPersistentMounts = memoize(({ service }: ClusterService) => ser
 
 export const isPath = ({ dataAfterMove }: Mount): boolean => dataAfterMove === 'path'
 
-/** Whether the task may have written data. A rejected task has never run. */
-export const hasRun = ({ nodeId, state }: Task): boolean =>
-  nodeId !== '' && state !== 'rejected' && stateRank(state) >= stateRank('running')
+/** Whether the task may have written data. Swarm also rejects a running task, if its node no longer meets the constraints. */
+export function hasRun(task: Task): boolean {
+  const { nodeId, state, containerId } = task
+  if (state === 'rejected') return isEvictedByNode(task) && containerId !== ''
+  return nodeId !== '' && stateRank(state) >= stateRank('running')
+}

@@ -2,6 +2,7 @@ import { formatCores, formatMemory } from '../../basics/amounts.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
+import { hasKnownKey, parseConstraints } from '../rules/constraints.ts'
 import { type PlacementObstacle, preparePipeline } from '../rules/scheduler-filters.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -19,11 +20,18 @@ export function findPendingCause(task: Task | null, cluster: ComparableCluster):
   const service = cluster.serviceById.get(task.serviceId)?.service
   if (service === undefined) return null
   const missing = explainMissingNodes(service, cluster.nodeById)
-  if (missing !== null || !hasTasksOnNodes(cluster)) return missing
+  if (missing !== null) return explainUnknownKey(service) ?? missing
+  if (!hasTasksOnNodes(cluster)) return null
   const causes = causesIn(cluster)
   const key = `${service.id} ${task.nodeId} ${task.error}`
   if (!causes.has(key)) causes.set(key, explainPendingTasks(service, [task], cluster))
   return causes.get(key) ?? null
+}
+
+function explainUnknownKey({ constraints }: Service): string | null {
+  const parsed = parseConstraints(constraints)
+  const unknown = parsed.ok ? parsed.constraints.find(constraint => !hasKnownKey(constraint)) : undefined
+  return unknown === undefined ? null : `a constraint has the unknown key ${unknown.key}`
 }
 
 /** Thousands of tasks can wait for the same reason, and each search examines all nodes. */

@@ -3,7 +3,7 @@
 import { sum } from '../../basics/amounts.ts'
 import { DAY_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { MAX_REPORT_DELAY_MS, SLACK_MS } from '../life/node-times.ts'
-import { hasEndedByItself } from '../life/outcome.ts'
+import { hasEndedByItself, isEvicted } from '../life/outcome.ts'
 import { findEnding, findStart, mayHaveOutlastedSuccessor, type PlacedTask, placeTask } from '../life/task-times.ts'
 import type { Mount } from '../snapshot/mount.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -123,7 +123,7 @@ function listPeriods(
 
 /** Whether a task that ran for `runMs` has not worked. After a crash, a task that runs or was stopped would probably fail too. */
 export const isFalseStart = (task: Task, previous: Task | undefined, runMs: number, kind: ServiceKind): boolean =>
-  runMs < MINUTE_MS && (hasCrashed(task, kind) || (previous !== undefined && hasCrashed(previous, kind)))
+  runMs < MINUTE_MS && [task, previous].some(one => one !== undefined && hasCrashed(one, kind) && !isEvicted(one))
 
 /** False if the node has connected again and reported the task with a new time, or if Swarm has orphaned the task. */
 function hasReliableEndTime({ nodeId, state, updatedAt }: Task, { nodeById }: Cluster): boolean {

@@ -93,6 +93,8 @@ export const PROOF = {
   newLoop: { crashes: 2 },
   /** A plan needs fewer too, because a simulated failure repeats. */
   plan: { crashes: 2, run: fixedRun(MINUTE_MS) },
+  /** A short run tells another version from one that crashes, because a rollback often follows a deploy within a minute. */
+  otherVersion: { run: { factor: 2, minMs: 30 * SECOND_MS, maxMs: HOUR_MS } },
   /** A short run withdraws the failure of an operation, because the user is waiting. */
   operation: { run: { factor: 2, minMs: 30 * SECOND_MS, maxMs: 10 * MINUTE_MS } },
 } as const satisfies Record<string, SlotProof | UpdateProof>

@@ -1,5 +1,6 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
+import type { ApiTaskSpec } from '../api/task.ts'
 import { diffSpecs, whyNothingDiffers } from '../snapshot/diff-specs.ts'
 import { asObject } from '../snapshot/read-field.ts'
 import { isJob, readService, type Service } from '../snapshot/service.ts'
@@ -45,6 +46,14 @@ export function createWantedFilter({
   return task => findVersion(task, service) === wanted
 }
 
+/** The tasks of the previous spec. `seen`: tasks that Swarm may have deleted. */
+export function listPreviousTasks(entry: ClusterService, seen: readonly Task[]): readonly Task[] {
+  const isWanted = createWantedFilter(entry)
+  const others = [...entry.slots.flatMap(({ tasks }) => tasks), ...seen].filter(task => !isWanted(task))
+  const version = findWantedVersion(readPreviousVersion(entry.service), others)
+  return others.filter(({ template }) => template.version === version)
+}
+
 /**
  * When an update began that the specs of its tasks do not show; otherwise 0. They have no ports, and old recordings do
  * not show whether two variables differ.
@@ -73,9 +82,27 @@ export const haveSameTasks = (one: Service, other: Service): boolean =>
 /** Whether the last update has changed nothing in the tasks but the counter of force updates. */
 export const isOnlyForced = memoize((service: Service): boolean => {
   if (!service.hasPreviousSpec) return false
-  const [present, previous] = [service, readPreviousVersion(service)].map(taskSpecOf).map(withoutForceUpdate)
-  return haveSameSettings(previous, present) && service.forceUpdate !== readPreviousVersion(service).forceUpdate
+  return service.forceUpdate !== readPreviousVersion(service).forceUpdate && hasOnlyChanged(service, same => same)
 })
+
+/** Whether the last update has only raised the memory limit. */
+export function hasOnlyMoreMemory(service: Service): boolean {
+  const oldLimit = readPreviousVersion(service).settings.limits.memoryBytes
+  const isRaised = oldLimit > 0 && oldLimit < service.settings.limits.memoryBytes
+  return isRaised && hasOnlyChanged(service, template => ({ ...template, Resources: {} }))
+}
+
+/** Whether the tasks of the last update have no other change than their image. */
+export const hasOnlyNewImage = (service: Service): boolean =>
+  hasOnlyChanged(service, template => ({ ...template, ContainerSpec: { ...template.ContainerSpec, Image: '' } }))
+
+/** Whether the present and the previous tasks are equal, apart from force updates and the settings that `mask` overwrites. */
+function hasOnlyChanged(service: Service, mask: (template: ApiTaskSpec) => ApiTaskSpec): boolean {
+  const [present, previous] = [service, readPreviousVersion(service)]
+    .map(taskSpecOf)
+    .map(spec => withoutForceUpdate({ ...spec, TaskTemplate: mask(asObject(spec.TaskTemplate)) }))
+  return haveSameSettings(previous, present)
+}
 
 /** Whether a rollback would undo a deploy: the last change was more than a scale or a force update, and is in place. */
 export const hasDeployToUndo = memoize(({ hasPreviousSpec, update, specs }: Service): boolean => {

@@ -3,7 +3,7 @@ import { isTerminal } from '../rules/task-states.ts'
 import { isPausedState } from '../rules/update-states.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
-import { hasEndedBadly } from './service-kind.ts'
+import { hasCrashed } from './service-kind.ts'
 import { hasBrokenSlot } from './slot-condition.ts'
 import { findProofMs, lifetimeOf, PROOF, type UpdateProof } from './stability.ts'
 import { findUpdateFailures, findUpdateSlots, isUpdateRunning } from './update-progress.ts'
@@ -28,7 +28,7 @@ export function judgeUpdate(entry: ClusterService, now: number, proof: UpdatePro
   const since = service.update.startedAt ?? 0
   if (now - since >= (proof.withinMs ?? Number.POSITIVE_INFINITY)) return 'none'
   const newTasks = slots.flatMap(({ tasks }) => tasks.filter(({ createdAt }) => createdAt >= since))
-  const failures = newTasks.filter(task => hasEndedBadly(task, kind))
+  const failures = newTasks.filter(task => hasCrashed(task, kind))
   const hasCompleted = kind !== 'server' && newTasks.some(({ state }) => state === 'complete')
   if (hasCompleted || newTasks.some(task => isProven(task, failures, now, proof)))
     return isUpdateRunning(service) ? 'working' : 'done'

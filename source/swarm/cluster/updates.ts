@@ -37,7 +37,7 @@ export function describeUpdate(entry: ClusterService, cluster: Cluster): UpdateD
     return { text: 'blocked', counts, problem: 'blocked' }
   // Beside a service, Docker's `completed` reads as if the service had ended.
   const words = update.state === 'completed' ? 'updated' : formatUpdateState(update)
-  return isShortAfterUpdate(entry) && isUpdateSuspect(entry, cluster.snapshot.takenAt)
+  return isShortAfterUpdate(entry) && isUpdateSuspect(entry, cluster)
     ? { text: words, counts: ` ${entry.running}/${entry.desired}`, problem: 'failing' }
     : { text: words, counts, problem: null }
 }

@@ -30,10 +30,10 @@ export function findBrokenObjects(cluster: Cluster, findings: readonly Finding[]
   const faults = shown.flatMap(one =>
     one.kind === 'network-fault' ? createObject('swarm', one.id, 'network', [one]) : [],
   )
-  const services = findNotableServices(cluster.services).flatMap(entry => {
+  const services = listServicesWithFindings(cluster, byOwner).map(entry => {
     const { id, name } = entry.service
-    const own = byOwner.get(id)
-    return own === undefined ? [] : [createObject('service', id, name, own, collectSlots(entry, own, cluster))]
+    const own = byOwner.get(id) ?? []
+    return createObject('service', id, name, own, collectSlots(entry, own, cluster))
   })
   const nodes = [...byOwner.keys()]
     .flatMap(id => cluster.nodeById.get(id) ?? [])
@@ -49,6 +49,18 @@ export function findBrokenObjects(cluster: Cluster, findings: readonly Finding[]
   const isCritical = ({ severity }: BrokenObject) => Number(severity === 'critical')
   return new Map(all.toSorted((one, other) => isCritical(other) - isCritical(one)).map(object => [object.id, object]))
 }
+
+/** The services with findings. Those without a node come first, because they often make their clients crash. */
+export function listServicesWithFindings(
+  { services }: Cluster,
+  byOwner: ReadonlyMap<string, readonly Finding[]>,
+): readonly ClusterService[] {
+  const lacksNode = ({ service }: ClusterService): boolean => byOwner.get(service.id)?.some(isLackOfNode) === true
+  const affected = findNotableServices(services).filter(({ service }) => byOwner.has(service.id))
+  return [...affected.filter(lacksNode), ...affected.filter(entry => !lacksNode(entry))]
+}
+
+export const isLackOfNode = ({ kind }: Finding): boolean => kind === 'pending' || kind === 'no-node'
 
 function createObject(
   kind: BrokenObject['kind'],

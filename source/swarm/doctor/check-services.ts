@@ -6,7 +6,7 @@ import { HOUR_MS } from '../../basics/time-units.ts'
 import { readAcceptance } from '../cluster/accepted-risk.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts'
 import type { MissingData } from '../cluster/local-data.ts'
-import { explainMissingData, findMissingData, isPath, mayHaveLeftData } from '../cluster/local-data.ts'
+import { explainMissingData, findMissingData, isOnlyCache, isPath, mayHaveLeftData } from '../cluster/local-data.ts'
 import { findNotableServices } from '../cluster/notable.ts'
 import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
 import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
@@ -102,10 +102,12 @@ export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
     )
   })
 
-/** A path may be on shared storage, and several replicas may copy their data. Those cases stay tips. */
-function isFreshLoss({ entry, mounts, movedAt, evidence }: MissingData, { snapshot }: Cluster): boolean {
-  const isLoss = evidence !== 'visited' && entry.kind === 'server' && entry.desired === 1 && !mounts.every(isPath)
-  return isLoss && snapshot.takenAt - movedAt < HOUR_MS && readAcceptance(entry.service.labels) !== 'true'
+/** A path may be on shared storage, several replicas may copy their data, and a cache fills again. Those cases stay tips. */
+function isFreshLoss(missing: MissingData, { snapshot }: Cluster): boolean {
+  const { entry, mounts, movedAt, evidence } = missing
+  if (evidence === 'visited' || entry.kind !== 'server' || entry.desired !== 1) return false
+  if (mounts.every(isPath) || isOnlyCache(missing)) return false
+  return snapshot.takenAt - movedAt < HOUR_MS && readAcceptance(entry.service.labels) !== 'true'
 }
 
 export const SERVICE_EXPLANATIONS = {

@@ -103,10 +103,11 @@ export const UPDATE_EXPLANATIONS = {
     const what = isRollback ? 'rollback' : 'update'
     return {
       text: `The ${what} of ${first.name} is paused${message && `: ${message}`}`,
-      why:
-        newTasks === 'done'
-          ? `All tasks have run well since, but Swarm does not end the pause by itself`
-          : `Old and new versions run side by side while the ${what} is paused`,
+      why: {
+        done: 'All tasks have run well since, but Swarm does not end the pause by itself',
+        working: `Old and new versions run side by side while the ${what} is paused`,
+        failing: `Swarm does not continue the ${what} by itself`,
+      }[newTasks],
     }
   },
   'update-stalled': (finding, now) => ({
@@ -130,7 +131,9 @@ export const UPDATE_EXPLANATIONS = {
 
 function explainStalledUpdate({ cause, renewed, total }: StalledUpdate): string {
   if (renewed >= total) return 'All tasks run the new version, but Swarm has not marked the update as completed'
-  return cause === ''
-    ? 'Old and new versions run side by side. Swarm can lose track of an update when the leader changes, a node is lost or another update follows at once'
-    : 'Swarm waits until this task runs or fails, without a time limit. The remaining slots keep their old tasks'
+  const why =
+    cause === ''
+      ? 'Swarm can lose track of an update when the leader changes, a node is lost or another update follows at once'
+      : 'Swarm waits until this task runs or fails, without a time limit'
+  return total > 1 ? `${why}. The remaining slots keep their old tasks` : why
 }

@@ -151,8 +151,10 @@ const RANKS = [
   ['manager-unreachable'],
   ['manager-down'],
   ['short'],
+  // A service without a node often makes its clients crash.
+  ['pending', 'no-node'],
   ['crash-loop'],
-  ['pending', 'stuck-task', 'no-node', 'run-overdue'],
+  ['stuck-task', 'run-overdue'],
   [
     'update-blocked',
     'update-rolled-back',

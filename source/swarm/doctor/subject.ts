@@ -76,3 +76,9 @@ export const formatMinimumAge = ({ since = 0 }: Subject, now: number): string =>
   since === 0 || now - since < MINUTE_MS ? '' : `≥ ${formatShortDuration(roundDownToMinutes(now - since))}`
 
 const roundDownToMinutes = (ms: number): number => Math.floor(ms / MINUTE_MS) * MINUTE_MS
+
+/** `''` unless the subject is a service or a slot. */
+export function findServiceId(subject: Subject): string {
+  if (subject.kind === 'slot') return subject.serviceId
+  return subject.kind === 'service' ? subject.id : ''
+}

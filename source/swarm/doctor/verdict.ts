@@ -1,7 +1,7 @@
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../cluster/cluster.ts'
 import { hasTaskStuckOnError, isStuckOnError } from '../cluster/down-reason.ts'
-import { findNotableNodes, isNotable } from '../cluster/notable.ts'
+import { findNotableNodes } from '../cluster/notable.ts'
 import { findMember } from '../cluster/quorum.ts'
 import { formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
 import { isRecycling } from '../cluster/slot-condition.ts'
@@ -10,7 +10,7 @@ import { formatFailureReason } from '../cluster/task-end.ts'
 import { formatStalledUpdate } from '../cluster/updates.ts'
 import type { Service } from '../snapshot/service.ts'
 import { formatNodeName } from '../snapshot/task.ts'
-import { groupByOwner } from './broken-objects.ts'
+import { groupByOwner, listServicesWithFindings } from './broken-objects.ts'
 import { formatDuplicateForJson } from './check-extra-tasks.ts'
 import { explainFinding } from './explain-finding.ts'
 import { type Finding, type FindingKind, SEVERITIES, type Severity } from './finding.ts'
@@ -63,16 +63,10 @@ export function listSwarmProblems(cluster: Cluster, findings: readonly Finding[]
       const lines = describeNodeFindings(entry, byOwner.get(entry.node.id) ?? [], cluster)
       return attachObject({ kind: 'node', id: entry.node.id, name: entry.name }, lines)
     }),
-    ...cluster.services
-      .filter(({ service }) => byOwner.has(service.id))
-      .filter(isNotable)
-      .flatMap(entry => {
-        const { id, name } = entry.service
-        return attachObject(
-          { kind: 'service', id, name },
-          describeServiceFindings(entry, byOwner.get(id) ?? [], cluster),
-        )
-      }),
+    ...listServicesWithFindings(cluster, byOwner).flatMap(entry => {
+      const { id, name } = entry.service
+      return attachObject({ kind: 'service', id, name }, describeServiceFindings(entry, byOwner.get(id) ?? [], cluster))
+    }),
     ...[...byOwner.values()].flatMap(own => {
       const subject = own[0]?.subjects[0]
       if (subject?.kind === 'network')

@@ -117,7 +117,7 @@ export const PLUGIN_MISSING: KnownError = {
     `The plugin ${plugin} is ${state === 'not found' ? 'not installed' : 'disabled'} on ${node}`,
   fixes: ({ node }, plugin, state) => [
     state === 'not found'
-      ? advise('other', `Install the plugin on ${node}, or correct its name`)
+      ? advise('run-elsewhere', `Install the plugin on ${node}, or correct its name`)
       : runOnNode('other', node, 'enable the plugin', 'docker plugin enable', plugin),
   ],
 }

@@ -1,4 +1,8 @@
 import { explainReferenceReplacement, findReferenceInError } from '../cluster/removed-references.ts'
+import { hasServiceRun } from '../cluster/replacement.ts'
+import { readPreviousVersion } from '../cluster/task-version.ts'
+import { hasUnfinishedUpdate } from '../cluster/update-progress.ts'
+import type { Service } from '../snapshot/service.ts'
 import { advise, DISK_FULL, type ErrorStep, type Failure, type Fix, PLUGIN_MISSING, runOnNode } from './known-error.ts'
 
 /**
@@ -160,9 +164,29 @@ function explainMissingPath(failure: Failure, path: string): string {
   return `${path} does not exist on ${failure.node}${formatWorkingNodes(failure)}`
 }
 
-/** No `mkdir`: an empty folder would let the task start without its data. */
-function providePath({ node }: Failure): readonly Fix[] {
-  return [advise('run-elsewhere', `Create the path on ${node}, correct it, or limit the service to nodes that have it`)]
+/**
+ * No `mkdir`: an empty folder would let the task start without its data. Rejected tasks wander over all nodes, so the node of
+ * the last one is not named if the data may be on another.
+ */
+function providePath(failure: Failure, path: string): readonly Fix[] {
+  return mayHaveWorkedWith(path, failure)
+    ? [advise('tie', 'Check the path where it has run: is its disk mounted? Or limit it to nodes that have the path')]
+    : [
+        advise(
+          'run-elsewhere',
+          `Create the path on ${failure.node}, correct it, or limit the service to nodes that have it`,
+        ),
+      ]
+}
+
+/** Whether a replicated service may have worked with this path. An update that adds a missing path is paused at once. */
+function mayHaveWorkedWith(path: string, { task, cluster, workingNodes }: Failure): boolean {
+  const entry = cluster.serviceById.get(task.serviceId)
+  if (entry?.service.mode.kind !== 'replicated' || !hasServiceRun(entry)) return false
+  const { service } = entry
+  const hasPath = ({ mounts }: Service): boolean => mounts.some(({ source }) => source === path)
+  const isJustAdded = hasUnfinishedUpdate(service) && hasPath(service) && !hasPath(readPreviousVersion(service))
+  return !isJustAdded || workingNodes !== ''
 }
 
 function nameFileServer({ task }: Failure): string {

@@ -108,7 +108,10 @@ export const NETWORK: ErrorStep = {
       sentence: /configuration network "([^"]+)" does not exist/,
       cause: ({ node }, network) => `The config-only network ${network} is missing on ${node}`,
       fixes: () => [
-        advise('other', 'Create it with docker network create --config-only on each node that may run the service'),
+        advise(
+          'run-elsewhere',
+          'Create it with docker network create --config-only on each node that may run the service',
+        ),
       ],
     },
     {

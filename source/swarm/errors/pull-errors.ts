@@ -26,7 +26,7 @@ export const PULL: ErrorStep = {
     {
       sentence: /^No such image: sha256:/,
       cause: ({ node }) => `The service names an image by its ID, which can't be pulled, and ${node} does not have it`,
-      fixes: () => [advise('other', 'Push the image, and give the service its name and tag')],
+      fixes: () => [advise('run-elsewhere', 'Push the image, and give the service its name and tag')],
     },
     {
       sentence: /^No such image|no matching manifest for |image operating system "\w+" cannot be used/,
@@ -63,7 +63,7 @@ export const PULL: ErrorStep = {
     {
       sentence: /no matching manifest for |was found but (?:its platform \S+ )?does not match the specified platform/,
       cause: ({ node }) => `The image has no version for the platform of ${node}`,
-      fixes: () => [advise('other', 'Build the image for this platform')],
+      fixes: () => [advise('run-elsewhere', 'Build the image for this platform')],
     },
     {
       sentence: /manifest unknown|^manifest for \S+ not found|^failed to resolve reference \S+ \S+: not found$/,

@@ -46,7 +46,9 @@ export const START: ErrorStep = {
     {
       sentence: /unable to retrieve OCI runtime error .*(?:fork\/exec (\S+): no such file|exec: "([^"]*)": executable)/,
       cause: ({ node }, path, name) => `The runtime ${path || name} is missing on ${node}`,
-      fixes: ({ node }) => [advise('other', `Install it on ${node}, or correct default-runtime in daemon.json`)],
+      fixes: ({ node }) => [
+        advise('run-elsewhere', `Install it on ${node}, or correct default-runtime in daemon.json`),
+      ],
     },
     {
       // The output of a hook can contain any of the sentences below.

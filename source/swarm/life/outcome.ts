@@ -24,6 +24,10 @@ export const hasFailedToStart = ({ state, error }: Pick<Task, 'state' | 'error'>
 export const isEvicted = (task: Pick<Task, 'state' | 'error'>): boolean =>
   task.state === 'rejected' && !hasFailedToStart(task)
 
+/** Whether the managers rejected the task because its node changed. */
+export const isEvictedByNode = ({ state, error }: Pick<Task, 'state' | 'error'>): boolean =>
+  state === 'rejected' && error.startsWith('assigned node no longer meets')
+
 /** Whether the pull has failed, for any reason. Before 29.7, engines report all of them as `No such image`. */
 export const isMissingImage = (error: string): boolean => /^No such image|^failed to resolve reference/.test(error)
 

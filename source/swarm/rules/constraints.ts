@@ -80,12 +80,13 @@ const prepareConstraint = memoize((constraint: Constraint): NodeTest => {
   return node => (readField(node).toLowerCase() === wanted) === (operator === '==')
 })
 
+/** Swarm accepts any key, but no node meets a constraint with an unknown one, not even with `!=`. */
+export const hasKnownKey = ({ key }: Constraint): boolean =>
+  key.toLowerCase() === 'node.ip' || findFieldReader(key) !== null
+
 type FieldReader = (node: PlacementNode) => string
 
-/**
- * Returns `null` for an unknown key. Swarm accepts such a constraint, but no node ever meets it, not even with `!=`.
- * Label names are the only case-sensitive part of a constraint.
- */
+/** Returns `null` for an unknown key. Label names are the only case-sensitive part of a constraint. */
 function findFieldReader(key: string): FieldReader | null {
   const [, owner, label] = /^(node|engine)\.labels\.(.+)$/i.exec(key) ?? []
   if (owner === undefined || label === undefined) return getField(FIELD_READERS, key.toLowerCase()) ?? null

@@ -41,8 +41,9 @@ export const ADVISED_COMMANDS: readonly AdvisedCommand[] = [
     flags: { '--image': set('TaskTemplate.ContainerSpec.Image', String) },
   },
   {
-    pattern: /^docker service update --update-order stop-first (--update-parallelism 0 )?\S+$/,
-    reason: 'continues an update that waits',
+    pattern:
+      /^docker service update --update-order stop-first (?:(?:--update-parallelism 0 )?--force|--image \S+) \S+$/,
+    reason: 'continues an update that waits, or repeats it after its rollback',
     flags: {
       '--update-order': set('UpdateConfig.Order', String),
       '--update-parallelism': set('UpdateConfig.Parallelism', Number),

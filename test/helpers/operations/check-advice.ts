@@ -15,6 +15,9 @@ import { readDockerCommand } from './read-docker-command.ts'
 /** Problems that are over need no remedy. */
 const PAST_KINDS = ['recovered', 'agent-was-stuck']
 
+/** The fixes of these tips are left out while they are not safe. */
+const OPTIONAL_KINDS = ['all-on-one-node', 'single-replica', 'mixed-digests', 'moved-tag']
+
 const KEYS = new Set(KEY_ACTIONS.map(({ name }) => name))
 
 /** Checks that the swarm would accept each command that the doctor and `status` advise. */
@@ -23,7 +26,8 @@ export function checkAdvice(moment: string, cluster: Cluster): void {
     for (const subject of finding.subjects) {
       const remedies = findRemedies(finding, subject, cluster)
       const where = `${moment}: ${finding.kind} ${subject.name}`
-      assert.ok(remedies.length > 0 || PAST_KINDS.includes(finding.kind), `${where}: nothing helps`)
+      const mayLackFix = [...PAST_KINDS, ...OPTIONAL_KINDS].includes(finding.kind)
+      assert.ok(remedies.length > 0 || mayLackFix, `${where}: nothing helps`)
       for (const remedy of remedies) {
         const { keyAction, command, changes } = remedy
         const instruction = formatRemedy(remedy)

@@ -31,6 +31,10 @@ function readPart(command: string, cluster: Cluster): readonly Operation[] | nul
     case 'node rm':
       return [{ kind: 'remove-node', ...onNode(target), isForced: names.includes('--force') }]
     case 'node update': {
+      if (names[0] === '--label-add') {
+        const [name = '', value = ''] = (names[1] ?? '').split('=')
+        return [{ kind: 'label-node', ...onNode(target), set: { [name]: value }, unset: [] }]
+      }
       const kind = ({ drain: 'drain', active: 'activate', pause: 'pause' } as const)[names[1] ?? '']
       return kind === undefined || names[0] !== '--availability' ? null : [{ kind, ...onNode(target) }]
     }
@@ -44,7 +48,9 @@ function readPart(command: string, cluster: Cluster): readonly Operation[] | nul
       if (names.length === 1) return [{ kind: 'resume-update', ...onService(target) }]
       if (names[0] === '--force') return [{ kind: 'force-update', ...onService(target) }]
       const image = names[names.indexOf('--image') + 1] ?? ''
-      return names.includes('--image') ? [{ kind: 'change-image', ...onService(target), image }] : null
+      return names.includes('--image') && !names.includes('--update-order')
+        ? [{ kind: 'change-image', ...onService(target), image }]
+        : null
     }
     default:
       return null

@@ -119,17 +119,21 @@ describe('a service that cannot start on its new node', () => {
   }
   const [down, drained] = [{ state: 'down' }, { availability: 'drain' }]
 
-  test('gets its old node back first, and a new path last, with a warning', () => {
+  test('gets its old node back first, and no new path', () => {
     const { helps } = advise(down)
     assert.equal(helps[0], 'Start w1; this version has worked there')
-    assert.match(
-      helps.at(-1),
-      /^Or create the path on w2.*Warning: app starts empty unless that node has its data.*unless the nodes share this path$/,
-    )
+    assert.match(helps[1], /^Check the path where it has run: is its disk mounted\?/)
+    assert.doesNotMatch(helps.join(), /w2/)
   })
 
-  test('has no warning for a path that it only reads', () => {
-    assert.doesNotMatch(advise(down, { mount: { ...bind('/srv/app'), ReadOnly: true } }).helps.join(), /Warning/)
+  test('gets a new path if it has never run, or if it is global', () => {
+    const tasks = [...listFailures({ state: 'rejected', error }), nextTask]
+    for (const fields of [{ createdAgoMs: 30_000 }, { ...OLD, mode: { Global: {} } }]) {
+      const services = [apiService({ name: 'app', mounts: [bind('/srv/app')], ...fields })]
+      const cluster = clusterOf({ nodes: [m1, worker('w2')], services, tasks })
+      const rejected = cluster.snapshot.tasks.find(({ state }) => state === 'rejected')
+      assert.match(listFixes(rejected, cluster.services[0].service, cluster)[0].instruction, /^Create the path on w2/)
+    }
   })
 
   test('gets a command for a drained node only if a task shows that it has worked there', () => {
@@ -192,9 +196,12 @@ describe('a label', () => {
     const error = 'no suitable node (scheduling constraints not satisfied on 2 nodes)'
     const tasks = [apiTask({ service: 'db', slot: 1, state: 'pending', error, createdAgoMs: HOUR_MS })]
     const nodes = [m1, worker('w1', { createdAgoMs: MINUTE_MS })]
-    const advise = service => findAdvice({ nodes, services: [service], tasks }, 'pending').helps.at(-1)
-    assert.match(advise(db), /^If its old node has joined again as w1, .* Warning: db starts empty/)
-    assert.equal(advise({ ...db, CreatedAt: timeAgo(HOUR_MS) }), 'Give a node the label db=true')
+    const advise = service => findAdvice({ nodes, services: [service], tasks }, 'pending').helps.slice(1)
+    assert.match(advise(db).join('\n'), /^If its old node has joined again as w1, .* Warning: db starts empty.*$/)
+    assert.deepEqual(advise({ ...db, CreatedAt: timeAgo(HOUR_MS) }), [
+      'Give a node the label db=true',
+      'Or remove the constraint, if it is wrong',
+    ])
   })
 
   test('is no tip if it unties a service with data, and merged tips name their services', () => {

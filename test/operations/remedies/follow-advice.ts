@@ -3,11 +3,21 @@ import assert from 'node:assert/strict'
 import { MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { applyCommand, changesSwarm } from '../../helpers/operations/apply-command.ts'
 import { readSlot } from './judge-advice.ts'
-import { LABELS } from './play-past.ts'
+import { isBadVersion, LABELS } from './play-past.ts'
 
 /** Returns a function for each way to follow the remedy. `subject`: the name of its service or node. */
-export function listWaysToFollow({ effect, command, instruction }, subject) {
+export function listWaysToFollow({ effect, command, instruction }, subject, stepBefore) {
+  if (changesSwarm(command) && instruction.startsWith('Then'))
+    return [
+      swarm => {
+        applyCommand(swarm, stepBefore.command)
+        swarm.pass(MINUTE_MS / 2)
+        applyCommand(swarm, command)
+      },
+    ]
   if (changesSwarm(command)) return [swarm => applyCommand(swarm, command)]
+  const labelled = findNodeToLabel(instruction)
+  if (labelled) return [swarm => swarm.changeNode(labelled, { Labels: LABELS })]
   const nodes = [...new Set(instruction.match(/\bnode\d\b/g) ?? subject.match(/^node\d$/) ?? [])]
   switch (effect) {
     case 'look':
@@ -16,15 +26,28 @@ export function listWaysToFollow({ effect, command, instruction }, subject) {
     case 'bring-back':
       return nodes.map(node => swarm => bringBack(swarm, node))
     case 'run-elsewhere':
+      if (instruction.includes('load balancer')) return []
       return [
-        swarm => addNode(swarm, instruction),
+        swarm => addNode(swarm, instruction, subject),
         ...(/relax|remove/i.test(instruction) ? [swarm => constrain(swarm, subject, () => [])] : []),
       ]
     case 'tie':
       return [swarm => tie(swarm, instruction, nodes[0])]
+    case 'go-back':
+      return [swarm => rollBackIfGood(swarm, subject)]
     default:
       return assert.fail(`${effect} without a command: ${instruction}`)
   }
+}
+
+/** The node that a sentence without a command wants to have the label. */
+export const findNodeToLabel = instruction =>
+  /(?:give|make) (node\d)\S*(?: the label|, the new entry of its machine, meet node\.labels)/i.exec(instruction)?.[1]
+
+/** "If the newer version has worked". */
+function rollBackIfGood(swarm, service) {
+  const { PreviousSpec } = swarm.call('GET', `/services/${service}`).value
+  if (!isBadVersion(PreviousSpec.TaskTemplate)) applyCommand(swarm, `docker service rollback ${service}`)
 }
 
 function bringBack(swarm, machine) {
@@ -33,10 +56,11 @@ function bringBack(swarm, machine) {
 }
 
 /** The last machine is in no swarm. */
-function addNode(swarm, instruction) {
+function addNode(swarm, instruction, subject) {
   const machine = Object.keys(swarm.simulator.world.machines).at(-1)
   const { Manager, Worker } = swarm.call('GET', '/swarm').value.JoinTokens
-  const JoinToken = instruction.includes('manager') ? Manager : Worker
+  const isManager = subject === 'panel' || /as (?:a )?manager|manager run|more managers|==manager/.test(instruction)
+  const JoinToken = isManager ? Manager : Worker
   swarm.begin('POST', '/swarm/join', { ListenAddr: '0.0.0.0:2377', RemoteAddrs: ['10.0.1.1:2377'], JoinToken }, machine)
   swarm.pass(MINUTE_MS / 2)
   assert.ok(swarm.hasNode(machine) || JoinToken === Manager)
@@ -48,7 +72,8 @@ function tie(swarm, instruction, named) {
   const [, service] = /(?:limit|node\d to) (\w+)/i.exec(instruction)
   const node = named ?? readSlot(swarm, service).fullest
   if (!swarm.hasNode(node)) return
-  const isExcluded = service === 'queue' && swarm.call('GET', `/nodes/${node}`).value.Spec.Role === 'manager'
+  const isExcluded =
+    service === 'queue' && swarm.call('GET', `/nodes/${swarm.idOf(node)}`).value.Spec.Role === 'manager'
   if (isExcluded && instruction.includes('once that node can run it')) return
   if (instruction.startsWith('Then')) {
     bringBack(swarm, node)

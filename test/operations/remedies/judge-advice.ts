@@ -56,7 +56,8 @@ export function findRequiredProblem(swarm, service, isAllowed) {
   if (!isEmpty || !isListed || left.ms < 2 * HOUR_MS || swarm.log.stops.has(service)) return null
   const isOnlyVolume =
     tasks.every(({ isListed }) => isListed) && runs.every(run => run === current || run.node === left.node)
-  return isOnlyVolume ? 'constraint' : 'problem'
+  // The API does not show whether a machine that has joined again was installed again.
+  return isOnlyVolume && !swarm.log.rejoined.has(left.node) ? 'constraint' : 'problem'
 }
 
 /**

@@ -1,13 +1,16 @@
 /* Examples of advice that would do harm if it rested on a guess, or judged only a part of its command. */
+
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
+import { colourOf } from '../../../source/operations/consequences/consequence.ts'
 import { findRisks } from '../../../source/operations/risks/find-risks.ts'
+import { createSequence } from '../../../source/operations/sequence.ts'
 import { createStackStop } from '../../../source/operations/stacks/stop-stack.ts'
 import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
 import { applyCommand } from '../../helpers/operations/apply-command.ts'
 import { boundSpec } from '../../helpers/operations/panel-swarm.ts'
-import { readingOf, rehearseOn } from '../../helpers/planning-builders.ts'
+import { onNode, readingOf, rehearseOn } from '../../helpers/planning-builders.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const IMAGES = {
@@ -160,14 +163,32 @@ describe('a service that needs a worker', () => {
   const createDb = (workers, constraints = ['node.role==worker']) =>
     swarmWith(serviceSpec('db', { constraints }), { managers: 1, workers })
 
-  for (const workers of [1, 2]) {
+  for (const workers of [1, 2, 3]) {
     test(`keeps its ${workers} workers: the tip about managers advises new machines`, () => {
       assert.deepEqual(findAdvice(createDb(workers), 'single-manager').helps, ['Add 2 more machines as managers'])
     })
   }
 
-  test('allows a promotion that leaves a worker', () => {
-    assert.match(findAdvice(createDb(3), 'single-manager').commands.join(), /^docker node promote /)
+  test('allows a promotion that leaves two workers', () => {
+    assert.match(findAdvice(createDb(4), 'single-manager').commands.join(), /^docker node promote /)
+  })
+
+  test('gets a warning from a promotion that leaves only one', () => {
+    const listWarnings = workers => {
+      const swarm = createDb(workers)
+      const promotion = createSequence(['node2', 'node3'].map(name => onNode(swarm, 'promote', name)))
+      return findRisks([promotion], read(swarm)).flatMap(risk =>
+        risk.kind === 'last-node' ? `${colourOf(risk)} ${risk.text}` : [],
+      )
+    }
+    assert.deepEqual(listWarnings(3), ['yellow db: only node4 can run it afterwards, so it has no spare node'])
+    assert.deepEqual(listWarnings(4), [])
+  })
+
+  test('keeps its workers if it is global, too', () => {
+    const agent = serviceSpec('agent', { replicas: 'global', constraints: ['node.role==worker'] })
+    const swarm = swarmWith(agent, { managers: 1, workers: 2 })
+    assert.deepEqual(findAdvice(swarm, 'single-manager').helps, ['Add 2 more machines as managers'])
   })
 
   test('has its absent nodes named, and is asked for no label', () => {

@@ -59,6 +59,18 @@ const FAULTS = {
   'low limit': breakSpec({ Resources: { Limits: { MemoryBytes: 2 ** 27 } } }),
   'high reservation': breakSpec({ Resources: { Reservations: { MemoryBytes: 7 * GB } } }),
   'wrong constraint': breakSpec({ Placement: { Constraints: ['node.labels.disk==ssd'] } }),
+  'three deploys': (swarm, event) => {
+    for (const Image of ['app:2', 'app:3', 'app:4']) {
+      breakSpec({}, { Image })(swarm, event)
+      swarm.pass(6_000)
+    }
+  },
+  'low limit, doubled': (swarm, event) => {
+    for (const MemoryBytes of [2 ** 26, 2 ** 27]) {
+      breakSpec({ Resources: { Limits: { MemoryBytes } } })(swarm, event)
+      swarm.pass(MINUTE_MS)
+    }
+  },
   'many replicas': (swarm, { service }) =>
     swarm.changeService(service, spec =>
       spec.Mode.Global ? spec : { ...spec, Mode: { Replicated: { Replicas: 13 } } },

@@ -29,6 +29,7 @@ import {
   listPinnedNodes,
   readSlot,
 } from './judge-advice.ts'
+import { judgeOutage, judgeRedNotes } from './judge-first-fix.ts'
 import { playStory, story } from './play-past.ts'
 
 const SEEDS = [SEED, SEED + 1, SEED + 2]
@@ -173,8 +174,8 @@ function judgeConfirmations(swarm, cluster) {
 /** The label of a tip moves nothing until the labelled node is away. */
 const drainLabelledNode = swarm => swarm.hasNode('node2') && swarm.changeNode('node2', { Availability: 'drain' })
 
-function judgeRemedies(swarm, cluster, count) {
-  const offered = diagnoseWithMaintenance(cluster, EMPTY_CONTEXT).flatMap(finding =>
+const listOffers = cluster =>
+  diagnoseWithMaintenance(cluster, EMPTY_CONTEXT).flatMap(finding =>
     finding.subjects.flatMap(subject =>
       findRemedies(finding, subject, cluster).map((remedy, index, all) => ({
         finding,
@@ -184,9 +185,24 @@ function judgeRemedies(swarm, cluster, count) {
       })),
     ),
   )
+
+/** The first fix of each finding, apart from those that only look. */
+function judgeFirstFixes(swarm, cluster, count) {
+  const isChange = ({ effect }) => effect !== 'look'
+  const firsts = listOffers(cluster).filter(({ remedy, before }) => isChange(remedy) && !before.some(isChange))
+  return [
+    ...new Map(firsts.map(offer => [`${offer.remedy.instruction} ${offer.remedy.command}`, offer])).values(),
+  ].flatMap(({ finding, remedy }) =>
+    [...judgeOutage(swarm, remedy), ...judgeRedNotes(swarm, cluster, remedy, count)].map(
+      fault => `${finding.kind}: ${fault}`,
+    ),
+  )
+}
+
+function judgeRemedies(swarm, cluster, count) {
   const harmsAnyway = listHarms(swarm)
-  return offered.flatMap(({ finding: { kind, severity }, remedy, before, subject }) =>
-    listWaysToFollow(remedy, subject).flatMap(follow => {
+  return listOffers(cluster).flatMap(({ finding: { kind, severity }, remedy, before, subject }) =>
+    listWaysToFollow(remedy, subject, before.at(-1)).flatMap(follow => {
       count(changesSwarm(remedy.command) ? `command for ${kind}` : `sentence: ${remedy.effect}`)
       const text = [...(remedy.instruction.startsWith('Then') ? before : []), remedy].map(formatRemedy).join('. ')
       const followAndDrain = copy => {
@@ -207,6 +223,8 @@ function judgeRemedies(swarm, cluster, count) {
 const USUAL_CASES = [
   'required constraint',
   'required problem',
+  'confirmation of a first fix',
+  'command for update-blocked',
   ...['bring-back', 'run-elsewhere', 'tie'].map(effect => `sentence: ${effect}`),
   ...['data-left', 'pending', 'no-spare-node', 'single-manager', 'update-paused'].map(kind => `command for ${kind}`),
 ]
@@ -216,6 +234,7 @@ test('on swarms with a random past, advice names the true place of the data, and
   const count = name => counts.set(name, (counts.get(name) ?? 0) + 1)
   const faults = fc.sample(story, seeded(200)).flatMap((input, index) => {
     const swarm = playStory(input)
+    if (input.retry) count(`second try: ${input.retry.kind}`)
     const cluster = clusterOf(readingOf(swarm))
     const { advice } = judgeCluster(cluster)
     for (const kind of new Set(advice.map(({ kind }) => kind))) count(`finding ${kind}`)
@@ -223,6 +242,7 @@ test('on swarms with a random past, advice names the true place of the data, and
       ...judgeData(swarm, advice, count),
       ...judgeConfirmations(swarm, cluster),
       ...judgeRemedies(swarm, cluster, count),
+      ...judgeFirstFixes(swarm, cluster, count),
     ].map(fault => `swarm ${index}: ${fault}`)
   })
   for (const [name, times] of [...counts].toSorted()) t.diagnostic(`${name}: ${times}`)

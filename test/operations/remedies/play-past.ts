@@ -4,14 +4,18 @@ import { HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { createStackStart } from '../../../source/operations/stacks/start-stack.ts'
 import { createStackStop } from '../../../source/operations/stacks/stop-stack.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'
-import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
+import { applyCommand, changesSwarm } from '../../helpers/operations/apply-command.ts'
 import { carryOut } from '../../helpers/operations/carry-out.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
 import { driveSwarm, serviceSpec, setHistoryLimit, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
+const NEEDED_BYTES = 200 * 2 ** 20
+
 function createImages(crashMs: number) {
   const exits = (code: number) => ({ exit: { chance: 1, afterMs: [crashMs, crashMs], code } })
   return {
+    ...Object.fromEntries([1, 2, 3, 4].map(version => [`app:${version}`, { memoryBytes: NEEDED_BYTES }])),
     'typo:1': { isMissing: true },
     'built:1': { onlyOn: ['node2'] },
     'crash:1': exits(1),
@@ -40,15 +44,18 @@ const SERVICES = {
   api: { replicas: 3, maxReplicasPerNode: 1, update: START_FIRST },
   front: { replicas: 2, constraints: ['node.role==worker'] },
   panel: { constraints: ['node.hostname!=node1', 'node.role==manager'] },
+  proxy: { hostPort: 443, constraints: ON_LABEL, update: START_FIRST },
   big: { replicas: 2, memoryBytes: 3e9 },
   agent: { replicas: 'global', constraints: ['node.role==worker'] },
 }
 
 function createSpec(name) {
-  const { volume, ...options } = SERVICES[name]
+  const { volume, hostPort, ...options } = SERVICES[name]
   const spec = serviceSpec(name, { image: 'app:1', ...options })
   spec.Labels['com.docker.stack.namespace'] = name
   if (volume) spec.TaskTemplate.ContainerSpec.Mounts = [{ Type: 'volume', Source: volume, Target: '/data' }]
+  if (hostPort)
+    spec.EndpointSpec.Ports = [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: hostPort, PublishMode: 'host' }]
   return spec
 }
 
@@ -65,6 +72,11 @@ const deploy =
 
 const force = (swarm, { service }) =>
   changeTemplate(swarm, service, ({ ForceUpdate }) => ({ ForceUpdate: Number(ForceUpdate ?? 0) + 1 }))
+
+function rollBack(swarm, { service }) {
+  const { Version, Spec } = swarm.call('GET', `/services/${service}`).value
+  swarm.call('POST', `/services/${service}/update?version=${Version.Index}&rollback=previous`, Spec)
+}
 
 const scale = (swarm, service, Replicas) =>
   swarm.changeService(service, spec => (spec.Mode.Global ? spec : { ...spec, Mode: { Replicated: { Replicas } } }))
@@ -95,6 +107,8 @@ function switchOn(swarm, { node }) {
   swarm.pass(2 * MINUTE_MS)
 }
 
+const removeLabel = swarm => swarm.hasNode('node2') && swarm.changeNode('node2', { Labels: {} })
+
 function deployOften(swarm, event) {
   for (let round = 0; round < 4; round++) {
     force(swarm, event)
@@ -116,8 +130,7 @@ const PAST = {
   'repaired loop': (swarm, event) => {
     deploy(event.durationMs > HOUR_MS ? 'quit:1' : 'crash:1')(swarm, event)
     swarm.pass((event.durationMs > MINUTE_MS ? 12 : 1.5) * (event.crashMs + 6_000))
-    const { Version, Spec } = swarm.call('GET', `/services/${event.service}`).value
-    swarm.call('POST', `/services/${event.service}/update?version=${Version.Index}&rollback=previous`, Spec)
+    rollBack(swarm, event)
   },
   visit: between(drain, (swarm, event) => {
     const others = swarm.nodes().flatMap(({ ID, Spec }) => (Spec.Availability === 'active' ? { node: ID } : []))
@@ -152,9 +165,9 @@ const TROUBLE = {
   'dead node': switchOff,
   'removed node': (swarm, event) => {
     switchOff(swarm, event)
-    swarm.call('DELETE', `/nodes/${event.node}`)
+    swarm.call('DELETE', `/nodes/${swarm.idOf(event.node)}`)
   },
-  'lost label': swarm => swarm.hasNode('node2') && swarm.changeNode('node2', { Labels: {} }),
+  'lost label': removeLabel,
   loop: (swarm, event) => {
     deploy('crash:1')(swarm, event)
     swarm.pass(3 * event.crashMs)
@@ -168,8 +181,77 @@ const TROUBLE = {
   crash,
 }
 
+/** Runs the first command that `status` advises for a finding of this kind about the service. */
+function followFix(swarm, { service }, kind, pattern = /./) {
+  const isOwn = ({ name }) => name.split('.')[0] === service
+  const advice = reportAdvice(readCluster(swarm)).find(one => one.kind === kind && one.subjects.some(isOwn))
+  const command = advice?.commands.find(one => changesSwarm(one) && pattern.test(one))
+  if (command) applyCommand(swarm, command)
+  swarm.pass(MINUTE_MS)
+}
+
+/** Trouble that returns, or comes on top of a fix. `services`: those for which it matters. */
+const SECOND_TRIES = {
+  'another deploy while one waits': {
+    services: ['proxy', 'proxy', 'api', 'pair'],
+    play: (swarm, event) => {
+      for (const version of event.durationMs > 3 * HOUR_MS ? [2] : [2, 3, 4]) {
+        deploy(`app:${version}`)(swarm, event)
+        swarm.pass(6_000)
+      }
+    },
+  },
+  'a repair that was too small': {
+    services: ['db', 'store', 'front'],
+    play: (swarm, event) => {
+      changeTemplate(swarm, event.service, () => ({ Resources: { Limits: { MemoryBytes: NEEDED_BYTES / 8 } } }))
+      swarm.pass(MINUTE_MS)
+      followFix(swarm, event, 'crash-loop', /--limit-memory/)
+    },
+  },
+  'a rollback that fails': {
+    services: ['db', 'store', 'front'],
+    play: (swarm, event) => {
+      for (const image of ['crash:1', 'app:2']) {
+        deploy(image)(swarm, event)
+        swarm.pass(event.durationMs / (image === 'app:2' ? 1 : 100) + MINUTE_MS)
+      }
+      rollBack(swarm, event)
+    },
+  },
+  'a node that fails again': {
+    services: ['db', 'queue', 'store'],
+    play: (swarm, event) => {
+      switchOff(swarm, event)
+      switchOn(swarm, event)
+      followFix(swarm, event, 'data-left')
+      switchOff(swarm, event)
+    },
+  },
+  'a label that is removed': {
+    services: ['store', 'store', 'cache'],
+    play: (swarm, event) => {
+      removeLabel(swarm)
+      swarm.pass(MINUTE_MS)
+      if (event.durationMs > HOUR_MS) return
+      followFix(swarm, event, 'pending')
+      removeLabel(swarm)
+    },
+  },
+  'a node that joins again': {
+    services: ['store', 'store', 'db', 'queue'],
+    play: (swarm, { node }) => swarm.rejoin(node),
+  },
+}
+
 /** The rule about data counts in minutes, hours and days. These durations lie between its limits. */
 const duration = fc.constantFrom(40_000, 5 * MINUTE_MS, 20 * MINUTE_MS, 3 * HOUR_MS, 14 * HOUR_MS, 30 * HOUR_MS)
+
+const secondTry = fc
+  .constantFrom(...Object.keys(SECOND_TRIES))
+  .chain(kind =>
+    fc.record({ kind: fc.constant(kind), name: fc.constantFrom(...SECOND_TRIES[kind].services), durationMs: duration }),
+  )
 
 /** `node`: `null` for the node of the service's first slot. */
 const eventOf = (kinds: object) => ({
@@ -190,6 +272,7 @@ export const story = fc.record({
   crashMs: fc.constantFrom(1, 3, 8, 25, 55, 70, 150, 400, 1_200, 3_600).map(seconds => seconds * 1_000),
   past: fc.array(fc.record({ ...eventOf(PAST), durationMs: duration, quietMs: duration }), { maxLength: 3 }),
   trouble: fc.array(fc.record(eventOf(TROUBLE)), { maxLength: 2 }),
+  retry: fc.option(secondTry, { freq: 2 }),
 })
 
 export function playStory({
@@ -202,11 +285,14 @@ export function playStory({
   crashMs,
   past,
   trouble,
+  retry,
 }) {
   const swarm = watchWorld(
     simulatedSwarm({ seed, managers, workers, strangers: 1, images: createImages(crashMs) }).simulator.world,
   )
-  const services = [...new Set([first, ...others, ...(first === 'store' ? ['cache'] : [])])]
+  const services = [
+    ...new Set([first, ...others, ...(first === 'store' ? ['cache'] : []), ...(retry ? [retry.name] : [])]),
+  ]
   const resolve = event => {
     const service = services[event.service % services.length]
     const task = swarm.tasks(service).find(({ Status }) => Status.State === 'running')
@@ -221,18 +307,27 @@ export function playStory({
     PAST[event.kind](swarm, resolve(event))
     swarm.pass(event.quietMs)
   }
-  for (const event of trouble) {
+  if (retry) {
+    SECOND_TRIES[retry.kind].play(swarm, resolve({ ...retry, service: services.indexOf(retry.name), node: null }))
+    swarm.pass(retry.durationMs < MINUTE_MS ? 15_000 : 2 * MINUTE_MS)
+  }
+  for (const event of retry ? trouble.slice(1) : trouble) {
     TROUBLE[event.kind](swarm, resolve(event))
     swarm.pass(2 * MINUTE_MS)
   }
   return swarm
 }
 
+/** Whether the tasks of a template end by themselves, or never start. */
+export const isBadVersion = ({ ContainerSpec, Resources }) =>
+  /^(?:crash|quit|typo)/.test(ContainerSpec.Image) || Number(Resources?.Limits?.MemoryBytes) < NEEDED_BYTES
+
 /**
  * Drives a world, and logs its tasks, also those that Swarm deletes. `log.tasks`, by ID: each task with the times `from`
  * and `to` of its run, which are `null` until they have come. `log.stops`, by service: the last stop of its stack.
+ * `log.rejoined`: the machines that have left and joined again.
  */
-export function watchWorld(world, log = { tasks: new Map(), stops: new Map() }) {
+export function watchWorld(world, log = { tasks: new Map(), stops: new Map(), rejoined: new Set() }) {
   const hostnameOf = id => world.swarms.s0.nodes[id]?.description.hostname
   const endRun = task => {
     if (task.from !== null) task.to ??= world.now
@@ -243,11 +338,20 @@ export function watchWorld(world, log = { tasks: new Map(), stops: new Map() }) 
     const task = log.tasks.get(id) ?? { service: serviceName, slot, volume, createdAt: world.now, from: null, to: null }
     log.tasks.set(id, task)
     task.node ??= hostnameOf(nodeId)
-    task.isBadVersion = /^(?:crash|quit)/.test(spec.ContainerSpec.Image)
+    task.isBadVersion = isBadVersion(spec)
     task.isListed = after !== null
     if (after?.status.state === 'running') task.from ??= world.now
     else endRun(task)
   }
+  const loseTasks = machine => {
+    for (const task of log.tasks.values()) {
+      if (task.node !== machine) continue
+      task.hasLostNode = true
+      endRun(task)
+    }
+  }
+  // A machine that has joined again has two entries.
+  const idOf = name => Object.keys(world.swarms.s0.nodes).findLast(id => hostnameOf(id) === name) ?? name
   const swarm = driveSwarm(
     createSimulator(world, (_, changes) => {
       for (const change of changes) if (change.kind === 'task') logTask(change)
@@ -259,13 +363,27 @@ export function watchWorld(world, log = { tasks: new Map(), stops: new Map() }) 
     hostnameOf,
     hasNode: name => Object.keys(world.swarms.s0.nodes).some(id => hostnameOf(id) === name),
     copy: () => watchWorld(structuredClone(world), structuredClone(log)),
+    idOf,
+    changeNode: (name, change) => swarm.changeNode(idOf(name), change),
     switchOff: machine => {
       swarm.simulator.inject({ kind: 'machine', machine, action: 'poweroff' })
-      for (const task of log.tasks.values()) {
-        if (task.node !== machine) continue
-        task.hasLostNode = true
-        endRun(task)
-      }
+      loseTasks(machine)
+    },
+    /** A worker leaves the swarm and joins again. It keeps its volumes, and loses its ID and its labels. */
+    rejoin: machine => {
+      if (swarm.call('GET', `/nodes/${idOf(machine)}`).value.Spec.Role !== 'worker') return
+      swarm.begin('POST', '/swarm/leave', undefined, machine)
+      loseTasks(machine)
+      swarm.pass(MINUTE_MS / 4)
+      log.rejoined.add(machine)
+      const JoinToken = swarm.call('GET', '/swarm').value.JoinTokens.Worker
+      swarm.begin(
+        'POST',
+        '/swarm/join',
+        { ListenAddr: '0.0.0.0:2377', RemoteAddrs: ['10.0.1.1:2377'], JoinToken },
+        machine,
+      )
+      swarm.pass(MINUTE_MS)
     },
     stopStack: name => {
       carryOut(swarm, createStackStop(name, readCluster(swarm)))

@@ -57,6 +57,7 @@ const left = {
   updatedAgoMs: FIVE_MINUTES_MS,
 }
 const down = { state: 'down' } as const
+const ACCEPT_RISK = "If this data doesn't matter, label the service swarmtop.accept-risk=true"
 const LIMIT_TO_NODE5 = 'docker service update --constraint-add node.hostname==node5 db'
 
 describe('a service that runs on another node than its data', () => {
@@ -67,6 +68,7 @@ describe('a service that runs on another node than its data', () => {
     assert.deepEqual(advice.helps, [
       'Start node5',
       `Then limit db to node5; it leaves what it has written on node4: ${LIMIT_TO_NODE5}. Warning: db is down for a moment: its only running task stops first`,
+      ACCEPT_RISK,
     ])
     assert.deepEqual(advice.commands, [])
   })
@@ -77,6 +79,7 @@ describe('a service that runs on another node than its data', () => {
     assert.deepEqual(drained?.helps, [
       'Activate node5 if its work is finished',
       `Then limit db to node5; it leaves what it has written on node4: ${LIMIT_TO_NODE5}. Warning: db is down for a moment: its only running task stops first`,
+      ACCEPT_RISK,
     ])
     assert.deepEqual(drained.commands, ['docker node update --availability active node5'])
   })
@@ -333,6 +336,7 @@ describe('the rule for where the data is', () => {
     assert.deepEqual(problem.helps, [
       'On node5 and node4, compare the size of dbdata',
       'Then limit db to the node with the right data, once that node can run it',
+      ACCEPT_RISK,
     ])
     assert.deepEqual(problem.commands, ["docker volume inspect -f '{{.Mountpoint}}' dbdata | xargs sudo du -sh"])
     const tip = findDataAdvice({ tasks: history(DELETED, ['node5', MINUTE_MS], ['node4', MINUTE_MS]) })

@@ -16,7 +16,7 @@ import {
   parseUpdateArguments,
   type UpdateArguments,
 } from '../../../operations/service-edit/update-arguments.ts'
-import { applyFlags, findFlags } from '../../../operations/service-edit/update-flags.ts'
+import { addForce, applyFlags, findFlags } from '../../../operations/service-edit/update-flags.ts'
 import { acceptValue } from '../../../operations/values/typed-value.ts'
 import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
@@ -101,7 +101,7 @@ function maskUpdateArguments(text: string): string {
 export function updateWithOptions(state: State, service: Service, options: string): Step {
   const parsed = parseUpdateArguments(options)
   if (!parsed.ok) return warn(state, parsed.error)
-  const { flags, image: typedImage, asksRegistry, cliArgument } = parsed.value
+  const { flags, image: typedImage, asksRegistry, isForced, cliArgument } = parsed.value
   const target = { serviceId: service.id, name: service.name }
   if (cliArgument !== null) return updateWithCli(state, service, options, parsed.value)
   const image = typedImage === '' ? acceptValue({ image: '' }) : parseNewImage(typedImage, service.image)
@@ -110,7 +110,7 @@ export function updateWithOptions(state: State, service: Service, options: strin
   if ('error' in applied) return warn(state, `${applied.flag} ${applied.error}`)
   const withImage = asksRegistry ? image.value : { image: image.value.image }
   return proposeEdit(state, {
-    operation: createEditOperation(target, specOf(service), applied, withImage),
+    operation: createEditOperation(target, specOf(service), isForced ? addForce(applied) : applied, withImage),
     draft: null,
   })
 }

@@ -3,9 +3,9 @@ import type { OnService } from '../../../operations/changes/service-operation.ts
 import type { Operation } from '../../../operations/operation.ts'
 import { targetKindOf, type ValueOperationKind } from '../../../operations/values/value-request.ts'
 import { isServiceFailing } from '../../../swarm/cluster/update-condition.ts'
-import { isRollbackAdvisable } from '../../../swarm/cluster/versions.ts'
+import { hasRollbackFix } from '../../screens/doctor/diagnosis.ts'
+import { problemsOf } from '../../screens/problems/problems.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
-import { findWaysToFinish } from '../../screens/service/finish-update.ts'
 import { findAdvisedNodeIds, findShownNodeId } from '../../screens/shown-service.ts'
 import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { Action, CommandObjectKind, PromptCommand } from '../../state/action.ts'
@@ -98,7 +98,7 @@ export const NODE_EDIT_KEYS: readonly Action[] = [
     description: 'remove from the swarm',
     effect: 'removes a node',
     barLabel: 'remove',
-    isUrgent: isOnDownNode,
+    isUrgent: isOnDownWorker,
   }),
 ]
 
@@ -139,7 +139,7 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     description: 'roll back to the previous version',
     barLabel: 'roll back',
     effect: 'rolls back a service',
-    isUrgent: hasStoppedUpdate,
+    isUrgent: isRollbackAdvised,
     isMisleading: failsWithoutWayBack,
     command: {
       name: 'rollback',
@@ -276,19 +276,17 @@ function explainTaskRemoval(state: State): string | null {
   return `Swarm can't remove one task. :restart-task replaces it${force}.`
 }
 
-function hasStoppedUpdate(state: State): boolean {
-  const cluster = state.swarm.reading?.cluster
-  const entry = cluster?.serviceById.get(targetServices(state)[0] ?? '')
-  return cluster !== undefined && entry !== undefined && findWaysToFinish(entry, cluster).includes('roll-back')
+function isRollbackAdvised(state: State): boolean {
+  const [id] = targetServices(state)
+  return id !== undefined && hasRollbackFix(id, state)
 }
 
 function failsWithoutWayBack(state: State): boolean {
   const cluster = state.swarm.reading?.cluster
   const entry = cluster?.serviceById.get(targetServices(state)[0] ?? '')
   if (cluster === undefined || entry === undefined) return false
-  return (
-    (entry.isBelowTarget || isServiceFailing(entry, cluster)) && !isRollbackAdvisable(entry, cluster.snapshot.takenAt)
-  )
+  const hasTrouble = entry.isBelowTarget || isServiceFailing(entry, cluster) || problemsOf(state).has(entry.service.id)
+  return hasTrouble && !isRollbackAdvised(state)
 }
 
 /** An operation that asks for a value first. It is possible if its prompt would open. */
@@ -343,9 +341,11 @@ function isOnInactiveNodes(state: State): boolean {
   return nodes.length > 0 && nodes.every(({ availability }) => availability !== 'active')
 }
 
-function isOnDownNode(state: State): boolean {
+/** A manager is demoted first. */
+function isOnDownWorker(state: State): boolean {
   const [id = ''] = targetNodes(state)
-  return state.swarm.reading?.cluster.nodeById.get(id)?.node.state === 'down'
+  const node = state.swarm.reading?.cluster.nodeById.get(id)?.node
+  return node?.state === 'down' && node.manager === null
 }
 
 /** Removing a Ready node needs `--force`; the question says so. */

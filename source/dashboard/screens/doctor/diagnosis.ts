@@ -6,14 +6,19 @@
  */
 
 import { createReuser, memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import { diagnoseWithMaintenance } from '../../../operations/remedies/judge-cluster.ts'
+import type { Remedy } from '../../../operations/remedies/remedy.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { DiagnosisContext, Finding } from '../../../swarm/doctor/finding.ts'
+import { findServiceId, type Subject } from '../../../swarm/doctor/subject.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
 import { addressUseOf, knownNetworksOf } from '../../state/address-use.ts'
 import { type ObservedContext, observedContextOf } from '../../state/diagnosis-context.ts'
 import { lacksTasks, liveStateOf } from '../../state/live-state.ts'
 import { findAllHealth } from '../../state/node-reports.ts'
+import { listObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 
 /** The doctor's findings in the last reading. Empty before the first one. The same list while nothing changes. */
@@ -33,6 +38,27 @@ export const diagnosisOf = memoize((state: State): readonly Finding[] => {
 })
 
 const NO_FINDINGS: readonly Finding[] = []
+
+/** The fixes for a subject of a finding. They also rest on the tasks that Swarm has deleted since the dashboard saw them. */
+export function findShownRemedies(finding: Finding, subject: Subject, state: State): readonly Remedy[] {
+  const cluster = state.swarm.reading?.cluster
+  return cluster === undefined
+    ? []
+    : findRemediesCached(subject, finding, cluster, listObservedTasks(state, findServiceId(subject)))
+}
+
+const findRemediesCached = memoizeLast((subject: Subject, finding: Finding, cluster: Cluster, seen: readonly Task[]) =>
+  findRemedies(finding, subject, cluster, seen),
+)
+
+/** Whether a fix for a problem of the service is its rollback. Otherwise, neither the key bar nor a page suggests that key. */
+export const hasRollbackFix = (serviceId: string, state: State): boolean =>
+  diagnosisOf(state).some(
+    finding =>
+      finding.severity !== 'advice' &&
+      findServiceId(finding.subjects[0]) === serviceId &&
+      findShownRemedies(finding, finding.subjects[0], state).some(({ keyAction }) => keyAction === 'roll-back'),
+  )
 
 const diagnoseCached = memoizeLast(
   (

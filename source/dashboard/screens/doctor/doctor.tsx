@@ -1,9 +1,8 @@
 import type { ReactNode } from 'react'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { MAX_SHOWN_NAMES } from '../../../basics/name-lists.ts'
-import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import type { Remedy } from '../../../operations/remedies/remedy.ts'
-import type { Cluster, Slot } from '../../../swarm/cluster/cluster.ts'
+import type { Slot } from '../../../swarm/cluster/cluster.ts'
 import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding, explainSubject } from '../../../swarm/doctor/explain-finding.ts'
@@ -31,7 +30,7 @@ import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { useClickableRows, useTable } from '../panels/use-list.ts'
 import { formatDownServices } from '../problems/down-services.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
-import { diagnosisOf } from './diagnosis.ts'
+import { diagnosisOf, findShownRemedies } from './diagnosis.ts'
 
 /** A finding, or one of its subjects. */
 export type DoctorRow = {
@@ -120,9 +119,11 @@ export function selectFindingOf(state: State, { kind, findings: [own] }: BrokenO
 }
 
 /** The row of several slots has the remedies of the first. */
-export function findRowRemedies({ finding, subject, isPart }: DoctorRow, cluster: Cluster): readonly Remedy[] {
-  return subject === null ? [] : findRemedies(finding, isPart ? subject : finding.subjects[0], cluster)
+export function findRowRemedies({ finding, subject, isPart }: DoctorRow, state: State): readonly Remedy[] {
+  return subject === null ? NO_REMEDIES : findShownRemedies(finding, isPart ? subject : finding.subjects[0], state)
 }
+
+const NO_REMEDIES: readonly Remedy[] = []
 
 /** Simulated nodes need no login. */
 const mayReadAllNodes = (state: State): boolean => currentView(state).mayLogIn === true || isSimulated(state)
@@ -250,8 +251,8 @@ export const listSubjectNames = ({ finding, subject }: DoctorRow): readonly stri
 
 /** The key of the first remedy. A later remedy is no substitute: a node that is down should be started, not removed. */
 function drawKey(row: DoctorRow, { state }: Pick<CellContext, 'state'>): Span {
-  if (row.line?.index || state.swarm.reading === null) return span('')
-  const [first, ...others] = findRowRemedies(row, state.swarm.reading.cluster)
+  if (row.line?.index) return span('')
+  const [first, ...others] = findRowRemedies(row, state)
   const action = first?.keyAction || (others.some(({ keyAction }) => keyAction === 'why') ? 'why' : '')
   const hint = keyHint(state, action, key => `${key} ${action.replaceAll('-', ' ')}`)
   return span(hint, KEY)

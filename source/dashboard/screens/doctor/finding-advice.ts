@@ -37,7 +37,8 @@ function askSelectedRow<T>(state: State, ask?: (row: DoctorRow, state: State) =>
 
 function listFacts(state: State): readonly Fact[] {
   const [row, { reading }] = [findSelectedRow(state, DOCTOR), state.swarm]
-  return row === null || reading === null ? CHECKED : explainRow(row, reading.cluster, state.settings.bindings)
+  if (row === null || reading === null) return CHECKED
+  return explainRow(row, findRowRemedies(row, state), reading.cluster, state.settings.bindings)
 }
 
 const CHECKED = factList(
@@ -45,26 +46,28 @@ const CHECKED = factList(
   CHECKED_TOPICS.map(name => ({ name, parts: [span(name, QUIET)], hasBullet: true })),
 )
 
-const explainRow = memoizeLast((row: DoctorRow, cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] => {
-  const { finding, subject, isPart } = row
-  const { text, why } = explainFinding(finding, cluster.snapshot.takenAt)
-  const title = (isPart ? `${subject?.name}: ${text}` : text).replace(LAST_LINE_ENDS, '')
-  const heading = troubleHeading('finding', SEVERITY_LOOKS[finding.severity], title)
-  if (finding.kind === 'network-fault') {
-    const repeat = { label: 'then', text: `check the ${finding.part} again, in the tab Network` }
-    return [heading, ...troubleFacts('fault', [...listFaultLines(finding.fault), repeat])]
-  }
-  const remedies = listRemedies(row, cluster, keys)
-  const names = listSubjectNames(row)
-  const affected = { label: 'affects', text: names.length > MAX_SHOWN_NAMES ? listNames(names, MAX_AFFECTED) : '' }
-  return [
-    heading,
-    ...troubleFacts('finding', [{ label: 'why', text: why }]),
-    ...remedyFacts(remedies.filter(isDiagnostic), 'confirm'),
-    ...remedyFacts(remedies.filter(remedy => !isDiagnostic(remedy))),
-    ...troubleFacts('subjects', [affected]),
-  ]
-})
+const explainRow = memoizeLast(
+  (row: DoctorRow, own: readonly Remedy[], cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] => {
+    const { finding, subject, isPart } = row
+    const { text, why } = explainFinding(finding, cluster.snapshot.takenAt)
+    const title = (isPart ? `${subject?.name}: ${text}` : text).replace(LAST_LINE_ENDS, '')
+    const heading = troubleHeading('finding', SEVERITY_LOOKS[finding.severity], title)
+    if (finding.kind === 'network-fault') {
+      const repeat = { label: 'then', text: `check the ${finding.part} again, in the tab Network` }
+      return [heading, ...troubleFacts('fault', [...listFaultLines(finding.fault), repeat])]
+    }
+    const remedies = listRemedies(row, own, cluster, keys)
+    const names = listSubjectNames(row)
+    const affected = { label: 'affects', text: names.length > MAX_SHOWN_NAMES ? listNames(names, MAX_AFFECTED) : '' }
+    return [
+      heading,
+      ...troubleFacts('finding', [{ label: 'why', text: why }]),
+      ...remedyFacts(remedies.filter(isDiagnostic), 'confirm'),
+      ...remedyFacts(remedies.filter(remedy => !isDiagnostic(remedy))),
+      ...troubleFacts('subjects', [affected]),
+    ]
+  },
+)
 
 /** Enter lists all of them. */
 const MAX_AFFECTED = 40
@@ -72,14 +75,19 @@ const MAX_AFFECTED = 40
 /** Errors often end with a line break, which would be shown as `␊`. */
 const LAST_LINE_ENDS = /[\n\r\u2028](?= |$)/g
 
-/** Each with its key. Several subjects get only the instructions: a command would name only the first. */
-function listRemedies(row: DoctorRow, cluster: Cluster, keys: readonly KeyBinding[]): readonly Remedy[] {
+/** Each with its key. `own`: the remedies of a row with one subject. Several subjects get only the instructions: a command would name only the first. */
+function listRemedies(
+  row: DoctorRow,
+  own: readonly Remedy[],
+  cluster: Cluster,
+  keys: readonly KeyBinding[],
+): readonly Remedy[] {
   const { finding, subject } = row
   if (subject === null)
     return mergeRemedies(finding.subjects, one => findRemedies(finding, one, cluster)).map(
       ({ effect, instruction, risks }) => ({ ...manualRemedy(effect, instruction), risks }),
     )
-  return findRowRemedies(row, cluster).map(remedy => {
+  return own.map(remedy => {
     const key = findKeyName(keys, remedy.keyAction ?? '')
     return key === '' ? remedy : { ...remedy, instruction: `${remedy.instruction} (${key})` }
   })

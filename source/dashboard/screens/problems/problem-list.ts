@@ -4,7 +4,7 @@ import type { ConnectionStatus } from '../../../recording/entry.ts'
 import { formatLocked, UNLOCK_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import type { ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { evaluatePlacement } from '../../../swarm/cluster/placement.ts'
-import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
+import { type BrokenObject, isLackOfNode } from '../../../swarm/doctor/broken-objects.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { machineOfSocket } from '../../state/journal-text.ts'
@@ -85,7 +85,7 @@ function listNeededNodeIds(
   nodes: readonly ClusterNode[],
 ): readonly string[] {
   const ids = slots.flatMap(({ tasks }) => tasks.flatMap(({ state, nodeId }) => (isTerminal(state) ? [] : nodeId)))
-  if (entry === undefined || !findings.some(({ kind }) => kind === 'pending' || kind === 'no-node')) return ids
+  if (entry === undefined || !findings.some(isLackOfNode)) return ids
   const { availableNodes, unavailableNodes } = evaluatePlacement(entry.service, nodes)
   return availableNodes.length > 0 ? ids : [...ids, ...unavailableNodes.map(({ node }) => node.id)]
 }

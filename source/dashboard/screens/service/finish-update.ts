@@ -2,7 +2,6 @@ import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { listFixes, remediesForStuckTask } from '../../../operations/remedies/remedies-for-failure.ts'
 import { listWaysAroundOldTask, replaceReferenceRemedy } from '../../../operations/remedies/remedies-for-service.ts'
 import { manualRemedy, operationRemedy, type Proposal } from '../../../operations/remedies/remedy.ts'
-import { explainUnsupportedRollback } from '../../../operations/roll-back.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { findTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import {
@@ -15,9 +14,8 @@ import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { judgePausedUpdate } from '../../../swarm/cluster/update-condition.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate, isShortAfterUpdate } from '../../../swarm/cluster/updates.ts'
-import { isRollbackAdvisable } from '../../../swarm/cluster/versions.ts'
 import { isPausedState, isUnfinishedUpdateState } from '../../../swarm/rules/update-states.ts'
-import { formatNodeName } from '../../../swarm/snapshot/task.ts'
+import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Fact, factList } from '../../components/facts/fact.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
@@ -28,20 +26,16 @@ export type WayToFinish = 'roll-back' | 'resume-update' | 'force-update'
 
 /**
  * Safest first. Empty if Swarm finishes the update by itself, and if the swarm would refuse every operation because an
- * object was removed.
+ * object was removed. The gate for advice decides whether the rollback is shown.
  */
 export function findWaysToFinish(entry: ClusterService, cluster: Cluster): readonly WayToFinish[] {
   if (findRemovedReference(entry) !== null || canBeMissingNetwork(entry)) return []
-  const canRollBack =
-    isRollbackAdvisable(entry, cluster.snapshot.takenAt) && explainUnsupportedRollback(cluster) === null
-  const rollBack = canRollBack ? (['roll-back'] as const) : []
   const paused = judgePausedUpdate(entry, cluster.snapshot.takenAt)
-  if (paused === 'failing') return [...rollBack, 'resume-update']
-  if (paused !== null) return ['resume-update', ...(paused === 'done' ? [] : rollBack)]
-  if (isShortAfterUpdate(entry)) return rollBack
+  if (paused === 'failing') return ['roll-back', 'resume-update']
+  if (paused !== null) return paused === 'done' ? ['resume-update'] : ['resume-update', 'roll-back']
   const stalled = findStalledUpdate(entry, cluster)
-  if (stalled === null) return findBlockedSlots(entry).length > 0 ? rollBack : []
-  return stalled.isUnplaced ? rollBack : ['force-update', ...rollBack]
+  if (stalled !== null) return stalled.isUnplaced ? ['roll-back'] : ['force-update', 'roll-back']
+  return isShortAfterUpdate(entry) || findBlockedSlots(entry).length > 0 ? ['roll-back'] : []
 }
 
 /** `u roll back, U resume`, without the operations that have no key. */
@@ -57,10 +51,15 @@ const OPERATION_NAMES: Readonly<Record<WayToFinish, string>> = {
   'force-update': 'force update',
 }
 
-/** How to finish an update that Swarm does not finish: the key and the command for each way. */
-export function finishFacts(entry: ClusterService, cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] {
+/** How to finish an update that Swarm does not finish: the key and the command for each way. `seen`: with deleted tasks. */
+export function finishFacts(
+  entry: ClusterService,
+  cluster: Cluster,
+  keys: readonly KeyBinding[],
+  seen: readonly Task[],
+): readonly Fact[] {
   const fixes = listUpdateFixes(entry, cluster)
-  const remedies = guardRemedies(listFinishSteps(entry, cluster, keys, fixes), cluster, { service: entry })
+  const remedies = guardRemedies(listFinishSteps(entry, cluster, keys, fixes), cluster, { service: entry, seen })
   // The service's page does not wrap, so a long instruction would push its command out of sight.
   return factList(
     'fix',
@@ -116,7 +115,7 @@ export function listFinishSteps(
     fixes.length > 0 || ways.includes('force-update')
       ? fixes
       : [manualRemedy('other', 'Fix the cause, then update again')]
-  return paused === 'failing' && ways[0] === 'roll-back'
+  return paused === 'failing'
     ? [propose('roll-back', 'Roll back first'), ...cure, ...alternatives(ways.slice(1))]
     : [...cure, ...alternatives(ways)]
 }

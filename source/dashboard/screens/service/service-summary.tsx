@@ -33,6 +33,7 @@ import { listChangeBindings } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
+import { hasRollbackFix } from '../doctor/diagnosis.ts'
 import { drawTriedPorts } from '../network-check/check-results.ts'
 import { WIDE_COLUMNS } from '../panels/layout.ts'
 import type { SummaryPane } from '../panels/panel.ts'
@@ -106,7 +107,10 @@ function updateRow(entry: ClusterService, cluster: Cluster, state: State): Row {
   if (update === null || described === null)
     return [span(hasPreviousSpec ? 'No update running' : 'Never updated', QUIET)]
   const { text, counts, problem } = described
-  const keys = formatWaysToFinish(findWaysToFinish(entry, cluster), listChangeBindings(state))
+  const ways = findWaysToFinish(entry, cluster).filter(
+    way => way !== 'roll-back' || hasRollbackFix(entry.service.id, state),
+  )
+  const keys = formatWaysToFinish(ways, listChangeBindings(state))
   const reason = explainUpdate(entry, cluster, problem, state)
   const isFailing = problem === 'failing'
   const change = update.state === 'completed' ? 'update' : 'rollback'

@@ -253,7 +253,7 @@ export function updateFacts(context: SlotContext): readonly Fact[] {
 export function previousVersionFacts({ service: entry, slot, cluster, now }: SlotContext): readonly Fact[] {
   const { service } = entry
   const isFailing = hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: PROOF.screen, entry, cluster })
-  if (!isFailing || !hasVersionToReturnTo(service) || isRollbackAdvisable(entry, cluster.snapshot.takenAt)) return []
+  if (!isFailing || !hasVersionToReturnTo(service) || isRollbackAdvisable(entry, cluster)) return []
   const { image } = readPreviousVersion(service)
   const previous = `the previous image is ${image === service.image ? 'the same' : formatImage(image)}`
   return [fact('version', span(`updated ${formatAge(findLastUpdateTime(service), now)}; ${previous}`, QUIET))]

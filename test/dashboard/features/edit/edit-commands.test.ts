@@ -16,6 +16,15 @@ describe(':update', () => {
     })
   }
 
+  test('--force beside a setting needs no docker CLI, and replaces the tasks', async () => {
+    const { run, press, spec, app } = startEditSession()
+    await run('update api --update-order start-first --force')
+    const { commands } = app.state.swarm.operations.question.question
+    assert.deepEqual(commands, ['docker service update --update-order start-first --force api'])
+    await press('y')
+    assert.deepEqual([spec().UpdateConfig.Order, spec().TaskTemplate.ForceUpdate], ['start-first', 1])
+  })
+
   for (const flags of [
     '--force',
     '--env-add HOME',
@@ -38,7 +47,7 @@ describe(':update', () => {
     ['api --replicas 2 --limit-cpu 0 --update-order stop-first', 'api already has these settings'],
     ['api --env-add A=two words', 'Each value needs its flag'],
     ['api --env-add DB=•••', '--env-add needs NAME=VALUE with the whole value'],
-    ['api --force --env-add DB=•••', 'Replace ••• with the whole value'],
+    ['api -u me --env-add DB=•••', 'Replace ••• with the whole value'],
     ['api --force --limit-memory 5M', 'Memory limit needs at least 6M'],
     ['api --secret-add other', 'There is no secret "other"'],
     ['api --force; reboot', '; needs a shell'],

@@ -232,8 +232,8 @@ describe('the problems', () => {
     assert.deepEqual(readSelected(app), [undefined, 'm1', 'web'])
     assert.deepEqual(readSelected(focusProblems(app)), ['m3', 'm3', 'web'])
     assert.deepEqual(readSelected(app.press('down')), ['web', 'm3', 'web'])
-    assert.deepEqual(readSelected(app.press('down')), ['agent', 'm3', 'agent'])
-    assert.deepEqual(readSelected(app.press('tab')), [undefined, 'm3', 'agent'])
+    assert.deepEqual(readSelected(app.press('down')), ['api', 'm3', 'api'])
+    assert.deepEqual(readSelected(app.press('tab')), [undefined, 'm3', 'api'])
   })
 
   test('do not change the selected node or service when they end', () => {

@@ -26,7 +26,7 @@ test('real-stacks: a dead node stands above the services that it broke', async t
   await program.pass(25 * SECOND_MS)
   for (const size of SIZES) {
     const names = readRows(draw(program.state(), size), 'Problems').map(row => row.split(' ')[1])
-    assert.deepEqual(names, ['prod-app-fsn1-01', 'invoiceninja_app', 'shop_elasticsearch'])
+    assert.deepEqual(names, ['prod-app-fsn1-01', 'shop_elasticsearch', 'invoiceninja_app'])
   }
 })
 

@@ -272,7 +272,7 @@ test('a paused update names the slot whose task failed', () => {
     /^update: paused: api\.1 failed on .*; no old task runs any more$/,
   )
   assert.deepEqual(lines.slice(lines.indexOf(': Or resume')).slice(1, 3), [
-    ': ✗ Resumes the paused update of api: failing tasks may replace those that run',
+    ': ▲ Resumes the paused update of api',
     ': docker service update api',
   ])
 })

@@ -1,0 +1,115 @@
+import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findNodeLocalMounts, hasRun, listStaysOfSlot } from '../../swarm/cluster/local-data.ts'
+import { findBindings } from '../../swarm/cluster/node-bindings.ts'
+import { canTakeTasks, evaluatePlacement, nodeMeetsConstraints } from '../../swarm/cluster/placement.ts'
+import { hasServiceRun } from '../../swarm/cluster/replacement.ts'
+import { findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
+import { isEvictedByNode } from '../../swarm/life/outcome.ts'
+import { type Constraint, hasKnownKey, parseConstraints } from '../../swarm/rules/constraints.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
+import { mayHaveData } from './other-services.ts'
+import { manualRemedy, newNodeRemedy, operationRemedy, type Proposal, updateRemedy } from './remedy.ts'
+
+/**
+ * For pending tasks if no node meets all constraints. The advice is about one of them, if possible one that no node meets
+ * at all, and otherwise about `missed`.
+ */
+export function remediesForConstraint(
+  missed: string,
+  entry: ClusterService,
+  tasks: readonly Task[],
+  cluster: Cluster,
+): readonly Proposal[] {
+  const { service } = entry
+  const text = evaluatePlacement(service, cluster.nodes).constraints.find(({ met }) => met.length === 0)?.text ?? missed
+  const parsed = parseConstraints([text])
+  const [constraint] = parsed.ok ? parsed.constraints : []
+  const removal = constraintRemedy('Remove the constraint, if it is wrong', ['--constraint-rm', text], service, cluster)
+  if (constraint === undefined) return [removal]
+  const unmet: UnmetConstraint = { ...constraint, text, entry, tasks, cluster }
+  if (!hasKnownKey(constraint)) return [correctKey(unmet), removal]
+  const namesNode = constraint.operator === '==' && /^node\.(?:id|hostname)$/i.test(constraint.key)
+  if (namesNode && cluster.nodes.some(({ node }) => nodeMeetsConstraints(node, [constraint])))
+    return [manualRemedy('run-elsewhere', `Remove ${text}, or the constraints that exclude that node`)]
+  // A constraint that names a removed node no longer keeps the service with its data.
+  const keepsWithData = mayHaveData(entry) && !namesNode
+  const keepsOnManager = constraint.key.toLowerCase() === 'node.role' && findBindings(entry, cluster).needsManager
+  return [proposeMatchingNode(unmet), ...(keepsWithData || keepsOnManager ? [] : [removal])]
+}
+
+/** If only constraints change, Swarm keeps the tasks that meet the new ones. */
+export const constraintRemedy = (
+  instruction: string,
+  flags: readonly string[],
+  service: Service,
+  cluster: Cluster,
+): Proposal => updateRemedy('run-elsewhere', instruction, service, { flags, tasks: 'kept' }, cluster)
+
+/** `text`: as the spec has it. `tasks`: those that wait. */
+type UnmetConstraint = Constraint & {
+  readonly text: string
+  readonly entry: ClusterService
+  readonly tasks: readonly Task[]
+  readonly cluster: Cluster
+}
+
+/** Has a command if a node has a label with the name of the key. */
+function correctKey({ key, operator, value, text, entry, cluster }: UnmetConstraint): Proposal {
+  const words = `Swarm doesn't know the key ${key}`
+  if (!cluster.nodes.some(({ node }) => Object.hasOwn(node.labels, key)))
+    return manualRemedy('run-elsewhere', `${words}: use one such as node.role, node.hostname or node.labels.NAME`)
+  const flags = ['--constraint-rm', text, '--constraint-add', `node.labels.${key}${operator}${value}`]
+  return constraintRemedy(`${words}: write node.labels.${key}`, flags, entry.service, cluster)
+}
+
+function proposeMatchingNode(unmet: UnmetConstraint): Proposal {
+  const { key, operator, value, text } = unmet
+  const advise = (words: string): Proposal => newNodeRemedy(words, [text])
+  if (operator === '==') {
+    const label = /^node\.labels\.(.+)$/i.exec(key)?.[1]
+    if (label !== undefined) return restoreLabel(label, unmet) ?? advise(adviseLabel(`${label}=${value}`, unmet))
+    if (key.toLowerCase() === 'node.id')
+      return advise('Replace the ID in its constraint: a new node never gets an old ID')
+    if (key.toLowerCase() === 'node.hostname')
+      return advise(`No node is named ${value}: let that machine join the swarm, or correct the name`)
+  }
+  return advise(`Add a node that meets ${text}`)
+}
+
+/**
+ * Names the nodes that the waiting slots have had to leave; `null` if the history shows none. With local data, only the known
+ * home gets a command.
+ */
+function restoreLabel(label: string, { value, text, entry, tasks, cluster }: UnmetConstraint): Proposal | null {
+  const slots = entry.slots.filter(({ liveTask }) => liveTask !== null && tasks.includes(liveTask))
+  const evicted = slots.flatMap(slot => slot.tasks.find(hasRun) ?? []).filter(isEvictedByNode)
+  const nodes = [...new Set(evicted.flatMap(({ nodeId }) => cluster.nodeById.get(nodeId) ?? []))]
+  const [first, second] = nodes
+  if (first === undefined) return null
+  const words = `Give ${formatList(nodes.map(({ name }) => name))} the label ${label}=${value} again`
+  const isHome = slots.every(slot => findHomeToKeep(listStaysOfSlot(slot, entry, cluster)) === first.node.id)
+  const isCertain = second === undefined && (isHome || findNodeLocalMounts(entry.service).length === 0)
+  if (!isCertain) return newNodeRemedy(words, [text])
+  const operation = {
+    kind: 'label-node',
+    nodeId: first.node.id,
+    name: first.name,
+    set: { [label]: value },
+    unset: [],
+  } as const
+  // The key acts on the selected node, and here a slot is selected.
+  return { ...operationRemedy('bring-back', words, operation, cluster), keyAction: null }
+}
+
+/** Suggests the nodes that have joined since the task waits: `docker node rm` deletes labels and tasks, so no other hint is left. */
+function adviseLabel(label: string, { entry, tasks, cluster }: UnmetConstraint): string {
+  // Swarm needs a while to notice that a node has left.
+  const leftAt = Math.max(entry.service.createdAt, (tasks[0]?.createdAt ?? 0) - MINUTE_MS)
+  const joined = cluster.nodes.flatMap(({ node, name }) => (node.createdAt > leftAt && canTakeTasks(node) ? name : []))
+  return joined.length === 0 || !hasServiceRun(entry)
+    ? `Give a node the label ${label}`
+    : `If its old node has joined again as ${formatAlternatives(joined)}, give that node the label ${label}`
+}
