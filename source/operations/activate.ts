@@ -18,6 +18,7 @@ export const activate: OperationDefinition<Activate> = {
   ...defineAvailabilityChange('active', ({ name }) => converged({ kind: 'gets-tasks', node: name })),
   title: ({ name }) => `Activate ${name}?`,
   consequences: (_, node, cluster) => explainActivation(node, cluster),
+  predictNode: (_, node) => activated(node),
   data: (_, node, context) => findDataEffectOfNodeChange(activated(node.node), node, context),
   mayStopTasks: (_, node, cluster) => hasExpelled(activated(node.node), node, cluster),
 }

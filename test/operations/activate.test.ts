@@ -45,7 +45,10 @@ test('the question warns of tasks whose constraints the node no longer meets', (
     services: [apiService({ name: 'api', replicas: 1, constraints: ['node.labels.zone==a'] })],
     tasks: [apiTask({ service: 'api', slot: 1, node: 'w1' })],
   })
-  assert.equal(question[1], '! Stops tasks of api on w1: it no longer meets their constraints')
+  assert.deepEqual(question.slice(1, 3), [
+    '!! api stays down: only this node can run it',
+    '! Stops tasks of api on w1: it no longer meets their constraints',
+  ])
   assert.equal(question.at(-1), 'Enter: no')
 })
 

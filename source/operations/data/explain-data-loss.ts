@@ -46,7 +46,7 @@ export function explainEmptyStart(
   const explain = (max: number): string =>
     data.placeIds === null
       ? explainUnknownPlace(data, max)
-      : `${start(max)} ${hasRunThere ? 'with old data' : 'empty'} on ${where}: the data of ${data.name} is on ${formatPlaces(data, max)}`
+      : `${start(max)} ${hasRunThere ? 'without its data' : 'empty'} on ${where}: the data of ${data.name} is on ${formatPlaces(data, max)}`
   return { ...danger('data-left', data, explain), ...(data.isDown ? offerTieBeforeStart(data) : {}) }
 }
 

@@ -3,6 +3,7 @@ import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { isSameMachine } from '../../swarm/cluster/local-data.ts'
+import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { dropRepeatedVolumes, listOpenedVolumes } from '../../swarm/cluster/task-volumes.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
 import { danger, type Risk } from '../risks/risk.ts'
@@ -39,7 +40,7 @@ export function explainPlannedData(plan: Plan, cluster: Cluster): readonly Risk[
     ...explainTasksLeavingData(
       planned.flatMap(({ data, moves }) => (data.isDown ? [] : findTasksLeavingData(data, moves, plan))),
     ),
-    ...planned.flatMap(({ data, moves }) => explainNewTasks(data, moves)),
+    ...planned.flatMap(({ data, moves }) => explainNewTasks(data, moves, mayReturnToData(data, plan, cluster))),
     ...planned.flatMap(({ data, moves }) => explainPlannedSharing(data, moves, plan, cluster)),
     ...planned.flatMap(({ data, moves }) => explainPlannedBindings(data, moves, plan, cluster)),
     ...scaled.flatMap(({ data, moves }) => explainRemovedReplicas(data, moves)),
@@ -184,8 +185,16 @@ const listArrivals = (moves: readonly PlannedMove[]): readonly Arrival[] =>
     to === null ? [] : { task, slot: Number(slot), to, isSure: surelyStarts(move) },
   )
 
+/** An image without a digest may exist only where it has run. Other nodes then reject the task, until it gets its old one. */
+function mayReturnToData({ id, isDown, placeIds }: ServiceData, { newSettings }: Plan, cluster: Cluster): boolean {
+  const service = cluster.serviceById.get(id)?.service
+  if (!isDown || service === undefined || service.image.includes('@')) return false
+  const places = (placeIds ?? []).flatMap(nodeId => cluster.nodeById.get(nodeId) ?? [])
+  return findAllowedNodes({ ...service, ...newSettings?.get(id) }, places).length > 0
+}
+
 /** Covers new replicas and services that were not working. A global service has its own data on each node. */
-function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
+function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[], mayReturn: boolean): readonly Risk[] {
   const { persistentMounts, nodes, placeIds, slots, isDown } = data
   if (persistentMounts.length === 0 || placeIds?.length === 0 || (!data.isReplicated && !isDown)) return []
   const starts = listArrivals(moves.filter(({ change }) => isDown || change === 'starts'))
@@ -200,7 +209,9 @@ function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): read
     !data.isReplicated || persistentMounts.some(({ isPerSlot }) => !isPerSlot) || listOwnNodeIds(start).length > 0
   const empty = starts.filter(start => hasData(start) && start.to.some(isNew))
   if (empty.length === 0) return []
-  const isCertain = placeIds !== null && empty.every(({ to, isSure }) => isSure && to.every(isNew))
+  const mayBeRejected =
+    mayReturn && empty.some(({ to }) => to.some(({ nodeId }) => !nodes.some(node => node.nodeId === nodeId)))
+  const isCertain = placeIds !== null && !mayBeRejected && empty.every(({ to, isSure }) => isSure && to.every(isNew))
   const verb = isCertain ? (empty.length === 1 ? 'starts' : 'start') : 'may start'
   const targets = new Map(empty.flatMap(({ to }) => to.filter(isNew)).map(node => [node.nodeId, node]))
   const risk = explainEmptyStart(max => `${formatList(listTaskNames(empty), max)} ${verb}`, [...targets.values()], data)

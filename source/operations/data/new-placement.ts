@@ -12,6 +12,7 @@ import { formatUpdateSideEffects } from '../consequences/any-update.ts'
 import { createClauseRisk, type Risk, warning } from '../risks/risk.ts'
 import { describeLastingShortage } from '../risks/service-risks.ts'
 import { explainWorkerSocket } from './moved-bindings.ts'
+import { findDataOfService } from './service-data.ts'
 
 /** A node as it is after a change of its role or labels. */
 type ChangedNode = { readonly name: string; readonly node: Node }
@@ -50,7 +51,8 @@ export function explainLostSpareNode(
   cluster: Cluster,
 ): readonly Risk[] {
   const { service, kind, desired } = entry
-  if (kind !== 'server' || service.mode.kind !== 'replicated' || desired === 0) return []
+  if (kind !== 'server' || service.mode.kind !== 'replicated' || desired === 0 || service.constraints.length === 0)
+    return []
   const [last, second] = findEligibleNodes(service, nodes)
   if (last === undefined || second !== undefined || findEligibleNodes(service, cluster.nodes).length < 2) return []
   return [
@@ -86,6 +88,9 @@ function findUntied(
   if (!isBound || entry.kind === 'job') return null
   const [home, second] = findAllowedNodes(entry.service, cluster.nodes)
   if (home === undefined || second !== undefined) return null
+  const placeIds = findDataOfService(entry, cluster)?.placeIds ?? []
+  const hasRunOnlyElsewhere = placeIds.length > 0 && !placeIds.includes(home.node.id)
+  if (hasRunOnlyElsewhere) return null
   // More tasks are the purpose of a new placement for a global service, or for more replicas with a host port.
   const wantsNodes = next.mode.kind !== 'replicated' || (data.length === 0 && next.mode.replicas > 1)
   const allowedAsBefore = findAllowedNodes(entry.service, nodes)

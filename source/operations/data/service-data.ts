@@ -172,12 +172,11 @@ function findDataPlace(
   const hasKnownNode = slots.some(({ tasks }) => tasks.some(({ nodeId }) => cluster.nodeById.has(nodeId)))
   if (allowed.length === 0 && !hasKnownNode && hasServiceRun(entry)) return { nodeIds: null }
   if (desired > 1 || slots.length === 0) return null
-  if (allowed.length === 1) {
+  const [only, second] = allowed.map(({ node }) => node.id)
+  if (only !== undefined && second === undefined) {
     // A service that waits for its only node has its data there, although it may have worked elsewhere too.
-    const last = slots.find(({ liveTask }) => liveTask !== null)?.tasks.find(hasRun)
-    return presentIds.length === 0 && last !== undefined && last.nodeId === allowed[0]?.node.id
-      ? { nodeIds: [last.nodeId] }
-      : null
+    const hasRunThere = slots.some(({ tasks }) => tasks.some(task => task.nodeId === only && hasRun(task)))
+    return presentIds.length === 0 && desired === 1 && hasRunThere ? { nodeIds: [only] } : null
   }
   // A service that starts again from 0 uses its first slot.
   const slot = slots.find(({ liveTask }) => liveTask !== null) ?? slots.find(({ number }) => number === 1)

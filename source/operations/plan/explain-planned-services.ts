@@ -232,7 +232,7 @@ function formatPending({ wasPending, cause, reason }: PlannedPendingTask, isMany
 
 type UpdateEffect = Effect & { readonly kind: RiskKind }
 
-function explainUpdate({ update, isRollback, isCut, pending }: PlannedService): readonly UpdateEffect[] {
+function explainUpdate({ update, isRollback, isCut, pending, moves }: PlannedService): readonly UpdateEffect[] {
   if (update === undefined) return []
   if (update.state === 'unfinished' && !isCut) {
     const outcome = pending.length > 0 ? 'waits for a suitable node' : "can't finish"
@@ -242,7 +242,11 @@ function explainUpdate({ update, isRollback, isCut, pending }: PlannedService): 
   if (result === null) return []
   // Swarm's message: `update paused due to failure or early termination of task api.2`.
   const [, task] = / of (a task|task \S+)$/.exec(update.message) ?? []
-  const effect = task === undefined ? result : `${result} because ${task} fails`
+  // The user may have fixed the cause of the present failures, and the plan can't see that.
+  const failsAlready =
+    moves.length > 0 && moves.every(({ from, fails }) => from === null || fails === 'before' || fails === 'always')
+  const withCause = failsAlready ? `${task} may fail again, and then ${result}` : `${result} because ${task} fails`
+  const effect = task === undefined ? result : withCause
   return [{ kind: update.state === 'unfinished' ? 'update-waits' : 'update-fails', effect }]
 }
 

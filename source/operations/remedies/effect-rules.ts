@@ -121,7 +121,7 @@ function proposeUrgentRollback(
   const now = cluster.snapshot.takenAt
   const isPausedByFailure =
     service.update?.state === 'paused' && isUpdateFailing(entry, now) && findRollbackTarget(entry, now) !== null
-  if (!isPausedByFailure && judgeRolledBackVersion(entry, cluster, seen) === null) return []
+  if (!isPausedByFailure && judgeRolledBackVersion(entry, cluster, seen) !== 'worked') return []
   return [
     proposals.find(({ effect }) => effect === 'go-back') ??
       rollbackRemedy('Roll back first: the update is paused, and its new tasks fail', service, cluster),
@@ -139,7 +139,9 @@ function judgeRollback(
     case 'worked':
       return [{ ...remedy, instruction: 'Roll back again: the newer version has worked' }]
     case 'unknown':
-      return [{ ...remedy, instruction: 'If the newer version has worked, roll back again', command: '' }]
+      return [
+        { ...remedy, instruction: 'If the newer version has worked, roll back again', command: '', keyAction: null },
+      ]
     default:
       return isRollbackAdvisable(entry, cluster, seen) ? [remedy] : []
   }

@@ -14,6 +14,7 @@ import { formatNodeCommand, formatServiceCommand } from '../changes/docker-comma
 import { readLock } from '../maintenance/lock.ts'
 import { formatDockerCommand } from '../operation.ts'
 import { guardRemedies } from './guard-remedies.ts'
+import { correctUnknownKey } from './remedies-for-constraint.ts'
 import { listDataRecoverySteps } from './remedies-for-data.ts'
 import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
@@ -35,7 +36,7 @@ import {
   remediesForRootCertificate,
   remediesForRotation,
 } from './remedies-for-nodes.ts'
-import { remediesForPendingSlot } from './remedies-for-pending.ts'
+import { addRollback, remediesForPendingSlot } from './remedies-for-pending.ts'
 import { remediesForService } from './remedies-for-service.ts'
 import {
   activationRemedy,
@@ -154,11 +155,12 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
         return [
           manualRemedy('bring-back', 'Start a node that meets its constraints, or activate it if its work is finished'),
         ]
-      const constraints = entry?.service.constraints ?? []
-      const words = needsLabel({ constraints })
+      if (entry === undefined) return []
+      const words = needsLabel(entry.service)
         ? 'Give a node the label that the service needs, or correct its constraints'
         : 'Add a node that meets its constraints, or correct them'
-      return [newNodeRemedy(words, constraints)]
+      const [fix = newNodeRemedy(words, entry.service.constraints)] = correctUnknownKey(entry.service, cluster)
+      return addRollback([fix], entry, cluster)
     }
     case 'stuck-task':
       return [

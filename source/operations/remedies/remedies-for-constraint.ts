@@ -25,19 +25,18 @@ export function remediesForConstraint(
 ): readonly Proposal[] {
   const { service } = entry
   const text = evaluatePlacement(service, cluster.nodes).constraints.find(({ met }) => met.length === 0)?.text ?? missed
-  const parsed = parseConstraints([text])
-  const [constraint] = parsed.ok ? parsed.constraints : []
+  const constraint = readConstraints(service).find(one => one.text === text)
   const removal = constraintRemedy('Remove the constraint, if it is wrong', ['--constraint-rm', text], service, cluster)
   if (constraint === undefined) return [removal]
-  const unmet: UnmetConstraint = { ...constraint, text, entry, tasks, cluster }
-  if (!hasKnownKey(constraint)) return [correctKey(unmet), removal]
+  if (!hasKnownKey(constraint)) return [...correctUnknownKey(service, cluster), removal]
   const namesNode = constraint.operator === '==' && /^node\.(?:id|hostname)$/i.test(constraint.key)
   if (namesNode && cluster.nodes.some(({ node }) => nodeMeetsConstraints(node, [constraint])))
     return [manualRemedy('run-elsewhere', `Remove ${text}, or the constraints that exclude that node`)]
   // A constraint that names a removed node no longer keeps the service with its data.
   const keepsWithData = mayHaveData(entry) && !namesNode
   const keepsOnManager = constraint.key.toLowerCase() === 'node.role' && findBindings(entry, cluster).needsManager
-  return [proposeMatchingNode(unmet), ...(keepsWithData || keepsOnManager ? [] : [removal])]
+  const addNode = newNodeRemedy(adviseMatchingNode(constraint, entry, tasks, cluster), [text])
+  return keepsWithData || keepsOnManager ? [addNode] : [addNode, removal]
 }
 
 /** If only constraints change, Swarm keeps the tasks that meet the new ones. */
@@ -48,64 +47,74 @@ export const constraintRemedy = (
   cluster: Cluster,
 ): Proposal => updateRemedy('run-elsewhere', instruction, service, { flags, tasks: 'kept' }, cluster)
 
-/** `text`: as the spec has it. `tasks`: those that wait. */
-type UnmetConstraint = Constraint & {
-  readonly text: string
-  readonly entry: ClusterService
-  readonly tasks: readonly Task[]
-  readonly cluster: Cluster
-}
+/** `text`: as the spec has it. */
+type WrittenConstraint = Constraint & { readonly text: string }
 
-/** Has a command if a node has a label with the name of the key. */
-function correctKey({ key, operator, value, text, entry, cluster }: UnmetConstraint): Proposal {
+/** Leaves out malformed ones. */
+const readConstraints = ({ constraints }: Service): readonly WrittenConstraint[] =>
+  constraints.flatMap(text => {
+    const parsed = parseConstraints([text])
+    return parsed.ok ? parsed.constraints.map(constraint => ({ ...constraint, text })) : []
+  })
+
+/** Empty if Swarm knows the keys of all constraints. Has a command if a node has a label with the name of the key. */
+export function correctUnknownKey(service: Service, cluster: Cluster): readonly Proposal[] {
+  const unknown = readConstraints(service).find(constraint => !hasKnownKey(constraint))
+  if (unknown === undefined) return []
+  const { key, operator, value, text } = unknown
   const words = `Swarm doesn't know the key ${key}`
   if (!cluster.nodes.some(({ node }) => Object.hasOwn(node.labels, key)))
-    return manualRemedy('run-elsewhere', `${words}: use one such as node.role, node.hostname or node.labels.NAME`)
+    return [manualRemedy('run-elsewhere', `${words}: use one such as node.role, node.hostname or node.labels.NAME`)]
   const flags = ['--constraint-rm', text, '--constraint-add', `node.labels.${key}${operator}${value}`]
-  return constraintRemedy(`${words}: write node.labels.${key}`, flags, entry.service, cluster)
+  return [constraintRemedy(`${words}: write node.labels.${key}`, flags, service, cluster)]
 }
 
-function proposeMatchingNode(unmet: UnmetConstraint): Proposal {
-  const { key, operator, value, text } = unmet
-  const advise = (words: string): Proposal => newNodeRemedy(words, [text])
-  if (operator === '==') {
-    const label = /^node\.labels\.(.+)$/i.exec(key)?.[1]
-    if (label !== undefined) return restoreLabel(label, unmet) ?? advise(adviseLabel(`${label}=${value}`, unmet))
-    if (key.toLowerCase() === 'node.id')
-      return advise('Replace the ID in its constraint: a new node never gets an old ID')
-    if (key.toLowerCase() === 'node.hostname')
-      return advise(`No node is named ${value}: let that machine join the swarm, or correct the name`)
-  }
-  return advise(`Add a node that meets ${text}`)
+function adviseMatchingNode(
+  constraint: WrittenConstraint,
+  entry: ClusterService,
+  tasks: readonly Task[],
+  cluster: Cluster,
+): string {
+  const { key, operator, value, text } = constraint
+  const label = readLabel(constraint)
+  if (label !== null) return adviseLabel(`${label}=${value}`, entry, tasks, cluster)
+  if (operator === '==' && key.toLowerCase() === 'node.id')
+    return 'Replace the ID in its constraint: a new node never gets an old ID'
+  if (operator === '==' && key.toLowerCase() === 'node.hostname')
+    return `No node is named ${value}: let that machine join the swarm, or correct the name`
+  return `Add a node that meets ${text}`
 }
+
+/** The name of the node's label that a constraint asks for. */
+const readLabel = ({ key, operator }: Constraint): string | null =>
+  (operator === '==' && /^node\.labels\.(.+)$/i.exec(key)?.[1]) || null
 
 /**
- * Names the nodes that the waiting slots have had to leave; `null` if the history shows none. With local data, only the known
- * home gets a command.
+ * Names the nodes that these waiting tasks have had to leave, because a label was removed; `null` if the history shows none.
+ * With local data, only the known home gets a command.
  */
-function restoreLabel(label: string, { value, text, entry, tasks, cluster }: UnmetConstraint): Proposal | null {
+export function restoreLabel(entry: ClusterService, tasks: readonly Task[], cluster: Cluster): Proposal | null {
   const slots = entry.slots.filter(({ liveTask }) => liveTask !== null && tasks.includes(liveTask))
-  const evicted = slots.flatMap(slot => slot.tasks.find(hasRun) ?? []).filter(isEvictedByNode)
+  const evicted = slots
+    .flatMap(slot => slot.tasks.find(hasRun) ?? [])
+    .filter(task => isEvictedByNode(task) && task.template.placement === tasks[0]?.template.placement)
   const nodes = [...new Set(evicted.flatMap(({ nodeId }) => cluster.nodeById.get(nodeId) ?? []))]
   const [first, second] = nodes
-  if (first === undefined) return null
-  const words = `Give ${formatList(nodes.map(({ name }) => name))} the label ${label}=${value} again`
+  const missed = first && readConstraints(entry.service).find(one => !nodeMeetsConstraints(first.node, [one]))
+  const label = missed === undefined ? null : readLabel(missed)
+  if (first === undefined || missed === undefined || label === null) return null
+  const words = `Give ${formatList(nodes.map(({ name }) => name))} the label ${label}=${missed.value} again`
   const isHome = slots.every(slot => findHomeToKeep(listStaysOfSlot(slot, entry, cluster)) === first.node.id)
   const isCertain = second === undefined && (isHome || findNodeLocalMounts(entry.service).length === 0)
-  if (!isCertain) return newNodeRemedy(words, [text])
-  const operation = {
-    kind: 'label-node',
-    nodeId: first.node.id,
-    name: first.name,
-    set: { [label]: value },
-    unset: [],
-  } as const
+  if (!isCertain) return newNodeRemedy(words, [missed.text])
+  const change = { set: { [label]: missed.value }, unset: [] }
+  const operation = { kind: 'label-node', nodeId: first.node.id, name: first.name, ...change } as const
   // The key acts on the selected node, and here a slot is selected.
   return { ...operationRemedy('bring-back', words, operation, cluster), keyAction: null }
 }
 
 /** Suggests the nodes that have joined since the task waits: `docker node rm` deletes labels and tasks, so no other hint is left. */
-function adviseLabel(label: string, { entry, tasks, cluster }: UnmetConstraint): string {
+function adviseLabel(label: string, entry: ClusterService, tasks: readonly Task[], cluster: Cluster): string {
   // Swarm needs a while to notice that a node has left.
   const leftAt = Math.max(entry.service.createdAt, (tasks[0]?.createdAt ?? 0) - MINUTE_MS)
   const joined = cluster.nodes.flatMap(({ node, name }) => (node.createdAt > leftAt && canTakeTasks(node) ? name : []))

@@ -122,7 +122,8 @@ export function listFixes(task: Task, service: Service, cluster: Cluster): reado
 /** Swarm completes an update whose tasks fail only after its monitor time. */
 function offerRollback(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
   const { update } = service
-  if (update?.state !== 'completed' || task.createdAt < (update.startedAt ?? 0) || isEvicted(task)) return []
+  const isCompleted = update?.state === 'completed' || update?.state === 'rollback_completed'
+  if (!isCompleted || task.createdAt < (update.startedAt ?? 0) || isEvicted(task)) return []
   return [rollbackRemedy('If the last update is the cause, roll it back', service, cluster)]
 }
 

@@ -15,6 +15,8 @@ import {
 } from '../../swarm/cluster/pending-tasks.ts'
 import { evaluatePlacement, findAllowedNodes, findHeadroom } from '../../swarm/cluster/placement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
+import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
+import { isRollbackAdvisable } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
 import { isArmMismatch } from '../../swarm/rules/platforms.ts'
@@ -29,9 +31,11 @@ import { holdsResources } from '../../swarm/rules/task-states.ts'
 import { readStackLabel } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { CLI_WITHOUT_LOOKUP } from '../changes/image-resolution.ts'
+import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import { sharesDataOnNode } from '../data/shared-writes.ts'
 import { readLock } from '../maintenance/lock.ts'
-import { constraintRemedy, remediesForConstraint } from './remedies-for-constraint.ts'
+import { harmsService } from './guard-remedies.ts'
+import { constraintRemedy, remediesForConstraint, restoreLabel } from './remedies-for-constraint.ts'
 import { higherLimitRemedy } from './remedies-for-service.ts'
 import {
   activationRemedy,
@@ -42,6 +46,7 @@ import {
   operationRemedy,
   type Proposal,
   returnRemedy,
+  rollbackRemedy,
   updateRemedy,
 } from './remedy.ts'
 
@@ -84,15 +89,28 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
   const unavailable = preferDataNodes(rejected.filter(isOnlyUnavailable), entry)
   const unfit = (isBound ? rejected : keepFewestObstacles(rejected)).filter(node => !isOnlyUnavailable(node))
   const bringBack = proposeForNodes(unavailable, pending)
+  const restored = restoreLabel(entry, tasks, cluster)
+  if (restored !== null) return [restored, ...bringBack.map(asAlternative)]
   const makeFit = proposeForNodes(unfit, pending)
   const isBringingBackEnough = !isBound && bringBack.length > 0
   const isCrowded = !isBound && unfit.some(({ obstacles }) => obstacles.some(isCrowding))
-  return [
-    ...bringBack,
+  const changes = [
     ...(isBringingBackEnough ? makeFit.map(asAlternative) : makeFit),
     ...(isCrowded ? proposeFewerReplicas(entry, cluster).map(asAlternative) : []),
   ]
+  return bringBack.length > 0 ? [...bringBack, ...changes] : addRollback(changes, entry, cluster)
 })
+
+/** Offers the rollback if a node would take the previous version. It comes first, unless it may leave the data behind. */
+export function addRollback(others: readonly Proposal[], entry: ClusterService, cluster: Cluster): readonly Proposal[] {
+  const { service } = entry
+  if (!isRollbackAdvisable(entry, cluster)) return others
+  if (checkOtherNodes(readPreviousVersion(service), new Set(), cluster) !== 'open') return others
+  const rollback = rollbackRemedy('Roll back: a node can run the previous version', service, cluster)
+  return harmsService(rollback, cluster)
+    ? [...others, asAlternative(rollback)]
+    : [rollback, ...others.map(asAlternative)]
+}
 
 /** Whether a node has room, but the scheduler no longer tries the task. That happens to a pending task after an update. */
 function isDroppedFromQueue(tasks: readonly Task[], { service }: ClusterService, cluster: Cluster): boolean {

@@ -28,12 +28,11 @@ type NextStep = Pick<StateExplanation, 'next' | 'command'>
 type TaskContext = { readonly service: Service | null; readonly node: string }
 
 /**
- * Explains a state without the task's error: `explainError` has the causes of errors.
+ * Explains a state. A task with an error gets no usual causes, which could contradict it: `explainError` has its cause.
  * Source: moby/swarmkit api/types.proto (TaskState), agent/exec/controller.go (Do)
  */
 export function explainTaskState(task: Task, context: TaskContext): StateExplanation {
   const explanation = explainState(task, context)
-  // The usual causes would contradict the error.
   return task.error === '' ? explanation : { ...explanation, causes: '' }
 }
 

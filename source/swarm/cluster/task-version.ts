@@ -89,7 +89,11 @@ export const isOnlyForced = memoize((service: Service): boolean => {
 export function hasOnlyMoreMemory(service: Service): boolean {
   const oldLimit = readPreviousVersion(service).settings.limits.memoryBytes
   const isRaised = oldLimit > 0 && oldLimit < service.settings.limits.memoryBytes
-  return isRaised && hasOnlyChanged(service, template => ({ ...template, Resources: {} }))
+  const maskLimit = ({ Resources, ...rest }: ApiTaskSpec): ApiTaskSpec => ({
+    ...rest,
+    Resources: { ...Resources, Limits: { ...Resources?.Limits, MemoryBytes: 0 } },
+  })
+  return isRaised && hasOnlyChanged(service, maskLimit)
 }
 
 /** Whether the tasks of the last update have no other change than their image. */

@@ -39,10 +39,7 @@ export const hasVersionToReturnTo = (service: Service): boolean =>
  */
 export function isRollbackAdvisable(entry: ClusterService, cluster: Cluster, seen: readonly Task[] = []): boolean {
   if (!hasVersionToReturnTo(entry.service) || isOnlyForced(entry.service)) return false
-  // After several deploys, a task of the previous version may still wait. A rollback then stops the old task, and relies on
-  // one that the scheduler has dropped.
-  if (listPreviousTasks(entry, []).some(task => task.desired === 'running' && mayBeDropped(task, entry.service)))
-    return false
+  if (hasWaitingPreviousTask(entry)) return false
   return isUpdateSuspect(entry, cluster) && !hasPreviousFailedAlike(entry, cluster.snapshot.takenAt, seen)
 }
 
@@ -70,6 +67,17 @@ function waitsForOwnNodes(entry: ClusterService, { nodes }: Cluster): boolean {
 
 const waitsForNode = ({ downReason }: Slot): boolean =>
   downReason?.kind === 'pending' || downReason?.kind === 'on-down-node' || downReason?.kind === 'unreported'
+
+/**
+ * After several start-first deploys, a task of the previous version may still wait beside the old one. A rollback would stop
+ * the old task, and rely on one that the scheduler has dropped.
+ */
+function hasWaitingPreviousTask(entry: ClusterService): boolean {
+  const waiting = listPreviousTasks(entry, []).filter(
+    task => task.desired === 'running' && mayBeDropped(task, entry.service),
+  )
+  return waiting.some(task => entry.slots.some(({ isRunning, tasks }) => isRunning && tasks.includes(task)))
+}
 
 /** Whether the previous version has last failed with the same error as the present one, and about as quickly. */
 function hasPreviousFailedAlike(entry: ClusterService, now: number, seen: readonly Task[]): boolean {

@@ -170,7 +170,7 @@ function explainMissingPath(failure: Failure, path: string): string {
  */
 function providePath(failure: Failure, path: string): readonly Fix[] {
   return mayHaveWorkedWith(path, failure)
-    ? [advise('tie', 'Check the path where it has run: is its disk mounted? Or limit it to nodes that have the path')]
+    ? [advise('tie', CHECK_DISK)]
     : [
         advise(
           'run-elsewhere',
@@ -178,6 +178,9 @@ function providePath(failure: Failure, path: string): readonly Fix[] {
         ),
       ]
 }
+
+const CHECK_DISK =
+  'If it has run, check the path there: is its disk mounted? Or correct the path, or limit it to nodes that have it'
 
 /** Whether a replicated service may have worked with this path. An update that adds a missing path is paused at once. */
 function mayHaveWorkedWith(path: string, { task, cluster, workingNodes }: Failure): boolean {

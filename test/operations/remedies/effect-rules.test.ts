@@ -122,7 +122,7 @@ describe('a service that cannot start on its new node', () => {
   test('gets its old node back first, and no new path', () => {
     const { helps } = advise(down)
     assert.equal(helps[0], 'Start w1; this version has worked there')
-    assert.match(helps[1], /^Check the path where it has run: is its disk mounted\?/)
+    assert.match(helps[1], /^If it has run, check the path there: is its disk mounted\?/)
     assert.doesNotMatch(helps.join(), /w2/)
   })
 

@@ -64,7 +64,8 @@ function addNode(swarm, instruction, subject) {
   swarm.begin('POST', '/swarm/join', { ListenAddr: '0.0.0.0:2377', RemoteAddrs: ['10.0.1.1:2377'], JoinToken }, machine)
   swarm.pass(MINUTE_MS / 2)
   assert.ok(swarm.hasNode(machine) || JoinToken === Manager)
-  if (instruction.includes('label')) swarm.changeNode(machine, { Labels: LABELS })
+  if (instruction.includes('label'))
+    swarm.changeNode(machine, { Labels: instruction.includes('sdd') ? { sdd: 'true' } : LABELS })
 }
 
 /** Without a named node, the user finds the volume with the most work. "Then" waits until the node is back. */

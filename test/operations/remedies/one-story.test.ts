@@ -14,7 +14,7 @@ import { findBrokenObjects } from '../../../source/swarm/doctor/broken-objects.t
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
 import { clusterOf, reportAdvice, serviceNamed } from '../../helpers/builders/cluster.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
-import { applyCommand } from '../../helpers/operations/apply-command.ts'
+import { applyCommand, changesSwarm } from '../../helpers/operations/apply-command.ts'
 import { serviceOn } from '../../helpers/operations/carry-out.ts'
 import { boundSpec } from '../../helpers/operations/panel-swarm.ts'
 import { readingOf, rehearseOn } from '../../helpers/planning-builders.ts'
@@ -92,8 +92,41 @@ describe('a service that waits for its node after an update', () => {
     assert.deepEqual(listFixes(swarm, 'pending'), ['Bring node2 back'])
     assert.doesNotMatch(drawPage(swarm), /roll back|failing after/)
     assert.deepEqual(listNotes(swarm, { kind: 'roll-back', ...serviceOn(swarm, 'app') }), [
-      'red: app.1 starts with old data on node3: the data of app is on node2 (app-data)',
+      'red: app.1 starts without its data on node3: the data of app is on node2 (app-data)',
     ])
+  })
+
+  test('has that red note too if it was tied to a node that is down', () => {
+    const swarm = createDb()
+    loseNode(swarm)
+    run(swarm, 'docker service update --constraint-add node.hostname==node2 app')
+    assert.doesNotMatch(drawPage(swarm), /roll back/i)
+    assert.match(
+      listNotes(swarm, { kind: 'roll-back', ...serviceOn(swarm, 'app') })[0],
+      /^red: .* without its data on node3/,
+    )
+  })
+
+  for (const replicas of [1, 'global']) {
+    test(`is rolled back first if the update has mistyped a constraint, with the mode ${replicas}`, () => {
+      const swarm = createDb({ constraints: ON_LABEL, replicas })
+      run(swarm, 'docker service update --constraint-rm node.labels.db==true --constraint-add node.labels.bd==true app')
+      assert.equal(listCommands(swarm).find(changesSwarm), ROLLBACK)
+      assert.match(drawPage(swarm), /u roll back/)
+      run(swarm, ROLLBACK, 2 * MINUTE_MS)
+      assert.deepEqual(listBroken(read(swarm)), [])
+    })
+  }
+
+  test('keeps its rollback if only another slot waits, and the new version crashes', () => {
+    for (const seed of [4, 6, 8]) {
+      const swarm = watchWorld(simulatedSwarm({ seed, managers: 1, images: IMAGES }).simulator.world)
+      swarm.create(boundSpec('app', { replicas: 3, maxReplicasPerNode: 1 }))
+      swarm.pass(DAY_MS)
+      loseNode(swarm, 'node3')
+      deploy(swarm, 'crash:1')
+      assert.ok(listCommands(swarm).includes(ROLLBACK) || read(swarm).services[0].running === 2)
+    }
   })
 
   test('is blamed on it if the new version crashes', () => {
@@ -177,6 +210,7 @@ describe('a rollback whose tasks crash', () => {
     const swarm = failRollback('new:1', 5)
     assert.equal(listFixes(swarm, 'update-paused')[0], 'If the newer version has worked, roll back again')
     assert.ok(!listCommands(swarm).includes(ROLLBACK))
+    assert.doesNotMatch(drawPage(swarm), /u roll back/)
   })
 
   test('gets no second one if that version has failed too', () => {
@@ -245,6 +279,14 @@ describe('a label that is removed', () => {
     })
   }
 
+  test('comes before another node that has it, and is not confused with a new one', () => {
+    const swarm = createDb({ constraints: ON_LABEL })
+    swarm.changeNode('node3', { Availability: 'drain', Labels: { db: 'true' } })
+    assert.equal(listFixes(removeLabel(swarm), 'pending')[0], 'Give node2 the label db=true again')
+    run(swarm, 'docker service update --constraint-rm node.labels.db==true --constraint-add node.labels.typo==x app')
+    assert.doesNotMatch(listFixes(swarm, 'pending').join(), /again/)
+  })
+
   test('gets no command for a node that is not the home', () => {
     const swarm = createDb({ constraints: ON_LABEL })
     swarm.changeNode('node3', { Labels: { db: 'true' } })
@@ -290,6 +332,11 @@ describe('a constraint that no node meets', () => {
     assert.equal(text, 'app.1 is pending: a constraint has the unknown key db')
     run(swarm, commands[1])
     assert.deepEqual(listBroken(read(swarm)), [])
+  })
+
+  test('has its unknown key named for a global service too', () => {
+    const swarm = createDb({ constraints: ['rack==a'], replicas: 'global' })
+    assert.match(listFixes(swarm, 'no-node')[0], /^Swarm doesn't know the key rack: /)
   })
 
   test('stands before the crash loop of its client', () => {

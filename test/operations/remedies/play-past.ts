@@ -174,6 +174,10 @@ const TROUBLE = {
   },
   'missing image': deploy('typo:1'),
   'second build': deploy(`app:1@sha256:${'a'.repeat(64)}`),
+  'mistyped constraint': (swarm, { service }) =>
+    changeTemplate(swarm, service, ({ Placement }) => ({
+      Placement: { ...Placement, Constraints: ['node.labels.sdd==true'] },
+    })),
   'more replicas': (swarm, { service }) => scale(swarm, service, 5),
   'scaled to 0': (swarm, { service }) => scale(swarm, service, 0),
   promote: (swarm, { node }) => swarm.changeNode(node, { Role: 'manager' }),

@@ -140,7 +140,7 @@ describe('the plan of a command', () => {
     swarm.changeNode('node4', { Availability: 'drain' })
     swarm.pass(60_000)
     const plan = planRequests(swarm, ({ changeNode }) => changeNode('node5', { Labels: { disk: 'ssd' } }))
-    assert.match(printPlan(plan), /starts without its data: its volume data stays on node4/)
+    assert.match(printPlan(plan), /may start without its data: its volume data stays on node4/)
   })
 
   test('does not blame the command for a service that is stuck already', () => {

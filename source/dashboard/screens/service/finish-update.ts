@@ -115,7 +115,7 @@ export function listFinishSteps(
     fixes.length > 0 || ways.includes('force-update')
       ? fixes
       : [manualRemedy('other', 'Fix the cause, then update again')]
-  return paused === 'failing'
+  return paused === 'failing' && entry.service.update?.state === 'paused'
     ? [propose('roll-back', 'Roll back first'), ...cure, ...alternatives(ways.slice(1))]
     : [...cure, ...alternatives(ways)]
 }
