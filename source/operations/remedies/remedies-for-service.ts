@@ -180,12 +180,12 @@ function remediesForBlockingTask(entry: ClusterService, cluster: Cluster): reado
       changes: [{ ...describeUpdateOf(service, 'replaced'), next }],
     }
   }
-  if (desired === 1) return [stopFirst('Stop the old task first', 1)]
+  if (desired === 1) return [stopFirst('Or stop the old task first', 1)]
   // A force update is not worth stopping all at once: the waiting task could open a volume that an old task still writes to.
   if (isOnlyForced(service) && sharesDataOnNode(service))
     return [manualRemedy('look', 'Let it wait: its old tasks have the same version, and keep running')]
   if (isRollbackAdvisable(entry, cluster))
-    return [rollbackRemedy('Roll back', service, cluster), deployAgain(service, cluster)]
+    return [rollbackRemedy('Or roll back', service, cluster), deployAgain(service, cluster)]
   const words = 'If it can be down for a while, stop all old tasks first, and set the parallelism back afterwards'
   return [stopFirst(words, ALL_AT_ONCE, '--update-parallelism', String(ALL_AT_ONCE))]
 }

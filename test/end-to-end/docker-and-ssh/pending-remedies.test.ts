@@ -28,6 +28,8 @@ type Problem = {
   readonly template?: ApiTaskSpec
   readonly node?: Partial<NodeDescription>
   readonly prepare?: (swarm: SimulatedSwarm) => void
+  /** After the service has started. */
+  readonly disturb?: (swarm: SimulatedSwarm) => void
 }
 
 function changeStore({ simulator: { world }, nodes }: SimulatedSwarm, change: (store: Transaction) => void): void {
@@ -68,6 +70,19 @@ const PROBLEMS: readonly Problem[] = [
     template: { Placement: { Constraints: ['node.role==worker'] } },
   },
   {
+    lack: 'does not meet rack==a',
+    remedy: /--constraint-add/,
+    template: { Placement: { Constraints: ['rack==a'] } },
+    prepare: swarm => swarm.changeNode('node1', { Labels: { rack: 'a' } }),
+  },
+  {
+    lack: 'does not meet node.labels.rack==a',
+    remedy: /--label-add/,
+    template: { Placement: { Constraints: ['node.labels.rack==a'] } },
+    prepare: swarm => swarm.changeNode('node1', { Labels: { rack: 'a' } }),
+    disturb: swarm => swarm.changeNode('node1', { Labels: {} }),
+  },
+  {
     lack: 'is linux/armv7l, but the image is for linux/arm',
     remedy: /--image/,
     node: { architecture: 'armv7l' },
@@ -102,7 +117,7 @@ const MANIFEST = {
   Platforms: [{ os: 'linux', architecture: 'arm' }],
 }
 
-function createProblem({ replicas = 1, template, node, prepare }: Problem): SimulatedSwarm {
+function createProblem({ replicas = 1, template, node, prepare, disturb }: Problem): SimulatedSwarm {
   const swarm = simulatedSwarm({ managers: 1, workers: 0 })
   for (const { id, description } of Object.values(swarm.simulator.world.swarms).flatMap(({ nodes }) =>
     Object.values(nodes),
@@ -112,7 +127,9 @@ function createProblem({ replicas = 1, template, node, prepare }: Problem): Simu
   prepare?.(swarm)
   const spec = serviceSpec('web', { replicas })
   swarm.create({ ...spec, TaskTemplate: { ...spec.TaskTemplate, ...template } })
-  swarm.pass(60_000)
+  swarm.pass(30_000)
+  disturb?.(swarm)
+  swarm.pass(30_000)
   return swarm
 }
 

@@ -5,6 +5,7 @@ import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { apiService, apiTask } from '../../helpers/builders/api.ts'
 import { clusterOf, problemsIn, reportAdvice, wellReading } from '../../helpers/builders/cluster.ts'
 import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
+import { applyCommand } from '../../helpers/operations/apply-command.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const exitsWith = (code: number, afterMs = 2000) => ({
@@ -147,7 +148,7 @@ describe('a start-first update without room', () => {
       const texts = [seen.pass(minutes * 60, 60).status().text, seen.screen('w')]
       for (const text of texts) {
         assert.match(text, /--replicas-max-per-node 2 web/)
-        assert.match(text, /Roll back, then update with --update-order stop-first/)
+        assert.match(text, /Or roll back.*service rollback web.*--update-order stop-first --image redis:9 web/s)
         assert.doesNotMatch(text, /--force|start the update again/i)
       }
     }
@@ -183,12 +184,12 @@ describe('a start-first update without room', () => {
     })
   }
 
-  test('of one replica needs only another order', context => {
+  test('of one replica needs another order, and new tasks', context => {
     const seen = watch(context, { ...web, Mode: { Replicated: { Replicas: 1 } } })
     seen.swarm.changeNode('node2', { Availability: 'drain' })
     setImage(seen.pass(20, 20), 'web', 'redis:9')
-    assert.match(seen.pass(5).status().text, /\$ docker service update --update-order stop-first web/)
-    seen.swarm.changeService('web', stopFirst)
+    assert.match(seen.pass(5).status().text, /\$ docker service update --update-order stop-first --force web/)
+    applyCommand(seen.swarm, 'docker service update --update-order stop-first --force web')
     assertCalm(seen.pass(30, 30))
   })
 
