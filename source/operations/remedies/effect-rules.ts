@@ -13,7 +13,12 @@ import { findAllowedNodes } from '../../swarm/cluster/placement.ts'
 import { findHomeToKeep } from '../../swarm/cluster/slot-home.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
 import { isUpdateFailing } from '../../swarm/cluster/update-condition.ts'
-import { findRollbackTarget, isRollbackAdvisable, judgeRolledBackVersion } from '../../swarm/cluster/versions.ts'
+import {
+  findRollbackTarget,
+  isRollbackAdvisable,
+  judgeRolledBackVersion,
+  NONE_SEEN,
+} from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -63,7 +68,7 @@ export function applyEffectRules(
 function putRecoveryFirst(
   proposals: readonly Proposal[],
   cluster: Cluster,
-  { service, isTip, seen = [] }: AdviceContext,
+  { service, isTip, seen = NONE_SEEN }: AdviceContext,
 ): readonly Proposal[] {
   const isServiceTip = service !== undefined && isTip
   const isServiceProblem = service !== undefined && !isTip
@@ -81,7 +86,7 @@ const isRiskyMove = ({ effect, risks }: Remedy): boolean => effect === 'run-else
 
 /** Returns the remedy, a safer one, or nothing. */
 function applyRule(remedy: Remedy, cluster: Cluster, context: AdviceContext): readonly Remedy[] {
-  const { service, isTip = false, seen = [] } = context
+  const { service, isTip = false, seen = NONE_SEEN } = context
   if (remedy.joinsReplicas && service !== undefined && sharesDataOnNode(service.service))
     return isTip ? [adviseInsteadOfMove(service, [service], cluster)] : []
   switch (remedy.effect) {

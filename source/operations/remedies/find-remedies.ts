@@ -4,6 +4,7 @@ import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
 import { needsLabel } from '../../swarm/cluster/placement.ts'
 import { isServiceFailing } from '../../swarm/cluster/update-condition.ts'
+import { NONE_SEEN } from '../../swarm/cluster/versions.ts'
 import { listOverdueStops } from '../../swarm/doctor/check-extra-tasks.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding, FindingOf } from '../../swarm/doctor/finding.ts'
@@ -60,7 +61,7 @@ export function findRemedies(
   finding: Finding,
   subject: Subject,
   cluster: Cluster,
-  seen: readonly Task[] = [],
+  seen: readonly Task[] = NONE_SEEN,
 ): readonly Remedy[] {
   const proposals = [...remediesForAutolock(finding, subject, cluster), ...proposeRemedies(finding, subject, cluster)]
   const service = cluster.serviceById.get(findServiceId(subject))

@@ -16,7 +16,7 @@ import {
 import { evaluatePlacement, findAllowedNodes, findHeadroom } from '../../swarm/cluster/placement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
-import { isRollbackAdvisable } from '../../swarm/cluster/versions.ts'
+import { isRollbackAdvisable, NONE_SEEN } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
 import { isArmMismatch } from '../../swarm/rules/platforms.ts'
@@ -104,7 +104,7 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
 /** Offers the rollback if a node would take the previous version. It comes first, unless it may leave the data behind. */
 export function addRollback(others: readonly Proposal[], entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { service } = entry
-  if (!isRollbackAdvisable(entry, cluster)) return others
+  if (!isRollbackAdvisable(entry, cluster, NONE_SEEN)) return others
   if (checkOtherNodes(readPreviousVersion(service), new Set(), cluster) !== 'open') return others
   const rollback = rollbackRemedy('Roll back: a node can run the previous version', service, cluster)
   return harmsService(rollback, cluster)

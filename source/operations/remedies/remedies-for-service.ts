@@ -23,7 +23,7 @@ import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { mayKeepDataInTasks } from '../../swarm/cluster/store-data.ts'
 import { hasOnlyNewImage, isOnlyForced } from '../../swarm/cluster/task-version.ts'
 import { fillMountsForTasks } from '../../swarm/cluster/task-volumes.ts'
-import { isRollbackAdvisable } from '../../swarm/cluster/versions.ts'
+import { isRollbackAdvisable, NONE_SEEN } from '../../swarm/cluster/versions.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -184,7 +184,7 @@ function remediesForBlockingTask(entry: ClusterService, cluster: Cluster): reado
   // A force update is not worth stopping all at once: the waiting task could open a volume that an old task still writes to.
   if (isOnlyForced(service) && sharesDataOnNode(service))
     return [manualRemedy('look', 'Let it wait: its old tasks have the same version, and keep running')]
-  if (isRollbackAdvisable(entry, cluster))
+  if (isRollbackAdvisable(entry, cluster, NONE_SEEN))
     return [rollbackRemedy('Or roll back', service, cluster), deployAgain(service, cluster)]
   const words = 'If it can be down for a while, stop all old tasks first, and set the parallelism back afterwards'
   return [stopFirst(words, ALL_AT_ONCE, '--update-parallelism', String(ALL_AT_ONCE))]

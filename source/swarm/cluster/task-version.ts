@@ -1,6 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { ApiServiceSpec } from '../api/service.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
+import { isTerminal } from '../rules/task-states.ts'
 import { diffSpecs, whyNothingDiffers } from '../snapshot/diff-specs.ts'
 import { asObject } from '../snapshot/read-field.ts'
 import { isJob, readService, type Service } from '../snapshot/service.ts'
@@ -49,7 +50,9 @@ export function createWantedFilter({
 /** The tasks of the previous spec. `seen`: tasks that Swarm may have deleted. */
 export function listPreviousTasks(entry: ClusterService, seen: readonly Task[]): readonly Task[] {
   const isWanted = createWantedFilter(entry)
-  const others = [...entry.slots.flatMap(({ tasks }) => tasks), ...seen].filter(task => !isWanted(task))
+  // A deleted task keeps the state in which it was last seen.
+  const ended = seen.filter(({ state }) => isTerminal(state))
+  const others = [...entry.slots.flatMap(({ tasks }) => tasks), ...ended].filter(task => !isWanted(task))
   const version = findWantedVersion(readPreviousVersion(entry.service), others)
   return others.filter(({ template }) => template.version === version)
 }

@@ -3,6 +3,7 @@
  */
 
 import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
+import { memoizeLast } from '../../basics/memoize.ts'
 import { HOUR_MS } from '../../basics/time-units.ts'
 import { isEvicted } from '../life/outcome.ts'
 import { mayHaveRun } from '../life/task-times.ts'
@@ -27,6 +28,9 @@ import {
 import { isUpdateFailing, judgeUpdate } from './update-condition.ts'
 import { hasUnfinishedUpdate } from './update-progress.ts'
 
+/** The value of `seen` without a history. Results are cached by this list, because each slot of a service asks for them. */
+export const NONE_SEEN: readonly Task[] = []
+
 /** Whether a rollback leads to another version than the present one, and not to one that was rolled back. */
 export const hasVersionToReturnTo = (service: Service): boolean =>
   service.hasPreviousSpec &&
@@ -37,11 +41,13 @@ export const hasVersionToReturnTo = (service: Service): boolean =>
  * Whether swarmtop may advise a rollback. After a force update, a rollback would only restart the same version.
  * `seen`: tasks of the service that Swarm may have deleted.
  */
-export function isRollbackAdvisable(entry: ClusterService, cluster: Cluster, seen: readonly Task[] = []): boolean {
-  if (!hasVersionToReturnTo(entry.service) || isOnlyForced(entry.service)) return false
-  if (hasWaitingPreviousTask(entry)) return false
-  return isUpdateSuspect(entry, cluster) && !hasPreviousFailedAlike(entry, cluster.snapshot.takenAt, seen)
-}
+export const isRollbackAdvisable = memoizeLast(
+  (entry: ClusterService, cluster: Cluster, seen: readonly Task[]): boolean => {
+    if (!hasVersionToReturnTo(entry.service) || isOnlyForced(entry.service)) return false
+    if (hasWaitingPreviousTask(entry)) return false
+    return isUpdateSuspect(entry, cluster) && !hasPreviousFailedAlike(entry, cluster.snapshot.takenAt, seen)
+  },
+)
 
 /** Whether the last update may be the cause of a failure: it is unfinished, is under an hour old, or has never worked. */
 export function isUpdateSuspect(entry: ClusterService, cluster: Cluster): boolean {
@@ -73,14 +79,14 @@ const waitsForNode = ({ downReason }: Slot): boolean =>
  * the old task, and rely on one that the scheduler has dropped.
  */
 function hasWaitingPreviousTask(entry: ClusterService): boolean {
-  const waiting = listPreviousTasks(entry, []).filter(
+  const waiting = listPreviousTasks(entry, NONE_SEEN).filter(
     task => task.desired === 'running' && mayBeDropped(task, entry.service),
   )
   return waiting.some(task => entry.slots.some(({ isRunning, tasks }) => isRunning && tasks.includes(task)))
 }
 
 /** Whether the previous version has last failed with the same error as the present one, and about as quickly. */
-function hasPreviousFailedAlike(entry: ClusterService, now: number, seen: readonly Task[]): boolean {
+const hasPreviousFailedAlike = memoizeLast((entry: ClusterService, now: number, seen: readonly Task[]): boolean => {
   const crashes = listPresentCrashes(entry)
   if (crashes.length === 0) return false
   const previous = listPreviousTasks(entry, seen)
@@ -89,28 +95,26 @@ function hasPreviousFailedAlike(entry: ClusterService, now: number, seen: readon
   if (previous.some(task => isAlike(task) && task.stateAt > workedAt)) return true
   // A crash loop soon deletes those tasks. But a program that is killed at its memory limit is also killed at a lower one.
   return workedAt === 0 && hasOnlyMoreMemory(entry.service) && crashes.some(({ exitCode }) => exitCode === EXIT_SIGKILL)
-}
+})
 
 /**
  * Judges the version that a rollback has left, if the tasks of that rollback crash: an old program may be unable to read
  * newer data. `unknown`: no task shows whether it has worked. `null` if a second rollback is no fix.
  */
-export function judgeRolledBackVersion(
-  entry: ClusterService,
-  cluster: Cluster,
-  seen: readonly Task[] = [],
-): 'worked' | 'unknown' | null {
-  const { service, kind } = entry
-  const now = cluster.snapshot.takenAt
-  // Swarm keeps that spec only after a rollback by hand.
-  const hasSpec = service.hasPreviousSpec && !haveSameTasks(readPreviousVersion(service), service)
-  if (!service.update?.state.startsWith('rollback') || !hasSpec || isOnlyForced(service)) return null
-  const crashes = listPresentCrashes(entry).filter(mayHaveRun)
-  if (crashes.length === 0 || judgeUpdate(entry, now) !== 'failing' || !isUpdateSuspect(entry, cluster)) return null
-  const tasks = listPreviousTasks(entry, seen)
-  if (tasks.some(task => hasCrashed(task, kind))) return null
-  return findLastWork(tasks, crashes, now) > 0 ? 'worked' : 'unknown'
-}
+export const judgeRolledBackVersion = memoizeLast(
+  (entry: ClusterService, cluster: Cluster, seen: readonly Task[]): 'worked' | 'unknown' | null => {
+    const { service, kind } = entry
+    const now = cluster.snapshot.takenAt
+    // Swarm keeps that spec only after a rollback by hand.
+    const hasSpec = service.hasPreviousSpec && !haveSameTasks(readPreviousVersion(service), service)
+    if (!service.update?.state.startsWith('rollback') || !hasSpec || isOnlyForced(service)) return null
+    const crashes = listPresentCrashes(entry).filter(mayHaveRun)
+    if (crashes.length === 0 || judgeUpdate(entry, now) !== 'failing' || !isUpdateSuspect(entry, cluster)) return null
+    const tasks = listPreviousTasks(entry, seen)
+    if (tasks.some(task => hasCrashed(task, kind))) return null
+    return findLastWork(tasks, crashes, now) > 0 ? 'worked' : 'unknown'
+  },
+)
 
 /** The tasks that have crashed or were rejected since the last update or rollback began. */
 const listPresentCrashes = ({ service, kind, slots }: ClusterService): readonly Task[] =>
@@ -152,7 +156,7 @@ function hasFailedSinceUpdate({ service, kind, slots }: ClusterService, now: num
  */
 export function findRollbackTarget(entry: ClusterService, now: number): Service | null {
   const { service, kind, running, desired } = entry
-  if (kind === 'job' || !hasVersionToReturnTo(service) || hasPreviousFailedAlike(entry, now, [])) return null
+  if (kind === 'job' || !hasVersionToReturnTo(service) || hasPreviousFailedAlike(entry, now, NONE_SEEN)) return null
   const isUnfinished = hasUnfinishedUpdate(service) && judgeUpdate(entry, now) !== 'done'
   const isDown = kind === 'server' && running === 0 && desired > 0
   const hasNeverRun = isDown && judgeUpdate(entry, now, PROOF.downService) !== 'done'

@@ -14,7 +14,12 @@ import { PROOF } from '../../../swarm/cluster/stability.ts'
 import { isSameVersion, readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
 import { countOldTasks } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
-import { findLastUpdateTime, hasVersionToReturnTo, isRollbackAdvisable } from '../../../swarm/cluster/versions.ts'
+import {
+  findLastUpdateTime,
+  hasVersionToReturnTo,
+  isRollbackAdvisable,
+  NONE_SEEN,
+} from '../../../swarm/cluster/versions.ts'
 import { MAX_STOP_WAIT_MS } from '../../../swarm/life/task-times.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
@@ -253,7 +258,7 @@ export function updateFacts(context: SlotContext): readonly Fact[] {
 export function previousVersionFacts({ service: entry, slot, cluster, now }: SlotContext): readonly Fact[] {
   const { service } = entry
   const isFailing = hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: PROOF.screen, entry, cluster })
-  if (!isFailing || !hasVersionToReturnTo(service) || isRollbackAdvisable(entry, cluster)) return []
+  if (!isFailing || !hasVersionToReturnTo(service) || isRollbackAdvisable(entry, cluster, NONE_SEEN)) return []
   const { image } = readPreviousVersion(service)
   const previous = `the previous image is ${image === service.image ? 'the same' : formatImage(image)}`
   return [fact('version', span(`updated ${formatAge(findLastUpdateTime(service), now)}; ${previous}`, QUIET))]
