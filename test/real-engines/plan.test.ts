@@ -162,7 +162,7 @@ test('node update: a drain leaves a task without a place, and a label gives it o
   assert.deepEqual(slotsOf(drained.plan, 'shop_agent'), ['stopped'])
   const labelled = await planAndRun(lab, 'node', 'update', '--label-add', 'disk=ssd', 'node5')
   assert.deepEqual(slotsOf(labelled.plan, 'shop_db'), ['started node5'])
-  assert.match(JSON.stringify(labelled.plan.objects), /starts without its data: its volume shop_data stays on node4/)
+  assert.match(JSON.stringify(labelled.plan.objects), /may start without its data: its volume shop_data stays on node4/)
 })
 
 test('network rm of a network in use', async () => {
