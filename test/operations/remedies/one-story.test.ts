@@ -125,7 +125,7 @@ describe('a service that waits for its node after an update', () => {
       swarm.pass(DAY_MS)
       loseNode(swarm, 'node3')
       deploy(swarm, 'crash:1')
-      assert.ok(listCommands(swarm).includes(ROLLBACK) || read(swarm).services[0].running === 2)
+      assert.ok(listCommands(swarm).includes(ROLLBACK), `seed ${seed}`)
     }
   })
 
