@@ -21,7 +21,10 @@ type TaskData = {
   readonly folders: readonly string[]
   /** `image-volume`: the image declares an anonymous volume there. */
   readonly place: 'image-volume' | 'container'
-  /** A container has the volume of a store. Otherwise, the name of the image is the only evidence. */
+  /**
+   * A container has the volume of a store. Otherwise the name of the image is the only evidence, or a configuration file may
+   * name another folder.
+   */
   readonly isSeen: boolean
 }
 
@@ -32,15 +35,41 @@ export function findTaskData(service: Service, { nodes }: Inventory): TaskData |
   const declared = seen ?? [guessDataFolder(service.image) ?? []].flat()
   if (declared.length === 0) return guessContainerData(service)
   const store = guessStore(service.image)
-  const unmounted = declared.flatMap(folder => {
+  const unmounted = declared.flatMap((folder): Unmounted | readonly [] => {
     const path = findSetPath(service, store?.folder === folder ? [store] : listStoresAt(folder))
-    if (path === null) return hasMountForFolder(service, folder) ? [] : { path: folder, isInVolume: true }
-    return findMountOfPath(service, path, folder) === null ? { path, isInVolume: isWithinPath(path, folder) } : []
+    if (path !== null)
+      return findMountOfPath(service, path, folder) === null ? { path, isInVolume: isWithinPath(path, folder) } : []
+    const isFolderKnown = store?.folder === folder && (seen !== undefined || hasKnownFolder(store, service.image))
+    if (isFolderKnown && store.needsWholeFolder) return checkWholeFolder(service, store) ?? []
+    return hasMountForFolder(service, folder) ? [] : { path: folder, isInVolume: true }
   })
   if (unmounted.length === 0) return null
   const place = unmounted.some(({ isInVolume }) => isInVolume) ? 'image-volume' : 'container'
-  return { folders: unmounted.map(({ path }) => path), place, isSeen: seen !== undefined }
+  const isSeen = seen !== undefined && !unmounted.every(({ mayBeElsewhere }) => mayBeElsewhere)
+  return { folders: unmounted.map(({ path }) => path), place, isSeen }
 }
+
+/** A folder with data that no mount has. `mayBeElsewhere`: a configuration file may move the data into a mount. */
+type Unmounted = { readonly path: string; readonly isInVolume: boolean; readonly mayBeElsewhere?: boolean }
+
+/** A mount beside the data of such a store, or within it, counts only if a setting names the mount. */
+function checkWholeFolder(service: Service, store: Store): Unmounted | null {
+  const { mounts, configs, image } = service
+  const path = findDefaultDataPath(
+    store,
+    image,
+    mounts.map(({ target }) => target),
+  )
+  const written = mounts.filter(mayHoldData)
+  const isNamed = ({ target }: Mount): boolean =>
+    isWithinPath(target, store.folder) && formatSettings(service).includes(target)
+  if (findMountOfPath(service, path, store.folder) !== null || written.some(isNamed)) return null
+  if (written.length === 0) return { path: store.folder, isInVolume: true }
+  const hasConfiguration = [...mounts, ...configs].some(({ target }) => CONFIGURATION.test(target))
+  return { path, isInVolume: true, mayBeElsewhere: hasConfiguration }
+}
+
+const CONFIGURATION = /\.(?:conf|cnf)$|^\/etc\/(?:postgresql|mysql|my\.cnf\.d)\b/
 
 /** Whether the name of its image suggests that a service has data which each of its tasks deletes. */
 export const mayKeepDataInTasks = (service: Service): boolean => findTaskData(service, NO_INVENTORY) !== null

@@ -8,6 +8,8 @@ export type Store = {
   readonly folder: string
   /** Finds another folder in its variables, which have a line each, or in its command. */
   readonly setting?: RegExp
+  /** A mount must contain its data folder. For other stores, a mount below `folder` may have all their data. */
+  readonly needsWholeFolder?: true
 }
 
 const PATH = String.raw`["']?(/[^\s"';]*)`
@@ -30,8 +32,8 @@ const POSTGRES = { names: ['postgres', 'postgis'], setting: matchVariable('PGDAT
  */
 const STORES_WITH_VOLUME: readonly Store[] = [
   { ...POSTGRES, tag: /:(?:9|1[0-7])\b/, folder: '/var/lib/postgresql/data' },
-  { ...POSTGRES, folder: '/var/lib/postgresql' },
-  { names: ['mysql', 'mariadb'], folder: '/var/lib/mysql', setting: matchOption('datadir') },
+  { ...POSTGRES, folder: '/var/lib/postgresql', needsWholeFolder: true },
+  { names: ['mysql', 'mariadb'], folder: '/var/lib/mysql', setting: matchOption('datadir'), needsWholeFolder: true },
   { names: ['mongo'], folder: '/data/db', setting: matchOption('dbpath') },
   { names: ['redis', 'valkey'], folder: '/data', setting: matchOption('dir') },
   { names: ['neo4j'], folder: '/data', setting: matchVariable('NEO4J_(?:server|dbms)_directories_data') },
@@ -83,9 +85,12 @@ export function guessDataFolder(image: string): string | null {
 export const listStoresAt = (folder: string): readonly Store[] =>
   STORES_WITH_VOLUME.filter(store => store.folder === folder)
 
-/** Since version 18, PostgreSQL keeps its data in a folder for the major version. */
-export function findDefaultDataPath({ folder }: Store, image: string): string {
-  const [, major] = /^:(\d+)/.exec(readTag(image)) ?? []
+/**
+ * Since version 18, PostgreSQL keeps its data in a folder for the major version. Without a version in the tag, the
+ * `targets` of its mounts may show it.
+ */
+export function findDefaultDataPath({ folder }: Store, image: string, targets: readonly string[] = []): string {
+  const [, major] = /^:(\d+)/.exec(readTag(image)) ?? /^\/var\/lib\/postgresql\/(\d+)/m.exec(targets.join('\n')) ?? []
   return folder === '/var/lib/postgresql' && major !== undefined ? `${folder}/${major}/docker` : folder
 }
 

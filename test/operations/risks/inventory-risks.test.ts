@@ -179,6 +179,7 @@ describe('the image of a task that leaves its node', () => {
 describe('a volume that the image declares', () => {
   const at = (Target, mount = volume('db')) => ({ ...mount, Target })
   const OLD = '/var/lib/postgresql/data'
+  const NEW = '/var/lib/postgresql'
 
   for (const [image, mounts, seen, expected] of [
     ['redis:8', [], null, ['warning image-volume']],
@@ -200,7 +201,39 @@ describe('a volume that the image declares', () => {
     ['postgres:17.4', [at(OLD)], null, []],
     ['postgres:17.4', [at(`${OLD}/pgdata`)], [OLD], []],
     ['postgres:17.4', [at('/var/lib/postgresql')], null, ['warning image-volume']],
-    ['postgres:18', [at('/var/lib/postgresql')], null, []],
+    ['postgres:18', [at(NEW)], null, []],
+    ['postgres:18', [at(`${NEW}/18`)], [NEW], []],
+    ['postgres:18', [at(`${NEW}/18/docker`)], [NEW], []],
+    ['postgres:18', [at(`${NEW}/18/data`)], [NEW], ['danger data-deleted']],
+    ['postgres:18', [at(`${NEW}/18/data`)], null, ['warning image-volume']],
+    ['postgres:18', [at(`${NEW}/18/docker/pg_wal`)], [NEW], ['danger data-deleted']],
+    ['postgres:19', [at(`${NEW}/18/docker`)], [NEW], ['danger data-deleted']],
+    ['postgres:18', [at(OLD)], [NEW], ['danger data-deleted']],
+    [
+      'postgres:18',
+      [at(OLD), at('/etc/postgresql/postgresql.conf', bind('/srv/pg.conf'))],
+      [NEW],
+      ['warning image-volume'],
+    ],
+    [
+      'postgres:18',
+      [at(OLD), at('/docker-entrypoint-initdb.d', readOnly(bind('/srv')))],
+      [NEW],
+      ['danger data-deleted'],
+    ],
+    ['postgres:18', [at('/etc/postgresql/postgresql.conf', bind('/srv/pg.conf'))], [NEW], ['danger data-deleted']],
+    ['postgres:latest', [at(OLD)], null, []],
+    ['postgres:latest', [at(OLD)], [NEW], ['danger data-deleted']],
+    ['postgres:latest', [at(`${NEW}/18/docker`)], [NEW], []],
+    ['shop/db:3', [at(`${NEW}/16/main`)], [NEW], []],
+    ['mysql:8', [at('/var/lib/mysql/data')], ['/var/lib/mysql'], ['danger data-deleted']],
+    [
+      'mariadb:11',
+      [at('/var/lib/mysql/data'), at('/etc/mysql/conf.d', readOnly(bind('/srv')))],
+      ['/var/lib/mysql'],
+      ['warning image-volume'],
+    ],
+    ['rabbitmq:4', [at('/var/lib/rabbitmq/mnesia')], ['/var/lib/rabbitmq'], []],
   ]) {
     const targets = mounts.map(({ Type, Target }) => `${Type} ${Target}`).join() || 'no mount'
     test(`${image} with ${targets}, ${seen === null ? 'not read' : `seen [${seen}]`}: ${expected[0] ?? 'no risk'}`, () => {
@@ -227,6 +260,10 @@ describe('a volume that the image declares', () => {
     ['mongo:7', 'mongod --dbpath "/srv/db"', '/srv', '/data/db', null],
     ['mongo:7', 'mongod --dbpath /data/db', '/data', '/data/db', '/data/db: its image declares'],
     ['mysql:8', '--datadir=/srv/mysql', '/srv/mysql', '/var/lib/mysql', null],
+    ['mysql:8', '--datadir=/var/lib/mysql/data', '/var/lib/mysql/data', '/var/lib/mysql', null],
+    ['postgres:18', `PGDATA=${NEW}/18/data`, `${NEW}/18/data`, NEW, null],
+    ['postgres:18', `postgres -D ${NEW}/own`, `${NEW}/own`, NEW, null],
+    ['postgres:18', 'TZ=UTC', `${NEW}/18/data`, NEW, `${NEW}/18/docker: its image declares`],
     ['shop/timescale:1', 'PGDATA=/pg', '/pg', OLD, null],
     ['postgres:17', 'PGDATA=/pg', '/docker-entrypoint-initdb.d', OLD, '/pg: it has no volume there'],
   ])
