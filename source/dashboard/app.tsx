@@ -15,6 +15,7 @@ import { isFormPrompt } from './features/forms/form.ts'
 import { FormCard } from './features/forms/form-card.tsx'
 import { PastBar } from './features/history/past-bar.tsx'
 import { QuestionCard } from './features/operations/question-card.tsx'
+import { explainHarmlessRecovery } from './features/recovery/explain-recovery.ts'
 import { visibleRecoveryCard } from './features/recovery/recovery.ts'
 import { RecoveryCard } from './features/recovery/recovery-card.tsx'
 import { Banner } from './frame/banner.tsx'
@@ -105,7 +106,7 @@ function Body({ body }: { readonly body: Area }): ReactNode {
   const state = useDashboardState()
   const hasScreen = state.swarm.reading !== null || currentView(state).screen.kind === 'contexts'
   const card = drawFrontCard(state, body)
-  if (!hasScreen) return card ?? <NoDataCard body={body} />
+  if (!hasScreen) return card ?? <NoDataCard body={body} recoverySteps={explainHarmlessRecovery(state)} />
   return (
     <>
       <Screen body={body} hasCard={card !== null} />

@@ -25,7 +25,7 @@ import {
 import { hostUrl, isDiscoveredHost, nameHost } from '../state/hosts.ts'
 import { keyHint } from '../state/key-hints.ts'
 import { lacksTasks } from '../state/live-state.ts'
-import { listLockedManagers, measureLeaderlessMs } from '../state/lost-quorum.ts'
+import { isElectionOverdue, listLockedManagers, measureLeaderlessMs } from '../state/lost-quorum.ts'
 import { isMajorityMissing } from '../state/manager-states.ts'
 import { findAwaitedManager, isHostAway } from '../state/planned-outage.ts'
 import { isSimulated, isSimulationSilent } from '../state/simulation.ts'
@@ -132,7 +132,8 @@ const OLD_MS = 3_000
 
 function describeLeaderless({ phase }: ConnectionStatus & { readonly kind: 'no-leader' }, state: State): Span {
   if (phase === 'no-quorum') return span('no quorum', DANGER)
-  return isMajorityMissing(state) ? span('no majority', DANGER) : span('electing a leader', WARNING)
+  if (isMajorityMissing(state)) return span('no majority', DANGER)
+  return isElectionOverdue(state) ? span('no leader', DANGER) : span('electing a leader', WARNING)
 }
 
 /** Why no other manager takes over. With a single socket, it suggests the others: one of them may be reachable. */

@@ -57,6 +57,16 @@ export function judgeLeaderlessPhase(state: State): LeaderlessTime['phase'] {
   return majority === 'lost' && isReported ? 'no-quorum' : 'election'
 }
 
+/** Whether the swarm has had no leader for longer than a usual election takes, and its majority may be lost. */
+export function isElectionOverdue(state: State): boolean {
+  const { link, leaderless } = state.swarm.polling
+  const isReported = (leaderless?.reportedAtMs ?? null) !== null
+  if (link.kind !== 'no-leader' || link.phase !== 'election' || !isReported) return false
+  return countManagers(state) === null && measureLeaderlessMs(state) >= USUAL_ELECTION_MS
+}
+
+const USUAL_ELECTION_MS = 20_000
+
 /** Whether the engine has answered only pings for longer than any election takes. */
 export function isEngineHanging(state: State): boolean {
   const { leaderless } = state.swarm.polling

@@ -54,6 +54,9 @@ export function explainMissingMajority(state: State): string {
   return 'No majority: bring managers back. The recovery opens after 90 s.'
 }
 
+export const OVERDUE_ELECTION_ADVICE =
+  'No leader: start or reconnect managers that are down. The recovery opens after 90 s.'
+
 /** Whether the leader and the votes are only the last known ones. Calls hang as soon as the leader is gone. */
 export function isQuorumOutdated(state: State): boolean {
   const { link } = state.swarm.polling

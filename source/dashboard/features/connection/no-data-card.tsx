@@ -16,17 +16,23 @@ import { formatTimeSince } from '../../state/clock.ts'
 import { describeFailure, formatRetry, RESTART_REQUEST } from '../../state/explain-failure.ts'
 import { hostUrl } from '../../state/hosts.ts'
 import { keyHint } from '../../state/key-hints.ts'
-import { listAddressesForRecovery, listLockedManagers } from '../../state/lost-quorum.ts'
+import { isElectionOverdue, listAddressesForRecovery, listLockedManagers } from '../../state/lost-quorum.ts'
 import { isMajorityMissing } from '../../state/manager-states.ts'
 import { isInitSuggested } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { isLoginOffered } from './ssh-login.ts'
 
+type NoDataCardProps = {
+  readonly body: Area
+  /** Shown if an election takes longer than usual. */
+  readonly recoverySteps?: readonly Passage[]
+}
+
 /**
  * Shown before the first reading: the host that is being connected or, after a failure, the reason and the next
  * attempt.
  */
-export function NoDataCard({ body }: { readonly body: Area }): ReactNode {
+export function NoDataCard({ body, recoverySteps = [] }: NoDataCardProps): ReactNode {
   const state = useDashboardState()
   const title = state.settings.source.name
   if (state.past !== null) {
@@ -37,10 +43,12 @@ export function NoDataCard({ body }: { readonly body: Area }): ReactNode {
     )
   }
   const restart = state.ui.isProgramReplaced ? [{ text: RESTART_REQUEST, look: WARNING }] : []
+  const isOverdue = isElectionOverdue(state) && !isMajorityMissing(state)
+  const link = isOverdue ? overdueParagraphs(recoverySteps, state) : linkParagraphs(state.swarm.polling.link, state)
   return (
     <Card body={body} title={title} isAlone>
       <Passages
-        passages={[...explainMaintenanceWait(state), ...linkParagraphs(state.swarm.polling.link, state), ...restart]}
+        passages={[...explainMaintenanceWait(state), ...link, ...restart]}
         maxRows={body.height - BORDER_ROWS}
       />
       <Box marginTop={1}>
@@ -126,6 +134,16 @@ function noLeaderParagraphs(
     // Without a leader, no engine reports whether autolock is on.
     { text: `With autolock, a restarted manager also needs ${UNLOCK_COMMAND}.` },
     ...(hasRecovery ? [{ text: 'If they are lost for good, :recovery shows the last resort.' }] : []),
+  ]
+}
+
+/** The managers may still be electing a leader, so the last resort has to wait. */
+function overdueParagraphs(steps: readonly Passage[], state: State): readonly Passage[] {
+  return [
+    ...lockedParagraphs(state),
+    { text: `${hostUrl(state, state.swarm.polling.host)} answers, but its swarm has no leader`, look: DANGER },
+    ...(steps.length === 0 ? [] : [BLANK_LINE, ...steps, BLANK_LINE]),
+    { text: 'After a network fault, an election can take 90 s. Further steps are shown after that time.', look: QUIET },
   ]
 }
 

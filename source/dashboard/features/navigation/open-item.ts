@@ -4,8 +4,8 @@ import { NO_LEADER_ID } from '../../screens/problems/problem-list.ts'
 import { problemsOf } from '../../screens/problems/problems.ts'
 import { findPanel, selectedId, selectedRow } from '../../screens/registry.ts'
 import { notify, withSwarm, withView } from '../../state/change-state.ts'
-import { isQuorumLost } from '../../state/lost-quorum.ts'
-import { explainMissingMajority, isMajorityMissing } from '../../state/manager-states.ts'
+import { isElectionOverdue, isQuorumLost } from '../../state/lost-quorum.ts'
+import { explainMissingMajority, isMajorityMissing, OVERDUE_ELECTION_ADVICE } from '../../state/manager-states.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { openInDoctor, openWhy } from './open-why.ts'
@@ -36,8 +36,7 @@ function explainSelectedProblem(state: State): State {
   const problem = selectedRow(state, 'problems')
   if (problem === null) return state
   if (problem.id === NO_LEADER_ID) {
-    if (!isQuorumLost(state))
-      return notify(state, 'info', isMajorityMissing(state) ? explainMissingMajority(state) : ELECTION_HINT)
+    if (!isQuorumLost(state)) return notify(state, 'info', explainWaitForLeader(state))
     return withSwarm(state, { recovery: { ...state.swarm.recovery, isCardClosed: false, isCardRequested: true } })
   }
   const explained = problem.kind === 'service' ? openWhy(state) : state
@@ -46,7 +45,11 @@ function explainSelectedProblem(state: State): State {
   return broken === undefined ? push(state, screenOf({ kind: 'service', id: problem.id })) : openInDoctor(state, broken)
 }
 
-const ELECTION_HINT = 'The managers are electing a leader, which takes up to 90 s. Changes must wait.'
+function explainWaitForLeader(state: State): string {
+  if (isMajorityMissing(state)) return explainMissingMajority(state)
+  if (isElectionOverdue(state)) return OVERDUE_ELECTION_ADVICE
+  return 'The managers are electing a leader, which takes up to 90 s. Changes must wait.'
+}
 
 /** Lists the subjects of the selected finding below it, or hides them again. */
 function unfoldFinding(state: State): State {

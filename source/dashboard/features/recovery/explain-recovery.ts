@@ -8,7 +8,7 @@ import { DANGER, STRONG, WARNING } from '../../../text/theme/theme.ts'
 import { listDroppedManagers } from '../../state/dropped-managers.ts'
 import { findLostAddressRisk } from '../../state/lost-address.ts'
 import type { State } from '../../state/state.ts'
-import { formatUnlockCommand, type RecoveryCardContent } from './recovery.ts'
+import { formatUnlockCommand, type RecoveryCardContent, suggestWithoutReading } from './recovery.ts'
 
 /** The card shows the most detailed version that fits. */
 export const RECOVERY_DETAILS = ['whole', 'brief', 'minimal'] as const
@@ -31,6 +31,17 @@ export function explainRecovery(
     recovery.autolock === 'on' ? explainRestore(recovery, detail) : explainNewCluster(state, recovery, detail),
   ]
   return [...recovery.left.map(({ name }) => toWarning(`${name} has left the swarm.`)), ...numberSteps(steps, detail)]
+}
+
+/**
+ * The steps that do no harm during an election, before the first reading. The only manager has none: a restart would
+ * interrupt its start.
+ */
+export function explainHarmlessRecovery(state: State): readonly Passage[] {
+  const { link } = state.swarm.polling
+  const recovery = suggestWithoutReading(state, link.kind === 'no-leader' ? (link.problem?.managers ?? []) : [])
+  if (recovery.missing.length === 0) return []
+  return numberSteps([...explainCheck(recovery, [], 'brief'), explainReturn(state, recovery, 'brief')], 'brief')
 }
 
 /** The second page of the card: what a forced new cluster does, and the steps after it. */

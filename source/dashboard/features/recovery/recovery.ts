@@ -19,12 +19,18 @@ import { type Step, stay } from '../../state/effect.ts'
 import { findManagerOfHost } from '../../state/hosts.ts'
 import {
   findManagerMachines,
+  isElectionOverdue,
   isQuorumLost,
   listAddressesForRecovery,
   listLockedManagers,
   type ManagerMachine,
 } from '../../state/lost-quorum.ts'
-import { explainMissingMajority, isMajorityMissing, listKnownManagers } from '../../state/manager-states.ts'
+import {
+  explainMissingMajority,
+  isMajorityMissing,
+  listKnownManagers,
+  OVERDUE_ELECTION_ADVICE,
+} from '../../state/manager-states.ts'
 import { findAwaitedManager } from '../../state/planned-outage.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -86,11 +92,15 @@ function isSurvivorStopped(state: State): boolean {
 
 function findCardWithoutReading(state: State): RecoveryCardContent | null {
   const addresses = listAddressesForRecovery(state)
-  if (addresses.length === 0) return null
+  return addresses.length === 0
+    ? null
+    : { kind: 'lost', recovery: suggestWithoutReading(state, addresses), choices: [] }
+}
+
+export function suggestWithoutReading(state: State, addresses: readonly string[]): QuorumRecovery {
   const { link, hasSeenLock } = state.swarm.polling
   const ownAddress = link.kind === 'no-leader' ? link.problem?.ownAddress : undefined
-  const recovery = suggestRecoveryByAddresses(addresses, ownAddress, listLockedManagers(state), hasSeenLock)
-  return { kind: 'lost', recovery, choices: [] }
+  return suggestRecoveryByAddresses(addresses, ownAddress, listLockedManagers(state), hasSeenLock)
 }
 
 /** The node IDs of the managers that can never vote again. A dropped manager may return with a restart. */
@@ -234,9 +244,9 @@ function explainNoCard(state: State): string {
   const isOnlyManagerSilent = link.kind === 'failed' && reading?.cluster.quorum.members.length === 1
   if (isOnlyManagerSilent || (reading !== null && isMajorityMissing(state))) return explainMissingMajority(state)
   if (link.kind === 'no-leader') {
-    return link.phase === 'no-quorum'
-      ? 'The quorum is lost. Start, reconnect or unlock more than half of the managers.'
-      : 'Nothing to recover: the managers are electing a leader'
+    if (link.phase === 'no-quorum')
+      return 'The quorum is lost. Start, reconnect or unlock more than half of the managers.'
+    return isElectionOverdue(state) ? OVERDUE_ELECTION_ADVICE : 'Nothing to recover: the managers are electing a leader'
   }
   return reading === null || link.kind === 'failed'
     ? "Can't check the quorum: no data from the swarm"

@@ -14,7 +14,7 @@ import { Panel } from '../../components/panel.tsx'
 import { Unfaded } from '../../components/unfaded.tsx'
 import { formatClockTime } from '../../state/calendar.ts'
 import { isEndOfPause } from '../../state/journal.ts'
-import { isQuorumLost } from '../../state/lost-quorum.ts'
+import { isElectionOverdue, isQuorumLost } from '../../state/lost-quorum.ts'
 import { isMajorityMissing, isQuorumOutdated, listKnownManagers, mayVote } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
 import { typesetterOf } from '../../state/typesetting.ts'
@@ -94,6 +94,7 @@ function listSummaries(state: State, quorum: Quorum): readonly Row[] {
     const verdict = isQuorumLost(state) ? 'quorum lost' : 'no majority'
     return [`${verdict}: ${votes}`, votes].map(text => [span(` ${text} `, ALARM)])
   }
+  if (isElectionOverdue(state)) return [[span('no leader', DANGER)]]
   if (isLeaderless(state)) return [[span('electing a leader', WARNING)]]
   if (isQuorumOutdated(state)) return [[span('last known', WARNING)]]
   if (members.length === 0) return []
