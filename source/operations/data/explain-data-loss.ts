@@ -83,16 +83,19 @@ export const formatEmptyStartElsewhere = (name: string, mounts: readonly Mount[]
 const STARTS_EMPTY_ELSEWHERE = 'starts empty unless that node has its data'
 const UNKNOWN_PLACE = "the task history doesn't show which node has it"
 
+const PROMPT_HINT = '(the : prompt takes it)'
+const RUN_FIRST = `run this first ${PROMPT_HINT}`
+
 export const offerTieBeforeStart = (data: ServiceData): Pick<Consequence, 'remedy'> =>
-  offerTie(data, `To start ${data.name} with its data, run this first`)
+  offerTie(data, `To start ${data.name} with its data, ${RUN_FIRST}`)
 
 function offerTie(data: ServiceData, text: string): Pick<Consequence, 'remedy'> {
   const { name, home, tieCommand, tieEffect, tieWithPreviousImage, isRolledBack } = data
   if (isRolledBack) {
-    const instead = `To return ${name} to its previous image on ${data.persistentMounts.length > 0 ? 'the node with its data' : 'its node'}, run this instead:`
+    const instead = `To return ${name} to its previous image on ${data.persistentMounts.length > 0 ? 'the node with its data' : 'its node'}, run this instead ${PROMPT_HINT}:`
     return tieWithPreviousImage === null ? {} : { remedy: { text: instead, command: tieWithPreviousImage } }
   }
-  const purpose = home === null ? text : `To return ${name} to its data on ${home}, run this first`
+  const purpose = home === null ? text : `To return ${name} to its data on ${home}, ${RUN_FIRST}`
   return tieCommand === null
     ? {}
     : { remedy: { text: `${purpose}${tieEffect && `. ${tieEffect}`}:`, command: tieCommand } }
@@ -197,7 +200,7 @@ export function offerTieBeforeMove({
   if (whenTied === 'lost') return {}
   const wait = whenTied === 'waits' ? `. It is then down until ${formatList(from)} is active again` : ''
   const place = data.persistentMounts.length > 0 ? 'with its data' : `on ${formatList(from)}`
-  return offerTie(data, `To keep ${data.name} ${place}, run this first${wait}`)
+  return offerTie(data, `To keep ${data.name} ${place}, ${RUN_FIRST}${wait}`)
 }
 
 /** Warns of the loss of anonymous volumes: the next task gets a new one, even on the same node. */

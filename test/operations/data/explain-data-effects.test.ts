@@ -238,14 +238,14 @@ describe('the command that keeps a service with its data', () => {
 
   test('stops the service until a drained node is active again', () => {
     assert.deepEqual(ask(drain).consequences[0]?.remedy, {
-      text: 'To keep db with its data, run this first. It is then down until node5 is active again:',
+      text: 'To keep db with its data, run this first (the : prompt takes it). It is then down until node5 is active again:',
       command,
     })
   })
 
   test('keeps an updated service on its node', () => {
     assert.deepEqual(ask(update).consequences[0]?.remedy, {
-      text: 'To keep db with its data, run this first:',
+      text: 'To keep db with its data, run this first (the : prompt takes it):',
       command,
     })
   })

@@ -37,7 +37,7 @@ test('the node on which the service starts without its data is named, with a com
   const question = ask(drain, [move('db.1', 'node5', 'node1')])
   assert.deepEqual(dangersIn(question), ['db starts empty on node1: the data stays on node5 (dbdata)'])
   assert.deepEqual(question.consequences[0]?.remedy, {
-    text: 'To keep db with its data, run this first. It is then down until node5 is active again:',
+    text: 'To keep db with its data, run this first (the : prompt takes it). It is then down until node5 is active again:',
     command: 'docker service update --constraint-add node.hostname==node5 db',
   })
   assert.equal(question.confirmation.kind, 'default-no')

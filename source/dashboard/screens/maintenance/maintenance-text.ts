@@ -36,7 +36,7 @@ import { MAX_CHECKED_NODES, maintenanceInputOf } from './maintenance-inputs.ts'
 import { keyLine, type MaintenanceLine, riskLine, weightedLine } from './maintenance-line.ts'
 import { formatMaintenanceStep } from './maintenance-steps.ts'
 import { canSkipCheck, describeWait } from './maintenance-wait.ts'
-import { listUnrestoredNodes, summariseResult } from './result-text.ts'
+import { listRemainingTies, listUnrestoredNodes, summariseResult } from './result-text.ts'
 import {
   formatCommandActivity,
   isAskingToContinue,
@@ -412,6 +412,7 @@ function resultLines(state: State, run: MaintenanceRun): readonly MaintenanceLin
   return [
     ...summariseResult(run),
     ...listUnrestoredNodes(state, maintenance, maintenance.nodes),
+    ...listRemainingTies(state, maintenance),
     weightedLine('plain', uneven.length === 0 ? '' : `Now unbalanced: ${formatNames(uneven)}`),
     keyLine(state, ['go-on', 'close'], uneven.length > 0 && ['rebalance', 'rebalance']),
   ]

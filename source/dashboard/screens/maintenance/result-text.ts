@@ -1,5 +1,6 @@
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
+import { HOUR_MS } from '../../../basics/time-units.ts'
 import { formatRejections } from '../../../operations/maintenance/finished-nodes.ts'
 import { findForeignLock } from '../../../operations/maintenance/lock.ts'
 import { type MaintainedNode, type Maintenance, workProgressOf } from '../../../operations/maintenance/maintenance.ts'
@@ -8,6 +9,8 @@ import {
   formatSystemChange,
   isRebootStillDue,
 } from '../../../operations/maintenance/work-result.ts'
+import { findAllowedNodes, isTiedToNode } from '../../../swarm/cluster/placement.ts'
+import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { State } from '../../state/state.ts'
 import { type MaintenanceLine, weightedLine } from './maintenance-line.ts'
@@ -48,6 +51,25 @@ export const listUnrestoredNodes = (
     if (lock) return `left as it is, in maintenance by ${lock.by}`
     return { active: '', pause: 'left paused', drain: 'left drained' }[before ?? 'active']
   })
+
+/** The services that were tied to these nodes for the maintenance, as its checks advise. The maintenance removes no tie. */
+export function listRemainingTies({ swarm: { reading } }: State, maintenance: Maintenance): readonly MaintenanceLine[] {
+  if (reading === null) return []
+  const { services, nodeById } = reading.cluster
+  const since = (maintenance.swarmStartedAt ?? maintenance.startedAt) - PREPARATION_MS
+  const nodes = maintenance.nodes.flatMap(({ nodeId }) => nodeById.get(nodeId) ?? [])
+  return services.flatMap(({ service }) => {
+    const isNewlyTied =
+      service.updatedAt >= since && isTiedToNode(service) && !isTiedToNode(readPreviousVersion(service))
+    const [node] = isNewlyTied ? findAllowedNodes(service, nodes) : []
+    return node === undefined
+      ? []
+      : weightedLine('plain', `${service.name} stays tied to ${node.name}: no other node can run it`)
+  })
+}
+
+/** The checks give their advice before the start. */
+const PREPARATION_MS = HOUR_MS
 
 /** The kernels and engines of the nodes that are back from their commands. */
 export const listSystemChanges = (nodes: readonly MaintainedNode[]): readonly MaintenanceLine[] =>

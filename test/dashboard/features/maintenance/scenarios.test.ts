@@ -53,6 +53,25 @@ test('a maintenance does not hold again for a missing image that the user has ac
   assert.equal(services.find(({ service }) => service.name === 'recipes').running, 1)
 })
 
+for (const isTied of [true, false])
+  test(`the prompt takes the tie that a check advises, and the result names it ${isTied ? '' : 'only '}if it was made`, async t => {
+    const dashboard = await startWithoutRecipes(t, { columns: 160, rows: 50 })
+    await dashboard.enter(':maintenance mini1 --reboot')
+    await dashboard.press('enter')
+    const [, command] = /the : prompt takes it.*?"command":"(docker .*? db)"/.exec(readQuestion(dashboard))
+    await dashboard.press('esc')
+    if (isTied) {
+      await dashboard.enter(`:${command}`)
+      await dashboard.press('y')
+      await dashboard.pass(MINUTE_MS)
+    }
+    await dashboard.press('enter')
+    await dashboard.press('y')
+    await untilUser(dashboard)
+    assert.match(dashboard.screen(), /Finished: 1 node/)
+    assert.deepEqual(dashboard.screen().match(/\w+ stays tied to \w+/g), isTied ? ['db stays tied to mini1'] : null)
+  })
+
 test('after a service has left its data, a question offers the node with that data', async t => {
   const dashboard = await startWithoutRecipes(t)
   const swarm = driveSwarm(dashboard.simulator, 'nuc')
