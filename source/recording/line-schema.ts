@@ -80,7 +80,14 @@ const updateState = oneOf<UpdateState>({
 const taskState = z.enum(TASK_STATES)
 const isProbablyUnhealthy = z.literal(true).exactOptional()
 const updateStop = unionOf<UpdateStop>({
-  task: { task: text, state: taskState, node: text, error: text, isProbablyUnhealthy },
+  task: {
+    task: text,
+    state: taskState,
+    node: text,
+    error: text,
+    isProbablyUnhealthy,
+    isDrained: z.literal(true).exactOptional(),
+  },
   message: { message: text },
 })
 

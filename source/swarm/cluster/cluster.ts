@@ -250,6 +250,8 @@ export type UpdateStop =
       readonly node: string
       readonly error: string
       readonly isProbablyUnhealthy?: true
+      /** The drain of its node has stopped the task. */
+      readonly isDrained?: true
     }
   | { readonly kind: 'message'; readonly message: string }
 

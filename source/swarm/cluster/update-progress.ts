@@ -3,8 +3,8 @@ import { hasEndedByItself, hasFailed, hasFailedOrWasLost } from '../life/outcome
 import { isLive } from '../rules/task-states.ts'
 import { isPausedState, isUnfinishedUpdateState, isUpdatingState } from '../rules/update-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
-import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
-import type { ClusterService, Slot, SwarmEvent, UpdateStop } from './cluster.ts'
+import { formatNodeName, type Task } from '../snapshot/task.ts'
+import type { Cluster, ClusterService, Slot, SwarmEvent, UpdateStop } from './cluster.ts'
 import { hasProbablyFailedHealthCheck, shortenPullError } from './task-end.ts'
 import { createWantedFilter } from './task-version.ts'
 
@@ -96,11 +96,12 @@ type StoppingTask = { readonly name: string; readonly task: Task }
 /** If Swarm has deleted the task that paused an update, a later failure stands for it. Without `names`, the node is left out. */
 export function findUpdateStop(
   entry: Pick<ClusterService, 'service' | 'slots'>,
-  names: Pick<NameLookup, 'nodeById'> | null = null,
+  names: Pick<Cluster, 'nodeById'> | null = null,
 ): UpdateStop {
   const failure = findTaskThatStoppedUpdate(entry) ?? findLaterFailure(entry)
   if (failure === null) return { kind: 'message', message: readUpdateMessage(entry.service) }
-  const { state, error, nodeId } = failure.task
+  const { state, error, nodeId, lostWith, isRestarted } = failure.task
+  const wasStopped = state === 'shutdown' && lostWith === null && isRestarted !== true
   const node = nodeId === '' || names === null ? '' : formatNodeName(nodeId, names)
   return {
     kind: 'task',
@@ -109,6 +110,7 @@ export function findUpdateStop(
     node,
     error,
     ...(hasProbablyFailedHealthCheck(failure.task) && { isProbablyUnhealthy: true }),
+    ...(wasStopped && names?.nodeById.get(nodeId)?.node.availability === 'drain' && { isDrained: true }),
   }
 }
 
@@ -123,6 +125,7 @@ function findLaterFailure(entry: Pick<ClusterService, 'service' | 'slots'>): Sto
 /** `web.2 rejected on w1: No such image: web:2`. Untrusted text. */
 export function formatUpdateStop(stop: UpdateStop): string {
   if (stop.kind === 'message') return stop.message
+  if (stop.isDrained) return `the drain of ${stop.node} stopped ${stop.task}`
   const where = stop.node === '' ? '' : ` on ${stop.node}`
   if (stop.isProbablyUnhealthy) return `${stop.task} probably unhealthy${where}`
   // While Swarm monitors a new task, even an exit without an error counts as a failure.
@@ -139,7 +142,7 @@ export const explainUpdateChange = ({ message, stop }: Pick<UpdateEvent, 'messag
 /** Explains why Swarm stopped an update. Without `names`, the node is left out. Untrusted text. */
 export const explainStoppedUpdate = (
   entry: Pick<ClusterService, 'service' | 'slots'>,
-  names: Pick<NameLookup, 'nodeById'> | null = null,
+  names: Pick<Cluster, 'nodeById'> | null = null,
 ): string => formatUpdateStop(findUpdateStop(entry, names))
 
 /**

@@ -24,7 +24,7 @@ import {
 } from '../../../swarm/doctor/verdict.ts'
 import { createNoLeaderProblem, createProblemReport, explainNeededManagers } from '../../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
-import { joinSummary, listAbsentManagers, listNodeEffects, listServiceClauses } from './summary.ts'
+import { joinSummary, listAbsentManagers, listFailureClues, listNodeEffects, listServiceClauses } from './summary.ts'
 import { followCrashLoops, isNormalStart, isOnlyRecycling } from './unsettled-services.ts'
 
 /**
@@ -131,7 +131,7 @@ function listSummaryClauses(
 ): readonly string[] {
   const object = problems[0]?.object
   const service = cluster.serviceById.get(findObjectId(object))
-  if (service !== undefined) return listServiceClauses(problems, service)
+  if (service !== undefined) return [...listServiceClauses(problems, service), ...listFailureClues(service, cluster)]
   const texts = problems.map(({ text }) => text)
   const node = cluster.nodeById.get(findObjectId(object))
   if (node !== undefined) return [...texts, ...listNodeEffects(node, blockers, cluster)]

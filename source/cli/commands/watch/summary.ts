@@ -1,20 +1,26 @@
 /* The parts of an alert's `summary`, which is for people. Unlike its `text`, their wording may change. All are untrusted. */
 
-import { formatClause } from '../../../basics/name-lists.ts'
+import { formatClause, formatNames } from '../../../basics/name-lists.ts'
 import { listKnownManagers, mayVote } from '../../../dashboard/state/manager-states.ts'
 import type { State } from '../../../dashboard/state/state.ts'
 import { parseHost } from '../../../engine/endpoints/parse-host.ts'
 import { formatLocked } from '../../../swarm/cluster/autolock.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { formatAge, formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { formatShortage } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
+import { PROOF } from '../../../swarm/cluster/stability.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
 import { shortenPullError } from '../../../swarm/cluster/task-end.ts'
+import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
+import { isUpdateFailing } from '../../../swarm/cluster/update-condition.ts'
 import { findUpdateStop, isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { Blocker } from '../../../swarm/doctor/blockers.ts'
 import type { SwarmProblem } from '../../../swarm/doctor/verdict.ts'
 import { listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
+import { isPausedState } from '../../../swarm/rules/update-states.ts'
+import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import type { ProblemChange } from './follow-problems.ts'
 
 /**
@@ -46,6 +52,32 @@ export function listServiceClauses(problems: readonly SwarmProblem[], entry: Clu
     }
     return isStarting && !hasTaskStuckOnError(entry) ? [text, 'new tasks are starting'] : text
   })
+}
+
+/** The first facts that an operator looks for when tasks fail: a recent deploy, and the nodes of a global service. */
+export function listFailureClues(entry: ClusterService, cluster: Cluster): readonly string[] {
+  const { service, slots } = entry
+  const demand = { proof: PROOF.screen, entry, cluster }
+  const failing = slots.filter(slot => hasCondition(slot, ['failing', 'unproven'], demand))
+  if (failing.length === 0) return []
+  const hasWorkingNode = service.mode.kind === 'global' && slots.some(slot => hasCondition(slot, ['working'], demand))
+  const nodes = failing.flatMap(({ tasks: [task] }) => (task === undefined ? [] : formatNodeName(task.nodeId, cluster)))
+  return [...(hasWorkingNode ? [`it fails only on ${formatNames(nodes)}`] : []), ...describeDeploy(entry, cluster)]
+}
+
+/** Empty unless all tasks of a recent update fail. A paused update has a clause of its own. */
+function describeDeploy(entry: ClusterService, { snapshot: { takenAt } }: Cluster): readonly string[] {
+  const { service } = entry
+  const startedAt = service.update?.startedAt ?? null
+  if (
+    startedAt === null ||
+    isPausedState(service.update?.state) ||
+    !isUpdateFailing(entry, takenAt, PROOF.recentUpdate)
+  )
+    return []
+  const hasNewImage = readPreviousVersion(service).image !== service.image
+  const change = hasNewImage ? `${formatShortImage(service.image)} was deployed` : 'it was updated'
+  return [`${change} ${formatAge(startedAt, takenAt)}`]
 }
 
 /** Whether one of the problems quotes the error that has paused the update of the service. */

@@ -1,12 +1,11 @@
 /* The page that explains a slot prints the error of its latest failure in full. The summary and the event strip leave it out. */
 
 import { HOUR_MS } from '../../../basics/time-units.ts'
-import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { normaliseError } from '../../../swarm/cluster/failure-series.ts'
 import { shortenTaskError } from '../../../swarm/cluster/task-end.ts'
 import { findUpdateStop, formatUpdateStop } from '../../../swarm/cluster/update-progress.ts'
 import { hasFailed } from '../../../swarm/life/outcome.ts'
-import type { NameLookup } from '../../../swarm/snapshot/task.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -31,7 +30,7 @@ export const MAX_FAILURE_AGE_MS = HOUR_MS
 /** Explains why Swarm stopped an update, with a short error, or none if `isShown` accepts it. Untrusted text. */
 export function explainStopBriefly(
   entry: ClusterService,
-  names: NameLookup,
+  names: Pick<Cluster, 'nodeById'>,
   isShown: (error: string) => boolean,
 ): string {
   const stop = findUpdateStop(entry, names)

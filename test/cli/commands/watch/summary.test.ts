@@ -87,7 +87,52 @@ test('an update that leaves no task running does not read like a crash', context
 
 test('an update whose task fails is not called a replacement', context => {
   const seen = deploy(context, { isMissing: true }, { update: { FailureAction: 'continue', Monitor: 120e9 } })
-  assert.deepEqual(listSummaries(seen), ['critical [swarm node1] web: 0 of 1 running; No such image: web:2'])
+  assert.deepEqual(listSummaries(seen), [
+    'critical [swarm node1] web: 0 of 1 running; No such image: web:2; web:2 was deployed N s ago',
+  ])
+})
+
+const CRASHING = { exit: { chance: 1, afterMs: [7000, 7000], code: 1 } }
+
+test('tasks that fail after a deploy name it, and those that fail an hour later do not', context => {
+  const options = { replicas: 2, update: { Parallelism: 0, Monitor: 5e9 } }
+  const seen = deploy(context, CRASHING, options).pass(30, 5)
+  assert.match(
+    listSummaries(seen).join(),
+    /^\w+ \[swarm node1\] .*non-zero exit \(1\); web:2 was deployed (N s|1 min) ago$/,
+  )
+  assert.doesNotMatch(seen.notices[0].alert.text, /deployed/)
+
+  const later = deploy(context, {}, options).pass(3600, 120)
+  Object.assign(later.swarm.simulator.world.images['web:2'], CRASHING)
+  later.swarm.changeNode('node1', { Availability: 'drain' })
+  later.swarm.changeNode('node1', { Availability: 'active' })
+  assert.match(listSummaries(later.pass(90, 5)).join(), /^\w+ \[swarm node1\] (?!.*deployed).*non-zero exit \(1\)$/)
+})
+
+for (const [onlyOn, clause] of [
+  [['node1', 'node3'], '; it fails only on node2'],
+  [[], ''],
+])
+  test(`a global service that runs on ${onlyOn.length} of 3 nodes ${clause ? 'names the other' : 'names none'}`, context => {
+    const swarm = simulatedSwarm({ managers: 1, workers: 2, images: { 'agent:1': { onlyOn } } })
+    swarm.create(serviceSpec('agent', { image: 'agent:1', replicas: 'global' }))
+    const [summary] = listSummaries(new Onlookers(context, swarm).pass(60, 5))
+    assert.ok(summary.endsWith(`No such image: agent:1${clause}`), summary)
+  })
+
+test('an update that a drain has paused names the drain', context => {
+  const swarm = simulatedSwarm({ managers: 3, workers: 1 })
+  const options = { replicas: 4, update: { Parallelism: 0, Monitor: 60e9 } }
+  swarm.create(serviceSpec('web', { ...options, image: 'web:1' }))
+  const seen = new Onlookers(context, swarm).pass(30, 5)
+  swarm.changeService('web', () => serviceSpec('web', { ...options, image: 'web:2' }))
+  seen.pass(15, 5).swarm.changeNode('node4', { Availability: 'drain' })
+  assert.match(
+    listSummaries(seen.pass(60, 5)).join(),
+    /The update of web is paused: the drain of node4 stopped web\.\d$/,
+  )
+  assert.match(seen.notices[0].alert.text, /^The update of web is paused: update paused due to /)
 })
 
 for (const name of ['crash-loop', 'lost-quorum', 'stuck-update', 'two-zones']) {
