@@ -28,7 +28,7 @@ import {
 } from './progress/progress.ts'
 import { describeFailedTask, describeSlot } from './progress/slot-state.ts'
 import { note } from './risks/risk.ts'
-import { describeOutage } from './risks/service-risks.ts'
+import { findAddressRace, formatLastingHarm, guessOutage } from './risks/service-risks.ts'
 
 /** Stops the container of a task on the engine of its node, so that Swarm replaces the task. */
 export type RestartTask = OnService & {
@@ -109,11 +109,12 @@ export function explainNoSuccessor(task: Task, entry: ClusterService, cluster: C
 
 function explainRestart(operation: RestartTask, entry: ClusterService, cluster: Cluster): readonly Consequence[] {
   const { service, kind, running } = entry
-  const { restart, stopGraceMs } = service.settings
+  const { restart } = service.settings
   const node = formatNodeName(findRunningTask(operation, entry)?.nodeId ?? '', cluster)
   const attempts = `Counts towards the limit of ${formatCount(restart.maxAttempts, 'restart')} (max_attempts)`
   return [
-    ...(kind === 'server' && running === 1 ? [guess(describeOutage(service, restart.delayMs, stopGraceMs))] : []),
+    ...(kind === 'server' && running === 1 ? [guess(guessOutage(entry, restart.delayMs))] : []),
+    ...findAddressRace(entry, formatLastingHarm(running > 1), cluster).map(guess),
     ...(restart.maxAttempts > 0 ? [note('uses-attempt', entry, attempts)] : []),
     toStepLine(`Stops its container on ${node}`),
     info(`Restart delay: ${formatShortDuration(restart.delayMs)}`),

@@ -1,3 +1,4 @@
+import { memoize } from '../basics/memoize.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { Operation } from '../operations/operation.ts'
 import type { Plan, PlannedLeaderChange, PlannedShortage, PlannedUpdate } from '../operations/plan/plan.ts'
@@ -10,10 +11,12 @@ import type { BindingSettings } from '../swarm/cluster/node-bindings.ts'
 import { readKeptReplicas } from '../swarm/cluster/stacks.ts'
 import { createNodeNames, readNode } from '../swarm/snapshot/node.ts'
 import { listVoterIds } from './copied-quorum.ts'
+import type { SwarmCopy } from './copy-swarm.ts'
 import { findMoves, type NodeNames, type SimulationRuns, toPlannedNode } from './find-moves.ts'
 import { readUpdateState } from './read-copy.ts'
 import { readSpec } from './service-kinds.ts'
 import type { SimulationRun } from './simulate-operations.ts'
+import { measureTaskTimes } from './task-times.ts'
 import {
   findLastTasks,
   isCrashLooping,
@@ -211,7 +214,7 @@ function findShortages(
   baseline: SimulationRun | null,
   movedServiceIds: ReadonlySet<string>,
 ): readonly PlannedShortage[] {
-  const { replicaHistories, changedServiceIds } = runs[0]
+  const { replicaHistories, changedServiceIds, copy } = runs[0]
   const shortages = [...replicaHistories.values()].flatMap((history): readonly PlannedShortage[] => {
     const { serviceId, service } = history
     if (!changedServiceIds.has(serviceId) && !movedServiceIds.has(serviceId)) return []
@@ -251,6 +254,7 @@ function findShortages(
         isPermanent,
         lowestRunning,
         durationMs,
+        ...(isTemporary && findSlowStarters(copy).has(serviceId) && { mayTakeLonger: true }),
       },
     ]
   })
@@ -258,6 +262,14 @@ function findShortages(
     (one, other) => shortageLengthMs(other) - shortageLengthMs(one) || compareNaturally(one.service, other.service),
   )
 }
+
+/** The IDs of the services whose start the copy assumes to be quicker than their tasks suggest. */
+const findSlowStarters = memoize(({ initial }: SwarmCopy): ReadonlySet<string> => {
+  const tasks = Object.values(initial.tasks)
+  const { isStartDiscarded } = measureTaskTimes(tasks)
+  const byService = Map.groupBy(tasks, ({ serviceId }) => serviceId)
+  return new Set([...byService].flatMap(([id, own]) => (isStartDiscarded(own) ? id : [])))
+})
 
 /** A run does not wait for an update that the operations leave alone. Its missing tasks will still start. */
 const endsDuringUpdate = ({ copy: { swarm }, end, failures }: SimulationRun, serviceId: string): boolean =>
@@ -277,25 +289,30 @@ type ReplicaSummary = {
   readonly durationMs: number
 }
 
-function summariseReplicas(run: SimulationRun, history: ReplicaHistory): ReplicaSummary {
-  const running = countStableReplicas(run, history)
+function summariseReplicas(run: SimulationRun, history: ReplicaHistory, isFailing = keepsFailing): ReplicaSummary {
+  const running = countStableReplicas(run, history, isFailing)
   return { desired: latestReplicaCount(history).desired, running, ...measureShortage(history, running) }
 }
 
 function summariseBaseline(history: ReplicaHistory, baseline: SimulationRun | null): ReplicaSummary {
   const baselineHistory = baseline?.replicaHistories.get(history.serviceId)
-  if (baseline !== null && baselineHistory !== undefined) return summariseReplicas(baseline, baselineHistory)
+  if (baseline !== null && baselineHistory !== undefined)
+    return summariseReplicas(baseline, baselineHistory, failsAnyway)
   const [{ desired, running }] = history.counts
   return { desired, running, lowestRunning: running, durationMs: 0 }
 }
 
+/** The baseline may end before the second crash of a slot. A simulated failure repeats, so the first one is enough. */
+const failsAnyway: typeof keepsFailing = (run, task) =>
+  keepsFailing(run, task) || run.failures.get(slotKey(task))?.specVersion === task.specVersion
+
 /** Leaves out slots whose task runs now but keeps failing. */
-function countStableReplicas(run: SimulationRun, history: ReplicaHistory): number {
+function countStableReplicas(run: SimulationRun, history: ReplicaHistory, isFailing: typeof keepsFailing): number {
   const { running } = latestReplicaCount(history)
   if (run.failures.size + run.failuresBefore.size === 0) return running
   const slots = Map.groupBy(tasksOfService(run.copy.swarm, history.serviceId).filter(isLiveTask), slotKey)
   const failingSlots = [...slots.values()].filter(
-    tasks => tasks.some(({ status }) => status.state === 'running') && tasks.every(task => keepsFailing(run, task)),
+    tasks => tasks.some(({ status }) => status.state === 'running') && tasks.every(task => isFailing(run, task)),
   )
   return running - failingSlots.length
 }

@@ -13,6 +13,7 @@ import {
 import { tasksOfSlot } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import { endsByItself } from '../swarm/cluster/service-kind.ts'
+import { isEvicted } from '../swarm/life/outcome.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { isUpdatingState } from '../swarm/rules/update-states.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
@@ -133,9 +134,11 @@ export function findNewTask({ before, after }: ComparedSlot, { failures }: Simul
 function isCausedByOperations(slot: ComparedSlot, run: SimulationRun, baseline: SimulationRun | null): boolean {
   const { serviceId, sample, before, after } = slot
   const service = run.copy.initial.services[serviceId]
-  if (baseline === null || (hasSameTasks(before, slot.baseline) && !isUpdatingState(service?.updateStatus?.state)))
-    return true
+  if (baseline === null) return true
   if (before.some(task => canStayOnNode(task, run.copy.initial) && !canStayOnNode(task, run.copy.swarm))) return true
+  // Chance decides whether a crash comes just before the end of a run, or just after it.
+  if (!run.changedServiceIds.has(serviceId) && before.some(task => hasCrashedInRun(task, run))) return false
+  if (hasSameTasks(before, slot.baseline) && !isUpdatingState(service?.updateStatus?.state)) return true
   if (run.copy.swarm.services[serviceId] === undefined) return true
   if ([before, slot.baseline].every(tasks => tasks.every(isPending)) && !after.every(isPending)) return true
   if (hasSameTasks(before, slot.baseline) && isUpdateStuck(serviceId, baseline) && !isUpdateStuck(serviceId, run))
@@ -146,6 +149,12 @@ function isCausedByOperations(slot: ComparedSlot, run: SimulationRun, baseline: 
   const [lastTask, lastBaselineTask] = [after.at(-1), slot.baseline.at(-1)]
   if (lastTask === undefined || lastBaselineTask === undefined) return lastTask !== lastBaselineTask
   return !isSameSpec(lastTask.spec, lastBaselineTask.spec)
+}
+
+/** Whether a task that had its node before the run has failed by itself. */
+function hasCrashedInRun(task: StoredTask, { failedTasks }: SimulationRun): boolean {
+  const failed = failedTasks.get(task.id)
+  return failed !== undefined && isAssigned(task) && !isEvicted(failed.status)
 }
 
 /** Whether the run ends with an update that waits for a node. */

@@ -23,9 +23,10 @@ import { copyNodes, type NameMachine, nameAsHost, SWARM_KEY } from './copy-nodes
 import { copyClusterVolumes, copyReferencedObjects } from './copy-resources.ts'
 import { copyServices } from './copy-services.ts'
 import { copyTasks } from './copy-tasks.ts'
-import { estimateBehaviours } from './estimate-behaviours.ts'
+import { estimateBehaviours, estimateWatchedStarts } from './estimate-behaviours.ts'
 import { findFalseErrors } from './find-false-errors.ts'
 import { type BehaviourDefaults, createReadingClock, type ExistingIds, type ReadingClock } from './initial-swarm.ts'
+import { measureTaskTimes } from './task-times.ts'
 
 /** A simulated copy of a swarm. Its clock is 0 at the time of the reading. */
 export type SwarmCopy = {
@@ -55,9 +56,18 @@ export function resumeCopy({ world, swarm }: CopiedWorld): SwarmCopy {
   world.chanceLog = { choices: [], hasDrawn: false }
   const { nodes, services, tasks, raft } = swarm
   const initial = { nodes: { ...nodes }, services: { ...services }, tasks: { ...tasks }, raft: { ...raft } }
+  stopRecycling(world, swarm)
   resumeAgents(world, swarm, { keepIdle: true })
   resumeLeader(world, swarm)
   return { world, swarm, initial, isIdle: world.timers.length === 0 && swarm.pendingChanges.length === 0 }
+}
+
+/** Workers that recycle themselves keep running in a plan. Their short gaps are no effect of a change. */
+function stopRecycling({ estimatedBehaviours = {} }: World, swarm: Swarm): void {
+  for (const task of Object.values(swarm.tasks)) {
+    const behaviour = task.isRecycled && estimatedBehaviours[behaviourKey(task)]
+    if (behaviour) estimatedBehaviours[behaviourKey(task)] = { ...behaviour, exit: null }
+  }
 }
 
 /** The agents and the leader have no state yet: call `resumeAgents` and `resumeLeader`. */
@@ -87,7 +97,9 @@ export function copyWorld(
     raft: copiedNodes.raft,
   }
   swarm.cluster = { ...swarm.cluster, spec: copyClusterSpec(reading) }
-  storeTasks(swarm, Object.values(tasks))
+  const taskList = Object.values(tasks)
+  const times = measureTaskTimes(taskList)
+  storeTasks(swarm, taskList)
   const world = newWorld({
     scenario: '',
     isCopy: true,
@@ -98,7 +110,8 @@ export function copyWorld(
     swarms: newRecord([[SWARM_KEY, swarm]]),
     images,
     containerStarts: newRecord(),
-    estimatedBehaviours: estimateBehaviours(Object.values(tasks), { services, images }),
+    estimatedBehaviours: estimateBehaviours(taskList, { services, images }, times),
+    estimatedStarts: estimateWatchedStarts(taskList, times),
     machineNameByNodeId: copiedNodes.machineNameByNodeId,
   })
   world.ignoredErrors = findFalseErrors(world, swarm)

@@ -13,10 +13,14 @@ import {
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiTask, ApiTaskSpec } from '../swarm/api/task.ts'
 import { buildCluster } from '../swarm/cluster/build-cluster.ts'
+import { hasRecycledItself } from '../swarm/cluster/service-kind.ts'
+import { measureSeenStart } from '../swarm/life/task-life.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { isTerminal, stateRank, TASK_STATES, type TaskState } from '../swarm/rules/task-states.ts'
 import { asCount, asList, asNumber, asObject, asText } from '../swarm/snapshot/read-field.ts'
+import type { WatchedReading } from '../swarm/snapshot/sighting.ts'
 import { markRequestedStop, readSnapshot } from '../swarm/snapshot/snapshot.ts'
+import { type Task, withSighting } from '../swarm/snapshot/task.ts'
 import { normaliseSpec, SPEC_VERSION } from './copy-services.ts'
 import type { ReadingClock } from './initial-swarm.ts'
 
@@ -32,17 +36,34 @@ export function copyTasks(
     const { ID, ServiceID } = asObject(entry)
     const service = isId(ServiceID) ? services[ServiceID] : undefined
     if (service === undefined || !isId(ID) || tasks[ID] !== undefined) continue
-    const stateAt = findCorrectedTimes(reading).get(ID)
-    tasks[ID] = readTask(markRequestedStop(entry, reading), service, originFinderOf(service)(entry), clock, stateAt)
+    const { stateAt, ...facts } = findTaskFacts(reading).get(ID) ?? {}
+    const task = readTask(markRequestedStop(entry, reading), service, originFinderOf(service)(entry), clock, stateAt)
+    tasks[ID] = Object.assign(task, facts)
   }
   return tasks
 }
 
-/** By task ID, for the tasks whose status time is not that of the event. The estimates of a plan depend on them. */
-const findCorrectedTimes = memoize((reading: ApiReading): ReadonlyMap<string, number> => {
-  const { tasks } = buildCluster(readSnapshot(reading)).snapshot
+/** `stateAt`: only if the time of the status is not that of the event. */
+type TaskFacts = Pick<StoredTask, 'isRecycled' | 'seenStart'> & { readonly stateAt?: number }
+
+/** The facts about tasks that the API does not state, by task ID. The estimates of a plan depend on them. */
+const findTaskFacts = memoize((reading: WatchedReading): ReadonlyMap<string, TaskFacts> => {
+  const recall = (task: Task): Task => {
+    const seen = reading.sightings?.get(task.id)
+    return seen?.state === task.sighting.state ? withSighting(task, seen) : task
+  }
+  const { snapshot, serviceById } = buildCluster(readSnapshot(reading, undefined, recall))
   return new Map(
-    tasks.flatMap(({ id, stateAt, sighting }) => (stateAt === sighting.at ? [] : [[id, stateAt] as const])),
+    snapshot.tasks.map(task => {
+      const { id, serviceId, stateAt, sighting } = task
+      const seenStart = measureSeenStart(task)
+      const isRecycled = hasRecycledItself(task) && serviceById.get(serviceId)?.kind === 'server'
+      const isCorrected = stateAt !== sighting.at
+      return [
+        id,
+        { ...(isCorrected && { stateAt }), ...(isRecycled && { isRecycled }), ...(seenStart && { seenStart }) },
+      ]
+    }),
   )
 })
 

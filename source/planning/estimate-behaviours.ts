@@ -12,15 +12,15 @@ import type { StoredService, StoredTask } from '../simulator/state/objects.ts'
 import { tasksOfService } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import type { World } from '../simulator/state/world.ts'
-import { endsByItself, hasEndedUnexpectedly, type ServiceKind } from '../swarm/cluster/service-kind.ts'
+import { endsByItself, type ServiceKind } from '../swarm/cluster/service-kind.ts'
 import { PROOF } from '../swarm/cluster/stability.ts'
 import { hasEndedByItself, isEvicted, isMissingImage } from '../swarm/life/outcome.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { findMissingObjectId } from './copy-resources.ts'
 import { isCausedByNode, removesCause } from './failure-causes.ts'
 import { dropOutlivedFailures, FAILURE_MEMORY_MS, hasRunFor, lifetimeMs } from './past-failures.ts'
-import { decideKind } from './service-kinds.ts'
-import { measureTaskTimes, type TaskTimes } from './task-times.ts'
+import { decideKind, hasFailedAs } from './service-kinds.ts'
+import { estimateCreateMs, hasMeasuredStart, hasWatchedStart, type TaskTimes } from './task-times.ts'
 
 type EstimateInput = {
   readonly services: Readonly<Record<string, StoredService>>
@@ -35,8 +35,8 @@ type EstimateInput = {
 export function estimateBehaviours(
   tasks: readonly StoredTask[],
   input: EstimateInput,
+  times: TaskTimes,
 ): Readonly<Record<string, ImageBehaviour>> {
-  const times = measureTaskTimes(tasks)
   const tasksByService = Map.groupBy(tasks, ({ serviceId }) => serviceId)
   return newRecord(
     [...groupByKey(tasks, behaviourKey)].flatMap(([key, group]): readonly (readonly [string, ImageBehaviour])[] => {
@@ -103,9 +103,19 @@ function estimateBehaviour(
   return hasOutlivedCommand(tasks, behaviour) ? { ...behaviour, exit: null, exitPattern: [] } : behaviour
 }
 
-/** Creating a container takes about as long as starting it. */
 function estimateStart(ms: number | null, healthyMs: number): Partial<ImageBehaviour> {
-  return ms === null ? {} : { createMs: exactRange(ms), startMs: exactRange(ms), healthyAfterMs: exactRange(healthyMs) }
+  if (ms === null) return {}
+  return { createMs: exactRange(estimateCreateMs(ms)), startMs: exactRange(ms), healthyAfterMs: exactRange(healthyMs) }
+}
+
+/** The starts that swarmtop has measured, by service ID. Another image of the service probably takes as long. */
+export function estimateWatchedStarts(
+  tasks: readonly StoredTask[],
+  times: TaskTimes,
+): Readonly<Record<string, Partial<ImageBehaviour>>> {
+  const watched = Map.groupBy(tasks.filter(hasWatchedStart), ({ serviceId }) => serviceId)
+  const measured = [...watched].filter(([, own]) => own.every(hasMeasuredStart))
+  return newRecord(measured.map(([id, own]) => [id, estimateStart(times.startMs(own), times.healthyMs(own))]))
 }
 
 function estimateStop(stopMs: number | null): Partial<ImageBehaviour> {
@@ -134,7 +144,7 @@ function listRepeatedFailures(
 ): readonly StoredTask[] {
   if (kind === 'job') return []
   const recent = tasks.filter(
-    ({ status }) => hasEndedUnexpectedly(status, kind) && status.at > -FAILURE_MEMORY_MS && !isOneOff(status),
+    task => hasFailedAs(kind, task) && task.status.at > -FAILURE_MEMORY_MS && !isOneOff(task.status),
   )
   const failed = dropOutlivedFailures(recent, tasks, service)
   return failed.length < PROOF.plan.crashes ? [] : failed.toSorted((one, other) => one.status.at - other.status.at)

@@ -29,9 +29,11 @@ export type PlanRequest = {
 export function planOperations(request: PlanRequest): Plan {
   const first = runWithSeed(request, FIRST_SEED)
   const runs = sampleRuns(first, seed => runWithSeed(request, seed), limitRuns(request.reading))
-  const [{ copy }] = runs
+  const [{ copy, failuresBefore }] = runs
   const withoutOperations = { ...request, operations: [], faults: [] }
-  const baseline = copy.isIdle ? null : runWithSeed(withoutOperations, FIRST_SEED, copy.world.now)
+  // A slot that keeps failing counts as missing even while its task runs, with the operations and without them.
+  const needsBaseline = !copy.isIdle || failuresBefore.size > 0
+  const baseline = needsBaseline ? runWithSeed(withoutOperations, FIRST_SEED, copy.world.now) : null
   return buildPlan(request.reading, request.operations, runs, baseline)
 }
 

@@ -32,10 +32,13 @@ export const readSpec = memoize(
 
 const isServerSpec = memoize((spec: ApiServiceSpec): boolean => isAlwaysServer(readSpec(spec)))
 
-/** Whether the task has ended although it should not have. */
-export const hasFailedInCopy = (swarm: Swarm, { status, serviceId, jobIteration }: StoredTask): boolean =>
+/** Whether the task has ended although it should not have, and has not recycled itself. */
+export const hasFailedAs = (kind: ServiceKind, { status, isRecycled }: StoredTask): boolean =>
+  hasEndedUnexpectedly(status, kind) && isRecycled !== true
+
+/** Like `hasFailedAs`, for the present kind of its service. */
+export function hasFailedInCopy(swarm: Swarm, task: StoredTask): boolean {
   // The kind matters only for a task that has completed. The service of a job may be removed already.
-  hasEndedUnexpectedly(
-    status,
-    status.state === 'complete' && jobIteration === null ? findKindInCopy(swarm, serviceId) : 'job',
-  )
+  const needsKind = task.status.state === 'complete' && task.jobIteration === null
+  return hasFailedAs(needsKind ? findKindInCopy(swarm, task.serviceId) : 'job', task)
+}

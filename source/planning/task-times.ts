@@ -11,6 +11,8 @@ export const PREPARE_DELAY_MS = 150
 export type TaskTimes = {
   /** The start of a container that was already created. */
   readonly startMs: (tasks: readonly StoredTask[]) => number | null
+  /** Whether `startMs` has discarded the only times that these tasks show, although they are clearly longer. */
+  readonly isStartDiscarded: (tasks: readonly StoredTask[]) => boolean
   /** From the start of the container to the health check that it passed; 0 without a health check. */
   readonly healthyMs: (tasks: readonly StoredTask[]) => number
   /** From the stop signal to the end. */
@@ -20,7 +22,7 @@ export type TaskTimes = {
 /**
  * Uses the shortest time, because longer ones include an image pull, the wait for a node or the stop of another task.
  * All images take about the same time to start, and longer with a network. So if all tasks of a service took much
- * longer than others, they waited for something else.
+ * longer than others, they waited for something else, unless swarmtop has watched one of them start.
  */
 export function measureTaskTimes(tasks: readonly StoredTask[]): TaskTimes {
   const { before, after } = findSlotNeighbours(tasks)
@@ -28,27 +30,49 @@ export function measureTaskTimes(tasks: readonly StoredTask[]): TaskTimes {
   const starts = new Map(
     tasks.filter(showsStart).map(task => {
       const { ms, healthyMs } = measureStart(task, before.get(task.id))
-      return [task.id, { ms: ms / slowdownOf(task), healthyMs }]
+      return [task.id, { ms: hasMeasuredStart(task) ? ms : ms / slowdownOf(task), healthyMs }]
     }),
   )
   const shortestStartMs = (hasNetworks: boolean): number =>
     findShortest(tasks.flatMap(task => (hasNetwork(task) === hasNetworks ? (starts.get(task.id)?.ms ?? []) : []))) ?? 0
   const shortestOfAll = { withNetwork: shortestStartMs(true), without: shortestStartMs(false) }
+  const findOwn = (group: readonly StoredTask[], part: 'ms' | 'healthyMs'): number | null =>
+    findShortest(selectBestKnown(group).flatMap(({ id }) => starts.get(id)?.[part] ?? []))
+  const startMs = (group: readonly StoredTask[]): number | null => {
+    const own = findOwn(group, 'ms')
+    if (own === null || group.some(hasWatchedStart)) return own
+    const others = group.some(hasNetwork) ? shortestOfAll.withNetwork : shortestOfAll.without
+    const ms = own > UNUSUALLY_SLOW.times * others + UNUSUALLY_SLOW.moreThanMs ? others : own
+    return ms > MAX_START_MS ? null : ms
+  }
   return {
-    startMs: group => {
-      const own = findShortest(group.flatMap(({ id }) => starts.get(id)?.ms ?? []))
-      const others = group.some(hasNetwork) ? shortestOfAll.withNetwork : shortestOfAll.without
-      const ms = own !== null && own > UNUSUALLY_SLOW.times * others + UNUSUALLY_SLOW.moreThanMs ? others : own
-      return ms !== null && ms > MAX_START_MS ? null : ms
-    },
-    healthyMs: group => findShortest(group.flatMap(({ id }) => starts.get(id)?.healthyMs ?? [])) ?? 0,
+    startMs,
+    isStartDiscarded: group => (findOwn(group, 'ms') ?? 0) > (startMs(group) ?? 0) + NEGLIGIBLE_MS,
+    healthyMs: group => findOwn(group, 'healthyMs') ?? 0,
     stopMs: (group, isStartFirst) =>
       findShortest(group.flatMap(task => measureStop(task, after.get(task.id), isStartFirst))),
   }
 }
 
+/** Creating a container takes about as long as starting it, unless the start waits for the health check of the image. */
+export const estimateCreateMs = (startMs: number): number => Math.min(startMs, MAX_CREATE_MS)
+
+const MAX_CREATE_MS = 3_000
+
+export const hasWatchedStart = (task: StoredTask): boolean => showsStart(task) && task.seenStart !== undefined
+
+/** Whether swarmtop has seen the container both while it was starting and afterwards. */
+export const hasMeasuredStart = (task: StoredTask): boolean => showsStart(task) && (task.seenStart?.leastMs ?? 0) > 0
+
+/** A watched start replaces the estimates for the other tasks. */
+const selectBestKnown = (tasks: readonly StoredTask[]): readonly StoredTask[] =>
+  tasks.some(hasWatchedStart) ? tasks.filter(hasWatchedStart) : tasks
+
 /** If all tasks of a service took so much longer than others, they waited for something else. */
 const UNUSUALLY_SLOW = { times: 3, moreThanMs: 1_000 } as const
+
+/** A first start usually takes a few seconds longer, for the pull of the image. */
+const NEGLIGIBLE_MS = 5_000
 
 /** An image's own health check usually passes after 30 s. A longer time includes the wait for a node. */
 const MAX_START_MS = 35_000
@@ -63,8 +87,8 @@ const showsStart = (task: StoredTask): boolean => isRunning(task) && task.status
 
 /**
  * A replacement may have waited for the end of the previous task, and after a failure for the restart delay. Its
- * container was created during that time, so the rest is the start alone. For other tasks, half of the time is the
- * start, because creating a container takes about as long.
+ * container was created during that time, so the rest is the start alone. For other tasks, the time includes the
+ * creation. A start that swarmtop has watched limits the result.
  */
 function measureStart(
   task: StoredTask,
@@ -75,9 +99,12 @@ function measureStart(
   const delayMs = hasEnded && previous.status.state !== 'shutdown' ? restartDelayMs(task) : 0
   const from = Math.max(createdAt + delayMs, hasEnded ? previous.status.at : createdAt)
   const wasPrepared = from > createdAt && from < status.at
-  const tookMs = Math.max(0, status.at - (wasPrepared ? from + START_DELAY_MS : createdAt + PREPARE_DELAY_MS))
+  const estimatedMs = status.at - (wasPrepared ? from + START_DELAY_MS : createdAt + PREPARE_DELAY_MS)
+  const { leastMs = 0, mostMs = Number.POSITIVE_INFINITY } = task.seenStart ?? {}
+  const tookMs = Math.min(Math.max(estimatedMs, leastMs), mostMs)
   const healthyMs = lastCheckAgeMs(task, tookMs)
-  return { ms: (tookMs - healthyMs) / (wasPrepared ? 1 : 2), healthyMs }
+  const ms = tookMs - healthyMs
+  return { ms: wasPrepared || hasMeasuredStart(task) ? ms : ms - estimateCreateMs(ms / 2), healthyMs }
 }
 
 /** From the end of a task until the agent starts the next container, which it has created in the meantime. */

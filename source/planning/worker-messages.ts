@@ -5,6 +5,7 @@ import type { Operation } from '../operations/operation.ts'
 import type { Plan } from '../operations/plan/plan.ts'
 import type { WhatIfPart, WhatIfRequest } from '../operations/what-if/what-if-case.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
+import type { WatchedReading } from '../swarm/snapshot/sighting.ts'
 import type { CommandEnd } from './commands/build-command-plan.ts'
 import { type CommandCopy, openCommandCopy, type WhatIfOptions } from './commands/command-copy.ts'
 import type { CopyAnswer, CopyRequest } from './commands/command-trial.ts'
@@ -15,7 +16,7 @@ import { findCases } from './what-if/find-cases.ts'
 
 export type ReadingList = 'nodes' | 'services' | 'tasks'
 
-type ReadingHeader = Omit<ApiReading, ReadingList>
+type ReadingHeader = Omit<WatchedReading, ReadingList>
 
 /** A message to the worker: first a reading in parts, then the operations or the command to simulate on it. */
 export type PlanWorkerMessage =

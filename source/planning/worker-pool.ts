@@ -8,6 +8,7 @@ import { type Operation, updatesService } from '../operations/operation.ts'
 import type { Plan } from '../operations/plan/plan.ts'
 import type { WhatIfPart, WhatIfRequest } from '../operations/what-if/what-if-case.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
+import type { WatchedReading } from '../swarm/snapshot/sighting.ts'
 import type { ExistingIds } from './initial-swarm.ts'
 import {
   findCasesInWorker,
@@ -33,7 +34,7 @@ type PoolAnswer<T> = T | string | null
  * needed.
  */
 export type WorkerPool = {
-  readonly setReading: (host: number, reading: ApiReading) => void
+  readonly setReading: (host: number, reading: WatchedReading) => void
   /** `readExistingIds`: asks a manager for the secrets, configs and networks, if the plan depends on them. */
   readonly plan: (request: PlanRequest, readExistingIds?: ReadExistingIds) => Promise<PoolAnswer<Plan>>
   /** Drops the request of `plan`. */
@@ -46,7 +47,7 @@ export type WorkerPool = {
     request: WhatIfRequest,
     onPart: (part: WhatIfPart) => void,
   ) => Promise<string | null>
-  readonly readingOf: (host: number) => ApiReading | undefined
+  readonly readingOf: (host: number) => WatchedReading | undefined
   /** Drops all readings and requests, because the hosts have changed. */
   readonly reset: () => void
 }
@@ -72,7 +73,7 @@ export function createWorkerPool(
   clock: Clock = SYSTEM_CLOCK,
   startPlanWorker: StartPlanWorker = startWorker,
 ): WorkerPool {
-  const readings = new LimitedMap<number, ApiReading>(MAX_HOSTS)
+  const readings = new LimitedMap<number, WatchedReading>(MAX_HOSTS)
   let worker: PlanWorker | null = null
   /** The reading that the worker has or is receiving. */
   let sentReading: ApiReading | null = null

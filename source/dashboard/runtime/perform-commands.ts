@@ -26,6 +26,7 @@ import {
 } from '../../swarm/masking/docker-output.ts'
 import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
+import type { WatchedReading } from '../../swarm/snapshot/sighting.ts'
 import type { Effect } from '../state/effect.ts'
 
 export type CommandContext = {
@@ -35,7 +36,10 @@ export type CommandContext = {
   readonly startPlanWorker: StartPlanWorker
 }
 
-type CommandEffect = { readonly host: number; readonly command: UserCommand; readonly sharedPaths?: readonly string[] }
+type CommandEffect = Pick<WatchedReading, 'sharedPaths' | 'sightings'> & {
+  readonly host: number
+  readonly command: UserCommand
+}
 
 /** Plans a command in a worker thread of its own, so that no frame waits for the copy. `signal` ends both. */
 export async function planUserCommand(
@@ -57,7 +61,7 @@ export async function planUserCommand(
 
 /** Reads the swarm again, on a connection of its own: the dashboard's readings may lack the latest tasks. */
 export async function readAndPlan(
-  { host, command, sharedPaths = [] }: CommandEffect,
+  { host, command, sharedPaths = [], sightings }: CommandEffect,
   { engines, ...options }: Omit<CommandContext, 'startPlanWorker'> & Pick<PlanOptions, 'onSlow'>,
   openCopy: PlanOptions['openCopy'],
   signal: AbortSignal,
@@ -69,7 +73,8 @@ export async function readAndPlan(
     )
     if (!read.ok) return { ok: false, reason: 'no-reading', text: explainEngineProblem(read.problem) }
     const words = wordsOf(command)
-    return await planCommand({ ...options, words, engine, reading: { ...read.value, sharedPaths }, openCopy, signal })
+    const reading: WatchedReading = { ...read.value, sharedPaths, sightings }
+    return await planCommand({ ...options, words, engine, reading, openCopy, signal })
   } finally {
     engine.close()
   }

@@ -16,6 +16,7 @@ import { createWorkerPool } from '../../planning/worker-pool.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { buildEarlyCluster } from '../../swarm/cluster/early-cluster.ts'
 import { processReading } from '../../swarm/process-reading.ts'
+import { listEarlierSightings } from '../../swarm/snapshot/sighting.ts'
 import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
 import type { Effect } from '../state/effect.ts'
 import { resourceKey } from '../state/resource.ts'
@@ -282,7 +283,8 @@ export function createPerform(
     const { signal } = commandPlan
     const { planUserCommand } = await import('./perform-commands.ts')
     const onSlow = () => dispatch({ kind: 'command-still-runs', requestId: effect.requestId })
-    const result = await planUserCommand(effect, { ...commandContext, onSlow }, signal)
+    const sightings = workers.readingOf(effect.host)?.sightings
+    const result = await planUserCommand({ ...effect, sightings }, { ...commandContext, onSlow }, signal)
     if (!signal.aborted) dispatch({ kind: 'command-planned', requestId: effect.requestId, result })
   }
 
@@ -353,7 +355,7 @@ export function createPerform(
     const processed = await runInSteps(processReading(reading, clusterOptions), clock)
     if (signal.aborted) return
     abandon(requestId)
-    workers.setReading(host, reading)
+    workers.setReading(host, { ...reading, sightings: listEarlierSightings(processed.cluster.snapshot.tasks) })
     dispatch({ kind: 'reading-received', requestId, host, reading, roundTripMs, tasksAgeMs, processed })
   }
 }

@@ -19,13 +19,15 @@ import { type Risk, type RiskCause, warning } from '../risks/risk.ts'
 import {
   describeFailingSuccessor,
   describeLastingShortage,
-  describeOutage,
   describeOutageWithNodes,
   explainRestartPolicy,
   explainTie,
   FAILING_TASKS,
+  findAddressRace,
   findOtherSystem,
   findRejection,
+  formatLastingHarm,
+  guessOutage,
 } from '../risks/service-risks.ts'
 import { type Consequence, guess, info } from './consequence.ts'
 import { checkOtherNodes, findRoomElsewhere } from './open-nodes.ts'
@@ -178,9 +180,7 @@ function describeGap(
   { closed, cluster, reason }: Eviction,
 ): Risk {
   const waitsForNode = reason === 'restart' && checkOtherNodes(entry.service, closed, cluster) !== 'open'
-  return waitsForNode
-    ? describeOutageWithNodes(entry, listNodeNames(moving, cluster))
-    : describeOutage(entry.service, 0, entry.service.settings.stopGraceMs)
+  return waitsForNode ? describeOutageWithNodes(entry, listNodeNames(moving, cluster)) : guessOutage(entry)
 }
 
 function findStartRisksElsewhere(
@@ -194,6 +194,7 @@ function findStartRisksElsewhere(
     )
   return [
     ...findRejection(entry, listNodeIds, hasStayingTask, cluster),
+    ...findAddressRace(entry, formatLastingHarm(hasStayingTask), cluster),
     ...findOtherSystem(entry, listNodeIds, cluster),
   ]
 }

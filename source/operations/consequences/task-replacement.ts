@@ -4,11 +4,18 @@ import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { endsByItself } from '../../swarm/cluster/service-kind.ts'
+import { isRecycling } from '../../swarm/cluster/slot-condition.ts'
 import { judgePausedUpdate } from '../../swarm/cluster/update-condition.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { explainSharedWrites } from '../data/shared-writes.ts'
 import { type Risk, warning } from '../risks/risk.ts'
-import { describeOutage, findOtherSystem, findRejection } from '../risks/service-risks.ts'
+import {
+  findAddressRace,
+  findOtherSystem,
+  findRejection,
+  formatLastingHarm,
+  guessOutage,
+} from '../risks/service-risks.ts'
 import { explainRunningUpdate } from './any-update.ts'
 import { type Consequence, guess, info } from './consequence.ts'
 
@@ -47,8 +54,14 @@ export function findReplacementRisks(entry: ClusterService, next: Service, clust
     ...(!isFailing && listPausedNodes(entry, cluster).length === 0 ? findOutage(entry, next) : []),
     ...explainSharedWrites(entry, next, cluster),
     ...(isWorking ? findStartRisksAnywhere(entry, next, entry.running > 1, cluster) : []),
+    ...findAddressRace(entry, formatHarmWithoutAddress(entry, next), cluster),
     ...explainUpdatedRun(entry, next),
   ]
+}
+
+function formatHarmWithoutAddress({ running }: ClusterService, next: Service): string {
+  if (next.settings.updateConfig.order === 'start-first') return 'never finish its update'
+  return formatLastingHarm(countAtOnce(next, running) < running)
 }
 
 /** The risks that new tasks fail on a node that `next` allows: it has rejected them before, or has another system. */
@@ -111,12 +124,12 @@ const formatDelay = (ms: number): string => (ms % MINUTE_MS === 0 ? `${ms / MINU
  * unavoidable. With several tasks the settings cause it, which is rarely intended.
  */
 function findOutage(entry: ClusterService, next: Service): readonly Risk[] {
-  const { service, kind, running } = entry
+  const { kind, running } = entry
   if (kind !== 'server') return []
   if (next.settings.updateConfig.order === 'start-first' || running === 0 || countAtOnce(next, running) < running)
     return []
   const reason = running === 1 ? 'its only running task stops first' : `all ${running} tasks stop at once`
-  const outage = describeOutage(service, 0, service.settings.stopGraceMs)
+  const outage = guessOutage(entry)
   return [guess({ ...outage, text: `${outage.text}: ${reason}` })]
 }
 
@@ -150,8 +163,8 @@ export function explainRollbackOfRun({ settings: { updateConfig } }: Service): s
 
 function explainShortage(entry: ClusterService): readonly Risk[] {
   const { slots, isBelowTarget, running, desired } = entry
-  if (!isBelowTarget) return []
   const missing = slots.filter(slot => slot.downReason !== null)
+  if (!isBelowTarget || (missing.length > 0 && missing.every(isRecycling))) return []
   const names = missing.map(({ name }) => name)
   const format = (max: number): string =>
     `Already below target: ${running} of ${desired} running${names.length === 0 ? '' : `, missing ${formatNames(names, max)}`}`

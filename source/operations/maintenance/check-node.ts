@@ -14,7 +14,7 @@ import { explainNewerManager, explainOldApiVersion } from '../questions/api-vers
 import { gracefulDrain } from '../questions/graceful-drain.ts'
 import { findRisks } from '../risks/find-risks.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
-import type { RiskKind } from '../risks/risk-kinds.ts'
+import { type RiskKind, ROOM_RISKS } from '../risks/risk-kinds.ts'
 import { summariseRisks } from '../risks/summarise-risks.ts'
 import { failCheck, listOpenChecks } from './accepted-risks.ts'
 import { checkBusyManagers, type FindMachineStatus } from './check-access.ts'
@@ -182,7 +182,7 @@ function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']
 }
 
 const CHECKED_RISKS: Readonly<Record<'room' | 'rejected' | 'data' | 'port', readonly RiskKind[]>> = {
-  room: ['stays-down', 'may-stay-down', 'stays-short', 'pending', 'failing', 'missing-object'],
+  room: ROOM_RISKS,
   rejected: ['rejected'],
   data: ['data-left', 'data-deleted', 'data-unused', 'shared-writes', 'missing-files'],
   port: ['port-moves'],

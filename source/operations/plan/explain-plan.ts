@@ -24,7 +24,8 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
   const risks = [...findRisks(changes, cluster, plan), ...extraConsequences.filter(isRisk)]
   const kept = question.consequences.filter(consequence => outlastsPlan(consequence, plan))
   const rejections = findPlannedRejections(plan, cluster)
-  const credible = withoutDurations(plan, [...rejections, ...extraConsequences.filter(isRisk)])
+  const races = risks.filter(({ kind }) => kind === 'no-address')
+  const credible = withoutDurations(plan, [...rejections, ...races, ...extraConsequences.filter(isRisk)])
   const mayAffectTasks = kept.some(({ hasUnplannedTasks }) => hasUnplannedTasks)
   const isShown = (consequence: Consequence): boolean => !mayAffectTasks || consequence !== NO_TASKS_AFFECTED
   const data = explainPlannedData(plan, cluster)
@@ -49,9 +50,9 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
   }
 }
 
-/** The plan presumes that tasks start on nodes that reject them. Its times for these services would mislead. */
+/** The plan presumes that tasks start on nodes that reject them, and in full networks. Its times for these services would mislead. */
 function withoutDurations(plan: Plan, risks: readonly Risk[]): Plan {
-  const rejections = risks.filter(({ kind }) => kind === 'may-stay-down' || kind === 'rejected')
+  const rejections = risks.filter(({ kind }) => ['may-stay-down', 'rejected', 'no-address'].includes(kind))
   const ids = new Set(
     rejections.flatMap(({ weight, subjects }) => (weight === 'danger' ? subjects.map(({ id }) => id) : [])),
   )

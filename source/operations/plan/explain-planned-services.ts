@@ -5,6 +5,7 @@ import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { type Consequence, compareBySeverity, type TaskCells } from '../consequences/consequence.ts'
 import type { Risk } from '../risks/risk.ts'
 import type { RiskKind } from '../risks/risk-kinds.ts'
+import { formatDoubt } from '../risks/service-risks.ts'
 import type { Plan, PlannedFailure, PlannedMove, PlannedPendingTask, PlannedShortage, PlannedUpdate } from './plan.ts'
 import { findShortageRisk, groupByService, type PlannedService } from './planned-service.ts'
 
@@ -275,7 +276,8 @@ function explainShortage(shortage: PlannedShortage | undefined): readonly Effect
     return [{ kind, effect: `${figure} afterwards${lowestText}` }]
   }
   const rest = leastRunningAfter < desired ? `, then ${leastRunningAfter} as now` : ''
-  return [{ kind, effect: `${formatRunning(lowestRunning, desired)} for ${span}${rest}` }]
+  const doubt = kind === null ? '' : formatDoubt(shortage)
+  return [{ kind, effect: `${formatRunning(lowestRunning, desired)} for ${span}${rest}${doubt}` }]
 }
 
 const formatRunning = (running: number, desired: number): string =>

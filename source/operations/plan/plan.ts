@@ -106,6 +106,8 @@ export type PlannedShortage = {
   readonly lowestRunning: number
   /** Total time with fewer running slots than before and afterwards. */
   readonly durationMs: number
+  /** The running tasks were slow to start. swarmtop has not seen why, and the plan assumes a quick start. */
+  readonly mayTakeLonger?: true
 }
 
 export type PlannedAssumption = {

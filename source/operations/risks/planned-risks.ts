@@ -14,8 +14,11 @@ import {
   explainRestartPolicy,
   explainTie,
   FAILING_TASKS,
+  findAddressRace,
   findOtherSystem,
   findRejection,
+  formatDoubt,
+  formatLastingHarm,
 } from './service-risks.ts'
 
 /** The risks that a plan shows. `cluster`: the swarm before the change. */
@@ -60,7 +63,9 @@ function findShortage(service: PlannedService, drained: ReadonlySet<string>, clu
   // If all its tasks keep failing, a service is down again and again even without the change.
   const isOngoing = moves.length > 0 && moves.every(({ fails }) => fails === 'before' || fails === 'always')
   const stopGraceMs = cluster.serviceById.get(service.id)?.service.settings.stopGraceMs ?? null
-  const outage = { ...describeOutage(service, durationMs, stopGraceMs), isOngoing }
+  const { text, ...gap } = describeOutage(service, durationMs, stopGraceMs)
+  const { mayTakeLonger } = shortage
+  const outage = { ...gap, text: text + formatDoubt(shortage), isOngoing, ...(mayTakeLonger && { mayTakeLonger }) }
   switch (kind) {
     case 'stays-down':
     case 'stays-short':
@@ -69,7 +74,7 @@ function findShortage(service: PlannedService, drained: ReadonlySet<string>, clu
         ...(running > 0 && lowestRunning === 0 ? [outage] : []),
       ]
     case 'shortage': {
-      const clause = `${lowestRunning} of ${desired} running for ${formatRoughDuration(durationMs)}`
+      const clause = `${lowestRunning} of ${desired} running for ${formatRoughDuration(durationMs)}${formatDoubt(shortage)}`
       return [{ ...createClauseRisk('warning', kind, service, clause), size: desired - lowestRunning, isOngoing }]
     }
     default:
@@ -93,13 +98,17 @@ function findCause(
   return isTied ? explainTie(drained.size) : { one: reason, many: reason }
 }
 
-/** Covers tasks that move without an update. The risks of an update are found by the reading. */
+/** New tasks that a node may reject, or that may get no address. Covers tasks that move without an update. The risks of an update are found by the reading. */
 export function findPlannedRejections(plan: Plan, cluster: Cluster): readonly Risk[] {
   return groupByService(plan).flatMap(({ id, moves, update, shortage }) => {
     const entry = cluster.serviceById.get(id)
     if (entry === undefined || update !== undefined) return []
     const working = moves.filter(({ change, fails }) => change === 'moves' && fails === 'never')
-    return findRejection(entry, () => listTargetIds(working), shortage?.lowestRunning !== 0, cluster)
+    const keepsTask = shortage?.lowestRunning !== 0
+    return [
+      ...findRejection(entry, () => listTargetIds(working), keepsTask, cluster),
+      ...(working.length === 0 ? [] : findAddressRace(entry, formatLastingHarm(keepsTask), cluster)),
+    ]
   })
 }
 

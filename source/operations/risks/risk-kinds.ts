@@ -24,6 +24,8 @@ export const RISK_COLOURS = {
   'never-starts': 'red',
   /** The nodes that remain have rejected this version of the service, or don't have its image. */
   'may-stay-down': 'red',
+  /** Tasks that wait in a full network may take the addresses of replaced tasks. */
+  'no-address': 'red',
   /** An anonymous volume is deleted with its task. */
   'data-deleted': 'red',
   /** A well-known store looks for its data at another place than where its volume has it. */
@@ -184,6 +186,17 @@ export function rankKind(kind: RiskKind | undefined): number {
   return rank < 0 ? WORST_KINDS.length : rank
 }
 
+/** The lasting shortages for which a maintenance holds before a drain, and a sequence stops. */
+export const ROOM_RISKS: readonly RiskKind[] = [
+  'stays-down',
+  'may-stay-down',
+  'no-address',
+  'stays-short',
+  'pending',
+  'failing',
+  'missing-object',
+]
+
 /** Whether a user who has read about `kind` is prepared for `other`, with the same subject. */
 export const impliesKind = (kind: RiskKind, other: RiskKind): boolean => IMPLIED_KINDS[kind]?.includes(other) === true
 
@@ -192,6 +205,7 @@ const MISSING_TASKS: readonly RiskKind[] = ['pending', 'not-replaced', 'shortage
 const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = {
   'stays-down': [
     'may-stay-down',
+    'no-address',
     'local-image',
     'needs-login',
     'stays-short',
@@ -200,6 +214,7 @@ const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = 
     ...MISSING_TASKS,
   ],
   'may-stay-down': ['rejected', 'other-system', 'local-image', 'needs-login', 'long-outage', 'outage', 'shortage'],
+  'no-address': ['long-outage', 'outage', 'shortage'],
   rejected: ['local-image', 'needs-login', 'other-system'],
   'local-image': ['needs-login'],
   'data-left': ['data-unused', 'untied'],

@@ -15,6 +15,8 @@ export type Risk = Consequence & {
   readonly durationMs?: number
   /** For an outage that is longer if the old tasks use their stop grace period. */
   readonly maxDurationMs?: number
+  /** For an outage that is longer if the new tasks start as slowly as the old ones. */
+  readonly mayTakeLonger?: true
   /** The harm happens whichever nodes Swarm chooses. Left out for a certain shortage, and for most other kinds. */
   readonly isCertain?: boolean
   /** The harm needs a second step: the user switches the drained node off. */

@@ -1,7 +1,8 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
-import { formatList, formatNames } from '../../basics/name-lists.ts'
+import { formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { capitalise, formatCount } from '../../basics/text.ts'
 import { MILLISECOND_NS, MINUTE_MS } from '../../basics/time-units.ts'
+import { findAddressQueues } from '../../swarm/cluster/address-use.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import {
   formatSystemConstraint,
@@ -10,6 +11,7 @@ import {
   mayChangeSystem,
 } from '../../swarm/cluster/operating-systems.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
+import { measureSeenStart } from '../../swarm/life/task-life.ts'
 import { MAX_STOP_WAIT_MS } from '../../swarm/life/task-times.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -52,6 +54,19 @@ export function describeOutage(subject: RiskSubject, durationMs: number, stopGra
   const maxDurationMs = durationMs + stopMs
   return { ...describe(`up to ${formatRoughDuration(maxDurationMs)} if it stops slowly`), durationMs, maxDurationMs }
 }
+
+/** An outage without a plan. It lasts for the quickest start that swarmtop has watched, after `delayMs`. */
+export function guessOutage({ service, slots }: ClusterService, delayMs = 0): Risk {
+  const starts = slots.flatMap(({ runningTasks }) =>
+    runningTasks.flatMap(task => measureSeenStart(task)?.leastMs ?? []),
+  )
+  const startMs = starts.length === 0 ? 0 : Math.min(...starts)
+  return describeOutage(service, delayMs + startMs, service.settings.stopGraceMs)
+}
+
+/** Follows the duration of a shortage, if the plan has discarded a slow start. */
+export const formatDoubt = ({ mayTakeLonger }: { readonly mayTakeLonger?: true }): string =>
+  mayTakeLonger ? '; the start may take longer' : ''
 
 /** `nodes`: the names of the only nodes on which the service runs. */
 export const describeOutageWithNodes = (entry: ClusterService, nodes: readonly string[]): Risk =>
@@ -131,6 +146,25 @@ const REJECTED: RiskCause = {
   one: 'the other nodes rejected its version',
   many: 'the other nodes rejected their versions',
 }
+
+/**
+ * The risk that the new tasks of a service get no address: Swarm gives a freed one to any task that waits. A plan presumes
+ * that networks have room. `result`: the harm if it happens.
+ * Source: moby/swarmkit manager/allocator/network.go (procTasksNetwork)
+ */
+export function findAddressRace({ service, slots }: ClusterService, result: string, cluster: Cluster): readonly Risk[] {
+  const queues = findAddressQueues(cluster)
+  if (queues.size === 0) return []
+  const networkIds = new Set(slots.flatMap(({ runningTasks }) => runningTasks.flatMap(task => task.networkIds)))
+  const rivals = [...networkIds].flatMap(id => queues.get(id) ?? []).filter(({ id }) => id !== service.id)
+  if (rivals.length === 0) return []
+  const names = formatList([...new Set(rivals.map(({ name }) => name))], MAX_SHOWN_NAMES)
+  const clause = `may ${result}: a network is full, and ${names} may take the next free address`
+  return [{ ...danger('no-address', service, `${service.name} ${clause}`), clause }]
+}
+
+/** The `result` of `findAddressRace` if the old task stops first. */
+export const formatLastingHarm = (keepsTask: boolean): string => (keepsTask ? 'stay below target' : 'stay down')
 
 /** The risk that new tasks of a service get another operating system than all its earlier tasks. */
 export function findOtherSystem(entry: ClusterService, listNodeIds: PossibleNodes, cluster: Cluster): readonly Risk[] {

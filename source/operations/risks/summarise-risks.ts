@@ -12,6 +12,7 @@ import {
 import { dropImpliedRisks } from './find-new-risks.ts'
 import { listSubjects, type Risk } from './risk.ts'
 import { type RiskKind, rankKind } from './risk-kinds.ts'
+import { formatDoubt } from './service-risks.ts'
 
 /** The risks in few lines, the red ones first. */
 export const summariseRisks = (risks: readonly Risk[]): readonly Consequence[] =>
@@ -101,13 +102,14 @@ function mergeIntoHeadline(risks: readonly Risk[]): readonly Consequence[] | nul
   if (first === undefined || headline === null) return null
   const isSameCause = risks.every(({ cause }) => cause?.many === first.cause?.many)
   const cause = isSameCause && first.cause !== undefined ? `. ${capitaliseFirstLetter(first.cause.many)}` : ''
+  const doubt = formatDoubt(risks.find(({ mayTakeLonger }) => mayTakeLonger) ?? {})
   const names = listNames(risks)
   return [
     {
       weight: first.weight,
       kind: first.kind,
       subjects: subjectsOf(risks),
-      ...describe(max => `${headline}: ${formatList(names, max)}${cause}`),
+      ...describe(max => `${headline}: ${formatList(names, max)}${cause}${doubt}`),
     },
   ]
 }

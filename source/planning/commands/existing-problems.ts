@@ -6,7 +6,7 @@ import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findTaskStuckOnError } from '../../swarm/cluster/down-reason.ts'
-import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
+import { hasEndedBadly } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { isMissingImage } from '../../swarm/life/outcome.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
@@ -77,7 +77,7 @@ function describeFailure({ slots, kind, service }: ClusterService, isLooping: bo
         (isLooping || downReason !== null) && !(liveTask?.state === 'pending' && liveTask.error !== ''),
     )
     .flatMap(({ tasks }) => tasks.find(({ state }) => isTerminal(state)) ?? [])
-    .filter(task => hasEndedUnexpectedly(task, kind))
+    .filter(task => hasEndedBadly(task, kind))
   const [last] = failed.toSorted((one, other) => other.createdAt - one.createdAt)
   return last === undefined
     ? null

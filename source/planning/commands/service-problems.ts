@@ -10,17 +10,18 @@ import { findDataOfService } from '../../operations/data/service-data.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
 import type { RiskKind } from '../../operations/risks/risk-kinds.ts'
+import { formatDoubt } from '../../operations/risks/service-risks.ts'
 import { findOlderVersions } from '../../operations/secrets/secret-versions.ts'
 import { explainMissingSubnet } from '../../simulator/allocator/endpoints.ts'
 import { isLiveTask, type StoredService, type StoredTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { endsByItself, hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
+import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { hasEndedByItself, isEvicted } from '../../swarm/life/outcome.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { mayBeFix } from '../estimate-behaviours.ts'
 import { readCluster } from '../read-copy.ts'
-import { decideKind, findKindInCopy, readSpec } from '../service-kinds.ts'
+import { decideKind, findKindInCopy, hasFailedAs, readSpec } from '../service-kinds.ts'
 import type { CommandRun } from './command-trial.ts'
 import { explainCleanExit } from './existing-problems.ts'
 
@@ -121,7 +122,7 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
       const { durationMs = 0, maxDurationMs } = risk
       const slow =
         maxDurationMs === undefined ? '' : `, or ${formatRoughDuration(maxDurationMs)} if the old ones stop slowly`
-      return warning('downtime', `no task runs for ${formatRoughDuration(durationMs)}${slow}`)
+      return warning('downtime', `no task runs for ${formatRoughDuration(durationMs)}${slow}${formatDoubt(risk)}`)
     }
     case 'may-stay-down':
     case 'worker-socket':
@@ -237,9 +238,7 @@ function findRepeatedFailure({ id, before, after }: ServiceEffects, run: Command
   // For a service that is not meant to keep running, only the last run counts.
   const last = tasks.findLast(({ status }) => hasEndedByItself(status))
   const isFailing = tasks.some(
-    task =>
-      task.status.state === 'pending' ||
-      (hasEndedUnexpectedly(task.status, kind) && (kind === 'server' || task === last)),
+    task => task.status.state === 'pending' || (hasFailedAs(kind, task) && (kind === 'server' || task === last)),
   )
   const running = tasks.filter(task => isLiveTask(task) && task.status.state === 'running')
   const replicas = Number(after.spec.Mode?.Replicated?.Replicas ?? 0)

@@ -214,7 +214,7 @@ function createAgentTask(world: World, machine: Machine, task: StoredTask): Agen
   const spec = probe === null ? (task.spec.ContainerSpec ?? {}) : { Command: ['sleep', probe.seconds] }
   const { behaviour, output } =
     estimated === undefined
-      ? behaviourOfCommand(findBehaviour(world.images, Image), spec)
+      ? behaviourOfCommand({ ...findBehaviour(world.images, Image), ...world.estimatedStarts?.[task.serviceId] }, spec)
       : { behaviour: estimated, output: NO_OUTPUT }
   return {
     taskId: task.id,

@@ -109,6 +109,10 @@ export type StoredTask = StoredObject & {
   readonly jobIteration: number | null
   /** When the manager stored the agent's last report. The task history is sorted by it. */
   readonly appliedAt: number | null
+  /** Only in the copy of a swarm: the task had recycled itself before the reading. */
+  readonly isRecycled?: true
+  /** Only in the copy of a swarm: the time that the container took to start, if swarmtop has watched that. */
+  readonly seenStart?: { readonly leastMs: number; readonly mostMs: number }
 }
 
 export type VolumeAttachment = { readonly id: string; readonly source: string; readonly target: string }

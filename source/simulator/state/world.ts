@@ -41,6 +41,8 @@ export type World = {
   containerStarts: Record<string, number>
   /** In copied swarms: estimated behaviour, by the keys in `images.ts`. It overrides `images`. */
   readonly estimatedBehaviours?: Record<string, ImageBehaviour>
+  /** The start times for images that are new to a service of a copied swarm, by service ID. */
+  readonly estimatedStarts?: Readonly<Record<string, Partial<ImageBehaviour>>>
   /** In copied swarms: the errors of `checkContainer` that the real nodes do not report, by service ID. */
   ignoredErrors?: Readonly<Record<string, readonly string[]>>
   /** In copied swarms: the ID of the next service, network, secret or config, so that all copies give it the same one. */

@@ -3,9 +3,11 @@ import { memoize } from '../../basics/memoize.ts'
 import { countAddressesIn, parseIpv4Address, parseSubnet, subnetContains } from '../rules/subnets.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import { isSwarmOverlay, type Network, type NetworkSubnet } from '../snapshot/network.ts'
+import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { memoizeUntilChanged } from './build-cluster.ts'
-import type { JoinedParts } from './cluster.ts'
+import type { Cluster, JoinedParts, Slot } from './cluster.ts'
+import { STEADY_MS } from './stability.ts'
 
 /**
  * The addresses of an overlay network that tasks, services and nodes use. `total` is `used` plus `free`, and infinite
@@ -39,7 +41,41 @@ const measureNetworks = memoize((networks: readonly Network[]) =>
 )
 
 /** Whether at least 80 % of the addresses are used. */
-export const isNearlyFull = ({ used, total }: AddressUse): boolean => used >= total * 0.8
+export const isNearlyFull = ({ used, total }: Pick<AddressUse, 'used' | 'total'>): boolean => used >= total * 0.8
+
+/**
+ * The services whose tasks have waited for an address for a while, by the ID of the network. This needs no list of the
+ * networks. Of several networks of a service, those count whose tasks show that they are nearly full.
+ */
+export const findAddressQueues = memoize((cluster: Cluster): ReadonlyMap<string, readonly Service[]> => {
+  const isWaiting = ({ liveTask }: Slot): boolean =>
+    liveTask?.state === 'new' && cluster.snapshot.takenAt - liveTask.createdAt >= STEADY_MS.tasks
+  const queues = new Map<string, readonly Service[]>()
+  for (const { service } of cluster.services.filter(({ slots }) => slots.some(isWaiting))) {
+    const ids = [...service.networks, ...(usesIngress(service) ? [findIngressId(cluster) ?? ''] : [])]
+    const full = ids.length === 1 ? ids : ids.filter(id => looksFull(id, cluster))
+    for (const id of full) queues.set(id, [...(queues.get(id) ?? []), service])
+  }
+  return queues
+})
+
+const usesIngress = ({ ports }: Service): boolean => ports.some(({ mode }) => mode === 'ingress')
+
+/** The ingress network is the first one of a task that has it. `null` if no task has it. */
+function findIngressId({ services }: Cluster): string | null {
+  const tasks = services.flatMap(({ service, slots }) =>
+    (usesIngress(service) ? slots : []).flatMap(slot => slot.runningTasks),
+  )
+  return tasks[0]?.networkIds[0] ?? null
+}
+
+/** The address of a task shows the size of its subnet. */
+function looksFull(id: string, cluster: Cluster): boolean {
+  const task = cluster.snapshot.tasks.find(({ networkIds }) => networkIds.includes(id))
+  const subnet = task?.addresses[task.networkIds.indexOf(id)] ?? ''
+  const used = countUsed({ id, name: id, isIngress: id === findIngressId(cluster) }, cluster)
+  return isNearlyFull({ used, total: countAddresses({ subnet, range: '', gateway: '' }) })
+}
 
 function measureAddressUse(network: Network, cluster: JoinedParts): AddressUse {
   const { name, subnets, isIngress } = network
@@ -59,7 +95,7 @@ function measureAddressUse(network: Network, cluster: JoinedParts): AddressUse {
 }
 
 /** Excludes the addresses of the network, the broadcast and the gateway. A range limits the other addresses. */
-function countAddresses({ subnet, range, gateway }: NetworkSubnet): number {
+function countAddresses({ subnet, range, gateway }: Pick<NetworkSubnet, 'subnet' | 'range' | 'gateway'>): number {
   const whole = parseSubnet(subnet)
   if (whole === null) return Number.POSITIVE_INFINITY
   const part = parseSubnet(range) ?? whole
@@ -75,7 +111,7 @@ function countAddresses({ subnet, range, gateway }: NetworkSubnet): number {
  * manager/allocator/network.go (getNodeNetworks)
  * Leaves out: containers that `docker run` attaches to the network; no list of the Engine API has them.
  */
-function countUsed({ id, name, isIngress }: Network, cluster: JoinedParts): number {
+function countUsed({ id, name, isIngress }: Pick<Network, 'id' | 'name' | 'isIngress'>, cluster: JoinedParts): number {
   const { tasks, nodes, services } = countAddressHolders(cluster)
   if (isIngress) return (tasks.get(id) ?? 0) + cluster.nodes.length + services.publishing
   const attached = (services.attached.get(id) ?? 0) + (services.attached.get(name) ?? 0)
@@ -98,7 +134,7 @@ const countAddressHolders = memoizeUntilChanged(({ tasksByNode, nodeById, servic
   const withVirtualIp = services.filter(({ service }) => service.settings.endpointMode === 'vip')
   const attached = new Map<string, number>()
   for (const { service } of withVirtualIp) for (const network of new Set(service.networks)) increment(attached, network)
-  const publishing = withVirtualIp.filter(({ service }) => service.ports.some(({ mode }) => mode === 'ingress')).length
+  const publishing = withVirtualIp.filter(({ service }) => usesIngress(service)).length
   return { tasks, nodes, services: { attached, publishing } }
 })
 

@@ -269,3 +269,22 @@ export function measureSeenRuntime(task: Task): number | null {
   // Both times are by the same clock.
   return isSeen && task.state !== 'rejected' && task.state !== 'orphaned' ? Math.max(0, at - earlier.at) : null
 }
+
+/**
+ * How long the container of a running task took to start, with its health check, and without the wait for a node or an
+ * image. `null` if swarmtop has not watched the start. For a start between two readings, `leastMs` is 0.
+ */
+export function measureSeenStart({ sighting }: Task): { readonly leastMs: number; readonly mostMs: number } | null {
+  const { state, at, storedAt, unseenSince, isDatedAgain, earlier } = sighting
+  if (state !== 'running' || earlier === null || isDatedAgain) return null
+  if (earlier.state === 'starting') {
+    // Both times are by the same clock.
+    const ms = Math.max(0, at - earlier.at)
+    return { leastMs: ms, mostMs: ms }
+  }
+  const mostMs = Math.max(0, storedAt - unseenSince)
+  return mostMs <= MAX_UNSEEN_MS ? { leastMs: 0, mostMs } : null
+}
+
+/** A longer time between two readings may hide a slow start. */
+const MAX_UNSEEN_MS = 5_000

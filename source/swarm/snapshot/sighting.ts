@@ -1,4 +1,6 @@
 import { parseTime } from '../../basics/durations.ts'
+import { memoize } from '../../basics/memoize.ts'
+import type { ApiReading } from '../api/info.ts'
 import type { ApiTask } from '../api/task.ts'
 import { isLive, isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
 import { asObject, asText } from './read-field.ts'
@@ -55,3 +57,12 @@ export function addSighting(known: Sighting, next: Sighting, lastReadAt: number)
 /** All sightings up to this one, oldest first. */
 export const listSightings = (sighting: Sighting): readonly Sighting[] =>
   sighting.earlier === null ? [sighting] : [...listSightings(sighting.earlier), sighting]
+
+/** A reading for a worker thread, which has not seen the earlier ones. `sightings`: by task ID. */
+export type WatchedReading = ApiReading & { readonly sightings?: ReadonlyMap<string, Sighting> | undefined }
+
+/** The sightings that a single reading can't supply, by task ID. */
+export const listEarlierSightings = memoize(
+  (tasks: readonly { readonly id: string; readonly sighting: Sighting }[]): ReadonlyMap<string, Sighting> =>
+    new Map(tasks.filter(({ sighting }) => sighting.earlier !== null).map(({ id, sighting }) => [id, sighting])),
+)
