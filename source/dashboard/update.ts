@@ -1,3 +1,4 @@
+import type { Plan } from '../operations/plan/plan.ts'
 import { onConnectionEvent } from './features/connection/connection-events.ts'
 import { onContextChanged, onContextRefused, onContextsListed } from './features/connection/contexts.ts'
 import { onEarlyReadingReceived } from './features/connection/early-reading.ts'
@@ -33,6 +34,7 @@ import { onNodeAnswered, readAfterPrune } from './features/nodes/read-nodes.ts'
 import { onTaskReached } from './features/nodes/restart-command.ts'
 import { onShellEnded } from './features/nodes/shell.ts'
 import { onImageChecked } from './features/nodes/update-inventory.ts'
+import { onDrainPlanned } from './features/operations/plan-next-drain.ts'
 import { cancelQuestionPlan } from './features/operations/plan-question.ts'
 import { cancelUnwantedLookup, onImageLookedUp } from './features/operations/resolve-image.ts'
 import { onMembershipAnswered } from './features/operations/send-membership.ts'
@@ -107,9 +109,9 @@ function handleLive(before: State, event: AppEvent): Step {
 
 /** The features that react to any change of the state. The order matters only where a comment says so. */
 const AFTER_EACH_EVENT: readonly Transition<[before: State, event: AppEvent]>[] = [
-  advanceSequences,
-  // Before `advanceMaintenance`, which may request a plan of its own.
+  // Before the next two, which may request plans of their own.
   cancelQuestionPlan,
+  advanceSequences,
   advanceMaintenance,
   cancelUnwantedPlan,
   cancelUnwantedLookup,
@@ -121,6 +123,10 @@ const AFTER_EACH_EVENT: readonly Transition<[before: State, event: AppEvent]>[] 
   // After `advanceMaintenance`, because the bell rings when a maintenance needs the user.
   ringIfWorse,
 ]
+
+/** A maintenance or a sequence may have requested it. */
+const storeDrainPlan = (state: State, requestId: number, plan: Plan | null): State =>
+  onDrainPlanned(onNodePlanned(state, requestId, plan), requestId, plan)
 
 function handleEvent(state: State, event: AppEvent): Step {
   switch (event.kind) {
@@ -157,9 +163,9 @@ function handleEvent(state: State, event: AppEvent): Step {
     case 'operation-failed':
       return onOperationFailed(state, event.requestId, event.problem)
     case 'plan-received':
-      return onPlanReceived(onNodePlanned(state, event.requestId, event.plan), event.requestId, event.plan)
+      return onPlanReceived(storeDrainPlan(state, event.requestId, event.plan), event.requestId, event.plan)
     case 'plan-failed':
-      return onPlanFailed(onNodePlanned(state, event.requestId, null), event.requestId, event.text)
+      return onPlanFailed(storeDrainPlan(state, event.requestId, null), event.requestId, event.text)
     case 'command-still-runs':
       return onCommandStillRuns(state, event.requestId)
     case 'image-looked-up':

@@ -1,6 +1,6 @@
 import { type Step, stay } from './effect.ts'
 import { realNow } from './live-state.ts'
-import type { OpenQuestion, OperationsState } from './operations.ts'
+import type { OpenQuestion, OperationsState, RunningSequence } from './operations.ts'
 import type { Polling } from './polling.ts'
 import { currentView, type View } from './screen.ts'
 import type { Navigation, Notice, RecoveryState, State, SwarmState, UiState } from './state.ts'
@@ -80,4 +80,10 @@ export function withQuestion(state: State, question: OpenQuestion | null): State
 
 export function withRecovery(state: State, change: Partial<RecoveryState>): State {
   return withSwarm(state, { recovery: { ...state.swarm.recovery, ...change } })
+}
+
+export function withSequence(state: State, running: RunningSequence): State {
+  return withOperations(state, {
+    sequences: state.swarm.operations.sequences.map(other => (other.id === running.id ? running : other)),
+  })
 }

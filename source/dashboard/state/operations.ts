@@ -218,8 +218,23 @@ export type RunningSequence = {
   readonly deployed: readonly string[]
   /** The services that its drains have left without their tasks; `null` if there are none. */
   readonly halted: HaltedServices | null
-  /** The IDs of the services that the confirmation expects to end with fewer working tasks. */
-  readonly acceptedHalts?: readonly string[]
+  /** The risks that the confirmation has shown. Left out for an undo. */
+  readonly confirmedRisks?: readonly Risk[]
+  /** The plan of the next drain, or of the last one. */
+  readonly drainPlan?: DrainPlanRequest
+}
+
+/** After this time, a sequence or a maintenance checks a drain without its plan. */
+export const MAX_DRAIN_PLAN_WAIT_MS = 3_000
+
+export type DrainPlanRequest = {
+  /** The drained node, and the other nodes and the services at the request, as a text. */
+  readonly key: string
+  /** `null` after the answer. */
+  readonly requestId: number | null
+  readonly requestedAt: number
+  /** `null` before the answer, and if it could not be computed. */
+  readonly plan: Plan | null
 }
 
 /** `until`: by the swarm's clock. */

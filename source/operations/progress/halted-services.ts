@@ -1,9 +1,14 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
+import type { Drain } from '../drain.ts'
 import type { Operation } from '../operation.ts'
-import type { Risk } from '../risks/risk.ts'
-import type { RiskKind } from '../risks/risk-kinds.ts'
+import type { Plan } from '../plan/plan.ts'
+import { findNewRisks } from '../risks/find-new-risks.ts'
+import { findRisks } from '../risks/find-risks.ts'
+import type { KnownRisk } from '../risks/risk.ts'
+import { type RiskKind, ROOM_RISKS } from '../risks/risk-kinds.ts'
+import { summariseRisks } from '../risks/summarise-risks.ts'
 import type { HaltedServices, ResultDetail } from './result-detail.ts'
 
 /** Adds the result of a step to the services that the earlier drains of a sequence have left without their tasks. */
@@ -16,36 +21,50 @@ export function addHaltedServices(earlier: HaltedServices | null, detail: Result
   return { down, short: merge('short').filter(name => !down.includes(name)), failing: merge('failing') }
 }
 
-/** The IDs of the services that a confirmation expects to end with fewer working tasks. */
-export const listAcceptedHalts = (risks: readonly Risk[]): readonly string[] =>
-  risks.flatMap(({ kind, subjects }) => (LASTING_SHORTAGES.includes(kind) ? subjects.map(({ id }) => id) : []))
+/** `confirmedRisks`: those that the confirmation has shown. */
+type SequenceSoFar = { readonly halted: HaltedServices | null; readonly confirmedRisks?: readonly KnownRisk[] }
 
-const LASTING_SHORTAGES: readonly RiskKind[] = [
-  'stays-down',
-  'may-stay-down',
-  'stays-short',
-  'failing',
-  'still-failing',
-]
+/** The risks after which a user is prepared for the loss of any task of the service. */
+const TOTAL_LOSSES: readonly RiskKind[] = ['stays-down', 'may-stay-down', 'no-address', 'failing', 'still-failing']
 
-type SequenceSoFar = { readonly halted: HaltedServices | null; readonly acceptedHalts?: readonly string[] }
+const isAnnounced = (serviceId: string, kinds: readonly RiskKind[], { confirmedRisks = [] }: SequenceSoFar): boolean =>
+  confirmedRisks.some(({ kind, subjects }) => kinds.includes(kind) && subjects.some(({ id }) => id === serviceId))
 
 /**
  * Why a sequence must not drain its next node, or `null`. The node has working tasks of a service whose moved tasks have no
  * node or keep failing, and the confirmation has not announced that.
  */
-export function explainHarmfulDrain(
-  operation: Operation,
-  { halted, acceptedHalts = [] }: SequenceSoFar,
-  cluster: Cluster,
-): string | null {
+export function explainHarmfulDrain(operation: Operation, sequence: SequenceSoFar, cluster: Cluster): string | null {
+  const { halted } = sequence
   const entry = operation.kind === 'drain' ? cluster.nodeById.get(operation.nodeId) : undefined
   if (entry === undefined || halted === null) return null
   const harmed = [...halted.short, ...halted.failing]
   const names = tasksOnNode(entry, cluster).moving.flatMap(({ task, service: { service } }) =>
-    task.state === 'running' && harmed.includes(service.name) && !acceptedHalts.includes(service.id)
+    task.state === 'running' &&
+    harmed.includes(service.name) &&
+    !isAnnounced(service.id, [...TOTAL_LOSSES, 'stays-short'], sequence)
       ? service.name
       : [],
   )
   return names.length === 0 ? null : `${entry.name} has working tasks of ${formatList([...new Set(names)])}`
+}
+
+/**
+ * Why a sequence must not drain its next node, or `null`: the drain would cause a lasting shortage that the confirmation
+ * has not announced. Another node may have failed since then. `plan`: of this drain alone.
+ */
+export function explainNewShortage(
+  drain: Drain,
+  plan: Plan | null,
+  sequence: SequenceSoFar,
+  cluster: Cluster,
+): string | null {
+  const shortages = findRisks([drain], cluster, plan).filter(
+    ({ kind, subjects }) =>
+      ROOM_RISKS.includes(kind) && subjects.some(({ id }) => !isAnnounced(id, TOTAL_LOSSES, sequence)),
+  )
+  // A shortage that depended on chance was announced too.
+  const known = (sequence.confirmedRisks ?? []).map(risk => ({ ...risk, isCertain: true }))
+  const [worst] = summariseRisks(findNewRisks(known, shortages))
+  return worst === undefined ? null : `without ${drain.name}, ${worst.text}`
 }

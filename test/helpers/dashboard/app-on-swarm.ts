@@ -5,6 +5,7 @@ import { resourceKey } from '../../../source/dashboard/state/resource.ts'
 import type { Settings } from '../../../source/dashboard/state/state.ts'
 import type { Maintenance } from '../../../source/operations/maintenance/maintenance.ts'
 import type { Operation } from '../../../source/operations/operation.ts'
+import { planOperations } from '../../../source/planning/plan-operations.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ResourceRef } from '../../../source/swarm/api/references.ts'
 import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
@@ -51,7 +52,10 @@ export class AppOnSwarm {
   onRequest: (operation: Operation) => 'request' | 'answer' | 'silence' | null = () => null
   /** Receives the effects that this class does not carry out. */
   onOtherEffect: (effect: Effect) => void = () => {}
+  /** Without it, every plan fails. That is much faster. */
+  hasPlans = false
   isDead = false
+  #lastReading: ApiReading | null = null
   readonly #session: string
   readonly #alive: ReadonlySet<string>
   /** One client for each manager of the swarm. */
@@ -181,11 +185,7 @@ export class AppOnSwarm {
         this.app.lookUp()
         return
       case 'request-plan':
-        this.app.happen({
-          kind: 'plan-failed',
-          requestId: effect.requestId,
-          text: 'rehearsals are not available in this test',
-        })
+        this.#plan(effect.requestId, effect.operations)
         return
       case 'load-maintenance': {
         const kept = this.files.get(effect.file)
@@ -215,6 +215,15 @@ export class AppOnSwarm {
     }
   }
 
+  #plan(requestId: number, operations: readonly Operation[]): void {
+    const reading = this.hasPlans ? this.#lastReading : null
+    this.app.happen(
+      reading === null
+        ? { kind: 'plan-failed', requestId, text: 'rehearsals are not available in this test' }
+        : { kind: 'plan-received', requestId, plan: planOperations({ reading, operations }) },
+    )
+  }
+
   #dies(done: CompletedStep): boolean {
     this.isDead ||= this.dieAt(done)
     return this.isDead
@@ -230,7 +239,8 @@ export class AppOnSwarm {
   #answer(requestId: number, host: number, scope: ReadingScope): void {
     const reading = this.app.now < this.cutOffUntil ? null : (this.#readers[host]?.read(scope) ?? null)
     if (reading !== null) {
-      this.app.happen({ kind: 'reading-received', requestId, host, reading: this.adapt(reading), roundTripMs: 5 })
+      this.#lastReading = this.adapt(reading)
+      this.app.happen({ kind: 'reading-received', requestId, host, reading: this.#lastReading, roundTripMs: 5 })
     } else if (this.refusal !== null) {
       this.app.happen({ kind: 'reading-failed', requestId, host, problem: this.refusal })
     }

@@ -165,8 +165,9 @@ export function reportStop(
     )
   }
   // The event strip has no room for the reason, and the screen shows no failure of the user's own.
+  const isDrainRefused = stop.kind === 'impossible' && stop.operation.kind === 'drain'
   if (rotation === undefined)
-    return isStopByOthers(result.stop)
+    return isStopByOthers(stop) || isDrainRefused
       ? notifyNotDone(ended, 'warning', `Stopped: ${formatSequenceStop(result.stop)}`)
       : ended
   const { wayBack } = rotation

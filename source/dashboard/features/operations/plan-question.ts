@@ -53,7 +53,7 @@ export function cancelQuestionPlan(state: State, before: State): Step {
   return isUnwanted ? { state, effects: [{ kind: 'cancel-plan' }] } : stay(state)
 }
 
-const isPlanRunning = ({ swarm: { operations } }: State): boolean =>
+export const isPlanRunning = ({ swarm: { operations } }: State): boolean =>
   (operations.question?.planRequest?.requestId ?? null) !== null
 
 /** The plan and a yes wait for the registry, because its answer decides the digest and the platforms. */

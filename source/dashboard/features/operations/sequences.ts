@@ -3,6 +3,7 @@
  * change the swarm meanwhile, so each operation is checked against `confirmed`, the cluster at the confirmation.
  */
 
+import type { Drain } from '../../../operations/drain.ts'
 import { guardOperation } from '../../../operations/guard-operation.ts'
 import { isAlreadyDone, type Operation, targetKeyOf, withoutSecrets } from '../../../operations/operation.ts'
 import {
@@ -25,7 +26,7 @@ import {
 import {
   addHaltedServices,
   explainHarmfulDrain,
-  listAcceptedHalts,
+  explainNewShortage,
 } from '../../../operations/progress/halted-services.ts'
 import { isFailureOfTasks } from '../../../operations/progress/review-failure.ts'
 import { explainNewerManager } from '../../../operations/questions/api-version-consequences.ts'
@@ -40,13 +41,14 @@ import type { OperationResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { compareEngineVersions } from '../../../swarm/cluster/engine-versions.ts'
 import { isServiceFailing } from '../../../swarm/cluster/update-condition.ts'
-import { withOperations } from '../../state/change-state.ts'
+import { withOperations, withSequence } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { RunningSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { readForDecision } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { dropWayBack, findLateFailure, listLeftovers, reportDone, reportStop, toEndedSequence } from './end-sequence.ts'
+import { awaitDrainPlan, isDisturbed } from './plan-next-drain.ts'
 import { findReasonToWait, sendOperation } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
@@ -56,7 +58,7 @@ export function startSequence(state: State, sequence: Sequence, risks: readonly 
   if (confirmed === undefined) return stay(state)
   // A new rotation of the same secrets makes the undo of an earlier one outdated.
   const started = rotation === undefined ? state : dropWayBack(state, rotation.wayBack)
-  return advanceSequences(addSequence(started, { sequence, confirmed, acceptedHalts: listAcceptedHalts(risks) }))
+  return advanceSequences(addSequence(started, { sequence, confirmed, confirmedRisks: risks }))
 }
 
 /** Lets the current operation end. The sequence then stops, and may start its undo. */
@@ -116,8 +118,8 @@ function continueSequence(state: State, running: RunningSequence): Step {
   const waitReason = explainWait(state, running, operation)
   const hasWorkLeft = operation !== undefined || waitReason !== null
   if (running.phase === 'stopping' && hasWorkLeft) return stopSequence(state, running, { kind: 'requested' })
-  if (waitReason !== null) return stay(updateSequence(state, { ...running, waitReason }))
-  if (isFullReadingAwaited(state)) return readForDecision(updateSequence(state, running))
+  if (waitReason !== null) return stay(withSequence(state, { ...running, waitReason }))
+  if (isFullReadingAwaited(state)) return readForDecision(withSequence(state, running))
   if (operation === undefined) return stay(reportDone(removeSequence(state, running), running))
   const { reading } = state.swarm
   return reading === null ? stay(state) : decideOperation(state, running, operation, reading.cluster)
@@ -156,7 +158,19 @@ function decideOperation(state: State, running: RunningSequence, operation: Oper
   // Otherwise the update would overwrite the spec to which that deploy can be rolled back.
   const deployStop = findStopByDeploy(operation, readings)
   if (deployStop !== null) return stopSequence(state, running, deployStop)
+  if (operation.kind === 'drain' && running.operationIndex > 0)
+    return decideLaterDrain(state, running, operation, cluster)
   return sendNextOperation(state, running, operation, cluster)
+}
+
+/** Checks the room as a maintenance does. In an unchanged swarm, the plan of the confirmation still holds. */
+function decideLaterDrain(state: State, running: RunningSequence, drain: Drain, cluster: Cluster): Step {
+  if (!isDisturbed(running, cluster)) return sendNextOperation(state, running, drain, cluster)
+  const waiting = awaitDrainPlan(state, running, drain)
+  if (waiting !== null) return waiting
+  const text = explainNewShortage(drain, running.drainPlan?.plan ?? null, running, cluster)
+  if (text === null) return sendNextOperation(state, running, drain, cluster)
+  return stopSequence(state, running, { kind: 'impossible', operation: drain, text })
 }
 
 function findStopByGuardOrConflict(
@@ -196,7 +210,7 @@ function sendNextOperation(state: State, running: RunningSequence, operation: Op
     sent: [...running.sent, operation],
     changed: entry && changesSpec(operation, entry) ? [...running.changed, entry.service.id] : running.changed,
   }
-  return sendOperation(updateSequence(state, next), operation, running.id)
+  return sendOperation(withSequence(state, next), operation, running.id)
 }
 
 /** Ends a sequence early. If it has changed a node for which it has an undo, a new sequence runs that undo. */
@@ -226,7 +240,7 @@ const removeSequence = (state: State, { id }: RunningSequence): State =>
 
 function addSequence(
   state: State,
-  start: Pick<RunningSequence, 'sequence' | 'confirmed' | 'operationsToUndo' | 'acceptedHalts'>,
+  start: Pick<RunningSequence, 'sequence' | 'confirmed' | 'operationsToUndo' | 'confirmedRisks'>,
 ): State {
   const id = state.swarm.operations.lastId + 1
   const running: RunningSequence = {
@@ -261,10 +275,4 @@ function classifyServices(
     ),
     stillFailing: earlier.filter(entry => isServiceFailing(entry, cluster)).map(({ service }) => service.id),
   }
-}
-
-function updateSequence(state: State, running: RunningSequence): State {
-  return withOperations(state, {
-    sequences: state.swarm.operations.sequences.map(other => (other.id === running.id ? running : other)),
-  })
 }

@@ -22,6 +22,7 @@ import { findNodeProblem } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { NO_WORK_SESSION } from '../../state/node-work.ts'
 import type { Reading } from '../../state/observations.ts'
+import { MAX_DRAIN_PLAN_WAIT_MS } from '../../state/operations.ts'
 import { findAwaitedManager } from '../../state/planned-outage.ts'
 import type { State } from '../../state/state.ts'
 
@@ -54,14 +55,11 @@ function workInputOf({ swarm: { maintenance, polling }, now }: State, cluster: C
   }
 }
 
-/** After this time the maintenance continues without a plan. */
-const MAX_PLAN_WAIT_MS = 3_000
-
 function findNodePlan({ swarm: { maintenance }, now }: State): NodePlan | null {
   const request = maintenance.run?.planRequest ?? null
   if (request === null || request.manner !== maintenance.run?.maintenance.manner) return null
   const { nodeId, requestId, plan, requestedAt } = request
-  const isAwaited = plan === null && requestId !== null && now < requestedAt + MAX_PLAN_WAIT_MS
+  const isAwaited = plan === null && requestId !== null && now < requestedAt + MAX_DRAIN_PLAN_WAIT_MS
   return { nodeId, plan: isAwaited ? 'awaited' : plan }
 }
 

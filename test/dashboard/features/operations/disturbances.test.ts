@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { seeded } from '../../../helpers/properties.ts'
-import { createSharedSwarm, SERVICES } from './shared-swarm.ts'
+import { createSharedSwarm, SERVICES, SPARE, TIGHT_SERVICES } from './shared-swarm.ts'
 
 const UPDATES = fc.record({
   Order: fc.constantFrom('start-first', 'stop-first'),
@@ -25,7 +25,7 @@ const CASES = fc
     wasDrained: fc.constantFrom(false, false, false, true),
     disturbance: fc.constantFrom(
       ...['none', 'good deploy', 'bad deploy', 'drain', 'second maintenance', 'takeover', 'lost answer', 'hangup'],
-      ...['broken tasks', 'second rotation'],
+      ...['broken tasks', 'second rotation', 'lost spare', 'lost spare'],
     ),
     /** In seconds after the yes. The first seconds have most of the requests. */
     disturbedAt: fc.oneof(upTo(3), upTo(20), upTo(60)),
@@ -35,16 +35,21 @@ const CASES = fc
     stoppedAt: fc.option(upTo(50), { freq: 2 }),
     service: fc.constantFrom(...SERVICES),
     otherNode: NODES,
+    scarcity: fc.constantFrom(...Object.keys(TIGHT_SERVICES)),
     /** Chooses between the two forms of each disturbance. */
     isVariant: fc.boolean(),
   })
   .map(given => ({ ...given, action: chooseAction(given) }))
+  .map(given => ({ ...given, scarcity: hasLittleRoom(given) ? given.scarcity : null }))
 
-/** Two disturbances would seldom meet the action that they matter for. */
+/** Some disturbances would seldom meet the action that they matter for. */
 function chooseAction({ action, disturbance, seed }) {
   if (disturbance === 'second rotation') return 'rotate'
-  return disturbance === 'broken tasks' && seed % 2 === 0 ? 'drains' : action
+  if (disturbance === 'lost spare') return 'drains'
+  return ['broken tasks', 'none'].includes(disturbance) && seed % 2 === 0 ? 'drains' : action
 }
+
+const hasLittleRoom = ({ action, disturbance }) => action === 'drains' && ['lost spare', 'none'].includes(disturbance)
 
 test('dashboards do no harm, and report the truth, while others change the swarm', async t => {
   await fc.assert(
@@ -121,6 +126,8 @@ const DISTURBANCES = {
     if (!isVariant) await askForSecondRotation(shared)
     await shared.operators[1].confirm()
   },
+  'lost spare': (shared, _, { seed }) =>
+    seed % 2 === 0 ? shared.swarm.strike(SPARE, 'poweroff') : shared.setAvailability(SPARE, 'drain'),
   'good deploy': (shared, _, { service, isVariant }) => shared.deploy(service, 'good', { isFromFile: isVariant }),
   'bad deploy': (shared, _, { service, isVariant }) => shared.deploy(service, isVariant ? 'exits' : 'missing'),
   drain: (shared, _, { node, otherNode, isVariant }) => shared.setAvailability(isVariant ? otherNode : node, 'drain'),

@@ -38,9 +38,10 @@ export function createJudge({ world }) {
       const name = nameOfNode(node)
       const isEmpty = !tasks.some(({ nodeId, status }) => nodeId === node.id && status.state === 'running')
       const { availability, labels } = node.spec
+      const isOpen = availability === 'active' && node.status.state !== 'down'
       return [
         name,
-        { availability, lock: labels[LOCK]?.split(' ')[0], setBy: setBy[name], wanted: wanted[name], isEmpty },
+        { availability, lock: labels[LOCK]?.split(' ')[0], setBy: setBy[name], wanted: wanted[name], isEmpty, isOpen },
       ]
     })
     return { services: Object.fromEntries(services), nodes: Object.fromEntries(nodes), tasks, now: world.now }
@@ -52,6 +53,9 @@ export function createJudge({ world }) {
     let hasReadSinceRequest = true
     /** The tasks that worked on the nodes of its drains. */
     const drainedTasks = []
+    /** The last drain of a sequence, with the world at the reading before it. `null` during the first drain. */
+    let laterDrain = null
+    let drainCount = 0
     let newVersion = 'cert_v2'
 
     function judgeServiceUpdate({ kind, name, changes }) {
@@ -117,6 +121,23 @@ export function createJudge({ world }) {
       drainedTasks.push(...seen.tasks.filter(task => task.nodeId === nodeId && hasWorked(task)))
     }
 
+    /** Swarm shows the loss of a node late, and a colleague may drain one after the request. */
+    function judgeRoom({ name, before }) {
+      const hasLostOtherNode = Object.entries(before.nodes).some(
+        ([other, { isOpen }]) => other !== name && isOpen && !seen.nodes[other].isOpen,
+      )
+      if (hasLostOtherNode) return
+      for (const service of Object.keys(seen.services)) {
+        const listLive = ({ tasks }) =>
+          tasks.filter(task => task.serviceName === service && task.desiredState === 'running')
+        const hasWorked = listLive(before).some(({ status }) => status.state === 'running')
+        const live = listLive(seen)
+        const isDown = live.length > 0 && live.every(({ status }) => status.error.startsWith('no suitable node'))
+        const wasAnnounced = new RegExp(`^${service} (stays|may stay) down`, 'm').test(operator.announcement)
+        assert.ok(!hasWorked || !isDown || wasAnnounced, `The drain of ${name} has left ${service} down`)
+      }
+    }
+
     function judgeSequenceResult(text) {
       const services = Object.entries(seen.services)
       const [, clauses = ''] = /: done in [^;]*(.*)/.exec(text) ?? []
@@ -141,6 +162,7 @@ export function createJudge({ world }) {
       onReading() {
         seen = readWorld()
         hasReadSinceRequest = true
+        if (laterDrain !== null) judgeRoom(laterDrain)
       },
       onRequest(operation, lost) {
         assert.ok(
@@ -153,6 +175,8 @@ export function createJudge({ world }) {
         if ('nodeId' in operation) judgeNodeUpdate(operation)
         if (operation.kind !== 'drain' || !operator.drainsSeveral) return
         judgeDrain(operation)
+        drainCount += 1
+        if (drainCount > 1) laterDrain = { name: operation.name, before: seen }
         if (lost !== 'request') wanted[operation.name] = 'drain'
       },
       /** `text`: of a new entry in the journal. */

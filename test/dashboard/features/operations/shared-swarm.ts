@@ -19,15 +19,33 @@ const IMAGES = {
   'app:missing': { isMissing: true },
   'app:good': {},
   'app:1': {},
+  'app:worker': { exit: { chance: 1, afterMs: [90_000, 150_000], code: 0 } },
+}
+
+/** The node that the services of `TIGHT_SERVICES` need when the last nodes are drained. */
+export const SPARE = 'node2'
+
+const reserve = MemoryBytes => ({ Resources: { Reservations: { MemoryBytes } } })
+
+/** By the reason why room is scarce. Each service is `[name, replicas, task template]`. A node has 8 GB. */
+export const TIGHT_SERVICES = {
+  label: () => [['pay', 1, { Placement: { Constraints: ['node.labels.pci==yes'] } }]],
+  // Each service alone would always find room.
+  memory: () =>
+    ['pay', 'search'].map(name => [name, 1, { ...reserve(5e9), Placement: { Constraints: ['node.labels.big==yes'] } }]),
+  'too little memory': nodeCount =>
+    Array.from({ length: nodeCount - 1 }, (_, index) => [`db${index}`, 1, reserve(5e9)]),
+  'one per node': nodeCount => [['proxy', nodeCount - 2, { Placement: { MaxReplicas: 1 } }]],
 }
 
 /**
  * The services of the stack `shop` use the secret `cert`. `updates`: their update settings, in the order of `SERVICES`.
- * `exitsAfterMs`: the run time of the tag `exits`.
+ * `exitsAfterMs`: the run time of the tag `exits`. `scarcity`: a key of `TIGHT_SERVICES`. Such a swarm also has workers that
+ * recycle themselves, and its dashboards get plans.
  */
 export function createSharedSwarm(
   t,
-  { seed = 1, managers = 3, updates = [], availabilities = {}, exitsAfterMs = 2000 } = {},
+  { seed = 1, managers = 3, updates = [], availabilities = {}, exitsAfterMs = 2000, scarcity = null } = {},
 ) {
   const exit = { chance: 1, afterMs: [exitsAfterMs, exitsAfterMs], code: 1 }
   const swarm = simulatedSwarm({ seed, managers, images: { ...IMAGES, 'app:exits': { exit } } })
@@ -42,6 +60,7 @@ export function createSharedSwarm(
       UpdateConfig: { Parallelism: 2, Order: 'start-first', FailureAction: 'pause', Monitor: 5e9, ...updates[index] },
       TaskTemplate: { ContainerSpec: { Image: 'app:1', Secrets } },
     })
+  if (scarcity !== null) addTightServices(swarm, scarcity, Secrets)
   swarm.pass(600_000)
 
   const judge = createJudge(swarm.simulator)
@@ -105,6 +124,7 @@ export function createSharedSwarm(
         if (app.state.swarm.operations.question === null) return
         await press('?')
         operator.confirmations.push(readQuestion(app))
+        operator.announcement = app.state.swarm.operations.question.question.risks.map(({ text }) => text).join('\n')
         operator.hasConfirmedSinceDeploy = true
         await press('y')
       },
@@ -114,6 +134,7 @@ export function createSharedSwarm(
         await operator.confirm()
       },
     }
+    session.hasPlans = scarcity !== null
     const watcher = judge.watch(operator)
     const performOther = session.onOtherEffect
     session.onOtherEffect = effect => {
@@ -176,4 +197,22 @@ export function createSharedSwarm(
     },
     readNode: name => findManager().call('GET', `/nodes/${name}`).value.Spec,
   }
+}
+
+/** The services start while the spare node is paused, so that the drains have to move them. */
+function addTightServices(swarm, scarcity, Secrets) {
+  const nodeCount = swarm.nodes().length
+  swarm.changeNode('node1', { Labels: { big: 'yes' } })
+  swarm.changeNode(`node${nodeCount}`, { Labels: { pci: 'yes', big: 'yes' } })
+  swarm.changeNode(SPARE, { Labels: { pci: 'yes', big: 'yes' }, Availability: 'pause' })
+  const pool = ['pool', 4, { ContainerSpec: { Image: 'app:worker', Secrets } }]
+  for (const [Name, Replicas, template] of [...TIGHT_SERVICES[scarcity](nodeCount), pool])
+    swarm.create({
+      Name,
+      Mode: { Replicated: { Replicas } },
+      UpdateConfig: { Monitor: 5e9 },
+      TaskTemplate: { ContainerSpec: { Image: 'app:good', Secrets }, ...template },
+    })
+  swarm.pass(10_000)
+  swarm.changeNode(SPARE, { Availability: 'active' })
 }
