@@ -23,7 +23,7 @@ import { copyNodes, type NameMachine, nameAsHost, SWARM_KEY } from './copy-nodes
 import { copyClusterVolumes, copyReferencedObjects } from './copy-resources.ts'
 import { copyServices } from './copy-services.ts'
 import { copyTasks } from './copy-tasks.ts'
-import { estimateBehaviours, estimateWatchedStarts } from './estimate-behaviours.ts'
+import { estimateBehaviours, estimateMeasuredStarts } from './estimate-behaviours.ts'
 import { findFalseErrors } from './find-false-errors.ts'
 import { type BehaviourDefaults, createReadingClock, type ExistingIds, type ReadingClock } from './initial-swarm.ts'
 import { measureTaskTimes } from './task-times.ts'
@@ -111,7 +111,7 @@ export function copyWorld(
     images,
     containerStarts: newRecord(),
     estimatedBehaviours: estimateBehaviours(taskList, { services, images }, times),
-    estimatedStarts: estimateWatchedStarts(taskList, times),
+    estimatedStarts: estimateMeasuredStarts(taskList, times),
     machineNameByNodeId: copiedNodes.machineNameByNodeId,
   })
   world.ignoredErrors = findFalseErrors(world, swarm)

@@ -6,6 +6,7 @@ import {
   type ImageBehaviour,
   nodeBehaviourKey,
   type Range,
+  repositoryKey,
   versionBehaviourKey,
 } from '../simulator/state/images.ts'
 import type { StoredService, StoredTask } from '../simulator/state/objects.ts'
@@ -108,14 +109,14 @@ function estimateStart(ms: number | null, healthyMs: number): Partial<ImageBehav
   return { createMs: exactRange(estimateCreateMs(ms)), startMs: exactRange(ms), healthyAfterMs: exactRange(healthyMs) }
 }
 
-/** The starts that swarmtop has measured, by service ID. Another image of the service probably takes as long. */
-export function estimateWatchedStarts(
+/** The starts that swarmtop has measured, by `repositoryKey`. Another tag of the image probably takes as long. */
+export function estimateMeasuredStarts(
   tasks: readonly StoredTask[],
   times: TaskTimes,
 ): Readonly<Record<string, Partial<ImageBehaviour>>> {
-  const watched = Map.groupBy(tasks.filter(hasWatchedStart), ({ serviceId }) => serviceId)
+  const watched = Map.groupBy(tasks.filter(hasWatchedStart), repositoryKey)
   const measured = [...watched].filter(([, own]) => own.every(hasMeasuredStart))
-  return newRecord(measured.map(([id, own]) => [id, estimateStart(times.startMs(own), times.healthyMs(own))]))
+  return newRecord(measured.map(([key, own]) => [key, estimateStart(times.startMs(own), times.healthyMs(own))]))
 }
 
 function estimateStop(stopMs: number | null): Partial<ImageBehaviour> {

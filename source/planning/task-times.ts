@@ -59,9 +59,10 @@ export const estimateCreateMs = (startMs: number): number => Math.min(startMs, M
 
 const MAX_CREATE_MS = 3_000
 
+/** Whether swarmtop has seen the task before it ran. A quick start between two readings has only an upper limit. */
 export const hasWatchedStart = (task: StoredTask): boolean => showsStart(task) && task.seenStart !== undefined
 
-/** Whether swarmtop has seen the container both while it was starting and afterwards. */
+/** Whether a reading has shown the task as Starting, so that the time of its start is exact. */
 export const hasMeasuredStart = (task: StoredTask): boolean => showsStart(task) && (task.seenStart?.leastMs ?? 0) > 0
 
 /** A watched start replaces the estimates for the other tasks. */

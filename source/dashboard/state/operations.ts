@@ -227,12 +227,14 @@ export type RunningSequence = {
 /** After this time, a sequence or a maintenance checks a drain without its plan. */
 export const MAX_DRAIN_PLAN_WAIT_MS = 3_000
 
-export type DrainPlanRequest = {
-  /** The drained node, and the other nodes and the services at the request, as a text. */
-  readonly key: string
+type DrainPlanRequest = {
+  readonly nodeId: string
+  /** The other nodes and the services at the request, as a text. */
+  readonly room: string
   /** `null` after the answer. */
   readonly requestId: number | null
-  readonly requestedAt: number
+  /** A busy swarm may outdate one plan after another, so the wait counts from the first request. */
+  readonly firstRequestedAt: number
   /** `null` before the answer, and if it could not be computed. */
   readonly plan: Plan | null
 }

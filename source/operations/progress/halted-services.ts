@@ -1,5 +1,7 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { isRecentCrash } from '../../swarm/cluster/crash-loops.ts'
+import type { RiskSubject } from '../consequences/consequence.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import type { Drain } from '../drain.ts'
 import type { Operation } from '../operation.ts'
@@ -59,12 +61,20 @@ export function explainNewShortage(
   sequence: SequenceSoFar,
   cluster: Cluster,
 ): string | null {
+  // The size of a shortage varies from plan to plan while tasks crash, so any announcement covers it.
+  const isAccepted = ({ id }: RiskSubject): boolean =>
+    isAnnounced(id, hasRecentCrash(id, cluster) ? ROOM_RISKS : TOTAL_LOSSES, sequence)
   const shortages = findRisks([drain], cluster, plan).filter(
-    ({ kind, subjects }) =>
-      ROOM_RISKS.includes(kind) && subjects.some(({ id }) => !isAnnounced(id, TOTAL_LOSSES, sequence)),
+    ({ kind, subjects }) => ROOM_RISKS.includes(kind) && !subjects.every(isAccepted),
   )
   // A shortage that depended on chance was announced too.
   const known = (sequence.confirmedRisks ?? []).map(risk => ({ ...risk, isCertain: true }))
   const [worst] = summariseRisks(findNewRisks(known, shortages))
   return worst === undefined ? null : `without ${drain.name}, ${worst.text}`
+}
+
+function hasRecentCrash(serviceId: string, cluster: Cluster): boolean {
+  const entry = cluster.serviceById.get(serviceId)
+  const now = cluster.snapshot.takenAt
+  return entry?.slots.some(({ tasks }) => tasks.some(task => isRecentCrash(task, entry.kind, now))) === true
 }

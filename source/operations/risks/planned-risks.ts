@@ -98,7 +98,10 @@ function findCause(
   return isTied ? explainTie(drained.size) : { one: reason, many: reason }
 }
 
-/** New tasks that a node may reject, or that may get no address. Covers tasks that move without an update. The risks of an update are found by the reading. */
+/**
+ * The risks that moved tasks are rejected, or get no address. Updates are left out, because the reading shows their
+ * risks.
+ */
 export function findPlannedRejections(plan: Plan, cluster: Cluster): readonly Risk[] {
   return groupByService(plan).flatMap(({ id, moves, update, shortage }) => {
     const entry = cluster.serviceById.get(id)

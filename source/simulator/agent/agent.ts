@@ -7,7 +7,7 @@ import { emitContainerEvent, emitNetworkEvent } from '../events/local-events.ts'
 import { updateAllLoads } from '../load.ts'
 import { predictProbe } from '../overlay.ts'
 import { applyBehaviourLabels } from '../state/behaviour-fields.ts'
-import { behaviourKey, findBehaviour, nodeBehaviourKey, versionBehaviourKey } from '../state/images.ts'
+import { behaviourKey, findBehaviour, nodeBehaviourKey, repositoryKey, versionBehaviourKey } from '../state/images.ts'
 import type { AgentTask, Machine, MissingObject } from '../state/machine.ts'
 import { type StoredNode, type StoredTask, usesIngress } from '../state/objects.ts'
 import { tasksOfNode } from '../state/store.ts'
@@ -214,7 +214,10 @@ function createAgentTask(world: World, machine: Machine, task: StoredTask): Agen
   const spec = probe === null ? (task.spec.ContainerSpec ?? {}) : { Command: ['sleep', probe.seconds] }
   const { behaviour, output } =
     estimated === undefined
-      ? behaviourOfCommand({ ...findBehaviour(world.images, Image), ...world.estimatedStarts?.[task.serviceId] }, spec)
+      ? behaviourOfCommand(
+          { ...findBehaviour(world.images, Image), ...world.estimatedStarts?.[repositoryKey(task)] },
+          spec,
+        )
       : { behaviour: estimated, output: NO_OUTPUT }
   return {
     taskId: task.id,

@@ -111,6 +111,10 @@ export function behaviourKey({ serviceId, spec }: Pick<StoredTask, 'serviceId' |
   return `${serviceId} ${withTag(spec.ContainerSpec?.Image ?? '')}`
 }
 
+/** The key for all tags of an image in a service. */
+export const repositoryKey = ({ serviceId, spec }: Pick<StoredTask, 'serviceId' | 'spec'>): string =>
+  `${serviceId} ${repositoryOf(spec.ContainerSpec?.Image ?? '')}`
+
 /** The key for a behaviour that a service shows only with these settings. A force update keeps the key. */
 export const versionBehaviourKey = ({ serviceId, spec }: Pick<StoredTask, 'serviceId' | 'spec'>): string =>
   `${serviceId} ${identifyVersion(spec)}`

@@ -41,7 +41,7 @@ export type World = {
   containerStarts: Record<string, number>
   /** In copied swarms: estimated behaviour, by the keys in `images.ts`. It overrides `images`. */
   readonly estimatedBehaviours?: Record<string, ImageBehaviour>
-  /** The start times for images that are new to a service of a copied swarm, by service ID. */
+  /** The start times for tags that are new to a service of a copied swarm, by `repositoryKey`. */
   readonly estimatedStarts?: Readonly<Record<string, Partial<ImageBehaviour>>>
   /** In copied swarms: the errors of `checkContainer` that the real nodes do not report, by service ID. */
   ignoredErrors?: Readonly<Record<string, readonly string[]>>

@@ -62,20 +62,24 @@ export const findAddressQueues = memoize((cluster: Cluster): ReadonlyMap<string,
 const usesIngress = ({ ports }: Service): boolean => ports.some(({ mode }) => mode === 'ingress')
 
 /** The ingress network is the first one of a task that has it. `null` if no task has it. */
-function findIngressId({ services }: Cluster): string | null {
-  const tasks = services.flatMap(({ service, slots }) =>
-    (usesIngress(service) ? slots : []).flatMap(slot => slot.runningTasks),
-  )
-  return tasks[0]?.networkIds[0] ?? null
-}
+const findIngressId = memoize(({ services }: Cluster): string | null => {
+  const entry = services.find(({ service, running }) => running > 0 && usesIngress(service))
+  return entry?.slots.find(({ isRunning }) => isRunning)?.runningTasks[0]?.networkIds[0] ?? null
+})
 
-/** The address of a task shows the size of its subnet. */
 function looksFull(id: string, cluster: Cluster): boolean {
-  const task = cluster.snapshot.tasks.find(({ networkIds }) => networkIds.includes(id))
-  const subnet = task?.addresses[task.networkIds.indexOf(id)] ?? ''
+  const subnet = findSampleAddresses(cluster).get(id) ?? ''
   const used = countUsed({ id, name: id, isIngress: id === findIngressId(cluster) }, cluster)
   return isNearlyFull({ used, total: countAddresses({ subnet, range: '', gateway: '' }) })
 }
+
+/** The address of one task in each network, by its ID. Its prefix shows the size of the subnet. */
+const findSampleAddresses = memoize(({ snapshot }: Cluster): ReadonlyMap<string, string | undefined> => {
+  const samples = new Map<string, string | undefined>()
+  for (const { networkIds, addresses } of snapshot.tasks)
+    for (const id of networkIds) if (!samples.has(id)) samples.set(id, addresses[networkIds.indexOf(id)])
+  return samples
+})
 
 function measureAddressUse(network: Network, cluster: JoinedParts): AddressUse {
   const { name, subnets, isIngress } = network

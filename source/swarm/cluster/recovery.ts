@@ -1,5 +1,5 @@
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import { formatCount } from '../../basics/text.ts'
+import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { majorityOf } from '../rules/quorum.ts'
 import { removePort } from '../rules/subnets.ts'
 import { locksOnRestart } from './autolock.ts'
@@ -86,7 +86,8 @@ export function suggestRecoveryByAddresses(
   locked: readonly string[],
   hasSeenLock: boolean,
 ): QuorumRecovery {
-  const managers = addresses.map(address => ({ name: address, address: '' }))
+  // An engine lists them in another order each time.
+  const managers = addresses.toSorted(compareNaturally).map(address => ({ name: address, address: '' }))
   const majority = majorityOf(managers.length)
   const up = managers.filter(({ name }) => managers.length === 1 || name === ownAddress || name === `[${ownAddress}]`)
   const [survivor = null] = up

@@ -60,7 +60,7 @@ function checkWholeFolder(service: Service, store: Store): Unmounted | null {
     image,
     mounts.map(({ target }) => target),
   )
-  const written = mounts.filter(mayHoldData)
+  const written = mounts.filter(mount => mayHoldData(mount) && !CONFIGURATION.test(mount.target))
   const isNamed = ({ target }: Mount): boolean =>
     isWithinPath(target, store.folder) && formatSettings(service).includes(target)
   if (findMountOfPath(service, path, store.folder) !== null || written.some(isNamed)) return null
@@ -156,4 +156,4 @@ const hasMountForFolder = ({ mounts }: Service, folder: string): boolean =>
 const mayHoldData = ({ target, isReadOnly, dataAfterMove }: Mount): boolean =>
   !isReadOnly && dataAfterMove !== 'files' && !OTHER_PURPOSE.test(target)
 
-const OTHER_PURPOSE = /\/(?:backups?|dumps?|conf(?:ig|\.d)?|scripts?|logs?)\/?$/
+const OTHER_PURPOSE = /\/(?:backups?|dumps?|conf(?:ig|\.d)?|scripts?|logs?|docker-entrypoint-initdb\.d)\/?$/

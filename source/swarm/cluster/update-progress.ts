@@ -1,7 +1,9 @@
 import { memoize } from '../../basics/memoize.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { hasEndedByItself, hasFailed, hasFailedOrWasLost } from '../life/outcome.ts'
 import { isLive } from '../rules/task-states.ts'
 import { isPausedState, isUnfinishedUpdateState, isUpdatingState } from '../rules/update-states.ts'
+import type { Node } from '../snapshot/node.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, Slot, SwarmEvent, UpdateStop } from './cluster.ts'
@@ -100,8 +102,7 @@ export function findUpdateStop(
 ): UpdateStop {
   const failure = findTaskThatStoppedUpdate(entry) ?? findLaterFailure(entry)
   if (failure === null) return { kind: 'message', message: readUpdateMessage(entry.service) }
-  const { state, error, nodeId, lostWith, isRestarted } = failure.task
-  const wasStopped = state === 'shutdown' && lostWith === null && isRestarted !== true
+  const { state, error, nodeId } = failure.task
   const node = nodeId === '' || names === null ? '' : formatNodeName(nodeId, names)
   return {
     kind: 'task',
@@ -110,8 +111,14 @@ export function findUpdateStop(
     node,
     error,
     ...(hasProbablyFailedHealthCheck(failure.task) && { isProbablyUnhealthy: true }),
-    ...(wasStopped && names?.nodeById.get(nodeId)?.node.availability === 'drain' && { isDrained: true }),
+    ...(isStoppedByDrain(failure.task, names?.nodeById.get(nodeId)?.node) && { isDrained: true }),
   }
+}
+
+/** A node that was drained much later has not stopped the task. It changes once more when its tasks have ended. */
+function isStoppedByDrain({ state, stateAt, lostWith, isRestarted }: Task, node: Node | undefined): boolean {
+  const wasStopped = state === 'shutdown' && lostWith === null && isRestarted !== true
+  return wasStopped && node?.availability === 'drain' && node.updatedAt <= stateAt + MINUTE_MS
 }
 
 /** The newest failed task of the version whose update is paused. A task that was lost with its node shows no cause. */

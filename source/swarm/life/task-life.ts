@@ -278,7 +278,7 @@ export function measureSeenStart({ sighting }: Task): { readonly leastMs: number
   const { state, at, storedAt, unseenSince, isDatedAgain, earlier } = sighting
   if (state !== 'running' || earlier === null || isDatedAgain) return null
   if (earlier.state === 'starting') {
-    // Both times are by the same clock.
+    // Both times are by the node's clock.
     const ms = Math.max(0, at - earlier.at)
     return { leastMs: ms, mostMs: ms }
   }

@@ -90,10 +90,14 @@ export const listStoresAt = (folder: string): readonly Store[] =>
  * `targets` of its mounts may show it.
  */
 export function findDefaultDataPath({ folder }: Store, image: string, targets: readonly string[] = []): string {
-  const [, major] = /^:(\d+)/.exec(readTag(image)) ?? /^\/var\/lib\/postgresql\/(\d+)/m.exec(targets.join('\n')) ?? []
+  const [, major] = MAJOR_IN_TAG.exec(readTag(image)) ?? MAJOR_IN_PATH.exec(targets.join('\n')) ?? []
   return folder === '/var/lib/postgresql' && major !== undefined ? `${folder}/${major}/docker` : folder
 }
 
+/** A custom image may have other numbers in its tag, such as a date. */
+const MAJOR_IN_TAG = /^:(1[89]|[2-9]\d)\b/
+const MAJOR_IN_PATH = /^\/var\/lib\/postgresql\/(\d+)/m
+
 /** A tag such as `latest` may stand for a PostgreSQL before version 18, which has another folder. */
 export const hasKnownFolder = ({ folder }: Store, image: string): boolean =>
-  folder !== '/var/lib/postgresql' || /^:\d/.test(readTag(image))
+  folder !== '/var/lib/postgresql' || MAJOR_IN_TAG.test(readTag(image))

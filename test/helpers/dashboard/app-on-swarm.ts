@@ -52,8 +52,8 @@ export class AppOnSwarm {
   onRequest: (operation: Operation) => 'request' | 'answer' | 'silence' | null = () => null
   /** Receives the effects that this class does not carry out. */
   onOtherEffect: (effect: Effect) => void = () => {}
-  /** Without it, every plan fails. That is much faster. */
-  hasPlans = false
+  /** Without it, every plan fails, which is much faster. `silent`: no answer arrives. */
+  hasPlans: boolean | 'silent' = false
   isDead = false
   #lastReading: ApiReading | null = null
   readonly #session: string
@@ -216,6 +216,7 @@ export class AppOnSwarm {
   }
 
   #plan(requestId: number, operations: readonly Operation[]): void {
+    if (this.hasPlans === 'silent') return
     const reading = this.hasPlans ? this.#lastReading : null
     this.app.happen(
       reading === null

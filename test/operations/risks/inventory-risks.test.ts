@@ -225,6 +225,9 @@ describe('a volume that the image declares', () => {
     ['postgres:latest', [at(OLD)], null, []],
     ['postgres:latest', [at(OLD)], [NEW], ['danger data-deleted']],
     ['postgres:latest', [at(`${NEW}/18/docker`)], [NEW], []],
+    ['shop/postgres:1.4', [at(OLD)], null, []],
+    ['shop/postgres:2026.10', [at(`${NEW}/18/docker`)], [NEW], []],
+    ['mysql:8', [at('/docker-entrypoint-initdb.d'), at('/etc/mysql')], ['/var/lib/mysql'], ['danger data-deleted']],
     ['shop/db:3', [at(`${NEW}/16/main`)], [NEW], []],
     ['mysql:8', [at('/var/lib/mysql/data')], ['/var/lib/mysql'], ['danger data-deleted']],
     [

@@ -137,7 +137,7 @@ function noLeaderParagraphs(
   ]
 }
 
-/** The managers may still be electing a leader, so the last resort has to wait. */
+/** Explains a long election. The last resort is left out, because the managers may still elect a leader. */
 function overdueParagraphs(steps: readonly Passage[], state: State): readonly Passage[] {
   return [
     ...lockedParagraphs(state),

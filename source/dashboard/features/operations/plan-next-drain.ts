@@ -6,7 +6,7 @@ import { findUpdatedServiceId } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { withOperations, withSequence } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import { type DrainPlanRequest, MAX_DRAIN_PLAN_WAIT_MS, type RunningSequence } from '../../state/operations.ts'
+import { MAX_DRAIN_PLAN_WAIT_MS, type RunningSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { isPlanRunning } from './plan-question.ts'
 
@@ -24,27 +24,34 @@ function fingerprintRoom({ sent }: RunningSequence, { nodes, services }: Cluster
   ])
 }
 
-/** Requests the plan of a drain, or waits for it. `null` if the sequence can decide, with its `drainPlan`. */
-export function awaitDrainPlan(state: State, running: RunningSequence, drain: Drain): Step | null {
-  const { reading, operations } = state.swarm
-  if (reading === null) return null
-  const key = `${drain.nodeId} ${fingerprintRoom(running, reading.cluster)}`
+/** The plan of this drain. `null` if there is none, or if the swarm has changed since its request. */
+export function findDrainPlan(running: RunningSequence, { nodeId }: Drain, cluster: Cluster): Plan | null {
   const { drainPlan } = running
-  const isRequested = drainPlan?.key === key
-  if (isRequested && !isAwaited(drainPlan, state)) return null
-  const waiting = { ...running, waitReason: `checking the room for the tasks of ${drain.name}` }
+  return drainPlan?.nodeId === nodeId && drainPlan.room === fingerprintRoom(running, cluster) ? drainPlan.plan : null
+}
+
+/** Requests the plan of a drain, or waits for it. `null` if the sequence can decide. */
+export function awaitDrainPlan(state: State, running: RunningSequence, drain: Drain): Step | null {
+  const { nodeId, name } = drain
+  const { reading, operations } = state.swarm
+  const last = running.drainPlan?.nodeId === nodeId ? running.drainPlan : null
+  const firstRequestedAt = last?.firstRequestedAt ?? state.now
+  if (reading === null || state.now >= firstRequestedAt + MAX_DRAIN_PLAN_WAIT_MS) return null
+  if (last !== null && last.requestId !== null) return stay(withSequence(state, running))
+  const room = fingerprintRoom(running, reading.cluster)
   // A new request would drop that of an open question.
-  if (isRequested || isPlanRunning(state)) return stay(withSequence(state, waiting))
+  if (last?.room === room || isPlanRunning(state)) return null
   const requestId = operations.lastId + 1
-  const requested = { ...waiting, drainPlan: { key, requestId, requestedAt: state.now, plan: null } }
+  const requested: RunningSequence = {
+    ...running,
+    waitReason: `checking the room for the tasks of ${name}`,
+    drainPlan: { nodeId, room, requestId, firstRequestedAt, plan: null },
+  }
   return {
     state: withSequence(withOperations(state, { lastId: requestId }), requested),
     effects: [{ kind: 'request-plan', requestId, host: reading.host, operations: [drain] }],
   }
 }
-
-const isAwaited = ({ requestId, requestedAt }: DrainPlanRequest, { now }: State): boolean =>
-  requestId !== null && now < requestedAt + MAX_DRAIN_PLAN_WAIT_MS
 
 /** `plan`: `null` if it could not be computed. Answers to other requests are ignored. */
 export function onDrainPlanned(state: State, requestId: number, plan: Plan | null): State {

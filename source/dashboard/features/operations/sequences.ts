@@ -48,7 +48,7 @@ import type { State } from '../../state/state.ts'
 import { readForDecision } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { dropWayBack, findLateFailure, listLeftovers, reportDone, reportStop, toEndedSequence } from './end-sequence.ts'
-import { awaitDrainPlan, isDisturbed } from './plan-next-drain.ts'
+import { awaitDrainPlan, findDrainPlan, isDisturbed } from './plan-next-drain.ts'
 import { findReasonToWait, sendOperation } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
@@ -168,7 +168,7 @@ function decideLaterDrain(state: State, running: RunningSequence, drain: Drain, 
   if (!isDisturbed(running, cluster)) return sendNextOperation(state, running, drain, cluster)
   const waiting = awaitDrainPlan(state, running, drain)
   if (waiting !== null) return waiting
-  const text = explainNewShortage(drain, running.drainPlan?.plan ?? null, running, cluster)
+  const text = explainNewShortage(drain, findDrainPlan(running, drain, cluster), running, cluster)
   if (text === null) return sendNextOperation(state, running, drain, cluster)
   return stopSequence(state, running, { kind: 'impossible', operation: drain, text })
 }

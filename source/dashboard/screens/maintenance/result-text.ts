@@ -11,6 +11,7 @@ import {
 } from '../../../operations/maintenance/work-result.ts'
 import { findAllowedNodes, isTiedToNode } from '../../../swarm/cluster/placement.ts'
 import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
+import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { State } from '../../state/state.ts'
 import { type MaintenanceLine, weightedLine } from './maintenance-line.ts'
@@ -59,14 +60,15 @@ export function listRemainingTies({ swarm: { reading } }: State, maintenance: Ma
   const since = (maintenance.swarmStartedAt ?? maintenance.startedAt) - PREPARATION_MS
   const nodes = maintenance.nodes.flatMap(({ nodeId }) => nodeById.get(nodeId) ?? [])
   return services.flatMap(({ service }) => {
-    const isNewlyTied =
-      service.updatedAt >= since && isTiedToNode(service) && !isTiedToNode(readPreviousVersion(service))
-    const [node] = isNewlyTied ? findAllowedNodes(service, nodes) : []
+    const [node] = service.updatedAt >= since && isTiedByLastUpdate(service) ? findAllowedNodes(service, nodes) : []
     return node === undefined
       ? []
       : weightedLine('plain', `${service.name} stays tied to ${node.name}: no other node can run it`)
   })
 }
+
+const isTiedByLastUpdate = (service: Service): boolean =>
+  isTiedToNode(service) && service.hasPreviousSpec && !isTiedToNode(readPreviousVersion(service))
 
 /** The checks give their advice before the start. */
 const PREPARATION_MS = HOUR_MS

@@ -135,6 +135,19 @@ test('an update that a drain has paused names the drain', context => {
   assert.match(seen.notices[0].alert.text, /^The update of web is paused: update paused due to /)
 })
 
+test('a drain long after the pause is not named', context => {
+  const swarm = simulatedSwarm({ managers: 3, workers: 1 })
+  const options = { replicas: 4, update: { Parallelism: 0, Monitor: 60e9 } }
+  swarm.create(serviceSpec('web', { ...options, image: 'web:1' }))
+  swarm.pass(30_000)
+  swarm.changeService('web', () => serviceSpec('web', { ...options, image: 'web:2' }))
+  for (const Availability of ['drain', 'active', 'drain']) {
+    swarm.pass(Availability === 'active' ? 600_000 : 15_000)
+    swarm.changeNode('node4', { Availability })
+  }
+  assert.match(listSummaries(new Onlookers(context, swarm).pass(60, 5)).join(), /paused: web\.\d shutdown on node4$/)
+})
+
 for (const name of ['crash-loop', 'lost-quorum', 'stuck-update', 'two-zones']) {
   test(`the first summaries of ${name} fit into 200 characters`, context => {
     const { simulator } = startScenario(name)

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { MINUTE_MS } from '../../../../source/basics/time-units.ts'
 import { needsUser } from '../../../../source/dashboard/screens/maintenance/maintenance-text.ts'
 import { createFrameCheck } from '../../../helpers/rendering/expect-frame.ts'
-import { driveSwarm } from '../../../helpers/simulated-swarm.ts'
+import { driveSwarm, serviceSpec } from '../../../helpers/simulated-swarm.ts'
 import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const checkFrame = createFrameCheck({})
@@ -56,6 +56,8 @@ test('a maintenance does not hold again for a missing image that the user has ac
 for (const isTied of [true, false])
   test(`the prompt takes the tie that a check advises, and the result names it ${isTied ? '' : 'only '}if it was made`, async t => {
     const dashboard = await startWithoutRecipes(t, { columns: 160, rows: 50 })
+    driveSwarm(dashboard.simulator, 'nuc').create(serviceSpec('own', { constraints: ['node.hostname==mini1'] }))
+    await dashboard.pass(20_000)
     await dashboard.enter(':maintenance mini1 --reboot')
     await dashboard.press('enter')
     const [, command] = /the : prompt takes it.*?"command":"(docker .*? db)"/.exec(readQuestion(dashboard))

@@ -81,6 +81,24 @@ for (const [what, services] of [
     assert.match(readResult(session), /: done in /)
   })
 
+for (const options of [{ constraints: ['node.hostname==node4'] }, { replicas: 4, maxReplicasPerNode: 1 }])
+  test(`a harmless change does not stop it for the announced shortage of a crashing service: ${Object.keys(options)}`, () => {
+    for (const exitMs of [70_000, 90_000, 110_000, 130_000]) {
+      const images = { pool: { exit: { chance: 1, afterMs: [exitMs, exitMs + 20_000], code: 1 } } }
+      const session = startDrains([serviceSpec('pool', { image: 'pool:1', ...options })], { images })
+      session.swarm.changeNode('node1', { Labels: { a: 'b' } })
+      assert.doesNotMatch(readResult(session), /without node4/)
+    }
+  })
+
+test('it decides without a plan if the swarm keeps changing while no plan arrives', () => {
+  const session = Object.assign(startDrains([PAY]), { hasPlans: 'silent' })
+  LOSSES['is drained'](session.swarm)
+  let count = 0
+  session.pass(90, () => session.swarm.changeNode('node1', { Labels: { count: `${count++}` } }))
+  assert.match(session.app.journal().join(), /without node4, pay stays down/)
+})
+
 test('an undisturbed sequence requests no further plan', () => {
   const session = startDrains([PAY])
   session.pass(60, () => assert.equal(session.app.state.swarm.operations.sequences[0]?.drainPlan, undefined))

@@ -35,9 +35,11 @@ for (const [seconds, note] of [
     assert.equal(dashboard.state().swarm.operations.question.question.confirmation.kind, 'default-no')
   })
 
-test('another image of the service gets the watched start too', async t => {
+test('another tag gets the watched start too, but another image does not', async t => {
   const dashboard = await startSlowService(t, { startMs: exactly(100) })
   assert.match(await readNote(dashboard, ':image slow :2'), /^✗ slow is down for 1 min 40 s$/)
+  await dashboard.press('esc')
+  assert.match(await readNote(dashboard, ':image slow redis:8'), /^▲ slow is down for \d s$/)
 })
 
 test('a quick start after a watched pull leaves no doubt', async t => {
