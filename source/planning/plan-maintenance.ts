@@ -18,7 +18,7 @@ import { copySwarm, type SwarmCopy } from './copy-swarm.ts'
 import { readCluster } from './read-copy.ts'
 import { FIRST_SEED, limitRuns } from './sample-runs.ts'
 import { findKindInCopy } from './service-kinds.ts'
-import { keepsFailing, type ReplicaHistory } from './track-services.ts'
+import { keepsFailing, latestReplicaCount, type ReplicaHistory } from './track-services.ts'
 import { startTrial } from './trial.ts'
 
 /** If all replicas of a service stop, the plan also shows whether a graceful drain avoids that. */
@@ -68,6 +68,7 @@ type Absence = { readonly name: string; readonly at: number }
 function simulateMaintenance(copy: SwarmCopy, { nodes, manner }: MaintenancePlanRequest): MaintenancePlan {
   const { world, swarm } = copy
   const trial = startTrial(copy, () => false)
+  const recyclingIds = new Set(Object.values(swarm.tasks).flatMap(task => (task.isRecycled ? task.serviceId : [])))
   const perform = (operation: Operation): boolean => {
     const outcome = performOnSimulator(trial.simulator, copy, operation)
     const limits = { latestEndMs: world.now + HOUR_MS, steps: MAX_STEPS - trial.stepCount() }
@@ -101,7 +102,9 @@ function simulateMaintenance(copy: SwarmCopy, { nodes, manner }: MaintenancePlan
         : 'working',
   )
   return {
-    shortages: working.flatMap(history => findShortage(history, absences, endAt) ?? []),
+    shortages: working.flatMap(
+      history => findShortage(history, absences, endAt, recyclingIds.has(history.serviceId)) ?? [],
+    ),
     failing: failing.map(nameOf),
     untriedCount: nodes.length - absences.length,
   }
@@ -113,15 +116,20 @@ function listGracefulOperations(copy: SwarmCopy, nodeId: string): readonly Opera
   return entry === undefined ? [] : gracefulDrain(entry, cluster).sequence.operations
 }
 
-/** A global service is meant to leave a drained node, so it counts only while it has no task at all. */
+/**
+ * A global service is meant to leave a drained node, so it counts only while it has no task at all. `isRecycling`: some of
+ * its tasks may have been between two runs at the start.
+ */
 function findShortage(
   history: ReplicaHistory,
   absences: readonly Absence[],
   endAt: number,
+  isRecycling: boolean,
 ): MaintenanceShortage | null {
   const { counts, service } = history
   const [first] = counts
-  const needed = Math.min(first.running, isReplicated(service) ? first.desired : 1)
+  const usual = isRecycling ? Math.max(first.running, latestReplicaCount(history).running) : first.running
+  const needed = Math.min(usual, isReplicated(service) ? first.desired : 1)
   const periods = counts
     .map(({ at, running }, index) => ({ running, from: at, to: Math.min(endAt, counts[index + 1]?.at ?? endAt) }))
     .filter(({ running, from, to }) => running < needed && from < to)

@@ -43,6 +43,17 @@ test('workers that recycle themselves after their command are working in the pla
   assert.ok(plan.shortages.every(({ lowestRunning, isPermanent }) => lowestRunning >= 2 && !isPermanent))
 })
 
+test('a maintenance shows the gap of a worker that is between two runs', () => {
+  const swarm = startPool(0, [90_000, 90_000], serviceSpec('pool', { image: 'pool:1' }))
+  while (swarm.tasks().some(({ Status }) => Status.State === 'running')) swarm.pass(1000)
+  const nodes = swarm.nodes().map(({ ID, Description }) => ({ nodeId: ID, name: Description.Hostname }))
+  const { shortages } = planMaintenance(readingOf(swarm), { manner: 'plain', nodes })
+  assert.deepEqual(
+    shortages.map(({ lowestRunning, isPermanent }) => [lowestRunning, isPermanent]),
+    [[0, false]],
+  )
+})
+
 test('exits with 0 after a few seconds stay failures', () => {
   const swarm = startPool(0, [3000, 3000])
   const { moves } = rehearseOn(swarm, [onNode(swarm, 'drain', 'node2')])
