@@ -1,5 +1,6 @@
 import type { Operation } from '../../../source/operations/operation.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
+import { STEADY_MS } from '../../../source/swarm/cluster/stability.ts'
 import { isAtRest } from '../compare-plans/at-rest.ts'
 import { rehearseAndDo } from '../compare-plans/rehearse-and-do.ts'
 import { engineOf, readNow, watchSwarm } from '../compare-plans/watch-swarm.ts'
@@ -59,7 +60,8 @@ export async function playPlans(lab: Lab): Promise<void> {
     const operation = { kind, name, nodeId, serviceId, ...more } as Operation
     const title = [kind, name, more?.image ?? more?.replicas ?? ''].join(' ').trimEnd()
     const { plan, tookMs, comparison } = await rehearseAndDo(lab, MANAGER, { name: title, operations: [operation] })
-    print(title, 'until the end', plan.end.afterMs, tookMs)
+    // The dashboard monitors the moved tasks before it reports a drain as done.
+    print(title, 'until the end', plan.end.afterMs, tookMs + (kind === 'drain' ? STEADY_MS.tasks : 0))
     for (const { service, planned, seen } of comparison.down) print('', `${service} is short`, planned, seen)
   }
   const close = times.filter(([planned, real]) => isClose(planned, real)).length
