@@ -254,7 +254,10 @@ test('an earlier wait for a node does not count as the time of a start', () => {
   const { swarm } = playPast({ action: 'activate', choice: 0, secondsAgo: 600, services: [TIED] })
   swarm.changeNode('node4', { Availability: 'active' })
   swarm.pass(30_000)
-  assert.match(readNotes(askWithPlan(swarm, forceUpdate(swarm, 'api'))), /^yellow: api is down for \d s$/)
+  assert.match(
+    readNotes(askWithPlan(swarm, forceUpdate(swarm, 'api'))),
+    /^yellow: api is down for \d s; the start may take longer$/,
+  )
 })
 
 test('a new service that finds no node is red in a plan', () => {

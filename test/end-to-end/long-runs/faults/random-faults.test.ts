@@ -16,7 +16,7 @@ const FAULTS = Number(process.env.FAULTS ?? 200)
 const DRAWN_ONCE_IN = 10
 
 const NAMED =
-  /^(● live(, +\d+ s old)? in|○ (connecting|no answer for|electing a leader|no quorum|no swarm|failed for)) +\d+ /
+  /^(● live(, +\d+ s old)? in|○ (connecting|no answer for|electing a leader|no leader|no quorum|no swarm|failed for)) +\d+ /
 
 /** The name of the program gives way to long tabs. The first tabs have no digits in a log, which uses those keys. */
 const HEADER = /^ (swarmtop +)?(\[?1|Overview)\b/
