@@ -50,7 +50,10 @@ export function addPlanToQuestion(question: Question, plan: Plan, cluster: Clust
   }
 }
 
-/** The plan presumes that tasks start on nodes that reject them, and in full networks. Its times for these services would mislead. */
+/**
+ * The plan presumes that tasks start on nodes that reject them, and in full networks. Its times for these services would
+ * mislead.
+ */
 function withoutDurations(plan: Plan, risks: readonly Risk[]): Plan {
   const rejections = risks.filter(({ kind }) => ['may-stay-down', 'rejected', 'no-address'].includes(kind))
   const ids = new Set(

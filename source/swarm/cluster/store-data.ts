@@ -22,8 +22,8 @@ type TaskData = {
   /** `image-volume`: the image declares an anonymous volume there. */
   readonly place: 'image-volume' | 'container'
   /**
-   * A container has the volume of a store. Otherwise the name of the image is the only evidence, or a configuration file may
-   * name another folder.
+   * A container has the volume of a store. Otherwise the name of the image is the only evidence, or a configuration
+   * file may name another folder.
    */
   readonly isSeen: boolean
 }
