@@ -65,7 +65,7 @@ export function listFailureClues(entry: ClusterService, cluster: Cluster): reado
   return [...(hasWorkingNode ? [`it fails only on ${formatNames(nodes)}`] : []), ...describeDeploy(entry, cluster)]
 }
 
-/** Empty unless all tasks of a recent update fail. A paused update has a clause of its own. */
+/** Names a recent update whose tasks fail. A paused update has a clause of its own. */
 function describeDeploy(entry: ClusterService, { snapshot: { takenAt } }: Cluster): readonly string[] {
   const { service } = entry
   const startedAt = service.update?.startedAt ?? null

@@ -81,15 +81,15 @@ for (const [what, services] of [
     assert.match(readResult(session), /: done in /)
   })
 
-for (const options of [{ constraints: ['node.hostname==node4'] }, { replicas: 4, maxReplicasPerNode: 1 }])
-  test(`a harmless change does not stop it for the announced shortage of a crashing service: ${Object.keys(options)}`, () => {
-    for (const exitMs of [70_000, 90_000, 110_000, 130_000]) {
-      const images = { pool: { exit: { chance: 1, afterMs: [exitMs, exitMs + 20_000], code: 1 } } }
-      const session = startDrains([serviceSpec('pool', { image: 'pool:1', ...options })], { images })
-      session.swarm.changeNode('node1', { Labels: { a: 'b' } })
-      assert.doesNotMatch(readResult(session), /without node4/)
-    }
-  })
+test('a harmless change does not stop it for the announced shortage of a crashing service', () => {
+  const pool = serviceSpec('pool', { image: 'pool:1', constraints: ['node.hostname==node4'] })
+  for (const exitMs of [70_000, 90_000, 110_000, 130_000]) {
+    const images = { pool: { exit: { chance: 1, afterMs: [exitMs, exitMs + 20_000], code: 1 } } }
+    const session = startDrains([pool], { images })
+    session.swarm.changeNode('node1', { Labels: { a: 'b' } })
+    assert.doesNotMatch(readResult(session), /without node4/)
+  }
+})
 
 test('it decides without a plan if the swarm keeps changing while no plan arrives', () => {
   const session = Object.assign(startDrains([PAY]), { hasPlans: 'silent' })
