@@ -14,7 +14,7 @@ import { tasksOfService } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import type { World } from '../simulator/state/world.ts'
 import { endsByItself, type ServiceKind } from '../swarm/cluster/service-kind.ts'
-import { PROOF } from '../swarm/cluster/stability.ts'
+import { PLAN_LOOP_CRASHES, PLAN_PROOF_MS } from '../swarm/cluster/stability.ts'
 import { hasEndedByItself, isEvicted, isMissingImage } from '../swarm/life/outcome.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { findMissingObjectId } from './copy-resources.ts'
@@ -148,7 +148,7 @@ function listRepeatedFailures(
     task => hasFailedAs(kind, task) && task.status.at > -FAILURE_MEMORY_MS && !isOneOff(task.status),
   )
   const failed = dropOutlivedFailures(recent, tasks, service)
-  return failed.length < PROOF.plan.crashes ? [] : failed.toSorted((one, other) => one.status.at - other.status.at)
+  return failed.length < PLAN_LOOP_CRASHES ? [] : failed.toSorted((one, other) => one.status.at - other.status.at)
 }
 
 /** `failed`: oldest first. */
@@ -182,7 +182,7 @@ const isOneOff = ({ state, error }: StoredTask['status']): boolean =>
 /** A task that has run for longer than its command should take shows that the command does not end. */
 function hasOutlivedCommand(tasks: readonly StoredTask[], { exit }: ImageBehaviour): boolean {
   const longest = exit?.afterMs[1] ?? 0
-  return exit !== null && tasks.some(task => hasRunFor(task, longest + PROOF.plan.run.maxMs))
+  return exit !== null && tasks.some(task => hasRunFor(task, longest + PLAN_PROOF_MS))
 }
 
 /**

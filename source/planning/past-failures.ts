@@ -7,7 +7,7 @@ import {
   type StoredService,
   type StoredTask,
 } from '../simulator/state/objects.ts'
-import { PROOF } from '../swarm/cluster/stability.ts'
+import { PLAN_PROOF_MS } from '../swarm/cluster/stability.ts'
 import { isEvicted } from '../swarm/life/outcome.ts'
 import { PREPARE_DELAY_MS } from './task-times.ts'
 
@@ -27,7 +27,7 @@ export function dropOutlivedFailures(
   // The task with which a loop began may have run for days.
   const lifetimes = failed.filter(({ createdAt }) => createdAt > -FAILURE_MEMORY_MS).map(lifetimeMs)
   const proofMs = lifetimes.reduce((longest, ms) => Math.max(longest, ms), 0) + LIFETIME_TOLERANCE_MS
-  if (tasks.some(task => hasRunFor(task, Math.min(proofMs, PROOF.plan.run.maxMs)))) return []
+  if (tasks.some(task => hasRunFor(task, Math.min(proofMs, PLAN_PROOF_MS)))) return []
   if (failed.every(task => measureTimeUntilStop(task, service) > proofMs + START_ALLOWANCE_MS)) return []
   const survivors = tasks.filter(task => wasStopped(task) && lifetimeMs(task) > proofMs + START_ALLOWANCE_MS)
   return failed.filter(({ createdAt }) => survivors.every(survivor => survivor.createdAt < createdAt))

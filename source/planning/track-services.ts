@@ -11,7 +11,7 @@ import {
 } from '../simulator/state/objects.ts'
 import { tasksOfNode, tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
 import type { StoreChange, Swarm, Update } from '../simulator/state/swarm.ts'
-import { PROOF } from '../swarm/cluster/stability.ts'
+import { PLAN_LOOP_CRASHES, PLAN_PROOF_MS } from '../swarm/cluster/stability.ts'
 import { hasEndedByItself, isEvicted } from '../swarm/life/outcome.ts'
 import { decideActivity } from '../swarm/rules/task-activity.ts'
 import { avoidsCause, type FailureSeries } from './failure-causes.ts'
@@ -42,7 +42,7 @@ export function isCrashLooping(failures: SlotFailures, task: StoredTask): boolea
   return (
     entry !== undefined &&
     entry.specVersion === task.specVersion &&
-    entry.count >= PROOF.plan.crashes &&
+    entry.count >= PLAN_LOOP_CRASHES &&
     !avoidsCause(entry, task)
   )
 }
@@ -52,7 +52,7 @@ export function keepsFailing(
   { failures, failuresBefore }: { readonly failures: SlotFailures; readonly failuresBefore: SlotFailures },
   task: StoredTask,
 ): boolean {
-  const hasOutlivedLoop = task.status.state === 'running' && task.status.at < -PROOF.plan.run.maxMs
+  const hasOutlivedLoop = task.status.state === 'running' && task.status.at < -PLAN_PROOF_MS
   return isCrashLooping(failures, task) || (isCrashLooping(failuresBefore, task) && !hasOutlivedLoop)
 }
 

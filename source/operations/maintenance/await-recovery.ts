@@ -3,7 +3,7 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { judgeSlot } from '../../swarm/cluster/slot-condition.ts'
-import { countDownSteady, PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { countDownSteady, SLOT_PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { changeStep, keepWaiting, type MaintenanceInput, type NextAction, putOnHold } from './action.ts'
 import { formatBusyMachine, isMachineBusy } from './check-access.ts'
 import { mayAwaitStarts } from './check-node.ts'
@@ -53,7 +53,7 @@ const countMissing = ({ kind, desired, running }: ClusterService): number => (ki
 export function listMissingTasks(cluster: Cluster): WorkProgress['missingBefore'] {
   return cluster.services.flatMap(entry => {
     const unproven = entry.slots.filter(
-      slot => judgeSlot(slot, { proof: PROOF.maintenance, entry, cluster }) === 'unproven',
+      slot => judgeSlot(slot, { proof: SLOT_PROOF.maintenance, entry, cluster }) === 'unproven',
     )
     const count = countMissing(entry) + unproven.length
     return count > 0 ? { serviceId: entry.service.id, count } : []

@@ -5,7 +5,7 @@ import { findFailureSeries } from '../../swarm/cluster/failure-series.ts'
 import { isAwaitingRetry } from '../../swarm/cluster/jobs.ts'
 import { hasCrashed } from '../../swarm/cluster/service-kind.ts'
 import { type Demand, estimateRestartMs, hasCondition, type SlotCondition } from '../../swarm/cluster/slot-condition.ts'
-import { PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { NEW_LOOP_CRASHES, SLOT_PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -82,10 +82,10 @@ const countTasks = (entry: ClusterService, cluster: Cluster): TaskCounts => ({
 })
 
 const listWorkingSlots = (entry: ClusterService, cluster: Cluster): readonly Slot[] =>
-  selectSlots(['working', 'unproven'], { proof: PROOF.step, entry, cluster })
+  selectSlots(['working', 'unproven'], { proof: SLOT_PROOF.step, entry, cluster })
 
 const listCrashFreeSlots = (entry: ClusterService, cluster: Cluster): readonly Slot[] =>
-  selectSlots(['working'], { proof: PROOF.crashFree, entry, cluster })
+  selectSlots(['working'], { proof: SLOT_PROOF.crashFree, entry, cluster })
 
 /** Only a server must keep its tasks. */
 const selectSlots = (conditions: readonly SlotCondition[], demand: Demand): readonly Slot[] =>
@@ -151,7 +151,8 @@ function compareTasks(before: TaskCounts, entry: ClusterService, cluster: Cluste
   const isShort = ({ length }: readonly Slot[], count: number): boolean => length < Math.min(count, entry.desired)
   const working = listWorkingSlots(entry, cluster)
   const isLost = (slot: Slot): boolean =>
-    slot.liveTask === null || hasCondition(slot, ['failing', 'waiting', 'ended'], { proof: PROOF.step, entry, cluster })
+    slot.liveTask === null ||
+    hasCondition(slot, ['failing', 'waiting', 'ended'], { proof: SLOT_PROOF.step, entry, cluster })
   const expected = entry.slots.filter(slot => !isLost(slot))
   if (isShort(expected, before.working)) return { kind: 'fewer-tasks', running: working.length, before: before.working }
   const looping = new Set(findNewLoop(entry, cluster.snapshot.takenAt))
@@ -171,7 +172,7 @@ function findNewLoop(entry: ClusterService, now: number): readonly Slot[] {
   const hasOldTask = ({ runningTasks, liveTask }: Slot): boolean =>
     runningTasks.some(({ template }) => template.version !== liveTask?.template.version)
   const crashed = entry.slots.filter(slot => countCrashes(slot) > 0 && !hasOldTask(slot))
-  return crashed.some(slot => countCrashes(slot) >= PROOF.newLoop.crashes) ? crashed : []
+  return crashed.some(slot => countCrashes(slot) >= NEW_LOOP_CRASHES) ? crashed : []
 }
 
 /**

@@ -7,7 +7,7 @@ import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { mayGetNodeSoon } from '../../swarm/cluster/pending-tasks.ts'
 import { hasRecycledItself } from '../../swarm/cluster/service-kind.ts'
 import { isRecycling, isUnlikelyToRun, judgeSlot } from '../../swarm/cluster/slot-condition.ts'
-import { countDownSteady, PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { countDownSteady, NEW_LOOP_CRASHES, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { findStuckSlots } from '../../swarm/cluster/stuck-slots.ts'
 import { hasEndedByItself } from '../../swarm/life/outcome.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
@@ -172,7 +172,7 @@ function hasLoopedSinceDrain(
   { nodeById, snapshot }: Cluster,
 ): boolean {
   const failures = tasks.filter(task => task.createdAt > drained.createdAt && hasEndedByItself(task))
-  if (downReason?.kind === 'failing' && failures.length >= PROOF.newLoop.crashes) return true
+  if (downReason?.kind === 'failing' && failures.length >= NEW_LOOP_CRASHES) return true
   const drainedAt = nodeById.get(drained.nodeId)?.node.updatedAt ?? snapshot.takenAt
   const isHistoryShort = [0, 1, 2].includes(snapshot.swarm.historyLimit)
   const awaitsRestart = downReason?.kind === 'failing' || downReason?.kind === 'waiting-to-start'

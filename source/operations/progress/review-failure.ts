@@ -1,7 +1,7 @@
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasEndedBadly } from '../../swarm/cluster/service-kind.ts'
-import { countDownSteady, findProofMs, PROOF, STEADY_MS } from '../../swarm/cluster/stability.ts'
+import { countDownSteady, findProofMs, PROVING_RUN, STEADY_MS } from '../../swarm/cluster/stability.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -100,7 +100,7 @@ export function findUserSpec(entry: ClusterService | undefined): unknown {
 function findMonitorMs(entries: readonly ClusterService[], before: Cluster): number {
   const servers = entries.filter(({ kind }) => kind === 'server')
   const crashed = findFailedTasks(servers, before).filter(({ state }) => state !== 'rejected')
-  return crashed.length === 0 ? STEADY_MS.tasks : findProofMs(crashed, PROOF.operation.run)
+  return crashed.length === 0 ? STEADY_MS.tasks : findProofMs(crashed, PROVING_RUN.operation)
 }
 
 /** The tasks that were created after the operation was sent, and ended although they should not have. */

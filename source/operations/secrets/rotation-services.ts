@@ -1,6 +1,6 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasBrokenSlot } from '../../swarm/cluster/slot-condition.ts'
-import { PROOF } from '../../swarm/cluster/stability.ts'
+import { UPDATE_PROOF } from '../../swarm/cluster/stability.ts'
 import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
 import { isServiceFailing, judgeUpdate } from '../../swarm/cluster/update-condition.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
@@ -145,7 +145,7 @@ function describeService(entry: ClusterService, rotation: Rotation, context: Con
 }
 
 function isUpdateInDoubt(entry: ClusterService, { snapshot }: Cluster): boolean {
-  const condition = judgeUpdate(entry, snapshot.takenAt, PROOF.recentUpdate)
+  const condition = judgeUpdate(entry, snapshot.takenAt, UPDATE_PROOF.recentUpdate)
   return condition === 'untried' || condition === 'failing' || resumesUpdate(entry)
 }
 

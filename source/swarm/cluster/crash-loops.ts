@@ -9,7 +9,7 @@ import type { Cluster, ClusterService, Slot } from './cluster.ts'
 import { findFailureSeries, MAX_SERIES_BREAK_MS, selectLatestCause } from './failure-series.ts'
 import { findNotableSlots } from './notable.ts'
 import { hasCrashed, hasEndedUnexpectedly, type ServiceKind } from './service-kind.ts'
-import { findProofMs, JUST_FAILED_MS, PROOF, RECENT_CRASH_MS } from './stability.ts'
+import { findProofMs, JUST_FAILED_MS, LOOP_CRASHES, LOOP_WINDOW_MS, PROVING_RUN, RECENT_CRASH_MS } from './stability.ts'
 
 /** The latest failure comes first. */
 export type FailingSlot = { readonly slot: Slot; readonly failures: readonly [Task, ...Task[]] }
@@ -78,7 +78,7 @@ function toFailingSlot(slot: Slot, [latest, ...earlier]: readonly Task[]): Faili
 function findLooping(all: readonly FailingSlot[], rules: Rules): readonly FailingSlot[] {
   // A shortcut for the many slots with old failures, which `isLooping` would reject too.
   const unproven = all.filter(
-    ({ slot, failures }) => !slot.isRunning || rules.isBefore(failures[0].stateAt + PROOF.crashLoop.run.maxMs),
+    ({ slot, failures }) => !slot.isRunning || rules.isBefore(failures[0].stateAt + PROVING_RUN.crashLoop.maxMs),
   )
   return findRecentlyFailing(unproven, rules).filter(failing => isLooping(failing, rules))
 }
@@ -93,7 +93,7 @@ const createRules = ({ service }: ClusterService, historyLimit: number, isBefore
 
 /** Two failures are enough if they fill the history beside the current task. */
 const countLoopFailures = (service: Service, historyLimit: number): number =>
-  countKeptTasks(service, historyLimit) > PROOF.crashLoop.crashes ? PROOF.crashLoop.crashes : 2
+  countKeptTasks(service, historyLimit) > LOOP_CRASHES ? LOOP_CRASHES : 2
 
 /** Source: moby/swarmkit manager/orchestrator/taskreaper/task_reaper.go (tick) */
 function countKeptTasks(service: Service, historyLimit: number): number {
@@ -117,7 +117,7 @@ function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rul
     return toFailingSlot(slot, selectLatestCause(failures, 'whole history'))
   }
   if (!isWithin(RECENT_CRASH_MS, latest.stateAt)) return null
-  const isRecent = ({ stateAt }: Task) => isWithin(PROOF.crashLoop.withinMs, stateAt)
+  const isRecent = ({ stateAt }: Task) => isWithin(LOOP_WINDOW_MS, stateAt)
   return failures.every(isRecent) ? failing : toFailingSlot(slot, failures.filter(isRecent))
 }
 
@@ -127,5 +127,5 @@ function isLooping({ slot, failures }: FailingSlot, { isBefore, minFailures }: R
   if (!slot.isRunning) return slot.downReason?.kind === 'failing'
   const last = failures.slice(0, 2)
   if (last.every(task => hasFailedToStart(task))) return false
-  return isBefore(failures[0].stateAt + findProofMs(last, PROOF.crashLoop.run))
+  return isBefore(failures[0].stateAt + findProofMs(last, PROVING_RUN.crashLoop))
 }

@@ -7,7 +7,7 @@
 import type { Service } from '../snapshot/service.ts'
 import type { ClusterService, Slot, SlotOwner } from './cluster.ts'
 import { findFailureSeries } from './failure-series.ts'
-import { PROOF, RECENT_CRASH_MS } from './stability.ts'
+import { LOOP_CRASHES, RECENT_CRASH_MS } from './stability.ts'
 
 /** Whether a task of a job has failed and is not restarted. */
 export const isFailedJob = ({ kind, slots }: ClusterService): boolean =>
@@ -20,7 +20,7 @@ export const isFailedJob = ({ kind, slots }: ClusterService): boolean =>
 export function isAwaitingRetry({ liveTask, tasks }: Slot, owner: SlotOwner): boolean {
   const isSoon = owner.service.settings.restart.delayMs <= RECENT_CRASH_MS
   if (owner.kind !== 'job' || liveTask === null || !isSoon) return false
-  return findFailureSeries(tasks, owner).length < PROOF.crashLoop.crashes
+  return findFailureSeries(tasks, owner).length < LOOP_CRASHES
 }
 
 export const FAILED_JOB_RUNS_AGAIN = 'But each new leader runs it again, and so does the end of another task of the job'

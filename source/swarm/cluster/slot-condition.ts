@@ -7,7 +7,7 @@ import type { Cluster, ClusterService, DownReason, Slot } from './cluster.ts'
 import { isInCrashLoop } from './crash-loops.ts'
 import { isStuckOnError, SLOW_STARTUP_MS } from './down-reason.ts'
 import { hasCrashed, hasRecycledItself } from './service-kind.ts'
-import { findProofMs, lifetimeOf, PROOF, type SlotProof, STEADY_MS } from './stability.ts'
+import { findProofMs, lifetimeOf, SLOT_PROOF, type SlotProof, STEADY_MS } from './stability.ts'
 
 export type SlotCondition =
   /** A task runs, and has given the proof. Some proofs count a short restart as running. */
@@ -27,7 +27,7 @@ export type SlotCondition =
   /** No task should run now: the slot has completed, waits for its next run, or was scaled away. */
   | 'finished'
 
-/** `proof`: a row of `PROOF`. `entry`: the service of the slot. */
+/** `proof`: a row of `SLOT_PROOF`. `entry`: the service of the slot. */
 export type Demand = { readonly proof: SlotProof; readonly entry: ClusterService; readonly cluster: Cluster }
 
 /** Without a demand, only the present counts: a slot works if a task runs. */
@@ -46,7 +46,7 @@ export const hasCondition = (slot: Slot, conditions: readonly SlotCondition[], d
 /** Whether a slot is in a crash loop or will not run by itself. The restart of a task that has worked does not count. */
 export const hasBrokenSlot = (entry: ClusterService, cluster: Cluster): boolean =>
   entry.slots.some(slot =>
-    hasCondition(slot, ['unproven', 'failing', 'waiting', 'ended'], { proof: PROOF.broken, entry, cluster }),
+    hasCondition(slot, ['unproven', 'failing', 'waiting', 'ended'], { proof: SLOT_PROOF.broken, entry, cluster }),
   )
 
 /** Whether the slot will probably not run by itself. */

@@ -10,6 +10,19 @@ export const JUST_FAILED_MS = 30 * SECOND_MS
 /** A crash within this time may be the start of a loop. */
 export const RECENT_CRASH_MS = 5 * MINUTE_MS
 
+/** The crashes that make a loop for the doctor. It needs the most, because a loop raises an alert. */
+export const LOOP_CRASHES = 3
+/** Only crashes within this time make a loop. */
+export const LOOP_WINDOW_MS = 15 * MINUTE_MS
+
+/** A step or a drain needs fewer crashes, because it counts only those of its own tasks. */
+export const NEW_LOOP_CRASHES = 2
+
+/** A plan needs fewer crashes too, because a simulated failure repeats. */
+export const PLAN_LOOP_CRASHES = 2
+/** The run that ends a loop for a plan. */
+export const PLAN_PROOF_MS = MINUTE_MS
+
 /** How long a state must last before it counts as steady. */
 export const STEADY_MS = {
   /** Running tasks, as in the docker CLI. */
@@ -39,12 +52,12 @@ export type SlotProof = {
   readonly run?: ProvingRun
 }
 
-/** The evidence that `judgeUpdate` needs. */
+/** The evidence that `judgeUpdate` needs. It shares no field with `SlotProof`, so the compiler tells them apart. */
 export type UpdateProof = {
   /** The run by which a new task shows that its version works. */
-  readonly run: ProvingRun
+  readonly newTaskRun: ProvingRun
   /** Only an update within this time counts, or a paused one. By default, any does. */
-  readonly withinMs?: number
+  readonly maxAgeMs?: number
 }
 
 /**
@@ -53,12 +66,8 @@ export type UpdateProof = {
  */
 type ProvingRun = { readonly factor: number; readonly minMs: number; readonly maxMs: number }
 
-const fixedRun = (ms: number): ProvingRun => ({ factor: 0, minMs: ms, maxMs: ms })
-
-/** The proof that each caller needs. */
-export const PROOF = {
-  // For `judgeSlot`.
-
+/** The proof that each caller of `judgeSlot` needs. */
+export const SLOT_PROOF = {
   /** The page of a slot doubts only a crash loop. */
   screen: {},
   /** `hasBrokenSlot` also overlooks the restart of a task that has worked. */
@@ -71,33 +80,27 @@ export const PROOF = {
   step: { steadyMs: STEADY_MS.tasks, restart: 'once', crashes: 1, withinMs: RECENT_CRASH_MS, onlyLastTask: true },
   /** Like `step`, but any recent crash counts. A step or a drain is blamed only for the crashes of slots that had none. */
   crashFree: { steadyMs: STEADY_MS.tasks, restart: 'once', crashes: 1, withinMs: RECENT_CRASH_MS },
+} as const satisfies Record<string, SlotProof>
 
-  // For `judgeUpdate`.
-
+/** The proof that each caller of `judgeUpdate` needs. */
+export const UPDATE_PROOF = {
   /** The warnings that protect a rollback wait longest. A task that fails after `maxMs` is not failing by its version. */
-  version: { run: { factor: 2, minMs: 5 * MINUTE_MS, maxMs: HOUR_MS } },
+  version: { newTaskRun: { factor: 2, minMs: 5 * MINUTE_MS, maxMs: HOUR_MS } },
   /** An update is blamed for a failure only in its first hour. Later, Swarm may have deleted the tasks that have worked. */
-  recentUpdate: { run: fixedRun(STEADY_MS.sequence), withinMs: HOUR_MS },
+  recentUpdate: { newTaskRun: { factor: 0, minMs: STEADY_MS.sequence, maxMs: STEADY_MS.sequence }, maxAgeMs: HOUR_MS },
   /** While a service is down, those warnings also come without a failure, unless a new task has run. */
-  downService: { run: { factor: 0, minMs: 0, maxMs: 5 * MINUTE_MS } },
+  downService: { newTaskRun: { factor: 0, minMs: 0, maxMs: 5 * MINUTE_MS } },
+} as const satisfies Record<string, UpdateProof>
 
-  // For rules that select the crashes themselves.
-
-  /** The doctor needs the most crashes for a loop, because that raises an alert: `crash-loops.ts`. */
-  crashLoop: {
-    crashes: 3,
-    withinMs: 15 * MINUTE_MS,
-    run: { factor: 1.5, minMs: JUST_FAILED_MS, maxMs: 2 * MINUTE_MS },
-  },
-  /** A step or a drain needs fewer, because it counts only the crashes of its own tasks. */
-  newLoop: { crashes: 2 },
-  /** A plan needs fewer too, because a simulated failure repeats. */
-  plan: { crashes: 2, run: fixedRun(MINUTE_MS) },
+/** The runs for rules that select the crashes themselves. */
+export const PROVING_RUN = {
+  /** Ends a loop for the doctor. */
+  crashLoop: { factor: 1.5, minMs: JUST_FAILED_MS, maxMs: 2 * MINUTE_MS },
   /** A short run tells another version from one that crashes, because a rollback often follows a deploy within a minute. */
-  otherVersion: { run: { factor: 2, minMs: 30 * SECOND_MS, maxMs: HOUR_MS } },
+  otherVersion: { factor: 2, minMs: 30 * SECOND_MS, maxMs: HOUR_MS },
   /** A short run withdraws the failure of an operation, because the user is waiting. */
-  operation: { run: { factor: 2, minMs: 30 * SECOND_MS, maxMs: 10 * MINUTE_MS } },
-} as const satisfies Record<string, SlotProof | UpdateProof>
+  operation: { factor: 2, minMs: 30 * SECOND_MS, maxMs: 10 * MINUTE_MS },
+} as const satisfies Record<string, ProvingRun>
 
 /** How long a task must run after these crashes. */
 export function findProofMs(crashed: readonly Task[], { factor, minMs, maxMs }: ProvingRun): number {

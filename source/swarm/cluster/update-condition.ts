@@ -5,7 +5,7 @@ import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { hasCrashed } from './service-kind.ts'
 import { hasBrokenSlot } from './slot-condition.ts'
-import { findProofMs, lifetimeOf, PROOF, type UpdateProof } from './stability.ts'
+import { findProofMs, lifetimeOf, UPDATE_PROOF, type UpdateProof } from './stability.ts'
 import { findUpdateFailures, findUpdateSlots, isUpdateRunning } from './update-progress.ts'
 
 /** The condition of the latest update or rollback of a service. */
@@ -21,12 +21,16 @@ export type UpdateCondition =
   /** The new tasks work, and no slot is left to update, even if Swarm keeps the update paused. */
   | 'done'
 
-export function judgeUpdate(entry: ClusterService, now: number, proof: UpdateProof = PROOF.version): UpdateCondition {
+export function judgeUpdate(
+  entry: ClusterService,
+  now: number,
+  proof: UpdateProof = UPDATE_PROOF.version,
+): UpdateCondition {
   const { service, kind, slots } = entry
   if (service.update === null) return 'none'
   if (isPausedState(service.update.state)) return judgePause(entry, now, proof)
   const since = service.update.startedAt ?? 0
-  if (now - since >= (proof.withinMs ?? Number.POSITIVE_INFINITY)) return 'none'
+  if (now - since >= (proof.maxAgeMs ?? Number.POSITIVE_INFINITY)) return 'none'
   const newTasks = slots.flatMap(({ tasks }) => tasks.filter(({ createdAt }) => createdAt >= since))
   const failures = newTasks.filter(task => hasCrashed(task, kind))
   const hasCompleted = kind !== 'server' && newTasks.some(({ state }) => state === 'complete')
@@ -40,7 +44,7 @@ export type PausedUpdate = Extract<UpdateCondition, 'failing' | 'working' | 'don
 
 /** Like `judgeUpdate`, but `null` unless the update or rollback is paused. */
 export const judgePausedUpdate = (entry: ClusterService, now: number): PausedUpdate | null =>
-  isPausedState(entry.service.update?.state) ? judgePause(entry, now, PROOF.version) : null
+  isPausedState(entry.service.update?.state) ? judgePause(entry, now, UPDATE_PROOF.version) : null
 
 /** Like `judgeUpdate`, but a rollback does not count. If an update fails, a rollback is the way out. */
 export const isUpdateFailing = (entry: ClusterService, now: number, proof?: UpdateProof): boolean =>
@@ -50,7 +54,7 @@ export const isUpdateFailing = (entry: ClusterService, now: number, proof?: Upda
 export function isServiceFailing(entry: ClusterService, cluster: Cluster): boolean {
   const now = cluster.snapshot.takenAt
   const paused = judgePausedUpdate(entry, now)
-  const isUpdateAtFault = paused === null ? isUpdateFailing(entry, now, PROOF.recentUpdate) : paused !== 'done'
+  const isUpdateAtFault = paused === null ? isUpdateFailing(entry, now, UPDATE_PROOF.recentUpdate) : paused !== 'done'
   return isUpdateAtFault || hasBrokenSlot(entry, cluster)
 }
 
@@ -65,7 +69,7 @@ function judgePause(entry: ClusterService, now: number, proof: UpdateProof): Pau
 }
 
 /** Whether a task has clearly outlived the failed ones. A task that has ended needs the longest run of the proof. */
-function isProven(task: Task, failures: readonly Task[], now: number, { run }: UpdateProof): boolean {
+function isProven(task: Task, failures: readonly Task[], now: number, { newTaskRun: run }: UpdateProof): boolean {
   if (task.state === 'running') return now - task.stateAt >= findProofMs(failures, run)
   return isTerminal(task.state) && !hasFailedToStart(task) && lifetimeOf(task) >= run.maxMs
 }

@@ -16,7 +16,7 @@ import { mayBeDropped } from './pending-tasks.ts'
 import { evaluatePlacement } from './placement.ts'
 import { hasCrashed, hasEndedBadly } from './service-kind.ts'
 import { isFalseStart } from './slot-home.ts'
-import { findProofMs, lifetimeOf, PROOF } from './stability.ts'
+import { findProofMs, lifetimeOf, PROVING_RUN, UPDATE_PROOF } from './stability.ts'
 import {
   createWantedFilter,
   hasOnlyMoreMemory,
@@ -124,7 +124,7 @@ const listPresentCrashes = ({ service, kind, slots }: ClusterService): readonly 
 
 /** The last time at which a task ran that has clearly outlived these crashed ones; 0 if none has. */
 function findLastWork(tasks: readonly Task[], crashes: readonly Task[], now: number): number {
-  const proofMs = findProofMs(crashes, PROOF.otherVersion.run)
+  const proofMs = findProofMs(crashes, PROVING_RUN.otherVersion)
   return tasks.filter(mayHaveRun).reduce((last, task) => {
     const [from, to] = isTerminal(task.state) ? [task.createdAt, task.stateAt] : [task.stateAt, now]
     return to - from >= proofMs ? Math.max(last, to) : last
@@ -145,7 +145,10 @@ function hasFailedSinceUpdate({ service, kind, slots }: ClusterService, now: num
   const hasOnlyFailed = (tasks: readonly Task[]): boolean =>
     tasks.every((task, index) => {
       const since = tasks[index + 1]?.stateAt ?? findLastUpdateTime(service)
-      return (task.state === 'pending' || hasEndedBadly(task, kind)) && task.stateAt - since < PROOF.version.run.minMs
+      return (
+        (task.state === 'pending' || hasEndedBadly(task, kind)) &&
+        task.stateAt - since < UPDATE_PROOF.version.newTaskRun.minMs
+      )
     })
   return histories.some(tasks => tasks.length > 0) && histories.every(hasOnlyFailed)
 }
@@ -159,6 +162,6 @@ export function findRollbackTarget(entry: ClusterService, now: number): Service 
   if (kind === 'job' || !hasVersionToReturnTo(service) || hasPreviousFailedAlike(entry, now, NONE_SEEN)) return null
   const isUnfinished = hasUnfinishedUpdate(service) && judgeUpdate(entry, now) !== 'done'
   const isDown = kind === 'server' && running === 0 && desired > 0
-  const hasNeverRun = isDown && judgeUpdate(entry, now, PROOF.downService) !== 'done'
+  const hasNeverRun = isDown && judgeUpdate(entry, now, UPDATE_PROOF.downService) !== 'done'
   return isUnfinished || hasNeverRun || isUpdateFailing(entry, now) ? readPreviousVersion(service) : null
 }

@@ -7,7 +7,7 @@ import { groupByCause, toFailureFacts } from '../cluster/failure-series.ts'
 import { findNotableServices, findNotableSlots } from '../cluster/notable.ts'
 import { endsByItself } from '../cluster/service-kind.ts'
 import { judgeSlot } from '../cluster/slot-condition.ts'
-import { JUST_FAILED_MS, PROOF, RECENT_CRASH_MS } from '../cluster/stability.ts'
+import { JUST_FAILED_MS, LOOP_WINDOW_MS, RECENT_CRASH_MS } from '../cluster/stability.ts'
 import { MAX_REPORT_DELAY_MS } from '../life/node-times.ts'
 import { mayHaveBeenStopped } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -48,8 +48,7 @@ export function checkEngineRestarts({ services, nodeById, snapshot }: Cluster): 
   return [...groupRestarts(services)].flatMap(([nodeId, restarts]): readonly CheckResult[] => {
     const [node, [latest = []]] = [nodeById.get(nodeId), restarts]
     const [since = 0, ...earlier] = restarts.map(([{ task }]) => task.stateAt)
-    const times =
-      now - since < RECENT_CRASH_MS ? 1 + earlier.filter(at => now - at < PROOF.crashLoop.withinMs).length : 1
+    const times = now - since < RECENT_CRASH_MS ? 1 + earlier.filter(at => now - at < LOOP_WINDOW_MS).length : 1
     const slots = latest.filter(isJustReplaced).map(({ slot }) => slot)
     const starting = slots.filter(slot => judgeSlot(slot) === 'starting').length
     const isLasting = starting > 0 || times >= MIN_OUTAGES

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { hasBrokenSlot, judgeSlot } from '../../../source/swarm/cluster/slot-condition.ts'
-import { PROOF } from '../../../source/swarm/cluster/stability.ts'
+import { SLOT_PROOF } from '../../../source/swarm/cluster/stability.ts'
 import { apiManager, apiNode, apiService, apiTask } from '../../helpers/builders/api.ts'
 import { clusterOf, serviceNamed } from '../../helpers/builders/cluster.ts'
 
@@ -28,7 +28,7 @@ function swarmWith(tasks, fields = {}) {
 
 function judge(proof, tasks) {
   const swarm = swarmWith(tasks)
-  return judgeSlot(swarm.entry.slots[0], { proof: PROOF[proof], ...swarm })
+  return judgeSlot(swarm.entry.slots[0], { proof: SLOT_PROOF[proof], ...swarm })
 }
 
 describe('without a demand, a slot', () => {

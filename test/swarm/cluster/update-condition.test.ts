@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { PROOF } from '../../../source/swarm/cluster/stability.ts'
+import { UPDATE_PROOF } from '../../../source/swarm/cluster/stability.ts'
 import { isUpdateFailing, judgeUpdate } from '../../../source/swarm/cluster/update-condition.ts'
 import { apiManager, apiService, apiTask, NOW, timeAgo } from '../../helpers/builders/api.ts'
 import { clusterOf, serviceNamed } from '../../helpers/builders/cluster.ts'
@@ -46,11 +46,11 @@ for (const [proof, state, expected, reason, tasks] of [
   ['downService', 'completed', 'done', 'a task has lived for 5 minutes', [task(1, 'failed', 900, 600)]],
 ]) {
   test(`${proof}: an update that is ${state} is ${expected} if ${reason}`, () =>
-    assert.equal(judgeUpdate(updated(state, tasks), NOW, PROOF[proof]), expected))
+    assert.equal(judgeUpdate(updated(state, tasks), NOW, UPDATE_PROOF[proof]), expected))
 }
 
 test('an update is recent for an hour', () => {
-  const judge = seconds => judgeUpdate(updated('completed', [crash], seconds), NOW, PROOF.recentUpdate)
+  const judge = seconds => judgeUpdate(updated('completed', [crash], seconds), NOW, UPDATE_PROOF.recentUpdate)
   assert.deepEqual([judge(3599), judge(3600)], ['failing', 'none'])
 })
 

@@ -10,7 +10,7 @@ import { formatAge, formatShortImage } from '../../../swarm/cluster/docker-forma
 import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { formatShortage } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
-import { PROOF } from '../../../swarm/cluster/stability.ts'
+import { SLOT_PROOF, UPDATE_PROOF } from '../../../swarm/cluster/stability.ts'
 import { isScaledToZero } from '../../../swarm/cluster/stacks.ts'
 import { shortenPullError } from '../../../swarm/cluster/task-end.ts'
 import { readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
@@ -57,7 +57,7 @@ export function listServiceClauses(problems: readonly SwarmProblem[], entry: Clu
 /** The first facts that an operator looks for when tasks fail: a recent deploy, and the nodes of a global service. */
 export function listFailureClues(entry: ClusterService, cluster: Cluster): readonly string[] {
   const { service, slots } = entry
-  const demand = { proof: PROOF.screen, entry, cluster }
+  const demand = { proof: SLOT_PROOF.screen, entry, cluster }
   const failing = slots.filter(slot => hasCondition(slot, ['failing', 'unproven'], demand))
   if (failing.length === 0) return []
   const hasWorkingNode = service.mode.kind === 'global' && slots.some(slot => hasCondition(slot, ['working'], demand))
@@ -72,7 +72,7 @@ function describeDeploy(entry: ClusterService, { snapshot: { takenAt } }: Cluste
   if (
     startedAt === null ||
     isPausedState(service.update?.state) ||
-    !isUpdateFailing(entry, takenAt, PROOF.recentUpdate)
+    !isUpdateFailing(entry, takenAt, UPDATE_PROOF.recentUpdate)
   )
     return []
   const hasNewImage = readPreviousVersion(service).image !== service.image

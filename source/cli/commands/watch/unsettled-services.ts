@@ -8,7 +8,7 @@ import { hasTaskStuckOnError } from '../../../swarm/cluster/down-reason.ts'
 import { hasServiceRun } from '../../../swarm/cluster/replacement.ts'
 import { findProblemSlots } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition, isRecycling } from '../../../swarm/cluster/slot-condition.ts'
-import { PROOF } from '../../../swarm/cluster/stability.ts'
+import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import type { SwarmProblem } from '../../../swarm/doctor/verdict.ts'
@@ -69,7 +69,7 @@ export function followCrashLoops(): (cluster: Cluster, findings: readonly Findin
     const looping = findings.flatMap(finding => (finding.kind === 'crash-loop' ? finding.spec : []))
     const ids = new Set([...looping, ...unproven.map(({ service }) => service)].map(({ id }) => id))
     const isUnproven = (entry: ClusterService): boolean =>
-      entry.slots.some(slot => hasCondition(slot, ['unproven', 'failing'], { proof: PROOF.alert, entry, cluster }))
+      entry.slots.some(slot => hasCondition(slot, ['unproven', 'failing'], { proof: SLOT_PROOF.alert, entry, cluster }))
     unproven = [...ids].flatMap(id => cluster.serviceById.get(id) ?? []).filter(isUnproven)
     return unproven
   }

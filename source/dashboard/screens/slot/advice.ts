@@ -8,7 +8,7 @@ import { remediesForPendingSlot } from '../../../operations/remedies/remedies-fo
 import type { Proposal, Remedy } from '../../../operations/remedies/remedy.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
-import { PROOF } from '../../../swarm/cluster/stability.ts'
+import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { isEvicted } from '../../../swarm/life/outcome.ts'
@@ -79,7 +79,7 @@ function listSlotRemedies(context: SlotContext): readonly Proposal[] {
 
 /** The task whose end keeps the slot down or the update paused, or the last failure of a crash loop. */
 function findEndedTask({ service: entry, slot, tasks, cluster }: SlotContext): Task | null {
-  if (hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: PROOF.screen, entry, cluster }))
+  if (hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: SLOT_PROOF.screen, entry, cluster }))
     return tasks.find(({ task }) => isTerminal(task.state))?.task ?? null
   // With start-first, the old task keeps the slot running.
   const failed = slot.isRunning ? findPausingFailure(entry) : null

@@ -10,7 +10,7 @@ import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/clus
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { hasCondition } from '../../../swarm/cluster/slot-condition.ts'
-import { PROOF } from '../../../swarm/cluster/stability.ts'
+import { SLOT_PROOF } from '../../../swarm/cluster/stability.ts'
 import { isSameVersion, readPreviousVersion } from '../../../swarm/cluster/task-version.ts'
 import { countOldTasks } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
@@ -257,7 +257,7 @@ export function updateFacts(context: SlotContext): readonly Fact[] {
 /** For a failing slot whose rollback is not advised: the facts by which the user can decide. */
 export function previousVersionFacts({ service: entry, slot, cluster, now }: SlotContext): readonly Fact[] {
   const { service } = entry
-  const isFailing = hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: PROOF.screen, entry, cluster })
+  const isFailing = hasCondition(slot, ['unproven', 'failing', 'ended'], { proof: SLOT_PROOF.screen, entry, cluster })
   if (!isFailing || !hasVersionToReturnTo(service) || isRollbackAdvisable(entry, cluster, NONE_SEEN)) return []
   const { image } = readPreviousVersion(service)
   const previous = `the previous image is ${image === service.image ? 'the same' : formatImage(image)}`
