@@ -1,7 +1,17 @@
+/*
+ * Finds the tasks that operations move, start or stop. Swarm chooses slots and nodes partly by chance, so the operations
+ * are simulated several times, each with its own seed. Each of these simulations is a *run*. The *baseline* simulates
+ * the same time without the operations.
+ *
+ * 1. In each run, compare every slot before and after. Leave out the changes that happen in the baseline too.
+ * 2. Show the changes of the first run.
+ * 3. Add what differs between the runs: the slots that may change instead, their possible nodes, and their number.
+ */
+
 import { memoizePair } from '../basics/memoize.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { Plan, PlannedCount, PlannedFailure, PlannedMove } from '../operations/plan/plan.ts'
-import { isInvalidNode, isLiveTask, type StoredTask, slotKey } from '../simulator/state/objects.ts'
+import { isInvalidNode, isLiveTask, type SlotKey, type StoredTask, slotKey } from '../simulator/state/objects.ts'
 import { tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
 import type { NodeIdentity } from '../swarm/cluster/cluster.ts'
 import {
@@ -26,10 +36,7 @@ export function toPlannedNode(nodeNames: NodeNames, nodeId: string): NodeIdentit
   return { nodeId, name: nodeNames.get(nodeId) ?? nodeId }
 }
 
-/**
- * Returns the effects of the first run, ordered by service and slot. The other runs show which other nodes a task may
- * get, and which other tasks may be affected instead.
- */
+/** The results are ordered by service and slot. `baseline`: null if nothing would happen without the operations. */
 export function findMoves(
   runs: SimulationRuns,
   baseline: SimulationRun | null,
@@ -49,7 +56,7 @@ export function findMoves(
     if (change === null) return []
     const { possibleTasks, from, to } = findAlternatives(slot, change)
     const isEmpty = change === 'lost' || findNewTask(slot, runs[0]) === undefined
-    const count = counts.get(`${slot.serviceId} ${change} ${fails}`) ?? null
+    const count = counts.get(moveKey(slot.serviceId, change, fails)) ?? null
     return [{ ...name, change, fails, from, to: isEmpty ? null : to, possibleTasks, count }]
   })
   return {
@@ -101,7 +108,7 @@ type Alternatives = Pick<PlannedMove, 'possibleTasks' | 'from' | 'to'>
  * runs. They share one result, which is computed once.
  */
 function createAlternativesFinder(runs: SimulationRuns, changesByRun: readonly SlotChanges[], nodeNames: NodeNames) {
-  const slotsByKey = new Map<string, Map<string, { readonly slot: ComparedSlot; readonly times: number }>>()
+  const slotsByKey = new Map<EffectKey, Map<SlotKey, { readonly slot: ComparedSlot; readonly times: number }>>()
   for (const [key, { slot, change, pendingTask }] of changesByRun.flatMap(run => [...run])) {
     const hasSecondPendingTask = slot.after.filter(isUnschedulable).length > 1
     for (const effect of [change, pendingTask !== null || hasSecondPendingTask ? ('waits' as const) : null]) {
@@ -110,7 +117,7 @@ function createAlternativesFinder(runs: SimulationRuns, changesByRun: readonly S
       slotsByKey.set(effectKey(slot, effect), slots.set(key, { slot, times: (slots.get(key)?.times ?? 0) + 1 }))
     }
   }
-  const alternativesByKey = new Map<string, Alternatives>()
+  const alternativesByKey = new Map<EffectKey, Alternatives>()
   const findPossibleNodes = createNodeFinder(runs, nodeNames)
   return (slot: ComparedSlot, change: Effect): Alternatives => {
     const slots = slotsByKey.get(effectKey(slot, change))
@@ -138,16 +145,22 @@ function createAlternativesFinder(runs: SimulationRuns, changesByRun: readonly S
   }
 }
 
-const effectKey = ({ serviceId }: ComparedSlot, change: Effect): string => `${serviceId} ${change}`
+/** Groups the slots of a service that can take each other's place: those with the same effect. */
+type EffectKey = `${string} ${Effect}`
 
-/**
- * Counts the tasks of a service that are replaced or started, if the runs differ in their number. By service, effect
- * and failure.
- */
-function countMoves(runs: SimulationRuns, changesByRun: readonly SlotChanges[]): ReadonlyMap<string, PlannedCount> {
+const effectKey = ({ serviceId }: ComparedSlot, change: Effect): EffectKey => `${serviceId} ${change}`
+
+/** Groups the moves of a service that are counted together: those with the same effect and failure. */
+type MoveKey = `${string} ${SlotChange['change']} ${PlannedFailure}`
+
+const moveKey = (serviceId: string, change: SlotChange['change'], fails: PlannedFailure): MoveKey =>
+  `${serviceId} ${change} ${fails}`
+
+/** Counts the tasks of a service that are replaced or started, if the runs differ in their number. */
+function countMoves(runs: SimulationRuns, changesByRun: readonly SlotChanges[]): ReadonlyMap<MoveKey, PlannedCount> {
   const counts = changesByRun.map((run, index) => {
     const started = [...run.values()].filter(({ change }) => change === 'moves' || change === 'starts')
-    const movesByKey = Map.groupBy(started, ({ slot, change, fails }) => `${slot.serviceId} ${change} ${fails}`)
+    const movesByKey = Map.groupBy(started, ({ slot, change, fails }) => moveKey(slot.serviceId, change, fails))
     return { movesByKey, spared: countSparedSlots(runs[index], run) }
   })
   const keys = new Set(counts.flatMap(({ movesByKey }) => [...movesByKey.keys()]))
@@ -165,13 +178,14 @@ function countMoves(runs: SimulationRuns, changesByRun: readonly SlotChanges[]):
  * Counts the slots that keep their task because a rollback starts before the new task runs. A few milliseconds decide
  * this.
  */
-function countSparedSlots(run: SimulationRun | undefined, changes: SlotChanges): ReadonlyMap<string, number> {
+function countSparedSlots(run: SimulationRun | undefined, changes: SlotChanges): ReadonlyMap<MoveKey, number> {
   if (run === undefined || run.rollbackStarts.size === 0) return new Map()
   const serviceIdBySlot = new Map([...run.failedTasks.values()].map(task => [slotKey(task), task.serviceId]))
   const spared = [...serviceIdBySlot].flatMap(([key, id]) =>
     run.rollbackStarts.has(id) && !changes.get(key)?.change ? [id] : [],
   )
-  return new Map([...Map.groupBy(spared, id => `${id} moves never`)].map(([key, { length }]) => [key, length]))
+  const sparedByKey = Map.groupBy(spared, id => moveKey(id, 'moves', 'never'))
+  return new Map([...sparedByKey].map(([key, { length }]) => [key, length]))
 }
 
 type SlotChange = {
@@ -181,8 +195,7 @@ type SlotChange = {
   readonly pendingTask: StoredTask | null
 }
 
-/** By `slotKey`. */
-type SlotChanges = ReadonlyMap<string, SlotChange>
+type SlotChanges = ReadonlyMap<SlotKey, SlotChange>
 
 function findSlotChanges(run: SimulationRun, baseline: SimulationRun | null): SlotChanges {
   const slots = compareSlots(run.copy, baseline?.copy ?? null)
@@ -253,7 +266,7 @@ function sharePossibleNodes(moves: readonly PlannedMove[]): readonly PlannedMove
  * Returns a function that finds every node that some slots may get, in any of the runs. Tasks that were placed together
  * share their list of nodes, so a thousand of them need it sorted only once.
  */
-function createNodeFinder(runs: SimulationRuns, nodeNames: NodeNames): (keys: readonly string[]) => PlannedMove['to'] {
+function createNodeFinder(runs: SimulationRuns, nodeNames: NodeNames): (keys: readonly SlotKey[]) => PlannedMove['to'] {
   const toSortedNodes = (ids: readonly string[]) => sortNodes(ids.map(id => toPlannedNode(nodeNames, id)))
   // A node that was drained later in the run would have lost the task again.
   const sortValidNodes = memoizePair(({ swarm }: SimulationRun['copy'], ids: readonly string[]) =>

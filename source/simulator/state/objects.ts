@@ -155,8 +155,10 @@ export function isTaskBefore(task: StoredTask, state: TaskState): boolean {
   return stateRank(task.status.state) < stateRank(state)
 }
 
-/** The key of a task's slot. In global services and global jobs, each node is a slot. */
-export function slotKey(task: Pick<StoredTask, 'serviceId' | 'slot' | 'isBound' | 'nodeId'>): string {
+/** A service ID and a slot. In global services and global jobs, each node is a slot. */
+export type SlotKey = `${string}.${string}`
+
+export function slotKey(task: Pick<StoredTask, 'serviceId' | 'slot' | 'isBound' | 'nodeId'>): SlotKey {
   return `${task.serviceId}.${task.isBound ? task.nodeId : task.slot}`
 }
 
