@@ -17,19 +17,34 @@ export async function findNodeEndpoint(
   connected: Endpoint,
   node: NodeAddress,
   isSimulated: boolean,
+  access: NodeAccess,
+): Promise<NodeResult<Endpoint>> {
+  if (isSimulated) return findSimulatedEndpoint(connected, node, access)
+  const rule = findNodeRule(access.rules, node)
+  if (rule?.url === OFF) return { ok: false, problem: { kind: 'off' } }
+  if (rule !== null) return applyRule(rule, node, connected, access.environment)
+  if (connected.kind !== 'ssh') return NO_RULE
+  const host = parseMachineIp(node.address)
+  if (host === null) return refuseName('address')
+  return { ok: true, value: await jumpTo(host, node, connected) }
+}
+
+/** Follows only a rule that leads to this machine: the names and addresses of simulated machines may belong to real ones. */
+async function findSimulatedEndpoint(
+  connected: Endpoint,
+  node: NodeAddress,
   { rules, environment }: NodeAccess,
 ): Promise<NodeResult<Endpoint>> {
   const rule = findNodeRule(rules, node)
-  if (rule?.url === OFF && !isSimulated) return { ok: false, problem: { kind: 'off' } }
-  const ruled = rule === null || rule.url === OFF ? null : await applyRule(rule, node, connected, environment)
-  // The names and addresses of simulated machines may belong to real ones.
-  if (ruled !== null && (!isSimulated || (ruled.ok && isOnThisMachine(ruled.value)))) return ruled
-  const machine = isSimulated ? deriveManagerEndpoint(connected, node, true) : null
-  if (machine !== null) return { ok: true, value: machine }
-  if (connected.kind !== 'ssh' || isSimulated) return { ok: false, problem: { kind: 'no-rule' } }
-  const host = parseMachineIp(node.address)
-  return host === null ? refuseName('address') : { ok: true, value: await jumpTo(host, node, connected) }
+  if (rule !== null && rule.url !== OFF) {
+    const ruled = await applyRule(rule, node, connected, environment)
+    if (ruled.ok && isOnThisMachine(ruled.value)) return ruled
+  }
+  const machine = deriveManagerEndpoint(connected, node, true)
+  return machine === null ? NO_RULE : { ok: true, value: machine }
 }
+
+const NO_RULE: NodeResult<never> = { ok: false, problem: { kind: 'no-rule' } }
 
 const isOnThisMachine = (endpoint: Endpoint): boolean => endpoint.kind === 'unix' || isLoopback(endpoint.host)
 
@@ -38,7 +53,6 @@ const refuseName = (field: 'hostname' | 'address'): NodeResult<never> => ({
   problem: { kind: 'bad-name', field },
 })
 
-/** A TCP connection uses the certificates of the connected engine. Headers go only to hosts that the user named. */
 async function applyRule(
   { url }: NodeRule,
   node: NodeAddress,
@@ -57,13 +71,18 @@ async function applyRule(
     const problem = found.ok ? ({ kind: 'host-not-found', host } as const) : found.problem
     return { ok: false, problem: { kind: 'engine', problem, commandLine: { login: [], docker: ['--host', host] } } }
   }
-  const tls = endpoint.kind === 'tcp' && connected.kind === 'tcp' && connected.tls !== null && { tls: connected.tls }
-  const jump = endpoint.kind === 'ssh' &&
-    connected.kind === 'ssh' &&
-    (await isBehind(endpoint, connected)) && { jump: connected }
-  const ruled = { ...endpoint, ...tls, ...jump, ...(host !== url && { headers: {} }) }
+  const inherited = await inheritAccess(endpoint, connected)
+  // Headers go only to hosts that the user has named in full.
+  const ruled = host === url ? inherited : { ...inherited, headers: {} }
   const isSshToAddress = ruled.kind === 'ssh' && url.includes('{address}')
   return { ok: true, value: isSshToAddress ? await completeFoundHost(withNodeHostname(ruled, node)) : ruled }
+}
+
+/** A TCP connection uses the certificates of the connected engine. ssh jumps through that engine if the node is behind it. */
+async function inheritAccess(endpoint: Endpoint, connected: Endpoint): Promise<Endpoint> {
+  if (endpoint.kind === 'tcp' && connected.kind === 'tcp') return { ...endpoint, tls: connected.tls ?? endpoint.tls }
+  if (endpoint.kind !== 'ssh' || connected.kind !== 'ssh') return endpoint
+  return (await isBehind(endpoint, connected)) ? { ...endpoint, jump: connected } : endpoint
 }
 
 /** Whether the user's `ProxyJump` for the node is this manager. */
