@@ -1,7 +1,7 @@
 import './source/basics/polyfills.ts'
 import { join } from 'node:path'
 import { defineConfig } from 'rolldown'
-import { bundleBlessed, packFont, removeDebugOutput, trimDockerode } from './source/build/adapt-libraries.ts'
+import { bundleBlessed, packFont, refuseUnpatchedCopies, removeDebugOutput, trimDockerode } from './source/build/adapt-libraries.ts'
 import { collectNotices } from './source/build/notices.ts'
 import {
   addFiles,
@@ -40,6 +40,7 @@ const groups = Object.entries(START_FILES).map(([name, modules]) => ({
 }))
 
 const notices = collectNotices()
+const unpatchedCopies = refuseUnpatchedCopies(import.meta.dirname)
 
 export default defineConfig([
   {
@@ -58,6 +59,7 @@ export default defineConfig([
       inject: { 'Intl.Segmenter': [FAST_SEGMENTER, 'FastSegmenter'] },
     },
     plugins: [
+      unpatchedCopies,
       trimDockerode,
       removeDebugOutput,
       bundleBlessed,
@@ -76,6 +78,6 @@ export default defineConfig([
     platform: 'node',
     // The names of its functions would add 120 kB, and the dashboard shows only the messages of its errors.
     output: { ...OUTPUT, minify: true },
-    plugins: [rewriteChunks, notices],
+    plugins: [unpatchedCopies, rewriteChunks, notices],
   },
 ])

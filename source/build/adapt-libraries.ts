@@ -1,6 +1,22 @@
+import { readdirSync, realpathSync } from 'node:fs'
+import { join } from 'node:path'
 import { brotliCompressSync } from 'node:zlib'
 import type { Plugin } from 'rolldown'
 import { readFont } from '../demo/pixels/read-font.ts'
+
+/** patch-package changes only the top copy of a package. npm adds another one for each library that needs another version. */
+export function refuseUnpatchedCopies(root: string): Plugin {
+  const patches = readdirSync(join(root, 'source/patches')).filter(file => file.endsWith('.patch'))
+  const names = patches.map(file => file.slice(0, file.indexOf('+')))
+  const top = realpathSync(join(root, 'node_modules'))
+  return {
+    name: 'refuse-unpatched-copies',
+    moduleParsed({ id }) {
+      const name = names.find(one => id.includes(`/node_modules/${one}/`) && !id.startsWith(`${top}/${one}/`))
+      if (name !== undefined) this.error(`${id} is an unpatched copy of ${name}: see source/patches/readme.md`)
+    },
+  }
+}
 
 /** dockerode loads these at the start, for ssh, BuildKit and build contexts. swarmtop runs the system's ssh. */
 const UNUSED_MODULES = ['ssh2', '@grpc/grpc-js', '@grpc/proto-loader', 'protobufjs', 'tar-fs']
