@@ -1,10 +1,20 @@
 /*
  * The npm scripts that build the package, by name: `prepare` runs after `npm install` in a clone, `prepack` and `postpack`
- * around `npm pack` and `npm publish`, and `patch` before tests that need no build. This is JavaScript because an
- * installation from a git URL runs it on Nodes that can't strip types yet.
+ * around `npm pack` and `npm publish`, `refresh` before `npm start`, and `patch` before tests that need no build. This is
+ * JavaScript because an installation from a git URL runs it on Nodes that can't strip types yet.
  */
 import { spawnSync } from 'node:child_process'
-import { chmodSync, existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 
 const BUNDLER = 'node_modules/rolldown/bin/cli.mjs'
@@ -14,6 +24,7 @@ const PROGRAM = 'dist/cli.js'
 const SCRIPTS = {
   build,
   patch,
+  refresh,
   prepare: () => {
     const isInstalledFromGit = /[\\/]_cacache[\\/]tmp[\\/]git-clone/.test(process.cwd())
     const isStartedByNpx = process.env.npm_command === 'exec'
@@ -64,6 +75,16 @@ function build() {
   run([BUNDLER, '-c'])
   // npm makes the program executable only when it creates the link to it, and not after another build.
   chmodSync(PROGRAM, 0o755)
+}
+
+/** Builds if the source has changed since the last build. The time of a folder shows that a file in it was deleted. */
+function refresh() {
+  const changedAt = path => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
+  const builtAt = changedAt(PROGRAM)
+  const sources = readdirSync('source', { recursive: true }).map(path => join('source', path))
+  if ([...sources, 'package-lock.json', 'rolldown.config.ts'].every(path => changedAt(path) <= builtAt)) return
+  process.stderr.write('Building swarmtop, because its source has changed…\n')
+  build()
 }
 
 /** Applies the patches that `node_modules` does not have yet. Tests and the bundle then run the same libraries. */

@@ -23,7 +23,7 @@ export function startDashboard(
   return source.kind === 'recording' ? showRecording(options, source.file, hooks) : showSwarm(options, bundle, hooks)
 }
 
-async function showSwarm(options: Options, bundle: Bundle, hooks: DashboardHooks): Promise<number> {
+async function showSwarm(options: Options, bundle: Bundle | null, hooks: DashboardHooks): Promise<number> {
   const recording = await openRecorder(options)
   if (!recording.ok) return failCommand(recording.text, EXIT_INPUT)
   const { recorder } = recording
@@ -32,8 +32,8 @@ async function showSwarm(options: Options, bundle: Bundle, hooks: DashboardHooks
     await recorder?.close()
     return source
   }
-  const startPlanWorker = () => startWorker(bundle.readCode)
-  return runOnSwarm({ options, source, recorder, startPlanWorker, watchInstallation: bundle.watch }, hooks)
+  const startPlanWorker = () => startWorker(bundle?.readCode)
+  return runOnSwarm({ options, source, recorder, startPlanWorker, watchInstallation: bundle?.watch }, hooks)
 }
 
 async function showRecording(options: Options, file: string, hooks: DashboardHooks): Promise<number> {

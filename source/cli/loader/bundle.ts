@@ -12,7 +12,8 @@ export type Bundle = {
 
 /** The commands get this from the start of the program. */
 export type Start = {
-  readonly bundle: Bundle
+  /** `null` if the source runs without a build. */
+  readonly bundle: Bundle | null
   /** For commands that run until they are ended, perhaps by a kill. */
   readonly saveCompileCache: SaveCompileCache
 }

@@ -20,7 +20,7 @@ type SwarmSession = {
   readonly recorder: FlightRecorder | null
   readonly startPlanWorker: StartPlanWorker
   /** Reports when an upgrade replaces the program's files. */
-  readonly watchInstallation: (onChange: (isReplaced: boolean) => void) => void
+  readonly watchInstallation: ((onChange: (isReplaced: boolean) => void) => void) | undefined
 }
 
 /** Shows a swarm on this terminal until the user quits, and resolves with the exit code. */
@@ -35,7 +35,7 @@ export function runOnSwarm({ watchInstallation, ...session }: SwarmSession, hook
     terminal: createTerminalPort(externalPrograms),
   }
   const connection = connect({ ...session, ui })
-  watchInstallation(isReplaced => connection.program.dispatch({ kind: 'installation-changed', isReplaced }))
+  watchInstallation?.(isReplaced => connection.program.dispatch({ kind: 'installation-changed', isReplaced }))
   return runDashboard(options, connection, externalPrograms, hooks)
 }
 

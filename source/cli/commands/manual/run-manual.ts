@@ -12,7 +12,7 @@ import { choosePager, printWithPager } from './pager.ts'
 import { formatMatches, type Section, searchSections, splitSections } from './sections.ts'
 
 /** `dist/` is beside `media/` in a clone, in the installed package and in the container image. */
-const FOLDER = new URL('../media/docs/', import.meta.url)
+const FOLDER = new URL(import.meta.url.endsWith('.ts') ? '../../../../media/docs/' : '../media/docs/', import.meta.url)
 
 /** For a terminal that reports no size. */
 const DEFAULT_COLUMNS = 80
