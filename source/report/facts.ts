@@ -56,7 +56,7 @@ export type RecordedProblem = Omit<SwarmProblem, 'kinds'> & {
   /** The episode had not ended at the last reading. */
   readonly isOpen: boolean
   readonly isOutage?: true
-  /** It began or ended in a time without data, so it may have been longer. */
+  /** A time without data hides a part of it, so it may have been longer. */
   readonly isMinimum?: boolean
   /** How long such an outage can have been. */
   readonly maxMs?: number
@@ -70,6 +70,8 @@ export type ServiceOutage = TimeSpan & {
   readonly isOpen: boolean
   /** How much earlier it may have begun: in a time without data, or with an engine that was back before Swarm missed it. */
   readonly maxUnseenMs: number
+  /** Its time without data in which Swarm has replaced a task. That task may have run. */
+  readonly doubtfulMs: number
 }
 
 /**

@@ -126,10 +126,11 @@ const MIN_OUTAGE_MS = 25_000
 const isLong = ({ from, to, maxUnseenMs }: ServiceOutage): boolean => to - from + maxUnseenMs >= MIN_OUTAGE_MS
 
 function sumUpOutage(outage: ServiceOutage, object: SwarmProblem['object'], gaps: readonly DataGap[]): RecordedProblem {
-  const { from, to, text, isOpen, maxUnseenMs } = outage
+  const { from, to, text, isOpen, maxUnseenMs, doubtfulMs } = outage
   const [first, last] = [findDataGap(gaps, from, maxUnseenMs), findDataGap(gaps, to)]
-  const range = (first ?? last) && { isMinimum: true, ...(!isOpen && { maxMs: (last?.to ?? to) - from + maxUnseenMs }) }
-  const times = { firstAt: from, lastAt: to, totalMs: to - from, ...range }
+  const isMinimum = (first ?? last) !== undefined || doubtfulMs > 0
+  const range = isMinimum && { isMinimum, ...(!isOpen && { maxMs: (last?.to ?? to) - from + maxUnseenMs }) }
+  const times = { firstAt: from, lastAt: to, totalMs: to - from - doubtfulMs, ...range }
   return { severity: 'critical', object, text, ...times, isOpen, isOutage: true }
 }
 

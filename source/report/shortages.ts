@@ -88,6 +88,8 @@ type Shortage = {
   readonly task: Task | undefined
   /** The last change of that task, if its node was there to date it; otherwise 0. */
   readonly notBefore: number
+  /** The times of the readings that showed a new task. */
+  readonly replacedAt: number[]
   /** Why that task ended, if it did not fail: `w1 is drained`. A node can show that later than its tasks. */
   origin: string
   /** The first error that kept a slot down; `''` without one. */
@@ -130,17 +132,23 @@ function continueShortage(
       worst,
       task: start.task,
       notBefore: start.task && isDatedInTime(start.task) ? start.task.stateAt + reading.clockOffsetMs : 0,
+      replacedAt: [],
       origin: '',
       fault: '',
     }
     history.all.push(history.current)
-  }
+  } else if (hasNewTask(entry, diff)) history.current.replacedAt.push(reading.at)
   const { current } = history
   if (current.from === current.seenAt && isLeftOnDownNode(current.task, entry, diff.after))
     current.from = Math.min(current.from, Math.max(reading.at - MISSED_HEARTBEATS_MS, history.all.at(-2)?.to ?? 0))
   if (counts.missing > current.worst.missing) current.worst = { ...counts, at: reading.at }
   current.origin ||= explainEnd(current.task, service, diff.after)
   current.fault ||= formatShortageCause({ service, slots: slots.filter(hasFault) }, diff.after)
+}
+
+function hasNewTask({ service, slots }: ClusterService, { before }: ClusterDiff): boolean {
+  const known = new Set(before.serviceById.get(service.id)?.slots.map(({ liveTask }) => liveTask?.id))
+  return slots.some(({ liveTask }) => !known.has(liveTask?.id))
 }
 
 /** An update can replace the task of a dead node before Swarm marks the node as down. The task has then ended earlier. */
@@ -228,12 +236,15 @@ function sumUpShortages(
       .filter(({ hasNoneRunning }) => hasNoneRunning)
       .map(shortage => {
         const from = Math.max(shortage.from, span.from)
+        const to = [...intersectPeriods([shortage], seen)].at(-1)?.to ?? from
+        const doubtful = gaps.filter(gap => shortage.replacedAt.some(at => gap.from < at && at <= gap.to))
         return {
           from,
-          to: [...intersectPeriods([shortage], seen)].at(-1)?.to ?? from,
+          to,
           text: formatShortage(name, { ...shortage.worst, kind: 'server', cause: shortage.fault || shortage.origin }),
           isOpen: shortage.to === NOT_ENDED,
           maxUnseenMs: measureUnseenMs(shortage, gaps),
+          doubtfulMs: measureSpans(intersectPeriods(doubtful, [{ from, to }])),
         }
       }),
     worst:

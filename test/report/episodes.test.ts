@@ -118,3 +118,26 @@ test('an outage that began in a time without data has its range', async context 
     /- 12:03:0\d, critical, at least \d s, up to 2 min \d+ s: `db: 0 of 1 running; the engine of node1 restarted`/,
   )
 })
+
+/** The line of an outage that is seen for 30 s before and after a minute without data. */
+async function reportOutageAroundGap(context: TestContext, runsInGap: boolean): Promise<string> {
+  const seen = watch(context)
+  const setNode = (Availability: 'drain' | 'active') => seen.swarm.changeNode('node2', { Availability })
+  seen.swarm.create(serviceSpec('db', { image: 'app:1', ports: [5432], constraints }))
+  seen.pass(58, 2)
+  setNode('drain')
+  seen.pass(30, 2)
+  if (runsInGap) setNode('active')
+  seen.swarm.pass(40_000)
+  seen.seconds += 40
+  setNode('drain')
+  return findSection(await seen.pass(20, 20).pass(30, 2).report(), 'Problems')[0] ?? ''
+}
+
+test('an outage includes a time without data in which its task has kept waiting', async context => {
+  assert.match(await reportOutageAroundGap(context, false), /critical, 1 min 5\d s, not ended: `db: 0 of 1 running/)
+})
+
+test('an outage does not count a time without data in which its service may have run', async context => {
+  assert.match(await reportOutageAroundGap(context, true), /critical, at least 5\d s, not ended: `db/)
+})

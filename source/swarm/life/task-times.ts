@@ -300,9 +300,10 @@ export function findStartPermit(placed: PlacedTask): Bounds {
     return { earliest: createdAt, latest: createdAt + (isFirst ? 0 : task.template.restartDelayMs) }
   }
   const old = placeTask(placed, slot, index - 1)
-  if (isOverlap(old, task)) return exactly(createdAt)
-  const ending = findEnding(old)
   const afterDelay = createdAt + before.template.restartDelayMs
+  // An update starts the task at once. After a crash or a drain during that update, the task looks the same, but waits.
+  if (isOverlap(old, task)) return { earliest: createdAt, latest: afterDelay }
+  const ending = findEnding(old)
   const isRestart = isSameProgram(before, task) && (ending?.latest ?? createdAt) >= createdAt - MAX_REPORT_DELAY_MS
   if (ending === null) return { earliest: createdAt, latest: afterDelay }
   const isSameNode = before.nodeId === task.nodeId

@@ -47,7 +47,12 @@ export async function compareSummaries(played: Played, counts: Record<string, nu
   const ofServices = services.flatMap(({ name }) => {
     const listed = problems
       .filter(({ object, isOutage }) => isOutage && 'name' in object && object.name === name)
-      .map(({ firstAt, lastAt, isMinimum }) => ({ from: toSecond(firstAt), to: toSecond(lastAt), isMinimum }))
+      .map(({ firstAt, lastAt, totalMs, isMinimum }) => ({
+        from: toSecond(firstAt),
+        to: toSecond(lastAt),
+        omittedS: (lastAt - firstAt - totalMs) / 1000,
+        isMinimum,
+      }))
     const isServing = (second: Second) => second.serving.has(name)
     const invented = listed.filter(({ from, to }) => {
       const isLong = to - from > HEARTBEATS_S + TOLERANCE_S
@@ -73,11 +78,11 @@ export async function compareSummaries(played: Played, counts: Record<string, nu
       counts.outages = (counts.outages ?? 0) + 1
       // Swarm does not count a task that is stopping, or that it can't reach.
       const lastServedAt = [...seconds].findLast(([at, { serving }]) => at < real.from && serving.has(name))?.[0] ?? 0
-      const [{ from, isMinimum } = { from: Number.NaN }] = found
-      // A recovery that no reading has shown does not split an outage.
-      const earlier = between(from + HEARTBEATS_S, lastServedAt).filter(({ isAnswered }) => isAnswered)
-      const hasUnseenRecovery = earlier.length > 0 && !earlier.some(({ serving }) => serving.has(name))
-      if (found.length === 1 && hasUnseenRecovery) return false
+      const [{ from, omittedS, isMinimum } = { from: Number.NaN }] = found
+      // A recovery that no reading has shown does not split an outage, but its time must not count.
+      const recovery = between(from + 2 * TOLERANCE_S, lastServedAt).filter(isServing)
+      const isUnseenRecovery = recovery.length > 0 && !recovery.some(({ isAnswered }) => isAnswered)
+      if (found.length === 1 && isUnseenRecovery) return recovery.length > omittedS + TOLERANCE_S
       const beganUnseen = between(real.from, real.from + HEARTBEATS_S).every(({ isAnswered }) => !isAnswered)
       if (beganUnseen && from > real.from + 2 * TOLERANCE_S && !isMinimum) return true
       const lateS = blindS > 0 || hasQuickReturn(real.from) ? blindS + measureDelay(real.from) : 2 * TOLERANCE_S

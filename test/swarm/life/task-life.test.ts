@@ -215,6 +215,18 @@ describe('a dashboard that starts after the event', () => {
     assert.equal(draw(livesOf(tasks, { services })), '##############################')
   })
 
+  test('allows for the restart delay in a start-first update, because a drain may have replaced the old task', () => {
+    const services = [apiService({ name: 'api', updateOrder: 'start-first' })]
+    const [, life] = livesOf(
+      [
+        task({ state: 'shutdown', image: 'api:old', created: DAY_SECONDS, at: 97 }),
+        task({ ...crashed, node: 'w2', created: 100, at: 20 }),
+      ],
+      { services },
+    )
+    assert.deepEqual([life?.start?.earliest, life?.start?.latest].map(agoOf), [100, 80])
+  })
+
   test('ends each failed task no later than its successor was created', () => {
     const gone = { state: 'failed', error: 'No such container: api.1.x', at: 70 }
     const tasks = [

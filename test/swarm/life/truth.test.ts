@@ -47,8 +47,32 @@ const DELETED_SUCCESSOR = {
   ],
 } as const
 
+/** db runs for 15 s between two drains, while the watcher has no data. */
+const UNSEEN_RECOVERY = {
+  seed: 111,
+  clockS: 0,
+  loginS: 28,
+  steps: [
+    { change: { kind: 'drain', machine: 'node4', seconds: 40 }, pauseS: 10 },
+    { change: { kind: 'prune', machine: 'node2' }, hit: { fault: 'silence', seconds: 50 }, pauseS: 45 },
+    { change: { kind: 'drain', machine: 'node4', seconds: 75 }, pauseS: 45 },
+  ],
+} as const
+
+/** A drain replaces an old task during a start-first update. Its successor waits, unlike the tasks of the update. */
+const DRAIN_IN_UPDATE = {
+  seed: 645,
+  clockS: 0,
+  steps: [
+    { change: { kind: 'update', service: 'api', image: 'slow:1' }, pauseS: 10 },
+    { change: { kind: 'drain', machine: 'node3', seconds: 40 }, pauseS: 70 },
+  ],
+} as const
+
+const EXAMPLES = [SLOW_REPLACEMENT, UNSEEN_RETURN, DELETED_SUCCESSOR, UNSEEN_RECOVERY, DRAIN_IN_UPDATE]
+
 /** One history can be mostly unknown to a latecomer. In this many, about a tenth of the running time is, with any seed. */
-const USUAL_RUNS = 17
+const USUAL_RUNS = 19
 
 test('the slots and the summaries show what really ran, for a dashboard that watched and for one that starts afterwards', async () => {
   const counts = { watcher: {}, latecomer: {} } as Record<'watcher' | 'latecomer', Record<string, number>>
@@ -69,7 +93,7 @@ test('the slots and the summaries show what really ran, for a dashboard that wat
       ]
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
-    { ...seeded(USUAL_RUNS), examples: [[SLOW_REPLACEMENT], [UNSEEN_RETURN], [DELETED_SUCCESSOR]], endOnFailure: true },
+    { ...seeded(USUAL_RUNS), examples: EXAMPLES.map(history => [history]), endOnFailure: true },
   )
   if (historyCount >= USUAL_RUNS) {
     for (const { running = 0, unknown = 0 } of Object.values(counts))
