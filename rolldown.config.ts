@@ -1,7 +1,13 @@
 import './source/basics/polyfills.ts'
 import { join } from 'node:path'
 import { defineConfig } from 'rolldown'
-import { bundleBlessed, packFont, refuseUnpatchedCopies, removeDebugOutput, trimDockerode } from './source/build/adapt-libraries.ts'
+import {
+  bundleBlessed,
+  packFont,
+  refuseUnpatchedCopies,
+  removeDebugOutput,
+  trimDockerode,
+} from './source/build/adapt-libraries.ts'
 import { collectNotices } from './source/build/notices.ts'
 import {
   addFiles,
