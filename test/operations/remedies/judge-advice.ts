@@ -27,19 +27,27 @@ export const listPinnedNodes = text =>
   Array.from(text.matchAll(/--constraint-add '?node\.hostname==(\w+)/g), ([, node]) => node)
 
 /**
- * A constraint must name a volume with more work than the service has done since it left, whatever its warning says. For a
- * problem, half an hour of work is enough too.
+ * Judges the advice for a finding `data-left`. `missing`: its data. A constraint must name a volume with more work than the
+ * service has done since it left, whatever its warning says. For a problem, half an hour of work is enough too.
  */
-export function judgeDataAdvice(swarm, service, advice) {
-  const [, named] = /stayed on (\w+)/.exec(advice?.text ?? '') ?? []
-  if (named === undefined) return []
+export function judgeDataAdvice(swarm, service, { evidence, dataNode }, { text, severity, steps }) {
   const { runs, workedMs } = readSlot(swarm, service)
-  const since = runs.slice(runs.findLastIndex(({ node, isBadVersion }) => node === named && !isBadVersion) + 1)
-  if (workedMs(named) + MARGIN_MS >= sumMs(since.filter(({ isBadVersion }) => !isBadVersion))) return []
-  if (listPinnedNodes(JSON.stringify(advice.steps)).length > 0) return [`constraint to ${named}, which has less work`]
-  return advice.severity !== 'advice' && workedMs(named) < HOUR_MS / 2
-    ? [`problem names ${named}, which has little work`]
-    : []
+  const name = dataNode.node.hostname
+  const hasLessWork = named => {
+    const since = runs.slice(runs.findLastIndex(({ node, isBadVersion }) => node === named && !isBadVersion) + 1)
+    return workedMs(named) + MARGIN_MS < sumMs(since.filter(({ isBadVersion }) => !isBadVersion))
+  }
+  const isProblem = severity !== 'advice'
+  // A visit says only that two nodes have data.
+  const isVisit = evidence === 'visited'
+  const faults = {
+    [`names ${name}, where it has never run`]: runs.every(({ node }) => node !== name),
+    [`does not name ${name}`]: !isVisit && !text.includes(name),
+    'problem for a visit': isProblem && isVisit,
+    [`problem names ${name}, which has little work`]: isProblem && hasLessWork(name) && workedMs(name) < HOUR_MS / 2,
+    'constraint to a node with less work': listPinnedNodes(JSON.stringify(steps)).some(hasLessWork),
+  }
+  return Object.keys(faults).filter(fault => faults[fault])
 }
 
 /**

@@ -30,7 +30,7 @@ import {
   readSlot,
 } from './judge-advice.ts'
 import { judgeOutage, judgeRedNotes } from './judge-first-fix.ts'
-import { playStory, story } from './play-past.ts'
+import { playStory, story, storyOfMove } from './play-past.ts'
 
 const SEEDS = [SEED, SEED + 1, SEED + 2]
 
@@ -134,10 +134,14 @@ test('a promotion alone harms the services of a panel, and all steps of its tip 
 const listDatabases = swarm =>
   swarm.services().filter(({ Spec }) => Spec.TaskTemplate.ContainerSpec.Mounts && Spec.Mode.Replicated.Replicas <= 1)
 
-function judgeData(swarm, advice, count) {
+function judgeData(swarm, cluster, count) {
+  const findings = diagnoseWithMaintenance(cluster, EMPTY_CONTEXT)
+  const { advice } = judgeCluster(cluster)
   return listDatabases(swarm).flatMap(({ Spec: { Name, Mode, TaskTemplate } }) => {
     if (Mode.Replicated.Replicas === 0) return []
-    const found = advice.find(({ kind, subjects }) => kind === 'data-left' && subjects[0].name === `${Name}.1`)
+    const isDataLeft = ({ kind, subjects }) => kind === 'data-left' && subjects[0].name === `${Name}.1`
+    const [found, missing] = [advice.find(isDataLeft), findings.find(isDataLeft)?.missing[0]]
+    if (found) count(`evidence ${missing.evidence}`)
     const workers = swarm.nodes().flatMap(node => (node.Spec.Role === 'manager' ? [] : node.Description.Hostname))
     const isAllowed = node => swarm.hasNode(node) && (!TaskTemplate.Placement.Constraints || workers.includes(node))
     const required = findRequiredProblem(swarm, Name, isAllowed)
@@ -148,8 +152,8 @@ function judgeData(swarm, advice, count) {
     if (isExcused) count('exception: a node has reported its tasks again')
     const isMissed = required !== null && !isReported && !isExcused
     // A stop deletes the task that shows how long it has worked. `judgeRemedies` still requires a warning.
-    const isStored = swarm.log.stops.get(Name)?.nodes.some(node => found?.text.endsWith(`stayed on ${node}`))
-    const wrong = judgeDataAdvice(swarm, Name, found)
+    const isStored = swarm.log.stops.get(Name)?.nodes.includes(missing?.dataNode.node.hostname)
+    const wrong = found ? judgeDataAdvice(swarm, Name, missing, found) : []
     if (isStored && wrong.length > 0) count('exception: the node of a stop has less work')
     const faults = [...(isStored ? [] : wrong), ...(isMissed ? [`no ${required}`] : [])]
     return faults.map(fault => `${Name}: ${fault}`)
@@ -220,32 +224,48 @@ function judgeRemedies(swarm, cluster, count) {
   )
 }
 
-const USUAL_CASES = [
-  'required constraint',
-  'required problem',
-  'confirmation of a first fix',
-  'command for update-blocked',
-  ...['bring-back', 'run-elsewhere', 'tie'].map(effect => `sentence: ${effect}`),
-  ...['data-left', 'pending', 'no-spare-node', 'single-manager', 'update-paused'].map(kind => `command for ${kind}`),
-]
-
-test('on swarms with a random past, advice names the true place of the data, and no step harms without saying so', t => {
+/**
+ * Plays each story, and asserts that `judge` finds no fault. `minimums`: how often the usual stories must reach each case that
+ * the judges count. A judge that no story reaches would pass anything.
+ */
+function judgeStories(t, stories, judge, minimums) {
   const counts = new Map()
   const count = name => counts.set(name, (counts.get(name) ?? 0) + 1)
-  const faults = fc.sample(story, seeded(200)).flatMap((input, index) => {
+  const faults = stories.flatMap((input, index) => {
     const swarm = playStory(input)
     if (input.retry) count(`second try: ${input.retry.kind}`)
-    const cluster = clusterOf(readingOf(swarm))
-    const { advice } = judgeCluster(cluster)
-    for (const kind of new Set(advice.map(({ kind }) => kind))) count(`finding ${kind}`)
-    return [
-      ...judgeData(swarm, advice, count),
-      ...judgeConfirmations(swarm, cluster),
-      ...judgeRemedies(swarm, cluster, count),
-      ...judgeFirstFixes(swarm, cluster, count),
-    ].map(fault => `swarm ${index}: ${fault}`)
+    return judge(swarm, clusterOf(readingOf(swarm)), count).map(fault => `swarm ${index}: ${fault}`)
   })
   for (const [name, times] of [...counts].toSorted()) t.diagnostic(`${name}: ${times}`)
   assert.deepEqual([...new Set(faults)], [])
-  if (HAS_USUAL_CASES) for (const name of USUAL_CASES) assert.ok(counts.has(name), name)
+  const tooRare = Object.keys(minimums).filter(name => (counts.get(name) ?? 0) < minimums[name])
+  if (HAS_USUAL_CASES) assert.deepEqual(tooRare, [])
+}
+
+test('on swarms with a random past, advice names the true place of the data, and no step harms without saying so', t => {
+  const judge = (...input) =>
+    [judgeData, judgeConfirmations, judgeRemedies, judgeFirstFixes].flatMap(judgeOne => judgeOne(...input))
+  judgeStories(t, fc.sample(story, seeded(200)), judge, {
+    'confirmation of a first fix': 200,
+    'sentence: bring-back': 40,
+    'sentence: run-elsewhere': 100,
+    'sentence: tie': 40,
+    'command for data-left': 8,
+    'command for no-spare-node': 10,
+    'command for pending': 60,
+    'command for single-manager': 15,
+    'command for update-blocked': 15,
+    'command for update-paused': 20,
+  })
+})
+
+test('a service that has just left its data is a problem, after a random past too', t => {
+  const judge = (...input) => [...judgeData(...input), ...judgeConfirmations(...input)]
+  judgeStories(t, fc.sample(storyOfMove, seeded(150)), judge, {
+    'required constraint': 30,
+    'required problem': 10,
+    'evidence home': 50,
+    'evidence left': 5,
+    'evidence visited': 10,
+  })
 })

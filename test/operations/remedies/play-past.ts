@@ -279,6 +279,21 @@ export const story = fc.record({
   retry: fc.option(secondTry, { freq: 2 }),
 })
 
+/** A story that ends with a move of an old service with data. Few other stories do. */
+export const storyOfMove = fc
+  .record({
+    base: story,
+    first: fc.constantFrom('db', 'wiki', 'queue', 'once'),
+    ageMs: fc.constantFrom(3 * HOUR_MS, 14 * HOUR_MS, 30 * HOUR_MS),
+    kind: fc.constantFrom('drain', 'dead node'),
+  })
+  .map(({ base, kind, ...fields }) => ({
+    ...base,
+    ...fields,
+    trouble: [{ kind, service: 0, node: null }],
+    retry: null,
+  }))
+
 export function playStory({
   seed,
   nodes: [managers, workers],
