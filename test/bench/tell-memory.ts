@@ -17,12 +17,12 @@ export type Held = {
 const countListeners = trackListeners()
 
 process.on('SIGUSR2', () => {
-  const { all: listeners, ofOne: listenersOfOne } = countListeners()
+  const { all, sockets, ofOne: listenersOfOne } = countListeners()
   const { heapUsed, rss } = process.memoryUsage()
   const held: Held = {
     heapMb: heapUsed / 2 ** 20,
     rssMb: rss / 2 ** 20,
-    listeners,
+    listeners: all + sockets,
     listenersOfOne,
     files: readdirSync('/proc/self/fd').length,
     resources: process.getActiveResourcesInfo().length,

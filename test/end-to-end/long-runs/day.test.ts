@@ -78,15 +78,20 @@ describe('with a monkey at the keys', () => {
       // Connections to nodes close after three idle minutes.
       const isCounted = round % 3 === 2
       await program.pass(isCounted ? 190_000 : 10_000)
-      const { all, ofOne } = countListeners()
+      const { all, sockets, ofOne } = countListeners()
       assert.ok(ofOne <= 5, `one has ${ofOne} listeners`)
-      if (isCounted) counts.push(all)
+      if (!isCounted) continue
+      assert.ok(sockets <= MAX_SOCKETS, `${sockets} sockets`)
+      counts.push(all)
     }
-    // How many there are depends on the managers that have a connection. A listener that stays after each reading makes hundreds more.
+    // A listener that stays after each reading makes hundreds more.
     const [first, second] = counts as [number, number]
     assert.ok(second < first + 50, `${counts.join(', ')} listeners`)
   })
 })
+
+/** Both ends of five connections to each of three managers, and of the stream of events. */
+const MAX_SOCKETS = 2 * (3 * 5 + 1)
 
 /** With these, time would stand still, or go on at another pace. */
 const KEYS_OF_TIME = ['\\', '[', ']', '.']

@@ -1,10 +1,12 @@
 import { EventEmitter, getEventListeners } from 'node:events'
+import { Duplex } from 'node:stream'
 import v8 from 'node:v8'
 import vm from 'node:vm'
 
 type Listeners = {
-  /** The number of emitters and signals, plus the number of their listeners. */
+  /** The number of emitters and signals, plus the number of their listeners. Leaves out sockets. */
   readonly all: number
+  readonly sockets: number
   /** The highest number of listeners for one event of one emitter. */
   readonly ofOne: number
 }
@@ -33,15 +35,23 @@ export function trackListeners(): () => Listeners {
 
   return () => {
     collect()
-    const [alive, abortable] = [emitters.all(), signals.all()]
-    const objects = alive.length + abortable.length
+    const { sockets = [], others = [] } = Object.groupBy(emitters.all(), one =>
+      one instanceof Duplex ? 'sockets' : 'others',
+    )
+    const abortable = signals.all()
     const counts = [
-      ...alive.flatMap(emitter => emitter.eventNames().map(name => emitter.listenerCount(name))),
+      ...others.flatMap(countByEvent),
       ...abortable.map(signal => getEventListeners(signal, 'abort').length),
     ]
-    return { all: counts.reduce((sum, count) => sum + count, objects), ofOne: Math.max(0, ...counts) }
+    return {
+      all: counts.reduce((sum, count) => sum + count, others.length + abortable.length),
+      sockets: sockets.length,
+      ofOne: Math.max(0, ...counts, ...sockets.flatMap(countByEvent)),
+    }
   }
 }
+
+const countByEvent = (emitter: EventEmitter) => emitter.eventNames().map(name => emitter.listenerCount(name))
 
 function rememberAlive<T extends WeakKey>() {
   let known: WeakRef<T>[] = []
