@@ -25,6 +25,15 @@ test('nothing can be changed without a quorum', () => {
   )
 })
 
+test('a lost quorum needs a recovery if the missing manager has joined again under another ID', () => {
+  const nodes = [
+    apiManager('m1', { isLeader: true }),
+    apiManager('m2', { id: 'old', reachability: 'unreachable', state: 'down', address: '10.0.0.2' }),
+    apiNode({ name: 'm2', address: '10.0.0.2', createdAgoMs: 1000 }),
+  ]
+  assert.match(guard(onNode('drain', 'm1'), clusterOf({ nodes })), /without a quorum: see :recovery/)
+})
+
 describe('a removed object cannot be changed', () => {
   test('a node', () => assert.equal(guard(onNode('drain', 'w9')), 'Node w9 is no longer in the swarm'))
   test('a service', () => {

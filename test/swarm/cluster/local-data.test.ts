@@ -3,46 +3,12 @@ import { describe, test } from 'node:test'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../source/basics/time-units.ts'
 import { textOfFact } from '../../../source/dashboard/components/facts/fact.ts'
 import { slotFacts } from '../../../source/dashboard/screens/slot/why.ts'
-import { apiManager, apiNode, apiService, apiTask, serviceIdOf } from '../../helpers/builders/api.ts'
+import { serviceIdOf } from '../../helpers/builders/api.ts'
 import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
 import { bind, volume } from '../../helpers/builders/mounts.ts'
 import { stateOf } from '../../helpers/builders/state.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
-
-type Situation = {
-  readonly service?: Partial<Parameters<typeof apiService>[0]>
-  readonly node5?: Partial<Parameters<typeof apiNode>[0]>
-  /** The tasks of each slot, from `history`. */
-  readonly tasks: readonly object[]
-}
-
-/**
- * The tasks of a slot, each created when the one before it ends. The last one runs. `[null, …]` is a task that Swarm has
- * deleted.
- */
-function history(...runs: readonly (readonly [node: string | null, lifeMs: number, fields?: object])[]) {
-  return runs.map(([node, lifeMs, fields], index) => {
-    const createdAgoMs = runs.slice(index).reduce((total, [, ms]) => total + ms, 0)
-    const end = index < runs.length - 1 && { state: 'shutdown', stateAgoMs: createdAgoMs - lifeMs }
-    return { node, createdAgoMs, ...end, ...fields }
-  })
-}
-
-function readingOf({ service = {}, node5 = {}, tasks }: Situation) {
-  const createdAgoMs = Math.max(...tasks.map(task => task.createdAgoMs))
-  const age = { createdAgoMs, updatedAgoMs: createdAgoMs }
-  return {
-    nodes: [
-      apiManager('node1', { isLeader: true, ...age }),
-      apiNode({ name: 'node4', ...age }),
-      apiNode({ name: 'node5', ...age, ...node5 }),
-    ],
-    services: [apiService({ name: 'db', mounts: [volume('dbdata')], ...age, ...service })],
-    tasks: tasks
-      .filter(({ node }) => node !== null)
-      .map((fields, index) => apiTask({ service: 'db', slot: 1, id: `task${index}`, ...fields })),
-  }
-}
+import { history, readingOf, type Situation } from './slot-history.ts'
 
 const findDataAdvice = (situation: Situation) =>
   reportAdvice(clusterOf(readingOf(situation))).find(({ kind }) => kind === 'data-left')

@@ -1,9 +1,17 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { hasBrokenSlot, judgeSlot } from '../../../source/swarm/cluster/slot-condition.ts'
+import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
+import {
+  estimateRestartMs,
+  hasBrokenSlot,
+  isRecycling,
+  judgeSlot,
+} from '../../../source/swarm/cluster/slot-condition.ts'
 import { SLOT_PROOF } from '../../../source/swarm/cluster/stability.ts'
-import { apiManager, apiNode, apiService, apiTask } from '../../helpers/builders/api.ts'
+import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
+import { apiInfo, apiManager, apiNode, apiReading, apiService, apiTask, timeAgo } from '../../helpers/builders/api.ts'
 import { clusterOf, serviceNamed } from '../../helpers/builders/cluster.ts'
+import { withTemplate } from '../../helpers/builders/placement.ts'
 
 const nodes = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2', state: 'down' })]
 
@@ -26,10 +34,8 @@ function swarmWith(tasks, fields = {}) {
   return { cluster, entry: serviceNamed(cluster, 'api') }
 }
 
-function judge(proof, tasks) {
-  const swarm = swarmWith(tasks)
-  return judgeSlot(swarm.entry.slots[0], { proof: SLOT_PROOF[proof], ...swarm })
-}
+const judgeIn = (swarm, proof) => judgeSlot(swarm.entry.slots[0], { proof: SLOT_PROOF[proof], ...swarm })
+const judge = (proof, tasks, fields) => judgeIn(swarmWith(tasks, fields), proof)
 
 describe('without a demand, a slot', () => {
   for (const [expected, reason, tasks, fields] of [
@@ -89,6 +95,15 @@ describe('the proof', () => {
     assert.equal(judge('alert', [task('running', 1), task('complete', 102, 1, { exitCode: 0 }), ...crashes]), 'working')
   })
 
+  test('is not needed from a slot that gets no further task', () => {
+    assert.equal(judge('step', [crash(3600, 1)], { restartCondition: 'none' }), 'ended')
+  })
+
+  test('is not needed from a slot that has completed at the second try', () => {
+    const tasks = [task('complete', 60, 50, { exitCode: 0 }), crash(62, 60)]
+    assert.equal(judge('crashFree', tasks, { restartCondition: 'on-failure' }), 'finished')
+  })
+
   test('of a step forgets a crash before a drain, unless the slot must be crash-free', () => {
     const tasks = [task('preparing', 60), task('shutdown', 200, 60), crash(202, 200)]
     assert.deepEqual([judge('step', tasks), judge('crashFree', tasks)], ['starting', 'failing'])
@@ -105,11 +120,56 @@ describe('a task that has worked until a moment ago', () => {
       false,
     ],
     ['is drained, and its successor finds no node', [unplaced(2), task('shutdown', 3600, 2)], 'working', true],
+    ['is replaced by another version', [task('ready', 2, 2, { image: 'api:2' }), crash(3600, 2)], 'failing', false],
     ['has no successor after the usual time', [task('ready', 41), crash(3600, 41)], 'failing', true],
   ]) {
     test(what, () => {
       const { entry, cluster } = swarmWith(tasks)
       assert.deepEqual([judge('step', tasks), hasBrokenSlot(entry, cluster)], [step, isBroken])
     })
+  }
+
+  test('does not count on the screen, which shows the crash', () => {
+    assert.equal(judge('screen', [task('ready', 2), crash(3600, 2)]), 'failing')
+  })
+
+  test('counts for longer if its successor has to pass a health check', () => {
+    const estimate = service => estimateRestartMs(serviceNamed(clusterOf({ services: [service] }), 'api').service)
+    const plain = apiService({ name: 'api' })
+    const Healthcheck = { Test: ['CMD', 'true'], StartPeriod: 60e9, Interval: 10e9 }
+    assert.equal(estimate(withTemplate(plain, { ContainerSpec: { Healthcheck } })) - estimate(plain), 70_000)
+  })
+
+  for (const [state, created, seenSince, expected] of [
+    ['running', 10, 7, 'unproven'],
+    ['running', 600, 6, 'failing'],
+    ['starting', 600, 590, 'failing'],
+  ]) {
+    test(`is ${expected} if it was created ${created} s ago, and was seen ${state} for ${seenSince - 2} s`, () => {
+      const read = (ago, tasks) =>
+        apiReading({
+          info: apiInfo({ SystemTime: timeAgo(ago * 1000) }),
+          nodes,
+          services: [apiService({ name: 'api' })],
+          tasks,
+        })
+      const crashed = crash(created, 2)
+      const before = readSnapshot(read(3, [task(state, created, seenSince, { id: crashed.ID })]))
+      const cluster = buildCluster(readSnapshot(read(0, [task('ready', 2), crashed]), before))
+      assert.equal(judgeIn({ cluster, entry: serviceNamed(cluster, 'api') }, 'step'), expected)
+    })
+  }
+})
+
+describe('a slot', () => {
+  const recycled = task('complete', 600, 2, { exitCode: 0, desired: 'shutdown' })
+  for (const [expected, reason, tasks] of [
+    [true, 'the successor of a worker that has exited with 0 starts', [task('preparing', 2), recycled]],
+    [false, 'that successor runs', [task('running', 2), recycled]],
+    [false, 'its last task was stopped', [task('preparing', 2), task('shutdown', 600, 2)]],
+    [false, 'its first task starts', [task('preparing', 2)]],
+  ]) {
+    test(`is ${expected ? '' : 'not '}recycling if ${reason}`, () =>
+      assert.equal(isRecycling(swarmWith(tasks).entry.slots[0]), expected))
   }
 })
