@@ -208,7 +208,7 @@ function suggestZoneMove(
 ): ZoneMove | null {
   const elsewhere = candidates.filter(({ zone }) => {
     const present = members.filter(member => member.zone === zone).length
-    return zone !== '' && zone !== crowded && present + 1 <= faultToleranceOf(members.length, members.length)
+    return zone !== '' && present + 1 <= faultToleranceOf(members.length, members.length)
   })
   const [promoted] = choosePromoted(members, elsewhere, 1)
   const [demoted] = chooseDemoted(

@@ -28,8 +28,10 @@ import {
 } from './small-swarm.ts'
 
 /** `subject`: the name of the service that the proposals are for. */
-const apply = (cluster, proposals, { subject, isTip } = {}) =>
-  applyEffectRules(proposals, cluster, { service: subject && serviceNamed(cluster, subject), isTip }).map(summarise)
+const apply = (cluster, proposals, { subject, ...context } = {}) =>
+  applyEffectRules(proposals, cluster, { service: subject && serviceNamed(cluster, subject), ...context }).map(
+    summarise,
+  )
 
 const FOR_APP = { subject: 'app' }
 const TIP_FOR_APP = { subject: 'app', isTip: true }
@@ -41,7 +43,8 @@ describe('a rollback', () => {
   const URGENT = 'Roll back first: the update is paused, and its new tasks fail'
   const task = (state, createdAgoMs, stateAgoMs, fields = {}) =>
     apiTask({ service: 'app', slot: 1, node: 'm1', state, createdAgoMs, stateAgoMs, ...fields })
-  const crash = task('failed', 10_000, 8_000, { exitCode: 1, error: 'task: non-zero exit (1)' })
+  const EXIT_1 = { exitCode: 1, error: 'task: non-zero exit (1)' }
+  const crash = task('failed', 10_000, 8_000, EXIT_1)
   const worked = task('shutdown', DAY_MS, 10_000, { image: 'app:0' })
   function updated(State, tasks = [crash], previous = { image: 'app:0' }) {
     return swarmOf([], [service('app', { previous, update: { State, StartedAt: timeAgo(10 * MINUTE_MS) } })], tasks)
@@ -79,6 +82,12 @@ describe('a rollback', () => {
   ]) {
     test(rule, () => assert.deepEqual(apply(cluster, proposals, context), expected))
   }
+
+  test('is not urgent if the old version has crashed alike, and only a deleted task shows its recovery', () => {
+    const oldCrash = task('failed', 2 * DAY_MS, 2 * DAY_MS - 2_000, { ...EXIT_1, image: 'app:0' })
+    const context = { ...FOR_APP, seen: updated('paused', [worked]).snapshot.tasks }
+    assert.deepEqual(apply(updated('paused', [crash, oldCrash]), [other, goBack], context), ['Other', 'Roll back'])
+  })
 })
 
 describe('the former node of a service that cannot start', () => {

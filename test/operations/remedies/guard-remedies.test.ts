@@ -10,6 +10,7 @@ import {
   restartRemedy,
   viewRemedy,
 } from '../../../source/operations/remedies/remedy.ts'
+import { findRisks } from '../../../source/operations/risks/find-risks.ts'
 import { apiManager } from '../../helpers/builders/api.ts'
 import { serviceNamed } from '../../helpers/builders/cluster.ts'
 import { forceUpdate, nodeRef, onNode, serviceRef } from '../../helpers/builders/operation.ts'
@@ -113,6 +114,29 @@ describe('the risks of a change', () => {
     ['do not rule out an optional remedy with a short outage', ['Do it (outage web)'], web, optional(drain(web))],
   ]) {
     test(rule, () => assert.deepEqual(guard(cluster, [proposal], context), expected))
+  }
+
+  test('do not rule out an optional remedy with a warning that passes', () => {
+    const cluster = swarmOf(['m2', 'm3', 'm4'].map(name => apiManager(name, OLD)))
+    assert.match(guard(cluster, [optional(propose(cluster, onNode('demote', 'm1')))]).join(), /\(leader-change/)
+  })
+
+  test('are not looked for in an optional remedy without a change, which keeps the risks of its effect', () => {
+    const move = optional(manualRemedy('run-elsewhere', 'Move it'))
+    assert.deepEqual(guard(db, [move], { service: serviceNamed(db, 'db') }), ['Move it (data-left db)'])
+  })
+
+  const paused = withOne(service('web', { previous: { image: 'web:0' }, update: { State: 'paused' } }))
+  for (const [kind, reason, cluster, operation] of [
+    ['quorum-if-off', 'needs a shutdown too', swarmOf([apiManager('m2', OLD)]), onNode('drain', 'm2')],
+    ['manager-count', 'the finding says', swarmOf([worker('w1')]), onNode('promote', 'w1')],
+    ['paused-update', 'has begun already', paused, { kind: 'resume-update', ...serviceRef('web') }],
+  ]) {
+    test(`leave out what ${reason}`, () => {
+      const hasKind = risks => risks.some(risk => risk.kind === kind)
+      const [remedy] = guardRemedies([propose(cluster, operation)], cluster)
+      assert.deepEqual([findRisks([operation], cluster), remedy.risks].map(hasKind), [true, false])
+    })
   }
 
   test('include a guess from the image if the tasks are replaced or moved', () => {

@@ -249,12 +249,9 @@ describe('the recommended change', () => {
     ],
   ]) {
     test(`is ${expected} for ${situation}`, () => {
-      const {
-        kind = 'nothing',
-        count = [],
-        nodes: chosen = [],
-      } = clusterOf({ nodes, tasks }).quorum.recommendedChange ?? {}
-      assert.equal([kind, count, namesOf(chosen)].flat().join(' '), expected)
+      const change = clusterOf({ nodes, tasks }).quorum.recommendedChange
+      const words = change === null ? ['nothing'] : [change.kind, change.count ?? namesOf(change.nodes)]
+      assert.equal(words.flat().join(' '), expected)
     })
   }
 })

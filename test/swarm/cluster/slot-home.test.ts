@@ -56,6 +56,16 @@ describe('the stays of a slot', () => {
     assert.equal(describeStays(situation), 'node5 0-2, gap 0-5, node4 1')
   })
 
+  test('reach back beyond the last update', () => {
+    const situation = { tasks: history(deleted(3), first, second), service: { updatedAgoMs: HOUR_MS } }
+    assert.equal(describeStays(situation), 'gap 0-3, node5 2, node4 1')
+  })
+
+  test('end for a task that has exited and is not restarted', () => {
+    const tasks = history(onNode('node5', 3, { state: 'complete', desired: 'running', stateAgoMs: HOUR_MS }))
+    assert.equal(describeStays({ tasks }), 'node5 2')
+  })
+
   test('end for a task on a lost node when Swarm has replaced it', () => {
     const lost = { state: 'running', desired: 'shutdown', stateAgoMs: 3 * HOUR_MS, updatedAgoMs: HOUR_MS }
     const tasks = history(onNode('node5', 2, lost), second)
