@@ -61,6 +61,11 @@ describe('the stays of a slot', () => {
     assert.equal(describeStays(situation), 'gap 0-3, node5 2, node4 1')
   })
 
+  test('include a task that the clock of another leader has dated before its service', () => {
+    const service = { createdAgoMs: 3 * HOUR_MS - MINUTE_MS }
+    assert.equal(describeStays({ tasks: history(first, second), service }), 'node5 2, node4 1')
+  })
+
   test('end for a task that has exited and is not restarted', () => {
     const tasks = history(onNode('node5', 3, { state: 'complete', desired: 'running', stateAgoMs: HOUR_MS }))
     assert.equal(describeStays({ tasks }), 'node5 2')
