@@ -350,6 +350,16 @@ const RECORDINGS: readonly Recording[] = [
       'web shop/web:3.2@sha256:c8b4b503d23435b1e532957272c6e0b7686aec4aad4da3c59fa8a4fc20837f05 1 of 3 tasks run',
     ],
   },
+  {
+    file: 'd53f7243/shop.jsonl',
+    segments: ['d53f7243/shop.jsonl'],
+    moments: 160,
+    nodes: ['m1 manager ready active 3 tasks', 'w1 worker ready drain 3 tasks', 'w2 worker ready active 3 tasks'],
+    services: [
+      'feed shop/feed:1@sha256:ca4f9fc257432cccf06b62bde79664a22cdd69a2e5cfd4c0b53f752c50024bcd 0 of 2 tasks run',
+      'web shop/web:3.1@sha256:2700a6f13286557f4f07372719f61145d2b85c6a7bd4e0274c205fe994d652e4 3 of 7 tasks run',
+    ],
+  },
 ]
 
 for (const { file, segments, moments: count, nodes, services } of RECORDINGS) {
@@ -705,6 +715,7 @@ for (const [file, expected] of [
     ],
   ],
   ['156c57d6/shop.jsonl', [/quorum lost/, /force update api and web failed .*api\.2/, /w1 is ready for your work/]],
+  ['d53f7243/shop.jsonl', [/the drain of w1 stopped web\.3/, /feed\.1 preparing .*w2 can't resolve docker\.io/]],
 ]) {
   test(`${file} has its events with their details in a replay`, async () => {
     const opened = await openReplay(stored(file))
